@@ -49,6 +49,9 @@ func (h head) plainLines() []string {
 	for _, line := range s.Lines {
 		lines = append(lines, capText(line))
 	}
+	if c := s.Code; c != nil {
+		lines = append(lines, capText(strings.TrimSuffix(c.Place+": "+c.Source, ": ")))
+	}
 	for _, x := range s.Hypotheses {
 		lines = append(lines, strings.Join(strings.Fields(x.Mark.Glyph()+" "+x.ID+" "+x.Name), " ")+": "+capText(x.Counts))
 	}
@@ -80,6 +83,8 @@ type ciFinding struct {
 	verdict raftdiag.RunVerdict // that it stands for
 	rule    string              // a name that raftdiag explain knows; empty if there is none
 	title   string              // what the name means
+
+	deviation *raftdiag.Deviation // that it is about; may be nil
 }
 
 // listCIFindings returns the findings of a group, its answer first. A healthy group has none.
@@ -89,6 +94,11 @@ func listCIFindings(h head) []ciFinding {
 		return nil
 	}
 	out := []ciFinding{newNotable(g, h.answer, g.Verdict)}
+	if d := answer.MainDeviation(g); d != nil {
+		if out[0].deviation = d; out[0].rule == "" {
+			out[0].rule, out[0].title = d.Rule, titleOrName(d.Rule, "")
+		}
+	}
 	mainViolation, mainEpisode := answer.MainFinding(g)
 	for i := range g.Violations {
 		v := &g.Violations[i]

@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/answer"
 	"github.com/raftdiag/raftdiag/internal/phrase"
 	"github.com/raftdiag/raftdiag/internal/screen"
 )
@@ -33,9 +34,12 @@ func GitHub(w io.Writer, r *raftdiag.Report, o Options) error {
 	if i := slices.Index(groups, h.group); i > 0 {
 		groups = slices.Insert(slices.Delete(groups, i, i+1), 0, h.group)
 	}
-	shown, more := 0, 0
+	shown, more, seen := 0, 0, annotated{}
 	for _, g := range groups {
 		if r.Verdict == nil || g.Verdict == raftdiag.Healthy {
+			continue
+		}
+		if seen.repeats(answer.MainDeviation(g), g.Verdict) {
 			continue
 		}
 		if shown++; shown > maxAnnotations {
@@ -51,7 +55,7 @@ func GitHub(w io.Writer, r *raftdiag.Report, o Options) error {
 	return err
 }
 
-// annotateAnswer writes a group's answer with its next step, at its first line of proof.
+// annotateAnswer writes a group's answer with its next step, at the code at fault or else at its first line of proof.
 // Inputs that are no files of the repository are named without dir.
 func annotateAnswer(b *strings.Builder, h head, dir string, o Options) {
 	title := "Raft: " + string(screen.LabelOf(h.answer))
@@ -68,6 +72,10 @@ func annotateAnswer(b *strings.Builder, h head, dir string, o Options) {
 			file, line = path, q.Line
 		}
 		q.Source = cmp.Or(path, strings.TrimPrefix(capText(q.Source), dir))
+	}
+	d := answer.MainDeviation(h.group)
+	if path := o.codePath(d); path != "" {
+		file, line = path, int64(d.Location.Line)
 	}
 	h.answer = &a
 	writeAnnotation(b, annotationLevel(h.group.Verdict), file, line, title, h.plainLines()...)
@@ -129,4 +137,26 @@ func (o Options) repositoryPath(source string) string {
 		return ""
 	}
 	return path
+}
+
+// codePath returns the path in the repository of the code that a deviation points to, or "". d may be nil.
+func (o Options) codePath(d *raftdiag.Deviation) string {
+	if d == nil || d.Location == nil || !filepath.IsLocal(d.Location.File) {
+		return ""
+	}
+	return o.repositoryPath(filepath.Join(o.SourceRoot, d.Location.File))
+}
+
+// annotated holds the deviations that have an annotation, so that the runs of a flaky test share one.
+type annotated map[string]bool
+
+// repeats records d, which may be nil, and reports whether its line of code has that annotation already.
+func (a annotated) repeats(d *raftdiag.Deviation, v raftdiag.RunVerdict) bool {
+	if d == nil || d.Location == nil {
+		return false
+	}
+	key := deviationKey(d) + " " + annotationLevel(v)
+	isKnown := a[key]
+	a[key] = true
+	return isKnown
 }

@@ -33,6 +33,8 @@ type Options struct {
 	// Files says which inputs are files of the repository, for GitHub and SARIF.
 	// Without it those are whose names are relative.
 	Files Locator
+	// SourceRoot is the directory that the locations of deviations are relative to; empty is the current one.
+	SourceRoot string
 }
 
 // A Linker knows the addresses of inputs.

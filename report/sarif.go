@@ -17,8 +17,9 @@ import (
 )
 
 const (
-	maxResults = 200 // platforms list some thousands, people read a few
-	causesPage = "https://github.com/raftdiag/raftdiag/blob/main/docs/CAUSES.md"
+	maxResults  = 200 // platforms list some thousands, people read a few
+	fingerprint = "raftdiagFinding/v1"
+	causesPage  = "https://github.com/raftdiag/raftdiag/blob/main/docs/CAUSES.md"
 )
 
 // The parts of a SARIF 2.1.0 log that are used, by the names of the standard.
@@ -87,8 +88,8 @@ type (
 	}
 )
 
-// SARIF writes the findings as a SARIF 2.1.0 log. A finding has locations where lines
-// that prove it are in files of the repository (Options.Files).
+// SARIF writes the findings as a SARIF 2.1.0 log. A finding has locations where the code at fault
+// or the lines that prove it are in files of the repository (Options.Files).
 func SARIF(w io.Writer, r *raftdiag.Report, o Options) error {
 	run := sarifRun{Results: []sarifResult{}, Invocations: []sarifInvocation{{Successful: r.Verdict != nil}}}
 	run.Tool.Driver = sarifDriver{Name: "raftdiag", InformationURI: "https://github.com/raftdiag/raftdiag", Version: Safe(o.Version), Rules: []sarifRule{}}
@@ -107,12 +108,15 @@ func SARIF(w io.Writer, r *raftdiag.Report, o Options) error {
 			notify("note", n)
 		}
 	}
-	left := 0
+	left, seen := 0, annotated{}
 	for _, g := range groupsWorstFirst(r) {
 		if r.Verdict == nil {
 			break
 		}
 		for _, n := range listCIFindings(h.forGroup(g)) {
+			if seen.repeats(n.deviation, n.verdict) {
+				continue
+			}
 			if len(run.Results) == maxResults {
 				left++
 				continue
@@ -154,7 +158,14 @@ func (run *sarifRun) add(group string, n ciFinding, o Options) {
 	}
 	hash := sha256.Sum256([]byte(strings.Join(append([]string{group, rule}, n.Nodes...), "\x00")))
 	result := sarifResult{RuleID: rule, RuleIndex: index, Level: sarifLevel(n.verdict), Message: sarifMessage(text),
-		Fingerprints: map[string]string{"raftdiagFinding/v1": hex.EncodeToString(hash[:16])}}
+		Fingerprints: map[string]string{fingerprint: hex.EncodeToString(hash[:16])}}
+	if path := o.codePath(n.deviation); path != "" {
+		at := n.deviation.Location
+		result.Locations = []sarifLocation{locate(path, int64(at.Line), at.Source)}
+		// The same bug shows on another node in the next run, and edits move its line.
+		hash = sha256.Sum256([]byte(strings.Join([]string{n.deviation.Rule, path, at.Function}, "\x00")))
+		result.Fingerprints[fingerprint] = hex.EncodeToString(hash[:16])
+	}
 	for i, q := range n.Proof[:min(len(n.Proof), 1+maxQuotes)] {
 		path := o.repositoryPath(q.Source)
 		if path == "" {
@@ -163,14 +174,7 @@ func (run *sarifRun) add(group string, n ciFinding, o Options) {
 			}
 			continue
 		}
-		l := sarifLocation{}
-		l.Physical.Artifact.URI, l.Physical.Artifact.Base = (&url.URL{Path: path}).String(), "%SRCROOT%"
-		if q.Line > 0 {
-			l.Physical.Region = &sarifRegion{StartLine: q.Line}
-			if line := strings.TrimSpace(capText(q.Text)); line != "" {
-				l.Physical.Region.Snippet = &sarifText{line}
-			}
-		}
+		l := locate(path, q.Line, q.Text)
 		if q.Says != "" {
 			says := sarifMessage(q.Says)
 			l.Message = &says
@@ -183,6 +187,17 @@ func (run *sarifRun) add(group string, n ciFinding, o Options) {
 		result.Related = append(result.Related, l)
 	}
 	run.Results = append(run.Results, result)
+}
+
+func locate(path string, line int64, text string) (l sarifLocation) {
+	l.Physical.Artifact.URI, l.Physical.Artifact.Base = (&url.URL{Path: path}).String(), "%SRCROOT%"
+	if line > 0 {
+		l.Physical.Region = &sarifRegion{StartLine: line}
+		if text = strings.TrimSpace(capText(text)); text != "" {
+			l.Physical.Region.Snippet = &sarifText{text}
+		}
+	}
+	return l
 }
 
 // sarifLevel is the level of a finding. What is undecided is a failure, too: other

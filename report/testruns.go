@@ -29,7 +29,8 @@ type failureKind struct {
 	runs   []*FailedRun
 }
 
-// TestRuns groups failed test runs by their diagnosis. It writes the report on the first run of each kind with
+// TestRuns groups failed test runs by their diagnosis, or by the rule that they broke and its location.
+// It writes the report on the first run of each kind with
 // write, which is Brief or Text, and then the summary. total counts all finished runs, and is 0 if that is unknown.
 func TestRuns(w io.Writer, total int, runs []FailedRun, write func(io.Writer, *raftdiag.Report, Options) error, o Options) error {
 	kinds := sortIntoKinds(runs)
@@ -55,7 +56,13 @@ func TestRuns(w io.Writer, total int, runs []FailedRun, write func(io.Writer, *r
 	p.wrap(nil, styled(badStrong, summarizeRuns(total, runs, kinds)))
 	for _, k := range kinds {
 		p.wrap([]span{styled(normal, "  ")}, styled(strong, k.label()+":"), styled(normal, nameRuns(k.runs)))
+		if f := k.runs[0].Failure; f != nil {
+			p.wrap([]span{styled(normal, "    ")}, styled(normal, f.Message))
+		}
 		p.line(styled(normal, "    "), span{text: k.runs[0].Logs, tone: place, whole: true})
+	}
+	if i := slices.IndexFunc(kinds, func(k *failureKind) bool { return k.runs[0].Report != nil && k.runs[0].Arguments != "" }); i >= 0 {
+		p.line(styled(faint, "Picture: "), span{text: "raftdiag analyze -o html=raft.html " + kinds[i].runs[0].Arguments, whole: true})
 	}
 	_, err := io.WriteString(w, p.b.String())
 	return err
@@ -66,12 +73,18 @@ func sortIntoKinds(runs []FailedRun) (kinds []*failureKind) {
 	byKey := map[string]*failureKind{}
 	for i := range runs {
 		r := &runs[i]
-		key := r.reason() + "\x00" + deref(r.answer().Cause)
+		key := r.key()
 		if byKey[key] == nil {
-			byKey[key] = &failureKind{reason: r.reason()}
+			byKey[key] = &failureKind{}
 			kinds = append(kinds, byKey[key])
 		}
 		byKey[key].runs = append(byKey[key].runs, r)
+	}
+	for _, k := range kinds { // the first run is shown, and must not hide a safety violation in a later one
+		if i := slices.IndexFunc(k.runs, func(r *FailedRun) bool { return r.answer().Unsafe }); i > 0 {
+			k.runs = slices.Concat(k.runs[i:i+1], k.runs[:i], k.runs[i+1:])
+		}
+		k.reason = k.runs[0].reason()
 	}
 	for _, k := range kinds { // two causes under one failure point need their names
 		isAlike := func(o *failureKind) bool { return o != k && o.runs[0].reason() == k.runs[0].reason() }
@@ -96,10 +109,44 @@ func (r *FailedRun) answer() *raftdiag.Answer {
 	return r.Report.Answer
 }
 
+// deviation returns the broken rule that the run's answer is about, or nil.
+func (r *FailedRun) deviation() *raftdiag.Deviation {
+	isCutOff := r.Timeout != nil && !r.Timeout.IsHang()
+	if len(r.answer().Deviations) == 0 || isCutOff && !r.answer().Unsafe {
+		return nil
+	}
+	for i := range r.Report.Groups {
+		if g := &r.Report.Groups[i]; g.Group == r.answer().Group {
+			return answer.MainDeviation(g)
+		}
+	}
+	return nil
+}
+
+// key is equal for the runs of one kind. One bug has different effects from run to run, so a deviation alone decides.
+func (r *FailedRun) key() string {
+	if d := r.deviation(); d != nil {
+		return deviationKey(d)
+	}
+	return r.reason() + "\x00" + deref(r.answer().Cause)
+}
+
+// deviationKey returns the rule and its location: "double-vote at raft.go:171".
+func deviationKey(d *raftdiag.Deviation) string {
+	if d.Location == nil {
+		return d.Rule
+	}
+	return d.Rule + " at " + d.Location.String()
+}
+
 // reason words a run's diagnosis so that it can follow a number of runs.
 func (r *FailedRun) reason() string {
 	a, reason := r.answer(), ""
-	switch point := deref(a.FailurePoint); {
+	switch point, d := deref(a.FailurePoint), r.deviation(); {
+	case d != nil && d.Unsafe:
+		return "with the safety violation " + deviationKey(d)
+	case d != nil:
+		return "with " + deviationKey(d)
 	case a.Unsafe:
 		return "with the safety violation " + deref(a.Cause)
 	case r.Timeout != nil && !r.Timeout.IsHang():
@@ -131,6 +178,9 @@ func (r *FailedRun) isDiagnosed() bool {
 
 // label is the reason, with the node at fault if that is the same one in all runs.
 func (k *failureKind) label() string {
+	if d := k.runs[0].deviation(); d != nil && d.Location != nil { // all nodes run that code
+		return k.reason
+	}
 	nodes := answer.CauseNodes(k.runs[0].answer())
 	differs := func(r *FailedRun) bool {
 		return !r.isDiagnosed() || !slices.Equal(answer.CauseNodes(r.answer()), nodes)

@@ -258,8 +258,9 @@ func runAnalyze(ctx context.Context, q question, w window, outs []output, proof 
 	}
 	o := look(stdout, color)
 	o.Command, o.Arguments = programName()+" analyze", q.arguments(w)
+	o.SourceRoot = q.module.Root
 	if q.redactor != nil {
-		o.Links, o.Files = nil, nil // they would lead to the logs
+		o.Links, o.Files, o.SourceRoot = nil, nil, "" // they would lead to the logs
 	}
 	err = writeAll(outs, stdout, o, func(format string, w io.Writer, o report.Options) error {
 		if format == "html" {

@@ -77,7 +77,7 @@ func reproduce(s *evidence.Slice, q question, dir string) string {
 	}) {
 		files = []string{dir}
 	}
-	if f := q.test.Failure; f != nil && len(q.held) == 0 { // the verdict may rest on the test's output
+	if f := q.test.Failure; f != nil && f.IsPanic && len(q.held) == 0 { // the verdict rests on the test's output
 		files = append(files, f.Shown.Source)
 	}
 	early := ""

@@ -42,7 +42,7 @@ var formats = []struct {
 	{"junit", "JUnit XML for CI, with a test case for each hypothesis and violation in each group",
 		func(w io.Writer, r *raftdiag.Report, _ report.Options) error { return report.JUnit(w, r) }},
 	{"github", "GitHub Actions annotations, as workflow commands", report.GitHub},
-	{"sarif", "SARIF 2.1.0, for logs that are checked into the repository", report.SARIF},
+	{"sarif", "SARIF 2.1.0, for traced code and logs that are in the repository", report.SARIF},
 }
 
 func formatNames() []string {

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"io"
 	"slices"
+	"time"
 
 	"github.com/raftdiag/raftdiag"
 	library "github.com/raftdiag/raftdiag/diagnose"
@@ -34,6 +35,7 @@ type question struct {
 
 	testOutput string        // the file that test was read from; may be empty
 	module     gotest.Module // under test; the only source that is quoted
+	started    time.Time     // when run started its command; otherwise zero
 	notes      []string      // for the report
 }
 
@@ -111,6 +113,7 @@ func diagnoseThen(ctx context.Context, q question, then func(*reading, *raftdiag
 	case err != nil && !errors.Is(err, library.ErrNothingRead): // which the report says too
 		return nil, err
 	}
+	q.quoteSource(rep)
 	return rep, then(r, rep)
 }
 

@@ -9,6 +9,7 @@ import (
 	"slices"
 	"strings"
 	"syscall"
+	"time"
 
 	"github.com/spf13/cobra"
 
@@ -49,8 +50,9 @@ first screen of the report to standard error.
 
 Each run of a Go test is analyzed separately, from its output or from the logs
 that rafttrace or raftdiagtest recorded. Failed runs are grouped by diagnosis,
-with one screen per kind, and their logs are kept in $RAFTDIAG_ARTIFACTS or the
-temporary directory. After a timeout, run lists the calls that were blocked.
+or by the broken rule and its line of code, with one screen per kind. Their logs
+are kept in $RAFTDIAG_ARTIFACTS or the temporary directory. After a timeout, run
+lists the calls that were blocked.
 
 --trace finds the Raft state and RPCs in the Go package under test, and compiles
 the tests from traced copies of its source. The report then names the line that
@@ -95,7 +97,7 @@ through a pipe, so the command may turn off colour.`,
 					return err
 				}
 			}
-			r.q.module = gotest.FindModule(workingDir(args))
+			r.q.module, r.q.started = gotest.FindModule(workingDir(args)), time.Now()
 			r.q.formatFiles, r.stderr, r.checksSafety = formats, cmd.ErrOrStderr(), failOn == string(raftdiag.Unsafe)
 			c := &child{args: args, stdin: cmd.InOrStdin(), stdout: cmd.OutOrStdout(), stderr: r.stderr}
 			if isTraced {
@@ -248,6 +250,8 @@ func (r *runner) analyze(ctx context.Context) error {
 			return err
 		}
 		return w.err
+	case w.splitter.HasBuildFailed: // compiler errors are no Raft logs
+		return w.err
 	}
 	r.q.held = []parser.Held{(&excerpt{commandOutput: commandOutput{"output", w.output.reader()}}).held()}
 	if err := r.files(ctx, nil); err != nil {
@@ -302,6 +306,7 @@ func (r *runner) hasSummary() bool {
 // write writes the diagnosis of a command that exited with code, and the reports that were asked for.
 func (r *runner) write(code int) error {
 	rep, o, write := r.report, look(r.stderr, r.color), report.Brief
+	o.SourceRoot = r.q.module.Root
 	if o.Command = "raftdiag run"; r.full {
 		write = report.Text
 	}
@@ -315,6 +320,8 @@ func (r *runner) write(code int) error {
 		if err = report.TestRuns(r.stderr, total, r.results, write, o); len(w.kept) > 1 {
 			fmt.Fprintf(r.stderr, "The logs of all %s are in %s\n", phrase.CountOf(len(w.kept), "run"), report.Safe(w.dir))
 		}
+	case rep == nil && w != nil && w.splitter.HasBuildFailed:
+		fmt.Fprint(r.stderr, "\nraftdiag: the tests did not build; see the errors above\n")
 	case rep == nil && r.reported > 0:
 		fmt.Fprintf(r.stderr, "\nraftdiag: the diagnosis is in the output above, after %q\n", gotest.Reported)
 	case rep == nil && w != nil && w.total > 0 && len(w.kept) == 0:

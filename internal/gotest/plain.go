@@ -43,6 +43,9 @@ func (p *plainReader) line(at span, text []byte) {
 		t.print(at, text, r)
 	} else if m := match(pkgResult, "\t", text); m != nil {
 		outcome := map[string]raftdiag.TestOutcome{"ok  ": raftdiag.TestPassed, "FAIL": raftdiag.TestFailed}[string(m[1])]
+		if buildFailed.Match(text) {
+			outcome = raftdiag.TestUnfinished
+		}
 		*p = plainReader{done: append(p.done, t.finish(string(m[2]), outcome)...), t: tracker{ended: t.ended}}
 	} else if isLogged(text) {
 		t.print(at, text, p.named)

@@ -1,6 +1,12 @@
 package gotest
 
-import "bytes"
+import (
+	"bytes"
+	"regexp"
+)
+
+// buildFailed matches the result of a package that did not build, in JSON or not.
+var buildFailed = regexp.MustCompile(`FAIL(\t|\\t)\S+ \[(build|setup) failed\]`)
 
 // mostLine is how much of a line is examined.
 const mostLine = 1 << 20
@@ -13,6 +19,8 @@ type Splitter struct {
 	// Rest, if set, is called with the text of go test -json that belongs to no run: build errors,
 	// the output of TestMain, the result of each package, and lines that are not JSON.
 	Rest func(text []byte)
+
+	HasBuildFailed bool // of some package, which therefore has no runs
 
 	plain plainReader
 	json  jsonReader
@@ -35,6 +43,7 @@ func (s *Splitter) Write(text []byte) (int, error) {
 func (s *Splitter) endLine() {
 	s.at = span{line: s.at.line + 1, lines: 1, from: s.at.to, to: s.at.to + s.size}
 	s.json.ended, s.json.rest, s.plain.t.ended = s.Ended, s.Rest, s.Ended
+	s.HasBuildFailed = s.HasBuildFailed || match(buildFailed, " failed]", s.line) != nil
 	if !s.json.line(s.at, s.line) {
 		switch e, _ := readEvent(s.line); {
 		case s.Rest != nil && e.action != "": // of the build

@@ -58,6 +58,9 @@ func Essence(text string) string {
 // figure matches a duration or a size.
 var figure = regexp.MustCompile(`^(?:[0-9.]+(?:ns|µs|us|ms|s|m|h))+$|^[0-9.]+ ?[kKMGT]?i?B$`)
 
+// tracerKeys say where an event comes from, not what happened.
+var tracerKeys = []string{"seq", "request", "at", "func", "guards", "tracer", "covers", "sites"}
+
 // describeEvent writes one of raftdiag's own events as in "sent MsgAppResp 2->1 term=2 index=55", without flags at their defaults.
 func describeEvent(kind string, fields []field) string {
 	values, rest := map[string]string{}, ""
@@ -69,6 +72,9 @@ func describeEvent(kind string, fields []field) string {
 		kind += " " + values["type"] + " " + values["from"] + "->" + values["to"]
 	}
 	for _, f := range fields {
+		if slices.Contains(tracerKeys, f.key) {
+			continue
+		}
 		pair := f.key + "=" + f.value()
 		isDefault := slices.Contains([]string{"reject=false", "paused=false", "learner=false", "pending_snapshot=0", "recent_active=true"}, pair)
 		if !isDefault && !(isMessage && slices.Contains([]string{"type", "from", "to"}, f.key)) {

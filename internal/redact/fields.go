@@ -50,6 +50,13 @@ var rules = map[string]rule{
 	"raftdiag.Quote.Source":         file,
 	"raftdiag.Location.File":        file,
 	"raftdiag.Location.Source":      omitted,
+	"raftdiag.Deviation.Rule":       fixed,
+	"raftdiag.Deviation.Parts":      fixed,
+	"raftdiag.Deviation.Cause":      fixed,
+	"raftdiag.Deviation.NextStep":   command,
+	"raftdiag.SceneNode.Role":       fixed,
+	"raftdiag.SceneNode.Injected":   fixed,
+	"raftdiag.SceneStep.Label":      fixed,
 	"raftdiag.Quote.Time":           fixed,
 	"raftdiag.Finding.ID":           fixed,
 	"raftdiag.Finding.Name":         fixed,
@@ -102,6 +109,7 @@ var rules = map[string]rule{
 	"raftdiag.ClockRow.Grade":       fixed,
 
 	"screen.Screen.More":        arguments,
+	"screen.Code.Source":        omitted,
 	"screen.Hypothesis.ID":      fixed,
 	"screen.Hypothesis.Name":    fixed,
 	"screen.Evidence.Source":    file,
@@ -157,10 +165,7 @@ func ruleOf(t reflect.Type, field string) rule {
 // LearnReport learns the names that a report mentions.
 func (r *Redactor) LearnReport(rep *raftdiag.Report) {
 	for _, in := range rep.Inputs {
-		if in.Source != "-" {
-			r.files[in.Source], r.stale = true, true
-			r.files[in.Source[strings.LastIndexAny(in.Source, `/\`)+1:]] = true
-		}
+		r.learnFile(in.Source)
 		r.hasCockroach = r.hasCockroach || in.System == raftdiag.CockroachDB
 		if in.Node != nil {
 			r.LearnNode(*in.Node)
@@ -170,6 +175,12 @@ func (r *Redactor) LearnReport(rep *raftdiag.Report) {
 		if g.Answer != nil {
 			for _, n := range slices.Concat(g.Answer.Nodes, g.Answer.CauseNodes) {
 				r.LearnNode(n)
+			}
+		}
+		if f := g.TestRun.Failure; f != nil {
+			r.learnFile(f.Shown.Source)
+			if f.Location != nil {
+				r.learnFile(f.Location.File)
 			}
 		}
 		r.groups[g.Group], r.stale = true, true
@@ -195,6 +206,13 @@ func (r *Redactor) LearnReport(rep *raftdiag.Report) {
 		}
 		return s
 	})
+}
+
+func (r *Redactor) learnFile(name string) {
+	if name != "-" {
+		r.files[name], r.stale = true, true
+		r.files[name[strings.LastIndexAny(name, `/\`)+1:]] = true
+	}
 }
 
 // Copy returns a copy of a report or a picture in which nothing identifies the cluster.

@@ -15,7 +15,7 @@ import (
 	"github.com/raftdiag/raftdiag/internal/secrets"
 )
 
-// Tap learns the names of nodes and groups from the events of a source and hands them on.
+// Tap learns the names of nodes, groups and source files from the events of a source and hands them on.
 func (r *Redactor) Tap(next func(*raftdiag.Event)) func(*raftdiag.Event) {
 	seen := map[string]bool{} // by this source, so that most events need no lock
 	hear := func(w string, to map[string]bool) {
@@ -40,6 +40,14 @@ func (r *Redactor) Tap(next func(*raftdiag.Event)) func(*raftdiag.Event) {
 		node(e.From)
 		node(e.To)
 		node(e.Peer)
+		if site := e.Trace.Site; site != nil {
+			hear(site.File, r.files)
+		}
+		if t := e.Trace.Tracer; t != nil {
+			for _, site := range t.Sites {
+				hear(site.File, r.files)
+			}
+		}
 		if s := e.Symptom; s != nil {
 			for _, list := range [][]string{s.Self, s.Peer} {
 				for _, w := range list {

@@ -17,12 +17,17 @@ type Code struct {
 	Source string `json:"source,omitempty"` // the text of the line
 }
 
-// code returns the location of the main deviation, or nil.
+// code returns the location of the main deviation or else of a panic, or nil.
 func (b *builder) code() *Code {
-	if b.deviation == nil || b.deviation.Location == nil {
+	var at *raftdiag.Location
+	if b.deviation != nil {
+		at = b.deviation.Location
+	} else if f := b.group.TestRun.Failure; f != nil {
+		at = f.Location
+	}
+	if at == nil {
 		return nil
 	}
-	at := b.deviation.Location
 	c := &Code{Place: at.String(), Source: strings.TrimSpace(at.Source)}
 	if at.Function != "" {
 		c.Place += ", in " + at.Function
