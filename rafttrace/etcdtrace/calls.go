@@ -13,21 +13,20 @@ type Message interface {
 }
 
 // HandedOver traces that m is passed to the transport. It separates a message that the Ready loop drops from
-// one that the network loses. Call it for all messages or for none. With AsyncStorageWrites it is required: otherwise
-// a response that was still waiting for storage at a crash counts as sent.
+// one that the network loses. Call it for all messages or for none. With AsyncStorageWrites it also separates
+// a response that still waits for storage from one that is lost.
 //
 // Like the other optional calls, it does nothing unless n is a result of [Wrap].
 func HandedOver[M Message](n raft.Node, m M) {
-	if t, h := tracerOf(n), header(ref[raftpb.Message](&m)); t != nil && t.isPeer(h.To) {
-		t.log.Begin().Message("handed_over", h).Flush()
+	if t := tracerOf(n); t != nil {
+		t.handedOver(ref[raftpb.Message](&m))
 	}
 }
 
 // SendFailed traces the transport's error for m. Without it the trace has only the calls of ReportUnreachable.
 func SendFailed[M Message](n raft.Node, m M, err error) {
-	if t, h := tracerOf(n), header(ref[raftpb.Message](&m)); t != nil {
-		t.reportsFailures.Store(true)
-		t.log.Begin().Message("send_failed", h).ID("peer", h.To).Err(err).Flush()
+	if t := tracerOf(n); t != nil {
+		t.sendFailed(ref[raftpb.Message](&m), err)
 	}
 }
 
@@ -35,8 +34,7 @@ func SendFailed[M Message](n raft.Node, m M, err error) {
 // is never passed to Step. Call it for all messages or for none.
 func Arrived[M Message](n raft.Node, m M) {
 	if t := tracerOf(n); t != nil {
-		t.reportsArrivals.Store(true)
-		t.log.Begin().Message("received", header(ref[raftpb.Message](&m))).Flush()
+		t.arrived(ref[raftpb.Message](&m))
 	}
 }
 
@@ -44,19 +42,18 @@ func Arrived[M Message](n raft.Node, m M) {
 // Without it, Advance counts as having applied the Ready.
 func Applied(n raft.Node, index uint64) {
 	if t := tracerOf(n); t != nil {
-		t.reportsApplies.Store(true)
-		t.log.Begin().Event("applied").Num("index", index).Flush()
+		t.applied(index)
 	}
 }
 
 // TimedOut traces that a client stopped waiting for its proposal to be applied.
 func TimedOut(n raft.Node, waited time.Duration) {
 	if t := tracerOf(n); t != nil {
-		t.log.Begin().Event("proposal_timeout").Num("duration_ns", uint64(max(waited, 0))).Flush()
+		t.timedOut(waited)
 	}
 }
 
-func (t *tracer) self() *tracer { return t }
+func (r *relay) self() *tracer { return r.t }
 
 func tracerOf(n raft.Node) *tracer {
 	if wrapped, ok := n.(interface{ self() *tracer }); ok {

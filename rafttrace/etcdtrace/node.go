@@ -6,15 +6,13 @@
 // was lost somewhere between Ready.Messages and Step. The optional calls [HandedOver], [SendFailed] and [Arrived]
 // divide that path; [Applied] and [TimedOut] cover the state machine and the clients. No payload is logged.
 //
-// In a test, call rafttrace.Test first. For a raft.RawNode, use the package raftlog.
+// In a test, call rafttrace.Test first. For a raft.RawNode, use [WrapRaw].
 package etcdtrace
 
 import (
 	"context"
 	"io"
 	"sync"
-	"sync/atomic"
-	"time"
 
 	"go.etcd.io/raft/v3"
 	"go.etcd.io/raft/v3/raftpb"
@@ -31,126 +29,89 @@ func Wrap(n raft.Node, c *raft.Config, output io.Writer) raft.Node {
 	if log == nil {
 		return n
 	}
-	t := &tracer{Node: n, log: log, id: c.ID, storage: c.Storage,
-		ready: make(chan raft.Ready), stopped: make(chan struct{})}
-	t.boot(c.Applied)
-	go t.relay()
-	return withStep(t, n.Step)
+	r := &relay{Node: n, t: newTracer(log, c), ready: make(chan raft.Ready), stopped: make(chan struct{})}
+	r.t.pollsStorage = true
+	go r.run()
+	return withStep(r, n.Step)
 }
 
-// storagePoll is how often storage is read while a Ready is outstanding. This tells a blocked state machine from blocked storage.
-const storagePoll = 50 * time.Millisecond
-
-// A tracer has the methods whose signatures are the same in all versions of raft.
-type tracer struct {
+// A relay has the methods of a Node whose signatures are the same in all versions of raft.
+type relay struct {
 	raft.Node
-	log     *sink.Log
-	id      uint64
-	storage raft.Storage
+	t *tracer
 
 	ready   chan raft.Ready
 	stopped chan struct{}
 	stop    sync.Once
-
-	// Once the program reports one of these itself, the wrapper no longer infers it.
-	reportsArrivals, reportsFailures, reportsApplies atomic.Bool
-
-	view // guarded by the log's batch
 }
 
 // A node adds Step, which takes a Message in v3.6 and a pointer in v3.7.
 type node[M Message] struct {
-	*tracer
+	*relay
 	step func(context.Context, M) error
 }
 
-func withStep[M Message](t *tracer, step func(context.Context, M) error) node[M] {
-	return node[M]{t, step}
+func withStep[M Message](r *relay, step func(context.Context, M) error) node[M] {
+	return node[M]{r, step}
 }
 
-func (n node[M]) Step(ctx context.Context, msg M) error {
-	m := ref[raftpb.Message](&msg)
-	h := header(m)
-	isRemote := n.isPeer(h.From) || h.To != n.id && n.isPeer(h.To)
-	switch {
-	case isRemote && !n.reportsArrivals.Load():
-		n.log.Begin().Message("received", h).Flush()
-	case h.From == raft.LocalApplyThread && !n.reportsApplies.Load():
-		if last := lastEntry(m.Entries); last.index > 0 {
-			n.log.Begin().Event("applied").Num("index", last.index).Flush()
-		}
-	}
-	err := n.step(ctx, msg)
-	if err != nil && isRemote {
-		n.log.Begin().Message("step_failed", h).Err(err).Flush()
-	}
-	return err
+func (n node[M]) Step(ctx context.Context, m M) error {
+	return n.t.step(ref[raftpb.Message](&m), func() error { return n.step(ctx, m) })
 }
 
-func (t *tracer) isPeer(id uint64) bool {
-	return id != t.id && id != raft.None && !raft.IsLocalMsgTarget(id)
-}
-
-// relay traces each Ready before the program gets it, so that a message is in the trace before its response.
-func (t *tracer) relay() {
+// run traces each Ready before the program gets it, so that a message is in the trace before its response.
+func (r *relay) run() {
 	for {
 		select {
-		case rd := <-t.Node.Ready():
-			t.took(&rd)
+		case rd := <-r.Node.Ready():
+			status := r.Node.Status()
+			r.t.took(&rd, &status)
 			select {
-			case t.ready <- rd:
-			case <-t.stopped:
+			case r.ready <- rd:
+			case <-r.stopped:
 				return
 			}
-		case <-t.stopped:
+		case <-r.stopped:
 			return
 		}
 	}
 }
 
-func (t *tracer) Ready() <-chan raft.Ready { return t.ready }
+func (r *relay) Ready() <-chan raft.Ready { return r.ready }
 
-func (t *tracer) Advance() {
-	t.advanced()
-	t.Node.Advance()
+func (r *relay) Advance() {
+	r.t.advanced()
+	r.Node.Advance()
 }
 
-func (t *tracer) Propose(ctx context.Context, data []byte) error {
-	t.log.Begin().Event("proposing").Num("size", uint64(len(data))).Flush()
-	return t.dropped(t.Node.Propose(ctx, data))
+func (r *relay) Propose(ctx context.Context, data []byte) error {
+	r.t.log.Begin().Event("proposing").Num("size", uint64(len(data))).Flush()
+	return r.t.dropped(r.Node.Propose(ctx, data))
 }
 
-func (t *tracer) ProposeConfChange(ctx context.Context, cc raftpb.ConfChangeI) error {
-	t.log.Begin().Event("proposing").Flush()
-	return t.dropped(t.Node.ProposeConfChange(ctx, cc))
+func (r *relay) ProposeConfChange(ctx context.Context, cc raftpb.ConfChangeI) error {
+	r.t.log.Begin().Event("proposing").Flush()
+	return r.t.dropped(r.Node.ProposeConfChange(ctx, cc))
 }
 
-func (t *tracer) dropped(err error) error {
-	if err != nil {
-		t.log.Begin().Event("proposal_dropped").Err(err).Flush()
-	}
-	return err
+func (r *relay) ApplyConfChange(cc raftpb.ConfChangeI) *raftpb.ConfState {
+	return r.t.reconfigured(r.Node.ApplyConfChange(cc))
 }
 
-func (t *tracer) ApplyConfChange(cc raftpb.ConfChangeI) *raftpb.ConfState {
-	cs := t.Node.ApplyConfChange(cc)
-	if cs != nil && len(cs.Voters) > 0 { // a stopped Node returns none
-		t.log.Begin().Event("config").Config(members(cs)).Flush()
-	}
-	return cs
+func (r *relay) ReportUnreachable(id uint64) {
+	r.t.unreachable(id)
+	r.Node.ReportUnreachable(id)
 }
 
-func (t *tracer) ReportUnreachable(id uint64) {
-	if !t.reportsFailures.Load() {
-		t.log.Begin().Event("send_failed").ID("peer", id).Word("text", "the transport reported the peer unreachable").Flush()
-	}
-	t.Node.ReportUnreachable(id)
+func (r *relay) ReportSnapshot(id uint64, status raft.SnapshotStatus) {
+	r.t.reported(id, status)
+	r.Node.ReportSnapshot(id, status)
 }
 
-func (t *tracer) Stop() {
-	t.stop.Do(func() {
-		t.log.Stop()
-		close(t.stopped)
+func (r *relay) Stop() {
+	r.stop.Do(func() {
+		r.t.log.Stop()
+		close(r.stopped)
 	})
-	t.Node.Stop()
+	r.Node.Stop()
 }

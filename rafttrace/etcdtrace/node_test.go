@@ -49,17 +49,36 @@ func (tr *trace) await(t *testing.T, patterns ...string) {
 
 // start starts a node whose log ends at index 1, in a group of voters.
 func start(t *testing.T, id uint64, voters string, out io.Writer) (raft.Node, *raft.MemoryStorage) {
+	c, storage := configure(t, id, voters)
+	n := Wrap(raft.RestartNode(c), c, out)
+	t.Cleanup(n.Stop)
+	return n, storage
+}
+
+// strictStorage fails the test if Term is called outside its documented range.
+type strictStorage struct {
+	*raft.MemoryStorage
+	t *testing.T
+}
+
+func (s strictStorage) Term(i uint64) (uint64, error) {
+	term, err := s.MemoryStorage.Term(i)
+	if err != nil {
+		s.t.Errorf("Term(%d): %v", i, err)
+	}
+	return term, err
+}
+
+func configure(t *testing.T, id uint64, voters string) (*raft.Config, *raft.MemoryStorage) {
 	storage := raft.NewMemoryStorage()
 	snap, _ := storage.Snapshot()
 	err := json.Unmarshal([]byte(`{"metadata":{"index":1,"term":1,"conf_state":{"voters":`+voters+`}}}`), &snap)
 	if err := errors.Join(err, storage.ApplySnapshot(snap)); err != nil {
 		t.Fatal(err)
 	}
-	c := &raft.Config{ID: id, Storage: storage, Applied: 1, ElectionTick: 10, HeartbeatTick: 1, MaxSizePerMsg: 1 << 20, MaxInflightMsgs: 8,
-		Logger: &raft.DefaultLogger{Logger: log.New(io.Discard, "", 0)}}
-	n := Wrap(raft.RestartNode(c), c, out)
-	t.Cleanup(n.Stop)
-	return n, storage
+	c := &raft.Config{ID: id, Storage: strictStorage{storage, t}, Applied: 1, ElectionTick: 10, HeartbeatTick: 1,
+		MaxSizePerMsg: 1 << 20, MaxInflightMsgs: 8, Logger: &raft.DefaultLogger{Logger: log.New(io.Discard, "", 0)}}
+	return c, storage
 }
 
 func TestReplication(t *testing.T) {
@@ -97,7 +116,7 @@ func TestReplication(t *testing.T) {
 		if err := errors.Join(nodes[1].Campaign(ctx), nodes[1].Propose(ctx, []byte("secret"))); err != nil {
 			t.Fatal(err)
 		}
-		out.await(t, `node:2,kind:boot,term:0,vote:0,commit:0,applied:1,first:2,last:1,config:{voters:\[1,2\]}`,
+		out.await(t, `node:2,kind:boot,tracer:etcdtrace,term:0,vote:0,commit:0,applied:1,first:2,last:1,config:{voters:\[1,2\]}`,
 			"node:1,kind:sent,type:MsgVote,from:1,to:2,term:1,log_term:1,index:1",
 			"node:2,kind:sent,type:MsgVoteResp,from:2,to:1,term:1,reject:false",
 			"node:1,kind:state,term:1,vote:1,commit:1,role:Leader,lead:1",
@@ -106,8 +125,9 @@ func TestReplication(t *testing.T) {
 			"node:2,kind:entry,term:1,index:3,entry_type:EntryNormal,size:6", "node:2,kind:applied,index:3")
 		out.await(t, "node:2,kind:appended,term:1,index:3")
 		nodes[2].ReportUnreachable(1)
+		nodes[2].ReportSnapshot(1, raft.SnapshotFailure)
 		nodes[2].Stop()
-		out.await(t, "node:2,kind:send_failed,peer:1", "node:2,kind:stop")
+		out.await(t, "node:2,kind:send_failed,peer:1", "node:2,kind:snapshot_reported,peer:1,reject:true", "node:2,kind:stop")
 		text := out.String()
 		if strings.Count(text, "kind:received,type:MsgVote,") != 1 || strings.Count(text, "node:2,kind:applied,index:3") != 1 ||
 			strings.Contains(text, "handed_over") != isDetailed || strings.Contains(text, "secret") {

@@ -13,6 +13,9 @@ import (
 	"github.com/raftdiag/raftdiag/rafttrace/internal/sink"
 )
 
+// storagePoll is how often storage is read while a Ready is outstanding. This tells a blocked state machine from blocked storage.
+const storagePoll = 50 * time.Millisecond
+
 // A view is Raft's state as of the last Ready. Status cannot give it, because the Node may have moved on.
 type view struct {
 	hard        hardState
@@ -34,19 +37,18 @@ func (t *tracer) boot(applied uint64) {
 	hs, cs, stateErr := t.storage.InitialState()
 	first, firstErr := t.storage.FirstIndex()
 	last, lastErr := t.storage.LastIndex()
-	b := t.log.Begin()
+	b := t.log.Begin().Event("boot").Word("tracer", "etcdtrace")
 	defer b.Flush()
 	if err := errors.Join(stateErr, firstErr, lastErr); err != nil {
-		b.Event("boot").Event("storage_failed").Err(err)
+		b.Event("storage_failed").Err(err)
 		return
 	}
 	t.hard, t.first, t.last = hardStateOf(ref[raftpb.HardState](&hs)), first, last
-	t.hard.addTo(b.Event("boot")).Num("applied", applied).Num("first", first).Num("last", last).Config(members(ref[raftpb.ConfState](&cs)))
+	t.hard.addTo(b).Num("applied", applied).Num("first", first).Num("last", last).Config(members(ref[raftpb.ConfState](&cs)))
 }
 
 // took traces a Ready: the node's state, the progress of its followers, its messages and its committed entries.
-func (t *tracer) took(rd *raft.Ready) {
-	status := t.Node.Status()
+func (t *tracer) took(rd *raft.Ready, status *raft.Status) {
 	b := t.log.Begin()
 	if b == nil {
 		return
@@ -67,7 +69,7 @@ func (t *tracer) took(rd *raft.Ready) {
 		hard.addTo(b)
 	}
 	if num(ref[raftpb.HardState](&status.HardState).Term) == t.hard.term {
-		progress(b, &status)
+		progress(b, status)
 	}
 	b.Event("log").Num("first", t.first).Num("last", t.last).Num("commit", t.hard.commit).
 		Num("applied", status.Applied).Num("unstable", t.unstable)
@@ -101,7 +103,7 @@ func (t *tracer) update(rd *raft.Ready, hard hardState, snapshot position) {
 	}
 	t.appliesUpTo = max(snapshot.index, lastEntry(rd.CommittedEntries).index)
 	switch {
-	case t.unstable == 0 && t.snapshot.index == 0:
+	case !t.pollsStorage, t.unstable == 0 && t.snapshot.index == 0:
 	case t.poll == nil:
 		t.poll = time.AfterFunc(storagePoll, t.pollStorage)
 	default:
@@ -162,19 +164,28 @@ func name(state string) string { return strings.TrimPrefix(state, "State") }
 
 // checkStorage traces the snapshot and the entries that have reached storage. It reports whether any are still missing.
 func (t *tracer) checkStorage(b *sink.Batch) (isPending bool) {
-	has := func(p position) bool {
-		term, err := t.storage.Term(p.index)
-		return err == nil && term == p.term || errors.Is(err, raft.ErrCompacted)
-	}
-	if t.snapshot.index > 0 && has(t.snapshot) {
+	if t.snapshot.index > 0 && t.isStored(t.snapshot) {
 		b.Event("snapshot_installed").Num("term", t.snapshot.term).Num("index", t.snapshot.index)
 		t.snapshot = position{}
 	}
-	if t.unstable > 0 && has(t.unstableEnd) {
+	if t.unstable > 0 && t.isStored(t.unstableEnd) {
 		b.Event("appended").Num("term", t.unstableEnd.term).Num("index", t.unstableEnd.index).Num("count", t.unstable)
 		t.unstable = 0
 	}
 	return t.unstable > 0 || t.snapshot.index > 0
+}
+
+// isStored reports whether storage has the entry at p, or has compacted it. Storage.Term is defined
+// only from FirstIndex-1 to LastIndex, and some implementations panic outside that range.
+func (t *tracer) isStored(p position) bool {
+	if last, err := t.storage.LastIndex(); err != nil || p.index > last {
+		return false
+	}
+	if first, err := t.storage.FirstIndex(); err != nil || p.index+1 < first {
+		return err == nil
+	}
+	term, err := t.storage.Term(p.index)
+	return err == nil && term == p.term || errors.Is(err, raft.ErrCompacted)
 }
 
 func (t *tracer) pollStorage() {

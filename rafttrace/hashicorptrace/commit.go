@@ -24,16 +24,19 @@ func (p *progress) noteStored(e *raft.Log) {
 
 // noteApplied records that the FSM has all entries up to index.
 func (p *progress) noteApplied(b *sink.Batch, index uint64) {
-	if b == nil || index <= p.applied {
-		return
+	if b != nil && index > p.applied {
+		p.setApplied(b, index)
 	}
+}
+
+func (p *progress) setApplied(b *sink.Batch, index uint64) *sink.Batch {
 	p.applied = index
 	for i := range p.bypassing {
 		if i <= index {
 			delete(p.bypassing, i)
 		}
 	}
-	b.Event("applied").Num("index", index)
+	return b.Event("applied").Num("index", index)
 }
 
 // begin starts a batch with the progress that the node has made since the last one.

@@ -1,10 +1,6 @@
 package hashicorptrace
 
-import (
-	"io"
-
-	"github.com/hashicorp/raft"
-)
+import "github.com/hashicorp/raft"
 
 type stateMachine struct {
 	raft.FSM
@@ -33,14 +29,6 @@ func (m stateMachine) applied(index uint64) {
 	b := m.t.begin()
 	m.t.noteApplied(b, index)
 	b.Flush()
-}
-
-func (m stateMachine) Restore(snapshot io.ReadCloser) error {
-	err := m.FSM.Restore(snapshot)
-	if err != nil {
-		m.t.begin().Event("apply_failed").Err(err).Flush()
-	}
-	return err
 }
 
 type batchingMachine struct {

@@ -7,7 +7,7 @@
 // optional interfaces work as they do without it. No payload is logged.
 //
 // raftdiag identifies nodes by number. The server IDs "3", "n3", "node3" and "server-3" are node 3. Any other ID
-// is hashed, and the trace has its text in the field writer.
+// is hashed in the trace, and reports show its text.
 //
 // In a test, call rafttrace.Test first.
 package hashicorptrace
@@ -43,14 +43,15 @@ func NewRaft(conf *raft.Config, fsm raft.FSM, logs raft.LogStore, stable raft.St
 		return raft.NewRaft(conf, fsm, logs, stable, snaps, trans)
 	}
 	t.boot(logs, stable, snaps)
-	r, err := raft.NewRaft(conf, t.wrapFSM(fsm), t.wrapLogs(logs), stableStore{stable, t}, snaps, t.wrapTransport(trans))
+	r, err := raft.NewRaft(conf, t.wrapFSM(fsm), t.wrapLogs(logs), stableStore{stable, t}, snapshotStore{snaps, t}, t.wrapTransport(trans))
 	if err != nil {
 		t.log.Stop()
 		return nil, err
 	}
 	t.raft.Store(r)
 	r.RegisterObserver(raft.NewObserver(nil, false, t.observe))
-	t.log.Begin().Event("config").Config(members(r.GetConfiguration().Configuration())).Flush()
+	restored := r.GetConfiguration().Configuration()
+	addConfig(t.log.Begin().Event("config"), restored).Flush()
 	go t.relay(trans.Consumer())
 	go t.watchLeader(r, conf.HeartbeatTimeout/2)
 	return r, nil
@@ -63,13 +64,16 @@ type tracer struct {
 	term atomic.Uint64
 	raft atomic.Pointer[raft.Raft] // nil until raft.NewRaft returns
 
+	createdSnapshot, openedSnapshot atomic.Uint64 // their indexes
+
 	rpcs    chan raft.RPC
 	stopped chan struct{}
 	stop    sync.Once
 
 	// Guarded by the log's batch.
 	progress
-	lastRole string
+	lastRole   string
+	proposedIn uint64 // the last term in which it appended an entry as the leader
 }
 
 // boot traces the restored state. It leaves out what cannot be read: raft.NewRaft reports that error.
@@ -86,7 +90,7 @@ func (t *tracer) boot(logs raft.LogStore, stable raft.StableStore, snaps raft.Sn
 		t.noteStored(e)
 	}
 	last = max(last, t.applied)
-	b := t.log.Begin().Event("boot")
+	b := t.log.Begin().Event("boot").Word("tracer", "hashicorptrace")
 	if termErr == nil || termErr.Error() == "not found" { // the library's test for a new store
 		b.Num("term", term)
 	}
@@ -115,7 +119,8 @@ func (t *tracer) observe(o *raft.Observation) bool {
 	return false
 }
 
-// watchLeader traces the state at intervals while no leader is known. A node that may not campaign would otherwise be silent.
+// watchLeader traces the state at intervals while no leader is known, or this node leads and has appended nothing.
+// A node that may not campaign, or that blocks right after its election, would otherwise be silent.
 func (t *tracer) watchLeader(r *raft.Raft, interval time.Duration) {
 	ticker := time.NewTicker(interval)
 	defer ticker.Stop()
@@ -125,13 +130,16 @@ func (t *tracer) watchLeader(r *raft.Raft, interval time.Duration) {
 		case <-t.stopped:
 			return
 		}
-		if leader, _ := r.LeaderWithID(); leader == "" {
-			b := t.log.Begin()
-			if b != nil && t.lastRole != "Leader" {
-				b.Event("state").Word("role", t.lastRole).Num("term", t.term.Load()).ID("lead", 0)
-			}
-			b.Flush()
+		leader, _ := r.LeaderWithID()
+		b, term := t.begin(), t.term.Load()
+		switch {
+		case b == nil:
+		case t.lastRole != "Leader" && leader == "":
+			b.Event("state").Word("role", t.lastRole).Num("term", term).ID("lead", 0)
+		case t.lastRole == "Leader" && t.proposedIn < term && leader != "":
+			b.Event("state").Word("role", t.lastRole).Num("term", term).ID("lead", t.id)
 		}
+		b.Flush()
 	}
 }
 
@@ -157,13 +165,20 @@ func number(id raft.ServerID) (n uint64, isHashed bool) {
 	return uint64(h.Sum32()), true
 }
 
-func members(c raft.Configuration) (m sink.Members) {
+// addConfig adds a configuration, with the server IDs that are hashed in it: a member that never starts has no line of its own.
+func addConfig(b *sink.Batch, c raft.Configuration) *sink.Batch {
+	var m sink.Members
+	var names []string
 	for _, s := range c.Servers {
-		if id, _ := number(s.ID); s.Suffrage == raft.Voter {
+		id, isHashed := number(s.ID)
+		if isHashed {
+			names = append(names, string(s.ID))
+		}
+		if s.Suffrage == raft.Voter {
 			m.Voters = append(m.Voters, id)
 		} else {
 			m.Learners = append(m.Learners, id)
 		}
 	}
-	return m
+	return b.Config(m).Names(names)
 }

@@ -70,13 +70,13 @@ func TestPipelinedReplication(t *testing.T) {
 	out.Lock()
 	defer out.Unlock()
 	text := strings.ReplaceAll(out.String(), `"`, "")
-	want := []string{"node:1,kind:boot,term:0,last:0", `node:1,kind:config,index:1,config:{voters:\[1,2\]}`,
+	want := []string{"node:1,kind:boot,tracer:hashicorptrace,term:0,last:0", `node:1,kind:config,index:1,config:{voters:\[1,2\]}`,
 		"node:2,kind:received,type:MsgPreVote,from:1,to:2,term:2,log_term:1,index:1",
 		"node:1,kind:received,type:MsgVoteResp,from:2,to:1,term:2,reject:false", "node:1,kind:role,role:Leader,term:2",
 		`node:1,kind:proposed,term:\d+,index:` + last, `node:2,kind:appended,term:\d+,index:` + last,
 		`node:2,kind:sent,type:MsgAppResp,from:2,to:1,term:\d+,index:` + last,
 		`node:1,kind:received,type:MsgAppResp,from:2,to:1,term:\d+,index:` + last,
-		"node:1,kind:applied,index:" + last, "node:1,kind:stop", `node:1,kind:boot,term:[1-9]\d*,last:` + last}
+		"node:1,kind:applied,index:" + last, "node:1,kind:stop", `node:1,kind:boot,tracer:hashicorptrace,term:[1-9]\d*,last:` + last}
 	if !regexp.MustCompile(`node:2,kind:committed,commit:[2-9]`).MatchString(text) {
 		t.Errorf("the follower's commit index is missing:\n%s", text)
 	}

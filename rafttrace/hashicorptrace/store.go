@@ -67,6 +67,9 @@ func (s logStore) store(entries []*raft.Log, write func() error) error {
 			}
 			b.Event("proposed").Num("term", e.Term).Num("index", e.Index)
 		}
+		if b != nil {
+			s.t.proposedIn = s.t.term.Load()
+		}
 		b.Flush()
 	}
 	err := write()
@@ -81,7 +84,7 @@ func (s logStore) store(entries []*raft.Log, write func() error) error {
 		b.Event("appended").Num("term", entries[n-1].Term).Num("index", entries[n-1].Index).Num("count", uint64(n))
 		for _, e := range entries {
 			if s.t.noteStored(e); e.Type == raft.LogConfiguration {
-				b.Event("config").Num("index", e.Index).Config(members(raft.DecodeConfiguration(e.Data)))
+				addConfig(b.Event("config").Num("index", e.Index), raft.DecodeConfiguration(e.Data))
 			}
 		}
 	}

@@ -200,7 +200,7 @@ func (t *tracer) respond(rpc raft.RPC, m sink.Message, r raft.RPCResponse) {
 			b.Event("snapshot_installed").Num("term", snap.LastLogTerm).Num("index", snap.LastLogIndex)
 			t.noteApplied(b, snap.LastLogIndex)
 			if snap.SnapshotVersion > 0 { // version 0 has a list of addresses instead
-				b.Event("config").Config(members(raft.DecodeConfiguration(snap.Configuration)))
+				addConfig(b.Event("config"), raft.DecodeConfiguration(snap.Configuration))
 			}
 		}
 		b.Message("sent", reply)
