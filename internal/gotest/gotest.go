@@ -137,13 +137,13 @@ var (
 )
 
 // Begins reports whether head is the beginning of the output of go test -v or -json.
-func Begins(head []byte) bool { return opening.Match(head) }
+func Begins(head []byte) bool { return opening.Match(head) || isOfCIJob(head) }
 
 // IsPreamble reports whether head has only such lines as go test prints before its first test.
 func IsPreamble(head []byte) bool { return preamble.Match(head) }
 
 // Ends reports whether end is the end of the output of go test.
-func Ends(end []byte) bool { return closing.Match(end) }
+func Ends(end []byte) bool { return closing.Match(end) || isOfCIJob(end) }
 
 // Read returns the runs of top-level tests in a command's output, in the order in which
 // they began. It returns none if the output is not of go test.

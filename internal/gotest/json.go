@@ -13,7 +13,7 @@ import (
 type event struct{ action, pkg, test, text, seconds string }
 
 func readEvent(line []byte) (e event, ok bool) {
-	if len(line) < 2 || line[0] != '{' || !bytes.Contains(line, []byte(`"Action":"`)) {
+	if line = trimCIPrefix(line); len(line) < 2 || line[0] != '{' || !bytes.Contains(line, []byte(`"Action":"`)) {
 		return e, false
 	}
 	v := gjson.GetManyBytes(line, "Action", "Package", "Test", "Output", "Elapsed")

@@ -51,7 +51,7 @@ func (s *Splitter) endLine() {
 		case s.Rest != nil:
 			s.Rest(s.line)
 		case len(s.json.packages) == 0:
-			s.plain.line(s.at, s.line)
+			s.plain.line(s.at, trimCIPrefix(s.line))
 		}
 	}
 	s.line, s.size = s.line[:0], 0

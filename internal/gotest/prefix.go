@@ -1,0 +1,35 @@
+package gotest
+
+import (
+	"bytes"
+	"regexp"
+)
+
+const ciStamp = `\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d`
+
+// ciPrefix matches what a CI system puts before each line of a job's log.
+var ciPrefix = regexp.MustCompile(`^\x{FEFF}?(?:` +
+	`(?:[^\t\n]+\t[^\t\n]+\t\x{FEFF}?)?` + ciStamp + `\.\d{7}Z ` + // GitHub Actions and Azure Pipelines; gh run view adds the job and the step
+	`|` + ciStamp + `\.\d{6}Z [0-9a-f]{2}[OE][ +]` + // GitLab
+	`|\[` + ciStamp + `\.\d{3}Z\] )`) // Jenkins
+
+// trimCIPrefix returns a line as go test printed it.
+func trimCIPrefix(line []byte) []byte {
+	head := line[:min(len(line), 256)]
+	if !bytes.Contains(head, []byte("Z ")) && !bytes.Contains(head, []byte("Z] ")) {
+		return line
+	}
+	return line[len(ciPrefix.Find(head)):]
+}
+
+// isOfCIJob reports whether some lines are from a job's log and include one of go test. Other steps
+// of the job print before and after it.
+func isOfCIJob(text []byte) bool {
+	for line := range bytes.Lines(text) {
+		own := trimCIPrefix(line)
+		if len(own) < len(line) && (opening.Match(own) || closing.Match(own)) {
+			return true
+		}
+	}
+	return false
+}
