@@ -91,6 +91,10 @@ func (x *Index) All() (entries []Entry) {
 // part, the closest first. A known system leaves out the lines of others.
 func (x *Index) Find(text string, system raftdiag.System) []Entry {
 	text = strings.TrimSpace(text)
+	// A bare error message may happen to fit a loose rule of another system.
+	if exact := x.selectMessages(system, func(known string) bool { return strings.EqualFold(known, text) }); exact != nil {
+		return exact
+	}
 	if entries := x.FindLine(text, system); entries != nil {
 		return entries
 	}
