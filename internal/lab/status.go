@@ -13,11 +13,12 @@ import (
 
 // A standpoint is what a node last said of one group, up to a moment.
 type standpoint struct {
-	at    raftdiag.Stamp
-	alive bool
-	state *raftdiag.Event
-	rows  map[uint64]*raftdiag.Event
-	heard map[uint64]raftdiag.Stamp // by peer
+	at     raftdiag.Stamp
+	alive  bool
+	state  *raftdiag.Event
+	voters []raftdiag.NodeID // of its newest configuration
+	rows   map[uint64]*raftdiag.Event
+	heard  map[uint64]raftdiag.Stamp // by peer
 
 	last     raftdiag.Index
 	lastTerm raftdiag.Term // in which the log last grew
@@ -87,6 +88,9 @@ func (r *Run) standpoint(node uint64, until raftdiag.Stamp) *standpoint {
 		w := &r.Said[i]
 		if w.Node != node || w.Time > until {
 			continue
+		}
+		if w.Config != nil && w.Group == r.Config.Names[0] {
+			p.voters = slices.Concat(w.Config.Voters, w.Config.VotersOutgoing)
 		}
 		switch e := &w.Event; {
 		case e.Kind == raftdiag.Booted:

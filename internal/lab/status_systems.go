@@ -33,10 +33,15 @@ type moment struct {
 
 // StatusOf is Status as another system answers: Consul, NATS, OVN, RabbitMQ or Kafka.
 func (r *Run) StatusOf(system raftdiag.System, at time.Time) string {
-	s := &moment{now: raftdiag.Stamp(at.UnixNano()), ids: r.Config.IDs, nodes: map[uint64]*standpoint{}}
-	for _, id := range s.ids {
-		if p := r.standpoint(id, s.now); p.alive && p.state != nil {
-			s.nodes[id] = p
+	s := &moment{now: raftdiag.Stamp(at.UnixNano()), ids: slices.Clone(r.Config.IDs), nodes: map[uint64]*standpoint{}}
+	for i := 0; i < len(s.ids); i++ { // the list grows by the members that were added later
+		if p := r.standpoint(s.ids[i], s.now); p.alive && p.state != nil {
+			s.nodes[s.ids[i]] = p
+			for _, n := range p.voters {
+				if !slices.Contains(s.ids, uint64(n)) {
+					s.ids = append(s.ids, uint64(n))
+				}
+			}
 		}
 	}
 	var b strings.Builder
@@ -54,6 +59,11 @@ func (r *Run) StatusOf(system raftdiag.System, at time.Time) string {
 
 func (s *moment) number(id uint64) int { return 1 + slices.Index(s.ids, id) }
 
+// votersOf returns the voters according to a node.
+func (s *moment) votersOf(id uint64) []uint64 {
+	return slices.DeleteFunc(slices.Clone(s.ids), func(n uint64) bool { return !slices.Contains(s.nodes[id].voters, raftdiag.NodeID(n)) })
+}
+
 // silence is how long a node has not heard a peer.
 func (s *moment) silence(id, peer uint64) time.Duration {
 	return min(time.Duration(s.now-s.nodes[id].heard[peer]), time.Hour)
@@ -65,8 +75,8 @@ func (p *standpoint) role() string { return strings.TrimPrefix(p.state.Role.Stri
 func consulInfo(b *strings.Builder, s *moment, id uint64) {
 	p := s.nodes[id]
 	var voters []string
-	for i := range s.ids {
-		voters = append(voters, fmt.Sprintf("{Suffrage:Voter ID:node%d Address:10.0.0.%[1]d:8300}", i+1))
+	for _, peer := range s.votersOf(id) {
+		voters = append(voters, fmt.Sprintf("{Suffrage:Voter ID:node%d Address:10.0.0.%[1]d:8300}", s.number(peer)))
 	}
 	leader := ""
 	if p.state.Lead != 0 {
@@ -74,14 +84,14 @@ func consulInfo(b *strings.Builder, s *moment, id uint64) {
 	}
 	fmt.Fprintf(b, "consul:\n\tleader = %t\n\tleader_addr = %s\n", p.state.Role == raftdiag.Leader, leader)
 	fmt.Fprintf(b, "raft:\n\tapplied_index = %d\n\tcommit_index = %[1]d\n\tfsm_pending = %d\n\tlast_log_index = %d\n\tlatest_configuration = %v\n\tnum_peers = %d\n\tstate = %s\n\tterm = %d\n",
-		p.state.Commit, p.state.Commit-p.state.Applied, p.last, voters, len(voters)-1, p.role(), p.state.Term)
+		p.state.Commit, p.state.Commit-p.state.Applied, p.last, voters, max(len(voters)-1, 0), p.role(), p.state.Term)
 }
 
 func natsRaftz(b *strings.Builder, s *moment, id uint64) {
 	p := s.nodes[id]
 	name := func(id uint64) string { return fmt.Sprintf("aBcDeFg%d", s.number(id)) }
 	var peers []string
-	for _, peer := range s.ids {
+	for _, peer := range s.votersOf(id) {
 		if peer == id {
 			continue
 		}
@@ -96,7 +106,7 @@ func natsRaftz(b *strings.Builder, s *moment, id uint64) {
 		leader = fmt.Sprintf(`"leader":%q,`, name(uint64(p.state.Lead)))
 	}
 	fmt.Fprintf(b, `{"$SYS":{"_meta_":{"id":%q,"state":%q,"size":%d,"quorum_needed":%d,"committed":%d,"applied":%d,%s"term":%d,"pterm":%d,"pindex":%d,"peers":{%s}}}}`+"\n",
-		name(id), strings.ToUpper(p.role()), len(s.ids), len(s.ids)/2+1, p.state.Commit, p.state.Applied, leader, p.state.Term, p.lastTerm, p.last, strings.Join(peers, ","))
+		name(id), strings.ToUpper(p.role()), len(peers)+1, (len(peers)+1)/2+1, p.state.Commit, p.state.Applied, leader, p.state.Term, p.lastTerm, p.last, strings.Join(peers, ","))
 }
 
 func ovnStatus(b *strings.Builder, s *moment, id uint64) {
@@ -112,7 +122,7 @@ func ovnStatus(b *strings.Builder, s *moment, id uint64) {
 	fmt.Fprintf(b, "Name: OVN_Northbound\nCluster ID: c1d0 (c1d00000-0000-4000-8000-000000000000)\nServer ID: %s (%[1]s0000-0000-4000-8000-000000000000)\nAddress: tcp:node%d:6643\nStatus: cluster member\nRole: %s\nTerm: %d\nLeader: %s\n\n",
 		name(id), s.number(id), strings.ToLower(p.role()), p.state.Term, leader)
 	fmt.Fprintf(b, "Election timer: 1000\nLog: [2, %d]\nEntries not yet committed: %d\nEntries not yet applied: %d\nServers:\n", last+1, last-p.state.Commit, last-p.state.Applied)
-	for _, peer := range s.ids {
+	for _, peer := range s.votersOf(id) {
 		fmt.Fprintf(b, "    %s (%[1]s at tcp:node%d:6643)", name(peer), s.number(peer))
 		if peer == id {
 			b.WriteString(" (self)")
@@ -129,11 +139,11 @@ func ovnStatus(b *strings.Builder, s *moment, id uint64) {
 
 func rabbitStatus(b *strings.Builder, s *moment, id uint64) {
 	fmt.Fprintf(b, "Status of quorum queue orders on node rabbit@node%d ...\n┌──┬──┬──┬──┬──┬──┐\n│ Node Name │ Raft State │ Last Log Index │ Last Applied │ Commit Index │ Term │\n", s.number(id))
-	for i, peer := range s.ids {
+	for _, peer := range s.votersOf(id) {
 		if p := s.nodes[peer]; p != nil {
-			fmt.Fprintf(b, "│ rabbit@node%d │ %s │ %d │ %d │ %d │ %d │\n", i+1, strings.ToLower(p.role()), p.last, p.state.Applied, p.state.Commit, p.state.Term)
+			fmt.Fprintf(b, "│ rabbit@node%d │ %s │ %d │ %d │ %d │ %d │\n", s.number(peer), strings.ToLower(p.role()), p.last, p.state.Applied, p.state.Commit, p.state.Term)
 		} else {
-			fmt.Fprintf(b, "│ rabbit@node%d │ {nodedown,'rabbit@node%[1]d'} │ │ │ │ │\n", i+1)
+			fmt.Fprintf(b, "│ rabbit@node%d │ {nodedown,'rabbit@node%[1]d'} │ │ │ │ │\n", s.number(peer))
 		}
 	}
 	b.WriteString("└──┴──┴──┴──┴──┴──┘\n")
