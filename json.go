@@ -1,6 +1,7 @@
 package raftdiag
 
 import (
+	"cmp"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -384,7 +385,7 @@ func (e *Event) UnmarshalJSON(data []byte) error {
 		case "time":
 			var t time.Time
 			if err = json.Unmarshal(raw, &t); err == nil {
-				e.Time = Stamp(t.UnixNano())
+				e.Time = cmp.Or(Stamp(t.UnixNano()), 1) // a simulated clock may start at the epoch, which would be NoStamp
 			}
 		case "node":
 			if err = readID(raw, &e.Node); e.Node == 0 {

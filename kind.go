@@ -48,6 +48,9 @@ const (
 	StatusSeen
 	Injected
 	Untraced
+	SnapshotFailed
+	SnapshotRestoring
+	SnapshotReported
 	numKinds
 )
 
@@ -123,6 +126,11 @@ var kindTable = [numKinds]KindInfo{
 		HasStatus | HasRole | HasTerm | HasLogTerm | HasIndex | HasCommit | HasApplied | HasLast | HasFirst | HasText,
 		"the output of a status command: the state of a group as one node reported it. " +
 			"It is valid for that moment only; log_term is the term of the entry at index"},
+	SnapshotFailed: {SnapshotFailed, "snapshot_failed", HasText, "a snapshot could not be taken, stored or opened; text is the reason"},
+	SnapshotRestoring: {SnapshotRestoring, "snapshot_restoring", HasIndex,
+		"a stored snapshot is passed to the state machine; applied or apply_failed follows"},
+	SnapshotReported: {SnapshotReported, "snapshot_reported", HasPeer | HasReject,
+		"the application told Raft that the snapshot transfer to peer has ended; with reject, that it failed"},
 	Injected: {Injected, "injected", HasText, "a test injected or healed a fault on this node; text is disconnected, connected or crashed"},
 	Untraced: {Untraced, "untraced", HasText,
 		"the tracer's self-check failed; text is the word of covers that the whole trace is unreliable about"},

@@ -149,6 +149,9 @@ type Group struct {
 	// The advice is then about its code.
 	IsInstrumented bool `json:"instrumented,omitempty"`
 
+	// Library is the Raft library of an instrumented program, if its trace or its log shows one. The advice uses its terms.
+	Library System `json:"library,omitempty"`
+
 	// TestRun is the run of a Go test that wrote these logs; zero for other logs.
 	TestRun TestRun `json:"test_run,omitzero"`
 
@@ -229,6 +232,9 @@ type Violation struct {
 
 	// SelfReported says that the program's own check found it, so it does not depend on how lines were attributed.
 	SelfReported bool `json:"self_reported,omitempty"`
+
+	// Mistake is as in [Episode].
+	Mistake string `json:"mistake,omitempty"`
 }
 
 // A Cause is what lies beneath a failure point, by a name of the catalogue.
@@ -329,6 +335,10 @@ type Episode struct {
 
 	// IsTentative says that the entry is not committed where the logs end, and has not been shown to wait for too long.
 	IsTentative bool `json:"tentative,omitempty"`
+
+	// Mistake identifies what a program on a Raft library did wrong, more narrowly than the cause does: snapshot-not-restored,
+	// joiner-bootstraps. If it is set, Summary is the answer's headline and Remedy its next step.
+	Mistake string `json:"mistake,omitempty"`
 
 	// ToDecide is what would name the failure point; nil if it is confirmed, or if
 	// the episode cost nothing.

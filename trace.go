@@ -9,13 +9,14 @@ import (
 )
 
 // An EventTrace is what a tracer inside the program adds to an event. Zero values are absent.
-// Events share their Site and Tracer, so copy these before changing them.
+// Events share their Site, Tracer and Names, so copy these before changing them.
 type EventTrace struct {
 	Seq     uint64    // counts the events of one incarnation of a node, from 1 at its boot
 	Request uint64    // the same on a request and its response, at both ends; unique per requester
 	Hash    uint64    // of the command that is proposed or applied
 	Site    *Location // the code that acted
 	Tracer  *Tracer   // of Booted
+	Names *[]string // the nodes whose IDs in this event are hashes; see [HashName]
 }
 
 // A Tracer describes what wrote the trace of a node.
@@ -53,6 +54,9 @@ func (t *EventTrace) appendJSON(b []byte) []byte {
 	}
 	if t.Site != nil {
 		b = appendSite(append(b, ','), t.Site)
+	}
+	if t.Names != nil {
+		b = appendStrings(append(b, `,"names":`...), *t.Names)
 	}
 	if t.Tracer != nil {
 		b = appendTracer(b, t.Tracer)
@@ -122,6 +126,9 @@ func readTrace(kind Kind, m jsonObject) EventTrace {
 		if hash, err := strconv.ParseUint(hex, 16, 64); err == nil {
 			t.Hash = hash
 		}
+	}
+	if names := valueOrZero[[]string](m["names"]); len(names) > 0 {
+		t.Names = &names
 	}
 	if kind == Booted {
 		t.Tracer = readTracer(m)

@@ -68,6 +68,7 @@ type Transcript struct {
 	Clocks    []ClockRow     `json:"clocks"`
 	Notes     []string       `json:"notes"`
 	Entry     *EntryPath     `json:"entry,omitempty"` // set if one index was asked for
+	Names     NodeNames      `json:"names,omitempty"` // of the nodes whose IDs are strings
 }
 
 // An EntryPath is how far the entry at one index got on each node. If a leader replaced

@@ -21,6 +21,7 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses"
 	"github.com/raftdiag/raftdiag/internal/logpath"
 	"github.com/raftdiag/raftdiag/internal/phrase"
+	"github.com/raftdiag/raftdiag/internal/reword"
 	"github.com/raftdiag/raftdiag/parser"
 	"github.com/raftdiag/raftdiag/report"
 	"github.com/raftdiag/raftdiag/timeline"
@@ -155,20 +156,22 @@ func (l *Logs) Judge(o Options) *raftdiag.Report {
 
 // judging are the options of package hypotheses.
 func (l *Logs) judging(o Options) hypotheses.Options {
+	libraries := findLibraries(l.Inputs)
 	return hypotheses.Options{
-		Patience: o.Patience,
-		Complete: o.Complete,
-		Test:     o.Test,
-		Text:     l.Text,
-		Groups:   o.Groups,
-		Workers:  o.Workers,
-		System:   l.System(),
-		SystemOf: l.SystemOf,
-		Packs:    o.Formats.Packs(),
-		Alarms:   l.Alarms(),
-		ByWords:  l.ByWords,
-		Unread:   unread(l.Result),
-		Errors:   l.listUnknownErrors(l.Inputs, o.Formats),
+		Patience:  o.Patience,
+		Complete:  o.Complete,
+		Test:      o.Test,
+		Text:      l.Text,
+		Groups:    o.Groups,
+		Workers:   o.Workers,
+		System:    l.System(),
+		SystemOf:  l.SystemOf,
+		LibraryOf: func(source string) raftdiag.System { return libraries[source] },
+		Packs:     o.Formats.Packs(),
+		Alarms:    l.Alarms(),
+		ByWords:   l.ByWords,
+		Unread:    unread(l.Result),
+		Errors:    l.listUnknownErrors(l.Inputs, o.Formats),
 	}
 }
 
@@ -177,6 +180,14 @@ func (l *Logs) named(r *raftdiag.Report) *raftdiag.Report {
 	r.Inputs = append(append(r.Inputs, l.Inputs...), l.PassedOver...)
 	nameWriters(r)
 	r.Notes = append(r.Notes, l.Notes...)
+	if names := l.Timelines.Names; len(names) > 0 {
+		reword.All(r, names.Replace)
+	}
+	if slices.ContainsFunc(l.Inputs, func(in raftdiag.Input) bool {
+		return in.Format == "events" && phrase.ParseTime(in.First).Year() == 1970
+	}) {
+		r.Notes = append(r.Notes, "these logs use simulated time; a tick count is shown as milliseconds")
+	}
 	l.removeZones(r)
 	for i := range r.Groups {
 		g := &r.Groups[i]

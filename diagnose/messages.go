@@ -34,7 +34,9 @@ func (l *Logs) Messages(r *raftdiag.Report) {
 		}
 		t := lives[len(lives)-1]
 		for p := range window(t.Passages(t.Around(begins, rowsAround)), begins) {
-			g.Messages = append(g.Messages, row(&p))
+			m := row(&p)
+			m.From, m.To = t.Names.Replace(m.From), t.Names.Replace(m.To)
+			g.Messages = append(g.Messages, m)
 		}
 	})
 }

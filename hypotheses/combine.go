@@ -32,7 +32,7 @@ func newEpisode(r *check.Result) raftdiag.Episode {
 	e := raftdiag.Episode{
 		Start: r.From.Time, StartAt: r.From.Line, End: r.To.Time, EndAt: r.To.Line, Leader: r.Leader, Term: r.Term, Index: r.Index,
 		Impact: r.State.Impact(), Summary: r.Says, Remedy: r.Remedy, ToDecide: r.ToDecide, Served: r.Served, Assumes: r.Assumes,
-		MemberPoint: r.MemberPoint, IsTentative: r.IsTentative,
+		MemberPoint: r.MemberPoint, IsTentative: r.IsTentative, Mistake: r.Mistake,
 		Suspects: orEmpty(r.Suspects), Causes: orEmpty(r.Causes), Followers: orEmpty(r.Followers),
 		Hypotheses: make([]raftdiag.Finding, len(catalogue.Points)),
 	}

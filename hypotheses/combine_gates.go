@@ -88,6 +88,11 @@ var gateSteps = []gateStep{
 	run(gates.Death, unlessNodeIsNamed),
 	byNode(run(gates.AppliedAgain), run(gates.OscillatingNext), run(gates.RejectBelowMatch)),
 	run(gates.TooLittleRead),
+	{edit: joinStalls},
+	run(gates.FailedSnapshot, explainByMistake),
+	run(gates.StuckSnapshot, explainByMistake),
+	run(gates.MisaddedMember, explainByMistake),
+	run(gates.ExtraBootstrap, unlessHarmless, explainByMistake),
 	{edit: dropInjectedFaults},
 	{edit: noteLaterCommits},
 }

@@ -33,12 +33,15 @@ type Options struct {
 	Unread   []Unread                 // logs of which too little was understood to call anything healthy
 	Errors   []UnknownError           // the last unrecognised error of each log, the most telling first
 	Alarms   []raftdiag.Alarm         // lines that look alarming; the report names those that are harmless
+
+	// LibraryOf returns the Raft library whose own lines an input has beside its trace. It may be nil.
+	LibraryOf func(source string) raftdiag.System
 }
 
 // forChecks returns the options that the judges need.
 func (o Options) forChecks() check.Options {
 	return check.Options{Patience: o.Patience, Complete: o.Complete, Test: o.Test.Outcome, Text: o.Text, Groups: o.Groups,
-		System: o.System, SystemOf: o.SystemOf, Packs: o.Packs, ByWords: o.ByWords, Failure: o.Test.Failure}
+		System: o.System, SystemOf: o.SystemOf, Packs: o.Packs, ByWords: o.ByWords, Failure: o.Test.Failure, LibraryOf: o.LibraryOf}
 }
 
 // Judge weighs every group and sums up. It leaves the report's inputs and notes
@@ -74,6 +77,7 @@ func Alone(t *timeline.Timelines, o Options, atLeast int) []raftdiag.Group {
 			return
 		}
 		t.Visit(names[i], func(lives []*timeline.Timeline) { groups[i] = judgeMessages(lives, o.forChecks()) })
+		nameNodes(&groups[i], t.Names)
 		if alone && i > 0 {
 			shortenHealthy(&groups[i])
 		}

@@ -66,6 +66,8 @@ func (s *script) line(t *testing.T, line string) {
 				list = strings.Split(value, ",")
 			}
 			obj["config"] = map[string]any{"voters": list}
+		case key == "learners": // after voters
+			obj["config"].(map[string]any)[key] = strings.Split(value, ",")
 		case value == "true" || value == "false":
 			obj[key] = value == "true"
 		default:
@@ -115,6 +117,9 @@ func brief(r *raftdiag.Report) string {
 			fmt.Fprintf(&b, "episode %s, %s%s: %s\n", point, e.Impact, over, e.Summary)
 			if e.MemberPoint != "" {
 				fmt.Fprintf(&b, "  for these members: %s\n", e.MemberPoint)
+			}
+			if e.Mistake != "" {
+				fmt.Fprintf(&b, "  mistake %s\n", e.Mistake)
 			}
 			if e.Assumes != "" {
 				fmt.Fprintf(&b, "  assumes %s\n", e.Assumes)

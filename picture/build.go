@@ -157,7 +157,7 @@ func (b *builder) order() {
 	for i, n := range b.names {
 		for w, of := range alias {
 			if of == n {
-				b.lane[w] = i
+				b.lane[w], b.lane[raftdiag.HashName(w).String()] = i, i
 			}
 		}
 	}

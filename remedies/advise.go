@@ -46,6 +46,9 @@ func (a Advisor) Advise(r *raftdiag.Report, system func(source string) raftdiag.
 		if answer.IsProduct(whole) && !g.IsInstrumented {
 			a.adviseOperator(g, whole)
 		}
+		if g.IsInstrumented {
+			adviseAuthor(g)
+		}
 		if g.Answer != nil {
 			a.addSteps(g, whole)
 		}
@@ -77,6 +80,9 @@ func addCodeRemedies(e *raftdiag.Episode) {
 	for i := range e.Causes[:min(len(e.Causes), mostCauses)] {
 		c := &e.Causes[i]
 		step := cmp.Or(answer.CodeStep(c.Name, point), c.Remedy)
+		if i == 0 && e.Mistake != "" {
+			step = e.Remedy
+		}
 		if e.Remedy == c.Remedy {
 			e.Remedy = step
 		}

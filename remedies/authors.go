@@ -1,11 +1,13 @@
 package remedies
 
 import (
+	"cmp"
 	"regexp"
 	"slices"
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/answer"
+	"github.com/raftdiag/raftdiag/internal/reword"
 )
 
 // The author of a program needs to know which part of the code to read, not how to repair a server. This file has
@@ -74,3 +76,13 @@ func askForMessages(system raftdiag.System) string {
 // askForEvents is the advice for a test whose debug prints decide nothing. Its output already covers every node.
 const askForEvents = "These debug prints were parsed heuristically. To see where a write stops, " +
 	"log each message and entry in raftdiag's event format (see raftdiag explain logging go)."
+
+// adviseAuthor points at the code for each impossible state, and puts all advice into the terms of the program's library.
+func adviseAuthor(g *raftdiag.Group) {
+	for i := range g.Violations {
+		if v := &g.Violations[i]; v.Mistake == "" {
+			v.Remedy = cmp.Or(answer.CodeStep(v.Name, ""), v.Remedy)
+		}
+	}
+	reword.ForLibrary(g, g.Library)
+}

@@ -19,6 +19,9 @@ type Options struct {
 	ASCII   bool   // for terminals that do not take UTF-8
 	Version string // of the program, for the last line; may be empty
 
+	// Names are shown in the place of hashed node IDs in transcripts. It may be nil.
+	Names *raftdiag.NodeNames
+
 	// Command is how the report was made, "raftdiag analyze": Brief ends with
 	// how to see the rest. Without it and without Arguments, it does not.
 	Command string
@@ -135,6 +138,7 @@ type page struct {
 	dir     string                    // that all inputs are in, if it is long: positions go without it
 	styles  *[numTones]lipgloss.Style // nil without colour
 	links   Linker
+	names   raftdiag.NodeNames
 }
 
 func newPage(o Options) *page {
@@ -143,6 +147,9 @@ func newPage(o Options) *page {
 		w = 100
 	}
 	p := &page{width: min(max(w, minWidth), maxWidth), ascii: o.ASCII, links: o.Links}
+	if o.Names != nil {
+		p.names = *o.Names
+	}
 	p.measure = min(p.width, maxMeasure)
 	if !o.Color {
 		return p
@@ -170,7 +177,7 @@ var asciiGlyphs = strings.NewReplacer(
 
 // displayText converts text to what this page can display.
 func (p *page) displayText(text string) string {
-	text = Safe(text)
+	text = Safe(p.names.Replace(text))
 	if !p.ascii {
 		return strings.ReplaceAll(text, "\u00A0", " ")
 	}

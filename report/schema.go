@@ -147,6 +147,7 @@ func traceSchema() (props object) {
 		{"guards", "array of strings: the functions that the condition around at calls"},
 		{"tracer", "string, in boot: rafttrace, overlay, etcdtrace or hashicorptrace"},
 		{"covers", "array of strings, in boot: which of term, vote, log, commit, apply, persist, propose, role, messages and faults are traced completely"},
+		{"names", "array of strings: the nodes whose IDs in this event are the 32-bit FNV-1a hashes of these names"},
 		{"sites", "object, in boot: for each part of Raft, such as vote or commit, the at and func of its handler or loop"},
 	} {
 		props = append(props, member{key.key, object{{"description", key.value}}})
@@ -514,6 +515,7 @@ var docs = map[string]string{
 	"Violation.evidence":      "the lines that show it",
 	"Violation.unsafe":        "whether it breaks a safety property of Raft",
 	"Violation.remedy":        "what to do now",
+	"Violation.mistake": "as in an episode",
 	"Violation.self_reported": "the program's own check found it; absent otherwise",
 	"Violation.rule":          "the rule of the Raft paper that code with this finding breaks; absent for other findings",
 	"Violation.title":         "what the name means",
@@ -583,6 +585,7 @@ var docs = map[string]string{
 	"Episode.ongoing":       "whether it is still in progress when the logs end",
 	"Episode.member_point":  "the hypothesis that holds for single members, where a quorum commits without them; failure_point is then null",
 	"Episode.assumes":       "what the program must log for the episode to hold, where it rests on a kind of line that the logs never show; absent if the lines prove it",
+	"Episode.mistake": "what a program on a Raft library did wrong, such as snapshot-not-restored; absent if only the cause is known",
 	"Episode.tentative":     "set if its entry is not committed where the logs end, and has not been shown to wait for too long",
 	"Episode.served":        "a line that shows a commit or a served write after the episode began, if it blocked no write; null if there is none, in which case it is unknown whether writes continued",
 	"Episode.remedies":      "ways to repair its causes in that system, the safest first",
@@ -623,6 +626,7 @@ var docs = map[string]string{
 	"RemedyStep.read_only": "whether the command changes nothing",
 	"RemedyStep.destroys":  "what this step destroys; empty if nothing",
 
+	"Group.library": "the Raft library of an instrumented program; absent if unknown",
 	"Group.instrumented": "the program logs Raft messages or proposals, and the advice is about its code; absent otherwise",
 	"Group.test_run":     "the run of a Go test that wrote these logs; absent for other logs",
 	"TestRun":            "one run of a Go test",

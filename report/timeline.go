@@ -318,14 +318,14 @@ func (p *page) writeProposal(x *raftdiag.ProposalPath, day *string) {
 	p.wrap([]span{styled(normal, "    ")}, head...)
 	names := len("leader")
 	for _, peer := range x.Peers {
-		names = max(names, len("node "+peer.Node.String()))
+		names = max(names, len(p.displayText("node "+peer.Node.String())))
 	}
 	names = min(names, p.width/3)
 	if len(x.Steps) > 0 {
 		p.writeSteps("leader", names, x.Steps)
 	}
 	for _, peer := range x.Peers {
-		p.writeSteps("node "+peer.Node.String(), names, peer.Steps)
+		p.writeSteps(p.displayText("node "+peer.Node.String()), names, peer.Steps)
 	}
 }
 

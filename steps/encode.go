@@ -265,7 +265,7 @@ func (w *encoder) trace(t raftdiag.EventTrace) {
 	w.number(t.Seq)
 	w.number(t.Request)
 	w.number(t.Hash)
-	shared := raftdiag.Event{Kind: raftdiag.Booted, Trace: raftdiag.EventTrace{Site: t.Site, Tracer: t.Tracer}}
+	shared := raftdiag.Event{Kind: raftdiag.Booted, Trace: raftdiag.EventTrace{Site: t.Site, Tracer: t.Tracer, Names: t.Names}}
 	w.text(string(shared.AppendJSON(nil)))
 }
 

@@ -718,18 +718,7 @@ func (ten *Tenure) Behind(n raftdiag.NodeID, p Patience) (Stall, bool) {
 	if !ok {
 		return Stall{}, false
 	}
-	var match raftdiag.Index
-	known := false
-	if k := lastIndexBefore(l.progressRows(n), ten.End); k >= 0 && int(l.progressRows(n)[k]) >= ten.Begin {
-		if r := l.rec(int(l.progressRows(n)[k])); r.has(raftdiag.HasMatch) {
-			match, known = raftdiag.Index(r.a), true
-		}
-	}
-	for _, i := range placesBetween(l.receives.placesOf(Channel{n, ten.Leader, raftdiag.MsgAppResp}), ten.Begin, ten.End) {
-		if r := l.rec(int(i)); !r.isReject() && r.has(raftdiag.HasIndex) && (!r.has(raftdiag.HasTerm) || raftdiag.Term(r.a>>32) == ten.Term) {
-			match, known = max(match, raftdiag.Index(r.b)), true
-		}
-	}
+	match, known := ten.Match(n)
 	if !known && len(l.sends.placesOf(Channel{ten.Leader, n, raftdiag.MsgApp})) == 0 && len(l.failures[n]) == 0 || match >= commit {
 		return Stall{}, false
 	}
@@ -752,4 +741,20 @@ func (ten *Tenure) Behind(n raftdiag.NodeID, p Patience) (Stall, bool) {
 	s := Stall{Tenure: ten, Index: match + 1, Last: commit, From: from, To: ten.End, Open: true, Commit: match}
 	s.Rounds = l.Rounds(from, ten.End)
 	return s, l.Passed(p, 1, from, ten.End) && !l.isBurst(from, ten.End)
+}
+
+// Match returns the highest index that a peer has acknowledged in the tenure.
+func (ten *Tenure) Match(n raftdiag.NodeID) (match raftdiag.Index, known bool) {
+	l := ten.Lane
+	if k := lastIndexBefore(l.progressRows(n), ten.End); k >= 0 && int(l.progressRows(n)[k]) >= ten.Begin {
+		if r := l.rec(int(l.progressRows(n)[k])); r.has(raftdiag.HasMatch) {
+			match, known = raftdiag.Index(r.a), true
+		}
+	}
+	for _, i := range placesBetween(l.receives.placesOf(Channel{n, ten.Leader, raftdiag.MsgAppResp}), ten.Begin, ten.End) {
+		if r := l.rec(int(i)); !r.isReject() && r.has(raftdiag.HasIndex) && (!r.has(raftdiag.HasTerm) || raftdiag.Term(r.a>>32) == ten.Term) {
+			match, known = max(match, raftdiag.Index(r.b)), true
+		}
+	}
+	return match, known
 }

@@ -164,6 +164,9 @@ func (t *Timeline) responseWasSent(l *Lane, i, end int) bool {
 	if t.isReceived(l, i) {
 		return true
 	}
+	if l.IsRaftlog() && l.kinds[raftdiag.HardStateSaved] == 0 {
+		return false // with asynchronous storage writes the loop continues while responses wait for the disk
+	}
 	loop := l.kinds[raftdiag.Ready]+l.kinds[raftdiag.State] > 0
 	for k := i + 1; k < end; k++ {
 		switch kind := l.rec(k).kind; {
@@ -179,6 +182,12 @@ func (t *Timeline) responseWasSent(l *Lane, i, end int) bool {
 // HasLeft reports whether a response left its node before the process ended.
 func (t *Timeline) HasLeft(p Proof) bool {
 	return t.responseWasSent(p.Lane, p.I, p.Lane.Incarnations[p.Lane.incarnationAt(p.I)].End)
+}
+
+// IsLostInCrash reports whether a Ready loop created a response, and its node restarted before anything shows that it was sent.
+func (t *Timeline) IsLostInCrash(p Proof) bool {
+	l := p.Lane
+	return l.kinds[raftdiag.Ready] > 0 && l.incarnationAt(p.I) < len(l.Incarnations)-1 && !t.HasLeft(p)
 }
 
 // isReceived reports whether the receiver's log shows the message that a lane sends at place i.

@@ -90,7 +90,7 @@ func (l *Lane) Coverage(d Direction, mt raftdiag.MessageType, p Patience) Covera
 	switch isRaftlog, others := l.IsRaftlog(), l.group.types[d]; {
 	case l.Prints(d, mt) > 0:
 		return Logged
-	case l.omitsType(d, mt):
+	case l.omitsType(d, mt), l.hasInvalidLines():
 		return NotLogged
 	case isRaftlog && l.messageTypes(d) != 0:
 		return Logged
@@ -104,10 +104,17 @@ func (l *Lane) Coverage(d Direction, mt raftdiag.MessageType, p Patience) Covera
 	return NotLogged
 }
 
+// hasInvalidLines reports whether more of the node's lines are unreadable than cuts explain. Any type of message may be among them.
+func (l *Lane) hasInvalidLines() bool { return int(l.kinds[raftdiag.Garbled]) > len(l.Incarnations)+1 }
+
 // omitsType reports whether other lines show that the node sent or received messages of a type
 // that its lane never logs.
 func (l *Lane) omitsType(d Direction, mt raftdiag.MessageType) bool {
 	if d == Out && l.group.delivered.has(mt) {
+		return true
+	}
+	hasSent := l.group.delivered != 0 || l.messageTypes(In)&responseTypes != 0
+	if d == Out && hasSent && l.kinds[raftdiag.Sent] == 0 {
 		return true
 	}
 	if response, isRequest := responseTo[mt]; d == In && isRequest && l.Prints(Out, response) > 0 {

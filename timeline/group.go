@@ -15,6 +15,8 @@ type Timelines struct {
 	groups map[string]map[raftdiag.NodeID]*nodeRows
 	common map[raftdiag.NodeID][]segment // lines that name no group
 	names  []string
+	// Names has the nodes whose IDs are strings.
+	Names raftdiag.NodeNames
 	// Unattributed counts, by source, the events whose node is not known.
 	Unattributed map[string]int64
 	// Mixed says that the lines of processes which never say who they are cannot be told
@@ -46,7 +48,7 @@ type nodeRows struct {
 func (s *Store) Finish(node func(source, writer, group string) raftdiag.NodeID) *Timelines {
 	t := &Timelines{
 		store: s, groups: map[string]map[raftdiag.NodeID]*nodeRows{}, common: map[raftdiag.NodeID][]segment{},
-		Unattributed: map[string]int64{}, Dropped: s.dropped,
+		Unattributed: map[string]int64{}, Dropped: s.dropped, Names: s.collectNames(),
 	}
 	s.parts.finish(s.feeds)
 	s.twins = s.wide.contentIDs()
@@ -105,6 +107,7 @@ func (s *Store) Finish(node func(source, writer, group string) raftdiag.NodeID) 
 	if s.apart.ungroupedIsRemote() {
 		delete(t.groups, "")
 	}
+	t.splitClusters()
 	t.names = slices.Sorted(maps.Keys(t.groups))
 	if s.apart.countGroups(t.names, node) > manyGroups {
 		for _, segments := range t.common {
@@ -225,8 +228,9 @@ type Timeline struct {
 	Group string
 	Life  int // counted from 0
 	Lives int
-	Lanes []*Lane           // by node
-	Nodes []raftdiag.NodeID // all nodes that appear, with or without a lane
+	Lanes []*Lane            // by node
+	Nodes []raftdiag.NodeID  // all nodes that appear, with or without a lane
+	Names raftdiag.NodeNames // as in Timelines
 
 	tenures []*Tenure
 	claimed sync.Once // claims are there
@@ -316,6 +320,9 @@ func (t *Timelines) buildGroup(group string, from *columnPool) []*Timeline {
 	}
 	slices.SortFunc(lanes, func(a, b *Lane) int { return cmp.Compare(a.Node, b.Node) })
 	out := splitAtBootstraps(group, lanes)
+	for _, tl := range out {
+		tl.Names = t.Names
+	}
 	if from == nil {
 		for _, tl := range out {
 			for _, l := range tl.Lanes {

@@ -224,3 +224,30 @@ func (l *Lane) Turn(i int) int {
 	}
 	return i
 }
+
+// Tracer returns the name of the tracer that wrote the lane, or the empty string.
+func (l *Lane) Tracer() string {
+	boots := l.byKind[raftdiag.Booted]
+	for _, i := range boots[:min(len(boots), blockRows)] { // a library may log its own start first
+		if tracer := l.Event(int(i)).Trace.Tracer; tracer != nil {
+			return tracer.Name
+		}
+	}
+	return ""
+}
+
+// End is the lane's last event.
+func (l *Lane) End() Proof { return Proof{l, l.hi - 1} }
+
+// Time is the time of the event, or of the nearest one that has a time.
+func (p Proof) Time() raftdiag.Stamp { return p.Lane.StampNear(p.I) }
+
+// Next returns the first later event of a kind for which fits is true, or no proof. A nil fits accepts any.
+func (p Proof) Next(k raftdiag.Kind, fits func(raftdiag.Event) bool) Proof {
+	for _, i := range p.Lane.placesOf(k, p.I+1, p.Lane.hi) {
+		if fits == nil || fits(p.Lane.Event(int(i))) {
+			return Proof{p.Lane, int(i)}
+		}
+	}
+	return Proof{}
+}

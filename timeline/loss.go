@@ -119,7 +119,7 @@ func (t *Timeline) Chance(l *Lane, lo, hi int) int {
 	}
 	x := t.lossesOf(l)
 	if len(x.gaps) == 0 {
-		return 1
+		return 1 + l.Count(raftdiag.Garbled, lo, hi)
 	}
 	if x.overlapsHole(lo, hi) {
 		return math.MaxInt

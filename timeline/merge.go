@@ -382,6 +382,9 @@ func (s *Store) dedupe(col *column) (forwards int) {
 	for i := 0; i < col.n && i < manyBounds && g.tick > 1; i++ {
 		g.add(col.at(i).time)
 	}
+	if col.n > 4*blockRows && col.at(0).time != 0 && col.at(0).time == col.lastStamp() {
+		g.tick = int64(time.Second) // a simulated clock that stands still tells no message from its repeat
+	}
 	if col.n < manyBounds {
 		col.tick = g.tick // a repeat that is dropped has the stamp of another row
 	}

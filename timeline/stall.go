@@ -229,6 +229,7 @@ func (ten *Tenure) evaluateStall(p Patience, usual, from, to int, commit, last r
 	case open && p.Complete && ten.End == l.hi:
 		return s, true
 	case s.Rounds >= need && open && l.isBurst(from, to):
+	case open && countBetween(l.rounds[beatRound], from, to) < need && l.isStillCommitting(p, from, to):
 	case s.Rounds >= need:
 		return s, l.saysCommit(from, to, need, commit)
 	case s.Rounds == 0:
@@ -242,6 +243,17 @@ func (ten *Tenure) evaluateStall(p Patience, usual, from, to int, commit, last r
 		return s, wait >= clock && l.saysCommit(from, to, 0, commit)
 	}
 	return s, false
+}
+
+// isStillCommitting reports whether the commit index rose after place i, and within the patience before place j.
+// Under load, an entry waits behind earlier ones for many Readys.
+func (l *Lane) isStillCommitting(p Patience, i, j int) bool {
+	rises := stepsBetween(l.commits, i, j)
+	if len(rises) == 0 {
+		return false
+	}
+	last := int(rises[len(rises)-1].At)
+	return l.Waits(last, j) < p.Rounds && l.elapsed(last, j) < p.Clock
 }
 
 // isBurst reports whether the rounds between two places passed within one heartbeat interval.

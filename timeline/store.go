@@ -94,6 +94,8 @@ type sourceFeed struct {
 	lastNodeN [8]uint16
 	speech    *speakerSet // shared by the pieces of a rotated log
 	answers   []*raftdiag.Event
+	nodeNames map[string]bool                       // see noteNames
+	members   map[raftdiag.NodeID][]raftdiag.NodeID // see noteMembers
 
 	extensions []byte
 	sites      map[*raftdiag.Location]uint64
@@ -244,6 +246,12 @@ func (f *sourceFeed) add(e *raftdiag.Event) {
 		if e.Kind == raftdiag.SymptomSeen {
 			return
 		}
+	}
+	if e.Trace.Names != nil {
+		f.noteNames(*e.Trace.Names)
+	}
+	if e.Config != nil {
+		f.noteMembers(e)
 	}
 	r := &f.row
 	if !f.pack(r, e) || needsExtension(e) && !f.extend(r, e) {

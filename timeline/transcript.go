@@ -31,7 +31,7 @@ func (t *Timeline) Transcript(f Filter) raftdiag.Transcript {
 	if f.Limit <= 0 {
 		f.Limit = defaultLimit
 	}
-	out := raftdiag.Transcript{Group: t.Group, Passages: []raftdiag.Passage{}, Proposals: []raftdiag.ProposalPath{},
+	out := raftdiag.Transcript{Group: t.Group, Names: t.Names, Passages: []raftdiag.Passage{}, Proposals: []raftdiag.ProposalPath{},
 		Clocks: []raftdiag.ClockRow{}, Notes: []string{}}
 	note := func(format string, args ...any) { out.Notes = append(out.Notes, fmt.Sprintf(format, args...)) }
 	clocks, ticks := t.clocksAndResolutions()

@@ -46,6 +46,9 @@ func (t *Timeline) Unapplied(l *Lane, p Patience) (a ApplyStall, ok bool) {
 	if !l.Passed(p, healedFactor, at, l.hi) && !(p.Whole && l.Passed(p, 1, at, l.hi)) || l.atOnce(at, l.hi) {
 		return a, false
 	}
+	if applied, _ := l.AppliedAt(l.hi); isLogged && len(due) == 1 && applied >= a.Commit {
+		return a, false // Raft counts the entry as applied, and one missing line does not refute that
+	}
 	appliedElsewhere := slices.ContainsFunc(t.Lanes, func(o *Lane) bool {
 		return o.kinds[raftdiag.Applied] > 0 && len(o.machine) > 0 && o.machine[len(o.machine)-1].Value >= a.Commit
 	})

@@ -36,6 +36,8 @@ type walker struct {
 		term uint64
 		vote uint16
 	}
+	instantBeats int // heartbeats in a row between which no time passed; see isNewBeat
+
 	*scratch
 }
 
@@ -277,7 +279,7 @@ func (w *walker) visitSend(i int, r *record, c *channelScan) {
 			if r.has(raftdiag.HasIndex | raftdiag.HasEntries) {
 				w.noteLastIndex(i, raftdiag.Index(r.b)+raftdiag.Index(uint32(r.d)))
 				w.noteResend(i, r, c)
-				if w.isEmptyBeat(Out, r, c) && w.isNewMoment(w.beatAt, i) {
+				if w.isEmptyBeat(Out, r, c) && w.isNewBeat(w.beatAt, i) {
 					w.noteHeartbeat(i, c.To)
 				}
 			}
@@ -339,10 +341,36 @@ func (w *walker) isEmptyBeat(d Direction, r *record, c *channelScan) bool {
 	return !isNews && r.has(raftdiag.HasEntries) && uint32(r.d) == 0 && w.l.printed[d][raftdiag.MsgHeartbeat]+w.l.kinds[raftdiag.Ready] == 0
 }
 
+// isNewBeat reports whether an empty append at place i is a later heartbeat than the one at place from.
+// A simulator that never sleeps has no time between them, and waits for no election timeout either.
+func (w *walker) isNewBeat(from, i int) bool {
+	const simulated = 16 // heartbeats, more than a burst of resends has
+	switch {
+	case w.instantBeats >= simulated:
+		return true
+	case w.isNewMoment(from, i):
+		w.instantBeats = 0
+		return true
+	}
+	if sent := w.l.byKind[raftdiag.Sent]; len(sent) > 0 && w.l.rec(w.l.lo).kind == raftdiag.Booted {
+		first := w.l.rec(int(sent[0]))
+		isElection := first.mtype == raftdiag.MsgVote || first.mtype == raftdiag.MsgVoteResp
+		if isElection && first.time-w.l.rec(w.l.lo).time < moment {
+			w.instantBeats++
+		}
+	}
+	return false
+}
+
+// moment is the least time between two heartbeats of a real clock, in nanoseconds.
+const moment = int64(10 * time.Millisecond)
+
 // isNewMoment reports whether time went by between two places of one incarnation.
 func (w *walker) isNewMoment(from, i int) bool {
-	const moment = int64(10e6)
 	a, b := w.l.rec(max(from, w.begin)).time, w.l.rec(i).time
+	if isTickCount := 0 < a && a < int64(365*24*time.Hour); isTickCount {
+		return b-a >= int64(time.Millisecond)
+	}
 	return a != 0 && b-a >= moment
 }
 
@@ -402,7 +430,7 @@ func (w *walker) visitReceive(i int, r *record, c *channelScan) {
 		case raftdiag.MsgApp:
 			if now := (resend{r.b, uint64(uint32(r.d))}); c.known && c.newest == now && now.entries > 0 {
 				w.noteRound(heardRound, i)
-			} else if w.isEmptyBeat(In, r, c) && w.isNewMoment(w.heardAt, i) {
+			} else if w.isEmptyBeat(In, r, c) && w.isNewBeat(w.heardAt, i) {
 				w.noteRound(heardRound, i)
 				w.heardAt = i
 			} else {

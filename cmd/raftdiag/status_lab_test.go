@@ -72,7 +72,8 @@ func TestStatusDecides(t *testing.T) {
 				}
 			}
 			for point := range is {
-				if !was[point] && !slices.Contains(points, point) {
+				isResult := point == "no-leader" && !run.Led(first) && !run.Led(last) // as above
+				if !was[point] && !slices.Contains(points, point) && !isResult {
 					wrong++
 					t.Errorf("%s: two outputs confirm %s: %s", p, point, sketch(after))
 				}

@@ -56,9 +56,13 @@ type judgedRun struct {
 
 func (r judgedRun) isUnsafe() bool { return *r.report.Verdict == raftdiag.Unsafe }
 
-func (r judgedRun) hasSelfReportedViolation() bool {
+// hasOwnViolation reports whether the lines of another test cannot explain a violation: the program
+// reported it, or a node restarted with its log and without its term, as no node of a new cluster does.
+func (r judgedRun) hasOwnViolation() bool {
+	keptLog := func(e raftdiag.Episode) bool { return len(e.Causes) > 0 && e.Causes[0].Name == "hardstate-unpersisted" }
 	return slices.ContainsFunc(r.report.Groups, func(g raftdiag.Group) bool {
-		return slices.ContainsFunc(g.Violations, func(v raftdiag.Violation) bool { return v.Unsafe && v.SelfReported })
+		return slices.ContainsFunc(g.Episodes, keptLog) ||
+			slices.ContainsFunc(g.Violations, func(v raftdiag.Violation) bool { return v.Unsafe && v.SelfReported })
 	})
 }
 
@@ -195,7 +199,7 @@ func (d *runDiagnosis) judge(ctx context.Context, run judgedRun, inputs []string
 	if run.report, err = d.diagnose(ctx, q, proof); err != nil || run.report.Verdict == nil {
 		return err
 	}
-	if run.isMixed && run.isUnsafe() && !run.hasSelfReportedViolation() { // as the merged logs of two correct clusters are
+	if run.isMixed && run.isUnsafe() && !run.hasOwnViolation() { // as the merged logs of two correct clusters are
 		run.report = openReport(run.TestRun, "these lines come from several clusters, or show a safety violation: "+run.report.Summary,
 			"run the test again with go test -v or -json")
 	}

@@ -30,7 +30,7 @@ func newTimeline() *cobra.Command {
 		specs        []string
 		formats      []string
 		index        uint64
-		from, to     uint64
+		from, to     string
 		since, until string
 		quiet        bool
 		color        string
@@ -98,7 +98,7 @@ on the last day of the logs (12:00:00, UTC) or a duration before their end (30s)
 			if err := window.check(); err != nil {
 				return err
 			}
-			filter := timeline.Filter{Index: raftdiag.Index(index), From: raftdiag.NodeID(from), To: raftdiag.NodeID(to)}
+			filter := timeline.Filter{Index: raftdiag.Index(index), From: parseNode(from), To: parseNode(to)}
 			stderr := cmd.ErrOrStderr()
 			m := newMeter(stderr, quiet)
 			told := stderr
@@ -109,6 +109,9 @@ on the last day of the logs (12:00:00, UTC) or a duration before their end (30s)
 			if err != nil {
 				return err
 			}
+			if err := checkNodeNames(list, from, to); err != nil {
+				return err
+			}
 			if grid != nil {
 				grid.say(sayings, timeline.Filter{})
 			}
@@ -116,6 +119,9 @@ on the last day of the logs (12:00:00, UTC) or a duration before their end (30s)
 			return writeAll(outs, stdout, look(stdout, color), func(format string, w io.Writer, o report.Options) error {
 				if format == "json" {
 					return writeTranscripts(w, list, sayings)
+				}
+				if len(list) > 0 {
+					o.Names = &list[0].Names
 				}
 				if grid != nil {
 					return grid.write(w, o)
@@ -133,8 +139,8 @@ on the last day of the logs (12:00:00, UTC) or a duration before their end (30s)
 	flags.StringArrayVar(&q.groups, "group", nil, "show this `GROUP` (repeatable; default the worst affected)")
 	flags.Uint64Var(&index, "index", 0, "follow the entry at this `INDEX`")
 	flags.BoolVar(&full, "full", false, "with --index, list every message instead of grouping resends")
-	flags.Uint64Var(&from, "from", 0, "only messages from this `NODE`")
-	flags.Uint64Var(&to, "to", 0, "only messages to this `NODE`")
+	flags.StringVar(&from, "from", "", "only messages from this `NODE`")
+	flags.StringVar(&to, "to", "", "only messages to this `NODE`")
 	flags.StringVar(&since, "since", "", "start at `TIME`, or this long before the end of the logs")
 	flags.StringVar(&until, "until", "", "stop at `TIME`, or this long before the end of the logs")
 	flags.BoolVar(&columns, "columns", false, "show all events in one column per node")
@@ -144,6 +150,25 @@ on the last day of the logs (12:00:00, UTC) or a duration before their end (30s)
 	flags.BoolVarP(&quiet, "quiet", "q", false, "suppress progress and warnings")
 	colorFlags(cmd, &color)
 	return cmd
+}
+
+// parseNode returns the ID of a node that is given by number or by name, and 0 for the empty string.
+func parseNode(node string) raftdiag.NodeID {
+	if n, err := strconv.ParseUint(cmp.Or(node, "0"), 0, 64); err == nil {
+		return raftdiag.NodeID(n)
+	}
+	return raftdiag.HashName(node)
+}
+
+// checkNodeNames returns an error for a node that is neither a number nor a name in the transcripts.
+func checkNodeNames(list []raftdiag.Transcript, nodes ...string) error {
+	for _, node := range nodes {
+		id := parseNode(node)
+		if id == raftdiag.HashName(node) && (len(list) == 0 || list[0].Names[id.String()] == "") {
+			return usagef("unknown node %q (hint: --from and --to take a node's ID as the logs have it)", node)
+		}
+	}
+	return nil
 }
 
 var timelineFormats = []string{"text", "json"}

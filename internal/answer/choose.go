@@ -87,6 +87,9 @@ func (s *Source) Choose(g *raftdiag.Group, claims []Claim) (best Claim, deciding
 // hidesBlockedWrites reports whether an answer is about single nodes, while the leader rejects all writes for another reason.
 func hidesBlockedWrites(a *raftdiag.Answer, g *raftdiag.Group) bool {
 	e := mainEpisode(g)
+	if isStuck := e != nil && e.IsOngoing() && e.Index != nil; isStuck && a.State == raftdiag.Impaired && a.Cause == nil {
+		return ongoingStateOf(g, e) == raftdiag.Down // failing requests are the effect of the stall that a status output shows
+	}
 	isRejecting := e != nil && e.IsOngoing() && deref(e.FailurePoint) == "proposal-dropped" && len(e.Causes) > 0
 	return isRejecting && IsTrouble(a) && (a.State != raftdiag.Down || a.Scope != raftdiag.ClusterScope) && e.Causes[0].Name != deref(a.Cause)
 }

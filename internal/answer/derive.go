@@ -9,6 +9,7 @@ import (
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/causes"
 	"github.com/raftdiag/raftdiag/internal/phrase"
+	"github.com/raftdiag/raftdiag/internal/reword"
 )
 
 // derive makes a group's answer from its other fields.
@@ -45,13 +46,14 @@ func (s *Source) deriveFromFindings(g *raftdiag.Group) raftdiag.Answer {
 	}
 	guardUnjustifiedLosses(&a, g)
 	s.addOtherEpisodes(&a, g, e)
-	if missing := nodesWithoutLog(g); len(missing) > 0 {
+	if missing := nodesWithoutLog(g); len(missing) > 0 && deref(e).Mistake != "wrong-member-id" {
 		key := "logs-missing"
 		if g.IsOfTest() { // its output covers every node
 			key = "unattributed"
 		}
 		a.Unknown = append(a.Unknown, say(key, about(g, missing)))
 	}
+	reword.ForLibrary(&a, g.Library)
 	return a
 }
 
@@ -106,7 +108,12 @@ func (s *Source) OfViolation(g *raftdiag.Group, v *raftdiag.Violation) raftdiag.
 	if !IsProduct(s.report.System) {
 		a.Rule = v.Rule
 	}
-	if v.Remedy != "" {
+	if v.Mistake != "" {
+		a.Headline, a.Detail, a.Rule, a.Also = a.Detail, "", "", nil
+	}
+	if g.IsInstrumented && v.Remedy != "" {
+		a.Steps = []raftdiag.AnswerStep{{Says: toSentence(v.Remedy)}}
+	} else if v.Remedy != "" {
 		a.Steps = []raftdiag.AnswerStep{{Says: toSentence(v.Remedy), Destroys: causes.Has(v.Name, causes.RemedyMovesData)}}
 	} else if v.Unsafe {
 		a.Steps = []raftdiag.AnswerStep{{Says: say("stop-writes", values{})}}
@@ -151,6 +158,9 @@ func (s *Source) OfEpisode(g *raftdiag.Group, e *raftdiag.Episode) raftdiag.Answ
 	}
 	if limitCause(&a, g); s.isForAuthor(g, e) {
 		addAuthorsAdvice(&a, g, e)
+	}
+	if e.Mistake != "" {
+		a.Because, a.Rule, a.Steps = "", "", []raftdiag.AnswerStep{{Says: e.Remedy}}
 	}
 	if a.Detail == a.Headline {
 		a.Detail = ""
@@ -329,6 +339,8 @@ func (s *Source) headlineOf(g *raftdiag.Group, e *raftdiag.Episode) string {
 	v := about(g, InvolvedNodes(e))
 	v.isPast, v.leader, v.index = !isOngoing(e), deref(e.Leader), deref(e.Index)
 	switch {
+	case e.Mistake != "":
+		return toSentence(e.Summary)
 	case e.FailurePoint != nil && e.Impact != raftdiag.NoImpact:
 		return s.sayFailurePoint(g, e, *e.FailurePoint, v)
 	case e.MemberPoint != "" && s.isForAuthor(g, e):
@@ -431,7 +443,7 @@ func (s *Source) addOtherEpisodes(a *raftdiag.Answer, g *raftdiag.Group, main *r
 	for i := range g.Episodes {
 		e := &g.Episodes[i]
 		switch {
-		case e == main || !hasBeginning(e):
+		case e == main || !hasBeginning(e), e.Mistake != "" && a.Unsafe:
 		case !isOngoing(e):
 			if e.Impact != raftdiag.NoImpact {
 				over++

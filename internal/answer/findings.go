@@ -108,6 +108,7 @@ func mainEpisode(g *raftdiag.Group) *raftdiag.Episode {
 		weight := 0
 		for _, counts := range []bool{
 			isOngoing(e) && hasBeginning(e) && e.Impact != raftdiag.NoImpact && !isRedirect,
+			e.Mistake != "" && !e.IsTentative,
 			e.FailurePoint != nil && len(g.Ledgers.Pairs) > 0 && !isRedirect, // with messages, the failure point is the headline
 			isOngoing(e) && hasBeginning(e),
 			!isRedirect,

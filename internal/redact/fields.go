@@ -85,6 +85,8 @@ var rules = map[string]rule{
 	"raftdiag.Episode.Start":        fixed,
 	"raftdiag.Episode.End":          fixed,
 	"raftdiag.Episode.FailurePoint": fixed,
+	"raftdiag.Episode.Mistake":      fixed,
+	"raftdiag.Violation.Mistake":    fixed,
 	"raftdiag.Episode.Gate":         fixed,
 	"raftdiag.Episode.Remedy":       command,
 	"raftdiag.Question.Decides":     fixed,

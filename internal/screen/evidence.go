@@ -22,9 +22,14 @@ type Evidence struct {
 func (b *builder) evidence() (title string, list []Evidence) {
 	a, dir := b.answer, SharedDir(b.report.Inputs)
 	title, list = "Evidence", []Evidence{}
+	names := raftdiag.NodeNames{}
+	for _, n := range b.group.Nodes {
+		names.Add(n.Node)
+	}
 	for _, q := range a.Proof {
 		list = append(list, Quote(q, dir))
-		if x := &list[len(list)-1]; x.Note == "" {
+		x := &list[len(list)-1]
+		if x.Text = names.Replace(x.Text); x.Note == "" {
 			x.Note = b.nameID(x.Text)
 		}
 	}

@@ -58,6 +58,10 @@ func (b *builder) hypotheses() []Hypothesis {
 	if e != nil && point != deref(e.FailurePoint) && point != e.MemberPoint {
 		e = nil
 	}
+	isOfMistake := e != nil && e.Mistake != "" && !answer.FollowsEntry(e)
+	if v, _ := answer.MainFinding(g); isOfMistake || v != nil && v.Mistake != "" {
+		return nil // the member table shows who is behind or has no vote
+	}
 	isAboutWrites := e != nil && (point != "" || answer.FollowsEntry(e)) || answer.SeesCommits(g) && a.State == raftdiag.Fine ||
 		a.State == raftdiag.Open && a.Cause == nil
 	hasMessages := slices.ContainsFunc(g.Ledgers.Pairs, func(p raftdiag.PairRow) bool {
@@ -81,6 +85,10 @@ func (b *builder) hypotheses() []Hypothesis {
 			row.Mark, row.Counts = weighByLedgers(g, e, st, point)
 		}
 		rows = append(rows, row)
+	}
+	isDecided := func(h Hypothesis) bool { return h.Mark == Passed || h.Mark == Failed }
+	if !hasMessages && !g.IsInstrumented && !slices.ContainsFunc(rows, isDecided) {
+		return nil // a status output shows a stuck entry, and none of its stages
 	}
 	return rows
 }

@@ -508,6 +508,7 @@
   remedy: >-
     Compare the cluster IDs of all members and find the one that differs from the majority. Move its data aside without deleting it,
     and let it rejoin.
+  code: Check where each node gets its cluster ID. A joining node must take that of the cluster, and keep it across restarts.
 
 - name: undecodable
   under: [no-delivery, no-response]
@@ -1055,6 +1056,9 @@
   remedy: >-
     Stop writes. The state machines diverge from this index. Find the node that lost its log or voted twice, and rebuild from the
     side that clients saw.
+  code: >-
+    Check that the log, the term and the vote survive a restart, that conflicting entries are replaced, and that only the initial
+    nodes bootstrap.
   rule: >-
     Raft section 5.4; figure 3, State Machine Safety; figure 2, RequestVote RPC, step 2. With a library: your storage must replace
     conflicting entries.

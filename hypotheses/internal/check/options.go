@@ -17,4 +17,6 @@ type Options struct {
 	SystemOf func(source string) raftdiag.System // may be nil
 	Packs    systems.Set                         // a user's packs; nil for the built-in ones alone
 	ByWords  func(source string) bool            // whether a source was read by its words; may be nil
+
+	LibraryOf func(source string) raftdiag.System // may be nil
 }

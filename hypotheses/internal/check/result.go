@@ -69,6 +69,7 @@ type Result struct {
 	Served      *raftdiag.Where // a line that shows a commit after From
 	MemberPoint string          // where replication to one member stops, while a quorum commits
 	Assumes     string          // what the program must log for the result to hold; empty if the lines prove it
+	Mistake     string          // see raftdiag.Episode
 	IsTentative bool            // its entry has not been shown to wait for too long
 
 	Claim  *answer.Claim       // what it states about the end of the logs; nil if that follows from its episode

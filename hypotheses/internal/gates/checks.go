@@ -132,6 +132,18 @@ var (
 		Doc: "A process panicked and was restarted."}
 )
 
+// Mistakes of a program on a Raft library. They explain the results of other checks.
+var (
+	FailedSnapshot = &Check{Name: "failed-snapshot", Run: ofLibraries((*Input).findFailedSnapshots),
+		Doc: "A node cannot take, store or open a snapshot."}
+	StuckSnapshot = &Check{Name: "stuck-snapshot", Run: ofLibraries(eachLane((*Input).findStuckSnapshot)),
+		Doc: "The snapshot that a follower needs stops at some stage."}
+	ExtraBootstrap = &Check{Name: "extra-bootstrap", Run: ofLibraries((*Input).findExtraBootstraps),
+		Doc: "A node bootstraps, and is then added to another node's cluster."}
+	MisaddedMember = &Check{Name: "misadded-member", Run: ofLibraries((*Input).findMisaddedMembers),
+		Doc: "A node is added without a vote, or under a wrong ID or address."}
+)
+
 // Lines that prove no failure point, and keep a group from passing for healthy.
 var (
 	RepeatedWarnings = &Check{Name: "repeated-warnings", Run: (*Input).findRepeatedWarnings, Fallback: true,

@@ -20,12 +20,16 @@ func (in *Input) Describe(g *raftdiag.Group) {
 		g.Nodes = append(g.Nodes, in.describeNode(n))
 	}
 	g.Members = members.ReadLanes(in.t, voters, g.Nodes, in.pat)
+	if p := in.leaderMissed; p.OK() {
+		if m := g.Members.Find(in.lastTenure().Leader.String()); !m.Status.IsAbsent() {
+			m.Status, m.Role, m.Evidence = raftdiag.MemberUnreachable, nil, members.Locate(p.Position(), p.Time())
+		}
+	}
 	g.Ledgers = in.t.Ledgers()
-	g.IsInstrumented = slices.ContainsFunc(in.t.Lanes, func(l *timeline.Lane) bool {
-		samplesState := l.BeginsWithBoot() && l.Shows(raftdiag.State) >= in.pat.Rounds // all that a node without peers can trace
-		return l.IsRaftlog() || !logsSelectively(l, &in.o) && (samplesState ||
-			l.Shows(raftdiag.Sent)+l.Shows(raftdiag.Received)+l.Shows(raftdiag.Ready)+l.Shows(raftdiag.Proposing) > 0)
-	})
+	g.IsInstrumented = in.isInstrumented()
+	if g.IsInstrumented {
+		g.Library = in.Library()
+	}
 	g.Notes = append(g.Notes, in.noteMemberChanges()...)
 	for _, c := range g.Ledgers.Clocks {
 		if c.Steps > 0 {
@@ -170,4 +174,15 @@ func (in *Input) findCommitSince(at timeline.Proof) timeline.Proof {
 		}
 	}
 	return timeline.Proof{}
+}
+
+func (in *Input) isInstrumented() bool {
+	return slices.ContainsFunc(in.t.Lanes, func(l *timeline.Lane) bool {
+		samplesState := l.BeginsWithBoot() && l.Shows(raftdiag.State) >= in.pat.Rounds // all that a node without peers can trace
+		if l.Tracer() != "" {
+			return true
+		}
+		return l.IsRaftlog() || !logsSelectively(l, &in.o) && (samplesState ||
+			l.Shows(raftdiag.Sent)+l.Shows(raftdiag.Received)+l.Shows(raftdiag.Ready)+l.Shows(raftdiag.Proposing) > 0)
+	})
 }

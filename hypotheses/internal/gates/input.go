@@ -24,12 +24,13 @@ type Input struct {
 	o   check.Options
 	pat timeline.Patience
 
-	voters    *timeline.Voters             // cached by allVoters
-	campaigns map[campaign]timeline.Proof  // cached by findCampaign
-	vacancies *vacancies                   // cached by sortVacancies
-	inferred  map[raftdiag.Position]bool   // quoted lines that prove little, see restsOnInference
-	guessed   map[raftdiag.Position]bool   // quoted lines that were read by their words
-	assumed   map[raftdiag.Position]string // see assume
+	voters       *timeline.Voters             // cached by allVoters
+	campaigns    map[campaign]timeline.Proof  // cached by findCampaign
+	vacancies    *vacancies                   // cached by sortVacancies
+	leaderMissed timeline.Proof               // shows that the last leader has fallen silent; see confirmLeaderless
+	inferred     map[raftdiag.Position]bool   // quoted lines that prove little, see restsOnInference
+	guessed      map[raftdiag.Position]bool   // quoted lines that were read by their words
+	assumed      map[raftdiag.Position]string // see assume
 }
 
 // NewInput returns the input for one life of a group.

@@ -87,6 +87,9 @@ func (in *Input) findDoubleVotes() (results []*Result) {
 					if e.Reject || !e.Has(raftdiag.HasTerm) || !e.Has(raftdiag.HasReject) {
 						continue
 					}
+					if d == timeline.Out && in.t.IsLostInCrash(p) {
+						continue
+					}
 					k := key{c.From, e.Term}
 					was, ok := granted[k]
 					if !ok {

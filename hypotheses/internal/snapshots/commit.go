@@ -341,6 +341,11 @@ func findLastIn(looks []*snapshot, m *history.Member) (answered, silent *snapsho
 	return answered, silent
 }
 
+// isHung reports whether a member accepted the connection of a status command and then sent nothing.
+func (s *Outputs) isHung(m *history.Member) bool {
+	return slices.ContainsFunc(s.snapshots, func(l *snapshot) bool { return l.by == m && l.isHung })
+}
+
 // findCauses finds out what the voters that lack an entry have in common; nothing if a status
 // does not show it.
 func (s *Outputs) findCauses(l *snapshot, t tally, lost []*history.Member) []cause {
@@ -358,6 +363,7 @@ func (s *Outputs) findCauses(l *snapshot, t tally, lost []*history.Member) []cau
 			cutLines = check.AddQuotes(check.AddQuotes(cutLines, s.quoteRow(l, m)...),
 				s.quoteLeader(answered.noLeader, m.Name+" is running but has no leader")...)
 		case answered != nil: // a silent follower that keeps its leader may have a stalled loop or a hung disk
+		case s.isHung(m) && s.logged >= len(s.voters): // so may one that accepts connections; its log decides whether it is down
 		case silent != nil || slices.Contains(lost, m):
 			down = append(down, m)
 			downLines = check.AddQuotes(downLines, s.quoteRow(l, m)...)

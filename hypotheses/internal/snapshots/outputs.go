@@ -19,6 +19,7 @@ import (
 type Outputs struct {
 	o         check.Options
 	system    raftdiag.System
+	logged int // how many members have a log beside the outputs
 	members   []*history.Member
 	byAlias   map[string]*history.Member
 	whose     map[*raftdiag.Event][]string // who gave the answers that name nobody
@@ -51,6 +52,7 @@ type snapshot struct {
 	rows     *raftdiag.Event // of the peers
 	silent   *raftdiag.Event // it gave no answer
 	refused  bool
+	isHung   bool // see Outputs.isHung
 	healthy  *raftdiag.Event
 	election time.Duration
 }
@@ -112,6 +114,7 @@ func (l *snapshot) addAnswer(s *Outputs, e *raftdiag.Event) {
 	}
 	if y.Failed != "" {
 		l.silent, l.refused = e, l.refused || y.Refused
+		l.isHung = l.isHung || strings.HasSuffix(y.Failed, "with 0 bytes received") // curl has other words for a connection that times out
 	}
 	if y.Healthy {
 		l.healthy = e
@@ -182,6 +185,9 @@ func Read(answers []*raftdiag.Event, known []raftdiag.NodeState, o check.Options
 	}
 	named := map[string]string{} // by host or word, as the logs call it
 	for _, n := range known {
+		if n.Logged {
+			s.logged++
+		}
 		for _, w := range append([]string{n.Node}, n.Also...) {
 			named[trimScheme(w)] = n.Node
 			if host := hostOf(trimScheme(w)); host != "" && history.KindOf(trimScheme(w)) == history.AddressAlias {

@@ -92,14 +92,14 @@ func DescribeValue(key string) string {
 	case "kind":
 		return "a known kind such as sent or received"
 	case "time":
-		return "an RFC 3339 timestamp"
+		return "an RFC 3339 timestamp or a tick count"
 	case "type":
 		return "a message type such as MsgApp"
 	}
 	switch f := flawOf(key); {
 	case f == 0:
 	case flawKeys[f-1].Type == "id":
-		return "a numeric node ID"
+		return "a node ID (use numbers or names throughout)"
 	case flawKeys[f-1].Type == "integer":
 		return "a non-negative integer"
 	case flawKeys[f-1].Type == "boolean":

@@ -272,7 +272,9 @@ func (p *Reader) decodePlain(b []byte, e *raftdiag.Event) reading {
 			if next < 0 {
 				return unusual
 			}
-			e.Time = t
+			if e.Time = t; t == raftdiag.NoStamp {
+				return unusual
+			}
 			i = next
 
 		case asConfig:

@@ -48,12 +48,12 @@ func (p *Reader) ReadRespelled(s []byte, it *item.Item) item.Outcome {
 func (p *Reader) readWith(s []byte, it *item.Item, decode func(*Reader, []byte, *raftdiag.Event) (bool, error)) item.Outcome {
 	writer, stamp := it.Event.Writer, it.Event.Time
 	ok, err := decode(p, s, &it.Event)
-	if err != nil && p.readRespelledEvent(s, &it.Event) {
+	if err != nil && (p.readSimulated(s, &it.Event) || p.readRespelledEvent(s, &it.Event)) {
 		ok, err = true, nil
 	}
 	switch {
 	case err != nil:
-		it.Event = raftdiag.Event{Time: stamp, Writer: writer}
+		it.Event = raftdiag.Event{Time: stamp, Writer: writer, Node: findNode(s)}
 		it.Dialect, it.Flaw = dialect.Events, findInvalidField(s)
 		return item.Unreadable
 	case ok:

@@ -1,0 +1,26 @@
+package hypotheses
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/reword"
+)
+
+// nameNodes replaces hashed IDs by their names, and sorts the lists that were in the order of the hashes.
+func nameNodes(g *raftdiag.Group, names raftdiag.NodeNames) {
+	if len(names) == 0 {
+		return
+	}
+	reword.All(g, names.Replace)
+	slices.Sort(g.Voters)
+	slices.SortFunc(g.Nodes, func(a, b raftdiag.NodeState) int { return cmp.Compare(a.Node, b.Node) })
+	slices.SortFunc(g.Members, func(a, b raftdiag.MemberState) int { return cmp.Compare(a.Name, b.Name) })
+	for _, e := range g.Episodes {
+		slices.SortFunc(e.Followers, func(a, b raftdiag.Place) int { return cmp.Compare(a.Node, b.Node) })
+		for _, c := range e.Causes {
+			slices.Sort(c.Nodes)
+		}
+	}
+}

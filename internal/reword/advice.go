@@ -1,0 +1,89 @@
+package reword
+
+import "github.com/raftdiag/raftdiag"
+
+// mistakes has the next step for each mistake: on etcd's raft, and on any other library with the placeholders of terms.
+var mistakes = map[string]struct{ etcd, other string }{
+	"snapshot-not-taken": {
+		"Call CreateSnapshot before Compact, compact no further than its index, and return that snapshot from Storage.Snapshot.",
+		"Check {snapshot}, and that {snapshots} keeps what is written to it.",
+	},
+	"snapshot-not-sent": {
+		"Send MsgSnap like every other message of Ready.Messages, and call ReportSnapshot when the transfer ends.",
+		"Check that {transport} sends snapshots as well as entries.",
+	},
+	"snapshot-not-received": {
+		"Check the path of MsgSnap to the follower's Step for a size limit, a timeout or a filter. Call ReportSnapshot after " +
+			"every transfer, with SnapshotFailure if it failed.",
+		"Check how {transport} sends a snapshot: a size limit, a timeout or an ignored error.",
+	},
+	"snapshot-not-stored": {
+		"Save Ready.Snapshot durably and pass it to ApplySnapshot before appending Ready.Entries. Load it again at startup.",
+		"Check that {transport} delivers the whole snapshot, and that {snapshots} can write it.",
+	},
+	"snapshot-not-restored": {
+		"Check the code that loads Ready.Snapshot into the state machine. If it blocks, take a stack dump and look for a lock " +
+			"or a channel.",
+		"Check {restore}: it must read the format that the snapshot was written in, and return. If it blocks, take a stack dump" +
+			" and look for a lock that is taken twice.",
+	},
+	"snapshot-not-reported": {
+		"Call ReportSnapshot when the transfer ends, and check that the follower's MsgAppResp reaches the leader's Step.",
+		"Report the end of each snapshot transfer to the library.",
+	},
+	"snapshot-not-acknowledged": {
+		"Check that the follower sends the messages of the Ready that has the snapshot, and that they reach the leader's Step.",
+		"Check that {transport} returns the response to a snapshot, and that its timeout allows for {restore}.",
+	},
+	"snapshot-lacks-member": {
+		"Take a snapshot after each membership change, and pass CreateSnapshot the ConfState that ApplyConfChange last " +
+			"returned.",
+		"Take a snapshot after each membership change, with the new member list.",
+	},
+	"all-bootstrap": {
+		"Pass the same peers to StartNode on all initial nodes. Start a node that joins later with RestartNode and a new " +
+			"Storage.",
+		"Call {bootstrap} on one node only, and add the others with {add}.",
+	},
+	"joiner-bootstraps": {
+		"Start a joining node with RestartNode and a new Storage. StartNode and Bootstrap are only for the initial nodes.",
+		"Do not call {bootstrap} on a joining node. Start it, and add it with {add} on the leader.",
+	},
+	"wrong-member-id": {
+		"Set the NodeID of the ConfChange to the Config.ID of the new node.",
+		"Pass {add} exactly the new node's {id}, not its address or another name.",
+	},
+	"wrong-member-address": {
+		"Compare the address that the transport registers for the ConfChange with the one on which the node listens.",
+		"Compare the address that is passed to {add} with the one on which the node's Raft transport listens.",
+	},
+	"added-as-non-voter": {
+		"Start the voter again. Promote each learner with ConfChangeAddNode once it has caught up.",
+		"Start the voter again, and add the other nodes with {add}.",
+	},
+	"leader-never-appends": {
+		"Take a stack dump of the leader, and check that its Ready loop still runs after SoftState changes.",
+		"Take a stack dump of the leader, and check that {notify} does not block.",
+	},
+	"apply-pending": {
+		"Take a stack dump, and look at the code that applies Ready.CommittedEntries: a lock that is taken twice, or a channel " +
+			"that nobody reads.",
+		"Check {apply} for this entry: an error that is retried, a lock that is taken twice, or a channel that nobody reads.",
+	},
+	"state-not-durable": {
+		"Save Ready.Entries, HardState and snapshots durably, load them at startup, and use RestartNode.",
+		"Check that {log} and {stable} are durable, and that a restarted node opens the same files.",
+	},
+	"work-pending": {
+		"Let the program run for 10 s more, and analyse it again. If it hangs, take a stack dump.",
+		"Let the program run for 10 s more, and analyse it again. If it hangs, take a stack dump.",
+	},
+}
+
+// Advice returns the next step for a mistake, in the terms of a library, which may be unknown.
+func Advice(mistake string, library raftdiag.System) string {
+	if library == raftdiag.EtcdRaft {
+		return mistakes[mistake].etcd
+	}
+	return fill(mistakes[mistake].other, library)
+}

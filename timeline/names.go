@@ -1,0 +1,29 @@
+package timeline
+
+import "github.com/raftdiag/raftdiag"
+
+// noteNames keeps the node names that an event lists.
+func (f *sourceFeed) noteNames(names []string) {
+	if f.nodeNames == nil {
+		f.nodeNames = map[string]bool{}
+	}
+	for _, name := range names {
+		f.nodeNames[name] = true
+	}
+}
+
+// collectNames returns the names behind hashed IDs: those that events list, and each writer whose hash is its node's ID.
+func (s *Store) collectNames() raftdiag.NodeNames {
+	names := raftdiag.NodeNames{}
+	for _, f := range s.feeds {
+		for name := range f.nodeNames {
+			names.Add(name)
+		}
+		for key := range f.strips {
+			if key.writer != "" && raftdiag.HashName(key.writer) == key.node {
+				names.Add(key.writer)
+			}
+		}
+	}
+	return names
+}
