@@ -16,7 +16,7 @@ type EventTrace struct {
 	Hash    uint64    // of the command that is proposed or applied
 	Site    *Location // the code that acted
 	Tracer  *Tracer   // of Booted
-	Names *[]string // the nodes whose IDs in this event are hashes; see [HashName]
+	Names   *[]string // the nodes whose IDs in this event are hashes; see [HashName]
 }
 
 // A Tracer describes what wrote the trace of a node.
