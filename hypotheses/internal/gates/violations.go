@@ -326,8 +326,8 @@ func (in *Input) findLostHardState(l *timeline.Lane) []*Result {
 	if !ok {
 		return nil
 	}
-	_, last, ok := l.LastRow(row.I, row.I+16)
-	if !ok || last <= 1 {
+	_, last, _ := l.LastRow(row.I, row.I+16)
+	if last = max(last, row.Event().Last); last <= 1 {
 		return nil
 	}
 	found := cause{"hardstate-unpersisted", []raftdiag.NodeID{l.Node},

@@ -99,7 +99,7 @@ func DescribeValue(key string) string {
 	switch f := flawOf(key); {
 	case f == 0:
 	case flawKeys[f-1].Type == "id":
-		return "a node ID (use numbers or names throughout)"
+		return "a numeric node ID"
 	case flawKeys[f-1].Type == "integer":
 		return "a non-negative integer"
 	case flawKeys[f-1].Type == "boolean":
