@@ -140,7 +140,7 @@ func (r *run) checkMeanings() {
 		count(probe.SlotTerm, s[probe.SlotTerm] == h[probe.HeaderTerm])
 		switch vote := s[probe.SlotVote]; {
 		case h[probe.HeaderType] != probe.TypeVote:
-			count(probe.SlotRole, roles[s[probe.SlotRole]] == "leader")
+			count(probe.SlotRole, roles[s[probe.SlotRole]] == "Leader")
 		case vote != r.empty[probe.SlotVote]:
 			count(probe.SlotVote, vote == id)
 		}

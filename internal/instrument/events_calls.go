@@ -30,6 +30,16 @@ func (c *call) isAccepted() bool {
 	return c.left != nil && c.hasReturned() && c.left.values[probe.ResponseOK] == 1
 }
 
+// isIgnoredAsStale reports whether the handler had a higher term and kept its log. A reply to InstallSnapshot has no flag for
+// that, and its term may be left unset.
+func (c *call) isIgnoredAsStale() bool {
+	if c.entered == nil {
+		return false
+	}
+	before, after := cmp.Or(c.first, c.entered).state, cmp.Or(c.last, c.entered).state
+	return after[probe.SlotTerm] > c.sent.values[probe.HeaderTerm] && changed(before, after)&logMask == 0
+}
+
 func (c *call) voteType() string {
 	if c.sent.values[probe.HeaderIsPreVote] == 1 {
 		return "MsgPreVote"
@@ -60,7 +70,7 @@ func (r *run) responseFields(c *call, response []int64) string {
 	case probe.TypeVote:
 		typ = c.voteType() + "Resp"
 	case probe.TypeSnapshot:
-		isAccepted, fields = response[probe.ResponseTerm] <= h[probe.HeaderTerm], fmt.Sprintf(`,"index":%d`, index)
+		isAccepted, fields = response[probe.ResponseTerm] <= h[probe.HeaderTerm] && !c.isIgnoredAsStale(), fmt.Sprintf(`,"index":%d`, index)
 	case probe.TypeAppend:
 		fields = fmt.Sprintf(`,"index":%d`, index+h[probe.HeaderEntries]*probe.Flag(isAccepted))
 		if conflict := response[probe.ResponseHint]; !isAccepted && conflict > 0 {

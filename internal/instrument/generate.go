@@ -22,7 +22,7 @@ import (
 var probeSource embed.FS
 
 // roles are the values of probe.SlotRole.
-var roles = []string{"", "follower", "candidate", "leader"}
+var roles = []string{"", "Follower", "Candidate", "Leader"}
 
 // probeFiles returns files of package probe as part of another package, by name. Their top-level names and imports get a
 // prefix, so that they cannot clash with the user's.
@@ -164,7 +164,7 @@ func (w *rewriter) generateState() {
 	for i := 1; i < len(roles) && w.state[probe.SlotRole] != nil; i++ {
 		if f, value := w.state[probe.SlotRole], w.roleValue(roles[i]); value != "" {
 			w.printf("%s", f.guarded(fmt.Sprintf("if %s == %s { out[raftdiagSlotRole] = %d }", f.value(), value, i)))
-		} else if roles[i] != "candidate" {
+		} else if roles[i] != "Candidate" {
 			w.state[probe.SlotRole] = nil
 		}
 	}
@@ -187,7 +187,7 @@ func (w *rewriter) generateState() {
 func (w *rewriter) roleValue(role string) string {
 	f, pattern := w.state[probe.SlotRole], `^(raft|server|node|peer)?_?(state|role|status)?_?`+role+`_?(state|role|status)?$`
 	if isBool(f.last().Type()) {
-		return map[string]string{"follower": "false", "leader": "true"}[role]
+		return map[string]string{"Follower": "false", "Leader": "true"}[role]
 	}
 	if value := w.constantOf(f, pattern); value != "" {
 		return value

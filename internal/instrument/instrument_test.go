@@ -139,6 +139,7 @@ func TestLab(t *testing.T) {
 	expectText(t, out.summary, "log=log.Entries", "Kill, Start, RequestVote, AppendEntries, InstallSnapshot", "partitions and crashes")
 	// The request of a killed incarnation arrives, but that incarnation writes nothing.
 	out.traces["TestLateRequest"].expect(t, [3]string{"type=MsgVote term=7", "kind", "received"})
+	out.traces["TestStaleSnapshot"].expect(t, [3]string{"type=MsgAppResp index=9", "reject", "true true"})
 	delete(out.traces, "TestLateRequest")
 	for _, tr := range out.traces {
 		tr.expectWellFormed(t)
@@ -156,7 +157,7 @@ func TestLab(t *testing.T) {
 		{"kind=applied node=0", "index", "1 2 3 4 5 5 6"},
 		{"kind=applied node=2", "snapshot", "- 4 - -"},
 		{"kind=applied node=1 index=3", "source", "case applyCh <- m:"},
-		{"kind=role node=0 term=1", "role", "candidate leader"},
+		{"kind=role node=0 term=1", "role", "Candidate Leader"},
 		{"kind=hardstate node=1 term=1", "vote", "0 -"},
 		{"kind=entry node=0 index=1 term=1", "guards", "[hasMajority]"},
 		{"kind=sent type=MsgVote term=1", "request", "1 2"},
@@ -196,7 +197,7 @@ func TestNetRPC(t *testing.T) {
 	out.traces["TestCommit"].expectWellFormed(t)
 	out.traces["TestCommit"].expect(t, [][3]string{
 		{"kind=boot node=a", "covers", "[term vote log commit apply propose role messages]"},
-		{"kind=state", "vote", "a a a"},
+		{"kind=state", "vote", "a 0 a 0 a"}, // a voter adopts the term, and then votes
 		{"kind=proposed", "index", "1 2 3"},
 		{"kind=log node=b", "last", "1 2 3"}, // without the truncations that each append undoes
 		{"kind=sent type=MsgApp to=c", "commit", "0 1 2"},

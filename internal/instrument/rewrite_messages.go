@@ -228,7 +228,11 @@ func (w *rewriter) traceApply(c inspector.Cursor) {
 		return
 	}
 	w.nominate("apply", c, isInLoop(c), !matches(`snap`, w.functionAt(c).Name.Name))
-	w.insert(s.Value.Pos(), "raftdiagApply(raftdiagOffered, %d, %s, ", w.siteOf(s.Pos()), types.ExprString(s.Chan))
+	site := w.siteOf(s.Pos())
+	if w.isSetter(w.functionAt(c)) {
+		site = -site
+	}
+	w.insert(s.Value.Pos(), "raftdiagApply(raftdiagOffered, %d, %s, ", site, types.ExprString(s.Chan))
 	w.insert(s.Value.End(), ")")
 	done := fmt.Sprintf("raftdiagDeliver(raftdiagDelivered, 0, %s, raftdiagDelivery{})", types.ExprString(s.Chan))
 	if clause, ok := c.Parent().Node().(*ast.CommClause); ok && clause.Comm == s {

@@ -105,17 +105,15 @@ func recordCall(site int, owner, to interface{}, h Header) int64 {
 	defer release()
 	serial++
 	h[HeaderTag] = -serial
-	n := find(owner)
-	for other := nodes; owner == nil && other != nil; other = other.older {
-		if other.id == h[HeaderFrom] && !other.isReplaced {
-			n = other
+	for n := nodes; n != nil; n = n.older {
+		if isSender := n.has(owner) || owner == nil && n.id == h[HeaderFrom]; !isSender {
+			continue
 		}
-	}
-	if n != nil {
 		if peer := n.raft.raftdiagPeer(to); peer >= 0 {
 			destination = peer
 		}
 		emit(Called, site, n.incarnation, 0, h[:], built, destination)
+		break
 	}
 	return -serial
 }

@@ -37,7 +37,7 @@ type Raft interface {
 	raftdiagFile(path string) int
 }
 
-// A node is the latest incarnation with its ID, or the one before, whose requests some harnesses still deliver.
+// A node is an incarnation. Of one that is replaced, only the requests are recorded, because some harnesses still deliver them.
 type node struct {
 	raft              Raft
 	path              string
@@ -61,11 +61,16 @@ var (
 //go:norace
 func find(part interface{}) *node {
 	for n := nodes; n != nil; n = n.older {
-		if n.path == filePath && (part == n.raft || part == n.applyCh || n.raft.raftdiagOwns(part)) {
+		if !n.isReplaced && n.path == filePath && n.has(part) {
 			return n
 		}
 	}
 	return nil
+}
+
+//go:norace
+func (n *node) has(part interface{}) bool {
+	return part == n.raft || part == n.applyCh || n.raft.raftdiagOwns(part)
 }
 
 // survive ends a read of fields that the program may be changing without its lock.
@@ -95,22 +100,28 @@ func (n *node) tail(length int) (runs []int64) {
 	return runs
 }
 
+// resolve replaces a negative site, which is in a helper, with that of the helper's caller. Two probes lie in between.
+//
+//go:norace
+func (n *node) resolve(site int) int {
+	if site >= 0 {
+		return site
+	}
+	if _, path, line, _ := runtime.Caller(4); n.raft.raftdiagFile(path) > 0 {
+		return n.raft.raftdiagFile(path)*SitesPerFile + line
+	}
+	return -site
+}
+
 // record names the goroutine only while a handler runs, because that costs more than all the rest.
-// A negative site is in a helper, and stands for the helper's caller.
 //
 //go:norace
 func (n *node) record(what, site int, values []int64, more ...int64) {
-	if site < 0 {
-		site = -site
-		if _, path, line, _ := runtime.Caller(3); n.raft.raftdiagFile(path) > 0 {
-			site = n.raft.raftdiagFile(path)*SitesPerFile + line
-		}
-	}
 	var goroutine int64
 	if n.calls != nil {
 		goroutine = goroutineID()
 	}
-	emit(what, site, n.incarnation, goroutine, values, more...)
+	emit(what, n.resolve(site), n.incarnation, goroutine, values, more...)
 }
 
 // Boot records a node whose state has been restored, and returns it. applyCh may be nil.
@@ -133,7 +144,7 @@ func Boot(site int, applyCh interface{}, raft Raft) Raft {
 		if old.raft == raft { // one constructor has called another
 			n.incarnation = old.incarnation
 		}
-		if isObsolete := old.id == n.id && old.isReplaced; isObsolete || old.raft == raft || old.path != n.path {
+		if old.raft == raft || old.path != n.path {
 			*link = old.older
 		} else {
 			old.isReplaced, link = old.isReplaced || old.id == n.id, &old.older
@@ -250,8 +261,8 @@ func Deliver(what, site int, applyCh interface{}, d Delivery) {
 	case n == nil:
 	case what == Taken, what == Offered && n.hasReceiver:
 		n.hasReceiver = true
-		emit(what, site, n.incarnation, 0, d[:])
+		emit(what, n.resolve(site), n.incarnation, 0, d[:])
 	case !n.hasReceiver:
-		emit(what, site, n.incarnation, goroutineID(), d[:])
+		emit(what, n.resolve(site), n.incarnation, goroutineID(), d[:])
 	}
 }

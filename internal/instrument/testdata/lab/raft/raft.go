@@ -179,6 +179,9 @@ func (rf *Raft) AppendEntries(args *AppendArgs, reply *Reply) {
 func (rf *Raft) InstallSnapshot(args *SnapshotArgs, reply *Reply) {
 	rf.mu.Lock()
 	defer rf.mu.Unlock()
+	if args.Term < rf.currentTerm {
+		return // without a term in the reply
+	}
 	if reply.Success = rf.follow(args.Term, reply); reply.Success && args.LastIncludedIndex > rf.commitIndex {
 		rf.log.Entries = []Entry{{Term: args.LastIncludedTerm}}
 		rf.commitIndex = args.LastIncludedIndex

@@ -45,7 +45,15 @@ func TestLateRequest(t *testing.T) {
 	simulate(t, 3, func(c *config) {
 		old := c.nodes[2]
 		c.launch(2, c.crash1(2))
+		c.launch(2, c.crash1(2))
 		old.call(1, "Raft.RequestVote", VoteArgs{7, 2, 0, 0}, func(Reply) {})
+		time.Sleep(20 * time.Millisecond)
+	})
+}
+
+func TestStaleSnapshot(t *testing.T) {
+	simulate(t, 3, func(c *config) {
+		c.nodes[0].call(1, "Raft.InstallSnapshot", SnapshotArgs{0, 9, 0}, func(Reply) {})
 		time.Sleep(20 * time.Millisecond)
 	})
 }
