@@ -16,7 +16,7 @@ func (r *replay) respondToAppend(n, leader *node, m *message) {
 	if l := q.sent.leader; l != nil && !q.isRefused {
 		l.follower(n).store(q.end, r.line)
 	}
-	if n.leads == nil {
+	if n.leader = (candidacy{q.term, leader}); n.leads == nil {
 		r.settle(n, winUnused, nil)
 		r.resetTimer(n, q)
 	}
@@ -94,9 +94,15 @@ func (q *request) confirms() index {
 	return q.end
 }
 
-// observeLog explains a line that shows the new last entry of a log.
+// observeLog follows a line that shows the new last entry of a log.
 func (r *replay) observeLog(n *node, tip entry) {
 	n.unexplained, n.logAt = nil, r.line
+	if r.explainLog(n, tip); n.log.endsAt(tip) {
+		n.shownLog = n.log
+	}
+}
+
+func (r *replay) explainLog(n *node, tip entry) {
 	if n.log.endsAt(tip) || r.storePending(n, tip) {
 		return
 	}
@@ -141,23 +147,33 @@ func (r *replay) checkResultingLog(n *node, part Part, q *request) {
 		q = n.inbox[i]
 	}
 	log := r.likeliestLog(n, *tip)
+	r.setLog(n, log, r.classifyLog(n, log, part, q))
+	n.shownLog = log
+}
+
+// classifyLog returns the deviation by which n has a log other than the prescribed one, or nil if that is legal too.
+func (r *replay) classifyLog(n *node, log termLog, part Part, q *request) *deviation {
 	fork := n.log.fork(log)
-	rule, d := wrongLog, deviation{part: part, also: n.handler, at: n.logAt, request: q, got: *tip, want: n.log.tip(),
-		damage: span{fork, max(log.last, n.log.last) + 1}}
-	isAccepted := q != nil && !q.isRefused
-	if dropsSent := isAccepted && fork <= q.end; fork > log.last && log.last < n.log.last && !dropsSent {
-		d.damage.last = n.log.last
+	d := deviation{part: part, also: n.handler, at: n.logAt, request: q, got: log.tip(), want: n.log.tip(), damage: span{fork, n.log.last}}
+	isAccepted, isPrefix := q != nil && !q.isRefused, fork > log.last
+	if lacksSent := isAccepted && fork <= q.end; isPrefix && !lacksSent {
+		if q != nil && !mayEqual(q.source().at(fork).term, n.log.at(fork).term) {
+			return nil // conflicting entries may go before their replacements arrive
+		}
 		n.truncation = r.deviate(n, needlessTruncation, d)
-		r.setLog(n, log, n.truncation)
-		return
+		return n.truncation
 	}
-	if q != nil {
+	if d.damage.last = max(log.last, n.log.last) + 1; q != nil {
 		d.damage.first, d.cause = min(fork, q.prev.index+1), q.sent.flaw
 	}
-	if isAccepted && q.wasAppendedAtEnd(*tip) {
-		rule, d.count, d.want = entriesDuplicated, q.entries(), n.log.merged(q).tip()
+	switch {
+	case isAccepted && q.wasAppendedAtEnd(log.tip()):
+		d.want = n.log.merged(q).tip()
+		return r.deviate(n, entriesDuplicated, d)
+	case isAccepted && n.shownLog.endsAt(log.tip()):
+		return r.deviate(n, entriesDropped, d)
 	}
-	r.setLog(n, log, r.deviate(n, rule, d))
+	return r.deviate(n, wrongLog, d)
 }
 
 // wasAppendedAtEnd reports whether all entries of q were put after a log that already had the first of them.

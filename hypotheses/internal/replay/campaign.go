@@ -124,7 +124,7 @@ func (r *replay) requestVote(n, peer *node, m *message) {
 		return
 	}
 	if !n.campaignsIn(m.term) {
-		if m.term == 0 || m.term == n.term && n.followsInTerm() {
+		if m.term == 0 || m.term == n.term && r.followsInTerm(n) {
 			r.deviate(n, noNewTerm, deviation{because: n.raised.at, elects: candidacy{m.term, n}, cause: n.forgot(m.term)})
 			return
 		}
@@ -147,10 +147,11 @@ func (r *replay) requestVote(n, peer *node, m *message) {
 }
 
 // followsInTerm reports whether n has its term from another node, or has voted for another in it.
-func (n *node) followsInTerm() bool {
+func (r *replay) followsInTerm(n *node) bool {
 	voted := n.voteIn(n.term).candidate
 	votedForOther := voted != nil && voted != n
-	return votedForOther || n.raised.handler != "" && n.shown.vote != n.id
+	isAdopted := n.raised.handler != "" && n.shown.vote != n.id
+	return votedForOther || isAdopted && r.covers(coversVote)
 }
 
 // countVote is the second rule for candidates: with votes from a majority, become the leader.

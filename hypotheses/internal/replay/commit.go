@@ -215,7 +215,8 @@ func (r *replay) checkCommittedKept(n *node, log termLog, by *deviation) {
 	lost := n.log.at(n.log.fork(log))
 	c := r.firstCommit(lost.index)
 	isCommitted := c != nil && c.term == lost.term && c.term != unknownTerm
-	if !isCommitted || n.term < c.during { // the leader of an earlier term may still overwrite it (figure 8)
+	wasStored := n.shownLog.holds(lost) || !r.tracesLogChanges()
+	if !isCommitted || !wasStored || n.term < c.during { // the leader of an earlier term may still overwrite it (figure 8)
 		return
 	}
 	d := deviation{got: lost, because: c.at, cause: by, violation: provenIfComplete.onlyIf(log.at(lost.index).term != 0)}

@@ -16,17 +16,19 @@ type node struct {
 	links []*link // to each peer, by number
 
 	// Persistent state (figure 2), as it is in memory and as it was last saved.
-	term  term
-	votes window[vote] // by term
-	log   termLog
-	logAt line // the line that last changed or showed the log
-	saved savedState
+	term     term
+	votes    window[vote] // by term
+	log      termLog
+	logAt    line    // the line that last changed or showed the log
+	shownLog termLog // as of the last line that confirmed it; log also has what it has only acknowledged
+	saved    savedState
 
 	// What peers have received from it, and rely on after a restart.
 	promisedTerm  promise
 	promisedEntry promise
 
 	membership
+	leader         candidacy   // whose request it handled last
 	led            *leadership // its latest
 	inherited      index       // the end of its log when the trace begins; these entries may be committed
 	starts         int

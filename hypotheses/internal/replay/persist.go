@@ -129,7 +129,7 @@ func (r *replay) boot(n *node, e *raftdiag.Event) {
 	} else if n.inherited = log.last; !e.Has(raftdiag.HasLast) && state.term > 0 {
 		n.inherited = mostIndex
 	}
-	n.term, n.log, n.logAt, n.saved = state.term, log, r.line, savedState{state, log.tip()}
+	n.term, n.log, n.shownLog, n.logAt, n.saved = state.term, log, log, r.line, savedState{state, log.tip()}
 	n.starts, n.bootedAt, n.bootLine = n.starts+1, r.now, r.line
 	n.promisedTerm.term = min(n.promisedTerm.term, state.term)
 	for _, candidate := range r.nodes {

@@ -228,12 +228,11 @@ func (r *replay) isHint(d *deviation) bool {
 		return hasFailed
 	case d.rule.IsMust:
 		return true
-	case d.rule.isRacy:
-		return d.group.count >= r.rounds || hasFailed && r.now-d.until < shortestWait
 	case hasFailed && r.now-d.until < shortestWait:
 		return true
 	}
-	return !d.isIdle && !d.isCutOff
+	isRepeated := d.group.count >= r.rounds || d.busy >= r.rounds // a busy machine can make any node late once
+	return isRepeated && !d.isIdle && !d.isCutOff
 }
 
 // isViolation reports whether the trace proves the violation that the rule of d stands for.

@@ -11,7 +11,7 @@ var Rules = []*Rule{
 	wrongIndex, commandRefused,
 	wrongPrevTerm, sentBeyondLog, wrongLeaderCommit, noHeartbeat, silentLeader, entriesWithheld, commitWithheld,
 	noResponse,
-	oldTermAccepted, wrongReplyTerm, mismatchAccepted, matchRejected, wrongLog, entriesDuplicated, conflictKept,
+	oldTermAccepted, wrongReplyTerm, mismatchAccepted, matchRejected, wrongLog, entriesDuplicated, entriesDropped, conflictKept,
 	needlessTruncation, committedTruncated, commitUnconfirmed, commitLowered, commitNotLearned,
 	noBackOff, slowBackOff,
 	commitWithoutMajority, commitUnacknowledged, oldTermCommitted, committedConflict, noCommit,
@@ -108,7 +108,7 @@ var (
 	termIgnored = &Rule{Name: "term-ignored", Part: stepDownPart,
 		stalls: noLeader | stuckWrite, cause: "term-mismatch",
 		Title: "adopt the higher term of a response", Paper: "figure 2, rules for all servers",
-		says:  "{Node} stayed in term {term} after a response with term {want.term}.",
+		says:  "{Node} got a response with the higher term {want.term} and did not step down.",
 		proof: "the higher term",
 		Step:  "Compare the term of every response with currentTerm before anything else, and step down if it is higher"}
 )
@@ -254,6 +254,11 @@ var (
 		says: "{Node} appended entries that {it} already had: after accepting prevLogIndex {request.prev} with {entries}, {its} log " +
 			"ends at {got.index}, not {want.index}.",
 		Step: "Skip the entries of a request that are already in the log, because requests are resent"}
+	entriesDropped = &Rule{Name: "entries-not-appended", Part: appendPart, IsMust: true, needs: coversLog,
+		stalls: stuckWrite,
+		Title:  "append the entries that are acknowledged", Paper: "figure 2, AppendEntries",
+		says: "{Node} acknowledged entry {want.index} of term {want.term}, but {its} log still {got.ends}.",
+		Step: "Report success only after replacing conflicting entries and appending the new ones"}
 	conflictKept = &Rule{Name: "conflict-kept", Part: appendPart, IsMust: true, needs: coversLog | coversCommit,
 		stalls: stuckWrite,
 		Title:  "replace conflicting entries", Paper: "figure 2, AppendEntries",
@@ -292,14 +297,14 @@ var (
 // nextIndex and matchIndex.
 var (
 	noBackOff = &Rule{Name: "no-back-off", Part: progressPart,
-		isOmission: true, stalls: stuckWrite, point: catalogue.NoQuorum, cause: "rejected",
+		stalls: stuckWrite, point: catalogue.NoQuorum, cause: "rejected",
 		Title: "back off after a rejection", Paper: "figure 2, rules for leaders",
 		says:  "{Leader} got {count} rejections from {peer} and did not get past prevLogIndex {got.index}.",
 		proof: "the latest rejection",
 		Step: "After a rejection, lower nextIndex and retry from there, or send the snapshot if that entry is compacted. Check the " +
 			"follower's conflict hint too"}
 	slowBackOff = &Rule{Name: "slow-back-off", Part: progressPart,
-		isOmission: true, stalls: stuckWrite, point: catalogue.NoQuorum, cause: "rejected",
+		stalls: stuckWrite, point: catalogue.NoQuorum, cause: "rejected",
 		Title: "back off fast enough to finish", Paper: "section 5.3",
 		says:  "{Leader} searched{elapsed} for an entry that {peer} has, over {count} rejections.",
 		proof: "the latest rejection",

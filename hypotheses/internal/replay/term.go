@@ -17,7 +17,7 @@ type termAndVote struct {
 
 // readTermAndVote decodes a line. The format writes 0 for no vote, so tracers omit a vote for node 0.
 func (r *replay) readTermAndVote(e *raftdiag.Event) termAndVote {
-	if !e.Has(raftdiag.HasVote) {
+	if !e.Has(raftdiag.HasVote) && r.covers(coversVote) {
 		return termAndVote{e.Term, raftdiag.NodeZero, r.line}
 	}
 	return termAndVote{e.Term, e.Vote, r.line}

@@ -45,6 +45,9 @@ func (r *replay) respondToVote(n, candidate *node, m *message) {
 		r.checkRefusal(n, q)
 		return
 	}
+	if n.follows(candidate, q.term) { // many programs put the elected leader into votedFor, and a late vote for it decides nothing
+		return
+	}
 	r.checkOneVote(n, q)
 	r.checkUpToDate(n, q)
 	if v := n.voteIn(q.term); v.candidate != candidate {
@@ -53,6 +56,11 @@ func (r *replay) respondToVote(n, candidate *node, m *message) {
 	r.creditVote(n, candidate, q.term)
 	r.checkVoteSaved(n, votePart)
 	r.resetTimer(n, q)
+}
+
+// follows reports whether n has already had a request from the leader of the term t.
+func (n *node) follows(leader *node, t term) bool {
+	return n.leader == candidacy{t, leader}
 }
 
 func (r *replay) checkOneVote(n *node, q *request) {
@@ -84,7 +92,8 @@ func (r *replay) checkRefusal(n *node, q *request) {
 		return max(l.tip().term, q.prev.term) == unknownTerm || q.prev.isBehind(l.tip())
 	})
 	isStranger := n.config != nil && !r.isVoter(n, q.from)
-	if isExcused := mayHaveVoted || mayBeStale || isStranger; isExcused || r.election(q.term).winner != nil {
+	isAboutToCampaign := n.raised.term == q.term && n.raised.handler == ""
+	if isExcused := mayHaveVoted || mayBeStale || isStranger; isExcused || isAboutToCampaign || r.election(q.term).winner != nil {
 		return
 	}
 	keptOldVote := n.shown.term == q.term && n.shown.vote != 0 && n.shown.vote != q.from.id
