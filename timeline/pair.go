@@ -95,6 +95,13 @@ func (t *Timeline) pairChannel(c Channel) *Pairing {
 	defer pairMemories.Put(mem)
 	mem.a, mem.b = appendHeaderKeys(mem.a[:0], p.From, p.Sends, mask), appendHeaderKeys(mem.b[:0], p.To, p.Receives, mask)
 	a, b := mem.a, mem.b
+	failed := p.findFailedSends(a, b, mask)
+	if len(failed) > 0 {
+		for ; n > failed[0]; n-- {
+			p.ReceiveOf[n-1], p.SendOf[n-1] = -1, -1
+		}
+	}
+	toggleKeys(a, failed)
 	for i, j := n, n; i < len(a) && j < len(b); {
 		if i, j = p.pairInOrder(a, b, i, len(a), j, len(b), true); i >= len(a) || j >= len(b) {
 			break
@@ -121,6 +128,7 @@ func (t *Timeline) pairChannel(c Channel) *Pairing {
 		p.pairInOrder(a, b, i, ni, j, nj, false)
 		i, j = ni, nj
 	}
+	toggleKeys(a, failed)
 	counts := mem.emptyTallies()
 	p.countUnpaired(a, b, counts)
 	p.markAmbiguous(a, b, counts)

@@ -58,7 +58,7 @@ func (x *entry) weigh(st stage, point string) (Mark, string) {
 		return NotLogged, "undecided: " + x.name + " stops here for " + here.names() + " only"
 	case len(passed) == 0:
 		return NotLogged, x.describeMissing()
-	case !isRuledOut && point == "":
+	case !isRuledOut && point == "", st.id == "H3" && passed.lostMostAppends():
 		return NotLogged, "undecided: " + x.describeSuccess(st, passed)
 	}
 	return Passed, x.describeSuccess(st, passed)
@@ -222,6 +222,12 @@ func (list followers) where(keep func(*raftdiag.Place) bool) followers {
 
 func (list followers) thatPassed(gate string) followers {
 	return list.where(func(f *raftdiag.Place) bool { return f.Status == "passed" || slices.Contains(f.Passed, gate) })
+}
+
+// lostMostAppends reports whether so few appends arrived that delivery cannot be said to work.
+func (list followers) lostMostAppends() bool {
+	received := list.count(appendsReceived)
+	return received.total > 0 && 4*received.total < list.count(appendsSent).total
 }
 
 func (list followers) names() string { return list.say("{node}") }
