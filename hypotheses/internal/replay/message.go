@@ -172,7 +172,7 @@ func (r *replay) receive(n *node, e *raftdiag.Event) {
 	m := peer.link(n).find(h)
 	if m == nil {
 		m = &message{header: h}
-		r.isIncomplete = r.isIncomplete || peer.isTraced && !h.isRejection
+		r.isIncomplete = r.isIncomplete || !h.isRejection
 	}
 	m.isDelivered = true
 	peer.promise(m)

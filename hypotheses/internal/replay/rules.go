@@ -202,7 +202,7 @@ var (
 	commitWithheld = &Rule{Name: "commit-withheld", Part: sendPart, needs: coversCommit,
 		stalls: stuckWrite, point: catalogue.ApplyStalled, cause: "follower-lagging",
 		Title: "tell followers the commit index", Paper: "figure 2, AppendEntries",
-		says:  "{Leader} sent {peer} {count} requests that did not confirm {its} commit index {want.index}.",
+		says:  "{Leader} did not confirm {its} commit index {want.index} to {peer} in {count} requests.",
 		proof: "the latest response",
 		Step:  "Set leaderCommit and prevLogIndex in every AppendEntries, heartbeats included"}
 )
@@ -257,7 +257,7 @@ var (
 	entriesDropped = &Rule{Name: "entries-not-appended", Part: appendPart, IsMust: true, needs: coversLog,
 		stalls: stuckWrite,
 		Title:  "append the entries that are acknowledged", Paper: "figure 2, AppendEntries",
-		says: "{Node} acknowledged entry {want.index} of term {want.term}, but {its} log still {got.ends}.",
+		says: "{Node} acknowledged entry {want.index} of term {want.term}, but {its} unchanged log {got.ends}.",
 		Step: "Report success only after replacing conflicting entries and appending the new ones"}
 	conflictKept = &Rule{Name: "conflict-kept", Part: appendPart, IsMust: true, needs: coversLog | coversCommit,
 		stalls: stuckWrite,

@@ -41,10 +41,11 @@ type trace struct {
 func Applies(lives []*timeline.Timeline, o check.Options) bool {
 	return !slices.ContainsFunc(lives, func(t *timeline.Timeline) bool {
 		isUnfit := func(l *timeline.Lane) bool { return l.Adrift || !isExact(l, o) || isOfLibrary(l) }
-		if len(t.Nodes) >= mostNodes || slices.ContainsFunc(t.Lanes, isUnfit) {
+		if len(t.Lanes) == 0 || len(t.Nodes) >= mostNodes || slices.ContainsFunc(t.Lanes, isUnfit) {
 			return true
 		}
-		return !isOneCluster(t.Lanes) || !tracesWholeCalls(t.Lanes)
+		hasPanicked := o.Failure != nil && o.Failure.IsPanic // perhaps before a second node started
+		return !isOneCluster(t.Lanes) && !hasPanicked || !tracesWholeCalls(t.Lanes)
 	})
 }
 

@@ -1,0 +1,85 @@
+package replay
+
+import (
+	"fmt"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/cockroachdb/datadriven"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/catalogue"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
+)
+
+var alternatives = regexp.MustCompile(`\{([^|]*)\|([^}]*)\}`)
+
+// TestRules runs each script twice. With the left side of each {broken|legal} it must break its rule, and with the right side it must not.
+func TestRules(t *testing.T) {
+	tested := map[*Rule]bool{panicked: true} // see TestPanic
+	datadriven.RunTest(t, "testdata/rules", func(t *testing.T, d *datadriven.TestData) string {
+		rule := Rules[slices.IndexFunc(Rules, func(r *Rule) bool { return r.Name == d.Cmd })]
+		find := func(side string) string {
+			lives := buildScript(t, alternatives.ReplaceAllString(d.Input, side))
+			r := newReplay(splitRuns(lives, raftdiag.TestFailed)[0], check.Options{})
+			r.run(nil)
+			for _, x := range r.listDeviations() {
+				if x.rule == rule && !x.isCutOff {
+					return textIf(r.isUnsafe(x), "UNSAFE ") + r.describe(x, x.node.name())
+				}
+			}
+			return ""
+		}
+		broken, legal := find("$1"), find("$2")
+		if tested[rule] = true; broken == "" || legal != "" {
+			t.Errorf("%s: the broken script gives %q, and the legal one %q", d.Pos, broken, legal)
+		}
+		return broken
+	})
+	for _, rule := range Rules {
+		if !tested[rule] {
+			t.Errorf("%s has no script", rule.Name)
+		}
+		for _, name := range []string{rule.cause, rule.violation} {
+			if _, ok := catalogue.Lookup(name); name != "" && !ok {
+				t.Errorf("%s: the catalogue has no %s", rule.Name, name)
+			}
+		}
+	}
+}
+
+// TestRanking lists what a report has for a script. The command is the outcome of the test.
+func TestRanking(t *testing.T) {
+	datadriven.RunTest(t, "testdata/ranking", func(t *testing.T, d *datadriven.TestData) string {
+		lives, o := buildScript(t, d.Input), check.Options{Test: raftdiag.TestOutcome(d.Cmd)}
+		if !Applies(lives, o) {
+			return "not replayed"
+		}
+		result := Judge(lives, o, nil)
+		var b strings.Builder
+		for _, x := range result.Deviations {
+			fmt.Fprintf(&b, "%s %v on %v%s%s", x.Rule, x.Parts, x.Nodes, textIf(x.Explains, " explains"), textIf(x.Unsafe, " UNSAFE"))
+			if x.Location != nil {
+				fmt.Fprint(&b, " at ", x.Location)
+			}
+			b.WriteString("\n")
+		}
+		if f := result.Failure; f != nil && f.Point() != nil {
+			fmt.Fprintln(&b, "failure point:", f.Point().Name)
+		}
+		return b.String() + textIf(b.Len() == 0, "nothing")
+	})
+}
+
+func TestPanic(t *testing.T) {
+	lives := buildScript(t, "running; propose 1 2/1; commit 1 2/1")
+	for isPanic, want := range map[bool]*Rule{true: panicked, false: commitWithoutMajority} {
+		failure := &raftdiag.TestFailure{Message: "panic: nil map", IsPanic: isPanic, Location: &raftdiag.Location{File: "raft.go", Line: 7}}
+		result := Judge(lives, check.Options{Test: raftdiag.TestFailed, Failure: failure}, nil)
+		if first := result.Deviations[0]; first.Rule != want.Name || (first.Location != nil) != isPanic || len(result.Violations) != 1 {
+			t.Errorf("with IsPanic %v: got %+v, want %s first and one violation", isPanic, result, want.Name)
+		}
+	}
+}

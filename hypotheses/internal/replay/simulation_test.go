@@ -1,0 +1,291 @@
+package replay
+
+import (
+	"fmt"
+	"math/rand/v2"
+	"runtime"
+	"slices"
+	"testing"
+	"time"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
+)
+
+// A simulation is a correct Raft on a network that delays, reorders and drops messages, with partitions, crashes and snapshots.
+type simulation struct {
+	recording
+	random        *rand.Rand
+	servers       []*server
+	network       []packet
+	config        raftdiag.Config
+	setsTermEarly bool // a response has the term from before its request was handled
+}
+
+type server struct {
+	id, votedFor     raftdiag.NodeID
+	term             term
+	log              []term // from index 0
+	commit, snapshot index
+	votes            int
+	next, match      map[*server]index // nil unless it leads
+	deadline         time.Duration
+	isCutOff         bool
+}
+
+type packet struct {
+	raftdiag.Message
+	due     time.Duration
+	log     []term // the sender's
+	request raftdiag.Message
+}
+
+func (n *server) last() index { return index(len(n.log) - 1) }
+
+func simulate(seed uint64, length time.Duration, hasFaults bool) []raftdiag.Event {
+	s := &simulation{random: rand.New(rand.NewPCG(seed, 0)), setsTermEarly: seed%2 == 0}
+	for id := range raftdiag.NodeID(3 + seed%3) {
+		s.servers, s.config.Voters = append(s.servers, &server{id: id + 1, log: []term{0}}), append(s.config.Voters, id+1)
+	}
+	for _, n := range s.servers {
+		s.boot(n)
+	}
+	for ; s.now < length; s.now += 10 * time.Millisecond {
+		for _, n := range s.servers {
+			s.tick(n, hasFaults)
+		}
+		packets := s.network
+		s.network = nil
+		for _, p := range packets {
+			switch to := s.servers[p.To-1]; {
+			case p.due > s.now || hasFaults && s.oneIn(2):
+				s.network = append(s.network, p)
+			case hasFaults && s.oneIn(10):
+				p.due += time.Duration(s.random.IntN(2000)) * time.Millisecond
+				s.network = append(s.network, p)
+			case to.isCutOff == s.servers[p.From-1].isCutOff:
+				s.receive(to, p)
+			}
+		}
+	}
+	return s.events
+}
+
+func (s *simulation) oneIn(n int) bool { return s.random.IntN(n) == 0 }
+
+func (s *simulation) trace(n *server, kind raftdiag.Kind, m raftdiag.Message) {
+	const unused = raftdiag.HasHint | raftdiag.HasSnapshot | raftdiag.HasEntryTerm | raftdiag.HasCount | raftdiag.HasText
+	e := raftdiag.Event{Kind: kind, Set: kind.Info().Fields &^ unused, Node: n.id, Message: m}
+	switch kind {
+	case raftdiag.Booted:
+		e.Vote, e.Last, e.Config = n.votedFor, n.last(), &s.config
+	case raftdiag.HardStateSaved:
+		e.Vote = n.votedFor
+	case raftdiag.Appended:
+		e.Last = n.last()
+	}
+	s.add(e)
+}
+
+func (s *simulation) boot(n *server) {
+	n.commit, n.votes, n.next = n.snapshot, 0, nil
+	s.trace(n, raftdiag.Booted, raftdiag.Message{Term: n.term})
+	s.setLog(n, n.log)
+	s.resetTimer(n)
+}
+
+func (s *simulation) resetTimer(n *server) {
+	n.deadline = s.now + time.Duration(300+s.random.IntN(200))*time.Millisecond
+}
+
+func (s *simulation) setTerm(n *server, t term, vote raftdiag.NodeID) {
+	n.term, n.votedFor, n.votes, n.next = t, vote, 0, nil
+	s.trace(n, raftdiag.HardStateSaved, raftdiag.Message{Term: t})
+}
+
+func (s *simulation) setLog(n *server, log []term) {
+	n.log = slices.Clip(log)
+	s.trace(n, raftdiag.Appended, raftdiag.Message{Index: n.last(), Term: log[n.last()]})
+}
+
+func (s *simulation) commitTo(n *server, i index) {
+	for n.commit < i {
+		n.commit++
+		s.trace(n, raftdiag.EntryCommitted, raftdiag.Message{Index: n.commit, Term: n.log[n.commit]})
+		s.trace(n, raftdiag.Applied, raftdiag.Message{Index: n.commit})
+	}
+	n.snapshot = max(n.snapshot, n.commit/10*10)
+}
+
+func (s *simulation) send(n *server, to raftdiag.NodeID, m, request raftdiag.Message) {
+	if m.From, m.To = n.id, to; to != n.id {
+		s.trace(n, raftdiag.Sent, m)
+		s.network = append(s.network, packet{m, s.now, n.log, request})
+	}
+}
+
+func (s *simulation) tick(n *server, hasFaults bool) {
+	switch {
+	case hasFaults && s.oneIn(500):
+		s.trace(n, raftdiag.Stopped, raftdiag.Message{})
+		s.boot(n)
+	case hasFaults && s.oneIn(300):
+		n.isCutOff = !n.isCutOff
+	case n.next != nil && s.oneIn(10):
+		s.setLog(n, append(n.log, n.term))
+		s.trace(n, raftdiag.Proposed, raftdiag.Message{Index: n.last(), Term: n.term})
+	case s.now < n.deadline:
+	case n.next != nil:
+		n.deadline = s.now + 50*time.Millisecond
+		for _, peer := range s.servers {
+			prev := n.next[peer] - 1
+			m := raftdiag.Message{Type: raftdiag.MsgApp, Term: n.term, Index: prev, LogTerm: n.log[prev], Commit: n.commit}
+			if m.Entries = uint64(min(n.last()-prev, 5)); prev < n.snapshot {
+				m = raftdiag.Message{Type: raftdiag.MsgSnap, Term: n.term, Index: n.snapshot}
+			}
+			s.send(n, peer.id, m, m)
+		}
+	default:
+		s.setTerm(n, n.term+1, n.id)
+		s.resetTimer(n)
+		n.votes = 1
+		for _, peer := range s.servers {
+			m := raftdiag.Message{Type: raftdiag.MsgVote, Term: n.term, Index: n.last(), LogTerm: n.log[n.last()]}
+			s.send(n, peer.id, m, m)
+		}
+	}
+}
+
+func (s *simulation) receive(n *server, p packet) {
+	s.trace(n, raftdiag.Received, p.Message)
+	reply := raftdiag.Message{Type: raftdiag.MsgAppResp, Term: max(n.term, p.Term), Index: p.Index}
+	if s.setsTermEarly {
+		reply.Term = n.term
+	}
+	if p.Term > n.term {
+		s.setTerm(n, p.Term, 0)
+	}
+	switch isCurrent := p.request.Term == n.term; {
+	case p.Type == raftdiag.MsgVote:
+		isStale := p.LogTerm < n.log[n.last()] || p.LogTerm == n.log[n.last()] && p.Index < n.last()
+		if reply.Type, reply.Reject = raftdiag.MsgVoteResp, !isCurrent || isStale || n.votedFor != 0; !reply.Reject {
+			s.setTerm(n, n.term, p.From)
+			s.resetTimer(n)
+		}
+		s.send(n, p.From, reply, p.Message)
+	case p.Type == raftdiag.MsgApp || p.Type == raftdiag.MsgSnap:
+		if reply.Reject = !isCurrent || !s.store(n, p); !reply.Reject {
+			reply.Index = p.LastIndex()
+		}
+		s.send(n, p.From, reply, p.Message)
+	case !isCurrent:
+	case p.Type == raftdiag.MsgAppResp && n.next != nil:
+		s.track(n, s.servers[p.From-1], p)
+	case p.Type == raftdiag.MsgVoteResp && !p.Reject && n.votes > 0:
+		if n.votes++; 2*n.votes > len(s.servers) {
+			n.votes, n.next, n.match, n.deadline = 0, map[*server]index{}, map[*server]index{}, s.now
+			for _, peer := range s.servers {
+				n.next[peer] = n.last() + 1
+			}
+		}
+	}
+}
+
+func (s *simulation) store(n *server, p packet) bool {
+	s.resetTimer(n)
+	has := func(i index) bool { return i <= n.last() && n.log[i] == p.log[i] }
+	if p.Type == raftdiag.MsgApp && !has(p.Index) {
+		return false
+	}
+	if !has(p.LastIndex()) {
+		s.setLog(n, p.log[:p.LastIndex()+1])
+	}
+	if p.Type == raftdiag.MsgSnap && p.Index > n.commit {
+		n.commit, n.snapshot = p.Index, p.Index
+		s.trace(n, raftdiag.Applied, raftdiag.Message{Index: p.Index})
+	}
+	s.commitTo(n, min(p.Commit, p.LastIndex()))
+	return true
+}
+
+func (s *simulation) track(n, peer *server, p packet) {
+	if p.Reject {
+		n.next[peer] = max(n.match[peer], p.Index/2) + 1
+		return
+	}
+	n.match[peer], n.match[n] = max(n.match[peer], p.Index), n.last()
+	n.next[peer] = n.match[peer] + 1
+	copies := 0
+	for _, match := range n.match {
+		if match >= p.Index {
+			copies++
+		}
+	}
+	if 2*copies > len(s.servers) && n.log[p.Index] == n.term {
+		s.commitTo(n, p.Index)
+	}
+}
+
+// TestCorrectRaft checks that a correct Raft breaks no safety rule, and that damage to its trace proves no violation.
+func TestCorrectRaft(t *testing.T) {
+	for seed := range uint64(24) {
+		events, random := simulate(seed, 15*time.Second, true), rand.New(rand.NewPCG(seed, 1))
+		judge := func(name string, isWhole bool, keep func(*raftdiag.Event) bool) {
+			var kept []raftdiag.Event
+			for _, e := range events {
+				if keep(&e) {
+					kept = append(kept, e)
+				}
+			}
+			result := Judge(build(kept), check.Options{Test: raftdiag.TestPassed}, nil)
+			for _, d := range result.Deviations {
+				if isWhole && d.Must {
+					t.Errorf("seed %d, %s: %s %v", seed, name, d.Summary, d.Proof)
+				}
+			}
+			if len(result.Violations) > 0 || isWhole && result.IsIncomplete {
+				t.Errorf("seed %d, %s: incomplete %v, violations %v", seed, name, result.IsIncomplete, result.Violations)
+			}
+		}
+		judge("whole", true, func(*raftdiag.Event) bool { return true })
+		for range 3 {
+			judge("1 % dropped", false, func(*raftdiag.Event) bool { return random.IntN(100) > 0 })
+		}
+		judge("start cut off", false, func(e *raftdiag.Event) bool { return e.Pos.Line > int64(len(events)/2) })
+		judge("one log missing", false, func(e *raftdiag.Event) bool { return e.Node != 1 })
+		judge("separate clocks", false, func(e *raftdiag.Event) bool {
+			e.Pos.Source, e.Time = fmt.Sprint("node", e.Node), e.Time+raftdiag.Stamp(e.Node)*raftdiag.Stamp(time.Second)
+			return true
+		})
+	}
+}
+
+func TestMemoryIsBounded(t *testing.T) {
+	heap := func() int64 {
+		var stats runtime.MemStats
+		runtime.GC()
+		runtime.GC()
+		runtime.ReadMemStats(&stats)
+		return int64(stats.HeapAlloc)
+	}
+	r := newReplay(newTrace(build(simulate(3, 15*time.Minute, false))[0].Lanes), check.Options{})
+	r.entries.at(mostRecent - 1) // at its full size
+	var early int64
+	r.run(func(*node) {
+		if r.line.step == 20_000 {
+			early = heap()
+		}
+	})
+	if growth := heap() - early; growth > 1<<20 || r.line.step < 150_000 {
+		t.Errorf("the heap grew by %d bytes over %d events", growth, r.line.step)
+	}
+}
+
+func BenchmarkReplay(b *testing.B) {
+	events := simulate(3, 15*time.Minute, false)
+	lives, count := build(events), len(events)
+	for b.Loop() {
+		Judge(lives, check.Options{}, nil)
+	}
+	b.ReportMetric(float64(b.Elapsed().Nanoseconds())/float64(b.N*count), "ns/event")
+}
