@@ -87,7 +87,7 @@ func (in *Input) findDoubleVotes() (results []*Result) {
 					if e.Reject || !e.Has(raftdiag.HasTerm) || !e.Has(raftdiag.HasReject) {
 						continue
 					}
-					if d == timeline.Out && in.t.IsLostInCrash(p) {
+					if d == timeline.Out && in.t.IsLostInCrash(p) || mayAnswerLaterTerm(p) {
 						continue
 					}
 					k := key{c.From, e.Term}
@@ -312,6 +312,10 @@ func (in *Input) findRetractedAccept(l *timeline.Lane) (results []*Result) {
 		return results
 	}
 	a, r := ack.Event(), reject.Event()
+	commit, _ := l.CommitAt(reject.I)
+	if mayBeCompacted := r.Kind == raftdiag.Sent && r.Index < commit; mayBeCompacted && !l.RestartBetween(ack.I, reject.I) {
+		return results // a follower may reject an append below its snapshot
+	}
 	results = in.AddViolation(results, in.newViolation("log-lost", false, []raftdiag.NodeID{a.From}, reject, a.Term,
 		check.AddQuotes(in.quote(ack, "node %s has entries up to %d", a.From, a.Index),
 			in.quote(reject, "in the same term it rejects entry %d", r.Index)...),

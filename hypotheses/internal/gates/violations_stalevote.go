@@ -64,11 +64,24 @@ func (in *Input) findStaleLogVotes(l *timeline.Lane) []*Result {
 func listGrants(l *timeline.Lane) (grants []timeline.Proof) {
 	seen := map[raftdiag.Term]bool{}
 	for _, p := range listSent(l, raftdiag.MsgVoteResp) {
-		if e := p.Event(); e.Has(raftdiag.HasReject|raftdiag.HasTo) && !e.Reject && e.To != l.Node && !seen[e.Term] {
+		e := p.Event()
+		isGrant := e.Has(raftdiag.HasReject|raftdiag.HasTo) && !e.Reject && e.To != l.Node
+		if isGrant && !seen[e.Term] && !mayAnswerLaterTerm(p) {
 			grants, seen[e.Term] = append(grants, p), true
 		}
 	}
 	return grants
+}
+
+// mayAnswerLaterTerm reports whether the candidate of a grant had already asked in a later term than the grant states.
+// A vote belongs to the request's term, and many handlers set the response's term before they adopt that.
+func mayAnswerLaterTerm(grant timeline.Proof) bool {
+	g, direction := grant.Event(), timeline.In
+	if g.Kind == raftdiag.Received {
+		direction = timeline.Out
+	}
+	isRequest := func(c timeline.Channel) bool { return c.Type == raftdiag.MsgVote && c.From == g.To && c.To == g.From }
+	return findLastBefore(grant, direction, isRequest, func(e *raftdiag.Event) bool { return e.Term > g.Term }).OK()
 }
 
 // findVoteRequest returns the voter's receipt of the request that a grant responds to.
