@@ -83,14 +83,21 @@ func New(t testing.TB) *Recorder {
 	if f := flag.Lookup("test.artifacts"); f != nil && f.Value.String() == "true" {
 		r.artifacts = t.ArtifactDir()
 	}
-	if d, ok := t.(interface{ Deadline() (time.Time, bool) }); ok {
-		if end, ok := d.Deadline(); ok {
-			left := time.Until(end)
-			r.timer = time.AfterFunc(left-min(left/5, beforeTimeout), r.timeout)
-		}
+	if end, ok := deadline(t); ok {
+		left := time.Until(end)
+		r.timer = time.AfterFunc(left-min(left/5, beforeTimeout), r.timeout)
 	}
 	t.Cleanup(r.finish)
 	return r
+}
+
+// deadline returns when go test ends the process. It is unknown in a synctest bubble, where t.Deadline panics.
+func deadline(t testing.TB) (end time.Time, ok bool) {
+	defer func() { _ = recover() }()
+	if d, ok := t.(interface{ Deadline() (time.Time, bool) }); ok {
+		return d.Deadline()
+	}
+	return time.Time{}, false
 }
 
 // beforeTimeout is how long before the test binary is ended a report is made.

@@ -14,6 +14,7 @@ import (
 	"strings"
 	"sync"
 	"testing"
+	"testing/synctest"
 
 	"github.com/raftdiag/raftdiag/cluster"
 	"github.com/raftdiag/raftdiag/diagnose"
@@ -315,4 +316,14 @@ func TestImportsNoRaft(t *testing.T) {
 			t.Errorf("imports %s", name)
 		}
 	}
+}
+
+func TestInBubble(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		logs := raftdiagtest.New(t)
+		logs.FailIfUnsafe = true
+		if _, err := fmt.Fprintln(logs.Node("n1"), `{"kind":"boot","node":"1"}`); err != nil {
+			t.Error(err)
+		}
+	})
 }
