@@ -293,6 +293,7 @@ func TestJSONLinesReadBackEqual(t *testing.T) {
 		for _, k := range raftdiag.Kinds() {
 			switch k.Kind {
 			case raftdiag.Outgoing, raftdiag.Misconfigured, raftdiag.Garbled, raftdiag.RuleBroken, raftdiag.SymptomSeen, raftdiag.StatusSeen: // what only readers of foreign logs meet
+			case raftdiag.Injected, raftdiag.Untraced, raftdiag.SnapshotFailed, raftdiag.SnapshotRestoring, raftdiag.SnapshotReported: // only tracers write these
 			default:
 				if !seen[k.Kind] {
 					t.Errorf("async=%v: no %s was emitted", async, k.Name)
