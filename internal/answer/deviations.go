@@ -133,8 +133,8 @@ func ofUnexplainedFailure(g *raftdiag.Group) raftdiag.Answer {
 	a := raftdiag.Answer{State: raftdiag.Open, Certainty: raftdiag.Proven, Headline: "The trace shows no broken rule of Raft that explains the failure."}
 	step := "Check what the trace does not show: the state machine, the contents of commands and snapshots, and the test's own expectations."
 	if i := slices.IndexFunc(g.Notes, func(n raftdiag.Note) bool { return n.Name == StalledAtEnd }); i >= 0 {
-		a.Also = []string{"The trace ends in a stall that the test may have injected: " + g.Notes[i].Summary + "."}
-		step = "Check whether the test leaves a majority running and connected at that point. If it does, check the transport."
+		a.Also = []string{"At the end of the trace, " + g.Notes[i].Summary + "."}
+		step = "Check whether the test leaves a majority running and connected, and allows for a change of leader. Then check the transport."
 	}
 	if g.TestRun.Failure == nil && g.TestRun.Name == "" {
 		step += " A panic shows only in the test's output, so pass that too."

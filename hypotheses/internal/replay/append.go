@@ -197,6 +197,7 @@ func (r *replay) likeliestLog(n *node, tip entry) termLog {
 func (r *replay) setLog(n *node, log termLog, by *deviation) {
 	if !log.holds(n.log.tip()) {
 		r.checkCommittedKept(n, log, by)
+		n.replaced, n.replacedAt = span{n.log.fork(log), n.log.last}, r.line
 	}
 	if cut := n.truncation; cut != nil && cut != by && log.holds(cut.want) {
 		cut.isIdle = true // the entries are back

@@ -135,7 +135,11 @@ func (r *replay) checkSameCommand(n *node, e *raftdiag.Event) {
 		facts.hash, facts.appliedAt = e.Trace.Hash, r.line
 	case e.Trace.Hash:
 	default:
-		r.deviate(n, commandsDiffer, deviation{also: appendPart, got: entry{index: e.Index}, rival: r.node(facts.appliedAt.Lane.Node),
-			because: facts.appliedAt, violation: proven})
+		d := deviation{also: appendPart, got: entry{index: e.Index}, rival: r.node(facts.appliedAt.Lane.Node),
+			because: facts.appliedAt, violation: proven}
+		if n.replaced.contains(e.Index) { // lines show only the end of a log, so it may have kept the old entry
+			d.part, d.also, d.site = appendPart, applyPart, n.replacedAt
+		}
+		r.deviate(n, commandsDiffer, d)
 	}
 }

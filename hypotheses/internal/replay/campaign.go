@@ -44,7 +44,7 @@ func (n *node) campaignsIn(t term) bool { return n.campaign != nil && n.campaign
 func (r *replay) resetTimer(n *node, q *request) {
 	n.heard = q
 	r.settle(n, noCampaign, nil)
-	if r.isVoter(n, n) {
+	if n.leads == nil && r.isVoter(n, n) {
 		r.owe(n, noCampaign, nil, max(2*minPatience, 3*r.timeout)).also = partIf(n.campaign != nil, campaignPart)
 	}
 }

@@ -111,8 +111,8 @@ func (r *replay) checkElected(n *node, t term, action Part) *deviation {
 func (r *replay) stopLeading(n *node) {
 	if n.leads != nil {
 		r.settleAll(n, noHeartbeat, noCommit)
-		r.resetTimer(n, nil)
 		n.leads = nil
+		r.resetTimer(n, nil)
 	}
 }
 

@@ -61,7 +61,9 @@ type process struct {
 	inbox       []*request // received and not yet responded to
 	heard       *request   // the one that last had to reset its election timer
 	snapshots   []termLog  // offered by leaders
-	unexplained *entry     // an end of its log that no pending request accounts for
+	replaced    span       // the entries that it last had to replace
+	replacedAt  line
+	unexplained *entry // an end of its log that no pending request accounts for
 
 	obligations []deviation
 	streaks     []*deviation

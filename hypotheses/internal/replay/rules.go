@@ -6,7 +6,7 @@ import "github.com/raftdiag/raftdiag/hypotheses/internal/catalogue"
 var Rules = []*Rule{
 	doubleVote, staleLogVote, voteRefused,
 	noNewTerm, wrongLastEntry, minorityLeader, twoLeaders, noVoteRequest, winUnused,
-	termLowered, oldTermKept, unelectedLeader, termIgnored,
+	termLowered, oldTermKept, unelectedLeader, termIgnored, needlessStepDown,
 	noCampaign, needlessElection, leaderCampaigns, hastyCampaign, splitVotes,
 	wrongIndex, commandRefused,
 	wrongPrevTerm, sentBeyondLog, wrongLeaderCommit, noHeartbeat, silentLeader, entriesWithheld, commitWithheld,
@@ -111,6 +111,12 @@ var (
 		says:  "{Node} got a response with the higher term {want.term} and did not step down.",
 		proof: "the higher term",
 		Step:  "Compare the term of every response with currentTerm before anything else, and step down if it is higher"}
+	needlessStepDown = &Rule{Name: "needless-step-down", Part: stepDownPart, needs: coversTerm,
+		isRacy: true, stalls: noLeader | unstableLeaders, point: catalogue.NoLeader, cause: "leader-flapping",
+		Title: "step down only for a higher term", Paper: "figure 4",
+		says:  "{Leader} became a follower in term {term} without seeing a higher term.",
+		proof: "it leads",
+		Step:  "Step down only if a message's term is greater than currentTerm, and do not send AppendEntries to the leader itself"}
 )
 
 // The election timer.
@@ -375,7 +381,7 @@ var (
 		Title: "apply the same command everywhere", Paper: "figure 3, State Machine Safety",
 		says:  "{Node} applied another command at index {got.index} than {rival} did.",
 		proof: "the other command",
-		Step:  "Check which entry is read for an index, and copy the entries of a request instead of sharing the log's slice"}
+		Step:  "Check that conflicting entries are replaced, which entry is read for an index, and that requests copy their entries"}
 	noApply = &Rule{Name: "no-apply", Part: applyPart, needs: coversApply | coversCommit,
 		isOmission: true, stalls: stuckWrite, point: catalogue.ApplyStalled, cause: "state-machine-blocked",
 		Title: "apply what is committed", Paper: "figure 2, rules for all servers",

@@ -163,6 +163,16 @@ func (r *replay) changeRole(n *node, e *raftdiag.Event) {
 	case raftdiag.Leader:
 		r.lead(n, cmp.Or(e.Term, n.term), campaignPart)
 	case raftdiag.Follower:
+		r.checkStepDown(n, e)
 		r.stopLeading(n)
+	}
+}
+
+// checkStepDown reports a leader that becomes a follower although it has just heard from a majority, and knows of no higher term.
+func (r *replay) checkStepDown(n *node, e *raftdiag.Event) {
+	seesHigherTerm := e.Term > n.term || slices.ContainsFunc(n.inbox, func(q *request) bool { return q.term > n.term })
+	hasQuorum := r.isEstablishedLeader(n) && r.now-n.leads.until < minTimeout
+	if hasQuorum && !seesHigherTerm && !n.soon(raftdiag.Stopped, nil) {
+		r.deviate(n, needlessStepDown, deviation{also: n.handler, because: n.leads.at})
 	}
 }

@@ -19,7 +19,7 @@ import (
 type Outputs struct {
 	o         check.Options
 	system    raftdiag.System
-	logged int // how many members have a log beside the outputs
+	logged    int // how many members have a log beside the outputs
 	members   []*history.Member
 	byAlias   map[string]*history.Member
 	whose     map[*raftdiag.Event][]string // who gave the answers that name nobody
