@@ -1,5 +1,7 @@
 package raftdiag
 
+import "slices"
+
 // Verdict returns what the episode means for its group: Fault if its failure point is
 // confirmed, Degraded if it cost no write, and else Undecided.
 func (e *Episode) Verdict() RunVerdict {
@@ -24,9 +26,12 @@ func (v *Violation) Verdict() RunVerdict {
 }
 
 // Rank returns the worst verdict of the group's violations and episodes, or Healthy if it
-// has none. It does not read g.Verdict.
+// has none. A deviation that explains a failure is a fault, unless it cost no write. It does not read g.Verdict.
 func (g *Group) Rank() RunVerdict {
 	worst := Healthy
+	if g.Replay.IsExplained() && !slices.ContainsFunc(g.Episodes, func(e Episode) bool { return e.Impact == NoImpact }) {
+		worst = Fault
+	}
 	for i := range g.Violations {
 		if v := g.Violations[i].Verdict(); v.Worse(worst) {
 			worst = v

@@ -21,17 +21,18 @@ func Between(r *raftdiag.Report, since, until raftdiag.Stamp) {
 		return since != raftdiag.NoStamp && to != raftdiag.NoStamp && to < since ||
 			until != raftdiag.NoStamp && from != raftdiag.NoStamp && from > until
 	}
+	isAllOutside := func(quotes []raftdiag.Quote) bool {
+		return len(quotes) > 0 && !slices.ContainsFunc(quotes, func(q raftdiag.Quote) bool {
+			t := phrase.DecodeStamp(&q.Time)
+			return !outside(t, t)
+		})
+	}
 	for i := range r.Groups {
 		g := &r.Groups[i]
 		episodes, states := len(g.Episodes), len(g.Violations)
 		g.Episodes = slices.DeleteFunc(g.Episodes, func(e raftdiag.Episode) bool { return outside(phrase.DecodeStamp(e.Start), phrase.DecodeStamp(e.End)) })
-		g.Violations = slices.DeleteFunc(g.Violations, func(v raftdiag.Violation) bool {
-			return len(v.Evidence) > 0 && !slices.ContainsFunc(v.Evidence, func(q raftdiag.Quote) bool {
-				t := phrase.DecodeStamp(&q.Time)
-				return !outside(t, t)
-			})
-		})
-		if gone := episodes + states - len(g.Episodes) - len(g.Violations); gone > 0 {
+		g.Violations = slices.DeleteFunc(g.Violations, func(v raftdiag.Violation) bool { return isAllOutside(v.Evidence) })
+		if gone := max(episodes+states-len(g.Episodes)-len(g.Violations), dropDeviations(g, isAllOutside)); gone > 0 {
 			lessen(g, gone)
 		} else if g.Answer != nil && outside(phrase.DecodeStamp(g.Answer.Since), phrase.DecodeStamp(g.Answer.Until)) {
 			lessen(g, 1)
@@ -47,6 +48,20 @@ func Between(r *raftdiag.Report, since, until raftdiag.Stamp) {
 		r.Verdict = &worst
 	}
 	report.Headlines(r)
+}
+
+// dropDeviations removes those whose lines are all outside the range, and returns how many they were.
+// The reason for an episode that is left stays.
+func dropDeviations(g *raftdiag.Group, isAllOutside func([]raftdiag.Quote) bool) int {
+	if g.Replay == nil || len(g.Replay.Deviations) == 0 {
+		return 0
+	}
+	isDropped := func(d raftdiag.Deviation) bool { return isAllOutside(d.Proof) && !(d.Explains && len(g.Episodes) > 0) }
+	before := g.Replay.Deviations
+	if g.Replay.Deviations = slices.DeleteFunc(slices.Clone(before), isDropped); isDropped(before[0]) {
+		g.Replay.Scene = nil
+	}
+	return len(before) - len(g.Replay.Deviations)
 }
 
 // lessen judges a group by what is left of its findings.

@@ -42,8 +42,8 @@ func judgeMessages(lives []*timeline.Timeline, o check.Options) raftdiag.Group {
 	return combineGates(lives, o, isNotReplaced, func(g *raftdiag.Group) {
 		_, e := answer.MainFinding(g)
 		result := replay.Judge(lives, o, findOngoingPoint(e))
-		if addReplay(g, result); result.Failure != nil && e != nil {
-			e.Causes = putFirst(e.Causes, result.Failure.Causes)
+		if addReplay(g, result); result.Stall != nil {
+			e.Causes = putFirst(e.Causes, result.Stall.Causes)
 		}
 	})
 }
@@ -62,23 +62,38 @@ func findOngoingPoint(e *raftdiag.Episode) *catalogue.Hypothesis {
 // find those faults, so they run only if the test failed and no deviation explains that.
 func judgeTestTrace(lives []*timeline.Timeline, o check.Options) raftdiag.Group {
 	result, selects := replay.Judge(lives, o, nil), isBeyondReplay
-	if o.Test == raftdiag.TestFailed && result.Failure == nil {
+	if o.Test == raftdiag.TestFailed && !result.IsExplained() {
 		selects = isNotReplaced
 	}
-	return combineGates(lives, o, selects, func(g *raftdiag.Group) {
-		addReplay(g, result)
+	g := combineGates(lives, o, selects, func(g *raftdiag.Group) {
 		isBlocked := func(e raftdiag.Episode) bool { return e.IsOngoing() && e.Impact != raftdiag.NoImpact }
 		if i := slices.IndexFunc(g.Episodes, isBlocked); i >= 0 && !isOutsideRaft(g.Episodes[i]) {
 			g.Verdict = raftdiag.Undecided
 			g.Notes = append(g.Notes, raftdiag.Note{Name: answer.StalledAtEnd, Summary: g.Episodes[i].Summary, Evidence: []raftdiag.Quote{}})
 		}
-		if g.Episodes = orEmpty(generic.Filter(g.Episodes, isOutsideRaft)); result.Failure == nil {
-			return
-		}
-		if g.Episodes = slices.Insert(g.Episodes, 0, newEpisode(result.Failure)); result.Failure.State == check.Down {
-			g.Verdict = raftdiag.Fault
+		g.Episodes = orEmpty(generic.Filter(g.Episodes, isOutsideRaft))
+		if addReplay(g, result); result.Stall != nil {
+			g.Episodes = slices.Insert(g.Episodes, 0, newEpisode(result.Stall))
 		}
 	})
+	switch {
+	case len(g.Episodes) > 0:
+	case g.Replay.IsExplained():
+		leaveUnchecked(&g, "a broken rule explains the failure: "+result.Deviations[0].Rule)
+	case g.Verdict == raftdiag.Undecided:
+		leaveUnchecked(&g, "the trace ends in a stall that the test may have injected")
+	}
+	return g
+}
+
+// leaveUnchecked keeps a group without episodes from ruling the hypotheses out.
+func leaveUnchecked(g *raftdiag.Group, why string) {
+	if len(g.Violations) == 0 {
+		g.Summary = why
+	}
+	for i, h := range catalogue.Points {
+		g.Hypotheses[i] = check.NewFinding(h, raftdiag.Unknown, "not checked, because "+why)
+	}
 }
 
 // isOutsideRaft reports whether an episode has a cause that neither a rule of the paper nor an injected fault accounts for,
@@ -93,7 +108,7 @@ func isOutsideRaft(e raftdiag.Episode) bool {
 
 func addReplay(g *raftdiag.Group, result *replay.Result) {
 	if slices.ContainsFunc(g.Violations, func(v raftdiag.Violation) bool { return v.Name == "duplicate-id" }) {
-		result.Failure = nil // the model has taken several processes for one node
+		result.Stall = nil // the model has taken several processes for one node
 		return
 	}
 	g.Replay, g.IsInstrumented = &result.Replay, true

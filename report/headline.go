@@ -74,6 +74,8 @@ func groupHeadline(g *raftdiag.Group) string {
 	switch {
 	case len(titles) > 0:
 		return strings.Join(titles, "; ")
+	case g.Replay.IsExplained():
+		return g.Summary
 	case g.Verdict == raftdiag.Undecided:
 		return "nothing shows that proposals commit"
 	case SeesCommits(g):

@@ -131,6 +131,10 @@ func groupSuite(h head) suite {
 		decided.result, decided.message, decided.body = "error", screen.Summary(a), strings.Join(h.plainLines(), "\n")
 	}
 	s.cases = append(s.cases, decided)
+	if d := answer.MainDeviation(g); d != nil && g.Verdict.Worse(raftdiag.Degraded) {
+		s.cases = append(s.cases, testcase{class: class, name: "rule " + d.Rule, kind: d.Rule, result: "failure",
+			message: screen.Summary(a), body: strings.Join(h.plainLines(), "\n")})
+	}
 	for _, f := range g.Hypotheses {
 		c := testcase{class: class, name: visibleNameOr(answer.WithID(f.Name), "hypothesis without a name"), kind: f.Name, message: f.Summary}
 		switch {

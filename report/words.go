@@ -112,6 +112,9 @@ func describeProblem(g *raftdiag.Group) string {
 	if len(states) > 0 {
 		return strings.Join(states, ", ")
 	}
+	if g.Replay != nil && g.Verdict != raftdiag.Healthy {
+		return g.Summary
+	}
 	return "no fault found"
 }
 

@@ -68,6 +68,8 @@ func SayDeviation(d *raftdiag.Deviation) string {
 func (s *Source) ofDeviation(g *raftdiag.Group, d *raftdiag.Deviation) raftdiag.Answer {
 	a := raftdiag.Answer{State: raftdiag.Impaired, Scope: raftdiag.NodeScope, Nodes: d.Nodes, Headline: d.Summary, Detail: sayRepeats(d)}
 	switch e := mainEpisode(g); {
+	case e == nil && d.Explains: // damage, or a panic
+		a.State = raftdiag.Down
 	case e == nil || !e.IsOngoing():
 	case !d.Explains:
 		if a.Also = []string{s.headlineOf(g, e)}; s.stateOf(g, e) == raftdiag.Down {

@@ -16,8 +16,9 @@ import (
 // newIncident returns the incident that a deviation leads to, without a failure point.
 func newIncident(d *raftdiag.Deviation) *check.Result {
 	incident := &check.Result{State: check.Down, Says: asClause(d.Summary, d.Nodes), Remedy: d.NextStep}
-	if first := d.Proof[0]; first.Source != "" {
-		incident.From.Line = &raftdiag.Where{Source: first.Source, Line: first.Line}
+	first := d.Proof[slices.IndexFunc(d.Proof, func(q raftdiag.Quote) bool { return q.Says == "" })] // the others give context
+	if incident.From.Line = (&raftdiag.Where{Source: first.Source, Line: first.Line}); first.Time != "" {
+		incident.From.Time = &first.Time
 	}
 	if d.Cause != nil {
 		incident.Causes = []raftdiag.Cause{{Name: *d.Cause, Nodes: d.Nodes, Summary: incident.Says, Evidence: d.Proof,
@@ -29,15 +30,15 @@ func newIncident(d *raftdiag.Deviation) *check.Result {
 	return incident
 }
 
-// describeFailure returns the incident of the first deviation. For a stall, it weighs the five hypotheses.
-func (r *replay) describeFailure(x ranked, d *raftdiag.Deviation, w *watcher) *check.Result {
+// describeStall returns the incident that a deviation causes, with the five hypotheses weighed.
+func (r *replay) describeStall(x ranked, d *raftdiag.Deviation, w *watcher) *check.Result {
 	incident, point := newIncident(d), x.rule.point
 	incident.Assumes = r.assumption(x.deviation)
 	isAboutVotes := x.request != nil && !x.request.changesLog()
 	if x.stall == noLeader && (point == nil || isAboutVotes) {
 		point = catalogue.NoLeader
 	}
-	if incident.Term = new(uint64(x.term)); x.stall == 0 || point == nil {
+	if incident.Term = new(uint64(x.term)); point == nil {
 		return incident
 	}
 	incident.RuleOutAll("not reached")
@@ -80,8 +81,8 @@ func (r *replay) assumption(d *deviation) string {
 
 // servesClients reports whether the last leader has applied its whole log, so that only single members are affected.
 func (r *replay) servesClients() bool {
-	n := r.lastLeadership().node
-	return n.log.last > 0 && n.applied >= n.log.last
+	l := r.lastLeadership()
+	return l != nil && l.log.last > 0 && l.node.applied >= l.log.last
 }
 
 // findParties returns the leader and the followers whose messages a deviation is about. Followers that the test has cut off are left out.

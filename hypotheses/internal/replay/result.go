@@ -21,8 +21,8 @@ const mostListed = 10
 type Result struct {
 	raftdiag.Replay
 	Violations []raftdiag.Violation
-	// Failure is the incident that the first deviation leads to, or nil.
-	Failure *check.Result
+	// Stall is the one that the first deviation causes. It is nil for damage and for a panic.
+	Stall *check.Result
 }
 
 // Judge replays a group for which [Applies] is true, and explains why its test failed. Outside a test nothing
@@ -53,7 +53,7 @@ func (result *Result) addPanic(f *raftdiag.TestFailure) {
 	d := raftdiag.Deviation{Rule: panicked.Name, Parts: []string{string(panicPart)}, Must: true, Count: 1, Nodes: []string{},
 		Location: cloneLocation(f.Location), Proof: []raftdiag.Quote{f.Shown}, Explains: true, NextStep: panicked.NextStep(),
 		Summary: "The process panicked: " + strings.TrimSuffix(strings.TrimPrefix(f.Message, "panic: "), ".") + "."}
-	result.Deviations, result.Failure = append(result.Deviations, d), newIncident(&d)
+	result.Deviations = append(result.Deviations, d)
 }
 
 func (result *Result) add(r *replay, best []ranked) {
@@ -73,8 +73,8 @@ func (result *Result) add(r *replay, best []ranked) {
 		}
 		if x.explains || r.isViolation(x.effect) {
 			w := r.watch(x.deviation)
-			if result.Scene = &w.Scene; x.explains {
-				result.Failure = r.describeFailure(x, &d, w)
+			if result.Scene = &w.Scene; x.stall != 0 {
+				result.Stall = r.describeStall(x, &d, w)
 			}
 		}
 	}

@@ -66,7 +66,7 @@ func TestRanking(t *testing.T) {
 			}
 			b.WriteString("\n")
 		}
-		if f := result.Failure; f != nil && f.Point() != nil {
+		if f := result.Stall; f != nil && f.Point() != nil {
 			fmt.Fprintln(&b, "failure point:", f.Point().Name)
 		}
 		return b.String() + textIf(b.Len() == 0, "nothing")

@@ -5,6 +5,7 @@ import (
 	"math/rand/v2"
 	"runtime"
 	"slices"
+	"strings"
 	"testing"
 	"time"
 
@@ -257,6 +258,28 @@ func TestCorrectRaft(t *testing.T) {
 			e.Pos.Source, e.Time = fmt.Sprint("node", e.Node), e.Time+raftdiag.Stamp(e.Node)*raftdiag.Stamp(time.Second)
 			return true
 		})
+	}
+}
+
+// TestCorruptedTrace checks that any values in the lines give whole sentences with proof, and no panic.
+func TestCorruptedTrace(t *testing.T) {
+	for seed := range uint64(200) {
+		events, random := simulate(seed, 3*time.Second, true), rand.New(rand.NewPCG(seed, 2))
+		for range 1 + seed%40 {
+			e, other := &events[random.IntN(len(events))], events[random.IntN(len(events))]
+			value := []uint64{0, 1, 2, 7, 1 << 31, 1 << 50, 1<<64 - 1}[random.IntN(7)]
+			[]func(){
+				func() { e.Term = term(value) }, func() { e.Index, e.Last = index(value), index(value) },
+				func() { e.LogTerm = term(value) }, func() { e.Entries = value }, func() { e.Commit = index(value) },
+				func() { e.Reject = !e.Reject }, func() { e.To = raftdiag.NodeID(value) }, func() { e.Node = other.Node },
+				func() { e.Time = other.Time }, func() { e.Set &^= raftdiag.Field(random.Uint32()) },
+			}[random.IntN(10)]()
+		}
+		for _, d := range Judge(build(events), check.Options{Test: raftdiag.TestFailed}, nil).Deviations {
+			if strings.ContainsAny(d.Summary, "{}") || len(d.Proof) == 0 {
+				t.Errorf("seed %d: %+v", seed, d)
+			}
+		}
 	}
 }
 
