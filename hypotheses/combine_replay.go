@@ -3,6 +3,7 @@ package hypotheses
 import (
 	"cmp"
 	"slices"
+	"strings"
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/catalogue"
@@ -112,5 +113,13 @@ func addReplay(g *raftdiag.Group, result *replay.Result) {
 		return
 	}
 	g.Replay, g.IsInstrumented = &result.Replay, true
+	for i, n := range g.Nodes { // without role lines, the timeline takes a defeated candidate for one until the end
+		if role, ok := result.Roles[n.Node]; ok {
+			g.Nodes[i].Role = role.String()
+			if m := g.Members.Find(n.Node); m != nil && m.Status == raftdiag.MemberRunning {
+				m.Role = new(strings.ToLower(role.String()))
+			}
+		}
+	}
 	g.Violations = orEmpty(slices.Concat(result.Violations, g.Violations))
 }

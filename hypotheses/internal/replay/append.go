@@ -109,7 +109,8 @@ func (r *replay) explainLog(n *node, tip entry) {
 	snapshot, isOffered := n.snapshotAt(tip.index)
 	isFollowing := slices.ContainsFunc(n.inbox, func(q *request) bool { return q.changesLog() && q.term >= n.term })
 	isOwnEntry := tip.index > n.log.last && mayEqual(tip.term, n.term) && !isFollowing
-	isLateSave := r.unappended(n) != nil && n.log.holds(tip)
+	savesMore := !r.tracesMemory() && tip.index > n.shownLog.last
+	isLateSave := (savesMore || r.unappended(n) != nil) && n.log.holds(tip)
 	switch {
 	case isOffered && !n.log.holds(tip) && snapshot.holds(tip):
 		r.setLog(n, snapshot, nil)

@@ -129,6 +129,10 @@ func (r *replay) propose(n *node, e *raftdiag.Event) {
 	if !e.Has(raftdiag.HasIndex) || e.Term == 0 && n.leads == nil { // a follower may forward commands
 		return
 	}
+	if n.leads == nil && !n.campaignsIn(e.Term) && r.countVoters(n) > 1 { // a misplaced trace call must not prove two leaders
+		r.checkElected(n, e.Term, proposePart)
+		return
+	}
 	l := r.lead(n, cmp.Or(e.Term, n.term), proposePart)
 	if l == nil {
 		return

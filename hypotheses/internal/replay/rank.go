@@ -155,8 +155,7 @@ func (r *replay) listStalls(since time.Duration) []stall {
 }
 
 // explainStall returns the stall at the end of the trace, with the deviations of that period that can cause it.
-func (r *replay) explainStall(all []*deviation) failure {
-	since := max(min(r.progressed, r.now-shortestWait), r.now-longestWait)
+func (r *replay) explainStall(all []*deviation, since time.Duration) failure {
 	recent := generic.Filter(all, func(d *deviation) bool { return d.until >= since && !d.isIdle })
 	count, latest := map[*Rule]int{}, map[*Rule]time.Duration{}
 	for _, d := range recent {
@@ -184,7 +183,7 @@ func (r *replay) explain(all []*deviation) failure {
 			return failure{path: path}
 		}
 	}
-	return r.explainStall(all)
+	return r.explainStall(all, max(min(r.progressed, r.now-shortestWait), r.now-longestWait))
 }
 
 // A ranked deviation stands for its group.
@@ -224,7 +223,7 @@ func (r *replay) isHint(d *deviation) bool {
 	switch {
 	case d.rule.Part == persistPart: // a crash may lose what no peer has seen
 		return hasFailed && d.node.starts > 1
-	case r.assumption(d) != "":
+	case r.isIncomplete || r.assumption(d) != "":
 		return hasFailed
 	case d.rule.IsMust:
 		return true

@@ -21,6 +21,7 @@ const mostListed = 10
 type Result struct {
 	raftdiag.Replay
 	Violations []raftdiag.Violation
+	Roles      map[string]raftdiag.Role // at the end of the trace, by node
 	// Stall is the one that the first deviation causes. It is nil for damage and for a panic.
 	Stall *check.Result
 }
@@ -28,7 +29,7 @@ type Result struct {
 // Judge replays a group for which [Applies] is true, and explains why its test failed. Outside a test nothing
 // says that the run failed, so it explains only the failure point stuckAt, which may be nil.
 func Judge(lives []*timeline.Timeline, o check.Options, stuckAt *catalogue.Hypothesis) *Result {
-	result := &Result{Replay: raftdiag.Replay{Deviations: []raftdiag.Deviation{}}}
+	result := &Result{Replay: raftdiag.Replay{Deviations: []raftdiag.Deviation{}}, Roles: map[string]raftdiag.Role{}}
 	if f := o.Failure; f != nil && f.IsPanic {
 		result.addPanic(f)
 	}
@@ -42,7 +43,7 @@ func Judge(lives []*timeline.Timeline, o check.Options, stuckAt *catalogue.Hypot
 		case o.Test == raftdiag.TestFailed:
 			f = r.explain(all)
 		case stuckAt != nil:
-			f = r.explainStall(generic.Filter(all, func(d *deviation) bool { return d.rule.point == stuckAt }))
+			f = r.explainStall(generic.Filter(all, func(d *deviation) bool { return d.rule.point == stuckAt }), r.now-longestWait)
 		}
 		result.add(r, r.rank(all, f))
 	}
@@ -58,6 +59,11 @@ func (result *Result) addPanic(f *raftdiag.TestFailure) {
 
 func (result *Result) add(r *replay, best []ranked) {
 	result.Untraced, result.IsIncomplete = r.untraced, result.IsIncomplete || r.isIncomplete
+	for _, n := range r.nodes {
+		if _, isOfLaterRun := result.Roles[n.name()]; n.isTraced && !isOfLaterRun {
+			result.Roles[n.name()] = n.role()
+		}
+	}
 	for _, x := range best {
 		violation := r.findViolation(x)
 		if violation == nil && len(result.Deviations) >= mostListed {

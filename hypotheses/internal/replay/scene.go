@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"strings"
 
 	"github.com/raftdiag/raftdiag"
 )
@@ -86,7 +87,8 @@ func (w *watcher) addNodes(actor *node) {
 		if !n.isTraced {
 			continue
 		}
-		s := raftdiag.SceneNode{Node: n.name(), Role: n.role(), Term: uint64(n.term), Commit: uint64(n.commit), CommitBefore: uint64(n.commit),
+		s := raftdiag.SceneNode{Node: n.name(), Term: uint64(n.term), Commit: uint64(n.commit), CommitBefore: uint64(n.commit),
+			Role:     cmp.Or(textIf(!n.isUp, "stopped"), strings.ToLower(n.role().String())),
 			Injected: cmp.Or(textIf(n.isCrashed, "crashed"), textIf(n.isDisconnected, "disconnected"))}
 		if n == actor {
 			s.CommitBefore = uint64(w.commit)
@@ -105,16 +107,15 @@ func (w *watcher) addNodes(actor *node) {
 	slices.SortFunc(w.Nodes, func(a, b raftdiag.SceneNode) int { return compareNames(a.Node, b.Node) })
 }
 
-func (n *node) role() string {
+func (n *node) role() raftdiag.Role {
+	hasLed := n.led != nil && n.led.term == n.term
 	switch {
-	case !n.isUp:
-		return "stopped"
 	case n.leads != nil:
-		return "leader"
-	case n.campaignsIn(n.term) && n.heard == nil && (n.led == nil || n.led.term != n.term):
-		return "candidate"
+		return raftdiag.Leader
+	case n.campaignsIn(n.term) && n.heard == nil && !hasLed:
+		return raftdiag.Candidate
 	}
-	return "follower"
+	return raftdiag.Follower
 }
 
 func listRuns(log termLog) []raftdiag.EntryRange {
