@@ -80,12 +80,6 @@ func withOptions(c systems.Collect, o Options) *systems.Collect {
 	c.Namespace, c.Selector = cmp.Or(o.Namespace, c.Namespace), cmp.Or(o.Selector, c.Selector)
 	c.Container, c.LogContainer = cmp.Or(o.Container, c.Container), cmp.Or(o.Container, c.LogContainer)
 	c.TLS = TLS{CACert: cmp.Or(o.TLS.CACert, c.TLS.CACert), Cert: cmp.Or(o.TLS.Cert, c.TLS.Cert), Key: cmp.Or(o.TLS.Key, c.TLS.Key)}
-	if c.PeerTLS == (TLS{}) { // then peers most likely connect as clients do
-		c.PeerTLS = c.TLS
-		if strings.HasPrefix(c.URL, "https:") {
-			c.PeerURL = strings.Replace(c.PeerURL, "http:", "https:", 1)
-		}
-	}
 	if o.Unit != "" {
 		c.Unit, c.Files, c.Logs = o.Unit, nil, ""
 	}
@@ -152,7 +146,12 @@ func Script(system raftdiag.System, o Options) (string, error) {
 		return "", ErrNoScript
 	}
 	if !strings.Contains(body, "get_peer ") {
-		main = removeFunction(main, "get_peer()")
+		main = removeFunction(removeFunction(main, "get_peer()"), "schemes()")
+	}
+	if strings.Contains(body, "get_peer ") && strings.HasPrefix(c.URL, "http:") {
+		body = "check_client || return\n" + body
+	} else {
+		main = removeFunction(main, "check_client()")
 	}
 	if !strings.Contains(body, "optional ") && !strings.Contains(body, forwards) {
 		main = removeFunction(main, "optional()")
@@ -248,10 +247,12 @@ func isHTTP(lines string) bool {
 func stateLines(c *systems.Collect, probes []systems.Probe) string {
 	var lines []string
 	way := Way(c.Via)
+	canReadSettings := way == SSH || way == Local // etcd's images have no shell
 	for _, p := range probes {
 		switch {
 		case p.Script == "" || slices.Contains(lines, p.Script):
 		case strings.HasPrefix(p.Script, forwards) && way != Kubectl:
+		case strings.HasPrefix(p.Script, "get_peer ") && !canReadSettings: // nothing shows whether that port uses TLS
 		case c.URL == "" && strings.Contains(p.Script, `"$url`): // another program's address
 		case isHTTP(p.Script) && way == Kubectl && c.TLS != TLS{}: // the API server has no certificate for it
 		case !isHTTP(p.Script) && c.ClientInContainer && way != Kubectl && way != Docker:

@@ -123,6 +123,7 @@ case $url in
 *) echo '{"health":"false","reason":"RAFT NO LEADER"}';;
 esac`,
 	"ss":      "exit 1",
+	"pgrep":   "exit 1",
 	"etcdctl": `echo '{"level":"warn","error":"context deadline exceeded"}'; exit 1`,
 }
 
@@ -237,7 +238,7 @@ func TestRequests(t *testing.T) {
 	const note = `IFS='|'; echo "${0##*/}|$*" >>calls` + "\n"
 	for name, text := range map[string]string{
 		"etcdctl": note, "journalctl": note + "echo line", "tail": `[ "$1" = -c ] && exit 1; sed -n '$p'`,
-		"ss": "echo 'LISTEN 0 4096 10.7.0.5:2380 0.0.0.0:*'",
+		"pgrep": "exit 1", "ss": "echo 'LISTEN 0 4096 10.7.0.5:2380 0.0.0.0:*'",
 		"curl": note + `case $* in
 */members) echo 'curl: (60) SSL certificate problem' >&2; exit 60;;
 */metrics) printf '\nhttp_code=415\n';;
@@ -278,8 +279,13 @@ esac`,
 			}
 		}
 		out := string(said)
-		if c.system != raftdiag.CockroachDB && (!strings.Contains(out, "/metrics: HTTP status 415") || strings.Contains(out, "/health") || !strings.Contains(out, "/members: curl: (60)")) {
-			t.Errorf("%s: only /metrics and /members gave no answer:\n%s", c.system, out)
+		if c.system != raftdiag.CockroachDB && (!strings.Contains(out, "/metrics: HTTP status 415") || strings.Contains(out, "/health")) {
+			t.Errorf("%s: /metrics gave no answer, and /health did:\n%s", c.system, out)
+		}
+		// Only a distribution's peer certificates are known. Nothing shows the scheme of this etcd, so its peer port is left alone.
+		asksPeer := c.system == raftdiag.Kubeadm || c.system == raftdiag.K3s
+		if strings.Contains(string(calls), "/members") != asksPeer || strings.Contains(out, "/members: curl: (60)") != asksPeer {
+			t.Errorf("%s: want a failed request for /members: %v\n%s%s", c.system, asksPeer, calls, out)
 		}
 	}
 }

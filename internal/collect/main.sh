@@ -30,9 +30,31 @@ optional() { output=$("$@") && printf '%s\n\n' "$output"; }
 # of it.
 get() { answer "${2:-p}" "curl $1" within "$patience" fetch "$1"; }
 
-# get_peer PATH: the same at the port for peers, on the address at which it listens. A
-# failure is listed, and is no evidence: that port may want other certificates.
+# schemes KIND URL: the schemes of the client or peer URLs that etcd listens on at the port of URL, by its flags,
+# variables or configuration file. Nothing else leaves the node. It prints nothing if it cannot read them.
+schemes() {
+	within "$patience" run sh -c '
+		pids=$(ss -Hltnp "sport = :$2" | grep -o "pid=[0-9]*" | cut -d= -f2)
+		for pid in ${pids:-$(pgrep -x etcd)}; do
+			settings=$(cat /proc/$pid/cmdline /proc/$pid/environ | tr "\0=" "\n\n")
+			file=$(echo "$settings" | grep -A1 -xE "[-]+config-file|ETCD_CONFIG_FILE" | sed -n 2p)
+			if [ -n "$file" ]; then grep "^ *.\?listen-$1-urls" "/proc/$pid/root$file"; else echo "$settings" | grep -iA1 "listen.$1.urls"; fi
+		done | grep -oE "https?://[^ ,]*:$2" | cut -d: -f1 | sort -u' - "$1" "${2##*:}" >"$work/$folder.part" 2>/dev/null
+	grep -xE "https?" "$work/$folder.part"
+	rm -f "$work/$folder.part"
+}
+
+# check_client: fails if the client port needs TLS and the URL has none. etcd would log each request as an error.
+check_client() {
+	[ "$(schemes client "$url")" = https ] || return 0
+	missed "status not queried: the client port uses TLS (hint: raftdiag collect --url https://... --cacert, --cert and --key)"
+	return 1
+}
+
+# get_peer PATH: like get at the port for peers, on the address at which it listens. etcd logs a request with the wrong
+# scheme or certificate as a failed handshake, so without peer certificates the port must be known to use plain HTTP.
 get_peer() (
+	[ -n "$peer_cacert$peer_cert" ] || [ "$(schemes peer "$peers")" = http ] || exit 0
 	port=${peers##*:}
 	within 5 run ss -Hltn "sport = :$port" >"$work/$folder.part" 2>/dev/null
 	host=$(awk '{ sub(/:[0-9]+$/, "", $4) } $4 ~ /^[0-9[]/ && $4 != "0.0.0.0" && $4 != "[::]" { print $4; exit }' "$work/$folder.part")

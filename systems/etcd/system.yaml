@@ -44,7 +44,7 @@ probes:
     heed: PEER_URL is one of the member's --listen-peer-urls. With TLS, take --cacert, --cert and --key from its --peer- flags
     status: etcdctl member list
     script: get_peer /members
-  - run: for i in 1 2; do date -u +%FT%TZ; curl -sSm3 http://127.0.0.1:2379/metrics | grep -E '^etcd_(network_peer|server_(prop|heart))'; sleep 10; done
+  - run: for i in 1 2; do date -u +%FT%TZ; curl -sSm3 http://127.0.0.1:2379/metrics | grep -E '^etcd_(network_.*peer|server_(prop|heart))'; sleep 10; done
     shows: bytes sent to and received from each peer
     where: the leader and the affected follower
     takes: 20 s

@@ -41,7 +41,7 @@ probes:
     heed: Run it as root on a server
     status: etcdctl member list
     script: get_peer /members
-  - run: for i in 1 2; do date -u +%FT%TZ; curl -sSm3 --cacert /var/lib/rancher/k3s/server/tls/etcd/server-ca.crt --cert /var/lib/rancher/k3s/server/tls/etcd/client.crt --key /var/lib/rancher/k3s/server/tls/etcd/client.key https://127.0.0.1:2382/metrics | grep -E '^etcd_(network_peer|server_(prop|heart))'; sleep 10; done
+  - run: for i in 1 2; do date -u +%FT%TZ; curl -sSm3 --cacert /var/lib/rancher/k3s/server/tls/etcd/server-ca.crt --cert /var/lib/rancher/k3s/server/tls/etcd/client.crt --key /var/lib/rancher/k3s/server/tls/etcd/client.key https://127.0.0.1:2382/metrics | grep -E '^etcd_(network_.*peer|server_(prop|heart))'; sleep 10; done
     shows: bytes sent to and received from each peer
     where: the leader and the affected follower
     takes: 20 s

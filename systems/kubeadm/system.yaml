@@ -42,7 +42,7 @@ probes:
     heed: Run it as root. This port listens on the node's own address only, not on 127.0.0.1
     status: etcdctl member list
     script: get_peer /members
-  - run: for i in 1 2; do date -u +%FT%TZ; curl -sSm3 --cacert /etc/kubernetes/pki/etcd/ca.crt --cert /etc/kubernetes/pki/etcd/server.crt --key /etc/kubernetes/pki/etcd/server.key https://127.0.0.1:2379/metrics | grep -E '^etcd_(network_peer|server_(prop|heart))'; sleep 10; done
+  - run: for i in 1 2; do date -u +%FT%TZ; curl -sSm3 --cacert /etc/kubernetes/pki/etcd/ca.crt --cert /etc/kubernetes/pki/etcd/server.crt --key /etc/kubernetes/pki/etcd/server.key https://127.0.0.1:2379/metrics | grep -E '^etcd_(network_.*peer|server_(prop|heart))'; sleep 10; done
     shows: bytes sent to and received from each peer
     where: the leader and the affected follower
     takes: 20 s
