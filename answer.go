@@ -39,6 +39,9 @@ type Answer struct {
 	// Deviations are the rules that a hand-written Raft broke, best first. It is nil for other logs.
 	Deviations []Deviation `json:"deviations,omitzero"`
 
+	// IsStartUnknown says that the logs do not show the state before Since, so the incident may be older.
+	IsStartUnknown bool `json:"start_unknown,omitempty"`
+
 	// Data says whose data to keep. It is nil where no node is in trouble, or nothing tells of their data.
 	Data *Data `json:"data,omitempty"`
 	// These are set in the report's answer only.

@@ -190,6 +190,9 @@ type NodeState struct {
 	// ZoneSeconds is how far its log's stamps are ahead of the others', through a time zone or a
 	// guessed year. The report's times are without it.
 	ZoneSeconds int64 `json:"zone_seconds,omitempty"`
+
+	// UnreadLog is an input that is named after a node without events, and in which no line was recognised.
+	UnreadLog string `json:"unread_log,omitempty"`
 }
 
 // A Quote is a line of an input.

@@ -56,6 +56,9 @@ func (l *Logs) listUnknownErrors(inputs []raftdiag.Input, formats *parser.Descri
 		if message == "" || at != raftdiag.NoStamp && time.Duration(phrase.DecodeStamp(in.Last)-at) > oldestError {
 			continue
 		}
+		if t := parser.Times([]string{last.Text}, formats)[0]; at == raftdiag.NoStamp && in.Last != nil && t > phrase.DecodeStamp(in.Last) {
+			at = t // the error follows the last recognised line
+		}
 		e := hypotheses.UnknownError{ErrorLine: raftdiag.ErrorLine{Lines: errors.Lines, Last: last, Message: message}, At: at}
 		if trouble := errclass.Trouble(message); trouble != raftdiag.TimedOut || errclass.IsAboutNetwork(message) {
 			e.Reason = hypotheses.ExplainError(trouble).Means

@@ -171,6 +171,7 @@ func (l *Logs) judging(o Options) hypotheses.Options {
 		Alarms:    l.Alarms(),
 		ByWords:   l.ByWords,
 		Unread:    unread(l.Result),
+		Eventless: listEventless(l.Result),
 		Errors:    l.listUnknownErrors(l.Inputs, o.Formats),
 	}
 }
@@ -196,6 +197,16 @@ func (l *Logs) named(r *raftdiag.Report) *raftdiag.Report {
 		}
 	}
 	return r
+}
+
+// listEventless returns the inputs of which no line is judged.
+func listEventless(r *parser.Result) (sources []string) {
+	for _, in := range slices.Concat(r.Inputs, r.PassedOver) {
+		if in.Events == 0 || r.IsLeftOut(in.Source) {
+			sources = append(sources, in.Source)
+		}
+	}
+	return sources
 }
 
 // unread are the logs of which too little was understood.

@@ -36,6 +36,7 @@ type Options struct {
 
 	// LibraryOf returns the Raft library whose own lines an input has beside its trace. It may be nil.
 	LibraryOf func(source string) raftdiag.System
+	Eventless []string // inputs in which no line was recognised
 }
 
 // forChecks returns the options that the judges need.
@@ -98,7 +99,9 @@ func Conclude(t *timeline.Timelines, groups []raftdiag.Group, o Options) *raftdi
 	}
 	groups, data := combineData(groups, ends, histories, t.Answers(), o)
 	judgeUnknownErrors(groups, ends, histories, o.Errors)
+	judgeFatalLines(groups, ends, t.HintSpeakers(), o)
 	judgeUnread(groups, ends, o.Unread)
+	matchUnreadLogs(groups, o.Eventless)
 	if len(t.Speakers()) == 0 {
 		judgeLeaderless(groups, ends)
 	}

@@ -16,6 +16,8 @@ func TestEveryPreferenceDecides(t *testing.T) {
 		"the nodes that were down run again":                           "real/nats-log-lost-wiped",
 		"the node's own lines say more than that it is down":           "data-two-sealed-after-a-restart",
 		"the nodes with logs reach each other":                         "ending-minority-reaches-itself",
+		"the pattern blames nodes that reach each other again":         "symptoms-lost-member-after-outage",
+		"the pattern restates a failed snapshot transfer":              "snapshot-send-fails-once",
 		"the nodes are connected and wait to join":                     "data-new-servers-are-not-cut-off",
 		"the pattern ended before the condition began":                 "ending-error-after-an-old-incident",
 		"leadership changed long before the pattern began":             "election-starts-alone",

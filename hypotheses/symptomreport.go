@@ -376,6 +376,9 @@ func (r *groupBuilder) describeNode(m *history.Member) raftdiag.NodeState {
 		}
 		noteOwnWords(&s, f)
 	}
+	if start, _ := r.FindOutdatedEntry(m); start != nil { // commands need the address in its settings, not the stored one
+		noteOwnWords(&s, start)
+	}
 	n := len(r.Runs[m.Index])
 	switch status := r.conditions.Table.StatusOf(m); {
 	case !m.HasLog():

@@ -27,7 +27,7 @@ func judgeUnknownErrors(groups []raftdiag.Group, ends endings, histories []*hist
 		for k, e := range errors {
 			isOpen[h][k] = slices.ContainsFunc(h.Members, func(m *history.Member) bool {
 				wrote := slices.ContainsFunc(h.FactsBy[m.Index], func(f *history.Fact) bool { return f.Pos.Source == e.Last.Source })
-				return wrote && !h.IsHealthyAfter(m, e.Last.Position(), e.At)
+				return wrote && !h.HasOutlived(m, e.At) && !h.IsHealthyAfter(m, e.Last.Position(), e.At)
 			})
 		}
 	}

@@ -2,7 +2,9 @@ package hypotheses
 
 import (
 	"fmt"
+	"path/filepath"
 	"slices"
+	"strings"
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/catalogue"
@@ -117,4 +119,21 @@ func Unjudged(summary, ask string) raftdiag.Group {
 	g := newGroup("")
 	leaveUndecided(&g, newDoubt(summary, ask))
 	return g
+}
+
+// matchUnreadLogs gives each node without events the input that is named after it, as m3.log is after m3 and
+// node3.log after 3. Its log was passed, and must not be reported as missing.
+func matchUnreadLogs(groups []raftdiag.Group, sources []string) {
+	byName := map[string]string{}
+	for _, source := range sources {
+		name, _, _ := strings.Cut(filepath.Base(source), ".")
+		byName[name], byName[name[len(strings.TrimRight(name, "0123456789")):]] = source, source
+	}
+	for _, g := range groups {
+		for i, n := range g.Nodes {
+			if !n.Logged && byName[n.Node] != "" {
+				g.Nodes[i].UnreadLog, g.Nodes[i].Summary = byName[n.Node], "no line of its log was recognised"
+			}
+		}
+	}
 }

@@ -7,6 +7,7 @@ import (
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/history"
 	"github.com/raftdiag/raftdiag/internal/answer"
+	"github.com/raftdiag/raftdiag/internal/phrase"
 	"github.com/raftdiag/raftdiag/internal/verify"
 )
 
@@ -28,6 +29,9 @@ func (v *verifier) verify(g *raftdiag.Group) {
 	}
 	events := &verify.Events{Lines: v.lines[h], Timeout: h.Timeouts(1), IsOrdered: h.IsAligned, Group: name}
 	answer.Verify(verify.Input{Answer: g.Answer, Group: g, Events: events})
+	if a := g.Answer; a.Since != nil {
+		a.IsStartUnknown = !h.ShowsStateBefore(phrase.DecodeStamp(a.Since))
+	}
 }
 
 // listLines returns the events with their members and their common times, and nothing that was concluded from them.

@@ -15,6 +15,8 @@ type census struct {
 	raftTerms int   // with terms that only Raft has
 	raft      int   // that name Raft
 	commits   int   // with a commit index and nothing else
+	elections int   // in which a node becomes the leader of a term
+	messages  int   // with a message and its term
 	exact     int   // that a dialect knows
 
 	endsInPanic  bool
@@ -26,8 +28,12 @@ type census struct {
 const linesPerRaftLine = 10
 
 // isRaftLog reports whether the log is a Raft log in words of its own: some line can only be about Raft,
-// a clear share of the lines is understood, and no dialect knows most of them.
+// a clear share of the lines is understood, and no dialect knows most of them. A log that shows an election and
+// messages with terms is one however many other lines it has.
 func (c *census) isRaftLog() bool {
+	if c.elections > 0 && c.messages > 1 && c.exact == 0 {
+		return true
+	}
 	isAboutRaft := c.raftTerms > 0 || c.commits > 2 || c.raft > 0 && 2*c.raft >= c.lines
 	return isAboutRaft && int64(c.lines+c.fields)*linesPerRaftLine >= c.total && 3*c.exact < c.lines
 }
@@ -55,6 +61,17 @@ func (c *census) addItem(it *item.Item, line int64) {
 		c.exact++
 		c.hasExactLine = true
 		c.hasExactRaft = c.hasExactRaft || showsRaft(e.Kind, sign)
+	}
+}
+
+// addTerm takes an event that was parsed heuristically.
+func (c *census) addTerm(e *raftdiag.Event) {
+	switch {
+	case !e.Has(raftdiag.HasTerm):
+	case e.Kind == raftdiag.State && e.Role == raftdiag.Leader:
+		c.elections++
+	case e.Kind == raftdiag.Sent, e.Kind == raftdiag.Received:
+		c.messages++
 	}
 }
 

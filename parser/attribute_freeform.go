@@ -157,6 +157,7 @@ func (r *resolver) resolveFreeform(w *writer, it *item.Item) {
 	e, o := &it.Event, &r.freeform
 	if r.firstPass {
 		o.lines++
+		o.addTerm(e)
 		if it.Row&freeform.HasRaftTerms != 0 {
 			if identifiesRaft(e) {
 				o.raftTerms++

@@ -25,7 +25,7 @@ func (r *resolver) acceptsFailures(w *writer) bool {
 func (r *resolver) acceptsHint(it *item.Item) bool {
 	y := it.Event.Symptom
 	if r.freeform.isRaftLog() {
-		return false
+		return y.Sign == raftdiag.Died
 	}
 	if r.freeform.exact == 0 && r.src.events == 0 {
 		return r.src.ofServer || it.Envelope == envelope.CockroachDB || y.Sign == raftdiag.Died && len(r.src.markers) > 0

@@ -101,6 +101,9 @@ func (a Advisor) addRemedies(g *raftdiag.Group, e *raftdiag.Episode) {
 		s := a.newScene(g, e.System, cause, addDamaged(g, cause, findConcerned(g, cause, nodes)))
 		c.AllDamaged, c.Quoted = s.isAllDamaged(), joinQuotes(evidence)
 		list := a.fillRemedies(s, c)
+		if s.isGuessed {
+			list = slices.DeleteFunc(list, func(r raftdiag.Remedy) bool { return r.Destroys != "" })
+		}
 		for _, r := range list {
 			if cause == "node-down" && slices.ContainsFunc(e.Causes, func(o raftdiag.Cause) bool {
 				return causes.Has(o.Name, causes.LooksLikeDown) && containsAll(o.Nodes, nodes)

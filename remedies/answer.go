@@ -2,6 +2,7 @@ package remedies
 
 import (
 	"cmp"
+	"regexp"
 	"slices"
 
 	"github.com/raftdiag/raftdiag"
@@ -40,7 +41,8 @@ func (a Advisor) addSteps(g *raftdiag.Group, system raftdiag.System) {
 		// Most remedies take the majority's data to be right. Those that drills have run name the side that they keep.
 		isKept := len(s.voters) > 1 && slices.ContainsFunc(nodes, func(n string) bool { return slices.Contains(d.Keep, n) })
 		list = slices.DeleteFunc(list, func(r raftdiag.Remedy) bool { return r.Tried == "" || r.Destroys == "" && len(s.voters) > 1 })
-		if isKept || len(list) == 0 || len(d.Keep) == 0 && d.Risk != raftdiag.DataForced && !c.AllDamaged {
+		readerChooses := d.Risk == raftdiag.DataForced || c.AllDamaged || name == "one-node-groups"
+		if lacksSide := len(d.Keep) == 0 && !readerChooses; isKept || len(list) == 0 || lacksSide {
 			return
 		}
 	}
@@ -59,6 +61,10 @@ func (a Advisor) addSteps(g *raftdiag.Group, system raftdiag.System) {
 	}
 	a.addCommand(q, g, system, []string{name, causes.Get(name).RemediesOf}, []string{"no-leader", "no-quorum"})
 	answer.AddAdvice(found, g, list, q)
+	if s.isGuessed || found.Certainty == raftdiag.Possible {
+		answer.DropLosses(found)
+	}
+	dropLinuxCommands(found)
 	if s.mayBeAlone() && answer.IsProduct(system) {
 		offerRestore(found, system)
 	}
@@ -85,6 +91,24 @@ func (a Advisor) adviseOperator(g *raftdiag.Group, system raftdiag.System) {
 		v := &g.Violations[i]
 		if list := a.fillRemedies(a.newScene(g, system, v.Name, v.Nodes), Cluster{System: system, Voters: countVoters(g)}); len(list) > 0 {
 			v.Remedy = summarize(list[0])
+		}
+	}
+}
+
+var (
+	// windowsText matches a path or a socket error of Windows. The last folder's name must not read as an escape such as \n.
+	windowsText = regexp.MustCompile(`\b[A-Z]:\\+[A-Za-z]\w+\\|\w\\+raft\\+[a-mo-s]\w+|\b(connectex|wsarecv|wsasend): `)
+	linuxTool   = regexp.MustCompile(`^(df|dmesg|mount|iostat|vmstat|free|ss|ip|nc|getent|lslocks|systemctl|journalctl)\b`)
+)
+
+// dropLinuxCommands leaves only the description of a step whose commands do not exist on the server's operating system.
+func dropLinuxCommands(a *raftdiag.Answer) {
+	if !windowsText.MatchString(joinQuotes(a.Proof)) {
+		return
+	}
+	for i, step := range a.Steps {
+		if slices.ContainsFunc(step.Run, linuxTool.MatchString) {
+			a.Steps[i].Run = []string{}
 		}
 	}
 }

@@ -71,7 +71,7 @@ var nodeWord = regexp.MustCompile(`\bNODE\b`)
 // fillStep fills a step in which NODE stands for subject. done are the nodes of its block so far.
 func (s *scene) fillStep(step systems.Step, subject, done []string) raftdiag.RemedyStep {
 	run := placeholder.ReplaceAllStringFunc(step.Run, func(word string) string {
-		if value := s.findValue(word, subject, done); value != "" {
+		if value := s.findValue(word, subject, done); value != "" && !s.isGuessed {
 			return value
 		}
 		return word

@@ -1,6 +1,7 @@
 package remedies
 
 import (
+	"cmp"
 	"regexp"
 	"slices"
 	"strings"
@@ -22,9 +23,10 @@ func (a Advisor) episodeQuestion(g *raftdiag.Group, e *raftdiag.Episode) *raftdi
 	if e.ToDecide != nil {
 		q.Logs, on, asked = e.ToDecide.Logs, e.ToDecide.On, e.ToDecide.Read
 	}
-	if q.Logs == "" {
-		q.Logs = askForLogs(g, e.System)
+	if g.IsOfTest() && a.isGuessed(g) && len(absentVoters(g, nil)) > 0 { // a test has no other log to add
+		q.Logs = askForEvents
 	}
+	q.Logs = cmp.Or(askAboutUnreadLog(g), q.Logs, askForLogs(g, e.System))
 	if e.End != nil || e.EndAt != nil || asked {
 		return q // what is over, its nodes do not show
 	}
@@ -101,6 +103,9 @@ func nameVoters(g *raftdiag.Group) string {
 // askForLogs says which logs would tell most about what is open: those of the nodes
 // that gave none, else lines with the messages where a program can log them.
 func askForLogs(g *raftdiag.Group, system raftdiag.System) string {
+	if ask := askAboutUnreadLog(g); ask != "" {
+		return ask
+	}
 	var unlogged []string
 	for _, n := range g.Nodes {
 		if !n.Logged && !strings.Contains(n.Node, " ") { // else it has no name: the node that was asked
@@ -122,6 +127,16 @@ func askForLogs(g *raftdiag.Group, system raftdiag.System) string {
 	for _, f := range g.Hypotheses {
 		if f.Verdict == raftdiag.Unknown && f.Ask != "" {
 			return strings.ToUpper(f.Ask[:1]) + f.Ask[1:]
+		}
+	}
+	return ""
+}
+
+// askAboutUnreadLog says what to do about a member's log that was passed and not recognised. It is empty if there is none.
+func askAboutUnreadLog(g *raftdiag.Group) string {
+	for _, n := range g.Nodes {
+		if n.UnreadLog != "" {
+			return "Read " + n.UnreadLog + ", in which no Raft line was recognised. To describe its format, see raftdiag explain format-files."
 		}
 	}
 	return ""

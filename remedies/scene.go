@@ -38,11 +38,12 @@ type scene struct {
 
 	settings   systems.Settings
 	dataFolder string
+	isGuessed  bool // the names come from heuristic parsing, so no command gets them
 }
 
 // newScene finds the roles for a cause that concerns these nodes.
 func (a Advisor) newScene(g *raftdiag.Group, system raftdiag.System, cause string, nodes []string) *scene {
-	s := &scene{cause: cause, group: g, voters: g.Voters, roles: map[role][]string{}}
+	s := &scene{cause: cause, group: g, voters: g.Voters, roles: map[role][]string{}, isGuessed: a.isGuessed(g)}
 	for i, p := range slices.Backward(a.Packs.Lineage(system)) {
 		if p.DataFolder != "" {
 			s.dataFolder = p.DataFolder
@@ -51,7 +52,7 @@ func (a Advisor) newScene(g *raftdiag.Group, system raftdiag.System, cause strin
 			s.settings = *p.Settings
 		}
 	}
-	if len(nodes) == 0 {
+	if len(nodes) == 0 || slices.Contains(nodes, raftdiag.NodeID(0).String()) { // no line identifies the node
 		return s
 	}
 	s.roles[concerned] = slices.Sorted(slices.Values(nodes))

@@ -322,6 +322,10 @@ func (p *page) nothingRead(r *raftdiag.Report) {
 		}
 		p.wrapToWidth([]span{styled(normal, "  ")}, p.measure, 2, styled(normal, why))
 	}
+	if len(r.Notes) > 0 {
+		p.blank()
+		p.writeLabelled("Note:", r.Notes[0])
+	}
 	p.blank()
 	p.writeLabelled("Next step:", nothingReadStep)
 	p.commands([]string{"raftdiag explain logging"}, 2)

@@ -321,6 +321,7 @@ var docs = map[string]string{
 	"Answer.rule":          "the rule of the Raft paper or of the library that is broken, for the author of a Raft; else empty",
 	"Answer.also":          "other problems, which the cause does not explain",
 	"Answer.unknown":       "what the logs do not show",
+	"Answer.start_unknown": "the logs do not show the state before since, so the incident may be older",
 	"Answer.since":         "the time of the first line of the incident, RFC 3339; null if unknown",
 	"Answer.until":         "the time of the line that shows its end; null while it lasts, and without timestamps",
 	"Answer.proof":         "the evidence, strongest first",
@@ -476,6 +477,7 @@ var docs = map[string]string{
 
 	"NodeState":              "the state of a node at the end of its log",
 	"NodeState.node":         "the node",
+	"NodeState.unread_log":   "an input that is named after it, and in which no line was recognised",
 	"NodeState.logged":       "whether its own log is among the inputs",
 	"NodeState.role":         "its Raft role, or Unknown",
 	"NodeState.term":         "its term",

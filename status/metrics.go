@@ -42,6 +42,16 @@ etcd_disk_backend_commit_duration_seconds_count 100
 etcd_disk_wal_fsync_duration_seconds_sum 35
 etcd_disk_wal_fsync_duration_seconds_count 100
 `, "1 status Status:etcd /metrics backend-commit=5ms wal-fsync=350ms"},
+		// b2 was removed.
+		{`etcd_network_known_peers{Local="c3",Remote="a1"} 1
+etcd_network_known_peers{Local="c3",Remote="b2"} 0
+etcd_network_peer_sent_bytes_total{To="a1"} 1020
+etcd_network_peer_sent_bytes_total{To="b2"} 4469
+`, "1 status Status:etcd /metrics Peer:a1"},
+		{`# TYPE prod_kv_raft_leader_dispatchLog summary
+prod_kv_raft_leader_dispatchLog_sum 1200
+prod_kv_raft_leader_dispatchLog_count 100
+`, "2 status Status:consul /v1/agent/metrics log-append=12ms"},
 		// Two members, one after the other.
 		{`etcd_network_peer_round_trip_time_seconds_sum{To="b2"} 1
 etcd_network_peer_round_trip_time_seconds_count{To="b2"} 4
@@ -75,6 +85,7 @@ func (p *page) newEtcdMetrics(all []series) *answer {
 		}
 		return peers[id]
 	}
+	isInactive, isMember := map[string]bool{}, map[string]bool{}
 	var fast *uint64
 	syncs, size, quota := uint64(0), 0.0, 0.0
 	for i := range all {
@@ -114,6 +125,10 @@ func (p *page) newEtcdMetrics(all []series) *answer {
 			if s.labels["le"] == slowSyncBucket {
 				fast = &n
 			}
+		case "etcd_network_active_peers":
+			isInactive[s.labels["Remote"]] = n == 0
+		case "etcd_network_known_peers":
+			isMember[s.labels["Remote"]] = n > 0
 		case "etcd_network_peer_sent_bytes_total":
 			peer(s.labels["To"], s.line).Sent = &n
 		case "etcd_network_peer_received_bytes_total":
@@ -126,15 +141,17 @@ func (p *page) newEtcdMetrics(all []series) *answer {
 	if quota > 0 && size >= quota {
 		a.Troubles = append(a.Troubles, "quota-exceeded")
 	}
+	// etcd keeps the series of removed members. Before 3.6, nothing tells them from members that are down.
+	isRemoved := func(id string) bool { is, isListed := isMember[id]; return isListed && !is }
 	for _, id := range slices.Sorted(maps.Keys(peers)) {
-		if id != "" && id != "0" {
+		if id != "" && id != "0" && !isRemoved(id) {
 			a.Peers = append(a.Peers, *peers[id])
 		}
 	}
 	if len(a.Peers) > 0 && len(a.Self) > 0 {
 		a.Peers = append(a.Peers, raftdiag.Standing{Words: a.Self, Self: true})
-		a.Complete = true
+		a.Complete = !slices.ContainsFunc(a.Peers, func(p raftdiag.Standing) bool { return isInactive[p.Words[0]] && !isMember[p.Words[0]] })
 	}
-	a.addTimings(all, etcdTimers, 0)
+	a.addTimings(slices.DeleteFunc(all, func(s series) bool { return isRemoved(s.labels["To"]) }), etcdTimers, 0)
 	return a
 }

@@ -92,9 +92,8 @@ func (p *page) readHashicorpMetrics(all []series, period time.Duration) []*answe
 		return strings.HasSuffix(s.name, hashicorpHeartbeat+"_sum") && s.labels["peer_id"] != ""
 	})
 	for _, s := range all {
-		prefix, name, _ := strings.Cut(s.name, "_")
-		system, ok := hashicorpPrefixes[prefix]
-		if !ok || !strings.HasPrefix(name, "raft_") {
+		system, name, ok := splitHashicorpMetric(s.name)
+		if !ok {
 			continue
 		}
 		if a == nil {
@@ -121,6 +120,21 @@ func (p *page) readHashicorpMetrics(all []series, period time.Duration) []*answe
 	}
 	a.addTimings(own, hashicorpTimers, period)
 	return []*answer{a}
+}
+
+// splitHashicorpMetric returns the product of a Raft metric, and its name from "raft_" on. Users can change the prefix,
+// so a timer of hashicorp/raft counts behind any prefix; the product is then unknown.
+func splitHashicorpMetric(full string) (system raftdiag.System, name string, ok bool) {
+	prefix, name, _ := strings.Cut(full, "_")
+	if system, ok = hashicorpPrefixes[prefix]; ok && strings.HasPrefix(name, "raft_") {
+		return system, name, true
+	}
+	for _, t := range hashicorpTimers {
+		if at := strings.Index(full, t.name); at >= 0 {
+			return system, full[at:], true
+		}
+	}
+	return system, "", false
 }
 
 const hashicorpMetricsName = "consul /v1/agent/metrics"

@@ -203,6 +203,9 @@ func runAnalyze(ctx context.Context, q question, w window, outs []output, proof 
 		}
 	default:
 		r, err = diagnoseThen(ctx, q, func(r *reading, rep *raftdiag.Report) error {
+			if q.unreadFailure != "" {
+				rep.Notes = slices.Insert(rep.Notes, 0, q.unreadFailure)
+			}
 			if proof != "" && rep.Verdict != nil {
 				few, fewErr = r.evidence(ctx, q, rep, proof, evidence.Usual)
 			}

@@ -37,6 +37,8 @@ type question struct {
 	module     gotest.Module // under test; the only source that is quoted
 	started    time.Time     // when run started its command; otherwise zero
 	notes      []string      // for the report
+
+	unreadFailure string // why a test failed whose output has no Raft lines
 }
 
 // options are what package diagnose needs of a question.

@@ -45,6 +45,7 @@ func checkScreen(t *testing.T, r *raftdiag.Report) {
 	if r.Answer == nil {
 		return
 	}
+	checkValues(t, r.Answer)
 	// Only the first procedure may be shown. Its commands may recur in later ones.
 	steps := r.Answer.Steps
 	end := 1
@@ -70,5 +71,34 @@ func checkScreen(t *testing.T, r *raftdiag.Report) {
 	}
 	if len(shown) > 0 && len(shown) < len(first) {
 		t.Errorf("the screen shows %d of the %d commands of a procedure:\n%s", len(shown), len(first), out)
+	}
+}
+
+var (
+	// emptyValue matches what a missing value leaves in a sentence.
+	emptyValue = regexp.MustCompile(`(?i)\b(on|of|from|to|nodes?|start|remove) none\b|\S  \S| [,.:;]( |$)|\s\(\)|\{\w+(\|\w+)?\}|<nil>|%!`)
+	// emptyArgument matches the same in a command.
+	emptyArgument = regexp.MustCompile(`(--[\w-]+|\b[A-Z_]+)=( |$)|\S  \S| $|://(:| |$)|\{(host|port|address)\}|\bnone\b`)
+)
+
+// checkValues checks that no sentence or command of an answer has an empty value, and that a guess destroys no data.
+func checkValues(t *testing.T, a *raftdiag.Answer) {
+	t.Helper()
+	texts := slices.Concat([]string{a.Headline, a.Because, a.Detail}, a.Also, a.Unknown)
+	for _, s := range a.Steps {
+		if texts = append(texts, s.Says); s.When != nil {
+			texts = append(texts, *s.When)
+		}
+		if slices.ContainsFunc(s.Run, emptyArgument.MatchString) {
+			t.Errorf("a command has an empty value: %q", s.Run)
+		}
+		if s.Destroys && a.Certainty == raftdiag.Possible {
+			t.Errorf("a possible cause leads to a step that destroys data: %s", s.Says)
+		}
+	}
+	for _, text := range texts {
+		if found := emptyValue.FindString(text); found != "" {
+			t.Errorf("%q is an empty value: %s", found, text)
+		}
 	}
 }

@@ -48,6 +48,7 @@ func diagnoseTests(ctx context.Context, q *question, proof string) (d *runDiagno
 	d = &runDiagnosis{q: *q, proof: proof}
 	d.q.groups, d.q.recorder, d.q.progress = nil, nil, nil
 	if _, err := d.tests(ctx, outputs); err != nil || d.report == nil {
+		q.unreadFailure = d.firstFailure
 		return nil, release, err
 	}
 	if isCut {

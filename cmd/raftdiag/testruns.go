@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"crypto/sha256"
 	"fmt"
@@ -27,11 +28,12 @@ type runDiagnosis struct {
 	reported int              // failed tests that printed a report of their own
 	kept     string           // what to say of the evidence
 
-	runs    []judgedRun
-	failed  []*gotest.Run   // see gotest.Failed
-	names   map[string]bool // of the runs so far
-	proofs  int             // runs whose evidence was written
-	isAlone bool            // the output has one run that counts
+	runs         []judgedRun
+	failed       []*gotest.Run   // see gotest.Failed
+	names        map[string]bool // of the runs so far
+	proofs       int             // runs whose evidence was written
+	firstFailure string          // the first failed run and its message, for an output without Raft lines
+	isAlone      bool            // the output has one run that counts
 
 	readsTraces bool               // follow the paths that test helpers print; a saved output may name any file
 	results     []report.FailedRun // see failures
@@ -158,7 +160,11 @@ func (d *runDiagnosis) test(ctx context.Context, o commandOutput, r *gotest.Run)
 		run.TestRun = failed[0].TestRun
 	}
 	if run.Outcome == raftdiag.TestFailed {
-		if f := d.q.readFailure(o, r); f != nil && f.IsPanic { // any other line may be part of the Raft logs
+		f := d.q.readFailure(o, r)
+		if f != nil && d.firstFailure == "" {
+			d.firstFailure = cmp.Or(run.Name, "the test") + " failed after: " + f.Message
+		}
+		if f != nil && f.IsPanic { // any other line may be part of the Raft logs
 			run.Failure = f
 		}
 	}

@@ -94,6 +94,7 @@ func (s *Source) complete(a raftdiag.Answer, g *raftdiag.Group) *raftdiag.Answer
 		a.State = raftdiag.Open
 	}
 	excuseStoppedNodes(&a, g)
+	reportPanic(&a, g)
 	Verify(verify.Input{Answer: &a, Group: g, Inputs: s.report.Inputs})
 	addFirstStep(&a, g)
 	s.nameRecovery(&a, g)

@@ -17,6 +17,7 @@ const (
 	LogEnd                      // the conditions that are open at the end of logs without messages
 	Directories                 // data directories without logs
 	UnknownError                // an error that no rule recognises, after the last sign of health
+	FatalLine                   // a log in an unknown format ends with a fatal error
 	Sealed                      // status outputs: members are sealed
 	NoLeaderStatus              // status outputs: members have no leader
 	NeverJoined                 // status outputs: a voter has never started
@@ -112,6 +113,7 @@ type rule struct {
 var precedence = []rule{
 	{UnknownError, "an unrecognised error forbids an all-clear", isFine, replace, true},
 	{UnknownError, "an unrecognised error is all that is known", isClueless, replace, true},
+	{FatalLine, "a fatal last line says more than lines that decide nothing", isUndecided, replace, true},
 	{Sealed, "a line states why members are sealed", hasProven("sealed"), blameNodes, true},
 	{Sealed, "a line proves another cause", hasProvenFault, mention, false},
 	{Sealed, "sealed members explain their absence", always, seal, true},
@@ -158,6 +160,12 @@ func isAtStart(p *pair) bool { return p.best.IsAtStart && p.best.Cause == nil }
 
 func isClueless(p *pair) bool {
 	return p.best.Basis == LogEnd && p.best.State == raftdiag.Open && p.best.Cause == nil
+}
+
+// isUndecided reports whether the messages and states show neither a fault nor a commit.
+func isUndecided(p *pair) bool {
+	isOpen := p.best.State == raftdiag.Open || isFine(p) && !SeesCommits(p.group)
+	return isOpen && p.best.Basis == Episodes && len(p.group.Violations) == 0
 }
 
 func hasCause(name string) func(*pair) bool {

@@ -87,6 +87,14 @@ func TestChoose(t *testing.T) {
 			t.Errorf("%q with %q of basis %d: got %q, want %q", c.logs, c.claim, c.basis, describeClaim(got), c.want)
 		}
 	}
+	// A fatal line decides only where the episodes do not.
+	undecided, fatal := &raftdiag.Group{Verdict: raftdiag.Undecided}, claimOf(FatalLine, "down - proven")
+	used[findRule(&pair{undecided, claimOf(Episodes, unknown), fatal}).name] = true
+	for logs, want := range map[string]string{unknown: "down - proven", full: full} {
+		if got, _ := NewSource(&raftdiag.Report{}).Choose(undecided, []Claim{fatal, claimOf(Episodes, logs)}); describeClaim(got) != want {
+			t.Errorf("%q with a fatal line: got %q, want %q", logs, describeClaim(got), want)
+		}
+	}
 	for _, r := range precedence {
 		if !used[r.name] {
 			t.Errorf("no case for %q", r.name)

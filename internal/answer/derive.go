@@ -44,11 +44,16 @@ func (s *Source) deriveFromFindings(g *raftdiag.Group) raftdiag.Answer {
 			addAlso(&a, "Hint: "+n.Summary+". Check that heartbeats reset the election timer.")
 		}
 	}
+	isExact := func(q raftdiag.Quote) bool { return !s.isHeuristic(q.Source) }
+	if a.Certainty == raftdiag.Possible || len(a.Proof) > 0 && !slices.ContainsFunc(a.Proof, isExact) {
+		DropLosses(&a)
+	}
 	guardUnjustifiedLosses(&a, g)
 	s.addOtherEpisodes(&a, g, e)
 	if missing := nodesWithoutLog(g); len(missing) > 0 && deref(e).Mistake != "wrong-member-id" {
 		key := "logs-missing"
-		if g.IsOfTest() { // its output covers every node
+		wasPassed := slices.ContainsFunc(missing, func(n string) bool { return FindUnreadLog(g, n) != "" })
+		if wasPassed || g.IsOfTest() { // a test's output covers every node
 			key = "unattributed"
 		}
 		a.Unknown = append(a.Unknown, say(key, about(g, missing)))
@@ -75,6 +80,8 @@ func (s *Source) deriveFine(g *raftdiag.Group) raftdiag.Answer {
 	}
 	if g.Test != "" {
 		a.State, a.Headline, a.Detail = raftdiag.Open, say("test-open", values{}), a.Headline
+	} else if key == "fine" && lastLeader(g) == nil && s.IsAllHeuristic() { // no line is a sign of health
+		a.State, a.Headline, a.Unknown = raftdiag.Open, CommitsUnknown, nil
 	} else if len(a.Unknown)+len(nodesWithoutLog(g)) > 0 {
 		a.Steps = withCondition(AskSteps(g.ToDecide), "writes fail")
 		a.Steps = a.Steps[:min(len(a.Steps), 1)]
@@ -137,6 +144,7 @@ func (s *Source) OfEpisode(g *raftdiag.Group, e *raftdiag.Episode) raftdiag.Answ
 			a.Because = because
 		}
 	}
+	a.IsStartUnknown = e.Start != nil && len(g.Ledgers.Pairs) == 0 && phrase.ParseTime(e.Start).Equal(s.from)
 	if e.MemberPoint != "" {
 		a.FailurePoint = ptr(e.MemberPoint)
 	}

@@ -26,7 +26,9 @@ func (s *Source) nameRecovery(a *raftdiag.Answer, g *raftdiag.Group) {
 		key, from, to = "past/"+*e.FailurePoint, phrase.ParseTime(e.Start), phrase.ParseTime(e.End)
 	}
 	v := phrase.Values{What: "at " + s.Clock(from)}
-	if took := to.Sub(from); took >= 10*time.Millisecond {
+	if a.IsStartUnknown && !to.IsZero() {
+		v.What = "until " + s.Clock(to)
+	} else if took := to.Sub(from); took >= 10*time.Millisecond {
 		v.What, v.Took = "from "+s.Clock(from), took
 	}
 	a.Headline = v.Fill(sentences[key])

@@ -1,6 +1,8 @@
 package answer
 
 import (
+	"fmt"
+	"path"
 	"slices"
 
 	"github.com/raftdiag/raftdiag"
@@ -19,4 +21,23 @@ func excuseStoppedNodes(a *raftdiag.Answer, g *raftdiag.Group) {
 	}
 	*a = raftdiag.Answer{State: raftdiag.Open, Scope: a.Scope, Certainty: raftdiag.Proven, Group: a.Group, Nodes: a.Nodes,
 		Headline: say("test-open", values{}), Also: also, Proof: a.Proof, Harmless: a.Harmless}
+}
+
+// reportPanic makes the panic that ended a test the answer, where the logs show no other fault.
+func reportPanic(a *raftdiag.Answer, g *raftdiag.Group) {
+	f := g.TestRun.Failure
+	isUnexplained := a.State == raftdiag.Open && a.FailurePoint == nil && !a.Unsafe
+	if f == nil || !f.IsPanic || !isUnexplained {
+		return
+	}
+	headline := "The program panicked."
+	if at := f.Location; at != nil {
+		headline = fmt.Sprintf("The program panicked in %s, at %s:%d.", at.Function, path.Base(at.File), at.Line)
+	}
+	*a = raftdiag.Answer{State: raftdiag.Down, Scope: raftdiag.NodeScope, Certainty: raftdiag.Proven, Group: a.Group, Headline: headline,
+		Proof: []raftdiag.Quote{f.Shown}, Harmless: a.Harmless, Members: a.Members,
+		Steps: []raftdiag.AnswerStep{{Says: "Read the stack trace below the quoted line, and fix the panic first."}}}
+	if g.Verdict == raftdiag.Healthy || g.Verdict == raftdiag.Degraded { // writes committed until then
+		a.State = raftdiag.Open
+	}
 }

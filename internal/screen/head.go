@@ -41,8 +41,8 @@ func (b *builder) describeCause(s *Screen) string {
 	switch {
 	case a.Because == "" || a.Because == a.Headline, s.Label == Unknown && a.Certainty == raftdiag.Possible:
 		return ""
-	case deref(a.Cause) == "dead-voters" && a.Certainty == raftdiag.Proven && (s.Members != nil || s.Hypotheses != nil):
-		return "" // the table names them
+	case deref(a.Cause) == "dead-voters" && a.Certainty == raftdiag.Proven && (len(b.group.Members) > 1 || s.Hypotheses != nil):
+		return "" // the headline or the table names them
 	}
 	return causeLine(a)
 }
@@ -68,7 +68,7 @@ func Summary(a *raftdiag.Answer) string {
 	return a.Headline + " " + causeLine(a)
 }
 
-// describeTime says when the incident began, and how long it lasted.
+// describeTime says when the incident began, and how long it lasted, if the logs show its start.
 func (b *builder) describeTime() string {
 	end, logs := b.To, b.Logs
 	if last := b.group.TestRun.LastLine; last != "" { // the other inputs are of other runs
@@ -76,7 +76,7 @@ func (b *builder) describeTime() string {
 	}
 	from, to := phrase.ParseTime(b.answer.Since), phrase.ParseTime(b.answer.Until)
 	switch {
-	case from.IsZero():
+	case from.IsZero(), b.answer.IsStartUnknown:
 		return ""
 	case to.Sub(from) >= shortest:
 		return fmt.Sprintf("Lasted %s from %s.", phrase.Duration(to.Sub(from)), b.Clock(from))

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/answer"
 	"github.com/raftdiag/raftdiag/internal/phrase"
 )
 
@@ -30,6 +31,9 @@ const mostMembers = 5
 func (b *builder) members() *Table {
 	list := slices.Clone(b.group.Members)
 	if len(list) < 2 || !slices.ContainsFunc(list, func(m raftdiag.MemberState) bool { return m.Status != raftdiag.MemberUnknown }) {
+		return nil
+	}
+	if b.Logs == 1 && !b.addsPeer() {
 		return nil
 	}
 	t := &Table{Columns: []string{"MEMBER", "STATUS", "ROLE", "LAST INDEX", "LAST LINE"}}
@@ -60,6 +64,16 @@ func (t *Table) dropEmptyColumns() {
 			}
 		}
 	}
+}
+
+// addsPeer reports whether the table of a single input has the status of a peer that the answer is not about.
+// A status output, or a log that several members share, always does.
+func (b *builder) addsPeer() bool {
+	peers := slices.DeleteFunc(slices.Clone(b.group.Members), func(m raftdiag.MemberState) bool { return m.LastLine != nil })
+	named := slices.Concat(b.answer.Nodes, b.answer.CauseNodes)
+	return len(b.group.Members)-len(peers) != 1 || slices.ContainsFunc(peers, func(m raftdiag.MemberState) bool {
+		return m.Status != raftdiag.MemberUnknown && !slices.Contains(named, m.Name)
+	})
 }
 
 // interestOf ranks a member for a table that cannot list them all.
@@ -95,6 +109,9 @@ func countStatuses(list raftdiag.Members) string {
 const noLog = "no log"
 
 func (b *builder) describeLastLine(m *raftdiag.MemberState) string {
+	if m.LastLine == nil && answer.FindUnreadLog(b.group, m.Name) != "" {
+		return "not recognised"
+	}
 	if m.LastLine == nil {
 		return noLog
 	}

@@ -107,6 +107,11 @@ func Of(source *answer.Source, r *raftdiag.Report, a *raftdiag.Answer, g *raftdi
 	}
 	s := &Screen{Label: LabelOf(a), IsOfDeviation: b.deviation != nil, Code: b.code(), More: []string{}}
 	s.Hypotheses, s.Members = b.centre()
+	for i := range s.Hypotheses {
+		if h := &s.Hypotheses[i]; h.Counts == string(NotLogged) && source.IsAllHeuristic() {
+			h.Counts = "not recognised" // it may be in the lines that were not understood
+		}
+	}
 	s.Headline, s.Lines = b.head(s)
 	s.EvidenceTitle, s.Evidence = b.evidence()
 	s.Notes, s.Details = b.notes(s)

@@ -2,6 +2,7 @@ package verify
 
 import (
 	"slices"
+	"time"
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/causes"
@@ -81,11 +82,19 @@ func checkFine(in *Input, _ raftdiag.Claim) string {
 			delete(isStopping, l.By)
 		case l.is(raftdiag.ShuttingDown, raftdiag.SelfRemoved), l.symptom().Trouble == raftdiag.PeerRemoved:
 			isStopping[l.By] = true
+		case l.Sign == raftdiag.UnknownError && in.isOutlived(l):
 		case !isStopping[l.By] && (l.Sign == raftdiag.Died || l.Sign == raftdiag.UnknownError && l.symptom().Level >= raftdiag.Error):
 			isOpen[l.By] = true
 		}
 	})
 	return unless(len(isOpen) == 0, "an error that is not known to be harmless follows the last sign of health")
+}
+
+// isOutlived reports whether the node of a line kept logging for so long that the line is history.
+func (in *Input) isOutlived(l *Line) bool {
+	const timeouts = 3600
+	m := in.Group.Members.Find(l.By)
+	return m != nil && m.LastLine != nil && m.LastLine.Time.Sub(time.Unix(0, int64(l.To))) > time.Duration(timeouts*in.Events.Timeout)
 }
 
 func checkVerdict(in *Input, _ raftdiag.Claim) string {

@@ -810,8 +810,7 @@
     Do not keep restarting it. If the other voters have a leader, remove the node, move its data aside, and add it as a new member.
     For a single voter, copy its data directory, then restore a backup.
   code: &log-lost-code >-
-    Check the storage code: entries must be appended and synced before they are acknowledged or Advance is called, and reloaded at
-    startup.
+    Check the storage code: entries must be appended and synced before they are acknowledged, and reloaded at startup.
   rule: >-
     Raft section 5.3; figure 2, State (the log is persistent) and AppendEntries RPC, step 3 (truncate only at a conflict). With a
     library: your Ready loop must store entries before it sends.

@@ -300,6 +300,12 @@ bootstrap-conflict:
   says: The servers disagree on which of them bootstraps the cluster.
   step:
     says: Compare the bootstrap settings of all servers, and check how many of them are leaders.
+entry-outdated:
+  like: address-changed
+  effect: none
+  cause: wrong-peer-address
+  says: The member list has an old address for {node}.
+  step: {says: "Check which of the two addresses {node} has now.", run: [ip -brief address]}
 own-clusters:
   layer: identity
   effect: impaired
@@ -399,7 +405,7 @@ handshake-fails:
   certainty: likely
   says: Connections to {node} fail during the TLS handshake.
   step: &check-certificates
-    says: Check the validity dates, host names and CA of the certificates on both sides. If they are correct, check that both sides use TLS.
+    says: Check that both sides use TLS, then the dates, host names, key usages and CA of their certificates.
     run: ["openssl s_client -connect {address} </dev/null | openssl x509 -noout -dates -issuer -ext subjectAltName"]
   unknown: Whether the connections come from a member or a client.
 message-refused:

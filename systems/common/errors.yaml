@@ -50,7 +50,7 @@ classes:
     rank: 59
     certainty: likely
     cause: tls-failure
-    says: The other side is running and reachable, but the TLS handshake fails.
+    says: The other side is reachable, but the TLS settings or certificates do not match.
     step:
       says: Find the exact reason in the other side's log, and check that both sides use TLS with the same CA.
       run: ["openssl s_client -connect {address} </dev/null | openssl x509 -noout -dates -issuer -ext subjectAltName"]
@@ -155,7 +155,7 @@ classes:
       run: [df -h, df -i]
   - name: disk_broken
     label: disk error
-    words: [input/output error, read-only file system, stale file handle, eio, erofs]
+    words: [input/output error, read-only file system, stale file handle, erofs]
     family: disk
     rank: 95
     certainty: proven
@@ -164,6 +164,13 @@ classes:
     step:
       says: Read the kernel log on {node} and check the mount. Back up the data directory before any repair.
       run: [dmesg -T, mount]
+  # SOFAJRaft and braft return this status after any failure of the log thread, including an exhausted heap.
+  - name: log_status
+    trouble: unclear
+    words: [eio<1014>, corrupted log storage]
+  - name: io_errno
+    trouble: disk_broken
+    words: [eio]
   # A configuration file or a request is malformed. The stored data is not.
   - name: bad_document
     trouble: unclear

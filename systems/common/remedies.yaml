@@ -125,6 +125,20 @@
     - does: restart the nodes whose files you changed, one at a time. Most servers read the CA file only at startup
     - does: do not create a new CA on a single node, and do not disable verification
 
+- causes: [tls-failure]
+  errors: [incompatible key usage]
+  title: Reissue the certificates with both serverAuth and clientAuth
+  if: a certificate lacks one of the two extended key usages
+  steps:
+    - does: reissue each node's certificate from the same CA, with both usages. A node presents it as a client too
+
+- causes: [tls-failure]
+  errors: [first record does not look like a TLS handshake]
+  title: Enable TLS on both sides; one of them uses plain text
+  if: the other side is a member
+  steps:
+    - does: compare the TLS settings of both nodes, and the scheme of the address in the stored member list. The certificates are not the problem
+
 - causes: [duplicate-id]
   title: Stop the cloned node and keep the original
   destroys: the cloned data directory, which is moved aside

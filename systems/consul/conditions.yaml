@@ -78,6 +78,7 @@ gossip-key-differs:
   effect: impaired
   rank: 52
   every: 30
+  until: [peer-gossips, started]  # with different keys, the error recurs within seconds
   cause: bad-config
   certainty: likely
   says: "{Node} and an agent that contacts it have different gossip keys."

@@ -168,6 +168,31 @@
     - run: systemctl start consul
       does: "on the same servers: configure them to join the server that you keep instead of bootstrapping, then start them"
 
+- causes: [committed-conflict]
+  title: Stop writes, and save a snapshot of every server before any restart
+  steps:
+    - &save-side
+      run: consul snapshot save -stale ~/side-$(date +%s).snap
+      does: "on every server: save its own data. If this fails, stop here"
+
+- causes: [committed-conflict]
+  title: "Only if you keep the earlier data: save every side, then rejoin NODE as an empty server"
+  destroys: the writes made through NODE, which remain only in its snapshot
+  not_when: the other servers are no majority of the previous cluster
+  keep: the snapshot of every server
+  source: https://developer.hashicorp.com/consul/tutorials/datacenter-operations/recovery-outage
+  tried: [Consul 1.7]
+  steps:
+    - *save-side
+    - run: systemctl stop consul && mv DATA_DIR/raft DATA_DIR/raft.old-$(date +%s)
+      does: "on NODE: stop the service and move the data aside"
+    - run: sleep 30; consul operator raft list-peers
+      does: "on HEALTHY: check that the other servers have elected a leader. If not, stop here"
+    - does: "on NODE: remove bootstrap, set bootstrap_expect to the number of servers, and list them in retry_join"
+    - run: systemctl start --no-block consul
+      does: "on NODE: start the service"
+    - *has-leader
+
 - causes: [election-storm, leader-flapping]
   title: Check for a slow disk or CPU starvation, then raise the Raft timeouts
   source: https://developer.hashicorp.com/consul/docs/install/performance

@@ -88,7 +88,7 @@ files-newer:
 list-differs:
   like: members-differ
   says: The --initial-cluster of {node} does not match the running cluster's member list.
-  step: {says: "List the members on a node that has a leader, and set --initial-cluster to exactly those. Add {node} to the cluster before you start it."}
+  step: {says: "Compare --initial-cluster with the member list. It must have every member, including {node} and any that is down."}
 join-failed:
   like: cannot-join
   needs: 1

@@ -154,7 +154,16 @@
     - run: etcdctl endpoint health --cluster
       does: "on HEALTHY: check that every member commits. If `etcdctl alarm list` shows CORRUPT, run `etcdctl alarm disarm`"
 
-- causes: [log-lost, log-corrupt, forced-new-cluster]
+- causes: [log-corrupt]
+  cluster: cannot-remove-voter
+  title: Back up every member's data, and start any undamaged member that is down
+  keep: every backup
+  steps:
+    - *copy
+    - run: systemctl start --no-block etcd
+      does: "on INTACT: start etcd if it is not running"
+
+- causes: [log-lost, forced-new-cluster]
   cluster: cannot-remove-voter
   title: "Back up every member's data and do not start any member: NODE may be missing writes that the others have"
   keep: every backup
@@ -162,9 +171,19 @@
     - run: cp -a DATA_DIR/member DATA_DIR.copy-$(date +%s)
       does: "on REMAINING: back up the data"
 
-- causes: [log-lost, log-corrupt, forced-new-cluster]
+- causes: [log-corrupt]
   cluster: cannot-remove-voter
-  title: "Only if you must keep the writes that only NEWEST has: force a new cluster from NEWEST"
+  title: "Only if NODE cannot start with {its|their} data: force a new cluster from NEWEST"
+  destroys: the last writes, if NEWEST lacks them or has not marked them committed
+  not_when: a majority can still be started with its existing data
+  keep: the backups until you have verified the cluster
+  source: https://etcd.io/docs/v3.6/op-guide/runtime-configuration/
+  tried: [etcd 3.6]
+  steps: *rebuild
+
+- causes: [log-lost, forced-new-cluster]
+  cluster: cannot-remove-voter
+  title: "Only if NODE cannot start or you must keep the writes that only NEWEST has: force a new cluster from NEWEST"
   destroys: the writes that only NODE {has|have}, which remain only in the backups
   not_when: the writes made since then matter more. In that case, replace the other members instead
   keep: the backups until you have verified the cluster
@@ -386,27 +405,44 @@
   steps: *replace-member
 
 - causes: [one-node-groups]
-  title: Keep the member that clients wrote to, and join the others to it
-  destroys: keys that were written only to the others
-  not_when: you do not know yet which member the clients used
-  keep: a snapshot of every member
-  source: https://etcd.io/docs/v3.6/op-guide/runtime-configuration/
+  title: "Only if you have chosen the side to keep: save every side, then restore that one on all members"
+  destroys: the writes of the other sides, which remain only in their snapshots
+  not_when: clients are still writing, or you do not know yet which members they used
+  keep: the snapshot of every member
+  versions: *bump-versions
+  source: https://etcd.io/docs/v3.6/op-guide/recovery/
+  tried: [etcd 3.6]
   steps:
-    - run: etcdctl get "" --prefix --count-only --write-out=fields
-      does: "on every member: check the revision and key count. If only one member has keys, keep that one"
-    - run: etcdctl snapshot save backup.db
-      does: "on every member: save a snapshot"
-    - run: systemctl stop etcd
-      does: "on the members that you do not keep: stop etcd"
-    - run: mv DATA_DIR DATA_DIR.old
-      does: "on the same members: move the data aside"
-    - run: etcdctl member add NAME --peer-urls=PEER_URL
-      does: "on the member that you keep: add one of the others. Start it with --initial-cluster-state existing, and wait for it before you add the next"
+    - run: etcdctl snapshot save ~/side-$(date +%s).db && etcdctl get "" --prefix --count-only --write-out=fields
+      does: "on every member: save a snapshot, and print the revision and the key count. If this fails, stop here"
+    - *stop
+    - does: copy the snapshot of the side that you keep to ~/restore.db on every member
+    - each: NODE
+      run: etcdutl snapshot restore ~/restore.db --data-dir DATA_DIR.new --name NODE --initial-cluster MEMBERS --initial-advertise-peer-urls PEER_URL --initial-cluster-token reunited --bump-revision 1000000000 --mark-compacted
+      does: "on NODE: create a new data directory; every member needs one. Without --initial-cluster, each member becomes a cluster of its own. If this fails, stop here"
+    - run: chown -R --reference=DATA_DIR DATA_DIR.new && mv DATA_DIR/member DATA_DIR.old-$(date +%s) && mv DATA_DIR.new/member DATA_DIR/ && systemctl start --no-block etcd
+      does: "on REMAINING: replace the old data directory with the new one, and start etcd"
+    - run: sleep 5; etcdctl endpoint health --cluster
+      does: check that every member is listed and commits. Then replay the missing writes from the other snapshots
+
+- causes: [address-changed]
+  cluster: with-quorum
+  errors: [cannot assign requested address]
+  if: the machine has a new address
+  title: "If the old address cannot be restored: configure NODE with its new address, then update the member list"
+  keep: the data directory of NODE
+  source: https://etcd.io/docs/v3.6/op-guide/runtime-configuration/
+  tried: [etcd 3.6]
+  steps:
+    - does: "on NODE: put the new address into --listen-peer-urls, --listen-client-urls, --initial-advertise-peer-urls and --advertise-client-urls. With TLS, the certificates must cover it"
+    - run: systemctl restart --no-block etcd; sleep 15
+      does: "on NODE: start etcd, which logs its new peer URL. Then run raftdiag again with the new logs to fill in `etcdctl member update`"
 
 - causes: [wrong-peer-address, no-address]
   cluster: with-quorum
   title: Restore the old address of NODE, or update the member list
   source: https://etcd.io/docs/v3.6/op-guide/runtime-configuration/
+  tried: [etcd 3.6]
   steps:
     - run: etcdctl member list
       does: "on HEALTHY: check the peer URLs in the member list. If they are correct, check that NODE listens there"
@@ -541,10 +577,23 @@
 
 - causes: [join-incomplete, membership-mismatch]
   cluster: cannot-remove-voter
-  title: Bring back a majority of the existing members first; no member can join without a quorum
+  title: "If NODE was already added: start it with the full member list, since its vote counts towards the quorum"
+  keep: the data directory of every member
+  tried: [etcd 3.6]
+  steps:
+    - run: printf '%s\n' ETCD_INITIAL_CLUSTER=MEMBERS ETCD_INITIAL_CLUSTER_STATE=existing > /run/etcd-join.env
+      does: "on NODE: save the list that `member add` printed, including members that are down. If flags or --config-file supply these two settings, change them there instead"
+    - run: *start-joining
+      does: "on NODE: start etcd with these settings"
+    - run: sleep 5; etcdctl endpoint health
+      does: check that writes succeed. Then remove any member that is permanently lost
+
+- causes: [join-incomplete, membership-mismatch]
+  cluster: cannot-remove-voter
+  title: "If NODE was never added: bring back a majority first, since `member add` needs a quorum"
   keep: the data directory of every member
   steps:
-    - does: start the members that have run before, with their existing data. If a member was added to a single-member cluster, start it with exactly the peer URL that was added
+    - does: start the members that have run before, with their existing data
 
 - causes: [learner-stuck]
   title: Find out why the learner is not catching up, and promote it once it has
@@ -620,6 +669,28 @@
       does: "on each member whose CA file changed, one at a time: restart etcd. It reloads certificates for each connection, but reads the CA file only at startup"
     - run: etcdctl endpoint health --cluster
       does: check that every member commits
+
+- causes: [tls-failure]
+  errors: [incompatible key usage]
+  title: Reissue the certificates with both serverAuth and clientAuth
+  if: a certificate lacks one of the two extended key usages
+  source: https://etcd.io/docs/v3.6/op-guide/security/
+  tried: [etcd 3.6]
+  steps:
+    - does: reissue each certificate from the same CA, with the extended key usages serverAuth and clientAuth. A member presents its peer certificate as a client too. etcd reloads it without a restart
+    - *healthy
+
+- causes: [tls-failure]
+  errors: [first record does not look like a TLS handshake]
+  title: Make the peer URLs in the member list use the scheme that the members listen with
+  if: the other side is a member
+  source: https://etcd.io/docs/v3.6/op-guide/runtime-configuration/
+  tried: [etcd 3.6]
+  steps:
+    - does: if there is no leader, set the peer URLs in each member's configuration back to their previous scheme, and restart it. The stored member list does not follow the configuration, and cannot change without a quorum
+    - run: sleep 5; etcdctl member list
+      does: check the scheme of each stored peer URL. The certificates are not the problem
+    - does: to change the scheme, take one member at a time. Run `etcdctl member update ID --peer-urls=URL`, then restart that member with the same URL
 
 - causes: [data-dir-missing]
   title: Restore the data directory of NODE before you start it

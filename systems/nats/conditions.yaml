@@ -5,7 +5,6 @@ disabled:
   rank: 80
   every: 0
   until: [started]
-  certainty: likely
   says: "{Node} disabled JetStream after a failed write. It stays disabled until the server is restarted."
 memory-used-up:
   like: quota

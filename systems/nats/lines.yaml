@@ -211,12 +211,11 @@ dialects:
       - text: JetStream out of resources, will be DISABLED
         sign: storage_broken
         raises: nats/disabled
-        trouble: disk_full
         what: any write
         source: server/jetstream.go v2.14.5
         samples:
           - line: '[13550] 2026/11/25 17:31:53.583371 [ERR] JetStream out of resources, will be DISABLED'
-            means: 'symptom Symptom:storage_broken disk_full What:any write Condition:nats/disabled'
+            means: 'symptom Symptom:storage_broken What:any write Condition:nats/disabled'
       - text: 'Error writing term and vote file for {}: {err}'
         sign: storage_broken
         what: vote

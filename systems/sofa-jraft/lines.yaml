@@ -23,7 +23,7 @@ dialects:
         source: jraft-core/src/main/java/com/alipay/sofa/jraft/core/NodeImpl.java v1.4.0
         samples:
           - line: '2025-02-11 08:14:02.551 [JRaft-Closure-Executor-3] WARN  NodeImpl:2511 - Node <stock/10.7.0.4:7848> got error: Error [type=ERROR_TYPE_LOG, status=Status[EIO<1014>: LogStorage fail to append entries]].'
-            means: 'symptom Text:"Error [type=ERROR_TYPE_LOG, status=Status[EIO<1014>: LogStorage fail to append entries]]." Symptom:storage_broken disk_broken Self:10.7.0.4:7848 Condition:error-state'
+            means: 'symptom Text:"Error [type=ERROR_TYPE_LOG, status=Status[EIO<1014>: LogStorage fail to append entries]]." Symptom:storage_broken unclear Self:10.7.0.4:7848 Condition:error-state'
             group: stock
       - text: 'Node {self:word} got error: {err}'
         sign: storage_broken
@@ -56,7 +56,7 @@ dialects:
         what: append
         source: jraft-core/src/main/java/com/alipay/sofa/jraft/core/NodeImpl.java v1.4.0
         samples:
-          - {line: '2025-10-20 12:00:00,250 ERROR Node <orders/10.0.0.1:7848> append [7, 7] failed, status=Status[EIO<1014>: Fail to write].', means: 'symptom Text:"Status[EIO<1014>: Fail to write]." Symptom:storage_broken disk_broken Self:10.0.0.1:7848 What:append'}
+          - {line: '2025-10-20 12:00:00,250 ERROR Node <orders/10.0.0.1:7848> append [7, 7] failed, status=Status[EIO<1014>: Fail to write].', means: 'symptom Text:"Status[EIO<1014>: Fail to write]." Symptom:storage_broken unclear Self:10.0.0.1:7848 What:append'}
       - text: 'Node <{self:word}> failed to persist term={term:int} and votedFor='
         sign: storage_broken
         what: vote
@@ -251,7 +251,7 @@ dialects:
         what: snapshot
         source: jraft-core/src/main/java/com/alipay/sofa/jraft/storage/snapshot/SnapshotExecutorImpl.java v1.4.0
         samples:
-          - {line: '2025-10-20 12:00:00,250 ERROR Fail to load snapshot from /data/raft/orders, FirstSnapshotLoadDone status is Status[EIO<1014>: Fail to write].', means: 'symptom Text:"Status[EIO<1014>: Fail to write]." Symptom:storage_broken disk_broken What:snapshot'}
+          - {line: '2025-10-20 12:00:00,250 ERROR Fail to load snapshot from /data/raft/orders, FirstSnapshotLoadDone status is Status[EIO<1014>: Fail to write].', means: 'symptom Text:"Status[EIO<1014>: Fail to write]." Symptom:storage_broken unclear What:snapshot'}
       - text: Wait for FirstSnapshotLoadDone run is interrupted
         sign: noise
         note: The node was stopped while loading its snapshot.
@@ -269,7 +269,7 @@ dialects:
         what: snapshot
         source: jraft-core/src/main/java/com/alipay/sofa/jraft/core/NodeImpl.java v1.4.0
         samples:
-          - {line: '2025-10-20 12:00:00,250 ERROR Fail to save snapshot, status=Status[EIO<1014>: Fail to write].', means: 'symptom Text:"Status[EIO<1014>: Fail to write]." Symptom:storage_broken disk_broken What:snapshot'}
+          - {line: '2025-10-20 12:00:00,250 ERROR Fail to save snapshot, status=Status[EIO<1014>: Fail to write].', means: 'symptom Text:"Status[EIO<1014>: Fail to write]." Symptom:storage_broken unclear What:snapshot'}
       - text: 'Fail to save snapshot {}'
         sign: storage_broken
         what: snapshot
@@ -1347,7 +1347,7 @@ dialects:
         note: An application callback threw an exception. The library continues, and that caller may get no response.
         source: jraft-core/src/main/java/com/alipay/sofa/jraft/storage/impl/LogManagerImpl.java v1.4.0
         samples:
-          - {line: '2025-10-20 12:00:00,250 [main] ERROR com.alipay.sofa.jraft.storage.impl.LogManagerImpl - Fail to run closure with status: Status[EIO<1014>: Fail to write].', means: 'symptom Text:"Fail to run closure with status: Status[EIO<1014>: Fail to write]." Symptom:unknown_error disk_broken'}
+          - {line: '2025-10-20 12:00:00,250 [main] ERROR com.alipay.sofa.jraft.storage.impl.LogManagerImpl - Fail to run closure with status: Status[EIO<1014>: Fail to write].', means: 'symptom Text:"Fail to run closure with status: Status[EIO<1014>: Fail to write]." Symptom:unknown_error'}
       - text: 'FSMCaller is stopped, can not apply new task'
         sign: noise
         note: The node is shutting down, and accepts no more work.

@@ -39,7 +39,7 @@ func (v *view) findSoleLeadership(m *history.Member) *history.Fact {
 	}
 	for _, f := range slices.Backward(said) {
 		switch voters, size := v.ListedVoters(f); {
-		case size == 1 && slices.Contains(voters, m):
+		case size == 1 && (slices.Contains(voters, m) || len(v.Duplicates) > 0): // a shared ID resolves to only one of its users
 			return f
 		case size > 0, f.HasSign(raftdiag.MemberAdded, raftdiag.MemberPromoted) && f.About != m:
 			return nil

@@ -154,6 +154,9 @@ func (v *view) answerTrouble(worst *condition, counted []*condition, hasLeader b
 		a.Certainty = lower(a.Certainty, raftdiag.Likely)
 	}
 	isFound := v.preferFinding(a, root)
+	if generic.Deref(a.Cause) == "quorum-lost" && !hasLeader && v.areAllRunning() { // no voter is missing
+		isFound = v.explainByPartition(a, worst.node, v.Members) || isFound
+	}
 	v.addProof(a, worst.best, worst.first)
 	voters, size := v.Voters(v.group)
 	out := generic.Filter(v.listNodes(func(c *condition) bool { return c.isDown() && slices.Contains(counted, c) }), func(m *history.Member) bool { return slices.Contains(voters, m) })
@@ -163,6 +166,9 @@ func (v *view) answerTrouble(worst *condition, counted []*condition, hasLeader b
 		v.setHeadline(a, worst)
 		if root == worst && !isFound {
 			a.Because = v.valuesOf(root).fill(root.reasonSays())
+		}
+		if worst.name == unknownError && worst.isStated() {
+			a.Headline = v.valuesOf(worst).fill(v.States["logs-error"])
 		}
 	case worst.node.IsWitness && sentence == leaderless:
 		if a.Headline = v.States["client-leaderless"]; hasLeader {
@@ -192,8 +198,22 @@ func (v *view) answerTrouble(worst *condition, counted []*condition, hasLeader b
 	} else if a.State == raftdiag.Impaired {
 		a.Unknown = append(a.Unknown, v.Unknown["commits"])
 	}
+	if root == worst && !isFound {
+		v.dropRepeatedCause(a, worst, sentence)
+	}
 	v.addOtherTrouble(a, worst, root)
 	return a
+}
+
+// dropRepeatedCause leaves one sentence where the cause of a condition only restates the headline of that name.
+func (v *view) dropRepeatedCause(a *raftdiag.Answer, c *condition, headline string) {
+	switch {
+	case a.State != raftdiag.Down || c.reason != nil || c.node.IsWitness:
+	case headline == leaderless && c.name == "no-leader":
+		a.Because = ""
+	case headline == stopped && c.name == "exited" && len(a.Nodes) == 1:
+		a.Headline, a.Because = a.Because, ""
+	}
 }
 
 // explainExclusion gives the cause of a node's missing leader while the others have one.
@@ -208,14 +228,25 @@ func (v *view) explainExclusion(a *raftdiag.Answer, c *condition) {
 		return
 	}
 	v.suspects = []*history.Member{c.node}
-	if from, to := v.findCutLink(c.node); from != nil {
-		row := meaningOf("partition")
-		a.Proof = nil
-		v.setMeaning(a, row, values{nodes: v.nameNodes(v.suspects), addresses: []string{findAddress(c.node, to.best)}, isFromPeers: true})
-		v.addProof(a, from.best, to.best)
-		return
+	if !v.explainByPartition(a, c.node, v.suspects) {
+		v.setMeaning(a, v.Excluded, v.valuesOf(c))
 	}
-	v.setMeaning(a, v.Excluded, v.valuesOf(c))
+}
+
+// explainByPartition blames a partition of some nodes, and returns true, if a link of m fails in both directions.
+func (v *view) explainByPartition(a *raftdiag.Answer, m *history.Member, nodes []*history.Member) bool {
+	from, to := v.findCutLink(m)
+	if from == nil {
+		return false
+	}
+	x := values{nodes: v.nameNodes(nodes), addresses: []string{findAddress(m, to.best)}, isFromPeers: true}
+	if len(nodes) == len(v.Members) {
+		x.nodes = []string{"each member"}
+	}
+	a.Proof, v.suspects = nil, nodes
+	v.setMeaning(a, meaningOf("partition"), x)
+	v.addProof(a, from.best, to.best)
+	return true
 }
 
 // findSince returns when a condition began, within the last run of its process that it concerns.
@@ -262,7 +293,8 @@ func (v *view) answerHint(worst *condition) *raftdiag.Answer {
 	if v.setSince(a, worst.first.At); a.Cause != nil && (root.Effect != noEffect || root.Certainty != raftdiag.Proven || isFound) && worst.Effect != stopped && (!isFound || v.countLogs() == 1 || causes.Has(*a.Cause, causes.NeedsBothEnds) && a.Certainty != raftdiag.Proven) {
 		a.Certainty = raftdiag.Possible
 	}
-	if generic.Deref(a.Cause) == "quorum-lost" && (a.Certainty == raftdiag.Possible || v.isRefusedByPeers(worst)) { // it restates the symptom
+	restatesHeadline := a.Certainty == raftdiag.Possible || v.isRefusedByPeers(worst) || v.areAllRunning()
+	if generic.Deref(a.Cause) == "quorum-lost" && restatesHeadline {
 		v.setMeaning(a, systems.Meaning{}, values{})
 		a.Certainty = raftdiag.Proven
 	}
@@ -475,6 +507,11 @@ func (v *view) answerFine(logged []*history.Member, hasLeader bool, since raftdi
 				Times: int64(c.lines), First: v.Quote(c.first, ""), Why: c.Harmless.Why, Unless: c.Harmless.Unless})
 		}
 	}
+	// A clean shutdown, and lines that are known to be harmless, are an answer however short the excerpt is.
+	if isBare := !hasLeader && a.Cause == nil && len(a.Harmless) == 0; isBare && a.State == raftdiag.Fine && v.IsTooShort() {
+		a = v.newAnswer(raftdiag.Open, "too-short", logged)
+		v.setMeaning(a, systems.Meaning{}, values{})
+	}
 	return a
 }
 
@@ -494,6 +531,9 @@ func (v *view) findUnfinishedElection() *history.Fact {
 func (v *view) findUnexcusedError() (last *condition) {
 	for _, k := range slices.Concat(v.keys[""], v.keys[v.group]) {
 		c := v.newest[k]
+		if c.last.Sign == raftdiag.UnknownError && v.HasOutlived(c.node, c.last.End) {
+			continue
+		}
 		isError := c.last.Symptom != nil && c.last.Symptom.Level >= raftdiag.Error && c.Harmless.Why == "" && c.endedBy == nil
 		if isError && (last == nil || c.last.End > last.last.End) && !v.isLedAfter(c.last) && !v.IsHealthyAfter(c.node, c.last.LastPos, c.last.End) {
 			last = c
@@ -518,6 +558,12 @@ func (v *view) listLastRun(m *history.Member) []*history.Fact {
 // setCause gives an answer the cause, the sentences, the step and the proof of a condition.
 func (v *view) setCause(a *raftdiag.Answer, c *condition) {
 	v.setMeaning(a, c.findMeaning(), v.valuesOf(c))
+	if c.best.What() == raftdiag.Hint && causes.Has(generic.Deref(a.Cause), causes.RemedyMovesData) {
+		a.Certainty = raftdiag.Possible // no rule recognises the line, so only its words suggest the cause
+	}
+	if c.detail != "" {
+		a.Because += " " + c.detail
+	}
 	v.suspects = nil
 	for _, p := range append(slices.Clip(c.parts), c) {
 		if p.peer != nil {

@@ -35,6 +35,8 @@ type condition struct {
 
 	folded map[string]foldedRuns // of a recurrence, by the name of the condition that recurs
 
+	detail string // a sentence with the values that were compared; may be empty
+
 	parts []*condition // the conditions of which it is made
 }
 
@@ -89,12 +91,20 @@ func (c *condition) add(h *history.History, f *history.Fact, r *reason) {
 	if r != nil && !slices.Contains(c.Takes, r.Family) {
 		r = nil
 	}
+	if c.reason != nil && r != nil && isRefusalOutdated(h, c.best, f) {
+		c.reason = nil
+	}
 	if c.reason == nil && (r != nil || f.Text != "" || c.best == nil || c.best.Text == "") || r != nil && r.Rank >= c.reason.Rank {
 		c.best, c.reason = f, r
 	}
 	c.lines += f.Times
 	c.took = max(c.took, f.Duration)
 	c.isProven = c.isProven || c.isStated() || r != nil && r.Proves && c.CostsVote
+}
+
+// isRefusalOutdated reports whether a peer that refused a connection has started again before a later line.
+func isRefusalOutdated(h *history.History, refusal, later *history.Fact) bool {
+	return refusal.Trouble == raftdiag.Refused && refusal.About != nil && len(history.Between(h.Runs[refusal.About.Index], refusal.End, later.End)) > 0
 }
 
 // is reports whether the condition has that name, or is like the one that has.
@@ -136,7 +146,9 @@ func (c *condition) rank() int {
 func (c *condition) findMeaning() systems.Meaning {
 	m := c.Meaning
 	if r := c.reason; r != nil {
-		m.Says += " " + r.Says
+		if m.Says += " " + r.Says; c.name == unknownError && c.isStated() {
+			m.Says = r.Says
+		}
 		isGuessAboutRunningNode := r.Certainty == raftdiag.Possible && c.Certainty == raftdiag.Proven && c.Effect == impaired
 		if r.Rank >= c.Rank && !isGuessAboutRunningNode || len(c.parts) > 0 {
 			m.Cause, m.Certainty, m.Unknown = r.Cause, r.Certainty, r.Unknown

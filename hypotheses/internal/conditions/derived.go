@@ -1,6 +1,7 @@
 package conditions
 
 import (
+	"fmt"
 	"net/netip"
 	"slices"
 
@@ -134,6 +135,21 @@ func (v *view) addUnlistedAddresses() {
 		}
 		if list != nil && len(own) == 1 && len(listed) == len(list.Symptom.Members) && !slices.Contains(listed, own[0]) {
 			v.open = append(v.open, v.derive("address-not-listed", c.node, list))
+		}
+	}
+}
+
+// addOutdatedEntries adds a condition for each node that its peers fail to reach, and whose settings have another IP
+// address than the stored member list. Host names are not compared, since two may mean one machine.
+func (v *view) addOutdatedEntries() {
+	for _, m := range v.Members {
+		if !slices.ContainsFunc(v.open, func(c *condition) bool { return c.CostsVote && c.peer == m }) || v.Table.LoggedExit(m) {
+			continue
+		}
+		if start, entry := v.FindOutdatedEntry(m); start != nil && len(parseAddresses([]string{start.OwnAddress(), entry.OwnAddress()})) == 2 {
+			c := v.derive("entry-outdated", m, entry)
+			c.first, c.detail = start, fmt.Sprintf("It advertises %s, but the list has %s.", start.OwnAddress(), entry.OwnAddress())
+			v.open = append(v.open, c)
 		}
 	}
 }

@@ -68,6 +68,7 @@ func (j *Judge) Judge(group string, finding *Finding) *End {
 	v.addUnjoinedVoters()
 	v.addOwnClusters()
 	v.addUnlistedAddresses()
+	v.addOutdatedEntries()
 	v.addLeaderDoubts()
 	v.addReadyLoopFaults()
 	v.addStopLoops()
@@ -159,7 +160,7 @@ func (v *view) isOpen(c *condition) bool {
 	switch runs := v.Runs[c.node.Index]; {
 	case c.last.Sign == raftdiag.UnknownError && isLedLater && !c.isStated():
 		return false
-	case v.isRemovalSuperseded(c):
+	case v.isRemovalSuperseded(c), v.hasRejoined(c):
 		return false
 	case v.isOfFormerMember(c), v.isForceOver(c), v.isHandshakeMended(c), c.is("slow-requests") && v.isDefragmentedAfter(c):
 		return false

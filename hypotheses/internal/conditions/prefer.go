@@ -43,6 +43,14 @@ var Preferences = []Preference{
 	{"the nodes with logs reach each other", false, func(c *contest) bool {
 		return (c.isNetwork || c.pattern.Cause == "election-storm") && c.lackMajorityTogether(c.root)
 	}},
+	{"the pattern blames nodes that reach each other again", false, func(c *contest) bool {
+		blamesLogged := c.isNetwork && slices.ContainsFunc(c.pattern.Nodes, (*history.Member).HasLog)
+		missesPeer := c.root.CostsVote && c.isOpen
+		return blamesLogged && missesPeer && c.missOnlyUnlogged()
+	}},
+	{"the pattern restates a failed snapshot transfer", false, func(c *contest) bool {
+		return c.pattern.Cause == "snapshot-loop" && c.root.is("snapshot-not-sent") && c.root.events < history.Repeated
+	}},
 	{"the nodes are connected and wait to join", false, func(c *contest) bool { return c.isNetwork && c.areNewAndConnected(c.pattern.Nodes) }},
 	{"the pattern ended before the condition began", false, func(c *contest) bool {
 		return c.pattern.To < c.root.first.At-c.Timeouts(history.Quiet)

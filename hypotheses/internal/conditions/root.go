@@ -63,6 +63,9 @@ func (v *view) explains(cause, effect *condition) bool {
 	if effect.name == "exited" && cause.last == effect.last && cause.EndsProcess && cause.rank() >= effect.rank() {
 		return true // one line says both
 	}
+	if v.exhaustsStorage(cause, effect) {
+		return true
+	}
 	if cause.node != effect.node && cause.first.At > effect.last.End+v.Timeouts(history.Around) && v.IsAligned {
 		return false
 	}
@@ -94,4 +97,12 @@ func (v *view) explains(cause, effect *condition) bool {
 		return cause.isStated() || cause.Layer == "identity" && cause.rank() >= effect.rank()+20 || cause.Layer == "storage" || cause.Layer == "election"
 	}
 	return cause.depth() < effect.depth() || cause.Effect == noEffect
+}
+
+// exhaustsStorage reports whether a process ran out of memory just before a storage error that states no reason.
+func (v *view) exhaustsStorage(cause, effect *condition) bool {
+	isUnexplained := effect.is("storage-error") && effect.reason == nil
+	isOutOfMemory := cause.node == effect.node && cause.reason == v.reasons["out_of_memory"]
+	isJustBefore := cause.first.At <= effect.first.At && effect.first.At-cause.last.End <= v.Timeouts(history.Quiet)
+	return isUnexplained && isOutOfMemory && isJustBefore
 }

@@ -126,3 +126,8 @@ func (v *view) findFirstFailedRun(c *condition) *history.Fact {
 	}
 	return first
 }
+
+// areAllRunning reports whether the lines show several members, and each of them running.
+func (v *view) areAllRunning() bool {
+	return len(v.Members) >= usualVoters && len(generic.Filter(v.Members, v.runsAtEnd)) == len(v.Members)
+}

@@ -32,6 +32,8 @@ states:
   lapsed: The errors stopped, but these logs do not confirm that all nodes recovered.
   just-ended: The errors continue until just before the logs end, too late to confirm a recovery.
   unexcused: "These logs do not show whether the cluster is healthy: no sign of health follows the last error of {node}."
+  too-short: These logs are too short to show whether the cluster is healthy.
+  logs-error: "{Node} reports an error."
   calm: No fault found in these logs.
   calm-since: No fault found in the last {took} of these logs.
   stopped-after-calm: "{Node} shut down cleanly. No fault found in the {took} before that."

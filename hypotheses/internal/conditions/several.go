@@ -65,17 +65,23 @@ func (v *view) isDropped(m *history.Member) bool {
 	})
 }
 
-// haveStartedAgain reports whether each of the nodes has been restarted and works.
+// haveStartedAgain reports whether each of the nodes has been restarted, and has a leader or keeps campaigning.
 func (v *view) haveStartedAgain(nodes []*history.Member) bool {
 	return len(nodes) > 0 && !slices.ContainsFunc(nodes, func(m *history.Member) bool {
-		return len(v.Runs[m.Index]) < 2 || !v.isBack(m) || v.End-m.LastLineAt() > v.Timeouts(history.Quiet)
+		if len(v.Runs[m.Index]) < 2 {
+			return true
+		}
+		campaigns := v.runsAtEnd(m) && len(history.Between(v.Campaigns[m.Index], v.lastStart(m).At, history.Forever)) >= history.Repeated
+		return !v.isBack(m) && !campaigns || v.End-m.LastLineAt() > v.Timeouts(history.Quiet)
 	})
 }
 
-// findCutLink returns the conditions in which the connections of a node to a peer time out, and those of that peer to it.
+// findCutLink returns the conditions in which the connections of a node to a peer time out or find no route, and those of that peer to it.
 func (v *view) findCutLink(m *history.Member) (from, to *condition) {
 	timesOut := func(c *condition) bool {
-		return c.CostsVote && c.peer != nil && c.reason == v.reasons["timed_out"] && c.counts()
+		isBlocked := c.reason == v.reasons["timed_out"] || c.reason == v.reasons["no_route"]
+		isOfVoter := c.CostsVote && c.peer != nil
+		return isBlocked && isOfVoter && c.counts()
 	}
 	for _, c := range generic.Filter(v.open, func(c *condition) bool { return c.node == m && timesOut(c) }) {
 		if back := v.find(c.peer, func(o *condition) bool { return o.peer == m && timesOut(o) }); back != nil {
@@ -87,7 +93,15 @@ func (v *view) findCutLink(m *history.Member) (from, to *condition) {
 
 // isHandshakeMended reports whether failed handshakes ceased when a peer connected. A peer that is turned away tries again at once.
 func (v *view) isHandshakeMended(c *condition) bool {
-	return c.is("handshake-fails") && v.HasStamps && v.End-c.best.End > v.Timeouts(2*history.Around) && len(v.LostLinks[c.node.Index]) == 0 &&
+	if !c.is("handshake-fails") || !v.HasStamps || len(v.LostLinks[c.node.Index]) > 0 {
+		return false
+	}
+	// Idle members stop logging as soon as all of them have a leader again.
+	voters, size := v.Voters(v.group)
+	areAllBack := size > 1 && len(voters) == size && !slices.ContainsFunc(voters, func(m *history.Member) bool {
+		return !v.KnowsLeaderSince(m, c.best.End-v.Timeouts(history.Around)) || !v.IsConnectedSince(m, c.best.End-v.Timeouts(history.Around))
+	})
+	return (areAllBack || v.End-c.best.End > v.Timeouts(2*history.Around)) &&
 		slices.ContainsFunc(history.Between(v.FactsBy[c.node.Index], max(c.first.At, c.best.End-v.Timeouts(history.Missed)), history.Forever), history.WithSign(raftdiag.LinkUp))
 }
 
@@ -121,7 +135,20 @@ func (v *view) isForceOver(c *condition) bool {
 // lackMajorityTogether reports whether a node lacks a majority although it reaches every other
 // node that has a log. Then the links between those logs are not what fails.
 func (v *view) lackMajorityTogether(c *condition) bool {
-	return len(c.parts) > 0 && v.countLogs() > 1 && !slices.ContainsFunc(v.open, func(o *condition) bool {
+	return len(c.parts) > 0 && v.missOnlyUnlogged()
+}
+
+// missOnlyUnlogged reports whether there are several logs, and every failing link leads to a node without one.
+func (v *view) missOnlyUnlogged() bool {
+	return v.countLogs() > 1 && !slices.ContainsFunc(v.open, func(o *condition) bool {
 		return o.CostsVote && (o.peer == nil || o.peer.HasLog())
 	})
+}
+
+// hasRejoined reports whether a node that belonged to another cluster than a peer was restarted, and then connected to it.
+func (v *view) hasRejoined(c *condition) bool {
+	if !c.is("other-cluster") || !v.isRestarted(c) {
+		return false
+	}
+	return v.isBack(c.node) && v.IsConnectedSince(c.node, v.lastStart(c.node).At)
 }

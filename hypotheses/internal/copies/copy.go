@@ -22,8 +22,9 @@ type Set struct {
 // A node is one copy of the data.
 type node struct {
 	raftdiag.NodeData
-	member  *history.Member // nil if no log knows it
-	isVoter bool            // or may be one
+	member    *history.Member // nil if no log knows it
+	isRunning bool            // by the member table
+	isVoter   bool            // or may be one
 
 	commitLine, clusterLine, damageLine *raftdiag.Where
 
@@ -35,8 +36,9 @@ type node struct {
 	force         *force
 	isCutShort    bool // its log ends before what its database has applied
 
-	stored   *raftdiag.Event // what its data directory shows
-	answered bool            // a status output gives its cluster
+	stored   *raftdiag.Event   // what its data directory shows
+	statuses []*raftdiag.Event // its status outputs with a term and a commit index, in order
+	answered bool              // a status output gives its cluster
 }
 
 // A reset is a start with less than the same member had before.
@@ -65,6 +67,7 @@ func New(h *history.History, group string, table raftdiag.Members, o check.Optio
 		if isVoter := slices.Contains(voters, m); isVoter || m.HasLog() {
 			n := &node{member: m, isVoter: isVoter || !h.HasVoterList(group)}
 			n.Node, n.IsOut = m.Name, table.StatusOf(m.Name).IsAbsent()
+			n.isRunning = table.StatusOf(m.Name) == raftdiag.MemberRunning
 			if l := h.Groups[group]; l == nil || !l.IsMixed || namesCluster(h.FactsBy[m.Index]) { // else the lines may be of several groups
 				s.readLog(n)
 			}

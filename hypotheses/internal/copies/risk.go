@@ -29,7 +29,8 @@ type Risk struct {
 // findRisk returns the gravest risk, or nil. isMismatch tells that the logs end with
 // members that refuse each other for their cluster ids.
 func (s *Set) findRisk(isMismatch bool) *Risk {
-	return cmp.Or(s.findReset(), s.findEmptyMajority(), s.findForce(), s.findConflict(), s.findOtherCluster(isMismatch), s.findCutLog())
+	return cmp.Or(s.findSoleLeaders(), s.findTakeover(), s.findReset(), s.findEmptyMajority(), s.findForce(), s.findConflict(),
+		s.findLeaderBehind(), s.findSharedLeaderID(), s.findOtherCluster(isMismatch), s.findCutLog())
 }
 
 // findForce finds a node that was forced to form a cluster while others held more.

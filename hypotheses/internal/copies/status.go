@@ -25,6 +25,9 @@ func (s *Set) AddStatus(nodeName string, e *raftdiag.Event) {
 	if y.Stored == nil && (n.IsStored || y.Failed != "" || s.isOutdated(n, e)) {
 		return
 	}
+	if y.Stored == nil && e.Has(raftdiag.HasCommit) && termOf(e) > 0 {
+		n.statuses = append(n.statuses, e)
+	}
 	at := locate(e.Pos)
 	if y.Cluster != "" {
 		if n.ClusterID != y.Cluster {

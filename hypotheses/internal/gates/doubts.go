@@ -88,8 +88,11 @@ func (in *Input) findUncommitted() []*Result {
 // but those in ruledOut stay open.
 func (in *Input) judgeUncommitted(l *timeline.Lane, at timeline.Proof, what string, ruledOut ...*catalogue.Hypothesis) *Result {
 	role, _ := l.RoleAt(at.I + 1)
-	r := in.newResult(check.Down, at, role.Term,
-		fmt.Sprintf("%s shows %s, but nothing in these logs shows a commit", phrase.NodeID(l.Node), what))
+	lack, note := "nothing in these logs shows a commit", "no commit follows"
+	if in.isAllReadByWords() { // the commit may be in a line that was not understood
+		lack, note = "no later line was recognised as a commit", "no commit recognised after it"
+	}
+	r := in.newResult(check.Down, at, role.Term, fmt.Sprintf("%s shows %s, but %s", phrase.NodeID(l.Node), what, lack))
 	r.setLeader(role.Lead)
 	ask := "add more of the logs, and log the result of each proposal"
 	if !in.hasCommit() {
@@ -105,7 +108,7 @@ func (in *Input) judgeUncommitted(l *timeline.Lane, at timeline.Proof, what stri
 			continue
 		}
 		*r.Finding(h) = check.Finding{Says: "the log ends too early, or has too little detail, to show a stall",
-			Proof: in.cite(at, "no commit follows"), Missing: slices.Clone(h.Lines), Ask: ask}
+			Proof: in.cite(at, note), Missing: slices.Clone(h.Lines), Ask: ask}
 		r.AddSuspect(h, 0.2)
 	}
 	return r
@@ -144,7 +147,7 @@ func (in *Input) findTooLittleRead() []*Result {
 	}
 	const ask = "describe the log in a format file (raftdiag explain format-files), or log more (raftdiag explain logging)"
 	r := in.newResult(check.Open, timeline.Proof{}, 0,
-		fmt.Sprintf("heuristic parsing recognised %s in these logs, and nothing shows that entries commit", countFacts(n)))
+		fmt.Sprintf("heuristic parsing recognised %s in these logs, too few to tell whether entries commit", countFacts(n)))
 	r.Ask(ask)
 	for _, h := range catalogue.Points {
 		*r.Finding(h) = check.Finding{Says: "too little of these logs was recognised", Missing: slices.Clone(h.Lines), Ask: ask}

@@ -122,6 +122,12 @@ func (in *Input) findLeaderAtEnd() (leader raftdiag.NodeID) {
 	for _, v := range open {
 		newest = max(newest, v.Lane.Term())
 	}
+	// Debug prints rarely say whom a follower follows. One that stays in a leader's term may well follow it.
+	for _, v := range open {
+		if role, _ := v.Lane.RoleAt(v.To); role.Role == raftdiag.Follower && in.isAllReadByWords() {
+			newest = min(newest, v.Lane.Term())
+		}
+	}
 	for _, l := range in.t.Lanes {
 		if _, vacant := open[l.Node]; vacant || in.IsDown(l.Node) {
 			continue
@@ -194,6 +200,9 @@ func (in *Input) judgeLeaderlessVoters(vacs []timeline.Vacancy, voters timeline.
 		}) {
 			return in.suspect(r, catalogue.NoLeader, "add more of the logs: no node has campaigned yet", "more of the logs")
 		}
+		if in.isAllReadByWords() && len(in.t.Leaders()) > 0 && !slices.ContainsFunc(in.t.Lanes, printsVoteRequests) {
+			return askFor(r, "the vote requests and their responses") // the last election may be in lines that were not recognised
+		}
 		return in.confirm(r, catalogue.NoLeader)
 	}
 	// A voter whose log is missing, or that knows a leader, may lead.
@@ -204,6 +213,10 @@ func (in *Input) judgeLeaderlessVoters(vacs []timeline.Vacancy, voters timeline.
 	return askFor(say("%s (%s); to find out whether %s one, check %s", noLeader, campaigns,
 		phrase.NodeIDs(missing)+phrase.Plural(len(missing), " has", " have"), phrase.Plural(len(missing), "its log", "their logs")),
 		"the log of "+phrase.NodeIDs(missing))
+}
+
+func printsVoteRequests(l *timeline.Lane) bool {
+	return l.Prints(timeline.In, raftdiag.MsgVote)+l.Prints(timeline.Out, raftdiag.MsgVote) > 0
 }
 
 // putDeathsFirst orders the causes of a time without a leader in which too many voters are down:

@@ -2,6 +2,7 @@ package history
 
 import (
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/raftdiag/raftdiag"
@@ -123,4 +124,23 @@ func (e *Evidence) dropEarlyPublishes() {
 		}
 	}
 	e.Facts = slices.DeleteFunc(e.Facts, func(f *Fact) bool { return early[f] })
+}
+
+// dropStrayPlaintext drops plain-text requests to a TLS peer port if there is a leader, and no link fails or election
+// starts from then on. They come from a scanner or a health check: a member that is turned away logs that too.
+func (e *Evidence) dropStrayPlaintext() {
+	lastFailure, logs := -Forever, map[*Member]bool{}
+	for _, f := range e.Facts {
+		if IsLink[f.Sign] || f.View == Leaderless {
+			lastFailure = max(lastFailure, f.End)
+		}
+		if f.ShowsLeader() {
+			logs[f.By] = true
+		}
+	}
+	e.Facts = slices.DeleteFunc(e.Facts, func(f *Fact) bool {
+		isPlaintext := f.Sign == raftdiag.PeerRefused && strings.Contains(f.Text, "first record does not look like a TLS handshake")
+		hasWitnesses := logs[f.By] && len(logs) > 1 && e.HasStamps
+		return isPlaintext && hasWitnesses && f.At > lastFailure+e.Timeouts(Quiet)
+	})
 }

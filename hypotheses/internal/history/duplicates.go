@@ -22,11 +22,15 @@ const (
 // One process also leaves logs whose times overlap: files for different loggers, files on both
 // sides of a restart, and stamps that lost their zone.
 func areTwoProcesses(a, b *timeline.Speaker) bool {
-	if !isAliveDuring(a, b) || !isAliveDuring(b, a) || !haveSeparateEvents(a, b) {
+	if !haveSeparateEvents(a, b) {
 		return false
 	}
-	if haveSeparateAddresses(a, b) {
-		return true
+	areAlive := isAliveDuring(a, b) && isAliveDuring(b, a)
+	if haveSeparateAliases(a, b, AddressAlias) { // idle members log little besides their starts, but one that moves keeps its name
+		return areAlive || haveSeparateAliases(a, b, NameAlias)
+	}
+	if !areAlive {
+		return false
 	}
 	isOneFile := a.Source == b.Source && a.Writer == b.Writer // its clock went back
 	return !isOneFile && !continuesInOtherZone(a, b) && !continuesInOtherZone(b, a)
@@ -97,25 +101,25 @@ func stampsByKind(sp *timeline.Speaker) map[lineKind]map[raftdiag.Stamp]bool {
 	return stamps
 }
 
-// haveSeparateAddresses reports whether both logs name their addresses as they start, and these differ.
+// haveSeparateAliases reports whether both logs give their addresses, or their names, as they start, and these differ.
 // Later lines do not count: a copy takes the original's address from the list of members.
-func haveSeparateAddresses(a, b *timeline.Speaker) bool {
-	ofA, ofB := ownAddresses(a), ownAddresses(b)
+func haveSeparateAliases(a, b *timeline.Speaker, kind AliasKind) bool {
+	ofA, ofB := ownAliases(a, kind), ownAliases(b, kind)
 	return len(ofA) > 0 && len(ofB) > 0 && !slices.ContainsFunc(slices.Collect(maps.Keys(ofA)), func(w string) bool { return ofB[w] })
 }
 
-func ownAddresses(sp *timeline.Speaker) map[string]bool {
-	addresses := map[string]bool{}
+func ownAliases(sp *timeline.Speaker, kind AliasKind) map[string]bool {
+	aliases := map[string]bool{}
 	for i := range sp.Seen {
 		if y := sp.Seen[i].Symptom; y != nil && y.Sign == raftdiag.StartedUp {
 			for _, w := range y.Self {
-				if KindOf(w) == AddressAlias {
-					addresses[w] = true
+				if KindOf(w) == kind {
+					aliases[w] = true
 				}
 			}
 		}
 	}
-	return addresses
+	return aliases
 }
 
 // continuesInOtherZone reports whether b would begin right after the end of a if its stamps were in another zone.

@@ -101,6 +101,9 @@ func GatherEvidence(speakers []*timeline.Speaker, o check.Options) *Evidence {
 						break
 					}
 				}
+				if len(e.Duplicates) > 0 && len(y.Peer) > 0 && slices.Contains(y.Self, y.Peer[0]) {
+					f.About = f.By // it means itself, although another process has the same ID
+				}
 			}
 			if s.Kind == raftdiag.Panicked && !s.Has(raftdiag.HasLast) {
 				f.Trouble = errclass.OfPanic(s.Text)
@@ -119,6 +122,7 @@ func GatherEvidence(speakers []*timeline.Speaker, o check.Options) *Evidence {
 	e.dropAssumedWriteErrors()
 	e.dropRefusalsBeforeWin()
 	e.dropUnknownCallers()
+	e.dropStrayPlaintext()
 	e.dropEarlyJoins()
 	e.dropStaleProbes()
 	e.dropEarlyPublishes()

@@ -27,3 +27,28 @@ func (h *History) IsHealthyAfter(m *Member, pos raftdiag.Position, at raftdiag.S
 
 // IsReady reports whether a line shows that a server has loaded the cluster's current state, and serves from it.
 func (f *Fact) IsReady() bool { return f.Symptom != nil && f.Symptom.Condition == "ready" }
+
+// ShowsStateBefore reports whether the logs show that an incident did not begin before a time: an earlier line
+// identifies a leader, a member loses its leader just then, or the logs begin with a long time without errors.
+func (h *History) ShowsStateBefore(at raftdiag.Stamp) bool {
+	isCalm := slices.ContainsFunc(h.Members, func(m *Member) bool { return m.FirstLineAt() < at-h.Timeouts(LongCalm) })
+	for _, f := range Between(h.Facts, -Forever, at) {
+		if f.ShowsLeader() && !IsTrouble[f.Sign] || f.NamesLostLeader() {
+			return true
+		}
+		isCalm = isCalm && (f.At == at || !IsTrouble[f.Sign])
+	}
+	return isCalm
+}
+
+// IsTooShort reports whether the logs have no sign of health, and end before a fault would have been logged.
+func (h *History) IsTooShort() bool {
+	isLong := func(m *Member) bool { return h.HasStamps && m.LastLineAt()-m.FirstLineAt() > h.Timeouts(Missed) }
+	return !slices.ContainsFunc(h.Members, isLong) && !slices.ContainsFunc(h.Facts, (*Fact).ShowsHealth) && !slices.ContainsFunc(h.Facts, (*Fact).IsReady)
+}
+
+// HasOutlived reports whether a member kept logging for so long after an unrecognised error that the error says
+// nothing about its current state. at may be NoStamp.
+func (h *History) HasOutlived(m *Member, at raftdiag.Stamp) bool {
+	return h.HasStamps && at != raftdiag.NoStamp && m.LastLineAt()-at > h.Timeouts(outlived)
+}

@@ -72,6 +72,7 @@ type History struct {
 	Groups        map[string]*Leadership
 	GroupNames    []string // of the groups, in the order in which they appear
 	Outages       []*Span  // times in which a group had no leader, in order
+	longOutages   []*Span  // those of them that are too long to be routine
 	Changes       []*LeaderChange
 	Leaderless    [][]*Span      // by member: times in which it knew no leader
 	FirstLeaderAt raftdiag.Stamp // when the first leader was known
@@ -160,6 +161,7 @@ func buildHistory(e *Evidence) *History {
 	h.markSurplusLogs()
 	h.findLostLinks()
 	h.findLeaderships()
+	h.markLongOutages()
 	h.applied = generic.Filter(h.Facts, h.isApplied)
 	return h
 }

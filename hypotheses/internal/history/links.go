@@ -104,3 +104,31 @@ func (h *History) RunsAfter(m *Member, missed *Fact) bool {
 func (h *History) IsConnectedSince(m *Member, at raftdiag.Stamp) bool {
 	return h.LastConnectedAt[m.Index] >= at
 }
+
+// FindOutdatedEntry compares the address with which a member last started with its entry in the stored member list.
+// It returns both lines if they differ, and otherwise nil.
+func (h *History) FindOutdatedEntry(m *Member) (start, entry *Fact) {
+	for _, f := range h.FactsBy[m.Index] {
+		switch {
+		case !f.HasSign(raftdiag.StartedUp, raftdiag.NamesItself) || f.OwnAddress() == "":
+		case f.Sign == raftdiag.StartedUp:
+			start, entry = f, nil
+		case f.What() == "" || f.What() == "address": // the other lines repeat its settings
+			entry = f
+		}
+	}
+	if start == nil || entry == nil || slices.Contains(start.Symptom.Self, entry.OwnAddress()) {
+		return nil, nil
+	}
+	return start, entry
+}
+
+// OwnAddress returns the address that a line gives for its own node, or the empty string.
+func (f *Fact) OwnAddress() string {
+	if f.Symptom != nil {
+		if i := slices.IndexFunc(f.Symptom.Self, func(w string) bool { return KindOf(w) == AddressAlias }); i >= 0 {
+			return f.Symptom.Self[i]
+		}
+	}
+	return ""
+}

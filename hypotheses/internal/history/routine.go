@@ -32,6 +32,9 @@ func (h *History) IsRoutine(f *Fact) bool {
 	if f.Sign == raftdiag.LinkDown && f.About == nil && f.HasTrouble(raftdiag.PortInUse, raftdiag.AddressNotLocal) {
 		return false // no sound start fails to listen
 	}
+	if h.isInLongOutage(f) {
+		return false
+	}
 	if h.IsBeforeFirstLink(f) {
 		return true
 	}

@@ -22,6 +22,9 @@ func ReadLanes(t *timeline.Timeline, voters timeline.Voters, nodes []raftdiag.No
 			row.LastLine = locateProof(lastRow(l))
 			if r, ok := l.RoleAt(lastRow(l).I + 1); ok && status == raftdiag.MemberRunning {
 				row.Role = NameRole(r.Role)
+				if r.Role == raftdiag.Leader && slices.ContainsFunc(t.Leaders(), func(c timeline.Claim) bool { return r.Term > 0 && c.Term > r.Term }) {
+					row.Role = nil // it was replaced, whether or not it logged that
+				}
 			}
 		}
 		table[i] = row

@@ -24,6 +24,9 @@ func (l *Logs) findStatus(m *history.Member, lastLine *raftdiag.LineTime) (raftd
 		seenAt, seen = response.End, l.locate(response.LastPos, response.End)
 	}
 	failures := generic.Filter(about, func(f *history.Fact) bool {
+		if response != nil && l.restatesRejection(f, response) {
+			return false
+		}
 		return isFailedContact(f) && (response == nil || f.End > response.End || f.End == response.End && f.Seq > response.Seq)
 	})
 	last := history.Latest(failures)
@@ -184,4 +187,10 @@ func isResponse(f *history.Fact) bool {
 // isFailedContact reports whether a line shows that the peer that it is about does not respond.
 func isFailedContact(f *history.Fact) bool {
 	return history.IsLink[f.Sign] && !returnedErrors[f.Trouble] && f.Trouble != raftdiag.Cancelled
+}
+
+// restatesRejection reports whether a line without an error only records that a peer has just rejected its node.
+func (l *Logs) restatesRejection(f, response *history.Fact) bool {
+	isNext := f.By == response.By && f.End-response.End <= l.h.Timeouts(history.AtOnce)
+	return isNext && returnedErrors[response.Trouble] && f.Trouble == raftdiag.NoTrouble
 }

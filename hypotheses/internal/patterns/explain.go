@@ -110,8 +110,18 @@ func (t *ExplainedIncident) CertaintyOf(x *Explanation) raftdiag.Certainty {
 	switch {
 	case x.IsProven && !slices.ContainsFunc(t.Causes, func(o *Explanation) bool { return o.isAlternative }):
 		return raftdiag.Proven
-	case t.isQuestion && !x.IsProven || x.hasSingleWitness:
+	case t.isQuestion && !x.IsProven || x.hasSingleWitness, t.isTied(x):
 		return raftdiag.Possible
 	}
 	return raftdiag.Likely
+}
+
+// isTied reports whether another cause explains the lines of a network fault nearly as well. A one-way
+// partition is no rival of a partition, which includes it.
+func (t *ExplainedIncident) isTied(x *Explanation) bool {
+	return slices.Contains(linkCauses, x.Cause) && slices.ContainsFunc(t.Causes, func(o *Explanation) bool {
+		isIncluded := x.Cause.Name == "partition" && o.Cause.Name == "one-way-partition"
+		isRival := o.isAlternative && o.Nodes[0] == x.Nodes[0]
+		return isRival && !isIncluded
+	})
 }

@@ -3487,7 +3487,7 @@ var Table = systems.Table{Order: systems.Order{Systems: []raftdiag.System{"etcd"
 			{Text: "No RAFT group for '{group}'", Effect: systems.Effect{Sign: "noise"}, Note: "The replica was stopped or deleted before its group started."},
 			{Text: "JetStream out of Memory resources, will be DISABLED", Effect: systems.Effect{Sign: "quota_exceeded", What: "memory", Raises: "nats/memory-used-up"}},
 			{Text: "JetStream out of {what:word} resources, will be DISABLED", Effect: systems.Effect{Sign: "storage_broken", Trouble: "disk_full", Raises: "nats/disabled"}},
-			{Text: "JetStream out of resources, will be DISABLED", Effect: systems.Effect{Sign: "storage_broken", Trouble: "disk_full", What: "any write", Raises: "nats/disabled"}},
+			{Text: "JetStream out of resources, will be DISABLED", Effect: systems.Effect{Sign: "storage_broken", What: "any write", Raises: "nats/disabled"}},
 			{Text: "Error writing term and vote file for {}: {err}", Effect: systems.Effect{Sign: "storage_broken", What: "vote"}},
 			{Text: "STREAM: server became leader, performing", Effect: systems.Effect{Sign: "role", Role: "Leader"}},
 			{Text: "STREAM: server lost leadership, performing", Effect: systems.Effect{Sign: "role", Role: "Follower"}},

@@ -145,10 +145,22 @@ func CanStartMessage(before []byte, a prefix) bool {
 	if len(t) == 0 {
 		return true
 	}
+	if endsInSourceFile(before) {
+		return false
+	}
 	if len(before)-len(t) > 1 || before[len(before)-1] == '\t' || bytes.IndexByte([]byte(":|]>)}-=\"'"), t[len(t)-1]) >= 0 {
 		return a.Time != raftdiag.NoStamp || a.Level != raftdiag.UnknownLevel || bytes.Count(t, []byte(" ")) < 8
 	}
 	return a.Stamp.To >= len(t) || bytes.Count(t, []byte(" ")) < 2 && !negations[string(bytes.ToLower(t[bytes.LastIndexByte(t, ' ')+1:]))]
+}
+
+// endsInSourceFile reports whether a line number follows a text, as it does "raft.rs:". That number is no node ID.
+func endsInSourceFile(s []byte) bool {
+	switch string(s[max(bytes.LastIndexByte(s, '.'), 0):]) {
+	case ".rs:", ".go:", ".c:", ".cc:", ".cpp:", ".cxx:", ".h:", ".java:", ".py:":
+		return true
+	}
+	return false
 }
 
 // negations turn the meaning of the words after them: "failed to send", "not elected".

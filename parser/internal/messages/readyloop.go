@@ -35,7 +35,8 @@ func (p *Reader) ReadLoopText(s []byte, it *item.Item) item.Outcome {
 			return p.readGroupFields(s[len("Raft log for "):], it, raftdiag.LogRow, raftdiag.HasLast|raftdiag.HasCommit|raftdiag.HasApplied|raftdiag.HasUnstable)
 		case ascii.HasPrefix(s, "Received snapshot for "):
 			return p.readGroupFields(s[len("Received snapshot for "):], it, raftdiag.SnapshotReceived, 0)
-		case ascii.HasPrefix(s, "Received SIGTERM"), ascii.HasPrefix(s, "Received SIGINT"), ascii.HasPrefix(s, "Received signal "):
+		case ascii.HasPrefix(s, "Received SIGTERM"), ascii.HasPrefix(s, "Received SIGINT"), ascii.HasPrefix(s, "Received signal "),
+			ascii.HasPrefix(s, "Received shutdown signal"):
 			it.Event.Kind, it.Role = raftdiag.Stopped, item.Groupless
 			p.setTrimmedText(it, withoutRemark(s))
 			return item.Raft

@@ -1,0 +1,57 @@
+package hypotheses
+
+import (
+	"path/filepath"
+	"strings"
+	"time"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
+	"github.com/raftdiag/raftdiag/internal/answer"
+	"github.com/raftdiag/raftdiag/timeline"
+)
+
+// judgeFatalLines adds a result for a server's log that ends in a fatal error, although no rule recognises any of its
+// lines. The conditions cover the other logs. With several groups, nothing shows which one the process belongs to.
+func judgeFatalLines(groups []raftdiag.Group, ends endings, unknown []*timeline.Speaker, o Options) {
+	if len(groups) != 1 || o.Text == nil {
+		return
+	}
+	for _, sp := range unknown {
+		for i := range sp.Seen {
+			if s := &sp.Seen[i]; endsProcess(sp, s, o) {
+				ends[groups[0].Group] = append(ends[groups[0].Group], claimFatalLine(s, o.Text(s.LastPos)))
+				return
+			}
+		}
+	}
+}
+
+// endsProcess reports whether a log ends with a line at level fatal, or with the bare "Error: " that Rust and Go
+// programs print when they exit. A crash handler may log for a moment longer.
+func endsProcess(sp *timeline.Speaker, s *timeline.Sighting, o Options) bool {
+	if len(sp.Spans) == 0 {
+		return false
+	}
+	end := sp.Spans[len(sp.Spans)-1]
+	if s.Symptom.Sign == raftdiag.Died {
+		return time.Duration(end.To-s.Until) < time.Second
+	}
+	isLast := s.LastPos.Source == end.ToPos.Source && s.LastPos.Line >= end.ToPos.Line
+	return isLast && strings.HasPrefix(o.Text(s.LastPos), "Error: ")
+}
+
+func claimFatalLine(s *timeline.Sighting, text string) *check.Result {
+	a := raftdiag.Answer{State: raftdiag.Down, Headline: "The process that wrote " + filepath.Base(s.LastPos.Source) + " exited with an error.",
+		Proof:   []raftdiag.Quote{{Source: s.LastPos.Source, Line: s.LastPos.Line, Text: text}},
+		Unknown: []string{"These logs do not show whether the other members have a leader."},
+		Steps:   []raftdiag.AnswerStep{{Says: "Read this error and the lines before it. Back up the data directory before any repair.", Run: []string{}}}}
+	// Only the operating system's errors mean the same in every program.
+	switch trouble := s.Symptom.Trouble; trouble {
+	case raftdiag.PortInUse, raftdiag.AddressNotLocal, raftdiag.DiskFull, raftdiag.OutOfMemory:
+		x := ExplainError(trouble)
+		a.Cause, a.Certainty, a.Because = &x.Cause, raftdiag.Likely, x.Means
+		a.Steps = []raftdiag.AnswerStep{{Says: x.Step, Run: x.Run}}
+	}
+	return check.NewClaim(answer.FatalLine, a)
+}

@@ -1,0 +1,46 @@
+package history
+
+import (
+	"slices"
+	"time"
+
+	"github.com/raftdiag/raftdiag"
+)
+
+// longestRoutine is how long planned maintenance may leave a running member without a leader.
+const longestRoutine = raftdiag.Stamp(2 * time.Minute)
+
+// markLongOutages marks as unplanned the outages that began with a clean shutdown, and in which a running member
+// then kept reporting that it had no leader.
+func (h *History) markLongOutages() {
+	limit := min(h.Timeouts(Retried), max(longestRoutine, h.Timeouts(Quiet)))
+	for _, o := range h.Outages {
+		if !h.HasStamps || o.To-o.From <= limit {
+			continue
+		}
+		if slices.ContainsFunc(h.Members, func(m *Member) bool { return h.measureWait(m, o) > limit }) {
+			o.IsUnplanned, h.longOutages = true, append(h.longOutages, o)
+		}
+	}
+}
+
+// measureWait returns the longest time for which one run of a member reported no leader during an outage.
+func (h *History) measureWait(m *Member, o *Span) (longest raftdiag.Stamp) {
+	since := Forever
+	for _, f := range Between(h.FactsBy[m.Index], o.From, o.To) {
+		if f.BeginsRun || f.Group == o.Group && f.ShowsLeader() {
+			since = Forever
+		} else if f.Group == o.Group && f.View == Leaderless {
+			since = min(since, f.At)
+			longest = max(longest, min(f.End, o.To)-since)
+		}
+	}
+	return longest
+}
+
+// isInLongOutage reports whether a line was logged during such an outage, and not as part of a shutdown.
+func (h *History) isInLongOutage(f *Fact) bool {
+	return slices.ContainsFunc(h.longOutages, func(o *Span) bool {
+		return (f.Group == "" || f.Group == o.Group) && o.From <= f.End && f.At < o.To
+	}) && !h.followsShutdown(f)
+}
