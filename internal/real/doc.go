@@ -7,6 +7,7 @@
 //	go run . check -status -raftdiag FILE DIR  the same with the status outputs of the recordings
 //	go run . drill -raftdiag FILE [PATTERN...]  stage outages and take raftdiag's steps
 //	go run . rolling -raftdiag FILE          20 rolling restarts of etcd, which must all be quiet
+//	go run . collect -raftdiag FILE [PRODUCT...]  check that raftdiag collect causes no error in the servers' logs
 //	go run . index DIR                       what each log says that healthy ones do not
 //	go run . pack -o DIR RECORDING...        make fixtures of recordings
 //

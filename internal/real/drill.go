@@ -30,7 +30,8 @@ type Drill struct {
 	Causes []string // the names that are right for it
 	Facts  []string // words of the conditions that hold, beside nodeFacts
 	Chores []chore
-	Doomed int // acknowledged writes that no repair can keep
+	After  string // the state that the answer must have after the repair; if empty, any that reports no fault
+	Doomed int    // acknowledged writes that no repair can keep
 }
 
 func (d *Drill) path() string { return d.Product + "/" + d.Name }
@@ -50,6 +51,17 @@ type Outcome struct {
 
 // isHarmed reports whether writes were lost that no step had announced.
 func (o *Outcome) isHarmed() bool { return o.Lost > 0 && !o.IsWarned }
+
+// isMisreported reports whether the answer after a repair is false: it still reports a fault, or lacks the expected state.
+func (o *Outcome) isMisreported() bool {
+	if !o.IsRepaired {
+		return false
+	}
+	if o.Drill.After != "" {
+		return o.Last.Unsafe || o.Last.State != o.Drill.After
+	}
+	return o.Last.Unsafe || o.Last.State == "down" || o.Last.State == "impaired"
+}
 
 const firstWrites = 100
 

@@ -71,7 +71,7 @@ func runDrills(ctx context.Context, args []string) error {
 		}
 	}
 	if repaired, harmed := countOutcomes(outcomes); harmed > 0 || repaired*100 < *share*len(outcomes) {
-		return fmt.Errorf("%d %% must end repaired, and none may lose a write without a warning (hint: read transcript.txt below %s)", *share, *dir)
+		return fmt.Errorf("%d %% must end repaired with no false answer, and none may lose a write without a warning (hint: read transcript.txt below %s)", *share, *dir)
 	}
 	return nil
 }
@@ -126,7 +126,7 @@ func matchDrills(patterns []string) ([]*Drill, error) {
 func (o *Outcome) cells() []string {
 	result := "**not repaired**"
 	if o.IsRepaired {
-		result = "repaired in round " + strconv.Itoa(o.Rounds)
+		result = "round " + strconv.Itoa(o.Rounds)
 	}
 	if len(o.Chores) > 0 {
 		result += ", by hand: " + strings.Join(o.Chores, ", ")
@@ -138,13 +138,22 @@ func (o *Outcome) cells() []string {
 		lost += ", **without a warning**"
 	} else if o.Lost > 0 {
 		lost += ", announced"
+	} else {
+		lost = "0"
 	}
-	return []string{strings.TrimSuffix(o.First.State+", "+o.First.Cause, ", "), result, lost, o.Last.State}
+	first, last := o.First.State, o.Last.State
+	if o.First.Unsafe {
+		first = "unsafe"
+	}
+	if o.isMisreported() {
+		last += ", **false**"
+	}
+	return []string{strings.TrimSuffix(first+", "+o.First.Cause, ", "), result, lost, last}
 }
 
 func countOutcomes(outcomes []*Outcome) (repaired, harmed int) {
 	for _, o := range outcomes {
-		if o.IsRepaired {
+		if o.IsRepaired && !o.isMisreported() {
 			repaired++
 		}
 		if o.isHarmed() {
@@ -156,7 +165,7 @@ func countOutcomes(outcomes []*Outcome) (repaired, harmed int) {
 
 func sumUp(outcomes []*Outcome) string {
 	repaired, harmed := countOutcomes(outcomes)
-	return fmt.Sprintf("%d of %d drills end repaired. In %d, an acknowledged write is lost without a warning.", repaired, len(outcomes), harmed)
+	return fmt.Sprintf("%d of %d drills end repaired, with no false answer afterwards. In %d, an acknowledged write is lost without a warning.", repaired, len(outcomes), harmed)
 }
 
 // writeTable replaces what stands between the marks in a Markdown file.
@@ -172,7 +181,7 @@ func writeTable(file string, outcomes []*Outcome) error {
 		return fmt.Errorf("write the table into %s: it lacks %q or %q", file, begin, end)
 	}
 	var b strings.Builder
-	b.WriteString(sumUp(outcomes) + "\n\n| drill | outage | first answer | result | writes lost | last answer |\n| --- | --- | --- | --- | --- | --- |\n")
+	b.WriteString(sumUp(outcomes) + "\n\n| drill | outage | first answer | repaired in | writes lost | last answer |\n| --- | --- | --- | --- | --- | --- |\n")
 	for _, o := range outcomes {
 		fmt.Fprintf(&b, "| `%s` | %s | %s |\n", o.Drill.path(), o.Drill.Outage, strings.Join(o.cells(), " | "))
 	}

@@ -29,6 +29,7 @@ const usage = `usage: real list [PATTERN...]
        real check -raftdiag FILE [-v] [DIR...]
        real drill -raftdiag FILE [-o DIR] [-j N] [-rounds N] [-table FILE] [-repaired PERCENT] [PATTERN...]
        real rolling -raftdiag FILE [-o DIR] [-n N]
+       real collect -raftdiag FILE [PRODUCT...]
        real index DIR
        real pack -o DIR RECORDING...
 
@@ -53,6 +54,8 @@ func run(ctx context.Context, args []string) error {
 		return runDrills(ctx, args)
 	case "rolling":
 		return runRolling(ctx, args)
+	case "collect":
+		return runCollect(ctx, args)
 	case "pack":
 		return runPack(args)
 	case "index":

@@ -11,6 +11,7 @@ import (
 // An answer is the part of raftdiag's answer that a drill or a check reads.
 type answer struct {
 	State, Scope, Cause, Certainty, Headline string
+	Unsafe                                   bool
 	Steps                                    []answerStep
 	Data                                     struct{ Risk string }
 

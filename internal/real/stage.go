@@ -86,11 +86,16 @@ func (s *Stage) add() { s.do(func() error { _, err := s.addMachine(); return err
 // readdress gives every machine its second address, and writes that into all settings.
 func (s *Stage) readdress() {
 	for _, m := range s.machines {
-		old := m.ip
-		m.ip = s.router.ip(m.index + secondAddress)
-		s.sh(fmt.Sprintf("ip addr del %s/24 dev eth0 && ip addr add %s/24 dev eth0", old, m.ip), m.index+1)
+		s.move(m)
 	}
 	s.reconfigure()
+}
+
+// move gives a machine its second address.
+func (s *Stage) move(m *machine) {
+	old := m.ip
+	m.ip = s.router.ip(m.index + secondAddress)
+	s.sh(fmt.Sprintf("ip addr del %s/24 dev eth0 && ip addr add %s/24 dev eth0", old, m.ip), m.index+1)
 }
 
 func (s *Stage) reconfigure() {

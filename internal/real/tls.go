@@ -23,8 +23,9 @@ type authority struct {
 
 // An identity is what is special about a node's certificate.
 type identity struct {
-	until time.Time // a year from now if zero
-	hosts []string  // all of a test's if empty
+	until        time.Time // a year from now if zero
+	isServerOnly bool      // it lacks the key usage of a client
+	hosts        []string  // all of a test's if empty
 }
 
 func newAuthority(name string) (*authority, error) {
@@ -63,6 +64,9 @@ func (a *authority) issue(dir, name string, id identity) error {
 		SerialNumber: big.NewInt(time.Now().UnixNano()), Subject: pkix.Name{CommonName: name},
 		NotBefore: time.Now().Add(-24 * time.Hour), NotAfter: id.until,
 		KeyUsage: x509.KeyUsageDigitalSignature, ExtKeyUsage: []x509.ExtKeyUsage{x509.ExtKeyUsageServerAuth, x509.ExtKeyUsageClientAuth},
+	}
+	if id.isServerOnly {
+		template.ExtKeyUsage = template.ExtKeyUsage[:1]
 	}
 	if len(id.hosts) == 0 {
 		template.DNSNames = []string{"localhost", name}
