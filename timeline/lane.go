@@ -80,16 +80,21 @@ func (l *Lane) Bounds() (lo, hi int) { return l.lo, l.hi }
 func (l *Lane) rec(i int) *record { return l.col.at(i) }
 
 // Event is the event at place i.
-func (l *Lane) Event(i int) raftdiag.Event {
+func (l *Lane) Event(i int) (e raftdiag.Event) {
+	l.ReadEvent(i, &e)
+	return e
+}
+
+// ReadEvent is [Lane.Event] without the copy, for a caller that reads every event.
+func (l *Lane) ReadEvent(i int, e *raftdiag.Event) {
 	r := l.rec(i)
-	var e raftdiag.Event
 	switch {
 	case r.isWide():
-		e = l.store.wide.at(r.a)
+		*e = l.store.wide.at(r.a)
 	case r.isExtended():
-		l.store.unpackExtended(r, &e)
+		l.store.unpackExtended(r, e)
 	default:
-		unpack(r, &e, l.store.nodes.list, l.store.texts.list)
+		unpack(r, e, l.store.nodes.list, l.store.texts.list)
 	}
 	e.Node, e.Group = l.Node, l.Group
 	// A line may leave out that the node itself sends or receives.
@@ -100,7 +105,6 @@ func (l *Lane) Event(i int) raftdiag.Event {
 		e.To = l.Node
 	}
 	e.Pos = l.Position(i)
-	return e
 }
 
 // Position is where the line of the event at place i stands.

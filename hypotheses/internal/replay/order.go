@@ -25,14 +25,14 @@ type cursor struct {
 func (c *cursor) open() {
 	if len(c.lanes) > 0 {
 		c.place, _ = c.lanes[0].Bounds()
-		c.head = c.lanes[0].Event(c.place)
+		c.lanes[0].ReadEvent(c.place, &c.head)
 	}
 }
 
 func (c *cursor) advance() {
 	c.place, c.isChecked, c.awaits = c.place+1, false, timeline.Proof{}
 	if _, hi := c.lanes[0].Bounds(); c.place < hi {
-		c.head = c.lanes[0].Event(c.place)
+		c.lanes[0].ReadEvent(c.place, &c.head)
 		return
 	}
 	c.lanes = c.lanes[1:]
