@@ -49,6 +49,7 @@ func TestREADME(t *testing.T) {
 		make       func() string
 	}{
 		{"README.md", "picture-demo", func() string { return screen(t, bin, demoLogs, demoPicture) }},
+		{"README.md", "picture-trace", func() string { return traceScreen(t, bin) }},
 		{"README.md", "picture-etcd", func() string { return screen(t, bin, etcdLogs, etcdPicture) }},
 		{"docs/REPORT.md", "picture", func() string { return screen(t, bin, pictureLogs, picture) }},
 		{"docs/CAUSES.md", "hypotheses", hypothesesTable},
@@ -83,6 +84,30 @@ func TestREADME(t *testing.T) {
 // screen returns a console block with command and its output in dir. The logs there must show a fault.
 func screen(t *testing.T, bin, dir, command string) string {
 	return "```console\n$ " + command + "\n" + raftdiagRun(t, bin, dir, 1, strings.Fields(command)[1:]...) + "```\n"
+}
+
+// traceScreen returns the diagnosis of a lab solution whose leader counts itself twice, without the output of go test and
+// the paths of this run.
+func traceScreen(t *testing.T, bin string) string {
+	const command = "raftdiag run --trace -- go test -run Minority"
+	dir := t.TempDir()
+	source := filepath.Join(dir, "raft", "raft.go")
+	copyErr := os.CopyFS(dir, os.DirFS("internal/instrument/testdata/lab"))
+	text, readErr := os.ReadFile(source)
+	text = bytes.Replace(text, []byte("copies := 1"), []byte("copies := 2"), 1)
+	if err := errors.Join(copyErr, readErr, os.WriteFile(source, text, 0o666)); err != nil {
+		t.Fatal(err)
+	}
+	var stderr bytes.Buffer
+	cmd := exec.Command(bin, strings.Fields(command)[1:]...)
+	cmd.Dir, cmd.Stderr = filepath.Dir(source), &stderr
+	cmd.Env = append(cmd.Environ(), "COLUMNS=80", "LC_ALL=C.UTF-8", "RAFTDIAG_ARTIFACTS="+dir)
+	err := cmd.Run()
+	diagnosis := regexp.MustCompile(`(?s)\n(UNSAFE .*?\n)\n?More:`).FindSubmatch(stderr.Bytes())
+	if cmd.ProcessState.ExitCode() != 1 || diagnosis == nil {
+		t.Fatalf("%s: %v\n%s", command, err, &stderr)
+	}
+	return "```console\n$ " + command + "\n...\n" + string(diagnosis[1]) + "```\n"
 }
 
 func hypothesesTable() string {
@@ -150,6 +175,7 @@ func commands(t *testing.T, bin, text string) {
 	for _, m := range inBlock.FindAllStringSubmatch(text, -1) {
 		line, _, _ := strings.Cut(m[1], " #")
 		line, _, _ = strings.Cut(line, " | ")
+		line, _, _ = strings.Cut(line, " -- ") // the flags of the wrapped command
 		name := strings.Fields(line)[1]
 		help := raftdiagRun(t, bin, ".", 0, name, "--help")
 		if !strings.Contains(help, "raftdiag "+name) {
