@@ -61,6 +61,9 @@ func (r *run) addBoot(n *incarnation) {
 	if r.program.ends != nil {
 		fields += `,"config":{"voters":` + toJSON(slices.Sorted(maps.Values(r.names))) + "}"
 	}
+	if id := n.stringID(); id != "" {
+		fields += `,"text":` + toJSON(id)
+	}
 	sites := map[string]json.RawMessage{}
 	for part, s := range r.program.parts {
 		sites[part] = json.RawMessage("{" + r.location(s.site)[1:] + "}")

@@ -1,8 +1,11 @@
 package instrument
 
 import (
+	"bytes"
 	"encoding/json"
 	"fmt"
+	"io/fs"
+	"maps"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -10,6 +13,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"github.com/santhosh-tekuri/jsonschema/v6"
 )
 
 func must[T any](v T, err error) T {
@@ -114,11 +119,17 @@ func expectText(t *testing.T, got string, wanted ...string) {
 	}
 }
 
-// expectWellFormed checks the sequence numbers, and that each message was sent before it is received.
+// expectWellFormed checks the schema, the sequence numbers, and that each message was sent before it is received.
 func (tr trace) expectWellFormed(t *testing.T) {
 	t.Helper()
+	schema := must(jsonschema.NewCompiler().Compile("../../docs/event.schema.json"))
 	next, sent := map[any]float64{}, map[string]bool{}
 	for _, e := range tr {
+		line := maps.Clone(e)
+		delete(line, "source")
+		if err := schema.Validate(line); err != nil {
+			t.Fatalf("%v: %v", line, err)
+		}
 		node, message := e["node"], fmt.Sprintln(e["type"], e["from"], e["to"], e["request"], e["term"], e["index"])
 		if e["kind"] == "boot" {
 			next[node] = 1
@@ -185,8 +196,10 @@ func TestLab(t *testing.T) {
 
 	at := regexp.MustCompile(`raft_test.go:\d+`).FindString(out.output)
 	expectText(t, sourceAt(filepath.Join(dir, "raft"), at), "log.Fatal")
-	if diff, err := exec.Command("git", "diff", "--no-index", "testdata/lab", dir).CombinedOutput(); err != nil {
-		t.Errorf("the user's files changed: %v\n%s", err, diff)
+	for _, name := range append(must(fs.Glob(os.DirFS(dir), "*/*")), "go.mod") {
+		if !bytes.Equal(must(os.ReadFile(filepath.Join(dir, name))), must(os.ReadFile(filepath.Join("testdata/lab", name)))) {
+			t.Errorf("%s has changed", name)
+		}
 	}
 }
 
@@ -196,14 +209,15 @@ func TestNetRPC(t *testing.T) {
 	expectText(t, out.summary, "currentTerm=epoch", "missed:  nextIndex, matchIndex", "//raftdiag:nextIndex")
 	out.traces["TestCommit"].expectWellFormed(t)
 	out.traces["TestCommit"].expect(t, [][3]string{
-		{"kind=boot node=a", "covers", "[term vote log commit apply propose role messages]"},
-		{"kind=state", "vote", "a 0 a 0 a"}, // a voter adopts the term, and then votes
+		{"kind=boot node=1", "covers", "[term vote log commit apply propose role messages]"},
+		{"kind=boot", "text", "a b c"},
+		{"kind=state", "vote", "1 0 1 0 1"}, // a voter adopts the term, and then votes
 		{"kind=proposed", "index", "1 2 3"},
-		{"kind=log node=b", "last", "1 2 3"}, // without the truncations that each append undoes
-		{"kind=sent type=MsgApp to=c", "commit", "0 1 2"},
-		{"kind=sent type=MsgAppResp node=c", "index", "1 2 3"},
-		{"kind=entry node=a", "index", "1 2 3"},
-		{"kind=applied node=c", "index", "1 2"},
+		{"kind=log node=2", "last", "1 2 3"}, // without the truncations that each append undoes
+		{"kind=sent type=MsgApp to=3", "commit", "0 1 2"},
+		{"kind=sent type=MsgAppResp node=3", "index", "1 2 3"},
+		{"kind=entry node=1", "index", "1 2 3"},
+		{"kind=applied node=3", "index", "1 2"},
 	}...)
 	out.traces["TestReusedReply"].expect(t, [3]string{"type=MsgVoteResp request=3", "reject", "true false"})
 	expectText(t, out.warnings, "no trace was written in 2 test runs: tests ran in parallel")

@@ -1,6 +1,7 @@
 package instrument
 
 import (
+	"cmp"
 	"encoding/binary"
 	"errors"
 	"io/fs"
@@ -148,7 +149,7 @@ func (r *run) linkNodes() error {
 			} else if old != nil && r.startsNewCluster(e) {
 				return errors.New("all nodes restart without state, which may be a new cluster (hint: start each cluster in its own t.Run)")
 			}
-			e.node, byNumber[e.incarnation], byID[n.id], r.nodes, r.names[n.id] = n, n, n, append(r.nodes, n), nameOf(e)
+			e.node, byNumber[e.incarnation], byID[n.id], r.nodes, r.names[n.id] = n, n, n, append(r.nodes, n), r.nameOf(n)
 		case e.what == probe.Connected || e.what == probe.Disconnected || e.what == probe.Crashed:
 			e.node = byID[e.values[0]]
 		}
@@ -165,13 +166,19 @@ func (r *run) startsNewCluster(boot *record) bool {
 	return isEmpty && !hasPeers && !r.harness.hasFaults
 }
 
-func nameOf(boot *record) string {
-	var text []byte
-	for _, b := range boot.values[probe.Slots+2:] {
-		text = append(text, byte(b))
+// nameOf returns a node's ID in the trace. That must be a number, so nodes with string IDs count from 1 in the order of their start.
+func (r *run) nameOf(n *incarnation) string {
+	if isString(r.program.id.last().Type()) {
+		return cmp.Or(r.names[n.id], strconv.Itoa(len(r.names)+1))
 	}
-	if text == nil {
-		return strconv.FormatUint(uint64(boot.values[probe.Slots]), 10)
+	return strconv.FormatUint(uint64(n.id), 10)
+}
+
+// stringID returns the node's own ID, if that is a string.
+func (n *incarnation) stringID() string {
+	var text []byte
+	for _, b := range n.boot.values[probe.Slots+2:] {
+		text = append(text, byte(b))
 	}
 	return string(text)
 }

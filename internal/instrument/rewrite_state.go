@@ -204,7 +204,8 @@ func (w *rewriter) traceWrite(f *function, c inspector.Cursor, target ast.Expr) 
 	if mask == 0 || owner == "" {
 		return
 	}
-	if w.nominateWriter(f, c, mask); w.isSetter(f) {
+	isTransition := mask == 1<<probe.SlotRole && matches(`^(become|change|convert|switch|turn|set|to)`, f.Name.Name)
+	if w.nominateWriter(f, c, mask); w.isSetter(f) || isTransition {
 		site = -site
 	}
 	call := fmt.Sprintf("raftdiagAfterWrite(%d, %s, %d)", site, owner, mask)

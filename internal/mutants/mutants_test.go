@@ -14,7 +14,7 @@ import (
 func TestMutants(t *testing.T) {
 	s := &subject{pkg: ".", files: map[string][]byte{"raft.go": []byte(`package raft
 func (r *Raft) RequestVote(term int) {
-	r.mu.Lock()
+	r.mu.Lock(); defer r.mu.Unlock()
 	DPrintf("%d", term+1)
 	if term > r.term && r.isFree() {
 		r.persist()

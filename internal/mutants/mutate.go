@@ -33,7 +33,7 @@ func (m *mutant) String() string {
 var (
 	harnessFile = regexp.MustCompile(`test\.go$|^(config|persister|proxy)\.go$`)
 	// Logging changes nothing, and a missing half of a lock is found by the runtime or the race detector.
-	notMutated = regexp.MustCompile(`(?i)^[\w.]*(print|debug|dlog|logger|logf|fatal|panic|assert|lock\()|^log\w*\(`)
+	notMutated = regexp.MustCompile(`(?i)^(defer )?[\w.]*(print|debug|dlog|logger|logf|fatal|panic|assert|lock\()|^log\w*\(`)
 	boundaries = map[token.Token]string{token.LSS: "<=", token.LEQ: "<", token.GTR: ">=", token.GEQ: ">"}
 )
 

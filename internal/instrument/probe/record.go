@@ -182,7 +182,9 @@ func BeginTest(pkg string, t interface {
 		testsGuard.Lock()
 		defer testsGuard.Unlock()
 		delete(runningTests, name)
-		os.Setenv(pathVariable, outer)
+		if os.Getenv(pathVariable) == path { // or else a parallel test still runs
+			os.Setenv(pathVariable, outer)
+		}
 		if _, err := os.Stat(path); err == nil {
 			emitTo(path, Dismantled, 0)
 		}
