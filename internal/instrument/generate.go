@@ -39,7 +39,6 @@ func probeFiles(pkg string, names ...string) (map[string][]byte, error) {
 			spec.Name = &ast.Ident{NamePos: spec.Pos(), Name: path.Base(strings.Trim(spec.Path.Value, `"`))}
 			isTopLevel[spec.Name.Name] = true
 		}
-		//lint:ignore SA1019 the top-level names of one file need no type checker
 		for declared := range f.Scope.Objects {
 			isTopLevel[declared] = true
 		}
