@@ -152,6 +152,17 @@ func Program(path string) string {
 	return path
 }
 
+// createDir makes the directory of a test run appear complete, because raftdiag lists these while the next test starts.
+func createDir(dir, pkg string) error {
+	if err := os.MkdirAll(dir+".new", 0777); err != nil {
+		return err
+	}
+	if err := os.WriteFile(filepath.Join(dir+".new", "package"), []byte(pkg), 0666); err != nil {
+		return err
+	}
+	return os.Rename(dir+".new", dir)
+}
+
 // BeginTest gives a test the records of the nodes that start until it ends.
 func BeginTest(pkg string, t interface {
 	Name() string
@@ -165,10 +176,9 @@ func BeginTest(pkg string, t interface {
 		plain = plain[:100]
 	}
 	dir := filepath.Join(base, "raftdiag-"+plain+"-"+strconv.FormatInt(time.Now().UnixNano(), 10))
-	if base == "" || runningTests[name] != "" || os.MkdirAll(dir, 0777) != nil {
+	if base == "" || runningTests[name] != "" || createDir(dir, pkg) != nil {
 		return
 	}
-	_ = os.WriteFile(filepath.Join(dir, "package"), []byte(pkg), 0666) // only needed if two packages have a test of this name
 	path := filepath.Join(dir, FileName)
 	for other, otherPath := range runningTests {
 		if isParent := len(name) > len(other) && name[:len(other)+1] == other+"/"; !isParent {
