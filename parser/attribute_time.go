@@ -14,12 +14,14 @@ type undatedItem struct {
 	at int64
 }
 
-// stampLine returns what the calendar needs of an item.
-func stampLine(it *item.Item) stamp.Line {
+// fillStampLine sets what the calendar needs of an item. It writes in place, because copying a struct
+// that was just built from single bytes stalls the processor.
+func fillStampLine(l *stamp.Line, it *item.Item) {
 	e := &it.Event
-	return stamp.Line{Time: e.Time, Guess: it.Guess, Zone: it.Zone, Format: stamp.FormatOf(uint8(it.Envelope), it.Style, it.Guess),
-		IsOther: e.Symptom == &item.OtherLine || it.Role == item.Hint, Writer: e.Writer,
-		IsNoise: e.Symptom != nil && e.Symptom.Sign == raftdiag.NoiseLine}
+	l.Time, l.Guess, l.Zone, l.Writer = e.Time, it.Guess, it.Zone, e.Writer
+	l.Format = stamp.FormatOf(uint8(it.Envelope), it.Style, it.Guess)
+	l.IsOther = e.Symptom == &item.OtherLine || it.Role == item.Hint
+	l.IsNoise = e.Symptom != nil && e.Symptom.Sign == raftdiag.NoiseLine
 }
 
 // dateItem gives an item its time and passes it on, in the order of the lines.
@@ -28,7 +30,8 @@ func (r *resolver) dateItem(it *item.Item, at int64) {
 		r.releaseItems(true)
 		r.calendar.Restart()
 	}
-	line := stampLine(it)
+	var line stamp.Line
+	fillStampLine(&line, it)
 	if t, ok := r.calendar.Pass(&line); ok {
 		it.Event.Time = t
 		r.addItem(it, at)

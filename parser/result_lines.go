@@ -158,7 +158,8 @@ func (l *lineReader) readLine(text []byte, number int64) {
 	if e.Time == raftdiag.NoStamp {
 		e.Time, it.Guess = rec.Time, rec.Guess
 	}
-	printed := stampLine(&it)
+	var printed stamp.Line
+	fillStampLine(&printed, &it)
 	out.HasStamp = e.Time != raftdiag.NoStamp
 	out.Pos = raftdiag.Position{Source: l.src.name, Line: l.src.place(number)}
 	if named := cmp.Or(e.Writer, rec.Writer); named != "" || out.HasStamp || l.time == raftdiag.NoStamp || number == 1 {

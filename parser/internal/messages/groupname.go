@@ -10,7 +10,7 @@ import (
 func (p *Reader) groupName(s []byte) (name string, rest []byte, ok bool) {
 	words, n := nameIn(s)
 	if n > 0 {
-		if known := p.groups.of(words); known.words == words {
+		if known := p.groups.of(words); known.words.equal(words) {
 			return known.name, pastName(s, n), true
 		}
 	}
@@ -51,6 +51,9 @@ type knownGroup struct {
 
 // nameWords are the bytes of a short name.
 type nameWords struct{ x, y, z uint64 }
+
+// equal compares in registers; == would store both and call memequal.
+func (w nameWords) equal(o nameWords) bool { return (w.x^o.x)|(w.y^o.y)|(w.z^o.z) == 0 }
 
 // of is the place for a name.
 func (g *knownGroups) of(w nameWords) *knownGroup {
