@@ -15,8 +15,8 @@ build: ## bin/raftdiag
 test: ## all tests, as the README says
 	$(GO) test ./...
 
-long: ## the tests that take too long for every run: staged runs by the hundred
-	RAFTDIAG_ALL=1 .ci/long
+long: ## the tests that take too long for every run: staged runs by the thousand
+	RAFTDIAG_ALL=1 RAFTDIAG_WIDE=1 .ci/long
 
 race: ## all tests with the race detector
 	$(GO) test -race ./...
