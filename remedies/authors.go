@@ -64,10 +64,12 @@ func askForMessages(system raftdiag.System) string {
 	const goal = "To see where a write stops, "
 	switch system {
 	case raftdiag.EtcdRaft:
-		return goal + "log the Ready loop and Step with package raftlog (see raftdiag explain logging)."
+		return goal + "wrap the node with etcdtrace.Wrap (see raftdiag explain logging go)."
 	case raftdiag.RaftRs:
 		return goal + "log the Ready loop and each call of step (see the raft-rs guide in raftdiag explain logging)."
-	case raftdiag.HashicorpRaft, raftdiag.Dragonboat:
+	case raftdiag.HashicorpRaft:
+		return goal + "replace raft.NewRaft with hashicorptrace.NewRaft (see raftdiag explain logging go)."
+	case raftdiag.Dragonboat:
 		return goal + "log each proposal, message and applied entry (see raftdiag explain logging go)."
 	}
 	return "Log Raft messages (see raftdiag explain logging), or add logs from a few minutes before the incident."
