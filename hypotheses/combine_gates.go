@@ -94,6 +94,7 @@ var gateSteps = []gateStep{
 	run(gates.MisaddedMember, explainByMistake),
 	run(gates.ExtraBootstrap, unlessHarmless, explainByMistake),
 	{edit: dropInjectedFaults},
+	{edit: requireCleanEnd},
 	{edit: noteLaterCommits},
 }
 
@@ -137,6 +138,9 @@ type combiner struct {
 	t  *timeline.Timeline
 	in *gates.Input
 
+	previous      *timeline.Timeline // the life before t, or nil
+	followsWrites bool               // the checks that start from a stuck write are selected
+
 	results  []*gates.Result // all but impossible states
 	earlier  []*gates.Result // those of them that there were before the current step
 	states   []*gates.Result // the impossible states of this life and of earlier ones
@@ -155,7 +159,10 @@ func combineGates(lives []*timeline.Timeline, o check.Options, selects func(*gat
 	var activity string
 	var gaps []check.CoverageGap
 	for _, t := range lives {
-		c := &combiner{t: t, in: gates.NewInput(t, o), states: states}
+		c := &combiner{t: t, in: gates.NewInput(t, o), states: states, followsWrites: selects(gates.StalledEntry)}
+		if t.Life > 0 {
+			c.previous = lives[t.Life-1]
+		}
 		for i := range gateSteps {
 			c.do(&gateSteps[i], selects)
 		}

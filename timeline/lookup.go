@@ -2,6 +2,7 @@ package timeline
 
 import (
 	"slices"
+	"sort"
 
 	"github.com/raftdiag/raftdiag"
 )
@@ -250,4 +251,27 @@ func (p Proof) Next(k raftdiag.Kind, fits func(raftdiag.Event) bool) Proof {
 		}
 	}
 	return Proof{}
+}
+
+// Reaches returns the first event of the last incarnation after which a number such as CommitAt is at least i, or no proof.
+func (l *Lane) Reaches(valueAt func(place int) (raftdiag.Index, bool), i raftdiag.Index) Proof {
+	start := l.Incarnations[len(l.Incarnations)-1].Begin
+	at := start + sort.Search(l.hi-start, func(k int) bool {
+		value, ok := valueAt(start + k + 1)
+		return ok && value >= i
+	})
+	if at == l.hi {
+		return Proof{}
+	}
+	return Proof{l, at}
+}
+
+// RowsWithNextZero are the Progress rows whose next index is 0.
+func (l *Lane) RowsWithNextZero() (rows []Proof) {
+	for _, i := range l.byKind[raftdiag.ProgressRow] {
+		if r := l.rec(int(i)); r.has(raftdiag.HasNext) && r.b == 0 && l.Event(int(i)).Next == 0 {
+			rows = append(rows, Proof{l, int(i)})
+		}
+	}
+	return rows
 }

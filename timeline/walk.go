@@ -538,7 +538,7 @@ func (w *walker) visitRow(i int, r *record) {
 	case raftdiag.HandedOver:
 		if w.l.isPerMessage(r) && r.has(raftdiag.HasType) {
 			w.l.handed |= setOf(r.mtype)
-		} else if e := w.l.Event(i); e.Has(raftdiag.HasCount) && e.Count == 0 {
+		} else if r.has(raftdiag.HasCount) && uint32(r.d) == 0 {
 			w.l.emptyHandOvers++
 		}
 	case raftdiag.SendFailed:

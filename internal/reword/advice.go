@@ -70,6 +70,10 @@ var mistakes = map[string]struct{ etcd, other string }{
 			"that nobody reads.",
 		"Check {apply} for this entry: an error that is retried, a lock that is taken twice, or a channel that nobody reads.",
 	},
+	"member-behind": {
+		"Check that the transport delivers MsgApp and MsgSnap to this node, and that its Ready loop stores them.",
+		"Check that {transport} delivers entries and snapshots to this node, and that {log} and {snapshots} of the leader can read them.",
+	},
 	"state-not-durable": {
 		"Save Ready.Entries, HardState and snapshots durably, load them at startup, and use RestartNode.",
 		"Check that {log} and {stable} are durable, and that a restarted node opens the same files.",

@@ -71,9 +71,9 @@ func (in *Input) findExtraBootstraps() []*Result {
 		}
 		proof = append(proof[:1], in.quote(founded, "node %s bootstrapped without it", founder.Node)...)
 		if len(who) == len(in.t.Lanes)-1 && len(membersOf(at)) == 1 {
-			return one(in.newMistake("all-bootstrap", "one-node-groups", who, at, proof, "every node bootstrapped a cluster of its own"))
+			return one(in.NewMistake("all-bootstrap", "one-node-groups", who, at, proof, "every node bootstrapped a cluster of its own"))
 		}
-		return one(in.newMistake("joiner-bootstraps", "membership-mismatch", who, at, proof,
+		return one(in.NewMistake("joiner-bootstraps", "membership-mismatch", who, at, proof,
 			"%s bootstrapped a new log instead of joining with an empty one", phrase.NodeIDs(who)))
 	}
 	return nil
@@ -101,13 +101,13 @@ func (in *Input) findMisaddedMembers() (results []*Result) {
 	}
 	proof := in.quote(config, "the configuration of leader %s", ten.Leader)
 	if len(unlisted) > 0 {
-		r := in.newMistake("wrong-member-id", "membership-mismatch", unlisted, config, proof, "%s %s, and cannot campaign", phrase.NodeIDs(unlisted),
+		r := in.NewMistake("wrong-member-id", "membership-mismatch", unlisted, config, proof, "%s %s, and cannot campaign", phrase.NodeIDs(unlisted),
 			phrase.Plural(len(unlisted), "was added under an ID that is not its own", "were added under IDs that are not their own"))
 		in.confirmLeaderless(r, unlisted)
 		results = append(results, r)
 	}
 	if len(learners) > 0 && len(unknown) == 0 {
-		r := in.newMistake("added-as-non-voter", "not-a-voter", learners, config, proof, "%s %s, and cannot replace leader %s",
+		r := in.NewMistake("added-as-non-voter", "not-a-voter", learners, config, proof, "%s %s, and cannot replace leader %s",
 			phrase.NodeIDs(learners), phrase.Plural(len(learners), "was added as a non-voter", "were added as non-voters"), ten.Leader)
 		if len(config.Event().Config.Voters) == 1 && in.confirmLeaderless(r, learners) {
 			results = append(results, r)
@@ -138,7 +138,7 @@ func (in *Input) findWrongAddress(added timeline.Proof, l *timeline.Lane) []*Res
 	if _, hasResponded := in.lastTenure().FirstResponse(l.Node); hasResponded || !leader.Passed(in.pat, manyRounds, failures[0].I, last.I) {
 		return nil
 	}
-	r := in.newMistake("wrong-member-address", "wrong-peer-address", []raftdiag.NodeID{l.Node}, failures[0],
+	r := in.NewMistake("wrong-member-address", "wrong-peer-address", []raftdiag.NodeID{l.Node}, failures[0],
 		append(in.cite(last, last.Event().Text), in.quote(l.Proof(lo), "node %s starts", l.Node)...),
 		"node %s has started, but leader %s has never reached it at the address under which it was added", l.Node, leader.Node)
 	r.Assumes = "the node is listening, and that no firewall blocks it"

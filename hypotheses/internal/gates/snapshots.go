@@ -32,7 +32,7 @@ func (in *Input) findFailedSnapshots() []*Result {
 	if last, ok := first.Lane.Last(raftdiag.Received, first.I); ok && isSnapshot(last.Event()) {
 		stage = "stored"
 	}
-	return one(in.newMistake("snapshot-not-"+stage, "snapshot-failed", who, first, proof,
+	return one(in.NewMistake("snapshot-not-"+stage, "snapshot-failed", who, first, proof,
 		"snapshot not %s on %s: %s", stage, phrase.NodeIDs(who), first.Event().Text))
 }
 
@@ -64,7 +64,7 @@ func (in *Input) findStuckSnapshot(l *timeline.Lane) []*Result {
 
 // fail returns the result for a stage. gate is where that stops replication to the follower.
 func (x transfer) fail(stage, causeName string, gate timeline.Gate, at, then timeline.Proof, says string, args ...any) *Result {
-	r := x.newMistake("snapshot-not-"+stage, causeName, []raftdiag.NodeID{x.follower.Node}, at,
+	r := x.NewMistake("snapshot-not-"+stage, causeName, []raftdiag.NodeID{x.follower.Node}, at,
 		append(x.cite(at, ""), x.cite(then, "")...), "snapshot not "+stage+": "+says, args...)
 	if x.tenure != nil {
 		r.stopMember(gate, x.tenure.Leader)
@@ -226,7 +226,7 @@ func (x transfer) checkReceived(sent, progress timeline.Proof, isPaused bool) *R
 			"snapshot %d arrives at node %s, but Raft does not process it", index, f.Node)
 	}
 	// etcd's raft ignores a snapshot above the commit index for one reason only.
-	r := x.newMistake("snapshot-lacks-member", "snapshot-failed", []raftdiag.NodeID{leader, f.Node}, received,
+	r := x.NewMistake("snapshot-lacks-member", "snapshot-failed", []raftdiag.NodeID{leader, f.Node}, received,
 		append(x.cite(received, ""), x.cite(response, "its log is unchanged")...),
 		"snapshot not stored: node %s ignores snapshot %d from leader %s, whose member list lacks it", f.Node, index, leader)
 	r.stopMember(timeline.Matched, leader)

@@ -9,10 +9,9 @@ import (
 // findNextZero looks for what a leader's nextIndex can never be: 0, since the first
 // entry has index 1.
 func (in *Input) findNextZero(l *timeline.Lane) (results []*Result) {
-	lo, hi := l.Bounds()
-	for _, p := range l.All(raftdiag.ProgressRow, lo, hi) {
+	for _, p := range l.RowsWithNextZero() {
 		e := p.Event()
-		if !e.Has(raftdiag.HasNext) || e.Next != 0 || e.Peer == l.Node || e.Has(raftdiag.HasMatch) && e.Match == 0 {
+		if e.Peer == l.Node || e.Has(raftdiag.HasMatch) && e.Match == 0 {
 			continue // a row of zeros is one that was never set up
 		}
 		ev := in.quote(p, "next is 0")

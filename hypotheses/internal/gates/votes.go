@@ -35,6 +35,10 @@ func (in *Input) findIdleVoters() []*Result {
 			boot, waited = start, late
 		}
 	}
+	if !waited.OK() && in.Test == raftdiag.TestFailed && len(in.emptyVoterCauses()) >= len(who) {
+		boot, _ = in.t.Lanes[0].IdleSinceBoot() // without voters no wait would help, and a simulator's takes no time
+		waited = in.t.Lanes[0].End()
+	}
 	if !waited.OK() {
 		return nil
 	}

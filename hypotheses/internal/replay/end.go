@@ -1,0 +1,334 @@
+package replay
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"time"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/phrase"
+	"github.com/raftdiag/raftdiag/timeline"
+)
+
+// A library keeps the rules of Raft, so its trace is not replayed event by event. Only the state of each node
+// at the end is built, and checked for work that the program has left unfinished.
+
+const (
+	leastWait    = 250 * time.Millisecond // a scheduler or a disk may delay any write by this much
+	roundWait    = 650 * time.Millisecond // for each round of the patience
+	recentWrites = 64                     // the sample for the usual latency
+)
+
+// A Work is a kind of unfinished work.
+type Work uint8
+
+// The kinds of work.
+const (
+	FirstAppend Work = iota // a new leader's empty entry
+	Apply
+	Commit
+	Proposal
+	Election
+	CatchUp
+	Join
+	Reply
+)
+
+// Unfinished is work that is pending when a trace ends, while nothing advances.
+type Unfinished struct {
+	Work      Work
+	Nodes     []raftdiag.NodeID
+	Index     raftdiag.Index // of the entry, if there is one
+	Says      string
+	Since     timeline.Proof // when it became due, or last advanced
+	Until     timeline.Proof // the last line that shows time passing
+	IsOverdue bool           // it has outlasted the patience
+}
+
+func (u *Unfinished) age() time.Duration { return time.Duration(u.Until.Time() - u.Since.Time()) }
+
+// An ending is the state of a cluster at the end of its trace.
+type ending struct {
+	*timeline.Timeline
+	nodes    []*node
+	leader   *node // nil if no traced node leads the newest term
+	tenure   *timeline.Tenure
+	patience timeline.Patience
+}
+
+// FindUnfinished returns the work that keeps the end of a library's trace from being clean, or nil.
+func FindUnfinished(t *timeline.Timeline, p timeline.Patience) *Unfinished {
+	x := &ending{Timeline: t, patience: p}
+	for _, l := range t.Lanes {
+		x.nodes = append(x.nodes, finalState(l))
+	}
+	if all, claims := t.Tenures(), t.Leaders(); len(all) > 0 && len(claims) > 0 {
+		ten := all[len(all)-1]
+		isLasting := ten.Ended == "log end" || ten.Ended == "stop"
+		if isLasting && ten.Term == claims[len(claims)-1].Term {
+			x.leader, x.tenure = x.nodes[slices.Index(t.Lanes, ten.Lane)], ten
+		}
+	}
+	return cmp.Or(x.findIdleLeader(), x.findUnapplied(), x.findUncommitted(), x.findVacancy(), x.findProposal(), x.findStraggler(),
+		x.findUnappliedChange(), x.findTimeouts())
+}
+
+// finalState returns the model of a node after its last event.
+func finalState(l *timeline.Lane) *node {
+	n, end := &node{id: l.Node, isTraced: true, term: l.Term()}, l.End().I+1
+	start := l.Incarnations[len(l.Incarnations)-1].Begin
+	last, _ := l.LastAt(end)
+	n.lanes, n.log, n.bootLine.Proof = []*timeline.Lane{l}, n.log.upTo(last), l.Proof(start)
+	n.isUp = l.Count(raftdiag.Stopped, start, end)+l.Count(raftdiag.Panicked, start, end) == 0
+	n.commit, _ = l.CommitAt(end)
+	n.applied, _ = l.AppliedAt(end)
+	n.commitAt.Proof, n.appliedAt.Proof = l.Reaches(l.CommitAt, n.commit), l.Reaches(l.AppliedAt, n.applied)
+	return n
+}
+
+// waits returns the work if it has been pending for far longer than the run's writes took, and otherwise nil.
+// Its age is measured from the last of some lines, in their own log: another may have another clock, or be cut elsewhere.
+func (x *ending) waits(w Work, n *node, i index, since ...timeline.Proof) *Unfinished {
+	from := slices.MaxFunc(since, func(a, b timeline.Proof) int { return a.I - b.I })
+	if !from.OK() || from.Time() == raftdiag.NoStamp {
+		return nil
+	}
+	u := &Unfinished{Work: w, Nodes: []raftdiag.NodeID{n.id}, Index: i, Since: from, Until: from.Lane.End()}
+	if u.age() < leastWait || u.age() < 10*x.usualLatency() {
+		return nil
+	}
+	u.IsOverdue = x.patience.Complete || u.age() >= time.Duration(x.patience.Rounds)*roundWait
+	return u
+}
+
+// usualLatency returns the median time from appending an entry to committing and applying it, on the slowest node.
+func (x *ending) usualLatency() (usual time.Duration) {
+	for _, n := range x.nodes {
+		l, done := n.lanes[0], cmp.Or(n.applied, n.commit)
+		var took []time.Duration
+		for i := done; i > 0 && i+recentWrites > done; i-- {
+			from, to := l.Reaches(l.LastAt, i), cmp.Or(l.Reaches(l.AppliedAt, i), l.Reaches(l.CommitAt, i))
+			if from.OK() && to.OK() && from.Event().Kind != raftdiag.Booted {
+				took = append(took, time.Duration(to.Time()-from.Time()))
+			}
+		}
+		if slices.Sort(took); len(took) > 0 {
+			usual = max(usual, took[(len(took)-1)/2])
+		}
+	}
+	return usual
+}
+
+// findIdleLeader looks for a leader that has not appended the empty entry with which libraries start a term.
+func (x *ending) findIdleLeader() *Unfinished {
+	if x.leader == nil {
+		return nil
+	}
+	l := x.tenure.Lane
+	won := l.Proof(x.tenure.Begin)
+	work := 0
+	for _, k := range [...]raftdiag.Kind{raftdiag.Proposed, raftdiag.Appended, raftdiag.Ready, raftdiag.Sent} {
+		work += l.Count(k, won.I, x.tenure.End)
+	}
+	if work > 0 || l.Shows(raftdiag.Appended) == 0 && l.Tracer() == "" {
+		return nil
+	}
+	u := x.waits(FirstAppend, x.leader, 0, won)
+	for _, other := range x.Lanes { // a blocked leader may log nothing more, while the others still wait for their first message
+		late := Unfinished{Work: FirstAppend, Nodes: []raftdiag.NodeID{l.Node}, Since: won, Until: other.End(), IsOverdue: true}
+		isWaiting := other.Shows(raftdiag.Received)+other.Shows(raftdiag.Sent) == 0 && late.age() >= x.patience.Clock
+		if u == nil && x.leader.isUp && isWaiting {
+			u = &late
+		}
+	}
+	return u.say("leader %s won term %d, and has appended and sent nothing", l.Node, x.tenure.Term)
+}
+
+// say words the work, which may be nil, and adds its age.
+func (u *Unfinished) say(format string, args ...any) *Unfinished {
+	if u != nil {
+		u.Says = fmt.Sprintf(format, args...) + " for at least " + phrase.Duration(u.age())
+	}
+	return u
+}
+
+// findUnapplied looks for nodes that have committed a client's entry and do not apply it.
+func (x *ending) findUnapplied() (oldest *Unfinished) {
+	due := map[index][]raftdiag.NodeID{}
+	for _, n := range x.nodes {
+		l := n.lanes[0]
+		isLogged := l.Shows(raftdiag.Applied) > 0 || l.Tracer() != ""
+		if n.commit <= n.applied || !isLogged {
+			continue
+		}
+		from := l.Proof(l.Reaches(l.CommitAt, n.applied+1).I - 1)
+		p := from.Next(raftdiag.EntryCommitted, func(e raftdiag.Event) bool { return e.Index > n.applied && x.isCommand(e) })
+		if !p.OK() || p.Next(raftdiag.SnapshotInstalled, nil).OK() {
+			continue
+		}
+		i := p.Event().Index
+		due[i] = append(due[i], n.id)
+		if u := x.waits(Apply, n, i, p, n.appliedAt.Proof); u != nil && (oldest == nil || u.age() > oldest.age()) {
+			oldest = u
+		}
+	}
+	if oldest == nil {
+		return nil
+	}
+	oldest.Nodes = due[oldest.Index]
+	mayBeLostLine := len(oldest.Nodes) == 1 && oldest.Since.Lane.Tracer() == ""
+	oldest.IsOverdue = oldest.IsOverdue && !mayBeLostLine
+	return oldest.say("entry %d is committed, but %s %s not applied it", oldest.Index, phrase.NodeIDs(oldest.Nodes),
+		phrase.Plural(len(oldest.Nodes), "has", "have"))
+}
+
+// isCommand reports whether a committed entry is a client's. Programs skip the others without a line.
+func (x *ending) isCommand(e raftdiag.Event) bool {
+	if e.Has(raftdiag.HasSize) {
+		return e.Size > 0 && e.EntryType == raftdiag.EntryNormal
+	}
+	return slices.ContainsFunc(x.Lanes, func(l *timeline.Lane) bool {
+		p := l.Reaches(l.LastAt, e.Index)
+		return l.Tracer() != "" || p.OK() && p.Event().Kind == raftdiag.Proposed
+	})
+}
+
+// findUncommitted looks for an entry of the leader's own term that does not commit.
+func (x *ending) findUncommitted() *Unfinished {
+	n := x.leader
+	if n == nil || n.log.last <= n.commit || !x.tenure.Lane.SamplesCommit() {
+		return nil
+	}
+	l, own := x.tenure.Lane, x.OwnTerm(x.tenure)
+	if own == 0 || own > n.log.last {
+		return nil
+	}
+	i := max(n.commit+1, own)
+	u := x.waits(Commit, n, i, l.Reaches(l.LastAt, i), n.commitAt.Proof, l.Proof(x.tenure.Begin))
+	return u.say("entry %d of leader %s has not committed", i, n.id)
+}
+
+// findVacancy looks for an end without a leader. It cannot tell if a log is missing, or while the cluster shuts down.
+func (x *ending) findVacancy() *Unfinished {
+	if len(x.Lanes) < len(x.Nodes) || slices.ContainsFunc(x.nodes, func(n *node) bool { return !n.isUp }) {
+		return nil
+	}
+	var led term
+	for _, claim := range x.Leaders() {
+		led = claim.Term
+	}
+	var u *Unfinished
+	for _, n := range x.nodes {
+		l := n.lanes[0]
+		role, ok := l.RoleAt(l.End().I + 1)
+		isCampaigning := role.Role == raftdiag.Candidate || role.Role == raftdiag.PreCandidate
+		isWithoutLeader := ok && (isCampaigning || n.term > led)
+		if isWithoutLeader && !l.Proof(int(role.At)).Next(raftdiag.Received, n.isFromLeader).OK() {
+			u = cmp.Or(u, &Unfinished{Work: Election, Since: l.Proof(int(role.At)), Until: l.End()})
+			u.Nodes = append(u.Nodes, n.id)
+		}
+	}
+	if u == nil || x.leader != nil && 2*len(u.Nodes) < len(x.nodes) {
+		return nil
+	}
+	u.Says = fmt.Sprintf("the logs end during an election: %s %s no leader", phrase.NodeIDs(u.Nodes), phrase.Plural(len(u.Nodes), "has", "have"))
+	return u
+}
+
+// isFromLeader reports whether a message makes the node a follower. A transport's log has no line for that change.
+func (n *node) isFromLeader(e raftdiag.Event) bool {
+	return (e.Type == raftdiag.MsgApp || e.Type == raftdiag.MsgHeartbeat) && e.Term >= n.term
+}
+
+// findProposal looks for a proposal after a node's last commit that was not rejected.
+func (x *ending) findProposal() *Unfinished {
+	for _, n := range x.nodes {
+		l := n.lanes[0]
+		if n.commit == 0 || x.leader != nil && x.leader.commit > n.commit {
+			continue // this log does not show what became of it
+		}
+		waiting := l.All(raftdiag.Proposing, n.commitAt.I, l.End().I+1)
+		if dropped := l.Count(raftdiag.ProposalDropped, n.commitAt.I, l.End().I+1); dropped < len(waiting) {
+			if u := x.waits(Proposal, n, 0, waiting[dropped]); u != nil {
+				return u.say("a proposal on node %s has been neither committed nor rejected", n.id)
+			}
+		}
+	}
+	return nil
+}
+
+// findStraggler looks for a running voter or learner that lacks committed entries and gets no more of them.
+func (x *ending) findStraggler() *Unfinished {
+	for _, n := range x.nodes {
+		if x.leader == nil || n.log.last >= x.leader.commit || !n.isUp {
+			continue
+		}
+		l := x.tenure.Lane
+		match, _ := x.tenure.Match(n.id)
+		since, isResponding := x.tenure.RespondsSince(n.id, x.patience)
+		if !isResponding || match >= x.leader.commit {
+			continue
+		}
+		advanced := l.Proof(x.tenure.Begin).Next(raftdiag.Received, func(e raftdiag.Event) bool {
+			isAccept := e.Type == raftdiag.MsgAppResp && !e.Reject
+			return isAccept && e.From == n.id && e.Index >= match
+		})
+		if u := x.waits(CatchUp, n, match+1, l.Proof(since), advanced, l.Reaches(l.CommitAt, match+1)); u != nil {
+			return u.say("node %s responds to leader %s, but has lacked committed entry %d", n.id, l.Node, match+1)
+		}
+	}
+	return nil
+}
+
+// findUnappliedChange looks for a committed membership change without effect, while a new node waits for its first message.
+func (x *ending) findUnappliedChange() *Unfinished {
+	k := slices.IndexFunc(x.Lanes, func(l *timeline.Lane) bool { return l.BeginsWithBoot() && l.Shows(raftdiag.Received) == 0 })
+	if k < 0 || x.leader == nil || x.nodes[k] == x.leader {
+		return nil
+	}
+	config, ok := x.tenure.Lane.Last(raftdiag.ConfigChanged, x.tenure.End)
+	if !ok {
+		return nil
+	}
+	change := config.Next(raftdiag.EntryCommitted, func(e raftdiag.Event) bool { return e.EntryType != raftdiag.EntryNormal })
+	return x.waits(Join, x.nodes[k], 0, change).say("node %s has not joined, and a committed membership change has had no effect", x.nodes[k].id)
+}
+
+// findTimeouts looks for a leader whose last clients give up.
+func (x *ending) findTimeouts() *Unfinished {
+	if x.leader == nil {
+		return nil
+	}
+	l, end := x.tenure.Lane, x.tenure.End
+	last, ok := l.Last(raftdiag.ProposalTimedOut, end)
+	if !ok || l.Count(raftdiag.Proposing, last.I, end) > 1 || l.Shows(raftdiag.Replied) > 0 {
+		return nil
+	}
+	u := &Unfinished{Work: Reply, Nodes: []raftdiag.NodeID{l.Node}, Since: last, Until: l.End(),
+		Says: fmt.Sprintf("the logs end while clients of leader %s time out", l.Node)}
+	if last.I < x.tenure.Begin || u.age() > minPatience {
+		return nil
+	}
+	return u
+}
+
+// FindLostCommits returns the last commit of a cluster and the restart that lost it, if the same nodes
+// come back empty within a minute. A longer pause is taken for a new run of the program.
+func FindLostCommits(before, after *timeline.Timeline) (commit raftdiag.Index, committed, restart timeline.Proof) {
+	if !slices.Equal(before.Nodes, after.Nodes) {
+		return 0, committed, restart
+	}
+	for _, l := range before.Lanes {
+		n, again := finalState(l), after.Lane(l.Node)
+		if again == nil || !again.BeginsWithBoot() || l.Shows(raftdiag.Proposing) == 0 {
+			continue
+		}
+		lo, _ := again.Bounds()
+		pause := time.Duration(again.StampNear(lo) - l.End().Time())
+		if n.commit > commit && pause > 0 && pause < time.Minute {
+			commit, committed, restart = n.commit, n.commitAt.Proof, again.Proof(lo)
+		}
+	}
+	return commit, committed, restart
+}
