@@ -224,7 +224,7 @@ func (x *ending) findVacancy() *Unfinished {
 		role, ok := l.RoleAt(l.End().I + 1)
 		isCampaigning := role.Role == raftdiag.Candidate || role.Role == raftdiag.PreCandidate
 		isWithoutLeader := ok && (isCampaigning || n.term > led)
-		if isWithoutLeader && !l.Proof(int(role.At)).Next(raftdiag.Received, n.isFromLeader).OK() {
+		if isWithoutLeader && !n.followsSince(l.Proof(int(role.At))) {
 			u = cmp.Or(u, &Unfinished{Work: Election, Since: l.Proof(int(role.At)), Until: l.End()})
 			u.Nodes = append(u.Nodes, n.id)
 		}
@@ -236,9 +236,16 @@ func (x *ending) findVacancy() *Unfinished {
 	return u
 }
 
-// isFromLeader reports whether a message makes the node a follower. A transport's log has no line for that change.
-func (n *node) isFromLeader(e raftdiag.Event) bool {
-	return (e.Type == raftdiag.MsgApp || e.Type == raftdiag.MsgHeartbeat) && e.Term >= n.term
+// followsSince reports whether later messages show that the node has a leader. A transport's log has no line for that change.
+func (n *node) followsSince(p timeline.Proof) bool {
+	isFromLeader := func(e raftdiag.Event) bool {
+		return (e.Type == raftdiag.MsgApp || e.Type == raftdiag.MsgHeartbeat) && e.Term >= n.term
+	}
+	isAccept := func(e raftdiag.Event) bool {
+		isCurrent := e.Type == raftdiag.MsgAppResp && e.Term >= n.term
+		return isCurrent && !e.Reject && e.Index > 0
+	}
+	return p.Next(raftdiag.Received, isFromLeader).OK() || p.Next(raftdiag.Sent, isAccept).OK()
 }
 
 // findProposal looks for a proposal after a node's last commit that was not rejected.
