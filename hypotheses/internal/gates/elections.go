@@ -188,7 +188,7 @@ func (in *Input) judgeFlapping(run []*timeline.Tenure) *Result {
 		isSilent = false // a leader that steps down for its own append has no time for a heartbeat
 		found.evidence = check.AddQuotes(in.quote(first.Lane.Proof(int(own[0])), "the leader receives its own append"), found.evidence...)
 	}
-	if isSilent {
+	if isSilent && in.Library() != raftdiag.HashicorpRaft { // it runs its own timers
 		found.name, found.nodes, found.summary = "no-tick", who, "the leaders send no heartbeats, so their followers campaign"
 		in.assume(coverage.Assumption("the program logs every heartbeat that it sends"), first.Lane.Proof(first.Begin))
 	}

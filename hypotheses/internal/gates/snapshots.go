@@ -114,6 +114,17 @@ func (x transfer) checkStored() *Result {
 		"node %s accepted snapshot %d, which never reaches its storage", l.Node, index)
 }
 
+// firstAttempt returns the first of the failed restores that end with p.
+func firstAttempt(p timeline.Proof) timeline.Proof {
+	from, _ := p.Lane.Bounds()
+	for _, k := range [...]raftdiag.Kind{raftdiag.Applied, raftdiag.Appended} {
+		if done, ok := p.Lane.Last(k, p.I); ok {
+			from = max(from, done.I)
+		}
+	}
+	return p.Lane.All(p.Event().Kind, from, p.I+1)[0]
+}
+
 // checkRestored follows the follower's last stored snapshot into its state machine.
 func (x transfer) checkRestored() *Result {
 	l := x.follower
@@ -125,8 +136,10 @@ func (x transfer) checkRestored() *Result {
 		return nil
 	}
 	if failed := cmp.Or(begun.Next(raftdiag.ApplyFailed, nil), begun.Next(raftdiag.Panicked, nil)); failed.OK() {
-		return x.fail("restored", "snapshot-failed", timeline.Answered, begun, failed,
+		r := x.fail("restored", "snapshot-failed", timeline.Answered, begun, failed,
 			"node %s fails to restore snapshot %d: %s", l.Node, snapshotIndex(begun), failed.Event().Text)
+		r.From = momentAt(firstAttempt(begun))
+		return r
 	}
 	if !x.isOverdue(begun) {
 		return nil
