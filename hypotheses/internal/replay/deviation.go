@@ -178,6 +178,11 @@ func (r *replay) recordUnmet(n *node, d deviation) {
 	}
 	d.until, d.elapsed = r.now, r.now-d.time
 	d.isIdle = d.isIdle || d.call != nil && !d.call.isDelivered // the test may have cut that peer off
+	if d.rule == noCommit {
+		if l := n.link(r.node(d.at.Event().From)); l.next > 0 && l.match < d.want.index { // the acknowledgement was not recorded
+			d.also, d.site = progressPart, d.at
+		}
+	}
 	if apply := n.owed(noApply, nil); apply != nil && d.rule == noHeartbeat && apply.at.step > d.at.step {
 		d.isIdle = true // it has been silent since a commit, so it blocks while it applies
 	}

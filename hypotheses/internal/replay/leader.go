@@ -99,6 +99,9 @@ func (r *replay) checkElected(n *node, t term, action Part) *deviation {
 	d := deviation{also: action, got: entry{term: t}, count: votes.size(), total: r.countVoters(n), because: n.raised.at, elects: candidacy{t, n}}
 	switch {
 	case n.campaignsIn(t):
+		if n.handler == campaignPart {
+			d.site = n.receivedAt
+		}
 		return r.deviate(n, minorityLeader, d)
 	case n.led != nil:
 		d.also = cmp.Or(n.raised.handler, action)
@@ -258,8 +261,12 @@ func (r *replay) checkCatchUp(n, peer *node, q *request) {
 		n.endStreak(slowBackOff, peer)
 	}
 	if !advances && f.matched < n.log.last {
-		r.repeat(n, entriesWithheld, deviation{also: cmp.Or(partIf(q.kind == raftdiag.MsgSnap, snapshotPart), progressPart),
-			peer: peer, request: q, site: q.sent.at, want: entry{index: f.matched + 1}, cause: r.unappended(n)})
+		d := deviation{also: cmp.Or(partIf(q.kind == raftdiag.MsgSnap, snapshotPart), progressPart),
+			peer: peer, request: q, site: q.sent.at, want: entry{index: f.matched + 1}, cause: r.unappended(n)}
+		if next := n.link(peer).next; next > 0 && next <= f.matched { // the handler of the response did not advance it
+			d.also, d.site = progressPart, r.line
+		}
+		r.repeat(n, entriesWithheld, d)
 	} else {
 		n.endStreak(entriesWithheld, peer)
 	}

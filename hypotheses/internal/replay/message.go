@@ -105,7 +105,8 @@ func handlerOf(kind raftdiag.MessageType) Part {
 type link struct {
 	sent        []*message
 	lastRequest *message
-	wasAsked    bool // for a vote
+	next, match index // the node's nextIndex and matchIndex for the peer; next is 0 unless they are traced
+	wasAsked    bool  // for a vote
 }
 
 func (n *node) link(peer *node) *link {
@@ -174,7 +175,7 @@ func (r *replay) receive(n *node, e *raftdiag.Event) {
 		m = &message{header: h}
 		r.isIncomplete = r.isIncomplete || !h.isRejection
 	}
-	m.isDelivered = true
+	m.isDelivered, n.receivedAt = true, r.line
 	peer.promise(m)
 	switch h.kind {
 	case raftdiag.MsgVote, raftdiag.MsgApp, raftdiag.MsgSnap:

@@ -58,6 +58,7 @@ type process struct {
 	newerTerm termChange // the highest term in a response, if that was above its own
 
 	handler     Part       // that ran last
+	receivedAt  line       // where it began; a change of role is located there, since it is often made in a shared helper
 	inbox       []*request // received and not yet responded to
 	heard       *request   // the one that last had to reset its election timer
 	snapshots   []termLog  // offered by leaders

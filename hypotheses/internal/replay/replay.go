@@ -119,6 +119,9 @@ func (r *replay) act(n *node, e *raftdiag.Event) {
 		r.saveLog(n, e)
 	case raftdiag.RoleChanged:
 		r.changeRole(n, e)
+	case raftdiag.ProgressRow:
+		l := n.link(r.node(e.Peer))
+		l.next, l.match = e.Next, e.Match
 	case raftdiag.Proposed:
 		r.propose(n, e)
 	case raftdiag.ProposalDropped:

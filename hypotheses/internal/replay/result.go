@@ -148,7 +148,7 @@ func compareNames(a, b string) int { return cmp.Or(len(a)-len(b), cmp.Compare(a,
 
 // locate returns the code that acted, or that should have. It is nil if the trace does not say.
 func (r *replay) locate(d *deviation) *raftdiag.Location {
-	if d.rule.isOmission {
+	if d.rule.isOmission && !d.site.OK() {
 		return cmp.Or(r.tracer.Sites[string(d.mainPart())], r.lastSites[d.mainPart()])
 	}
 	if at := cmp.Or(d.site, d.at); at.OK() {

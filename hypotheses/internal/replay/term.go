@@ -173,6 +173,6 @@ func (r *replay) checkStepDown(n *node, e *raftdiag.Event) {
 	seesHigherTerm := e.Term > n.term || slices.ContainsFunc(n.inbox, func(q *request) bool { return q.term > n.term })
 	hasQuorum := r.isEstablishedLeader(n) && r.now-n.leads.until < minTimeout
 	if hasQuorum && !seesHigherTerm && !n.soon(raftdiag.Stopped, nil) {
-		r.deviate(n, needlessStepDown, deviation{also: n.handler, because: n.leads.at})
+		r.deviate(n, needlessStepDown, deviation{also: n.handler, site: n.receivedAt, because: n.leads.at})
 	}
 }
