@@ -43,9 +43,16 @@ func TestRuns(w io.Writer, total int, runs []FailedRun, write func(io.Writer, *r
 		p.blank()
 		p.wrap([]span{styled(faint, "=== ")}, styled(strong, phrase.CountOf(len(k.runs), "run")+" "+k.label()+"."))
 		if first.Report != nil {
-			o.Arguments = first.Arguments
-			if err := write(&p.b, first.Report, o); err != nil {
+			own := o
+			if own.Arguments = first.Arguments; first.deviation() != nil { // the long paths would take the rows of the node table
+				own.Arguments, own.Command = "", ""
+			}
+			if err := write(&p.b, first.Report, own); err != nil {
 				return err
+			}
+			if own.Arguments != first.Arguments {
+				p.blank()
+				p.line(styled(strong, "More: "), span{text: "raftdiag analyze --full " + first.Arguments, whole: true})
 			}
 		}
 		if first.Timeout != nil {
