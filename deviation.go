@@ -12,7 +12,9 @@ type Replay struct {
 }
 
 // IsExplained reports whether the first deviation leads to the failure at the end of the trace. r may be nil.
-func (r *Replay) IsExplained() bool { return r != nil && len(r.Deviations) > 0 && r.Deviations[0].Explains }
+func (r *Replay) IsExplained() bool {
+	return r != nil && len(r.Deviations) > 0 && r.Deviations[0].Explains
+}
 
 // A Deviation is one rule that nodes broke at one place in the code. Node, Summary and Proof describe the
 // occurrence that explains the failure best.

@@ -104,8 +104,6 @@ func (s *Set) findTakeover() *Risk {
 		var yielded *history.Fact
 		for _, o := range s.nodes {
 			before, after := findLeaderSwitch(s.listLastRun(o), won)
-			if before != nil {
-			}
 			if after == nil || before.At >= run[0].At {
 				continue
 			}
