@@ -85,7 +85,7 @@ var meanings = func() map[string]meaning {
 		"guards":           {seenGuards, asSite, 0},
 		"tracer":           {seenTracer, asTracer, 0},
 		"covers":           {seenTracer, asTracer, 0},
-		"names": {seenTracer, asTracer, 0},
+		"names":            {seenTracer, asTracer, 0},
 		"sites":            {seenTracer, asTracer, 0},
 		"type":             {raftdiag.HasType, asType, unsafe.Offsetof(e.Type)},
 		"from":             {raftdiag.HasFrom, asID, unsafe.Offsetof(e.From)},
