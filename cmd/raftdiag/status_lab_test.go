@@ -72,7 +72,7 @@ func TestStatusDecides(t *testing.T) {
 				}
 			}
 			for point := range is {
-				isResult := point == "no-leader" && !run.Led(first) && !run.Led(last) // as above
+				isResult := point == "no-leader" && !run.Led(last) // with the logs, one output shows that the leader has stepped down
 				if !was[point] && !slices.Contains(points, point) && !isResult {
 					wrong++
 					t.Errorf("%s: two outputs confirm %s: %s", p, point, sketch(after))

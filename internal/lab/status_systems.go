@@ -139,7 +139,13 @@ func ovnStatus(b *strings.Builder, s *moment, id uint64) {
 
 func rabbitStatus(b *strings.Builder, s *moment, id uint64) {
 	fmt.Fprintf(b, "Status of quorum queue orders on node rabbit@node%d ...\n┌──┬──┬──┬──┬──┬──┐\n│ Node Name │ Raft State │ Last Log Index │ Last Applied │ Commit Index │ Term │\n", s.number(id))
-	for _, peer := range s.votersOf(id) {
+	newest := id // the rows come from the queue's metadata, which all nodes share, and not from this replica's log
+	for _, n := range s.ids {
+		if p := s.nodes[n]; p != nil && p.state.Commit > s.nodes[newest].state.Commit {
+			newest = n
+		}
+	}
+	for _, peer := range s.votersOf(newest) {
 		if p := s.nodes[peer]; p != nil {
 			fmt.Fprintf(b, "│ rabbit@node%d │ %s │ %d │ %d │ %d │ %d │\n", s.number(peer), strings.ToLower(p.role()), p.last, p.state.Applied, p.state.Commit, p.state.Term)
 		} else {

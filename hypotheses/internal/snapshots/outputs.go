@@ -443,6 +443,9 @@ func (s *Outputs) findVoters() {
 			if s.listed != nil && !marked && !s.unmarked {
 				continue // a list that tells them apart decides
 			}
+			if s.listed != nil && marked != s.unmarked && lagsBehindLeader(e, s.listed) {
+				continue
+			}
 			clear(lists)
 			for _, p := range e.Status.Peers {
 				if m := s.findMember(p.Words); m != nil {
@@ -461,6 +464,12 @@ func (s *Outputs) findVoters() {
 		s.unmarked = false
 	}
 	s.identifySilent()
+}
+
+// lagsBehindLeader reports whether an output is of a member that may not have the leader's configuration yet.
+func lagsBehindLeader(e, leader *raftdiag.Event) bool {
+	isBehind := e.Has(raftdiag.HasCommit) && e.Commit < leader.Commit
+	return isBehind && leader.Role == raftdiag.Leader && e.Term <= leader.Term
 }
 
 // identifySilent finds out who the members are that never answer, where the leader lists ids
