@@ -153,7 +153,8 @@ type combiner struct {
 }
 
 // combineGates runs the selected checks on all lives of a group. amend may change the findings before they are summed up.
-func combineGates(lives []*timeline.Timeline, o check.Options, selects func(*gates.Check) bool, amend func(*raftdiag.Group)) raftdiag.Group {
+func combineGates(lives []*timeline.Timeline, o check.Options, selects func(*gates.Check) bool,
+	amend func(*raftdiag.Group)) raftdiag.Group {
 	g := newGroup(lives[0].Group)
 	var states []*gates.Result
 	var activity string

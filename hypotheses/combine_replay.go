@@ -104,7 +104,8 @@ func isOutsideRaft(e raftdiag.Episode) bool {
 		return false
 	}
 	cause := e.Causes[0].Name
-	return findOngoingPoint(&e) == catalogue.NoDelivery || causes.Has(cause, causes.IsOfIdentity|causes.StopsNode) || cause == "waiter-not-notified"
+	isOfApplication := causes.Has(cause, causes.IsOfIdentity|causes.StopsNode) || cause == "waiter-not-notified"
+	return isOfApplication || findOngoingPoint(&e) == catalogue.NoDelivery
 }
 
 func addReplay(g *raftdiag.Group, result *replay.Result) {

@@ -18,7 +18,8 @@ const mostOtherDeviations = 2
 
 // MainDeviation returns the deviation that a group's answer is about, or nil if there are only hints.
 func MainDeviation(g *raftdiag.Group) *raftdiag.Deviation {
-	if r := g.Replay; r != nil && len(r.Deviations) > 0 && (r.Deviations[0].Explains || r.Scene != nil) {
+	r := g.Replay
+	if leadsToViolation := r != nil && r.Scene != nil && len(r.Deviations) > 0; leadsToViolation || r.IsExplained() {
 		return &r.Deviations[0]
 	}
 	return nil
@@ -132,7 +133,8 @@ func addViolation(a *raftdiag.Answer, g *raftdiag.Group, others []raftdiag.Devia
 }
 
 func ofUnexplainedFailure(g *raftdiag.Group) raftdiag.Answer {
-	a := raftdiag.Answer{State: raftdiag.Open, Certainty: raftdiag.Proven, Headline: "The trace shows no broken rule of Raft that explains the failure."}
+	a := raftdiag.Answer{State: raftdiag.Open, Certainty: raftdiag.Proven,
+		Headline: "The trace shows no broken rule of Raft that explains the failure."}
 	step := "Check what the trace does not show: the state machine, the contents of commands and snapshots, and the test's own expectations."
 	if i := slices.IndexFunc(g.Notes, func(n raftdiag.Note) bool { return n.Name == StalledAtEnd }); i >= 0 {
 		a.Also = []string{"At the end of the trace, " + g.Notes[i].Summary + "."}

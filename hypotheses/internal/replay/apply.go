@@ -85,7 +85,7 @@ func (r *replay) checkCommitted(n *node, i index) {
 	mayBeUntraced := !r.shows(raftdiag.EntryCommitted) || len(n.inbox) > 0 || diesAsLeader
 	isJustified := i <= max(r.highestCommit(), n.confirmed, n.inherited)
 	isTracedLate := func(e raftdiag.Event) bool { return e.Index >= i }
-	if isJustified || mayBeUntraced && !r.tracesMemory() || n.soon(raftdiag.EntryCommitted, isTracedLate) {
+	if isImplied := mayBeUntraced && !r.tracesMemory(); isJustified || isImplied || n.soon(raftdiag.EntryCommitted, isTracedLate) {
 		r.setCommit(n, entry{i, unknownTerm})
 		return
 	}
@@ -111,7 +111,8 @@ func (r *replay) applyBackwards(n *node, i index, mayBeSnapshot bool) {
 
 func (r *replay) checkNoGap(n *node, e *raftdiag.Event) {
 	skipped := r.findCommand(n, span{max(n.applied, n.restored) + 1, e.Index - 1})
-	if skipped == 0 || n.mayHaveRestored() || n.wasOffered(e.Index-1) && !r.tracesMemory() {
+	followsUntracedSnapshot := n.wasOffered(e.Index-1) && !r.tracesMemory()
+	if skipped == 0 || n.mayHaveRestored() || followsUntracedSnapshot {
 		return
 	}
 	isSingle := e.Trace.Hash != 0

@@ -17,6 +17,7 @@
 //	deviation.go, rank.go    what was found, and which of it explains the failure
 //	result.go, scene.go      the deviations and their picture, for the report
 //	incident.go              the five hypotheses, for a deviation that stalls writes
+//	end.go                   a library's trace: the work that is unfinished at its end
 //
 // Memory is bounded by the constants named most*, whatever the number of messages.
 package replay

@@ -96,7 +96,8 @@ func (r *replay) checkElected(n *node, t term, action Part) *deviation {
 	if r.mayBeMajority(n, votes) {
 		return nil
 	}
-	d := deviation{also: action, got: entry{term: t}, count: votes.size(), total: r.countVoters(n), because: n.raised.at, elects: candidacy{t, n}}
+	d := deviation{also: action, got: entry{term: t}, count: votes.size(), total: r.countVoters(n),
+		because: n.raised.at, elects: candidacy{t, n}}
 	switch {
 	case n.campaignsIn(t):
 		if n.handler == campaignPart {
@@ -212,7 +213,7 @@ func (r *replay) trackProgress(n, peer *node, h header, m *message) {
 	}
 	f := l.follower(peer)
 	isUnpaired := m.request == nil || !m.request.sent.at.OK()
-	if !m.isRejection && (isUnpaired || q != nil && q.isGuessed) {
+	if isInDoubt := isUnpaired || q != nil && q.isGuessed; isInDoubt && !m.isRejection {
 		f.store(h.end, r.line)
 	}
 	if q == nil || isUnpaired {

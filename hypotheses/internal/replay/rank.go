@@ -221,6 +221,8 @@ func (r *replay) rank(all []*deviation, f failure) (best []ranked) {
 func (r *replay) isHint(d *deviation) bool {
 	hasFailed := r.options.Test == raftdiag.TestFailed
 	switch {
+	case d.rule == termForgotten && d.got.term == 0: // unproven, because boot may have been traced too early
+		return true
 	case d.rule.Part == persistPart: // a crash may lose what no peer has seen
 		return hasFailed && d.node.starts > 1
 	case r.isIncomplete || r.assumption(d) != "":

@@ -42,7 +42,8 @@ func (r *replay) watch(d *deviation) *watcher {
 
 func (w *watcher) observe(n *node) {
 	e, step := &n.head, w.r.line.step
-	if w.r.now >= w.d.time-slack && w.r.now <= w.d.until || w.d.rule.IsMust && step > w.d.at.step {
+	isDuring := w.r.now >= w.d.time-slack && w.r.now <= w.d.until
+	if isAfterDamage := w.d.rule.IsMust && step > w.d.at.step; isDuring || isAfterDamage {
 		w.count(e)
 	}
 	var m *message

@@ -197,5 +197,6 @@ func (t *trace) logKind() raftdiag.Kind {
 
 // tracesLogChanges reports whether a log changes only with a line. Otherwise the messages are believed.
 func (t *trace) tracesLogChanges() bool {
-	return t.covers(coversLog) && (t.tracesMemory() || t.covers(coversSaves) || t.shows(raftdiag.Appended))
+	tracesSaves := t.covers(coversSaves) || t.shows(raftdiag.Appended)
+	return t.covers(coversLog) && (t.tracesMemory() || tracesSaves)
 }
