@@ -16,7 +16,7 @@ type standpoint struct {
 	at     raftdiag.Stamp
 	alive  bool
 	state  *raftdiag.Event
-	voters []raftdiag.NodeID // of its newest configuration
+	voters []raftdiag.NodeID // of its newest configuration; the other systems have no joint ones, so only the new half
 	rows   map[uint64]*raftdiag.Event
 	heard  map[uint64]raftdiag.Stamp // by peer
 
@@ -90,7 +90,7 @@ func (r *Run) standpoint(node uint64, until raftdiag.Stamp) *standpoint {
 			continue
 		}
 		if w.Config != nil && w.Group == r.Config.Names[0] {
-			p.voters = slices.Concat(w.Config.Voters, w.Config.VotersOutgoing)
+			p.voters = w.Config.Voters
 		}
 		switch e := &w.Event; {
 		case e.Kind == raftdiag.Booted:

@@ -111,7 +111,7 @@ func natsRaftz(b *strings.Builder, s *moment, id uint64) {
 
 func ovnStatus(b *strings.Builder, s *moment, id uint64) {
 	p := s.nodes[id]
-	name := func(id uint64) string { return fmt.Sprintf("a0b%d", s.number(id)) }
+	name := func(id uint64) string { return fmt.Sprintf("a0b%x", s.number(id)) }
 	leader := "unknown"
 	if lead := uint64(p.state.Lead); lead == id {
 		leader = "self"
@@ -163,7 +163,7 @@ func kafkaReplication(b *strings.Builder, s *moment, id uint64) {
 	}
 	fmt.Fprintf(b, "NodeId\tLogEndOffset\tLag\tLastFetchTimestamp\tLastCaughtUpTimestamp\tStatus\n%d\t%d\t0\t%d\t%[3]d\tLeader\n", s.number(id), p.last+1, s.now/1e6)
 	for _, peer := range slices.Sorted(maps.Keys(p.rows)) {
-		if match := p.rows[peer].Match; peer != id {
+		if match := p.rows[peer].Match; peer != id && slices.Contains(s.votersOf(id), peer) {
 			fmt.Fprintf(b, "%d\t%d\t%d\t%d\t%[4]d\tFollower\n", s.number(peer), match+1, p.last-min(match, p.last), p.heard[peer]/1e6)
 		}
 	}
