@@ -34,7 +34,7 @@ var telltales = []*regexp.Regexp{
 }
 
 // common are words that telltales find and --redact leaves: they are the same everywhere.
-var common = regexp.MustCompile(`^(?i:0\.0\.0\.0|localhost|default|true|false|0*|go\.etcd\.io.*|node|server|cluster|leader|follower|_*(etcd|raft|meta|db)[-_]*\d*|consul|nomad|k3s|keeper|nats|rabbit|agent|RabbitMQ metadata store|OVN_(North|South)bound|ovsdb-server(-[ns]b)?|::1)$|^([nsr]|(store|broker|region|tikv-peer|space-\d+-part)-)\d+(/\d+)?$|^([A-Z][a-z]+){2,}$|^[A-Z]+(_[A-Z]+)+$|^\d{1,15}$|^\d{5}:\d{5}$`)
+var common = regexp.MustCompile(`^(?i:0\.0\.0\.0|localhost(:\d+)?|default|true|false|0*|go\.etcd\.io.*|node|server|cluster|leader|follower|_*(etcd|raft|meta|db)[-_]*\d*|consul|nomad|k3s|keeper|nats|rabbit|agent|RabbitMQ metadata store|OVN_(North|South)bound|ovsdb-server(-[ns]b)?|::1)$|^([nsr]|(store|broker|region|tikv-peer|space-\d+-part)-)\d+(/\d+)?$|^([A-Z][a-z]+){2,}$|^[A-Z]+(_[A-Z]+)+$|^\d{1,15}$|^\d{5}:\d{5}$`)
 
 // restOnForm are cases whose verdict rests on the form of a name or an address.
 var restOnForm = []string{"one-of-many-groups-deposed", "ovsdb-follower-disk-full", "peer-at-loopback", "status-cockroach-in-error"}
