@@ -11,7 +11,9 @@ const out = resolve(process.argv[2]), here = fileURLToPath(new URL(".", import.m
 const go = (args, env) => execFileSync(process.env.GO ?? "go", args, { cwd: join(here, "../.."), env: { ...process.env, ...env }, encoding: "utf8", stdio: ["ignore", "pipe", "inherit"] });
 
 const wasm = join(out, "raftdiag.wasm");
-go(["build", "-trimpath", "-ldflags=-s -w", "-o", wasm, "./internal/site/wasm"], { GOOS: "js", GOARCH: "wasm" });
+// Inlining makes the download larger, and pays only in the packages that parse and store each line.
+const withoutInlining = ["hypotheses/...", "internal/...", "picture", "remedies", "report", "status"].map(path => `-gcflags=./${path}=-l`);
+go(["build", "-trimpath", "-ldflags=-s -w", ...withoutInlining, "-o", wasm, "./internal/site/wasm"], { GOOS: "js", GOARCH: "wasm" });
 go(["run", "./internal/site", "-url", process.env.SITE_URL ?? "", wasm, out]);
 rmSync(wasm);
 
