@@ -261,7 +261,7 @@ func (r *Result) addNotes(s *source, in raftdiag.Input) {
 		case !w.all.merged:
 			add("%s contains the concatenated logs of %d nodes%s; a new log is assumed wherever the clock jumps back (hint: "+
 				"pass one log per node to avoid ambiguity)", s.name, len(nodes), byWriter(w))
-		case s.formats[dialect.EtcdServer] != [envelope.Count]int64{}: // it logs no messages, and a restore changes its ID
+		case s.system() == raftdiag.Etcd: // it logs no messages, and a restore changes its ID
 			add("%s has several member IDs%s: the member was restored or replaced, or the file mixes logs", s.name, byWriter(w))
 		default:
 			add("%s contains lines from several nodes%s; they were attributed by sender and recipient (hint: pass one log per node, "+
