@@ -25,8 +25,8 @@ lint: ## gofmt, vet and staticcheck; ruff, mypy and actionlint
 	@test -z "$$(gofmt -l .)" || { echo "gofmt would change:"; gofmt -l .; exit 1; }
 	$(GO) vet -tags long ./...
 	$(GO) run $(STATICCHECK) -tags long ./...
-	for module in internal/real internal/loggers internal/release rafttrace rafttrace/etcdtrace rafttrace/hashicorptrace \
-		raftlog/raft37 fetch scale examples integration; do \
+	for module in internal/dev/real internal/dev/loggers internal/dev/release rafttrace rafttrace/etcdtrace rafttrace/hashicorptrace \
+		raftlog/raft37 fetch scale examples internal/dev/integration; do \
 		(cd $$module && $(GO) vet ./... && $(GO) run $(STATICCHECK) ./...) || exit 1; done
 	.ci/scripts
 
@@ -35,7 +35,7 @@ golden: ## write the expected outputs anew; read the diff
 
 fixtures: ## record the incidents of fixtures/ anew; read the diff
 	fixtures/record.sh
-	go run ./internal/lab/incidents
+	go run ./internal/dev/incidents
 
 fuzz: ## every fuzz target for FUZZTIME, one after the other: half an hour and more; what fails is kept in testdata/fuzz
 	.ci/fuzz $(FUZZTIME)
@@ -44,15 +44,15 @@ promises: ## every promise on CHECKS drawn runs of the lab, one after the other:
 	$(GO) test -tags long ./cmd/raftdiag -run '^TestPromiseLab$$' -timeout 0 -v -rapid.nofailfile -rapid.checks=$(CHECKS)
 
 bench: ## the whole program's speed and memory beside DuckDB, ripgrep and wc
-	$(GO) run ./internal/bench
+	$(GO) run ./internal/dev/bench
 
 profile: ## what the compiler is told of where time goes; after changes of speed
 	$(GO) test ./cmd/raftdiag -run '^$$' -bench BenchmarkAnalyze -benchtime 10s -cpu 1 -cpuprofile cmd/raftdiag/default.pgo -o /dev/null
 
 same: ## that the working tree writes what BASE (the merge base with main) writes; ARGS='-sample -diff FOLDER'
-	$(GO) run ./internal/same -base "$(BASE)" $(ARGS)
+	$(GO) run ./internal/dev/same -base "$(BASE)" $(ARGS)
 
-api: ## that the exported names of both releases still work
+api: ## that the exported names of all releases still work
 	.ci/api
 
 accuracy: ## grade at length and print the lab's full tables; an hour on two cores
@@ -60,42 +60,42 @@ accuracy: ## grade at length and print the lab's full tables; an hour on two cor
 
 real: ## record real systems with faults in bin/real, and grade raftdiag on them; takes hours, best as root
 	$(GO) build -o bin/raftdiag ./cmd/raftdiag
-	$(GO) -C internal/real run . record -skip -o ../../bin/real
-	$(GO) -C internal/real run . check -raftdiag ../../bin/raftdiag ../../bin/real
+	$(GO) -C internal/dev/real run . record -skip -o ../../../bin/real
+	$(GO) -C internal/dev/real run . check -raftdiag ../../../bin/raftdiag ../../../bin/real
 
 examples: ## record the example servers and their bugs again, and grade raftdiag on them; ARGS names runs, such as 'etcd-*'
 	set -f; $(GO) -C examples run ./bugs $(ARGS)
 	$(GO) -C examples test -count=1 ./bugs
 
 mutants: build ## mutation testing of run --trace on examples/ownkv, or on the Raft package in DIR; ARGS='-n 50 -j 8 -- -run 3B'
-	$(GO) run ./internal/mutants -dir "$(DIR)" $(ARGS)
+	$(GO) run ./internal/dev/mutants -dir "$(DIR)" $(ARGS)
 
 drills: ## stage outages on real servers and take raftdiag's steps; writes the table of docs/DRILLS.md, unless ARGS names drills
 	$(GO) build -o bin/raftdiag ./cmd/raftdiag
-	set -f; $(GO) -C internal/real run . drill -raftdiag ../../bin/raftdiag -o ../../bin/drills $(or $(ARGS),-repaired 85 -table ../../docs/DRILLS.md)
+	set -f; $(GO) -C internal/dev/real run . drill -raftdiag ../../../bin/raftdiag -o ../../../bin/drills $(or $(ARGS),-repaired 85 -table ../../../docs/DRILLS.md)
 
 integration: ## test against real Kubernetes nodes, OpenSearch, S3 and Spark; needs Linux, root and micromamba; ARGS='-run TestS3' selects tests
-	$(GO) -C integration test -count=1 -v -timeout 30m $(ARGS)
+	$(GO) -C internal/dev/integration test -count=1 -v -timeout 30m $(ARGS)
 
 picture: ## the parts of the README that come from the program
-	$(GO) test -count=1 -run TestREADME . -update
+	$(GO) test -count=1 -run TestREADME ./internal/dev/repo -update
 
-web: ## build the page of -o html from web/, and open every fixture in a browser; needs npm
-	cd web && npm ci --ignore-scripts && npm run build
+web: ## build the page of -o html from picture/web/, and open every fixture in a browser; needs npm
+	cd picture/web && npm ci --ignore-scripts && npm run build
 	FIXTURES=all .ci/web
 
 site: ## the paste page and the pages of lines and causes in bin/site; needs npm; SITE_URL adds a sitemap
 	rm -rf bin/site
-	cd web && npm ci --ignore-scripts && GO="$(GO)" node site/build.mjs ../bin/site
+	cd picture/web && npm ci --ignore-scripts && GO="$(GO)" node site/build.mjs ../../bin/site
 
 site-serve: site ## show the site at http://127.0.0.1:PORT
-	node web/site/serve.mjs bin/site $(PORT)
+	node picture/web/site/serve.mjs bin/site $(PORT)
 
 screenshots: build ## the pictures at the top of the README; needs npm, Chromium and pngquant
-	cd web && npm ci --ignore-scripts && node readme.mjs
+	cd picture/web && npm ci --ignore-scripts && node readme.mjs
 
 release: ## archives, packages, manifests and checksums for all platforms in dist/; VERSION=v1.2.3
-	$(GO) -C internal/release run . -version "$(VERSION)" -out ../../dist
+	$(GO) -C internal/dev/release run . -version "$(VERSION)" -out ../../../dist
 
 ci: ## what CI runs
 	.ci/run

@@ -10,7 +10,7 @@ import (
 	"testing"
 
 	"github.com/raftdiag/raftdiag"
-	"github.com/raftdiag/raftdiag/internal/loggen"
+	"github.com/raftdiag/raftdiag/internal/dev/loggen"
 	"github.com/raftdiag/raftdiag/parser/internal/item"
 )
 

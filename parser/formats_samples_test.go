@@ -9,7 +9,7 @@ import (
 	"sync"
 	"testing"
 
-	"github.com/raftdiag/raftdiag/internal/packgen"
+	"github.com/raftdiag/raftdiag/internal/dev/packgen"
 	"github.com/raftdiag/raftdiag/parser/internal/builtin"
 	"github.com/raftdiag/raftdiag/systems"
 )

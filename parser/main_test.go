@@ -3,7 +3,7 @@ package parser
 import (
 	"testing"
 
-	"github.com/raftdiag/raftdiag/internal/draws"
+	"github.com/raftdiag/raftdiag/internal/dev/draws"
 )
 
 func TestMain(m *testing.M) { draws.Main(m) }

@@ -12,7 +12,7 @@ import (
 	"path/filepath"
 	"testing"
 
-	"github.com/raftdiag/raftdiag/internal/loggen"
+	"github.com/raftdiag/raftdiag/internal/dev/loggen"
 	"github.com/raftdiag/raftdiag/steps"
 )
 

@@ -8,7 +8,7 @@ import (
 	"github.com/raftdiag/raftdiag"
 )
 
-//go:generate go run ../internal/packgen/generate
+//go:generate go run ../internal/dev/packgen/generate
 
 // Detection is how a log shows that a system wrote it.
 type Detection struct {

@@ -35,7 +35,7 @@ jobs:
           docker buildx create --use
           tags=(-t "$IMAGE:${TAG#v}")
           [[ $TAG == *-* ]] || tags+=(-t "$IMAGE:latest")
-          docker buildx build --push --platform linux/amd64,linux/arm64 -f packaging/Dockerfile "${tags[@]}" dist
+          docker buildx build --push --platform linux/amd64,linux/arm64 -f internal/dev/packaging/Dockerfile "${tags[@]}" dist
       - name: publish
         run: |
           flags=(--verify-tag --title "$TAG" --notes-file docs/RELEASE-NOTES.md)
@@ -43,6 +43,6 @@ jobs:
           gh release create "$TAG" "${flags[@]}" dist/raftdiag* dist/SHA256SUMS
       - name: tags of the modules
         run: |
-          for file in $(git ls-files '*/go.mod' ':!internal/' ':!examples/' ':!integration/' ':!*/testdata/*'); do
+          for file in $(git ls-files '*/go.mod' ':!internal/' ':!examples/' ':!*/testdata/*'); do
             git push origin "$TAG^{}:refs/tags/${file%/go.mod}/$TAG"
           done

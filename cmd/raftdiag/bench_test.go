@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/raftdiag/raftdiag/internal/loggen"
+	"github.com/raftdiag/raftdiag/internal/dev/loggen"
 )
 
 // BenchmarkAnalyze is the whole way from logs to report. Its profile is what

@@ -3,7 +3,7 @@ package envelope_test
 import (
 	"testing"
 
-	"github.com/raftdiag/raftdiag/internal/draws"
+	"github.com/raftdiag/raftdiag/internal/dev/draws"
 	"github.com/raftdiag/raftdiag/parser"
 	"github.com/raftdiag/raftdiag/parser/internal/envelope"
 )

@@ -15,7 +15,7 @@ import (
 	"pgregory.net/rapid"
 
 	"github.com/raftdiag/raftdiag"
-	"github.com/raftdiag/raftdiag/internal/loggen"
+	"github.com/raftdiag/raftdiag/internal/dev/loggen"
 )
 
 // The cases are lines, each with what becomes of it: the event, "not an

@@ -3,7 +3,7 @@ package events
 import (
 	"testing"
 
-	"github.com/raftdiag/raftdiag/internal/draws"
+	"github.com/raftdiag/raftdiag/internal/dev/draws"
 	"github.com/raftdiag/raftdiag/parser/internal/envelope"
 	"github.com/raftdiag/raftdiag/parser/internal/item"
 )

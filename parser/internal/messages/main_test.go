@@ -3,7 +3,7 @@ package messages
 import (
 	"testing"
 
-	"github.com/raftdiag/raftdiag/internal/draws"
+	"github.com/raftdiag/raftdiag/internal/dev/draws"
 	"github.com/raftdiag/raftdiag/parser/internal/envelope"
 	"github.com/raftdiag/raftdiag/parser/internal/events"
 	"github.com/raftdiag/raftdiag/parser/internal/item"

@@ -1,3 +1,0 @@
-module github.com/raftdiag/raftdiag/integration
-
-go 1.26.0

@@ -1,0 +1,72 @@
+package main
+
+import (
+	"fmt"
+	"path/filepath"
+
+	"github.com/raftdiag/raftdiag/internal/dev/loggen"
+)
+
+// An input is a kind of logs, of any size.
+type input struct {
+	name  string
+	write writer
+	query query // with which DuckDB counts its lines by message
+}
+
+// A writer writes about o.size bytes of logs into dir, and returns the files and their size.
+type writer func(o options, dir string) (files []string, size int64, err error)
+
+// inputs are what is compared. In the generated ones, most lines about Raft have new numbers.
+var inputs = []input{
+	{"etcd, a dead peer", recorded("etcd-follower-killed", nil), countByKey("msg")},
+	{"etcd, no quorum", recorded("etcd-two-killed", nil), countByKey("msg")},
+	{"Consul, a dead peer", recorded("consul-follower-killed", nil), countByKey("@message")},
+	{"NATS, a dead peer", recorded("nats-follower-killed", nil), countByText(42)},
+	{"a journal, 2 % of it etcd's", recorded("etcd-follower-killed", loggen.Recording.InJournal), countByText(33)},
+	{"Kafka, 20 % of it KRaft's", func(o options, dir string) ([]string, int64, error) {
+		return loggen.KafkaServers().Prolong(dir, o.size)
+	}, countByText(27)},
+	{"generated etcd at info", generated(loggen.EtcdInfo), countByKey("msg")},
+	{"generated etcd at debug", generated(loggen.EtcdDebug), countByKey("msg")},
+	{"generated Ready-loop text", generated(loggen.ReadyLoop), countByText(29)},
+	{"generated events", generated(loggen.Events), countByKey("kind")},
+}
+
+// recorded prolongs a recording of a real cluster, after an edit if there is one.
+func recorded(name string, edit func(loggen.Recording) loggen.Recording) writer {
+	return func(o options, dir string) ([]string, int64, error) {
+		r, err := loggen.ReadRecording(filepath.Join(o.recordings, name))
+		if err != nil {
+			return nil, 0, fmt.Errorf("%w (hint: run this at the root of the repository, or give -recordings)", err)
+		}
+		if edit != nil {
+			r = edit(r)
+		}
+		return r.Prolong(dir, o.size)
+	}
+}
+
+func generated(form loggen.Form) writer {
+	return func(o options, dir string) ([]string, int64, error) {
+		files, stats, err := generate(o, form, dir)
+		return files, stats.Bytes, err
+	}
+}
+
+// A query returns SQL for a list of files.
+type query func(files string) string
+
+// countByKey counts lines of JSON by the value of a key.
+func countByKey(key string) query {
+	return func(files string) string {
+		return fmt.Sprintf(`select %q, count(*) from read_json(%s, format='newline_delimited', columns={%[1]q: 'VARCHAR'}, ignore_errors=true) group by 1`, key, files)
+	}
+}
+
+// countByText counts lines of text by 24 characters after their stamp.
+func countByText(column int) query {
+	return func(files string) string {
+		return fmt.Sprintf(`select substr(line, %d, 24), count(*) from read_csv(%s, columns={line: 'VARCHAR'}, delim=chr(1), quote='', escape='', header=false, auto_detect=false) group by 1`, column, files)
+	}
+}

@@ -1,0 +1,3 @@
+module github.com/raftdiag/raftdiag/internal/dev/integration
+
+go 1.26.0

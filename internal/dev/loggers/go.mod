@@ -1,0 +1,33 @@
+module github.com/raftdiag/raftdiag/internal/dev/loggers
+
+go 1.26.0
+
+require (
+	github.com/go-logr/zerologr v1.2.3
+	github.com/hashicorp/go-hclog v1.6.3
+	github.com/raftdiag/raftdiag v1.0.0
+	github.com/rs/zerolog v1.35.1
+	go.etcd.io/raft/v3 v3.6.0
+	go.uber.org/zap v1.28.0
+)
+
+require (
+	github.com/fatih/color v1.13.0 // indirect
+	github.com/go-logr/logr v1.2.3 // indirect
+	github.com/gogo/protobuf v1.3.2 // indirect
+	github.com/golang/protobuf v1.5.4 // indirect
+	github.com/klauspost/compress v1.20.4 // indirect
+	github.com/mattn/go-colorable v0.1.14 // indirect
+	github.com/mattn/go-isatty v0.0.20 // indirect
+	github.com/tidwall/gjson v1.20.1 // indirect
+	github.com/tidwall/match v1.1.1 // indirect
+	github.com/tidwall/pretty v1.2.0 // indirect
+	github.com/ulikunitz/xz v0.5.18 // indirect
+	go.uber.org/multierr v1.10.0 // indirect
+	go.yaml.in/yaml/v4 v4.0.0 // indirect
+	golang.org/x/sys v0.50.0 // indirect
+	golang.org/x/text v0.42.0 // indirect
+	google.golang.org/protobuf v1.36.12 // indirect
+)
+
+replace github.com/raftdiag/raftdiag => ../../..

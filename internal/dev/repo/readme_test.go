@@ -1,0 +1,247 @@
+package repo
+
+import (
+	"bytes"
+	"errors"
+	"flag"
+	"fmt"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"regexp"
+	"strings"
+	"testing"
+
+	"github.com/raftdiag/raftdiag/hypotheses"
+)
+
+var update = flag.Bool("update", false, "regenerate the screens and tables in the README and docs/")
+
+// The screens in the documentation: each command, and the directory in which it runs.
+const (
+	demoPicture = "raftdiag analyze node1.log.gz node2.log node3.log"
+	demoLogs    = "fixtures/answers-lost" // a recording of the demo's default fault
+
+	picture     = "raftdiag analyze node1.log node2.log node3.log"
+	pictureLogs = "cmd/raftdiag/testdata/logs/stuck"
+
+	etcdPicture = "raftdiag analyze node1.log.gz node2.log.gz node3.log.gz"
+	etcdLogs    = "cmd/raftdiag/testdata/logs/etcd"
+)
+
+// The documentation's generated screens and tables are current, and its commands and flags exist.
+func TestREADME(t *testing.T) {
+	bin := build(t)
+	pages := map[string]string{}
+	files, err := filepath.Glob("docs/*.md")
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, file := range append(files, "README.md") {
+		b, err := os.ReadFile(file)
+		if err != nil {
+			t.Fatal(err)
+		}
+		pages[file] = string(b)
+	}
+	for _, part := range []struct {
+		file, name string
+		make       func() string
+	}{
+		{"README.md", "picture-demo", func() string { return screen(t, bin, demoLogs, demoPicture) }},
+		{"README.md", "picture-trace", func() string { return traceScreen(t, bin) }},
+		{"README.md", "picture-etcd", func() string { return screen(t, bin, etcdLogs, etcdPicture) }},
+		{"docs/REPORT.md", "picture", func() string { return screen(t, bin, pictureLogs, picture) }},
+		{"docs/CAUSES.md", "hypotheses", hypothesesTable},
+		{"docs/CAUSES.md", "causes", causesTable},
+		{"docs/CAUSES.md", "violations", violationsTable},
+		{"docs/LOGS.md", "systems", func() string { return systemsList(t) }},
+	} {
+		begin, end := "<!-- begin "+part.name+" -->\n", "<!-- end "+part.name+" -->"
+		before, rest, ok := strings.Cut(pages[part.file], begin)
+		old, after, ok2 := strings.Cut(rest, end)
+		if !ok || !ok2 {
+			t.Fatalf("%s has no part %s", part.file, part.name)
+		}
+		made := part.make()
+		if old != made && !*update {
+			t.Errorf("the part %s of %s is outdated (hint: make picture)\n--- %[2]s\n%s--- the program\n%s", part.name, part.file, old, made)
+		}
+		pages[part.file] = before + begin + made + end + after
+	}
+	all := ""
+	for file, text := range pages {
+		if *update {
+			if err := os.WriteFile(file, []byte(text), 0o666); err != nil {
+				t.Fatal(err)
+			}
+		}
+		all += text + "\n"
+	}
+	commands(t, bin, all)
+}
+
+// screen returns a console block with command and its output in dir. The logs there must show a fault.
+func screen(t *testing.T, bin, dir, command string) string {
+	return "```console\n$ " + command + "\n" + raftdiagRun(t, bin, dir, 1, strings.Fields(command)[1:]...) + "```\n"
+}
+
+// traceScreen returns the diagnosis of a lab solution whose leader counts itself twice, without the output of go test and
+// the paths of this run.
+func traceScreen(t *testing.T, bin string) string {
+	const command = "raftdiag run --trace -- go test -run Minority"
+	dir := t.TempDir()
+	source := filepath.Join(dir, "raft", "raft.go")
+	copyErr := os.CopyFS(dir, os.DirFS("internal/instrument/testdata/lab"))
+	text, readErr := os.ReadFile(source)
+	text = bytes.Replace(text, []byte("copies := 1"), []byte("copies := 2"), 1)
+	if err := errors.Join(copyErr, readErr, os.WriteFile(source, text, 0o666)); err != nil {
+		t.Fatal(err)
+	}
+	var stderr bytes.Buffer
+	cmd := exec.Command(bin, strings.Fields(command)[1:]...)
+	cmd.Dir, cmd.Stderr = filepath.Dir(source), &stderr
+	cmd.Env = append(cmd.Environ(), "COLUMNS=80", "LC_ALL=C.UTF-8", "RAFTDIAG_ARTIFACTS="+dir)
+	err := cmd.Run()
+	diagnosis := regexp.MustCompile(`(?s)\n(UNSAFE .*?\n)\n?More:`).FindSubmatch(stderr.Bytes())
+	if cmd.ProcessState.ExitCode() != 1 || diagnosis == nil {
+		t.Fatalf("%s: %v\n%s", command, err, &stderr)
+	}
+	return "```console\n$ " + command + "\n...\n" + string(diagnosis[1]) + "```\n"
+}
+
+func hypothesesTable() string {
+	var w strings.Builder
+	w.WriteString("| | Failure point | Meaning |\n| --- | --- | --- |\n")
+	for _, d := range hypotheses.Catalogue() {
+		if d.Class == "hypothesis" {
+			fmt.Fprintf(&w, "| %s | `%s` | %s |\n", d.ID, d.Name, d.Title)
+		}
+	}
+	return w.String()
+}
+
+func causesTable() string {
+	var w strings.Builder
+	w.WriteString("| Cause | Meaning | Failure points |\n| --- | --- | --- |\n")
+	for _, d := range hypotheses.Catalogue() {
+		if d.Class != "cause" {
+			continue
+		}
+		under := strings.Join(d.Under, ", ")
+		if under == "" {
+			under = "any"
+		}
+		fmt.Fprintf(&w, "| `%s` | %s | %s |\n", d.Name, d.Title, under)
+	}
+	return w.String()
+}
+
+func violationsTable() string {
+	var w strings.Builder
+	w.WriteString("| Name | Meaning |\n| --- | --- |\n")
+	for _, d := range hypotheses.Catalogue() {
+		if d.Class == "violation" {
+			fmt.Fprintf(&w, "| `%s` | %s |\n", d.Name, d.Title)
+		}
+	}
+	return w.String()
+}
+
+// systemsList returns the names of the built-in systems as one paragraph.
+func systemsList(t *testing.T) string {
+	files, err := filepath.Glob("systems/*/system.yaml")
+	if err != nil {
+		t.Fatal(err)
+	}
+	var names []string
+	for _, file := range files {
+		if name := filepath.Base(filepath.Dir(file)); name != "common" {
+			names = append(names, name)
+		}
+	}
+	return strings.Join(names, ", ") + ".\n"
+}
+
+var (
+	inBlock = regexp.MustCompile(`(?m)^(?:\$ |    |- run: )(?:.*\| )?(raftdiag [a-z].*)$`)
+	flags   = regexp.MustCompile(` (--?[a-z][a-z-]*)`)
+)
+
+// commands looks at every raftdiag command in a block: the command exists, and
+// so do its flags.
+func commands(t *testing.T, bin, text string) {
+	seen := map[string]bool{}
+	for _, m := range inBlock.FindAllStringSubmatch(text, -1) {
+		line, _, _ := strings.Cut(m[1], " #")
+		line, _, _ = strings.Cut(line, " | ")
+		line, _, _ = strings.Cut(line, " -- ") // the flags of the wrapped command
+		name := strings.Fields(line)[1]
+		help := raftdiagRun(t, bin, ".", 0, name, "--help")
+		if !strings.Contains(help, "raftdiag "+name) {
+			t.Errorf("%q: there is no command %s", line, name)
+		}
+		for _, f := range flags.FindAllStringSubmatch(line, -1) {
+			if !regexp.MustCompile(`(?m)^ .*` + f[1] + `\b`).MatchString(help) {
+				t.Errorf("%q: %s has no flag %s", line, name, f[1])
+			}
+		}
+		seen[name] = true
+	}
+	for _, name := range []string{"analyze", "timeline", "diff", "events", "explain", "cluster", "formats", "grade"} {
+		if !seen[name] {
+			t.Errorf("the documentation shows no use of raftdiag %s", name)
+		}
+	}
+}
+
+// The README promises two commands, and CI runs what stands there.
+func TestTwoCommands(t *testing.T) {
+	b, err := os.ReadFile("README.md")
+	if err != nil {
+		t.Fatal(err)
+	}
+	_, rest, _ := strings.Cut(string(b), "<!-- commands -->\n```console\n")
+	block, _, _ := strings.Cut(rest, "```")
+	if want := "$ go run ./cmd/raftdiag demo\n$ go test ./...\n"; block != want {
+		t.Errorf("the two commands of README.md are\n%swant\n%s", block, want)
+	}
+	ci, err := os.ReadFile(".ci/run")
+	if err != nil {
+		t.Fatal(err)
+	}
+	if !bytes.Contains(ci, []byte("<!-- commands -->")) {
+		t.Error(".ci/run does not take the commands from README.md")
+	}
+}
+
+// build makes the program once for a test.
+func build(t *testing.T) string {
+	t.Helper()
+	bin := filepath.Join(t.TempDir(), "raftdiag")
+	if out, err := exec.Command("go", "build", "-buildvcs=false", "-o", bin, "./cmd/raftdiag").CombinedOutput(); err != nil {
+		t.Fatalf("build: %v\n%s", err, out)
+	}
+	return bin
+}
+
+// raftdiagRun answers what the program prints to stdout.
+func raftdiagRun(t *testing.T, bin, dir string, code int, args ...string) string {
+	t.Helper()
+	cmd := exec.Command(bin, args...)
+	cmd.Dir = dir
+	cmd.Env = append(os.Environ(), "COLUMNS=80", "LC_ALL=C.UTF-8")
+	var stderr bytes.Buffer
+	cmd.Stderr = &stderr
+	out, err := cmd.Output()
+	got := 0
+	if exited := (*exec.ExitError)(nil); errors.As(err, &exited) {
+		got = exited.ExitCode()
+	} else if err != nil {
+		t.Fatal(err)
+	}
+	if got != code {
+		t.Fatalf("%s %s: exit code %d, want %d\n%s", bin, strings.Join(args, " "), got, code, stderr.String())
+	}
+	return string(out)
+}

@@ -1,0 +1,27 @@
+// Builds the site into a folder: node site/build.mjs FOLDER. SITE_URL is where it will be published.
+import { build } from "esbuild";
+import { execFileSync } from "node:child_process";
+import { readFileSync, rmSync } from "node:fs";
+import { join, resolve } from "node:path";
+import { fileURLToPath } from "node:url";
+import { examples } from "./examples.mjs";
+
+if (process.argv.length !== 3) throw new Error("usage: node site/build.mjs FOLDER");
+const out = resolve(process.argv[2]), here = fileURLToPath(new URL(".", import.meta.url));
+const go = (args, env) => execFileSync(process.env.GO ?? "go", args, { cwd: join(here, "../../.."), env: { ...process.env, ...env }, encoding: "utf8", stdio: ["ignore", "pipe", "inherit"] });
+
+const wasm = join(out, "raftdiag.wasm");
+// Inlining makes the download larger, and pays only in the packages that parse and store each line.
+const withoutInlining = ["hypotheses/...", "internal/...", "picture", "remedies", "report", "status"].map(path => `-gcflags=./${path}=-l`);
+go(["build", "-trimpath", "-ldflags=-s -w", ...withoutInlining, "-o", wasm, "./internal/dev/site/wasm"], { GOOS: "js", GOARCH: "wasm" });
+go(["run", "./internal/dev/site", "-url", process.env.SITE_URL ?? "", wasm, out]);
+rmSync(wasm);
+
+const goRoot = go(["env", "GOROOT"]).trim();
+const options = { absWorkingDir: here, bundle: true, minify: true, format: "iife", target: "es2022", charset: "utf8" };
+const licence = `/* This script includes fzstd:\n\n${readFileSync(join(here, "../node_modules/fzstd/LICENSE"), "utf8")}*/`;
+const worker = await build({ ...options, entryPoints: ["worker.ts"], write: false, banner: { js: readFileSync(join(goRoot, "lib/wasm/wasm_exec.js"), "utf8") } });
+const constants = { WORKER_SOURCE: worker.outputFiles[0].text, EXAMPLES: examples };
+const define = Object.fromEntries(Object.entries(constants).map(([name, value]) => [name, JSON.stringify(value)]));
+await build({ ...options, entryPoints: ["paste.ts"], outdir: out, define, footer: { js: licence } });
+await build({ ...options, entryPoints: ["search.ts", "site.css"], outdir: out });

@@ -1,0 +1,55 @@
+// Opens the live page of `raftdiag watch --serve` in headless Chromium while a log
+// grows: the page follows, and the reader stays where they were.
+// RAFTDIAG is the program; CHROMIUM the browser, if it has another name.
+import assert from "node:assert/strict";
+import { spawn } from "node:child_process";
+import { appendFileSync, cpSync, existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { test } from "node:test";
+import { fileURLToPath } from "node:url";
+import { chromium } from "playwright-core";
+
+const program = process.env.RAFTDIAG, browserPath = process.env.CHROMIUM ?? "/usr/bin/chromium";
+const skip = !program ? "RAFTDIAG names no program" : !existsSync(browserPath) ? "no Chromium" : false;
+
+/** Starts the program and returns it with the address that it says. */
+async function serve(folder) {
+  const watch = spawn(program, ["watch", "--plain", "--serve", "127.0.0.1:0", folder], { stdio: ["ignore", "ignore", "pipe"] });
+  let said = "";
+  for await (const part of watch.stderr.setEncoding("utf8").iterator({ destroyOnReturn: false })) {
+    const address = (said += part).match(/http:\/\/127\.0\.0\.1:\d+\//);
+    if (address) return { watch, address: address[0] };
+  }
+  throw new Error("no address: " + said);
+}
+
+test("the live page follows the logs", { skip, timeout: 120_000 }, async t => {
+  const folder = mkdtempSync(join(tmpdir(), "live-"));
+  t.after(() => rmSync(folder, { recursive: true }));
+  cpSync(fileURLToPath(new URL("../../../fixtures/two-of-three-dead/", import.meta.url)), folder, { recursive: true });
+  const log = join(folder, "node2.log"), lines = readFileSync(log, "utf8").split("\n"), half = lines.length >> 1;
+  writeFileSync(log, lines.slice(0, half).join("\n") + "\n");
+  const { watch, address } = await serve(folder);
+  t.after(() => watch.kill());
+  const browser = await chromium.launch({ executablePath: browserPath, args: ["--no-sandbox"] });
+  t.after(() => browser.close());
+
+  const page = await browser.newPage({ viewport: { width: 1200, height: 600 } }), wrong = [];
+  page.on("pageerror", e => wrong.push(e.message));
+  page.on("console", m => { if (m.type() === "error") wrong.push(m.text()); });
+  page.on("request", r => { if (!r.url().startsWith(address)) wrong.push("request " + r.url()); });
+  await page.goto(address);
+  const shown = () => page.locator("iframe:not(.next)").elementHandle({ timeout: 60_000 }), first = await shown(), report = await first.contentFrame();
+  await report.click("#in");
+  await report.click("#theme");
+  await report.evaluate(() => scrollTo(0, 90));
+  const place = frame => frame.evaluate(() => [Math.round(picture.from / 2000), Math.round(picture.to / 2000), scrollY, document.documentElement.dataset.theme]);
+  const was = await place(report);
+
+  appendFileSync(log, lines.slice(half).join("\n"));
+  await page.waitForFunction(old => !old.isConnected, first, { timeout: 60_000 });
+  const now = await place(await (await shown()).contentFrame());
+  now.forEach((value, i) => assert.ok(value === was[i] || Math.abs(value - was[i]) <= 1, `the place was ${was}, and is ${now}`));
+  assert.deepEqual(wrong, []);
+});

@@ -1,0 +1,188 @@
+// Opens the page of recorded incidents in headless Chromium: no error, no request,
+// no sideways scroll, no words over others, and keys and pointer work.
+// RAFTDIAG is the program; CHROMIUM the browser, if it has another name.
+// FIXTURES=all opens every fixture, not only one of each kind.
+import assert from "node:assert/strict";
+import { execFileSync } from "node:child_process";
+import { existsSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { dirname, join } from "node:path";
+import { after, before, test } from "node:test";
+import { fileURLToPath, pathToFileURL } from "node:url";
+import { chromium } from "playwright-core";
+
+const program = process.env.RAFTDIAG, browserPath = process.env.CHROMIUM ?? "/usr/bin/chromium";
+const fixtures = fileURLToPath(new URL("../../../fixtures/", import.meta.url));
+const every = [...new Set(readdirSync(fixtures, { recursive: true }).filter(f => f.includes(".log")).map(dirname))].sort();
+const incidents = process.env.FIXTURES === "all" ? every : ["addresses-of-followers-lost", "all-well", "answers-lost-text", "appends-dropped-before-send", "appends-lost", "appends-rejected", "elections-never-end", "follower-down",
+  "leadership-handed-over", "quorum-stopped", "state-machine-blocked", "real/etcd-leader-paused", "real/etcd-two-of-five-partitioned", "real/hraft-crash-loop", "real/nats-two-killed"];
+const skip = !program ? "RAFTDIAG names no program" : !existsSync(browserPath) ? "no Chromium" : false;
+
+let browser, folder;
+before(async () => {
+  if (skip) return;
+  folder = mkdtempSync(join(tmpdir(), "picture-"));
+  browser = await chromium.launch({ executablePath: browserPath, args: ["--no-sandbox"] });
+});
+after(async () => {
+  await browser?.close();
+  if (folder) rmSync(folder, { recursive: true });
+});
+
+/** Writes the page of an incident, and returns its address. */
+function write(incident) {
+  const file = join(folder, incident.replaceAll("/", "-") + ".html"), logs = readdirSync(join(fixtures, incident)).filter(f => f.includes(".log"));
+  try {
+    execFileSync(program, ["analyze", "-q", "-o", "html=" + file, ...logs], { cwd: join(fixtures, incident), stdio: ["ignore", "pipe", "pipe"] });
+  } catch (e) {
+    assert.ok([1, 2, 3].includes(e.status), `${incident}: exit code ${e.status}: ${e.stderr}`); // a verdict
+  }
+  return pathToFileURL(file).href;
+}
+
+async function open(address, width, colorScheme) {
+  const page = await browser.newPage({ viewport: { width, height: 900 }, colorScheme }), wrong = [];
+  page.on("pageerror", e => wrong.push(e.message));
+  page.on("request", r => { if (!r.url().startsWith("file:")) wrong.push("request " + r.url()); });
+  await page.goto(address);
+  await page.waitForFunction(() => globalThis.picture);
+  return { page, wrong };
+}
+
+/** Words of the diagram that lie over one another. */
+const collisions = page => page.evaluate(() => {
+  const { texts } = globalThis.picture, found = [];
+  texts.forEach((a, i) => texts.slice(i + 1).forEach(b => {
+    if (Math.abs(a.y - b.y) < 11 && a.x < b.x + b.width - 1 && b.x < a.x + a.width - 1) found.push(`${a.text} | ${b.text}`);
+  }));
+  return found;
+});
+
+for (const incident of incidents) test(incident, { skip }, async () => {
+  const { page, wrong } = await open(write(incident), 1440, "light");
+  try {
+    for (const width of [1440, 820, 390]) for (const colorScheme of ["light", "dark"]) {
+      await page.setViewportSize({ width, height: 900 });
+      await page.emulateMedia({ colorScheme });
+      await page.evaluate(() => new Promise(drawn => requestAnimationFrame(() => requestAnimationFrame(drawn))));
+      assert.deepEqual(wrong, []);
+      assert.deepEqual(await collisions(page), [], `words at ${width} pixels`);
+      assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth), `sideways scroll at ${width} pixels`);
+    }
+  } finally {
+    await page.close();
+  }
+});
+
+test("keys, pointer and filters", { skip }, async () => {
+  const { page, wrong } = await open(write("answers-lost"), 1200, "light");
+  const span = () => page.evaluate(() => globalThis.picture.to - globalThis.picture.from);
+  const whole = await span();
+  await page.focus("canvas");
+  await page.keyboard.press("+");
+  assert.ok(await span() < whole, "+ zooms in");
+  await page.keyboard.press("0");
+  assert.equal(await span(), whole, "0 shows the whole log");
+  await page.keyboard.press("n");
+  assert.equal(await page.locator("#proof li.on").count(), 1, "n chooses a line of proof");
+  assert.match(await page.locator("#live").textContent(), /^1 of /);
+  await page.keyboard.press("0");
+  const leads = await page.evaluate(() => { const s = globalThis.picture.spots.find(x => / is leader/.test(x.text)), b = document.querySelector("canvas").getBoundingClientRect(); return [b.x + s.x + s.width / 2, b.y + s.y + s.height / 2]; });
+  await page.mouse.move(...leads);
+  assert.match(await page.locator("#tip").textContent(), /is leader, term/);
+  const heartbeats = page.getByRole("button", { name: /^heartbeats/ });
+  assert.equal(await heartbeats.getAttribute("aria-pressed"), "false");
+  await heartbeats.click();
+  assert.equal(await page.getByRole("button", { name: /^heartbeats/ }).getAttribute("aria-pressed"), "true");
+  await page.emulateMedia({ media: "print" });
+  assert.deepEqual(wrong, []);
+  await page.close();
+});
+
+test("the five hypotheses or the members, quoted evidence, and a pointer to a whole procedure", { skip }, async () => {
+  const { page, wrong } = await open(write("answers-lost"), 1200, "light");
+  assert.deepEqual(await page.locator(".hypotheses td:nth-child(2)").allTextContents(), ["H1 broadcast", "H2 response", "H3 delivery", "H4 quorum", "H5 commit"]);
+  assert.match(await page.locator(".hypotheses [data-status=failed]").textContent(), /H3 delivery.*\d/);
+  assert.match(await page.locator("#proof").innerText(), /MsgApp/);
+
+  await page.goto(write("real/etcd-two-killed"));
+  await page.locator(".members").waitFor();
+  assert.equal(await page.locator(".members [data-status=down]").count(), 2);
+  assert.doesNotMatch(await page.locator("main").innerText(), /systemctl stop|force-new-cluster/);
+  await page.locator(".pointer.risk button").click();
+  const shown = await page.locator(".procedure:focus").innerText();
+  assert.match(shown, /Loses.*force-new-cluster.*endpoint health/s);
+  assert.deepEqual(wrong, []);
+  await page.close();
+});
+
+test("what prints no time has its proof and no diagram", { skip }, async () => {
+  const status = (last, match) => `{"id":"7c1d09e2b4a86f35","term":7,"vote":"7c1d09e2b4a86f35","commit":51,"lead":"7c1d09e2b4a86f35","raftState":"StateLeader","applied":51,"progress":{` +
+    `"7c1d09e2b4a86f35":{"match":${last},"next":${last + 1},"state":"StateReplicate"},"3b9f60c2d7e1a84":{"match":${match},"next":55,"state":"StateReplicate"},"e05a7714c9d2f688":{"match":46,"next":55,"state":"StateReplicate"}},"leadtransferee":"0"}`;
+  const prompt = "root@n1:~# curl -s http://127.0.0.1:2379/debug/vars | jq '.\"raft.status\"'", file = join(folder, "status.txt"), out = join(folder, "status.html");
+  writeFileSync(file, [prompt, status(54, 51), prompt, status(56, 51), ""].join("\n"));
+  try { execFileSync(program, ["analyze", "-q", "-o", "html=" + out, file], { stdio: "pipe" }); } catch (e) { assert.ok([1, 2].includes(e.status), `exit code ${e.status}`); }
+  const page = await browser.newPage({ viewport: { width: 390, height: 900 } }), wrong = [];
+  page.on("pageerror", e => wrong.push(e.message));
+  await page.goto(pathToFileURL(out).href);
+  await page.locator("#proof li").first().waitFor();
+  assert.equal(await page.locator("canvas").isVisible(), false);
+  assert.match(await page.locator("#way h2").textContent(), /entry 52/);
+  assert.match(await page.locator("#next").textContent(), /^Next stepOn .* run this read-only command/);
+  assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth), "sideways scroll");
+  assert.deepEqual(wrong, []);
+  await page.close();
+});
+
+/** The trace of three nodes with 40 entries, whose new leader commits entry 41 alone. */
+function earlyCommit() {
+  const lines = [], seq = [0, 0, 0];
+  const add = (node, kind, fields) => lines.push(JSON.stringify({ time: new Date(18e11 + lines.length).toISOString(), node, kind, ...fields, seq: ++seq[node] }));
+  const exchange = (peer, request, response, between) => {
+    const out = { from: 1, to: peer, term: 2, ...request }, back = { from: peer, to: 1, term: 2, reject: false, ...response };
+    add(1, "sent", out);
+    add(peer, "received", out);
+    between?.();
+    add(peer, "sent", back);
+    add(1, "received", back);
+  };
+  for (const node of [0, 1, 2]) {
+    add(node, "boot", { term: 1, vote: 0, last: 40, config: { voters: [0, 1, 2] }, tracer: "rafttrace" });
+    add(node, "appended", { term: 1, index: 40, last: 40 });
+  }
+  add(1, "hardstate", { term: 2, vote: 1 });
+  const append = { type: "MsgApp", log_term: 1, index: 40, entries: 0, commit: 0 };
+  for (const peer of [0, 2]) exchange(peer, { type: "MsgVote", log_term: 1, index: 40 }, { type: "MsgVoteResp" }, () => add(peer, "hardstate", { term: 2, vote: 1 }));
+  for (const peer of [0, 2]) exchange(peer, append, { type: "MsgAppResp", index: 40 });
+  add(1, "proposed", { term: 2, index: 41 });
+  add(1, "appended", { term: 2, index: 41, last: 41 });
+  add(1, "sent", { ...append, from: 1, to: 0, term: 2, entries: 1 });
+  add(1, "entry", { term: 2, index: 41, at: "raft.go:4", func: "commit" });
+  for (const node of [0, 1, 2]) add(node, "stop");
+  return lines.join("\n") + "\n";
+}
+
+test("a deviation: its source line, the messages around it and the logs", { skip }, async () => {
+  const source = "index = n // </script><b>";
+  writeFileSync(join(folder, "go.mod"), "module kv\n");
+  writeFileSync(join(folder, "raft.go"), `package kv\n\nfunc commit() {\n\t${source}\n}\n`);
+  writeFileSync(join(folder, "trace.log"), earlyCommit());
+  execFileSync(program, ["analyze", "--fail-on", "never", "--test-outcome", "failed", "-o", "html=deviation.html", "trace.log"], { cwd: folder });
+  const { page, wrong } = await open(pathToFileURL(join(folder, "deviation.html")).href, 1440, "dark");
+  assert.equal(await page.locator(".source code").textContent(), source);
+  assert.equal(await page.locator(".step .arrow").count(), 9);
+  assert.match(await page.locator(".step.lost").textContent(), /AppendEntries term=2 prev=40\/1 entries=1/);
+  assert.match(await page.locator(".step.offending").textContent(), /commitIndex = 41Leader 1 committed entry 41/);
+  assert.deepEqual(await page.locator(".logs tr:first-child th").allTextContents(), ["index", "1–39", "40", "41"]);
+  assert.deepEqual(await page.locator(".logs td:last-child").allTextContents(), ["", "2", ""]);
+  assert.equal(await page.locator(".logs .offending td.changed").last().textContent(), "2");
+  for (const width of [1440, 820, 390]) {
+    await page.setViewportSize({ width, height: 900 });
+    await page.evaluate(() => new Promise(drawn => requestAnimationFrame(() => requestAnimationFrame(drawn))));
+    const arrow = await page.locator(".lost .arrow.back").boundingBox(), lane = await page.locator(".names b").first().boundingBox();
+    assert.ok(Math.abs(arrow.x - lane.x - lane.width / 2) < 2 && Math.abs(arrow.width - lane.width) < 2, `the arrow from node 1 to 0 at ${width} pixels`);
+    assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth), `sideways scroll at ${width} pixels`);
+  }
+  assert.deepEqual(wrong, []);
+  await page.close();
+});
