@@ -1,5 +1,10 @@
 package raftdiag
 
+import (
+	"slices"
+	"time"
+)
+
 // An Answer is what raftdiag says first: whether the cluster is down at the end of the
 // logs, why, and what to do. Every output takes its head from it.
 type Answer struct {
@@ -126,4 +131,295 @@ type ErrorLine struct {
 	Last    Quote  `json:"last"`
 	Message string `json:"message"` // of that line, with its error
 	Reason  string `json:"reason"`  // what an error of its class means; may be empty
+}
+
+// A ClaimKind is a kind of statement that an answer makes. docs/REPORT.md says when each holds.
+type ClaimKind string
+
+// The kinds of claims.
+const (
+	ClaimMember       ClaimKind = "member"        // the nodes are members, and no other programs
+	ClaimDown         ClaimKind = "down"          // the nodes have exited or refuse connections
+	ClaimAbsent       ClaimKind = "absent"        // no line shows the nodes running
+	ClaimRunning      ClaimKind = "running"       // the nodes have not exited
+	ClaimMajorityDown ClaimKind = "majority-down" // so many voters are absent that the others are no quorum
+	ClaimQuorumLost   ClaimKind = "quorum-lost"
+	ClaimFailurePoint ClaimKind = "failure-point" // one of H1 to H5
+	ClaimNoLeader     ClaimKind = "no-leader"
+	ClaimPartition    ClaimKind = "partition"
+	ClaimRecovered    ClaimKind = "recovered"
+	ClaimFine         ClaimKind = "fine"
+	ClaimVerdict      ClaimKind = "verdict"    // the state is no worse than the verdict allows
+	ClaimSince        ClaimKind = "since"      // the problem began at Answer.Since
+	ClaimCurrent      ClaimKind = "current"    // the evidence is not from before a restart that ended the problem
+	ClaimDuration     ClaimKind = "duration"   // something took Count milliseconds
+	ClaimCount        ClaimKind = "count"      // something happened Count times
+	ClaimCrashLoop    ClaimKind = "crash-loop" // the nodes exit again after a restart
+	ClaimRepair       ClaimKind = "repair"     // the nodes are those to repair
+	ClaimProven       ClaimKind = "proven"
+	ClaimUnsafe       ClaimKind = "unsafe"
+	ClaimDestructive  ClaimKind = "destructive" // a step that destroys data is justified
+)
+
+// A Claim is one statement of an answer, in a form that can be checked against the events.
+type Claim struct {
+	Kind   ClaimKind `json:"kind"`
+	Nodes  []string  `json:"nodes,omitzero"`
+	Count  int       `json:"count,omitempty"`
+	Reason string    `json:"reason,omitempty"` // why it does not hold; set in Answer.Withdrawn only
+}
+
+// A MemberStatus is the state of a member's process at the end of the logs.
+type MemberStatus string
+
+// The statuses.
+const (
+	MemberRunning     MemberStatus = "running"     // it logs or responds
+	MemberDown        MemberStatus = "down"        // it logged a fatal error, or refuses connections
+	MemberStopped     MemberStatus = "stopped"     // it shut down cleanly
+	MemberUnreachable MemberStatus = "unreachable" // it does not respond, and no line shows whether it runs
+	MemberUnknown     MemberStatus = "unknown"     // no recent line shows any of these
+)
+
+// IsAbsent reports whether a member with this status is known not to vote.
+func (s MemberStatus) IsAbsent() bool {
+	return s == MemberDown || s == MemberStopped || s == MemberUnreachable
+}
+
+// A MemberState is one row of the member table.
+type MemberState struct {
+	Name      string       `json:"name"`
+	Status    MemberStatus `json:"status"`
+	Role      *string      `json:"role"` // leader, follower, candidate or pre-candidate; nil if unknown, or if it is not running
+	Voter     bool         `json:"voter"`
+	Joint     string       `json:"joint,omitempty"` // "old" or "new" for a voter of only that half of a joint configuration
+	LastIndex *uint64      `json:"last_index"`
+	LastLine  *LineTime    `json:"last_line"` // of its own log; nil without one
+	Evidence  *LineTime    `json:"evidence"`  // the newest line that shows the status; nil if there is none
+}
+
+// A LineTime is the position of a line, with its time.
+type LineTime struct {
+	Source string    `json:"source"`
+	Line   int64     `json:"line"`
+	Time   time.Time `json:"time,omitzero"` // zero if the log prints none
+}
+
+// Members is the member table of one group. Clients and other programs are not in it.
+type Members []MemberState
+
+// Find returns the row of a member, or nil.
+func (t Members) Find(name string) *MemberState {
+	if i := slices.IndexFunc(t, func(m MemberState) bool { return m.Name == name }); i >= 0 {
+		return &t[i]
+	}
+	return nil
+}
+
+// StatusOf returns the status of a member, which is unknown for a name that is not in the table.
+func (t Members) StatusOf(name string) MemberStatus {
+	if m := t.Find(name); m != nil {
+		return m.Status
+	}
+	return MemberUnknown
+}
+
+// CountVoters returns the number of voters. It is a lower bound where no line lists them.
+func (t Members) CountVoters() (n int) {
+	for _, m := range t {
+		if m.Voter {
+			n++
+		}
+	}
+	return n
+}
+
+// AbsentVoters returns the names of the voters that are down, stopped or unreachable.
+func (t Members) AbsentVoters() (names []string) {
+	for _, m := range t {
+		if m.Voter && m.Status.IsAbsent() {
+			names = append(names, m.Name)
+		}
+	}
+	return names
+}
+
+// AbsentAfter returns the voters that are still absent after an incident that ended at a time, which may be zero.
+// A clean shutdown counts only if it came before that time: a later one is no part of the incident.
+func (t Members) AbsentAfter(end time.Time) (names []string) {
+	isBefore := func(line *LineTime) bool { return line != nil && !line.Time.IsZero() && line.Time.Before(end) }
+	for _, m := range t {
+		if m.Voter && m.Status.IsAbsent() && (m.Status != MemberStopped || isBefore(m.Evidence)) {
+			names = append(names, m.Name)
+		}
+	}
+	return names
+}
+
+// LacksQuorum reports whether so many voters are absent that the others are no majority. A joint
+// configuration needs one in each half.
+func (t Members) LacksQuorum() bool {
+	return slices.ContainsFunc([]string{"old", "new"}, func(otherHalf string) bool {
+		half := slices.DeleteFunc(slices.Clone(t), func(m MemberState) bool { return m.Joint == otherHalf })
+		absent := len(half.AbsentVoters())
+		return absent > 0 && 2*absent >= half.CountVoters()
+	})
+}
+
+// Data compares what the nodes of a group have stored, and says whose data to keep.
+type Data struct {
+	Risk  DataRisk   `json:"risk"`
+	Keep  []string   `json:"keep"` // each of these has all that the compared nodes have; empty if the figures do not decide
+	Says  string     `json:"says"` // whose data to keep and why, in whole sentences
+	Nodes []NodeData `json:"nodes"`
+}
+
+// A DataRisk is what has happened to the data of a group.
+type DataRisk string
+
+// The risks. With any but NoRisk, starting or replacing a member can destroy the only copy of a write.
+const (
+	NoRisk       DataRisk = "none"     // the figures show no loss
+	DataLost     DataRisk = "lost"     // the nodes that serve lack committed entries that they once had
+	DataDiverged DataRisk = "diverged" // nodes hold different entries at one index, or belong to different clusters
+	DataForced   DataRisk = "forced"   // a node was forced to form a cluster, and others hold entries that it lacks
+)
+
+// NodeData is what one node has stored, as far as its log, a status output or its data
+// directory shows. A figure that none of them gives is nil.
+type NodeData struct {
+	Node         string  `json:"node"`
+	LastTerm     *uint64 `json:"last_term"` // of its last entry
+	LastIndex    *uint64 `json:"last_index"`
+	Commit       *uint64 `json:"commit"`
+	Applied      *uint64 `json:"applied"`
+	IsCurrent    bool    `json:"current"` // LastIndex holds at the end; else the node may have got more entries since
+	ClusterID    string  `json:"cluster_id"`
+	StartedEmpty bool    `json:"started_empty"` // it started without data after the group had had a leader
+	Forced       bool    `json:"forced"`        // it was forced to form a cluster, by a flag or a recovery file
+	Damage       string  `json:"damage"`        // what cannot be read or is missing; empty if nothing shows any
+	IsOut        bool    `json:"out"`           // it has ended, or the others get no answer from it
+	IsStored     bool    `json:"stored"`        // the figures were read from its data directory
+	From         *Where  `json:"from"`          // the line that gives LastIndex
+}
+
+// FindNewest returns one of the given nodes that has all that the others of them have, or the
+// empty string if the figures do not decide. d may be nil.
+func (d *Data) FindNewest(nodes []string) string {
+	if d == nil || d.Risk == DataDiverged || d.Risk == DataForced {
+		return ""
+	}
+	rows := slices.DeleteFunc(slices.Clone(d.Nodes), func(n NodeData) bool { return !slices.Contains(nodes, n.Node) })
+	if len(rows) < len(nodes) {
+		return ""
+	}
+	for _, n := range rows {
+		isBehind := slices.ContainsFunc(rows, func(o NodeData) bool {
+			return o.Node != n.Node && !o.IsEmpty() && (n.Forced != o.Forced || !n.Covers(&o))
+		})
+		if slices.Contains(d.Keep, n.Node) || d.Risk == NoRisk && !isBehind && !n.IsEmpty() && n.Damage == "" {
+			return n.Node
+		}
+	}
+	return ""
+}
+
+// IsEmpty reports whether the node is known to have no entry.
+func (n *NodeData) IsEmpty() bool {
+	return n.IsCurrent && orZero(n.LastIndex) == 0 && orZero(n.Applied) == 0 && n.Damage == ""
+}
+
+// Covers reports whether the log of n is at least as up to date as that of o (Raft section 5.4.1).
+// The figures of n may be lower bounds; those of o must be current.
+func (n *NodeData) Covers(o *NodeData) bool {
+	last, otherLast := orZero(n.LastIndex), orZero(o.LastIndex)
+	switch {
+	case !o.IsCurrent || orZero(o.Applied) > max(last, orZero(n.Commit), orZero(n.Applied)):
+		return false
+	case n.LastTerm != nil && o.LastTerm != nil:
+		return *n.LastTerm > *o.LastTerm || *n.LastTerm == *o.LastTerm && last >= otherLast
+	}
+	return orZero(n.Commit) >= otherLast
+}
+
+func orZero(n *uint64) uint64 {
+	if n == nil {
+		return 0
+	}
+	return *n
+}
+
+// A Replay is the result of checking the trace of a hand-written Raft against the rules of the Raft paper.
+type Replay struct {
+	Deviations []Deviation `json:"deviations"`      // best first
+	Scene      *Scene      `json:"scene,omitempty"` // of the first deviation, unless that is only a hint
+
+	// Untraced lists the fields whose trace failed its self-check, such as commit. The rules that need them were skipped.
+	Untraced []string `json:"untraced,omitzero"`
+	// IsIncomplete says that lines are missing from the trace. A deviation that rests on an absent line may be wrong.
+	IsIncomplete bool `json:"incomplete,omitempty"`
+}
+
+// IsExplained reports whether the first deviation leads to the failure at the end of the trace. r may be nil.
+func (r *Replay) IsExplained() bool {
+	return r != nil && len(r.Deviations) > 0 && r.Deviations[0].Explains
+}
+
+// A Deviation is one rule that nodes broke at one place in the code. Node, Summary and Proof describe the
+// occurrence that explains the failure best.
+type Deviation struct {
+	Rule string `json:"rule"` // a name that raftdiag explain knows
+	// Parts has the part of Raft that the rule belongs to. A second part is the handler that was running,
+	// or one that the trace cannot distinguish from the first.
+	Parts    []string  `json:"parts"`
+	Node     string    `json:"node"` // empty for a panic
+	Must     bool      `json:"must"` // the rule protects safety; any other is needed for progress
+	Count    int       `json:"count"`
+	Location *Location `json:"location"` // nil if the trace has none
+	Proof    []Quote   `json:"proof"`    // in the order of the trace
+
+	Nodes    []string `json:"nodes"`    // all that broke the rule there
+	Unsafe   bool     `json:"unsafe"`   // the trace proves a safety violation
+	Explains bool     `json:"explains"` // it leads to the failure at the end of the trace
+	Cause    *string  `json:"cause"`    // the name of the catalogue that fits it
+
+	// Each of these is one or more whole sentences.
+	Summary  string `json:"summary"`
+	Earlier  string `json:"earlier,omitempty"` // the first occurrence, if that reads differently
+	NextStep string `json:"next_step"`         // cites the Raft paper
+}
+
+// A Scene is the cluster at the moment of a deviation.
+type Scene struct {
+	Nodes []SceneNode `json:"nodes"`
+	Steps []SceneStep `json:"steps"` // about twenty messages and the offending step, in order
+}
+
+// A SceneNode is the state of a node right after the offending step.
+type SceneNode struct {
+	Node         string       `json:"node"`
+	Role         string       `json:"role"` // leader, candidate, follower or stopped
+	Term         uint64       `json:"term"`
+	Log          []EntryRange `json:"log,omitzero"` // nil if the trace does not show it
+	Commit       uint64       `json:"commit"`
+	CommitBefore uint64       `json:"commit_before"`      // before the step
+	Injected     string       `json:"injected,omitempty"` // what the test did to it: disconnected or crashed
+}
+
+// A EntryRange is a range of log entries of one term.
+type EntryRange struct {
+	First uint64  `json:"first"`
+	Last  uint64  `json:"last"`
+	Term  *uint64 `json:"term"` // nil if the trace does not show it
+}
+
+// A SceneStep is a message, or an action of one node.
+type SceneStep struct {
+	From        string `json:"from"`
+	To          string `json:"to,omitempty"` // empty for an action
+	Label       string `json:"label"`        // such as "AppendEntries term=2 prev=4/1 entries=2 commit=3"
+	At          Where  `json:"at"`
+	IsRejection bool   `json:"rejection,omitempty"`
+	IsLost      bool   `json:"lost,omitempty"` // no line shows that it arrived
+	IsOffending bool   `json:"offending,omitempty"`
 }

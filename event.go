@@ -1,6 +1,10 @@
 package raftdiag
 
 import (
+	"cmp"
+	"fmt"
+	"hash/fnv"
+	"regexp"
 	"strconv"
 	"strings"
 	"time"
@@ -246,3 +250,564 @@ func (e *Event) Line() string {
 	w.add(e.String())
 	return w.String()
 }
+
+// A Kind says which fact an event states.
+type Kind uint8
+
+// The kinds of events. What each one means and which fields it may set stands
+// in the table below, from which docs/event.schema.json is made.
+const (
+	NoKind Kind = iota
+	Booted
+	Stopped
+	Panicked
+	State
+	Ready
+	ProgressRow
+	LogRow
+	Outgoing
+	Sent
+	HandedOver
+	SendFailed
+	Received
+	StepFailed
+	Appended
+	HardStateSaved
+	Proposing
+	Proposed
+	Waiting
+	ProposalDropped
+	ProposalTimedOut
+	Committed
+	EntryCommitted
+	Applied
+	Replied
+	RoleChanged
+	ConfigChanged
+	SnapshotCreated
+	SnapshotReceived
+	SnapshotInstalled
+	Misconfigured
+	Slow
+	StorageFailed
+	ApplyFailed
+	Garbled
+	SymptomSeen
+	RuleBroken
+	StatusSeen
+	Injected
+	Untraced
+	SnapshotFailed
+	SnapshotRestoring
+	SnapshotReported
+	numKinds
+)
+
+// A KindInfo describes one kind: its name in JSON, the fields that an event of
+// that kind may set beside time, node, group and position, and its meaning.
+type KindInfo struct {
+	Kind   Kind
+	Name   string
+	Fields Field
+	Doc    string
+}
+
+const messageFields = HasType | HasFrom | HasTo | HasTerm | HasLogTerm | HasIndex | HasCommit |
+	HasEntries | HasEntryTerm | HasReject | HasHint | HasSnapshot
+
+var kindTable = [numKinds]KindInfo{
+	NoKind: {NoKind, "none", 0, "no event; never emitted"},
+	Booted: {Booted, "boot", HasTerm | HasVote | HasCommit | HasApplied | HasFirst | HasLast | HasSnapshot | HasConfig | HasText,
+		"a node, or one group on it, started with this state; a new incarnation begins"},
+	Stopped: {Stopped, "stop", HasText, "a node reported that it is shutting down"},
+	Panicked: {Panicked, "panic", HasText | HasCommit | HasLast | HasIndex | HasTerm,
+		"a process crashed; text is the message, with its numbers where known (tocommit as commit, lastIndex as last)"},
+	State: {State, "state", HasRole | HasTerm | HasVote | HasCommit | HasLead | HasApplied | HasLast,
+		"a sample of a node's Raft state"},
+	Ready: {Ready, "ready",
+		HasImmediate | HasPersisted | HasEntries | HasCount | HasRole | HasLead | HasTerm | HasVote | HasCommit,
+		"a Ready was consumed: entries to append (entries), entries to apply (count), messages to send before " +
+			"(immediate) and after (persisted) the append, SoftState (role, lead) and HardState (term, vote, commit) if they changed"},
+	ProgressRow: {ProgressRow, "progress",
+		HasPeer | HasMatch | HasNext | HasProgressState | HasPaused | HasPendingSnapshot | HasRecentActive | HasInflight | HasLearner,
+		"this node's Progress for a peer; only a leader's rows are current"},
+	LogRow:   {LogRow, "log", HasFirst | HasLast | HasLogTerm | HasCommit | HasApplied | HasUnstable, "a sample of a node's Raft log"},
+	Outgoing: {Outgoing, "outgoing", HasCount, "the header of a list of messages that Raft generated, with count if it is logged"},
+	Sent:     {Sent, "sent", messageFields, "Raft generated this message for a peer; other events show whether it was sent"},
+	HandedOver: {HandedOver, "handed_over", messageFields | HasCount | HasPeer,
+		"messages were handed to the transport; without from and to, a batch of count messages"},
+	SendFailed: {SendFailed, "send_failed", messageFields | HasPeer | HasText | HasCount,
+		"the transport could not deliver to peer; text is the reason"},
+	Received: {Received, "received", messageFields, "a message arrived; logged before it was passed to Raft"},
+	StepFailed: {StepFailed, "step_failed", messageFields | HasText,
+		"Raft did not accept an incoming message: it could not be decoded, or Step returned the error in text"},
+	Appended: {Appended, "appended", HasTerm | HasIndex | HasCount | HasLast,
+		"entries up to index (of term) are in this node's storage"},
+	HardStateSaved: {HardStateSaved, "hardstate", HasTerm | HasVote | HasCommit, "a HardState is in this node's storage"},
+	Proposing:      {Proposing, "proposing", HasSize, "a client's entry of size bytes is passed to Raft"},
+	Proposed:       {Proposed, "proposed", HasIndex | HasTerm | HasSize, "Raft accepted an entry, at this index if known"},
+	Waiting:        {Waiting, "waiting", HasIndex, "a client waits for the entry at index"},
+	ProposalDropped: {ProposalDropped, "proposal_dropped", HasText | HasTerm | HasSize | HasLead,
+		"Raft or the application rejected an entry; text is the reason"},
+	ProposalTimedOut: {ProposalTimedOut, "proposal_timeout", HasText | HasIndex | HasDuration, "a client timed out waiting for an entry"},
+	Committed: {Committed, "committed", HasCount | HasFirst | HasLast | HasCommit | HasTerm,
+		"entries first to last became committed on this node and are ready to apply"},
+	EntryCommitted:    {EntryCommitted, "entry", HasIndex | HasTerm | HasEntryType | HasSize, "one entry became committed on this node"},
+	Applied:           {Applied, "applied", HasIndex | HasCount | HasSnapshot, "this node's state machine has applied entries up to index"},
+	Replied:           {Replied, "replied", HasIndex | HasDuration, "the client that waited for the entry at index received its reply"},
+	RoleChanged:       {RoleChanged, "role", HasRole | HasOldRole | HasTerm | HasLead, "a node's role or leader changed"},
+	ConfigChanged:     {ConfigChanged, "config", HasConfig | HasIndex, "the configuration now in effect on this node"},
+	SnapshotCreated:   {SnapshotCreated, "snapshot_created", HasIndex | HasTerm, "a snapshot was created"},
+	SnapshotReceived:  {SnapshotReceived, "snapshot_received", HasIndex | HasTerm, "a snapshot arrived or is being installed"},
+	SnapshotInstalled: {SnapshotInstalled, "snapshot_installed", HasIndex | HasTerm, "a snapshot replaced this node's log and state"},
+	Misconfigured:     {Misconfigured, "misconfigured", HasText | HasPeer, "an application reports that its configuration is invalid"},
+	Slow:              {Slow, "slow", HasText | HasDuration, "the operation in text took duration"},
+	StorageFailed:     {StorageFailed, "storage_failed", HasText, "an append, a save or a snapshot was not persisted; text is the reason"},
+	ApplyFailed:       {ApplyFailed, "apply_failed", HasIndex | HasText, "the state machine failed to apply an entry; text is the reason"},
+	Garbled:           {Garbled, "garbled", HasText, "a line that starts like a Raft line but cannot be parsed"},
+	SymptomSeen: {SymptomSeen, "symptom",
+		HasSymptom | HasType | HasTerm | HasLogTerm | HasIndex | HasCommit | HasLast | HasApplied | HasRole | HasCount |
+			HasDuration | HasConfig | HasText, "a line from a system's own log that shows no Raft message; symptom gives its meaning"},
+	RuleBroken: {RuleBroken, "rule_broken", HasText | HasIndex | HasTerm | HasPeer,
+		"the program's own check, or its tester, found a Raft invariant violated on this node, or between it and peer; " +
+			"text is the rule's name, as listed by raftdiag explain"},
+	StatusSeen: {StatusSeen, "status",
+		HasStatus | HasRole | HasTerm | HasLogTerm | HasIndex | HasCommit | HasApplied | HasLast | HasFirst | HasText,
+		"the output of a status command: the state of a group as one node reported it. " +
+			"It is valid for that moment only; log_term is the term of the entry at index"},
+	SnapshotFailed: {SnapshotFailed, "snapshot_failed", HasText, "a snapshot could not be taken, stored or opened; text is the reason"},
+	SnapshotRestoring: {SnapshotRestoring, "snapshot_restoring", HasIndex,
+		"a stored snapshot is passed to the state machine; applied or apply_failed follows"},
+	SnapshotReported: {SnapshotReported, "snapshot_reported", HasPeer | HasReject,
+		"the application told Raft that the snapshot transfer to peer has ended; with reject, that it failed"},
+	Injected: {Injected, "injected", HasText, "a test injected or healed a fault on this node; text is disconnected, connected or crashed"},
+	Untraced: {Untraced, "untraced", HasText,
+		"the tracer's self-check failed; text is the word of covers that the whole trace is unreliable about"},
+}
+
+var kindByName = func() map[string]Kind {
+	m := make(map[string]Kind, numKinds)
+	for _, k := range kindTable {
+		m[k.Name] = k.Kind
+	}
+	return m
+}()
+
+// Kinds lists every kind with its description, in a fixed order.
+func Kinds() []KindInfo { return append([]KindInfo(nil), kindTable[1:]...) }
+
+// Info describes the kind.
+func (k Kind) Info() KindInfo {
+	if k >= numKinds {
+		return KindInfo{Kind: k, Name: fmt.Sprintf("kind(%d)", uint8(k))}
+	}
+	return kindTable[k]
+}
+
+// String is the kind's name in JSON.
+func (k Kind) String() string { return k.Info().Name }
+
+// KindByName finds a kind by its name in JSON.
+func KindByName(name string) (Kind, bool) {
+	k, ok := kindByName[name]
+	return k, ok && k != NoKind
+}
+
+// A Field is a set of optional event fields. A field outside an event's set
+// was not printed: it is unknown, not zero.
+type Field uint64
+
+// The optional fields, one bit each.
+const (
+	HasType Field = 1 << iota
+	HasFrom
+	HasTo
+	HasTerm
+	HasLogTerm
+	HasIndex
+	HasCommit
+	HasEntries
+	HasEntryTerm
+	HasReject
+	HasHint
+	HasSnapshot
+	HasVote
+	HasLead
+	HasRole
+	HasOldRole
+	HasApplied
+	HasFirst
+	HasLast
+	HasUnstable
+	HasPeer
+	HasMatch
+	HasNext
+	HasProgressState
+	HasPaused
+	HasPendingSnapshot
+	HasRecentActive
+	HasInflight
+	HasLearner
+	HasCount
+	HasImmediate
+	HasPersisted
+	HasEntryType
+	HasSize
+	HasDuration
+	HasConfig
+	HasText
+	HasSymptom
+
+	// What the line leaves out, and earlier lines of its node tell.
+	InferredTerm
+	InferredTo
+	InferredIndex
+	InferredRole
+	InferredCommit
+
+	HasStatus
+
+	// Of a RuleBroken event: its rule was guessed from the line's words; its line names no node.
+	InferredText
+	InferredNode
+)
+
+// inferredKeys are the bits of what was inferred, by the keys of the fields.
+var inferredKeys = [...]struct {
+	bit Field
+	key string
+}{{InferredTo, "to"}, {InferredRole, "role"}, {InferredTerm, "term"}, {InferredIndex, "index"}, {InferredCommit, "commit"},
+	{InferredText, "text"}, {InferredNode, "node"}}
+
+// Inferred lists the keys of the fields that the line leaves out, and that earlier
+// lines of its node tell.
+func (f Field) Inferred() (keys []string) {
+	for _, x := range inferredKeys {
+		if f.Has(x.bit) {
+			keys = append(keys, x.key)
+		}
+	}
+	return keys
+}
+
+// Has reports whether every field of want is in the set.
+func (f Field) Has(want Field) bool { return f&want == want }
+
+// A NodeID names a node within a group; 0 is nobody.
+type NodeID uint64
+
+// NodeZero stands for the node that its program calls 0: many count from there,
+// while to Raft's libraries 0 is nobody.
+const NodeZero NodeID = 1<<64 - 1<<16
+
+// String is the id in decimal, or "none".
+func (n NodeID) String() string {
+	switch n {
+	case 0:
+		return "none"
+	case NodeZero:
+		return "0"
+	}
+	return strconv.FormatUint(uint64(n), 10)
+}
+
+// MarshalJSON writes the id as a number; NodeZero is 0.
+func (n NodeID) MarshalJSON() ([]byte, error) {
+	if n == NodeZero {
+		n = 0
+	}
+	return strconv.AppendUint(nil, uint64(n), 10), nil
+}
+
+// A Term is a Raft term.
+type Term uint64
+
+// An Index is a position in a Raft log; the first entry has index 1.
+type Index uint64
+
+// A Stamp is a wall-clock time in nanoseconds since 1970, as the node that
+// wrote the line read its own clock. NoStamp means that none was printed.
+type Stamp int64
+
+// NoStamp marks a line without a time.
+const NoStamp Stamp = 0
+
+// Time converts the stamp; the zero time stands for NoStamp.
+func (s Stamp) Time() time.Time {
+	if s == NoStamp {
+		return time.Time{}
+	}
+	return time.Unix(0, int64(s)).UTC()
+}
+
+// String is the stamp in RFC 3339 with as many fraction digits as it needs, or
+// the empty string.
+func (s Stamp) String() string {
+	if s == NoStamp {
+		return ""
+	}
+	return s.Time().Format(time.RFC3339Nano)
+}
+
+// A Position is a line of an input; lines count from 1.
+type Position struct {
+	Source string
+	Line   int64
+}
+
+// String prints as editors expect it: node1.log:1841.
+func (p Position) String() string { return p.Source + ":" + strconv.FormatInt(p.Line, 10) }
+
+// IsZero reports whether the position names no line.
+func (p Position) IsZero() bool { return p.Line == 0 }
+
+// A Role is a node's part in a term.
+type Role uint8
+
+// The roles, with UnknownRole for what was not printed.
+const (
+	UnknownRole Role = iota
+	Follower
+	PreCandidate
+	Candidate
+	Leader
+)
+
+var roleNames = [...]string{"Unknown", "Follower", "PreCandidate", "Candidate", "Leader"}
+
+// String is the role's name as raft-rs prints it.
+func (r Role) String() string {
+	if int(r) < len(roleNames) {
+		return roleNames[r]
+	}
+	return fmt.Sprintf("Role(%d)", uint8(r))
+}
+
+// RoleByName reads a role in raft-rs's or etcd's spelling (Leader, StateLeader).
+func RoleByName(s string) (Role, bool) {
+	if len(s) > 5 && s[:5] == "State" {
+		s = s[5:]
+	}
+	for i, n := range roleNames[1:] {
+		if n == s {
+			return Role(i + 1), true
+		}
+	}
+	return UnknownRole, false
+}
+
+// A ProgressState is how a leader treats a peer.
+type ProgressState uint8
+
+// The progress states of etcd raft and raft-rs.
+const (
+	UnknownProgress ProgressState = iota
+	Probe
+	Replicate
+	Snapshot
+)
+
+var progressNames = [...]string{"Unknown", "Probe", "Replicate", "Snapshot"}
+
+// String is the state's name as raft-rs prints it.
+func (p ProgressState) String() string {
+	if int(p) < len(progressNames) {
+		return progressNames[p]
+	}
+	return fmt.Sprintf("ProgressState(%d)", uint8(p))
+}
+
+// ProgressStateByName reads a state in raft-rs's or etcd's spelling.
+func ProgressStateByName(s string) (ProgressState, bool) {
+	if len(s) > 5 && s[:5] == "State" {
+		s = s[5:]
+	}
+	for i, n := range progressNames[1:] {
+		if n == s {
+			return ProgressState(i + 1), true
+		}
+	}
+	return UnknownProgress, false
+}
+
+// A MessageType is the type of a Raft message, numbered as in raftpb and
+// eraftpb.
+type MessageType uint8
+
+// The message types of raftpb; eraftpb has the same numbers up to 18.
+const (
+	MsgHup MessageType = iota
+	MsgBeat
+	MsgProp
+	MsgApp
+	MsgAppResp
+	MsgVote
+	MsgVoteResp
+	MsgSnap
+	MsgHeartbeat
+	MsgHeartbeatResp
+	MsgUnreachable
+	MsgSnapStatus
+	MsgCheckQuorum
+	MsgTransferLeader
+	MsgTimeoutNow
+	MsgReadIndex
+	MsgReadIndexResp
+	MsgPreVote
+	MsgPreVoteResp
+	MsgStorageAppend
+	MsgStorageAppendResp
+	MsgStorageApply
+	MsgStorageApplyResp
+	MsgForgetLeader
+	numMessageTypes
+)
+
+var messageNames = [numMessageTypes]string{
+	"MsgHup", "MsgBeat", "MsgProp", "MsgApp", "MsgAppResp", "MsgVote", "MsgVoteResp", "MsgSnap",
+	"MsgHeartbeat", "MsgHeartbeatResp", "MsgUnreachable", "MsgSnapStatus", "MsgCheckQuorum",
+	"MsgTransferLeader", "MsgTimeoutNow", "MsgReadIndex", "MsgReadIndexResp", "MsgPreVote",
+	"MsgPreVoteResp", "MsgStorageAppend", "MsgStorageAppendResp", "MsgStorageApply",
+	"MsgStorageApplyResp", "MsgForgetLeader",
+}
+
+// messageAliases are raft-rs's names where they differ.
+var messageAliases = map[string]MessageType{
+	"MsgPropose": MsgProp, "MsgAppend": MsgApp, "MsgAppendResponse": MsgAppResp,
+	"MsgRequestVote": MsgVote, "MsgRequestVoteResponse": MsgVoteResp, "MsgSnapshot": MsgSnap,
+	"MsgHeartbeatResponse": MsgHeartbeatResp, "MsgRequestPreVote": MsgPreVote,
+	"MsgRequestPreVoteResponse": MsgPreVoteResp,
+}
+
+var messageByName = func() map[string]MessageType {
+	m := make(map[string]MessageType, 2*len(messageNames))
+	for i, n := range messageNames {
+		m[n] = MessageType(i)
+	}
+	for n, t := range messageAliases {
+		m[n] = t
+	}
+	return m
+}()
+
+// String is the type's name in raftpb; an unknown number stays a number.
+func (t MessageType) String() string {
+	if t < numMessageTypes {
+		return messageNames[t]
+	}
+	return strconv.Itoa(int(t))
+}
+
+// MessageTypeByName reads a type by its name in raftpb or eraftpb, or by its
+// number.
+func MessageTypeByName(s string) (MessageType, bool) {
+	if t, ok := messageByName[s]; ok {
+		return t, true
+	}
+	n, err := strconv.ParseUint(s, 10, 8)
+	return MessageType(n), err == nil
+}
+
+// IsResponse reports whether the type answers another message.
+func (t MessageType) IsResponse() bool {
+	switch t {
+	case MsgAppResp, MsgVoteResp, MsgHeartbeatResp, MsgPreVoteResp, MsgReadIndexResp,
+		MsgStorageAppendResp, MsgStorageApplyResp:
+		return true
+	}
+	return false
+}
+
+// IsNetwork reports whether the type travels between nodes and carries its
+// sender's own term and id: 3 to 9, 17 and 18. A forwarded MsgProp does not.
+func (t MessageType) IsNetwork() bool {
+	return t >= MsgApp && t <= MsgHeartbeatResp || t == MsgPreVote || t == MsgPreVoteResp
+}
+
+// An EntryType is the type of a log entry, numbered as in raftpb.
+type EntryType uint8
+
+// The entry types.
+const (
+	EntryNormal EntryType = iota
+	EntryConfChange
+	EntryConfChangeV2
+)
+
+var entryNames = [...]string{"EntryNormal", "EntryConfChange", "EntryConfChangeV2"}
+
+// String is the type's name in raftpb.
+func (t EntryType) String() string {
+	if int(t) < len(entryNames) {
+		return entryNames[t]
+	}
+	return strconv.Itoa(int(t))
+}
+
+// EntryTypeByName reads an entry type by name (EntryNormal, Normal) or number.
+func EntryTypeByName(s string) (EntryType, bool) {
+	for i, n := range entryNames {
+		if s == n || s == n[len("Entry"):] {
+			return EntryType(i), true
+		}
+	}
+	n, err := strconv.ParseUint(s, 10, 8)
+	return EntryType(n), err == nil && int(n) < len(entryNames)
+}
+
+// HashName returns the ID of a node that its program identifies by a string: the 32-bit FNV-1a hash.
+// Events carry this number, and reports show the name.
+func HashName(name string) NodeID {
+	h := fnv.New32a()
+	_, _ = h.Write([]byte(name)) // never fails
+	return NodeID(h.Sum32())
+}
+
+// NodeNames maps hashed IDs, in decimal, to their names.
+type NodeNames map[string]string
+
+// Add adds a name under its hash.
+func (n NodeNames) Add(name string) { n[HashName(name).String()] = name }
+
+var wholeNumber = regexp.MustCompile(`\b\d+\b`)
+
+// Replace returns text with the names in the place of their hashes.
+func (n NodeNames) Replace(text string) string {
+	if len(n) == 0 {
+		return text
+	}
+	return wholeNumber.ReplaceAllStringFunc(text, func(id string) string { return cmp.Or(n[id], id) })
+}
+
+// An EventTrace is what a tracer inside the program adds to an event. Zero values are absent.
+// Events share their Site, Tracer and Names, so copy these before changing them.
+type EventTrace struct {
+	Seq     uint64    // counts the events of one incarnation of a node, from 1 at its boot
+	Request uint64    // the same on a request and its response, at both ends; unique per requester
+	Hash    uint64    // of the command that is proposed or applied
+	Site    *Location // the code that acted
+	Tracer  *Tracer   // of Booted
+	Names   *[]string // the nodes whose IDs in this event are hashes; see [HashName]
+}
+
+// A Tracer describes what wrote the trace of a node.
+type Tracer struct {
+	Name string // rafttrace, overlay, etcdtrace or hashicorptrace
+	// Covers lists what is traced completely: term, vote, log, commit, apply, persist, propose, role, messages
+	// and faults. It is nil if the tracer does not say.
+	Covers []string
+	// Sites has the handler or loop that implements each part of Raft, such as vote or commit.
+	Sites map[string]*Location
+}
+
+// A Location is a line in the source of the traced program.
+type Location struct {
+	File     string   `json:"file"` // with slashes; relative to the module root, if that is known
+	Line     int      `json:"line"`
+	Function string   `json:"function"`
+	Guards   []string `json:"guards,omitzero"`  // the functions that the guarding condition calls
+	Source   string   `json:"source,omitempty"` // the text of the line; never taken from a trace
+}
+
+// String returns FILE:LINE.
+func (l *Location) String() string { return l.File + ":" + strconv.Itoa(l.Line) }

@@ -1,5 +1,10 @@
 package raftdiag
 
+import (
+	"slices"
+	"time"
+)
+
 // ReportSchema is the version of the report's JSON form, docs/report.schema.json.
 const ReportSchema = "raftdiag/report/v1"
 
@@ -488,3 +493,180 @@ type ClockRow struct {
 	Pairs   int      `json:"pairs"`
 	Steps   int      `json:"steps"`
 }
+
+// Verdict returns what the episode means for its group: Fault if its failure point is
+// confirmed, Degraded if it cost no write, and else Undecided.
+func (e *Episode) Verdict() RunVerdict {
+	switch {
+	case e.FailurePoint != nil:
+		return Fault
+	case e.Impact == NoImpact:
+		return Degraded
+	}
+	return Undecided
+}
+
+// IsOngoing reports whether no line shows that the episode ended.
+func (e *Episode) IsOngoing() bool { return e.End == nil && e.EndAt == nil }
+
+// Verdict returns what the violation means for its group: Unsafe or Fault.
+func (v *Violation) Verdict() RunVerdict {
+	if v.Unsafe {
+		return Unsafe
+	}
+	return Fault
+}
+
+// Rank returns the worst verdict of the group's violations and episodes, or Healthy if it
+// has none. A deviation that explains a failure is a fault, unless it cost no write. It does not read g.Verdict.
+func (g *Group) Rank() RunVerdict {
+	worst := Healthy
+	if g.Replay.IsExplained() && !slices.ContainsFunc(g.Episodes, func(e Episode) bool { return e.Impact == NoImpact }) {
+		worst = Fault
+	}
+	for i := range g.Violations {
+		if v := g.Violations[i].Verdict(); v.Worse(worst) {
+			worst = v
+		}
+	}
+	for i := range g.Episodes {
+		if v := g.Episodes[i].Verdict(); v.Worse(worst) {
+			worst = v
+		}
+	}
+	return worst
+}
+
+// WorstEpisode returns the episode that sums the group up, or nil if it has none. A failure
+// point counts most, then that writes were held up, then that the episode has not ended,
+// then that writes failed. Of equal episodes it returns the first.
+func (g *Group) WorstEpisode() *Episode {
+	var worst *Episode
+	for i := range g.Episodes {
+		if e := &g.Episodes[i]; worst == nil || e.severity() > worst.severity() {
+			worst = e
+		}
+	}
+	return worst
+}
+
+func (e *Episode) severity() int {
+	n := 0
+	if e.FailurePoint != nil {
+		n += 8
+	}
+	if e.Impact != NoImpact {
+		n += 4
+	}
+	if e.IsOngoing() {
+		n += 2
+	}
+	if e.Impact == Blocked || e.Impact == Lost {
+		n++
+	}
+	return n
+}
+
+// A HistoryRow counts the incidents of one cause, or the events of one kind, over the whole logs.
+type HistoryRow struct {
+	Kind      string `json:"kind"`    // a cause of the catalogue, or one of the kinds below
+	IsRoutine bool   `json:"routine"` // it is no fault
+	Count     int    `json:"count"`
+
+	// Of incidents only: their cause as a sentence about the past, and the certainty of the least certain.
+	Says      string    `json:"says,omitempty"`
+	Certainty Certainty `json:"certainty,omitempty"`
+
+	First  *string     `json:"first"` // RFC 3339; nil where the logs print no times
+	Last   *string     `json:"last"`  // when the newest began
+	LastAt Where       `json:"last_at"`
+	Days   []DayCount  `json:"days"`  // in order, without those on which nothing happened
+	Nodes  []NodeCount `json:"nodes"` // the most first
+}
+
+// A DayCount says how often something happened on one day.
+type DayCount struct {
+	Day   string `json:"day"` // 2006-01-02, in UTC
+	Count int    `json:"count"`
+}
+
+// A NodeCount says how often something happened to one node.
+type NodeCount struct {
+	Node  string `json:"node"`
+	Count int    `json:"count"`
+}
+
+// The kinds of a HistoryRow that are no causes. The What of a [Maintenance] line is a kind too.
+const (
+	KindIncident      = "incident"      // no line names its cause
+	KindOutage        = "outage"        // writes were held up, and no line proves why
+	KindLeaderChange  = "leader-change" // nobody asked for it; its node is the leader that was replaced
+	KindHandover      = "handover"      // a change of leader after a transfer or an orderly stop
+	KindStart         = "start"         // the first in the logs of a node that nobody knew to run before
+	KindRestart       = "restart"
+	KindStop          = "stop"
+	KindMemberAdded   = "member-added"
+	KindMemberRetired = "member-retired" // it was removed on purpose
+)
+
+// A TestOutcome says whether logs come from a run of a Go test, and how that run ended.
+type TestOutcome string
+
+// The outcomes of a test run.
+const (
+	NoTest         TestOutcome = ""           // the logs are not known to come from a test
+	TestUnfinished TestOutcome = "unfinished" // still running, skipped, or its output is cut off
+	TestPassed     TestOutcome = "passed"
+	TestFailed     TestOutcome = "failed" // also by a panic or a timeout
+)
+
+// IsFinished reports whether the run has ended, so that no line of it is still to come.
+func (o TestOutcome) IsFinished() bool { return o == TestPassed || o == TestFailed }
+
+// A TestRun is one run of a Go test. The zero value stands for logs that are not of a test.
+type TestRun struct {
+	Outcome TestOutcome `json:"outcome"`
+	Package string      `json:"package,omitempty"`
+	Name    string      `json:"name,omitempty"` // TestA or TestA/case; empty if unknown
+
+	// These are set where the output shows several runs of the test, as with go test -count.
+	Number   int `json:"number,omitempty"` // of this run, from 1
+	Runs     int `json:"runs,omitempty"`
+	Failures int `json:"failures,omitempty"` // how many of the runs failed
+
+	// LastLine is the time of the run's last log line, in RFC 3339. It is set in a report on several runs.
+	LastLine string `json:"last_line,omitempty"`
+
+	// Failure is nil unless the test's output shows why the run failed.
+	Failure *TestFailure `json:"failure,omitempty"`
+}
+
+// A TestFailure is the reason that a failed test printed.
+type TestFailure struct {
+	Message  string    `json:"message"`            // "raft_test.go:241: ...", the line of log.Fatal, or "panic: ..."
+	IsPanic  bool      `json:"is_panic"`           // also a fatal error of the runtime, but not the timeout of go test
+	Location *Location `json:"location,omitempty"` // of a panic: the top frame in the user's code
+	Shown    Quote     `json:"shown"`              // the line of the output
+}
+
+// A TestTimeout is the end of a test binary at the -timeout of go test.
+type TestTimeout struct {
+	Limit   time.Duration // for all runs of the package together
+	Ran     time.Duration // how long the test that was running had taken
+	Blocked []BlockedCall // the most suspect first
+}
+
+// IsHang reports whether the running test used up a large part of the limit, which earlier runs otherwise did.
+func (t *TestTimeout) IsHang() bool { return t.Ran >= min(t.Limit/4, time.Minute) }
+
+// A BlockedCall is a place in a program at which goroutines wait.
+type BlockedCall struct {
+	Call       string // such as sync.(*Mutex).Lock, or chan send
+	Function   string // of the program, which makes the call
+	Position   string // FILE:LINE
+	Goroutines int
+	IsTest     bool // it is the goroutine of a test function
+}
+
+// IsOfTest reports whether the group's lines come from a Go test, whatever its outcome.
+func (g *Group) IsOfTest() bool { return g.Test != "" || g.TestRun.Outcome != NoTest }
