@@ -8,7 +8,7 @@ import (
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
-	"github.com/raftdiag/raftdiag/hypotheses/internal/snapshots"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/statuses"
 	"github.com/raftdiag/raftdiag/internal/phrase"
 )
 
@@ -16,7 +16,7 @@ import (
 // limits them to these groups and to what names none; no groups means all.
 func StatusSayings(answers []*raftdiag.Event, groups []string) []raftdiag.Saying {
 	var out []raftdiag.Saying
-	s := snapshots.Read(answers, nil, check.Options{})
+	s := statuses.Read(answers, nil, check.Options{})
 	for _, e := range answers {
 		if e.Group != "" && len(groups) > 0 && !slices.Contains(groups, e.Group) {
 			continue

@@ -6,10 +6,10 @@ import (
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
-	"github.com/raftdiag/raftdiag/hypotheses/internal/copies"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
-	"github.com/raftdiag/raftdiag/hypotheses/internal/history"
-	"github.com/raftdiag/raftdiag/hypotheses/internal/snapshots"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/serverlogs/history"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/statuses"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/stored"
 	"github.com/raftdiag/raftdiag/internal/answer"
 	"github.com/raftdiag/raftdiag/internal/causes"
 )
@@ -17,51 +17,51 @@ import (
 // mostCompared is in how many groups the nodes' data is compared. Each takes a pass over all lines.
 const mostCompared = 16
 
-// A stored holds what is known of the data of a group's nodes.
-type stored struct {
-	*copies.Set
+// A storedData holds what is known of the data of a group's nodes.
+type storedData struct {
+	*stored.Set
 	hasDirectories bool
 }
 
 // combineData adds to ends what the newest status outputs and the stored data claim. It adds
 // a group for data directories without logs, and returns the data by the index of the group.
-func combineData(groups []raftdiag.Group, ends endings, histories []*history.History, statuses []*raftdiag.Event,
-	o Options) ([]raftdiag.Group, map[int]stored) {
+func combineData(groups []raftdiag.Group, ends endings, histories history.Histories, outputs []*raftdiag.Event,
+	o Options) ([]raftdiag.Group, map[int]storedData) {
 	isStored := func(e *raftdiag.Event) bool { return e.Status.Stored != nil }
 	byIndex := map[int][]*raftdiag.Event{}
-	byName := snapshots.SortByGroup(statuses)
+	byName := statuses.SortByGroup(outputs)
 	for _, name := range generic.SortedKeys(byName) {
-		at := snapshots.FindGroup(groups, name, byName[name])
+		at := statuses.FindGroup(groups, name, byName[name])
 		if at < 0 && o.Groups == nil && slices.ContainsFunc(byName[name], isStored) {
 			g, r := judgeDirectories(name)
-			g.Members = snapshots.Read(byName[name], nil, o.forChecks()).ListMembers()
+			g.Members = statuses.Read(byName[name], nil, o.forChecks()).ListMembers()
 			at, groups, ends[name] = len(groups), append(groups, g), []*check.Result{r}
 		}
 		byIndex[at] = append(byIndex[at], byName[name]...)
 	}
-	data := map[int]stored{}
+	data := map[int]storedData{}
 	for i := range groups {
 		g, own, logs := &groups[i], byIndex[i], ends.findLogEnd(groups[i].Group)
 		if len(data) == mostCompared || len(own) == 0 && (logs == nil || g.Group != "" && logs.Claim.State == raftdiag.Fine) {
 			continue
 		}
-		h, name := findHistory(histories, g.Group)
-		set, outputs := copies.New(h, name, g.Members, o.forChecks()), snapshots.Read(own, g.Nodes, o.forChecks())
+		h, name := histories.FindGroup(g.Group)
+		set, outputs := stored.New(h, name, g.Members, o.forChecks()), statuses.Read(own, g.Nodes, o.forChecks())
 		for _, e := range own {
 			set.AddStatus(outputs.NameOf(e), e)
 		}
 		if asked := generic.Filter(own, func(e *raftdiag.Event) bool { return !isStored(e) }); len(asked) > 0 {
-			ends[g.Group] = append(ends[g.Group], snapshots.Read(asked, g.Nodes, o.forChecks()).JudgeEnd(g, logs, findLastChange(h))...)
+			ends[g.Group] = append(ends[g.Group], statuses.Read(asked, g.Nodes, o.forChecks()).JudgeEnd(g, logs, findLastChange(h))...)
 		}
 		isMismatch := logs != nil && answer.IsTrouble(&logs.Claim.Answer) && generic.Deref(logs.Claim.Cause) == "cluster-id-mismatch"
 		ends[g.Group] = append(ends[g.Group], set.Judge(isMismatch)...)
-		data[i] = stored{set, slices.ContainsFunc(own, isStored)}
+		data[i] = storedData{set, slices.ContainsFunc(own, isStored)}
 	}
 	return groups, data
 }
 
 // advise adds to an answer whose data to keep, where that may matter. a may be nil.
-func (s stored) advise(a *raftdiag.Answer) {
+func (s storedData) advise(a *raftdiag.Answer) {
 	if s.Set == nil || a == nil || a.Data != nil {
 		return
 	}
@@ -87,11 +87,11 @@ func findLastChange(h *history.History) (at raftdiag.Stamp) {
 
 // judgeDirectories returns the group and the result for data directories without logs.
 func judgeDirectories(name string) (raftdiag.Group, *check.Result) {
-	g := newGroup(name)
-	q := snapshots.Question{Says: "data directories do not show whether the cluster is running",
+	g := check.NewGroup(name)
+	q := statuses.Question{Says: "data directories do not show whether the cluster is running",
 		Ask: "add the logs of the nodes", About: catalogue.Points}
-	g.Episodes = append(g.Episodes, newEpisode(q.Result()))
-	sumUp(&g, "", nil)
+	g.Episodes = append(g.Episodes, check.NewEpisode(q.Result()))
+	check.SumUp(&g, "", nil)
 	step := raftdiag.AnswerStep{Says: "If the cluster has a problem, run raftdiag again with the nodes' logs as well as the directories.",
 		Run: []string{}}
 	return g, check.NewClaim(answer.Directories, raftdiag.Answer{State: raftdiag.Open, Episode: new(0), Steps: []raftdiag.AnswerStep{step},

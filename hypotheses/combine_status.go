@@ -9,43 +9,43 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses/internal/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
-	"github.com/raftdiag/raftdiag/hypotheses/internal/snapshots"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/statuses"
 )
 
 // statusChecks lists the checks on status outputs, the gravest first. The results of one row
-// are taken member by member. snapshots.SilentVoter runs after them, if no write is held up.
-var statusChecks = [][]*snapshots.Check{
-	{snapshots.WaitingEntries},
-	{snapshots.NoLeader},
-	{snapshots.ReportedTrouble},
-	{snapshots.Unapplied},
+// are taken member by member. statuses.SilentVoter runs after them, if no write is held up.
+var statusChecks = [][]*statuses.Check{
+	{statuses.WaitingEntries},
+	{statuses.NoLeader},
+	{statuses.ReportedTrouble},
+	{statuses.Unapplied},
 }
 
 // combineStatuses adds what status outputs show to the groups that the logs show. What the
 // logs prove stays: an output holds for its moment only, and one that was made after the
 // end of an incident shows health.
 func combineStatuses(groups []raftdiag.Group, answers []*raftdiag.Event, o Options) []raftdiag.Group {
-	byGroup := snapshots.SortByGroup(generic.Filter(answers, func(e *raftdiag.Event) bool { return e.Status.Stored == nil }))
+	byGroup := statuses.SortByGroup(generic.Filter(answers, func(e *raftdiag.Event) bool { return e.Status.Stored == nil }))
 	for _, name := range generic.SortedKeys(byGroup) {
 		isWanted := o.Groups == nil || slices.Contains(o.Groups, name)
-		at := snapshots.FindGroup(groups, name, byGroup[name])
+		at := statuses.FindGroup(groups, name, byGroup[name])
 		if !isWanted && (name != "" || at < 0) {
 			continue
 		}
 		hasLogs := at >= 0
 		if !hasLogs {
-			at, groups = len(groups), append(groups, newGroup(name))
+			at, groups = len(groups), append(groups, check.NewGroup(name))
 		}
 		g := &groups[at]
-		combineStatus(g, snapshots.Read(byGroup[name], g.Nodes, o.forChecks()), hasLogs)
+		combineStatus(g, statuses.Read(byGroup[name], g.Nodes, o.forChecks()), hasLogs)
 	}
 	return groups
 }
 
 // combineStatus adds what the outputs of one group show.
-func combineStatus(g *raftdiag.Group, outputs *snapshots.Outputs, hasLogs bool) {
+func combineStatus(g *raftdiag.Group, outputs *statuses.Outputs, hasLogs bool) {
 	outputs.Describe(g, hasLogs)
-	var questions []*snapshots.Question
+	var questions []*statuses.Question
 	for _, row := range statusChecks {
 		questions = append(questions, runStatusChecks(g, outputs, row...)...)
 	}
@@ -54,11 +54,11 @@ func combineStatus(g *raftdiag.Group, outputs *snapshots.Outputs, hasLogs bool) 
 		closeWithCommits(g, commits)
 	}
 	if !holdsUpWrites(g) {
-		runStatusChecks(g, outputs, snapshots.SilentVoter)
+		runStatusChecks(g, outputs, statuses.SilentVoter)
 	}
 	if hasLogs {
 		addQuestions(g, questions)
-		rankAgain(g)
+		check.RankAgain(g)
 		return
 	}
 	activity := ""
@@ -69,23 +69,23 @@ func combineStatus(g *raftdiag.Group, outputs *snapshots.Outputs, hasLogs bool) 
 	case idle != nil:
 		g.Notes, activity = append(g.Notes, *idle), idle.Summary
 	default:
-		g.Episodes = append(g.Episodes, newEpisode(append(questions, outputs.AskForSecondOutput())[0].Result()))
+		g.Episodes = append(g.Episodes, check.NewEpisode(append(questions, outputs.AskForSecondOutput())[0].Result()))
 	}
-	sumUp(g, activity, nil)
+	check.SumUp(g, activity, nil)
 }
 
 // runStatusChecks adds to g what the checks prove, and returns what they leave open.
-func runStatusChecks(g *raftdiag.Group, outputs *snapshots.Outputs, checks ...*snapshots.Check) (questions []*snapshots.Question) {
-	var results []*snapshots.Result
+func runStatusChecks(g *raftdiag.Group, outputs *statuses.Outputs, checks ...*statuses.Check) (questions []*statuses.Question) {
+	var results []*statuses.Result
 	for _, c := range checks {
 		results = append(results, c.Run(outputs)...)
 	}
-	slices.SortStableFunc(results, func(a, b *snapshots.Result) int { return a.Order - b.Order })
+	slices.SortStableFunc(results, func(a, b *statuses.Result) int { return a.Order - b.Order })
 	for _, r := range results {
 		if r.Question != nil {
 			questions = append(questions, r.Question)
 		} else if !decideOpenEpisode(g, r) && !supportEpisode(g, r) {
-			g.Episodes = append(g.Episodes, newEpisode(&r.Result))
+			g.Episodes = append(g.Episodes, check.NewEpisode(&r.Result))
 		}
 	}
 	return questions
@@ -102,12 +102,12 @@ func isOpenAtEnd(e *raftdiag.Episode) bool {
 
 // decideOpenEpisode gives the last episode that is open at the end of the logs the point and the
 // causes of r. It reports whether there was one.
-func decideOpenEpisode(g *raftdiag.Group, r *snapshots.Result) bool {
+func decideOpenEpisode(g *raftdiag.Group, r *statuses.Result) bool {
 	i := generic.LastIndex(g.Episodes, func(e raftdiag.Episode) bool { return isOpenAtEnd(&e) })
 	if i < 0 || r.State == check.Impaired {
 		return false
 	}
-	open, by := &g.Episodes[i], newEpisode(&r.Result)
+	open, by := &g.Episodes[i], check.NewEpisode(&r.Result)
 	open.FailurePoint, open.Gate, open.Summary, open.Suspects, open.Hypotheses = by.FailurePoint,
 		by.Gate, by.Summary, by.Suspects, by.Hypotheses
 	open.Impact, open.End, open.EndAt = by.Impact, by.End, by.EndAt
@@ -115,7 +115,7 @@ func decideOpenEpisode(g *raftdiag.Group, r *snapshots.Result) bool {
 		open.Start, open.StartAt = by.Start, by.StartAt
 	}
 	open.Leader, open.Term, open.Index = cmp.Or(by.Leader, open.Leader), cmp.Or(by.Term, open.Term), cmp.Or(by.Index, open.Index)
-	open.Causes, open.Remedy = appendNewCauses(by.Causes, open.Causes...), by.Remedy
+	open.Causes, open.Remedy = check.AppendNewCauses(by.Causes, open.Causes...), by.Remedy
 	if len(by.Followers) > 0 {
 		open.Followers = by.Followers
 	}
@@ -124,7 +124,7 @@ func decideOpenEpisode(g *raftdiag.Group, r *snapshots.Result) bool {
 
 // supportEpisode adds the lines and causes of r to an ongoing episode whose failure point is the
 // same or explains it. It reports whether there was one.
-func supportEpisode(g *raftdiag.Group, r *snapshots.Result) bool {
+func supportEpisode(g *raftdiag.Group, r *statuses.Result) bool {
 	i := slices.IndexFunc(g.Episodes, func(e raftdiag.Episode) bool {
 		return r.About != nil && e.FailurePoint != nil && e.End == nil && e.EndAt == nil &&
 			(*e.FailurePoint == r.About.Name || explains(*e.FailurePoint, r.About))
@@ -138,7 +138,7 @@ func supportEpisode(g *raftdiag.Group, r *snapshots.Result) bool {
 			f.Evidence = check.AddQuotes(f.Evidence, r.Lines...)
 		}
 	}
-	e.Causes = appendNewCauses(e.Causes, r.Causes...)
+	e.Causes = check.AppendNewCauses(e.Causes, r.Causes...)
 	return true
 }
 
@@ -152,7 +152,7 @@ func explains(proven string, h *catalogue.Hypothesis) bool {
 
 // closeWithCommits notes that writes committed between two outputs. That ends the open episodes
 // which began before, or rules out what the logs leave open if no write was held up.
-func closeWithCommits(g *raftdiag.Group, commits *snapshots.Commits) {
+func closeWithCommits(g *raftdiag.Group, commits *statuses.Commits) {
 	note, since := commits.Note, commits.Since
 	g.Notes = append(g.Notes, note)
 	for i := range g.Episodes {
@@ -174,10 +174,10 @@ func closeWithCommits(g *raftdiag.Group, commits *snapshots.Commits) {
 
 // addQuestions notes what outputs leave open in a group with logs. A missing leader makes a
 // healthy group undecided; a busy leader does not.
-func addQuestions(g *raftdiag.Group, questions []*snapshots.Question) {
-	i := slices.IndexFunc(questions, func(q *snapshots.Question) bool { return slices.Contains(q.About, catalogue.NoLeader) })
+func addQuestions(g *raftdiag.Group, questions []*statuses.Question) {
+	i := slices.IndexFunc(questions, func(q *statuses.Question) bool { return slices.Contains(q.About, catalogue.NoLeader) })
 	if i >= 0 && g.Verdict == raftdiag.Healthy {
-		g.Episodes = append(g.Episodes, newEpisode(questions[i].Result()))
+		g.Episodes = append(g.Episodes, check.NewEpisode(questions[i].Result()))
 	}
 	for _, q := range questions {
 		g.Notes = append(g.Notes, raftdiag.Note{Name: "status-open", Summary: q.Says + "; to narrow this down, " + q.Ask, Evidence: q.Lines})
@@ -186,25 +186,6 @@ func addQuestions(g *raftdiag.Group, questions []*snapshots.Question) {
 				func(h *catalogue.Hypothesis) bool { return h.Name == f.Name }) {
 				f.Ask = q.Ask
 			}
-		}
-	}
-}
-
-// rankAgain updates the verdict, the hypotheses and the summary after episodes were added or decided.
-func rankAgain(g *raftdiag.Group) {
-	for i := range g.Hypotheses {
-		f := &g.Hypotheses[i]
-		for k := range g.Episodes {
-			for _, x := range g.Episodes[k].Hypotheses {
-				if x.Name == f.Name && x.Verdict == raftdiag.Confirmed && f.Verdict != raftdiag.Confirmed {
-					*f = x
-				}
-			}
-		}
-	}
-	for i := range g.Episodes { // violations are ranked already
-		if v := g.Episodes[i].Verdict(); v.Worse(g.Verdict) {
-			g.Verdict, g.Summary = v, g.WorstEpisode().Summary
 		}
 	}
 }

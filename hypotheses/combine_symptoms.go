@@ -7,7 +7,8 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses/internal/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
-	"github.com/raftdiag/raftdiag/hypotheses/internal/history"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/serverlogs"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/serverlogs/history"
 	"github.com/raftdiag/raftdiag/internal/phrase"
 	"github.com/raftdiag/raftdiag/timeline"
 )
@@ -15,10 +16,10 @@ import (
 // combineSymptoms adds what symptoms show to the groups that messages and states show.
 // Where those follow a group's writes, they decide: see addSymptoms. Otherwise the result about the
 // end of the logs goes into ends. It also returns the history of each cluster.
-func combineSymptoms(groups []raftdiag.Group, ends endings, speakers []*timeline.Speaker, o Options) ([]raftdiag.Group, []*history.History) {
+func combineSymptoms(groups []raftdiag.Group, ends endings, speakers []*timeline.Speaker, o Options) ([]raftdiag.Group, history.Histories) {
 	hasMessages := slices.ContainsFunc(groups, func(g raftdiag.Group) bool { return len(g.Ledgers.Pairs) > 0 || canDecide(g) })
-	told, histories := judgeClusters(speakers, o.forChecks())
-	if len(told) > 0 && !hasMessages && !slices.ContainsFunc(told, func(j judgedGroup) bool { return j.Group.Group == "" }) {
+	told, histories := serverlogs.Judge(speakers, o.forChecks())
+	if len(told) > 0 && !hasMessages && !slices.ContainsFunc(told, func(j serverlogs.Result) bool { return j.Group.Group == "" }) {
 		// The starts that a library logs without a group were judged with the symptoms of the named groups.
 		groups = slices.DeleteFunc(groups, func(g raftdiag.Group) bool { return g.Group == "" && len(g.Violations) == 0 })
 	}
@@ -42,9 +43,9 @@ func combineSymptoms(groups []raftdiag.Group, ends endings, speakers []*timeline
 		}
 		switch {
 		case i < 0 && (o.Groups == nil || slices.Contains(o.Groups, g.Group)):
-			groups, ends[g.Group] = append(groups, g), []*check.Result{j.end}
+			groups, ends[g.Group] = append(groups, g), []*check.Result{j.End}
 		case i < 0:
-		case groups[i].Verdict == raftdiag.Healthy && generic.Deref(j.end.Claim.Cause) == "one-node-groups":
+		case groups[i].Verdict == raftdiag.Healthy && generic.Deref(j.End.Claim.Cause) == "one-node-groups":
 			preferSymptoms(&groups[i], &j, ends, hasMessages) // each node's commits are those of another cluster
 		case i < judged && canDecide(groups[i]):
 			addSymptoms(&groups[i], &g)
@@ -68,8 +69,8 @@ func canDecide(g raftdiag.Group) bool {
 
 // preferSymptoms puts what symptoms show in the place of a group whose other lines
 // follow no write, or beside it if those have findings of their own.
-func preferSymptoms(g *raftdiag.Group, j *judgedGroup, ends endings, keepsNotes bool) {
-	symptoms, claim := &j.Group, j.end.Claim
+func preferSymptoms(g *raftdiag.Group, j *serverlogs.Result, ends endings, keepsNotes bool) {
+	symptoms, claim := &j.Group, j.End.Claim
 	if symptoms.Verdict == raftdiag.Healthy && g.Verdict.Worse(raftdiag.Healthy) {
 		return // the other lines show trouble
 	}
@@ -79,12 +80,12 @@ func preferSymptoms(g *raftdiag.Group, j *judgedGroup, ends endings, keepsNotes 
 		if symptoms.IsInstrumented = g.IsInstrumented; keepsNotes {
 			symptoms.Notes = append(g.Notes, symptoms.Notes...)
 		}
-		*g, ends[symptoms.Group] = *symptoms, []*check.Result{j.end}
+		*g, ends[symptoms.Group] = *symptoms, []*check.Result{j.End}
 		return
 	}
 	hasCause := slices.ContainsFunc(g.Episodes, func(e raftdiag.Episode) bool { return len(e.Causes) > 0 && e.End == nil && e.EndAt == nil })
 	if !hasOwnViolation && !g.Verdict.Worse(symptoms.Verdict) && !(hasCause && claim.State == raftdiag.Fine) {
-		if ends[g.Group] = []*check.Result{j.end}; claim.Episode != nil {
+		if ends[g.Group] = []*check.Result{j.End}; claim.Episode != nil {
 			claim.Episode = new(*claim.Episode + len(g.Episodes))
 		}
 	}
@@ -129,11 +130,11 @@ func addSymptoms(g, symptoms *raftdiag.Group) {
 			g.Episodes = append(g.Episodes, e)
 		}
 	}
-	if before := g.Verdict; rank(g).Worse(before) {
-		g.Verdict, g.Summary = rank(g), summarizeGroup(g, "", nil)
+	if before := g.Verdict; check.Rank(g).Worse(before) {
+		g.Verdict, g.Summary = check.Rank(g), check.SummarizeGroup(g, "", nil)
 		for i, h := range catalogue.Points {
 			if g.Verdict != raftdiag.Degraded {
-				g.Hypotheses[i] = overallFinding(g, h, "", nil)
+				g.Hypotheses[i] = check.OverallFinding(g, h, "", nil)
 			}
 		}
 	}

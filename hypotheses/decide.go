@@ -36,10 +36,10 @@ func decide(g *raftdiag.Group, results []*check.Result, isNeeded bool) {
 	for _, i := range deciding {
 		a.Episode = file(g, results[i], a)
 	}
-	a.Group, a.Nodes, a.CauseNodes, a.Also, a.Unknown = g.Group, orEmpty(a.Nodes), orEmpty(a.CauseNodes), orEmpty(a.Also), orEmpty(a.Unknown)
-	a.Proof, a.Harmless, a.Steps = orEmpty(a.Proof), orEmpty(a.Harmless), orEmpty(a.Steps)
+	a.Group, a.Nodes, a.CauseNodes, a.Also, a.Unknown = g.Group, generic.OrEmpty(a.Nodes), generic.OrEmpty(a.CauseNodes), generic.OrEmpty(a.Also), generic.OrEmpty(a.Unknown)
+	a.Proof, a.Harmless, a.Steps = generic.OrEmpty(a.Proof), generic.OrEmpty(a.Harmless), generic.OrEmpty(a.Steps)
 	if len(deciding) > 0 {
-		rankAgain(g)
+		check.RankAgain(g)
 	}
 	switch {
 	case g.IsOfTest(), g.IsInstrumented, chosen.Basis == answer.Unread: // a claim is worded for operators, and a doubt only as an episode
@@ -61,7 +61,7 @@ func file(g *raftdiag.Group, r *check.Result, a *raftdiag.Answer) *int {
 	switch basis := r.Claim.Basis; {
 	case basis <= answer.Directories: // it is among the episodes already; a status output may have added causes
 		if k := r.Claim.Episode; k != nil {
-			g.Episodes[*k].Causes = putFirst(g.Episodes[*k].Causes, r.Causes)
+			g.Episodes[*k].Causes = check.PutFirst(g.Episodes[*k].Causes, r.Causes)
 		}
 		return r.Claim.Episode
 	case basis == answer.UnknownError: // it says nothing about the path of a write
@@ -77,25 +77,13 @@ func file(g *raftdiag.Group, r *check.Result, a *raftdiag.Answer) *int {
 		}
 		return a.Episode
 	case i < 0:
-		i, g.Episodes = len(g.Episodes), append(g.Episodes, newEpisode(r))
+		i, g.Episodes = len(g.Episodes), append(g.Episodes, check.NewEpisode(r))
 	case len(r.Causes) == 0:
 		return nil
 	}
 	e := &g.Episodes[i]
-	if e.Causes = putFirst(e.Causes, r.Causes); a.State == raftdiag.Down && e.Impact == raftdiag.NoImpact {
+	if e.Causes = check.PutFirst(e.Causes, r.Causes); a.State == raftdiag.Down && e.Impact == raftdiag.NoImpact {
 		e.Impact = check.Open.Impact()
 	}
 	return &i
-}
-
-// putFirst puts a cause, if there is one, before the others. Where the list has it already, that entry moves.
-func putFirst(list, cause []raftdiag.Cause) []raftdiag.Cause {
-	if len(cause) == 0 {
-		return list
-	}
-	first := cause[0]
-	if i := slices.IndexFunc(list, func(c raftdiag.Cause) bool { return c.Name == first.Name }); i >= 0 {
-		first, list = list[i], slices.Delete(slices.Clone(list), i, i+1)
-	}
-	return append([]raftdiag.Cause{first}, list...)
 }

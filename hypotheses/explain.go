@@ -2,7 +2,7 @@ package hypotheses
 
 import (
 	"github.com/raftdiag/raftdiag"
-	"github.com/raftdiag/raftdiag/hypotheses/internal/conditions"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/serverlogs/conditions"
 	"github.com/raftdiag/raftdiag/systems"
 )
 

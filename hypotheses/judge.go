@@ -71,7 +71,7 @@ func Alone(t *timeline.Timelines, o Options, atLeast int) []raftdiag.Group {
 	alone := atLeast > raftdiag.MostWhole && len(t.Speakers())+len(t.Answers())+len(o.Unread)+len(o.Errors) == 0
 	runParallel(names, o.Workers, func(i int) {
 		if n := t.CountNodes(names[i]); n > mostNodes {
-			groups[i] = newGroup(names[i])
+			groups[i] = check.NewGroup(names[i])
 			leaveUndecided(&groups[i],
 				newDoubt(fmt.Sprintf("this group has lines from %d nodes, and groups of more than %d are not analyzed", n, mostNodes),
 					"pass the logs of a single cluster, and check which field is parsed as the node (see raftdiag events LOG)"))

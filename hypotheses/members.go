@@ -5,18 +5,18 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
-	"github.com/raftdiag/raftdiag/hypotheses/internal/history"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/members"
-	"github.com/raftdiag/raftdiag/hypotheses/internal/snapshots"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/serverlogs/history"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/statuses"
 )
 
 // completeTables merges into each member table what the other kinds of input show: the lines without
 // messages beside those with messages, status outputs and data directories.
-func completeTables(groups []raftdiag.Group, histories []*history.History, statuses []*raftdiag.Event, o Options) {
+func completeTables(groups []raftdiag.Group, histories history.Histories, outputs []*raftdiag.Event, o Options) {
 	logs := map[*history.History]*members.Logs{}
 	for i := range groups {
 		g := &groups[i]
-		h, name := findHistory(histories, g.Group)
+		h, name := histories.FindGroup(g.Group)
 		if h == nil || !keepsTable(groups, i) {
 			continue
 		}
@@ -27,11 +27,11 @@ func completeTables(groups []raftdiag.Group, histories []*history.History, statu
 		isUnlisted := func(m raftdiag.MemberState) bool { return g.Members.Find(m.Name) == nil }
 		g.Members = members.Merge(g.Members, slices.DeleteFunc(logs[h].OfGroup(name), isUnlisted))
 	}
-	byName := snapshots.SortByGroup(statuses)
+	byName := statuses.SortByGroup(outputs)
 	for _, name := range generic.SortedKeys(byName) {
-		if at := snapshots.FindGroup(groups, name, byName[name]); at >= 0 {
+		if at := statuses.FindGroup(groups, name, byName[name]); at >= 0 {
 			g := &groups[at]
-			g.Members = members.Merge(g.Members, snapshots.Read(byName[name], g.Nodes, o.forChecks()).ListMembers())
+			g.Members = members.Merge(g.Members, statuses.Read(byName[name], g.Nodes, o.forChecks()).ListMembers())
 		}
 	}
 }

@@ -5,7 +5,7 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
-	"github.com/raftdiag/raftdiag/hypotheses/internal/history"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/serverlogs/history"
 	"github.com/raftdiag/raftdiag/internal/answer"
 	"github.com/raftdiag/raftdiag/internal/phrase"
 )
@@ -17,7 +17,7 @@ type UnknownError struct {
 }
 
 // judgeUnknownErrors adds a result to each group for the first of these errors that no sign of health follows.
-func judgeUnknownErrors(groups []raftdiag.Group, ends endings, histories []*history.History, errors []UnknownError) {
+func judgeUnknownErrors(groups []raftdiag.Group, ends endings, histories history.Histories, errors []UnknownError) {
 	if len(errors) == 0 {
 		return
 	}
@@ -33,7 +33,7 @@ func judgeUnknownErrors(groups []raftdiag.Group, ends endings, histories []*hist
 	}
 	for i := range groups {
 		g := &groups[i]
-		h, _ := findHistory(histories, g.Group)
+		h, _ := histories.FindGroup(g.Group)
 		for k, e := range errors {
 			isDuring, isAfter := compareWithMessages(g, &raftdiag.Where{Source: e.Last.Source, Line: e.Last.Line})
 			if isAfter || !isDuring && isOpen[h][k] {

@@ -108,7 +108,7 @@ func newDoubt(summary, ask string) *check.Result {
 
 // leaveUndecided makes a doubt the episode that sums g up.
 func leaveUndecided(g *raftdiag.Group, doubt *check.Result) {
-	e := newEpisode(doubt)
+	e := check.NewEpisode(doubt)
 	g.Episodes = append(g.Episodes, e)
 	g.Verdict, g.Summary, g.Hypotheses = raftdiag.Undecided, e.Summary, slices.Clone(e.Hypotheses)
 }
@@ -116,7 +116,7 @@ func leaveUndecided(g *raftdiag.Group, doubt *check.Result) {
 // Unjudged returns an undecided group of which no line could be judged. summary says why,
 // and ask what to do about it.
 func Unjudged(summary, ask string) raftdiag.Group {
-	g := newGroup("")
+	g := check.NewGroup("")
 	leaveUndecided(&g, newDoubt(summary, ask))
 	return g
 }

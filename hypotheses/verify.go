@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"github.com/raftdiag/raftdiag"
-	"github.com/raftdiag/raftdiag/hypotheses/internal/history"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/serverlogs/history"
 	"github.com/raftdiag/raftdiag/internal/answer"
 	"github.com/raftdiag/raftdiag/internal/phrase"
 	"github.com/raftdiag/raftdiag/internal/verify"
@@ -13,14 +13,14 @@ import (
 
 // A verifier checks answers against the lines of their clusters. It lists the lines of a cluster once.
 type verifier struct {
-	histories []*history.History
+	histories history.Histories
 	lines     map[*history.History][]verify.Line
 }
 
 // verify weakens the answer of a group where the events do not support it. An answer that is
 // worded later, from the episodes, is verified then.
 func (v *verifier) verify(g *raftdiag.Group) {
-	h, name := findCluster(v.histories, g.Group)
+	h, name := v.histories.FindCluster(g.Group)
 	if g.Answer == nil || h == nil {
 		return
 	}

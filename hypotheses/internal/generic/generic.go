@@ -43,3 +43,11 @@ func SortedKeys[K cmp.Ordered, V any](m map[K]V) []K {
 	}
 	return slices.Sorted(maps.Keys(m))
 }
+
+// OrEmpty returns an empty slice for nil, which JSON would encode as null.
+func OrEmpty[T any](list []T) []T {
+	if list == nil {
+		return []T{}
+	}
+	return list
+}

@@ -1,0 +1,98 @@
+package check
+
+import (
+	"slices"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/catalogue"
+)
+
+// Rank returns the worst of a group's verdict and those of its violations and episodes.
+func Rank(g *raftdiag.Group) raftdiag.RunVerdict {
+	if v := g.Rank(); v.Worse(g.Verdict) {
+		return v
+	}
+	return g.Verdict
+}
+
+// SumUp draws the group's verdict, its hypotheses over the whole log, and its
+// summary from its parts.
+func SumUp(g *raftdiag.Group, activity string, blanks []CoverageGap) {
+	g.Verdict = Rank(g)
+	g.Hypotheses = slices.Grow(g.Hypotheses, len(catalogue.Points))
+	for _, h := range catalogue.Points {
+		g.Hypotheses = append(g.Hypotheses, OverallFinding(g, h, activity, blanks))
+	}
+	g.Summary = SummarizeGroup(g, activity, blanks)
+}
+
+// OverallFinding is a hypothesis over the whole log: the strongest of what the
+// episodes say. Where no episode speaks of a write that was held up, what the
+// logs do not carry leaves it open.
+func OverallFinding(g *raftdiag.Group, h *catalogue.Hypothesis, activity string, blanks []CoverageGap) raftdiag.Finding {
+	var best *raftdiag.Finding
+	strength := map[raftdiag.Verdict]int{raftdiag.Confirmed: 3, raftdiag.Unknown: 2, raftdiag.RuledOut: 1}
+	for i := range g.Episodes {
+		e := &g.Episodes[i]
+		if e.Impact == raftdiag.NoImpact && e.FailurePoint == nil {
+			continue
+		}
+		for k := range e.Hypotheses {
+			if f := &e.Hypotheses[k]; f.Name == h.Name && (best == nil || strength[f.Verdict] > strength[best.Verdict]) {
+				best = f
+			}
+		}
+	}
+	if best != nil {
+		return *best
+	}
+	f := NewFinding(h, raftdiag.RuledOut, activity)
+	if activity == "" {
+		f = NewFinding(h, raftdiag.Unknown, "the logs show no proposal or append to trace")
+		f.Missing, f.Ask = append([]string{}, h.Lines...), h.Ask
+	}
+	LeaveOpen(&f, h, blanks)
+	return f
+}
+
+// SummarizeGroup is the group in one sentence: the worst thing first.
+func SummarizeGroup(g *raftdiag.Group, activity string, blanks []CoverageGap) string {
+	for _, v := range g.Violations {
+		if v.Unsafe {
+			return v.Summary
+		}
+	}
+	if e := g.WorstEpisode(); e != nil {
+		return e.Summary
+	}
+	for _, v := range g.Violations {
+		return v.Summary
+	}
+	s := "no sign of a fault: " + activity
+	if activity == "" {
+		s = "no sign of a fault, but also no proposal that could have been delayed"
+	}
+	for i := range blanks {
+		s += "; " + blanks[i].Summary
+	}
+	return s
+}
+
+// RankAgain updates the verdict, the hypotheses and the summary after episodes were added or decided.
+func RankAgain(g *raftdiag.Group) {
+	for i := range g.Hypotheses {
+		f := &g.Hypotheses[i]
+		for k := range g.Episodes {
+			for _, x := range g.Episodes[k].Hypotheses {
+				if x.Name == f.Name && x.Verdict == raftdiag.Confirmed && f.Verdict != raftdiag.Confirmed {
+					*f = x
+				}
+			}
+		}
+	}
+	for i := range g.Episodes { // violations are ranked already
+		if v := g.Episodes[i].Verdict(); v.Worse(g.Verdict) {
+			g.Verdict, g.Summary = v, g.WorstEpisode().Summary
+		}
+	}
+}

@@ -1,0 +1,80 @@
+package messages
+
+import (
+	"slices"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/catalogue"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/replay"
+)
+
+// overdueWork says what unfinished work proves once it has outlasted the patience.
+var overdueWork = map[replay.Work]struct {
+	mistake, cause string
+	point          *catalogue.Hypothesis
+}{
+	replay.FirstAppend: {"leader-never-appends", "leader-stalled", catalogue.NoBroadcast},
+	replay.Apply:       {"apply-pending", "state-machine-blocked", catalogue.ApplyStalled},
+	replay.CatchUp:     {"member-behind", "follower-lagging", nil},
+}
+
+// requireCleanEnd keeps a library's trace from passing for healthy while work is pending and nothing advances.
+// A test that passed has ended where it meant to.
+func requireCleanEnd(c *combiner) {
+	isLast := c.followsWrites && c.t.Life == c.t.Lives-1
+	if !isLast || c.in.Test == raftdiag.TestPassed || !c.in.IsLibraryTrace() {
+		return
+	}
+	isVague := func(r *Result) bool {
+		return r.IsOngoing() && r.Point() == nil && len(r.Causes)+len(r.Followers) == 0
+	}
+	if len(c.states) > 0 || slices.ContainsFunc(c.results, func(r *Result) bool { return r.IsOngoing() && !isVague(r) }) {
+		return
+	}
+	if r := findLostCommits(c); r != nil {
+		c.add(r)
+	}
+	u := replay.FindUnfinished(c.t, c.in.Patience())
+	if u == nil {
+		return
+	}
+	proof := check.AddQuotes(c.in.Cite(u.Since, "pending from here on"), c.in.Cite(u.Until, "the log ends here")...)
+	if fault, ok := overdueWork[u.Work]; ok && u.IsOverdue {
+		r := c.in.NewMistake(fault.mistake, fault.cause, u.Nodes, u.Since, proof, "%s", u.Says)
+		if u.Until.Lane != u.Since.Lane {
+			r.Assumes = "its process is running and its log is complete"
+		}
+		if fault.point != nil {
+			r.State, c.results = check.Down, slices.DeleteFunc(c.results, isVague)
+			r.RuleOutAll("writes fail at another point: " + fault.point.Title)
+			r.Confirm(fault.point, proof)
+		}
+		c.add(r)
+	} else if !slices.ContainsFunc(c.results, isVague) {
+		r := c.in.NewMistake("work-pending", "", nil, u.Since, nil, "%s", u.Says)
+		step := r.Remedy
+		r.SuspectAny(catalogue.Points, proof, "add more of the logs")
+		r.State, r.Causes, r.Remedy, r.IsTentative = check.Down, nil, step, !u.IsOverdue
+		if u.Work == replay.Commit {
+			r.Index = new(uint64(u.Index))
+		}
+		c.add(r)
+	}
+}
+
+// findLostCommits looks for a restart of the whole cluster that loses its log. A test may start a second cluster.
+func findLostCommits(c *combiner) *Result {
+	if c.previous == nil || c.in.Test != raftdiag.NoTest {
+		return nil
+	}
+	commit, committed, restart := replay.FindLostCommits(c.previous, c.t)
+	if commit == 0 {
+		return nil
+	}
+	proof := append(c.in.Cite(committed, "the last commit before the restart"), c.in.Cite(restart, "it starts empty")...)
+	r := c.in.NewMistake("state-not-durable", "log-lost", c.t.Nodes, restart, proof,
+		"the nodes restarted with empty logs, and the entries committed up to index %d are lost", commit)
+	r.Assumes = "the cluster was meant to keep its data"
+	return r
+}

@@ -1,0 +1,64 @@
+package messages
+
+import (
+	"slices"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
+)
+
+// mistakeEffects lists the impossible states that a mistake leads to.
+var mistakeEffects = map[string][]string{
+	"all-bootstrap":       {"two-leaders", "committed-conflict"},
+	"joiner-bootstraps":   {"two-leaders", "committed-conflict"},
+	"snapshot-not-stored": {"log-lost"},
+	"wrong-member-id":     {"wrong-peer-address"},
+}
+
+// concerns reports whether o lasts, and is about one of the nodes of a mistake.
+func concerns(mistake, o *Result) bool {
+	isNamed := func(n string) bool { return slices.Contains(mistake.Causes[0].Nodes, n) || n == mistake.Node.String() }
+	if v := o.Violation; v != nil {
+		return slices.Contains(mistakeEffects[mistake.Mistake], v.Name) && slices.ContainsFunc(v.Nodes, isNamed)
+	}
+	isBlamed := len(o.Causes) > 0 && slices.ContainsFunc(o.Causes[0].Nodes, isNamed)
+	isOwn := o.Node != 0 && isNamed(o.Node.String())
+	isBlocked := slices.ContainsFunc(o.Followers, func(p raftdiag.Place) bool { return p.Status != "passed" && isNamed(p.Node) })
+	isAbout := isBlamed || isOwn || isBlocked
+	return o.IsOngoing() && isAbout
+}
+
+// unlessHarmless drops a mistake from which nothing has followed.
+func unlessHarmless(c *combiner, r *Result) bool {
+	return slices.ContainsFunc(slices.Concat(c.states, c.results), func(o *Result) bool { return concerns(r, o) })
+}
+
+// explainByMistake names a mistake in the impossible states and the stalls that follow from it. If there are none,
+// it stands for itself, in the place of what other checks have found about its nodes.
+func explainByMistake(c *combiner, r *Result) bool {
+	isFiled := false
+	for _, s := range c.states {
+		if v := s.Violation; concerns(r, s) && v.Mistake == "" {
+			if v.Unsafe {
+				v.Summary = r.Says + ": " + v.Summary
+			} else {
+				v.Summary = r.Says
+			}
+			v.Mistake, v.Remedy, v.Evidence = r.Mistake, r.Remedy, check.AddQuotes(slices.Clone(r.Causes[0].Evidence), v.Evidence...)
+			isFiled = isFiled || v.Unsafe
+		}
+	}
+	isOfReplication := r.MemberPoint != "" || mistakeEffects[r.Mistake] != nil
+	c.results = slices.DeleteFunc(c.results, func(o *Result) bool {
+		switch {
+		case !concerns(r, o) || o.Mistake != "":
+		case o.Point() == nil && o.Stall == nil:
+			return isOfReplication || r.Point() != nil
+		case isOfReplication:
+			o.Mistake, o.Says, o.Remedy, isFiled = r.Mistake, r.Says, r.Remedy, true
+			o.Causes = check.AppendNewCauses(o.Causes, r.Causes...)
+		}
+		return false
+	})
+	return !isFiled
+}

@@ -1,0 +1,338 @@
+package messages
+
+import (
+	"fmt"
+	"slices"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/catalogue"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
+	"github.com/raftdiag/raftdiag/internal/causes"
+	"github.com/raftdiag/raftdiag/internal/phrase"
+	"github.com/raftdiag/raftdiag/timeline"
+)
+
+// The rules and edits of gateSteps, but for those of impossible states.
+
+// unlessAnyEarlierResult is Fallback, except that impossible states do not count.
+func unlessAnyEarlierResult(c *combiner, _ *Result) bool { return len(c.earlier) == 0 }
+
+// replaceHeldUpStalls drops the stalls that a frozen loop held up. It drops the freeze instead
+// if something of its term got stuck for another reason.
+func replaceHeldUpStalls(c *combiner, r *Result) bool {
+	f := r.Freeze
+	isHeldUp := func(o *Result) bool { // a leader whose rows waited too may show its term twice
+		return o.Stall != nil && o.Stall.Tenure.Lane == f.Tenure.Lane && o.Stall.Tenure.Term == f.Tenure.Term && f.Covers(o.Stall.From)
+	}
+	if slices.ContainsFunc(c.results, func(o *Result) bool { return o.IsStuck && o.term() == f.Tenure.Term && !isHeldUp(o) }) {
+		return false
+	}
+	c.results = slices.DeleteFunc(c.results, isHeldUp)
+	return true
+}
+
+// findStuck returns the first result that left entries stuck in one of the terms, or nil.
+func (c *combiner) findStuck(terms ...raftdiag.Term) *Result {
+	for _, r := range c.results {
+		if r.IsStuck && slices.Contains(terms, r.term()) {
+			return r
+		}
+	}
+	return nil
+}
+
+// extendStallToVacancy tells of nodes without a leader in the stall of the last leader.
+func extendStallToVacancy(c *combiner) {
+	who := c.in.LeaderlessNodes()
+	if len(who) == 0 {
+		return
+	}
+	r := c.findStuck(c.in.LastLeaderTerm())
+	if r == nil {
+		return
+	}
+	if r.State == check.Down && !slices.ContainsFunc(c.t.Lanes, func(l *timeline.Lane) bool { _, leads := l.LeadsAtEnd(); return leads }) {
+		r.To = check.Moment{} // that its leader stepped down did not end it
+	}
+	r.Says += fmt.Sprintf("; then %s %s left without a leader", phrase.NodeIDs(who), phrase.Plural(len(who), "is", "are"))
+}
+
+// unlessLeaderWasStuck drops elections that follow from a stuck entry.
+func unlessLeaderWasStuck(c *combiner, r *Result) bool {
+	return c.findStuck(r.LeaderTerms...) == nil
+}
+
+// passOnStalls gives the later checks the stalls that are kept.
+func passOnStalls(c *combiner) {
+	for _, r := range c.results {
+		if r.Stall != nil {
+			c.in.Stalls = append(c.in.Stalls, r.Stall)
+		}
+	}
+}
+
+// extendStallToLaterTerms keeps the last stuck entry from ending with its leader's term, if no
+// later leader gets any append accepted either.
+func extendStallToLaterTerms(c *combiner) {
+	for _, r := range slices.Backward(c.results) {
+		if !r.IsStuck || r.State != check.Down {
+			continue
+		}
+		if r.Stall != nil && c.t.CommitUnderLaterLeader(r.Stall).OK() {
+			return
+		}
+		later := generic.Filter(c.t.Tenures(), func(ten *timeline.Tenure) bool { return ten.Term > r.term() })
+		if len(later) > 0 && later[len(later)-1].Term == c.in.LastLeaderTerm() && !slices.ContainsFunc(later, (*timeline.Tenure).IsAccepted) &&
+			c.in.FindCommitAfter(r) == nil {
+			r.To = check.Moment{}
+		}
+		return
+	}
+}
+
+// unlessLeaderlessAlready drops a time without a leader if an earlier check has found one that lasts.
+func unlessLeaderlessAlready(c *combiner, _ *Result) bool {
+	return !slices.ContainsFunc(c.earlier, func(o *Result) bool {
+		return o.Point() == catalogue.NoLeader && o.IsOngoing() && len(o.Causes) > 0 && o.Causes[len(o.Causes)-1].Name == "no-tick"
+	})
+}
+
+// replaceUnlikeStalls drops the stalls under flapping leaders if they stop at three or more
+// different failure points, or if most of those leaders commit: each is then only the place where its entry was when the term ended.
+func replaceUnlikeStalls(c *combiner, r *Result) bool {
+	isUnder := func(o *Result) bool { return o.Stall != nil && slices.Contains(r.LeaderTerms, o.term()) }
+	points := map[*catalogue.Hypothesis]bool{}
+	stalls := generic.Filter(c.results, isUnder)
+	for _, o := range stalls {
+		points[o.Point()] = true
+	}
+	if delete(points, nil); len(points) >= 3 || r.State == check.Delayed && 2*len(stalls) < len(r.LeaderTerms) {
+		c.results = slices.DeleteFunc(c.results, isUnder)
+	}
+	return true
+}
+
+// replaceUnloggedCommits drops the stalls that follow a leader's apply stall, where a majority has
+// their entries and only the lines of single entries show the commit index. Programs write those where they apply.
+func replaceUnloggedCommits(c *combiner, r *Result) bool {
+	c.results = slices.DeleteFunc(c.results, func(o *Result) bool {
+		if o.Stall == nil || o.At.Lane != r.At.Lane || o.At.I < r.At.I || !r.IsOngoing() ||
+			o.Point() != nil && o.Point() != catalogue.NoCommitAdvance {
+			return false
+		}
+		return !o.At.Lane.SamplesCommit()
+	})
+	return true
+}
+
+// unlessStallExplainsTimeouts drops an apply stall of a node that logs no applies, if its clients wait for a stalled entry.
+func unlessStallExplainsTimeouts(c *combiner, r *Result) bool {
+	return r.Assumes == "" || unlessEntryIsStalled(c, r)
+}
+
+// joinAlike adds the nodes and lines of a result to an earlier one of its step that lasts, and has the same cause.
+func joinAlike(c *combiner, r *Result) bool {
+	for i, o := range c.results {
+		if slices.Contains(c.earlier, o) || !o.IsOngoing() || !r.IsOngoing() || o.Causes[0].Name != r.Causes[0].Name {
+			continue
+		}
+		if o.Point() == nil && r.Point() != nil {
+			o, r, c.results[i] = r, o, r
+		}
+		to, from := &o.Causes[0], &r.Causes[0]
+		to.Nodes = append(to.Nodes, generic.Filter(from.Nodes, func(n string) bool { return !slices.Contains(to.Nodes, n) })...)
+		to.Summary += "; " + from.Summary
+		to.Evidence = check.AddQuotes(to.Evidence, from.Evidence[:min(len(from.Evidence), 1)]...)
+		return false
+	}
+	return true
+}
+
+// unlessOngoing drops a result if an earlier one holds up writes to the end of the logs.
+func unlessOngoing(c *combiner, _ *Result) bool {
+	return !slices.ContainsFunc(c.earlier, func(o *Result) bool { return o.State != check.Impaired && o.IsOngoing() })
+}
+
+// unlessClientsSearchLeader drops a follower's refusals while another fault holds up writes: clients that time out try other nodes.
+func unlessClientsSearchLeader(c *combiner, r *Result) bool {
+	return r.Causes[0].Name != "not-leader" || unlessOngoing(c, r)
+}
+
+// unlessProposalsAreExplained drops a result if an earlier one holds up writes in its term, or to the end of the logs.
+func unlessProposalsAreExplained(c *combiner, r *Result) bool {
+	return unlessOngoing(c, r) && !slices.ContainsFunc(c.earlier, func(o *Result) bool {
+		return o.State != check.Impaired && o.term() == r.term()
+	})
+}
+
+// unlessApplyStalls drops a commit lag if an apply stall names one of its nodes: programs log a commit where they apply it.
+func unlessApplyStalls(c *combiner, r *Result) bool {
+	return !slices.ContainsFunc(c.earlier, func(o *Result) bool {
+		return o.MemberPoint == catalogue.ApplyStalled.Name && o.IsOngoing() && slices.ContainsFunc(o.Causes[0].Nodes, func(n string) bool {
+			return slices.Contains(r.Causes[0].Nodes, n)
+		})
+	})
+}
+
+// unlessSnapshotsStop drops a snapshot loop if the gates show where the snapshots stop, which says more.
+func unlessSnapshotsStop(c *combiner, r *Result) bool { return !c.in.IsLagging(r.Node) }
+
+// unlessQuorumIsDown drops a result if lines prove that too many voters are down, which says more.
+func unlessQuorumIsDown(c *combiner, _ *Result) bool {
+	return len(QuorumDown.Run(c.in)) == 0
+}
+
+// dropInjectedFaults drops what a Go test may have done on purpose: in a test that passed, all
+// but lasting mistakes in the code; in one that failed, what had ended by then, if something else lasts.
+func dropInjectedFaults(c *combiner) {
+	hasPassed := c.in.Test == raftdiag.TestPassed
+	if !hasPassed && (c.in.Test != raftdiag.TestFailed || !slices.ContainsFunc(c.results, (*Result).IsOngoing)) {
+		return
+	}
+	before := len(c.results)
+	isLocated := slices.ContainsFunc(c.results, func(r *Result) bool { return r.IsOngoing() && r.Point() != nil })
+	c.results = slices.DeleteFunc(c.results, func(r *Result) bool {
+		isInjected := len(r.Causes) == 0 || causes.Has(r.Causes[0].Name, causes.IsInjectable)
+		return hasPassed && (isInjected || !r.IsOngoing()) || isInjected && (!r.IsOngoing() || r.State == check.Impaired && isLocated)
+	})
+	if n := before - len(c.results); n > 0 {
+		summary := phrase.CountOf(n, "incident") + " that the test may have injected " + phrase.Plural(n, "is", "are") + " omitted"
+		c.notes = append(c.notes, raftdiag.Note{Name: "injected-faults", Summary: summary, Evidence: []raftdiag.Quote{}})
+	}
+}
+
+// keepAsHint turns needless elections into a note. If they deposed a third of an earlier result's leaders, they are its first cause.
+func keepAsHint(c *combiner, r *Result) bool {
+	hint := r.Causes[0]
+	c.notes = append(c.notes, raftdiag.Note{Name: hint.Name, Summary: hint.Summary, Evidence: hint.Evidence})
+	for _, o := range c.earlier {
+		deposed := generic.Filter(o.LeaderTerms, func(t raftdiag.Term) bool { return slices.Contains(r.LeaderTerms, t) })
+		if o.Point() == catalogue.NoLeader && len(deposed) > 1 && 3*len(deposed) >= len(o.LeaderTerms) {
+			o.Causes = slices.Insert(o.Causes, 0, hint)
+		}
+	}
+	return false
+}
+
+// fileUnderAbsenceOrLeader explains lost forwards by the absence of their sender. Else it makes
+// them a cause of an earlier result of their leader: what stops its appends or its loop keeps proposals from it too.
+func fileUnderAbsenceOrLeader(c *combiner, r *Result) bool {
+	isOfLeader := func(o *Result) bool {
+		return o.State != check.Impaired && o.Leader != nil && *o.Leader == *r.Leader
+	}
+	isOfLink := func(o *Result) bool { return isOfLeader(o) && o.Point() != catalogue.NoCommitAdvance }
+	if !slices.ContainsFunc(c.earlier, isOfLink) && c.in.ExplainByAbsence(r) {
+		return true
+	}
+	for _, o := range c.earlier {
+		if isOfLeader(o) {
+			o.Causes = check.AppendNewCauses(o.Causes, r.Causes[0])
+			return false
+		}
+	}
+	return true
+}
+
+// fileUnderDeadReceiver makes forwards to a node that had died a cause of the result of its death.
+func fileUnderDeadReceiver(c *combiner, r *Result) bool {
+	if !c.in.IsDown(r.Receiver) {
+		return true
+	}
+	isDeath := func(x raftdiag.Cause) bool {
+		return causes.Has(x.Name, causes.NodeIsDown) && slices.Contains(x.Nodes, r.Receiver.String())
+	}
+	for _, o := range c.results {
+		if o.State != check.Impaired && slices.ContainsFunc(o.Causes, isDeath) {
+			o.Causes = append(o.Causes, r.Causes[0])
+			return false
+		}
+	}
+	return true
+}
+
+// unlessEntryIsStalled drops what the result of a stalled entry tells already.
+func unlessEntryIsStalled(c *combiner, _ *Result) bool {
+	return !slices.ContainsFunc(c.results, func(o *Result) bool { return o.Stall != nil && (o.IsStuck || o.IsOngoing()) })
+}
+
+// unlessApplyIsExplained drops a result if apply-stalled is confirmed, or suspected of its node.
+func unlessApplyIsExplained(c *combiner, r *Result) bool {
+	h := catalogue.ApplyStalled
+	return !slices.ContainsFunc(c.results, func(o *Result) bool {
+		return o.Point() == h || len(o.Suspects) > 0 && o.Suspects[0].Name == h.Name && namesNode(o, r.Node)
+	})
+}
+
+// unlessNodeIsNamed drops a result whose node a cause or an impossible state names.
+func unlessNodeIsNamed(c *combiner, r *Result) bool {
+	return !slices.ContainsFunc(slices.Concat(c.states, c.results), func(o *Result) bool { return namesNode(o, r.Node) })
+}
+
+// namesNode reports whether n is a node of an impossible state, or of a cause of another result.
+func namesNode(r *Result, n raftdiag.NodeID) bool {
+	if r.Violation != nil {
+		return slices.Contains(r.Violation.Nodes, n.String())
+	}
+	return slices.ContainsFunc(r.Causes, func(x raftdiag.Cause) bool { return slices.Contains(x.Nodes, n.String()) })
+}
+
+// unlessBlamed drops a result whose node one of the three functions below has listed. Unlike
+// unlessNodeIsNamed, it lets the checks after them find several things about one node.
+func unlessBlamed(c *combiner, r *Result) bool {
+	return !slices.Contains(c.blamed, r.Node.String())
+}
+
+// blameNodesOfCauses begins the list anew, with the nodes that causes name.
+func blameNodesOfCauses(c *combiner) {
+	c.blamed = nil
+	for _, r := range c.results {
+		for _, x := range r.Causes {
+			c.blamed = append(c.blamed, x.Nodes...)
+		}
+	}
+}
+
+func blameNodesOfStates(c *combiner) {
+	for _, s := range c.states {
+		c.blamed = append(c.blamed, s.Violation.Nodes...)
+	}
+}
+
+func blameNode(c *combiner, r *Result) bool {
+	c.blamed = append(c.blamed, r.Node.String())
+	return true
+}
+
+// noteHeldUpWrites notes for unlessWritesWereHeldUp whether a result so far may have cost a write.
+func noteHeldUpWrites(c *combiner) {
+	c.wasHeldUp = slices.ContainsFunc(c.results, func(r *Result) bool { return r.State != check.Impaired })
+}
+
+func unlessWritesWereHeldUp(c *combiner, _ *Result) bool { return !c.wasHeldUp }
+
+// unlessFaultExplainsIt drops a lost quorum if that is confirmed already, or another failure
+// point has no time of its end.
+func unlessFaultExplainsIt(c *combiner, _ *Result) bool {
+	return !slices.ContainsFunc(c.results, func(o *Result) bool {
+		return o.Point() == catalogue.NoQuorum || o.Point() != nil && o.To.Time == nil
+	})
+}
+
+// lowerInferredPoints turns a failure point into a suspect if all its lines rest on inferred fields.
+func lowerInferredPoints(c *combiner) {
+	for _, r := range c.results {
+		if r.Point() != nil && !slices.ContainsFunc(r.Finding(r.Point()).Proof, func(q raftdiag.Quote) bool { return !c.in.IsInferred(q) }) {
+			r.Lower(AskExact, "the details that these lines omit")
+		}
+	}
+}
+
+// noteLaterCommits gives each result that cost no write the line that shows a later commit.
+func noteLaterCommits(c *combiner) {
+	for _, r := range c.results {
+		if r.State == check.Impaired {
+			r.Served = c.in.FindCommitAfter(r)
+		}
+	}
+}

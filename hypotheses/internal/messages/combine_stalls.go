@@ -1,0 +1,49 @@
+package messages
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
+)
+
+// joinStalls makes one incident of the stalls of successive leaders between which nothing commits.
+func joinStalls(c *combiner) {
+	stalls := generic.Filter(c.results, func(r *Result) bool { return r.Stall != nil && r.Stall.Tenure.Lane != nil })
+	slices.SortStableFunc(stalls, func(a, b *Result) int { return cmp.Compare(a.term(), b.term()) })
+	for len(stalls) > 0 {
+		n := 1
+		for n < len(stalls) && c.t.Continues(stalls[n-1].Stall, stalls[n].Stall) {
+			n++
+		}
+		if n > 1 {
+			c.join(stalls[:n])
+		}
+		stalls = stalls[n:]
+	}
+}
+
+// join keeps the stall that explains a series best, and gives it the times of the whole series.
+// That is the newest with a failure point if writes are still stuck, and otherwise the first.
+func (c *combiner) join(series []*Result) {
+	first, last := series[0], series[len(series)-1]
+	located := generic.Filter(series, func(r *Result) bool { return r.Point() != nil })
+	if len(located) == 0 {
+		located = series
+	}
+	kept := located[0]
+	if last.IsOngoing() {
+		kept = located[len(located)-1]
+		kept.State = last.State
+	}
+	kept.From, kept.To = first.From, last.To
+	kept.Says += fmt.Sprintf("; the stall spans terms %d to %d", first.term(), last.term())
+	for _, r := range located {
+		if r.Point() == kept.Point() {
+			kept.Causes = check.AppendNewCauses(kept.Causes, r.Causes...)
+		}
+	}
+	c.results = slices.DeleteFunc(c.results, func(r *Result) bool { return r != kept && slices.Contains(series, r) })
+}

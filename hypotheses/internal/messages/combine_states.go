@@ -1,0 +1,166 @@
+package messages
+
+import (
+	"fmt"
+	"slices"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/catalogue"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
+	"github.com/raftdiag/raftdiag/internal/causes"
+)
+
+// unlessStateIsImpossible drops a result if the group has an impossible state.
+func unlessStateIsImpossible(c *combiner, _ *Result) bool { return len(c.states) == 0 }
+
+// unlessLogIsLost drops a result whose node is known to have lost entries.
+func unlessLogIsLost(c *combiner, r *Result) bool {
+	return !slices.ContainsFunc(c.states, func(s *Result) bool { return s.Violation.Name == "log-lost" && namesNode(s, r.Node) })
+}
+
+// findDuplicateIDs returns the proven states in which several processes use one id.
+func (c *combiner) findDuplicateIDs() (list []raftdiag.Violation) {
+	for _, s := range c.states {
+		if s.Violation.Name == "duplicate-id" && c.in.IsProven(s.Violation) {
+			list = append(list, *s.Violation)
+		}
+	}
+	return list
+}
+
+// dropStatesOfSharedIDs drops what the log of an id shows that several processes use: their
+// terms, logs and votes are not those of one node.
+func dropStatesOfSharedIDs(c *combiner) {
+	var shared []string
+	for _, v := range c.findDuplicateIDs() {
+		shared = append(shared, v.Nodes...)
+	}
+	c.states = slices.DeleteFunc(c.states, func(s *Result) bool {
+		v := s.Violation
+		return !causes.Has(v.Name, causes.IsOfIdentity) && len(v.Nodes) > 0 && !slices.ContainsFunc(v.Nodes,
+			func(n string) bool { return !slices.Contains(shared, n) })
+	})
+}
+
+// passOnDuplicateIDs gives the later checks the ids that several processes use.
+func passOnDuplicateIDs(c *combiner) { c.in.DuplicateIDs = c.findDuplicateIDs() }
+
+// setAsideUnprovenStates takes out the states that their lines do not prove, so that nothing
+// is explained by them.
+func setAsideUnprovenStates(c *combiner) {
+	isUnproven := func(s *Result) bool { return !c.in.IsProven(s.Violation) }
+	c.unproven = generic.Filter(c.states, func(s *Result) bool { return s.Life == c.t.Life && isUnproven(s) })
+	c.states = slices.DeleteFunc(c.states, isUnproven)
+}
+
+// addUnprovenStates adds an open result for each state that was set aside.
+func addUnprovenStates(c *combiner) {
+	for _, s := range c.unproven {
+		c.add(c.in.SuspectState(s))
+	}
+}
+
+// stateEffects lists the impossible states that stop writes, those first from which others follow.
+var stateEffects = []struct {
+	name     string
+	point    *catalogue.Hypothesis
+	ofLeader bool                                     // it holds up the entry that waits under that leader
+	leadsTo  func(c *combiner, state, r *Result) bool // whether r follows from it
+}{
+	{"log-regressed", catalogue.NoCommitAdvance, true, isStallOfNode},
+	{"leader-unmatched", catalogue.NoCommitAdvance, true, isStallOfNode},
+	{"progress-broken", catalogue.NoQuorum, true, isStallOfProgress},
+	{"applied-ahead", catalogue.ApplyStalled, false, func(_ *combiner, _, r *Result) bool {
+		return r.Point() == catalogue.ApplyStalled
+	}},
+	{"wrong-peer-address", catalogue.NoDelivery, false, isDisruptionByAddressee},
+	{"duplicate-id", catalogue.NoLeader, false, func(_ *combiner, _, r *Result) bool {
+		return r.Point() == catalogue.NoLeader || r.Point() == nil && r.Stall == nil
+	}},
+}
+
+func isStallOfNode(_ *combiner, state, r *Result) bool {
+	return r.Stall != nil && state.term() == r.term() && namesNode(state, r.Stall.Tenure.Leader)
+}
+
+// isStallOfProgress reports whether r is a stall that broken progress can explain. A commit that
+// does not move keeps its failure point, and gets the state as a further cause.
+func isStallOfProgress(c *combiner, state, r *Result) bool {
+	if r.Stall == nil || state.term() != r.term() {
+		return false
+	}
+	if r.Point() == catalogue.NoCommitAdvance {
+		c.consequences = append(c.consequences, r)
+	}
+	return slices.Contains(c.consequences, r) || r.Point() == nil || r.Point() == catalogue.NoQuorum || r.Point() == catalogue.NoBroadcast
+}
+
+// isDisruptionByAddressee reports whether the disruptive node of r is the one whose messages
+// arrive elsewhere: it hears no leader, and campaigns.
+func isDisruptionByAddressee(_ *combiner, state, r *Result) bool {
+	return r.Point() == catalogue.NoLeader && len(r.Causes) > 0 && r.Causes[0].Name == "disruptive-node" &&
+		slices.Contains(r.Causes[0].Nodes, state.At.Event().To.String())
+}
+
+// fileUnderImpossibleStates makes each state the cause of what follows from it, whatever the rows
+// say otherwise. A state that nothing follows from gets a result of its own.
+func fileUnderImpossibleStates(c *combiner) {
+	for _, effect := range stateEffects {
+		for _, state := range c.states {
+			if state.Life != c.t.Life || state.Violation.Name != effect.name {
+				continue
+			}
+			isFiled := false
+			for _, r := range c.results {
+				namesIt := r.Point() == effect.point && slices.ContainsFunc(r.Causes, func(x raftdiag.Cause) bool { return x.Name == effect.name })
+				if r.State != check.Impaired && (namesIt || effect.leadsTo(c, state, r)) {
+					c.attribute(r, state, effect.point)
+					isFiled = true
+				}
+			}
+			if isFiled {
+				continue
+			}
+			if effect.ofLeader {
+				if r := c.in.FollowHeldEntry(state); r != nil {
+					c.add(r)
+					c.attribute(r, state, effect.point)
+					continue
+				}
+			}
+			c.add(c.in.ConfirmState(state, effect.point))
+		}
+	}
+}
+
+// attribute makes an impossible state the first cause of r, and h its failure point. If a graver
+// state did so before, this one is only a further cause.
+func (c *combiner) attribute(r, state *Result, h *catalogue.Hypothesis) {
+	cause := state.AsCause()
+	if slices.Contains(c.consequences, r) {
+		r.Causes = append(r.Causes, cause)
+		return
+	}
+	c.consequences = append(c.consequences, r)
+	if r.Stall != nil {
+		r.Says = fmt.Sprintf("entry %d of leader %s in term %d does not commit: %s", *r.Index, *r.Leader, *r.Term, cause.Summary)
+	}
+	proof := check.AddQuotes(slices.Clone(cause.Evidence), r.Finding(h).Proof...)
+	if r.Point() == h {
+		r.SetCauses(append([]raftdiag.Cause{cause}, generic.Filter(r.Causes, func(x raftdiag.Cause) bool { return x.Name != cause.Name })...))
+		*r.Finding(h) = check.Finding{Says: r.Says, Proof: proof}
+		return
+	}
+	if r.Stall == nil && h == catalogue.NoDelivery {
+		r.Says += ": " + cause.Summary
+	}
+	for _, other := range catalogue.Points {
+		if f := r.Finding(other); !f.IsRuledOut {
+			r.RuleOut(other, "its symptoms follow from a violated invariant: "+cause.Summary, f.Proof...)
+			f.IsConsequence = true
+		}
+	}
+	r.SetCauses([]raftdiag.Cause{cause}) // the others explain another point
+	r.Confirm(h, proof)
+}

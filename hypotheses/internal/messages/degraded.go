@@ -1,0 +1,405 @@
+package messages
+
+import (
+	"fmt"
+	"slices"
+
+	"go.etcd.io/raft/v3/quorum"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/catalogue"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
+	"github.com/raftdiag/raftdiag/internal/causes"
+	"github.com/raftdiag/raftdiag/internal/phrase"
+	"github.com/raftdiag/raftdiag/timeline"
+)
+
+// findUnknownVoter looks for a node that counts itself among the voters, campaigns and
+// hears from no leader, while a leader's configurations and Progress rows never
+// had it. One that was removed was in them once.
+func (in *Input) findUnknownVoter(n raftdiag.NodeID) []*Result {
+	l := in.t.Lane(n)
+	if l == nil || l.Elections(l.Bounds()) < in.pat.Rounds {
+		return nil
+	}
+	if l.Prints(timeline.In, raftdiag.MsgApp)+l.Prints(timeline.In, raftdiag.MsgHeartbeat)+l.Prints(timeline.In, raftdiag.MsgSnap) > 0 {
+		return nil
+	}
+	own := l.Configs()
+	if len(own) == 0 || !slices.Contains(own[len(own)-1].Event().Config.Voters, n) {
+		return nil
+	}
+	for _, ten := range slices.Backward(in.t.Tenures()) {
+		theirs := ten.Lane.Configs()
+		if len(theirs) == 0 || ten.Leader == n ||
+			!slices.ContainsFunc(ten.Lane.Peers(), func(p raftdiag.NodeID) bool { return p != ten.Leader }) {
+			continue
+		}
+		if slices.Contains(ten.Lane.Peers(), n) || slices.ContainsFunc(theirs, func(p timeline.Proof) bool {
+			c := p.Event().Config
+			return slices.Contains(slices.Concat(c.Voters, c.VotersOutgoing, c.Learners, c.LearnersNext), n)
+		}) {
+			return nil
+		}
+		at := own[len(own)-1]
+		found := cause{"not-a-voter", []raftdiag.NodeID{n},
+			fmt.Sprintf("leader %s has no Progress row for node %s, and its configuration does not include that node", ten.Leader, n),
+			check.AddQuotes(in.quote(at, "the configuration according to node %s", n),
+				in.quote(theirs[len(theirs)-1], "the configuration of leader %s", ten.Leader)...)}
+		return one(in.newDegraded(at, []cause{found},
+			fmt.Sprintf("node %s considers itself a voter, but is not in the leader's configuration", n)))
+	}
+	return nil
+}
+
+// canOthersCommit reports whether the voters that are not down are a quorum, and some
+// other node than n commits.
+func (in *Input) canOthersCommit(n raftdiag.NodeID, down map[raftdiag.NodeID]timeline.Proof, voters *timeline.Voters) bool {
+	return !lacksQuorum(down, voters) && slices.ContainsFunc(in.t.Lanes, func(l *timeline.Lane) bool { return l.Node != n && l.Committed() })
+}
+
+// lacksQuorum reports whether so many voters are down that the others cannot
+// commit.
+func lacksQuorum(down map[raftdiag.NodeID]timeline.Proof, voters *timeline.Voters) bool {
+	votes := map[raftdiag.NodeID]bool{}
+	for _, v := range voters.All() {
+		_, gone := down[v]
+		votes[v] = !gone
+	}
+	return len(down) > 0 && voters.Vote(votes) != quorum.VoteWon
+}
+
+// areStoppedTogether reports whether the nodes that are down were stopped on request
+// while the logs of all others ended too: in which order they were stopped says
+// nothing about the cluster.
+func (in *Input) areStoppedTogether(down map[raftdiag.NodeID]timeline.Proof) bool {
+	var last raftdiag.Stamp
+	for _, p := range down {
+		if p.Event().Kind != raftdiag.Stopped {
+			return false
+		}
+		last = max(last, p.Event().Time)
+	}
+	return !slices.ContainsFunc(in.t.Lanes, func(l *timeline.Lane) bool {
+		_, gone := down[l.Node]
+		_, end := l.Bounds()
+		return !gone && l.Event(end-1).Time.Time().Sub(last.Time()) > in.pat.Clock
+	})
+}
+
+// findLaggingVoter looks for a voter whose match stays behind the newest leader's commit, for a cause that shows.
+func (in *Input) findLaggingVoter(n raftdiag.NodeID) []*Result {
+	tenures, voters := in.t.Tenures(), in.allVoters()
+	if len(tenures) == 0 {
+		return nil
+	}
+	ten := tenures[len(tenures)-1]
+	if ten.Leader == n || !voters.Has(n) && (voters.From == "config" || !ten.StillAddresses(n, in.pat)) {
+		return nil
+	}
+	s, ok := ten.Behind(n, in.pat)
+	if !ok {
+		return nil
+	}
+	c := &stalledEntry{in: in, s: &s, voters: voters, isOfOneVoter: true}
+	c.places = []timeline.Place{in.t.Place(&s, n, in.pat)}
+	p := &c.places[0]
+	if p.Stop == timeline.Committed || p.Stop == timeline.Matched && isBackingOff(p.Rejects, in.pat.Rounds) {
+		return nil
+	}
+	if p.Marks[p.Stop].Answer != timeline.No {
+		return in.findStuckProgress(&s, n)
+	}
+	found := gateCauses(catalogue.PointAt(p.Stop), c, []*timeline.Place{p})
+	if len(found) == 0 && (!ten.Lane.Passed(in.pat, 3*manyRounds, s.From, s.To) || voters.From != "config" && !ten.StillAddresses(n, in.pat)) {
+		return nil // it may have been removed
+	}
+	at := ten.Lane.Proof(s.From)
+	if p.Head.OK() {
+		at = p.Head
+	}
+	r := in.newDegraded(at, found, fmt.Sprintf("node %s lags behind while a quorum continues without it", n))
+	r.Followers, r.Assumes = []raftdiag.Place{*c.place(p)}, p.Marks[p.Stop].Assumes
+	r.stopMember(p.Stop, ten.Leader)
+	return one(r)
+}
+
+// findStuckProgress looks for a voter that stays behind at no gate that the logs show. The leader's own
+// Progress rows prove that it does: the last one is as low as one from long before.
+func (in *Input) findStuckProgress(s *timeline.Stall, n raftdiag.NodeID) []*Result {
+	l := s.Tenure.Lane
+	rows := slices.DeleteFunc(l.Rows(n, s.From, s.To), func(p timeline.Proof) bool {
+		e := p.Event()
+		return !e.Has(raftdiag.HasMatch) || e.Progress.Match != s.Commit
+	})
+	if len(rows) < 2 || !l.Passed(in.pat, manyRounds, rows[0].I, rows[len(rows)-1].I) {
+		return nil
+	}
+	last := rows[len(rows)-1]
+	summary := fmt.Sprintf("node %s stays at index %d while a quorum commits up to %d", n, s.Commit, s.Last)
+	var found []cause
+	if last.Event().Progress.State == raftdiag.Snapshot {
+		found = []cause{{"snapshot-pending", []raftdiag.NodeID{n}, summary, in.quote(last, "the leader's Progress for node %s", n)}}
+	}
+	return one(in.newDegraded(rows[0], found, summary))
+}
+
+// IsLagging reports whether the gates show why a voter stays behind.
+func (in *Input) IsLagging(n raftdiag.NodeID) bool {
+	return slices.ContainsFunc(in.findLaggingVoter(n), func(r *Result) bool { return len(r.Followers)+len(r.Causes) > 0 })
+}
+
+// findIgnoredNode looks for a node that has started, and to which no leader has ever sent an
+// append or a heartbeat, while the others commit.
+func (in *Input) findIgnoredNode(n raftdiag.NodeID) []*Result {
+	f, tenures := in.t.Lane(n), in.t.Tenures()
+	if f == nil || len(tenures) == 0 || !f.BeginsWithBoot() || f.Shows(raftdiag.Stopped) > 0 || len(f.Incarnations) > 1 || f.EverLed() ||
+		!f.IsRaftlog() && f.Committed() && f.Shows(raftdiag.Sent) == 0 {
+		return nil
+	}
+	lo, hi := f.Bounds()
+	boot, _ := f.Last(raftdiag.Booted, min(hi, lo+nearFailure))
+	var held []timeline.Proof
+	waited := 0 // rounds and commits of the leaders since its start
+	for _, ten := range tenures {
+		l := ten.Lane
+		if !l.IsRaftlog() && l.Prints(timeline.Out, raftdiag.MsgApp) == 0 {
+			return nil
+		}
+		for _, mt := range [...]raftdiag.MessageType{raftdiag.MsgApp, raftdiag.MsgHeartbeat, raftdiag.MsgSnap} {
+			c := timeline.Channel{From: l.Node, To: n, Type: mt}
+			unsent := l.HeldBack(c, 0, ten.End, in.pat)
+			if held = append(held, unsent...); len(l.Sends(c)) > 0 && len(unsent) == 0 {
+				return nil
+			}
+		}
+		if since, ok := l.PlaceAt(f.StampNear(boot.I)); ok && since < ten.End && ten.RaisedCommit() {
+			since = max(since, ten.Begin)
+			waited += max(l.Rounds(since, ten.End), in.pat.Rounds*(l.Commits(since)-l.Commits(ten.End)))
+		}
+	}
+	if waited < 3*manyRounds*in.pat.Rounds {
+		return nil
+	}
+	ten := tenures[len(tenures)-1]
+	summary := fmt.Sprintf("node %s has started, but no leader sends it an append or a heartbeat", n)
+	var found []cause
+	if voters := in.t.VotersOf(ten.Lane, ten.End); len(held) > 0 {
+		found = []cause{{"dropped-before-send", []raftdiag.NodeID{n}, summary, in.quote(held[0], "created but never sent")}}
+	} else if !voters.Has(n) && !slices.Contains(voters.Learners, n) {
+		found = []cause{{"not-a-voter", []raftdiag.NodeID{n}, summary,
+			check.AddQuotes(in.quote(boot, "node %s starts", n), in.quote(voters.At, "the leader's voters")...)}}
+	}
+	r := in.newDegraded(boot, found, summary)
+	r.Followers = []raftdiag.Place{{Node: n.String(), Voter: found == nil || len(held) > 0, Logged: true,
+		Passed: []string{}, Gate: timeline.Sent.String(), Status: "blocked",
+		Summary: summary, Evidence: in.quote(boot, "node %s starts", n)}}
+	r.stopMember(timeline.Sent, ten.Leader)
+	return one(r)
+}
+
+// findDownNodes returns the line that proves it for each node that is down.
+func (in *Input) findDownNodes() (down map[raftdiag.NodeID]timeline.Proof) {
+	for _, n := range in.t.Nodes {
+		if by, _ := in.t.DownProof(n, in.pat); by.OK() {
+			if down == nil {
+				down = map[raftdiag.NodeID]timeline.Proof{}
+			}
+			down[n] = by
+		}
+	}
+	return down
+}
+
+// findQuorumDown looks for so many voters down that nothing can commit, whether or not an entry waits.
+func (in *Input) findQuorumDown() []*Result {
+	voters, down := in.allVoters(), in.findDownNodes()
+	who := slices.DeleteFunc(generic.SortedKeys(down), func(n raftdiag.NodeID) bool { return !voters.Has(n) })
+	if len(who) == 0 || !lacksQuorum(down, &voters) || in.areStoppedTogether(down) {
+		return nil
+	}
+	if !voters.Printed() && len(voters.All()) <= 1 {
+		return nil // one log that lists no voters may be of any cluster
+	}
+	last := down[who[0]]
+	var why []raftdiag.Quote
+	for _, n := range who {
+		why = check.AddQuotes(why, in.quote(down[n], "node %s is down", n)...)
+		if down[n].Event().Time > last.Event().Time {
+			last = down[n]
+		}
+	}
+	summary := fmt.Sprintf("%s of %d voters are down, which leaves no quorum: no write can commit", phrase.NodeIDs(who), len(voters.All()))
+	r := in.confirm(in.newResult(check.Down, last, termAt(last), summary), catalogue.NoQuorum)
+	r.SetCauses(mergeCauses([]cause{{"dead-voters", who, summary, why}}))
+	return one(r)
+}
+
+// findDownNode looks for a node that is down while a quorum commits without it.
+func (in *Input) findDownNode(n raftdiag.NodeID) []*Result {
+	by, why := in.t.DownProof(n, in.pat)
+	if voters := in.allVoters(); !by.OK() || !in.canOthersCommit(n, in.findDownNodes(), &voters) || in.isRemoved(n) {
+		return nil
+	}
+	found := []cause{{"node-down", []raftdiag.NodeID{n}, fmt.Sprintf("node %s is down: %s", n, why), in.cite(by, why)}}
+	return one(in.newDegraded(by, append(found, in.panicCauses(n)...), fmt.Sprintf("node %s is down, and a quorum continues without it", n)))
+}
+
+// isRemoved reports whether the newest leader's last configuration lacks a node that an earlier one had.
+func (in *Input) isRemoved(n raftdiag.NodeID) bool {
+	tenures := in.t.Tenures()
+	if len(tenures) == 0 {
+		return false
+	}
+	configs := tenures[len(tenures)-1].Lane.Configs()
+	has := func(p timeline.Proof) bool {
+		c := p.Event().Config
+		return slices.Contains(slices.Concat(c.Voters, c.VotersOutgoing, c.Learners, c.LearnersNext), n)
+	}
+	return slices.ContainsFunc(configs, has) && !has(configs[len(configs)-1])
+}
+
+// findReturnedNode looks for a node that refused connections, and then restarted and caught up.
+func (in *Input) findReturnedNode(n raftdiag.NodeID) []*Result {
+	_, refused := in.t.Refusal(n)
+	if !refused.OK() {
+		return nil
+	}
+	l := in.t.Lane(n)
+	start := l.Proof(l.Incarnations[len(l.Incarnations)-1].Begin)
+	summary := fmt.Sprintf("node %s was down, then restarted and caught up", n)
+	r := in.newDegraded(refused, []cause{{"node-restart", []raftdiag.NodeID{n}, summary,
+		check.AddQuotes(in.quote(refused, "node %s refuses connections", n), in.quote(start, "node %s restarts", n)...)}}, summary)
+	r.To = momentAt(start)
+	return one(r)
+}
+
+// findIsolatedNode looks for the first time in which a node campaigned alone, again and again.
+func (in *Input) findIsolatedNode(n raftdiag.NodeID) []*Result {
+	l := in.t.Lane(n)
+	if l == nil {
+		return nil
+	}
+	for _, v := range l.Vacancies() {
+		if v.Rounds < manyRounds*in.pat.Rounds || v.Campaigns < manyRounds*in.pat.Rounds {
+			continue
+		}
+		found := in.vacancyCauses([]timeline.Vacancy{v}, in.allVoters())
+		found = slices.DeleteFunc(found, func(c cause) bool { return causes.Has(c.name, causes.IsConsequence) })
+		if len(in.t.Lanes) == 1 || len(in.t.Leaders()) == 0 {
+			return one(in.judgeSingleLog(v, found))
+		}
+		if len(found) == 0 {
+			found = []cause{{"partition", []raftdiag.NodeID{n}, fmt.Sprintf("node %s campaigns alone while the others have a leader", n),
+				in.quote(l.Proof(v.From), "no leader from here on")}}
+		}
+		return one(in.newDegraded(l.Proof(v.From), found,
+			fmt.Sprintf("node %s was isolated and campaigned %s while the others had a leader", n, phrase.Times(v.Campaigns))))
+	}
+	return nil
+}
+
+// judgeSingleLog judges a time without a leader of the only node whose log covers it. Whether
+// the others had one, their logs would show.
+func (in *Input) judgeSingleLog(v timeline.Vacancy, found []cause) *Result {
+	l, at := v.Lane, v.Lane.Proof(v.From)
+	logs := "the logs of the other nodes"
+	if missing := in.votersWithoutLog(); len(missing) > 0 {
+		logs = "the log of " + phrase.NodeIDs(missing)
+	} else if len(in.t.Lanes) > 1 {
+		logs = "more of the other nodes' logs, or check that those nodes are still running"
+	}
+	r := in.newResult(check.Open, at, termAt(at),
+		fmt.Sprintf("node %s had no leader and campaigned %s; the other nodes' logs would show whether they had one",
+			l.Node, phrase.Times(v.Campaigns)), found...)
+	if _, hi := l.Bounds(); !v.Open {
+		r.To = check.Moment{Time: phrase.Stamp(l.StampNear(v.To)), Line: lineOf(l.Proof(min(v.To, hi-1)))}
+	}
+	in.suspect(r, catalogue.NoLeader, "add "+logs, logs)
+	r.Suspects[0].Score = 0.5
+	r.AddSuspect(catalogue.NoDelivery, 0.3)
+	r.AddSuspect(catalogue.NoQuorum, 0.2)
+	open := check.Finding{Says: "the state of the other nodes during that time is unknown", Missing: []string{logs}, Ask: "add " + logs}
+	*r.Finding(catalogue.NoDelivery), *r.Finding(catalogue.NoQuorum) = open, open
+	return r
+}
+
+// findSnapshotLoops looks for followers that get one snapshot after another.
+func (in *Input) findSnapshotLoops() (results []*Result) {
+	for _, l := range in.t.Lanes {
+		for _, ten := range l.Tenures() {
+			for _, c := range l.Channels(timeline.Out) {
+				if c.Type != raftdiag.MsgSnap || in.IsDown(c.To) {
+					continue
+				}
+				sent := findNewerSnapshots(ten, c)
+				repeated := in.findRepeatedSnapshot(ten, c)
+				if n := len(sent); n <= in.pat.Rounds || repeated != nil && countAccepts(ten, c, sent[n-2].I, sent[n-1].I) > in.pat.Rounds {
+					results = append(results, repeated...)
+					continue
+				}
+				first, last := sent[0], sent[len(sent)-1]
+				r := in.newDegraded(first,
+					[]cause{{"snapshot-loop", []raftdiag.NodeID{c.To},
+						fmt.Sprintf("node %s receives %d snapshots, each newer than the previous one", c.To, len(sent)),
+						check.AddQuotes(in.quote(first, "the first snapshot"), in.quote(last, "the last snapshot")...)}},
+					fmt.Sprintf("node %s repeatedly receives snapshots while a quorum continues without it", c.To))
+				r.Node = c.To
+				results = append(results, r)
+			}
+		}
+	}
+	return results
+}
+
+// countAccepts counts the follower's accepts between two places, if the leader sends it no append there.
+// Several accepts of one snapshot show that the leader ignores them, however often it compacts its log.
+func countAccepts(ten *timeline.Tenure, c timeline.Channel, from, to int) (n int) {
+	for _, p := range ten.Lane.All(raftdiag.Sent, from, to) {
+		if e := p.Event(); e.Type == raftdiag.MsgApp && e.To == c.To {
+			return 0
+		}
+	}
+	for _, p := range ten.Lane.All(raftdiag.Received, from, to) {
+		if e := p.Event(); e.Type == raftdiag.MsgAppResp && e.From == c.To && !e.Reject {
+			n++
+		}
+	}
+	return n
+}
+
+// findRepeatedSnapshot looks for a follower that accepts snapshots, and to the end of the log gets more of them and no append.
+func (in *Input) findRepeatedSnapshot(ten *timeline.Tenure, c timeline.Channel) []*Result {
+	l, from := ten.Lane, ten.Begin
+	if appends := l.Sends(timeline.Channel{From: c.From, To: c.To, Type: raftdiag.MsgApp}); len(appends) > 0 {
+		from = max(from, int(appends[len(appends)-1]))
+	}
+	accepts := slices.DeleteFunc(l.All(raftdiag.Received, from, ten.End), func(p timeline.Proof) bool {
+		e := p.Event()
+		return e.Type != raftdiag.MsgAppResp || e.From != c.To || e.Reject
+	})
+	snapshots := l.Sends(c)
+	if last := l.Proof(int(snapshots[len(snapshots)-1])); ten.Ended == "log end" &&
+		len(accepts) > 3*in.pat.Rounds && last.I > accepts[len(accepts)-2].I {
+		summary := fmt.Sprintf("node %s accepts %d snapshots, but leader %s sends it no append afterwards", c.To, len(accepts), ten.Leader)
+		r := in.newDegraded(accepts[0], []cause{{"progress-uninitialised", []raftdiag.NodeID{c.To}, summary,
+			check.AddQuotes(in.quote(accepts[0], "the first accepted snapshot"), in.quote(last, "another snapshot")...)}}, summary)
+		r.Node = c.To
+		r.stopMember(timeline.Matched, ten.Leader)
+		return one(r)
+	}
+	return nil
+}
+
+// findNewerSnapshots returns the snapshots of a tenure on a channel that are newer than all before them.
+func findNewerSnapshots(ten *timeline.Tenure, c timeline.Channel) (sent []timeline.Proof) {
+	newest := raftdiag.Index(0)
+	for _, i := range ten.Lane.Sends(c) {
+		if p := ten.Lane.Proof(int(i)); p.I >= ten.Begin && p.I < ten.End && p.Event().Snapshot > newest {
+			newest = p.Event().Snapshot
+			sent = append(sent, p)
+		}
+	}
+	return sent
+}

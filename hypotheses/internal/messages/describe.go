@@ -1,0 +1,188 @@
+package messages
+
+import (
+	"fmt"
+	"slices"
+	"sort"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/members"
+	"github.com/raftdiag/raftdiag/timeline"
+)
+
+// Describe fills in what the group is: its voters, where each node stood at the end, the
+// ledgers, and notes on members and clocks.
+func (in *Input) Describe(g *raftdiag.Group) {
+	voters := in.allVoters()
+	g.Voters = formatIDs(voters.All())
+	g.Nodes = slices.Grow(g.Nodes, len(in.t.Nodes))
+	for _, n := range in.t.Nodes {
+		g.Nodes = append(g.Nodes, in.describeNode(n))
+	}
+	g.Members = members.ReadLanes(in.t, voters, g.Nodes, in.pat)
+	if p := in.leaderMissed; p.OK() {
+		if m := g.Members.Find(in.lastTenure().Leader.String()); !m.Status.IsAbsent() {
+			m.Status, m.Role, m.Evidence = raftdiag.MemberUnreachable, nil, members.Locate(p.Position(), p.Time())
+		}
+	}
+	g.Ledgers = in.t.Ledgers()
+	g.IsInstrumented = in.isInstrumented()
+	if g.IsInstrumented {
+		g.Library = in.Library()
+	}
+	g.Notes = append(g.Notes, in.noteMemberChanges()...)
+	for _, c := range g.Ledgers.Clocks {
+		if c.Steps > 0 {
+			g.Notes = append(g.Notes,
+				raftdiag.Note{Name: "clock-step",
+					Summary: fmt.Sprintf("the clock offset between nodes %s and %s jumps %d times; this does not affect Raft, "+
+						"and durations are only measured within one log", c.From, c.To, c.Steps), Evidence: []raftdiag.Quote{}})
+		}
+	}
+}
+
+// noteMemberChanges notes who joined and who left by a change of configuration.
+func (in *Input) noteMemberChanges() (notes []raftdiag.Note) {
+	note := func(name, verb string, n raftdiag.NodeID, p timeline.Proof) {
+		summary := fmt.Sprintf("node %s %s the voters", n, verb)
+		if !slices.ContainsFunc(notes, func(o raftdiag.Note) bool { return o.Summary == summary }) {
+			notes = append(notes, raftdiag.Note{Name: name, Summary: summary, Evidence: in.quote(p, "the configuration from here on")})
+		}
+	}
+	for _, l := range in.t.Lanes {
+		if !l.Reconfigured() {
+			continue
+		}
+		var before *raftdiag.Config
+		for _, p := range l.Configs() {
+			now := p.Event().Config
+			if before != nil && len(before.Voters) > 0 && len(now.Voters) > 0 {
+				for _, n := range now.Voters {
+					if !slices.Contains(before.Voters, n) {
+						note("member-added", "joins", n, p)
+					}
+				}
+				for _, n := range before.Voters {
+					if !slices.Contains(now.Voters, n) && !slices.Contains(now.VotersOutgoing, n) {
+						note("member-removed", "leaves", n, p)
+					}
+				}
+			}
+			before = now
+		}
+	}
+	return notes
+}
+
+func (in *Input) describeNode(n raftdiag.NodeID) raftdiag.NodeState {
+	s := raftdiag.NodeState{Node: n.String(), Role: raftdiag.UnknownRole.String(), Also: []string{}, Sources: []string{}}
+	l := in.t.Lane(n)
+	if l == nil {
+		s.Summary = "its log was not provided"
+		return s
+	}
+	s.Logged = true
+	_, hi := l.Bounds()
+	numbers := make([]uint64, 0, 4) // one memory for those that the state points to
+	put := func(to **uint64, v raftdiag.Index, ok bool) {
+		if ok {
+			numbers = append(numbers, uint64(v))
+			*to = &numbers[len(numbers)-1]
+		}
+	}
+	if r, ok := l.RoleAt(hi); ok {
+		s.Role = r.Role.String()
+		put(&s.Term, raftdiag.Index(r.Term), r.Term > 0)
+	}
+	commit, ok := l.CommitAt(hi)
+	put(&s.Commit, commit, ok)
+	if _, last, ok := l.LastRow(hi-l.Len(), hi); ok {
+		put(&s.Last, last, true)
+	} else {
+		last, ok := l.LastAt(hi)
+		put(&s.Last, last, ok)
+	}
+	applied, ok := l.AppliedAt(hi)
+	put(&s.Applied, applied, ok)
+	s.Summary = fmt.Sprintf("%d events", l.Len())
+	if n := len(l.Incarnations); n > 1 {
+		s.Summary += fmt.Sprintf(", %d runs", n)
+	}
+	if by, why := in.t.DownProof(n, in.pat); by.OK() {
+		s.Summary += "; down: " + why
+	}
+	return s
+}
+
+// DescribeCommits says in words that proposals went through, or is empty if none
+// shows.
+func (in *Input) DescribeCommits() string {
+	var first, last raftdiag.Index
+	seen := false
+	for _, l := range in.t.Lanes {
+		if !printsRoutineLines(l) {
+			continue // the state that it boots with shows no commit
+		}
+		for _, i := range l.CommitRange() {
+			if !seen || i < first {
+				first = i
+			}
+			last, seen = max(last, i), true
+		}
+	}
+	switch {
+	case !seen || last == 0:
+		return ""
+	case first == last:
+		return fmt.Sprintf("the commit index is %d, and no entry is stuck", last)
+	}
+	return fmt.Sprintf("the commit index rose from %d to %d, and no entry was stuck", first, last)
+}
+
+// FindCommitAfter returns the first line by which a commit index rises after r begins, or nil.
+func (in *Input) FindCommitAfter(r *Result) *raftdiag.Where { return lineOf(in.findCommitSince(r.At)) }
+
+// findCommitSince returns the first place at which a commit index rises after a line, in the
+// line's own log if it rises there. Other logs are compared by their times.
+func (in *Input) findCommitSince(at timeline.Proof) timeline.Proof {
+	if !at.OK() {
+		return timeline.Proof{}
+	}
+	rise := func(l *timeline.Lane, from int) timeline.Proof {
+		_, hi := l.Bounds()
+		before, known := l.CommitAt(from)
+		if !known && len(l.Incarnations) > 1 { // after a restart, take the first index that it shows
+			from += sort.Search(hi-from, func(i int) bool { _, ok := l.CommitAt(from + i); return ok })
+			before, known = l.CommitAt(from)
+		} else if !known {
+			known = l.BeginsWithBoot() && l.Shows(raftdiag.EntryCommitted) > 0 // it has committed nothing so far
+		}
+		if after, ok := l.CommitAt(hi); !known || !ok || after <= before {
+			return timeline.Proof{}
+		}
+		return l.Proof(from + sort.Search(hi-from-1, func(i int) bool { now, _ := l.CommitAt(from + i + 1); return now > before }))
+	}
+	if p := rise(at.Lane, at.I); p.OK() {
+		return p
+	}
+	when := at.Lane.StampNear(at.I)
+	for _, l := range slices.DeleteFunc(slices.Clone(in.t.Lanes), func(l *timeline.Lane) bool { return l == at.Lane }) {
+		if from, isWithin := l.PlaceAt(when); isWithin || when == raftdiag.NoStamp {
+			if p := rise(l, from); p.OK() {
+				return p
+			}
+		}
+	}
+	return timeline.Proof{}
+}
+
+func (in *Input) isInstrumented() bool {
+	return slices.ContainsFunc(in.t.Lanes, func(l *timeline.Lane) bool {
+		samplesState := l.BeginsWithBoot() && l.Shows(raftdiag.State) >= in.pat.Rounds // all that a node without peers can trace
+		if l.Tracer() != "" {
+			return true
+		}
+		return l.IsRaftlog() || !logsSelectively(l, &in.o) && (samplesState ||
+			l.Shows(raftdiag.Sent)+l.Shows(raftdiag.Received)+l.Shows(raftdiag.Ready)+l.Shows(raftdiag.Proposing) > 0)
+	})
+}

@@ -1,0 +1,102 @@
+package messages
+
+import (
+	"fmt"
+	"slices"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/catalogue"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
+	"github.com/raftdiag/raftdiag/timeline"
+)
+
+// newViolation returns the result for an impossible state. at and term say where it shows;
+// its consequences are found by them.
+func (in *Input) newViolation(name string, unsafe bool, nodes []raftdiag.NodeID, at timeline.Proof, term raftdiag.Term,
+	evidence []raftdiag.Quote, summary string, args ...any) *Result {
+	doc, _ := catalogue.Lookup(name)
+	r := in.newResult(check.Open, at, term, "")
+	r.Violation = &raftdiag.Violation{Name: name, Nodes: formatIDs(nodes), Summary: fmt.Sprintf(summary, args...),
+		Evidence: append([]raftdiag.Quote{}, evidence...), Unsafe: unsafe, Remedy: doc.Remedy}
+	return r
+}
+
+// AddViolation appends an impossible state to list, once for each name and set of nodes. A
+// proven one replaces a likely one.
+func (in *Input) AddViolation(list []*Result, r *Result) []*Result {
+	i := slices.IndexFunc(list, func(o *Result) bool {
+		return o.Violation.Name == r.Violation.Name && slices.Equal(o.Violation.Nodes, r.Violation.Nodes)
+	})
+	if i >= 0 {
+		if in.IsProven(list[i].Violation) || !in.IsProven(r.Violation) {
+			return list
+		}
+		list = slices.Delete(list, i, i+1)
+	}
+	return append(list, r)
+}
+
+// AsCause returns an impossible state as the cause of what follows from it.
+func (r *Result) AsCause() raftdiag.Cause {
+	v := r.Violation
+	return raftdiag.Cause{Name: v.Name, Nodes: v.Nodes, Summary: v.Summary, Evidence: v.Evidence, Remedy: v.Remedy}
+}
+
+// FollowHeldEntry follows the entry that waits under the leader whose state is impossible,
+// though patience has not run out. It returns nil if no entry waits.
+func (in *Input) FollowHeldEntry(state *Result) *Result {
+	at := state.At
+	if !at.OK() {
+		return nil
+	}
+	for _, ten := range at.Lane.Tenures() {
+		if at.I < ten.Begin || at.I >= ten.End {
+			continue
+		}
+		if stall, ok := ten.Waiting(); ok {
+			return in.judgeStall(&stall)
+		}
+		break
+	}
+	return nil
+}
+
+// ConfirmState returns the result for an impossible state that nothing else follows from,
+// with h as its failure point.
+func (in *Input) ConfirmState(state *Result, h *catalogue.Hypothesis) *Result {
+	at := state.At
+	r := in.newResult(check.Impaired, at, 0, state.Violation.Summary)
+	r.Term = state.Term
+	if l := at.Lane; l != nil {
+		_, hi := l.Bounds()
+		then, _ := l.CommitAt(at.I + 1)
+		if now, _ := l.CommitAt(hi); now <= then {
+			r.State = check.Down
+		}
+		if role, ok := l.RoleAt(at.I + 1); ok {
+			if r.setLeader(role.Lead); role.Role == raftdiag.Leader {
+				r.Leader = new(l.Node.String())
+			}
+			if r.Term == nil && role.Term > 0 {
+				r.Term = new(uint64(role.Term))
+			}
+		}
+	}
+	r.SetCauses([]raftdiag.Cause{state.AsCause()})
+	r.ruleOutOthers(h)
+	r.Confirm(h, state.Violation.Evidence)
+	return r
+}
+
+// SuspectState returns the result for an impossible state that its lines do not prove.
+func (in *Input) SuspectState(state *Result) *Result {
+	v := state.Violation
+	condition, ask := ", if the lines were parsed correctly", askFormat
+	if slices.ContainsFunc(v.Evidence, in.IsInferred) {
+		condition, ask = ", if the inferred fields are correct", AskExact
+	}
+	r := in.newResult(check.Open, state.At, 0, v.Summary+condition, cause{name: v.Name, summary: v.Summary, evidence: v.Evidence})
+	r.Term, r.Causes[0].Nodes = state.Term, v.Nodes
+	r.SuspectAny(catalogue.Points, v.Evidence, ask)
+	return r
+}

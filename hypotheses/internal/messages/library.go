@@ -1,0 +1,77 @@
+package messages
+
+import (
+	"fmt"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/reword"
+	"github.com/raftdiag/raftdiag/timeline"
+)
+
+// Library returns the Raft library that the tracer or the library's own lines show, or UnknownSystem.
+func (in *Input) Library() raftdiag.System {
+	for _, l := range in.t.Lanes {
+		switch {
+		case l.Tracer() == "hashicorptrace":
+			return raftdiag.HashicorpRaft
+		case l.Tracer() == "etcdtrace":
+			return raftdiag.EtcdRaft
+		case in.o.LibraryOf != nil && in.o.LibraryOf(l.End().Position().Source) != raftdiag.UnknownSystem:
+			return in.o.LibraryOf(l.End().Position().Source)
+		}
+	}
+	return raftdiag.UnknownSystem
+}
+
+// IsLibraryTrace reports whether all logs are traces of a program on a Raft library.
+// Without a tracer's name, votes that are saved outside a Ready loop mark a hand-written Raft.
+func (in *Input) IsLibraryTrace() bool {
+	for _, l := range in.t.Lanes {
+		_, hi := l.Bounds()
+		saved, hasSaved := l.Last(raftdiag.HardStateSaved, hi)
+		savesVotes := hasSaved && saved.Event().Set.Has(raftdiag.HasVote) && l.Shows(raftdiag.Ready) == 0
+		isHandWritten := savesVotes || l.Tracer() == "rafttrace" || l.Tracer() == "overlay"
+		if isHandWritten || l.Adrift || logsSelectively(l, &in.o) {
+			return false
+		}
+	}
+	return in.isInstrumented()
+}
+
+// NewMistake returns the result for a mistake that costs no write. name is a row of reword.Advice.
+func (in *Input) NewMistake(name, causeName string, nodes []raftdiag.NodeID, at timeline.Proof, proof []raftdiag.Quote,
+	says string, args ...any) *Result {
+	says = fmt.Sprintf(says, args...)
+	library := in.Library()
+	if library == raftdiag.UnknownSystem && at.Lane.IsRaftlog() {
+		library = raftdiag.EtcdRaft
+	}
+	r := in.newDegraded(at, []cause{{causeName, nodes, says, proof}}, says)
+	r.Mistake, r.Remedy = name, reword.Advice(name, library)
+	r.Causes[0].Remedy = r.Remedy
+	return r
+}
+
+// ofLibraries restricts a check to the traces of programs on a library.
+func ofLibraries(find func(*Input) []*Result) func(*Input) []*Result {
+	return func(in *Input) []*Result {
+		if !in.IsLibraryTrace() {
+			return nil
+		}
+		return find(in)
+	}
+}
+
+// lastTenure returns the newest leader's tenure, or nil if its log is missing.
+func (in *Input) lastTenure() *timeline.Tenure {
+	if all := in.t.Tenures(); len(all) > 0 && all[len(all)-1].Term == in.LastLeaderTerm() {
+		return all[len(all)-1]
+	}
+	return nil
+}
+
+// Cite returns the line of p as evidence, with what it shows.
+func (in *Input) Cite(p timeline.Proof, says string) []raftdiag.Quote { return in.cite(p, says) }
+
+// Patience is how long something may wait in these logs.
+func (in *Input) Patience() timeline.Patience { return in.pat }

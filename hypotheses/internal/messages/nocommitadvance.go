@@ -1,0 +1,65 @@
+package messages
+
+import (
+	"fmt"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
+	"github.com/raftdiag/raftdiag/timeline"
+)
+
+func commitCauses(c *stalledEntry) []cause {
+	var out []cause
+	leader := c.s.Tenure.Leader
+	who := []raftdiag.NodeID{leader}
+	l := c.s.Tenure.Lane
+	if l == nil {
+		return nil
+	}
+	for _, p := range c.places {
+		if !p.Leader {
+			continue
+		}
+		m := p.Marks[timeline.Matched]
+		row, lastIndex, ok := l.LastRow(c.s.From, c.s.To)
+		ok = ok && lastIndex < c.s.Index
+		if at, held := c.majorityAt(); !ok && held { // it may have healed: a majority held the entry, and the leader did not
+			row, lastIndex, ok = l.ShortRow(at, c.s.To, c.s.Index)
+		}
+		switch {
+		case ok:
+			out = append(out, cause{"log-regressed", who,
+				fmt.Sprintf("the leader's own log ends at %d, but followers have acknowledged entry %d", lastIndex, c.s.Index),
+				check.AddQuotes(c.in.quote(row, "the leader's last index is %d", lastIndex), c.quoteMatches()...)})
+		case m.Answer == timeline.No:
+			out = append(out, cause{"leader-unmatched", who, m.Why, check.AddQuotes(c.in.cite(m.Proof, m.Why), c.quoteMatches()...)})
+		case m.Answer == timeline.CannotSay && m.Proof.OK():
+			out = append(out, cause{"leader-unmatched", who, m.Why + ", and nothing shows that it counts itself",
+				check.AddQuotes(c.in.cite(m.Proof, m.Why), c.quoteMatches()...)})
+		}
+	}
+	if q, ok := l.CommitFellBack(c.s.From, c.s.To, c.s.Index); ok {
+		out = append(out, cause{"hardstate-unpersisted", who,
+			fmt.Sprintf("a Ready carries a HardState with commit index %d, but the commit index then reverts", q.Event().Commit),
+			c.in.quote(q, "the commit index advanced here")})
+	}
+	if q, ok := l.Last(raftdiag.Misconfigured, c.s.To); ok {
+		out = append(out, cause{"wrong-quorum", who, q.Event().Text, c.in.cite(q, q.Event().Text)})
+	}
+	if len(out) == 0 && l.Shows(raftdiag.ProgressRow)+l.Shows(raftdiag.State) > 0 { // messages alone do not show how the leader counts
+		out = append(out, cause{"wrong-quorum", who,
+			"nothing else in the log explains the stall: the leader's quorum calculation does not match its voters", c.quoteMatches()})
+	}
+	return out
+}
+
+// quoteMatches quote the followers' match.
+func (c *stalledEntry) quoteMatches() []raftdiag.Quote {
+	var out []raftdiag.Quote
+	for _, p := range c.places {
+		if m := p.Marks[timeline.Matched]; !p.Leader && m.Answer == timeline.Yes {
+			out = check.AddQuotes(out, c.in.quote(m.Proof, "node %s: %s", p.Node, m.Why)...)
+		}
+	}
+	return out
+}

@@ -1,0 +1,288 @@
+package messages
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/catalogue"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
+	"github.com/raftdiag/raftdiag/internal/errclass"
+	"github.com/raftdiag/raftdiag/internal/phrase"
+	"github.com/raftdiag/raftdiag/timeline"
+)
+
+// findRefusedProposals judges what a node's application says of refused proposals.
+func (in *Input) findRefusedProposals(l *timeline.Lane) (results []*Result) {
+	lo, hi := l.Bounds()
+	byCause := map[string][]timeline.Proof{}
+	for _, p := range append(l.All(raftdiag.ProposalDropped, lo, hi), in.findRefusedForwards(l)...) {
+		if name := in.classifyRefusal(l, p); name != "" {
+			byCause[name] = append(byCause[name], p)
+		}
+	}
+	for _, name := range generic.SortedKeys(byCause) {
+		list := byCause[name]
+		slices.SortStableFunc(list, func(a, b timeline.Proof) int { return cmp.Compare(a.I, b.I) })
+		first := list[0]
+		// A client that tries again elsewhere is served: one refusal is no fault,
+		// and neither are a few among many that are taken.
+		if taken := in.countAccepted(l, first, list[len(list)-1]); len(list) < in.pat.Rounds && !in.pat.Complete || taken > len(list) {
+			continue
+		}
+		if (name == "not-leader" || name == "forwarding-disabled" && l.Shows(raftdiag.State) == 0) && in.isProbing(l, list) {
+			continue
+		}
+		role, _ := l.RoleAt(first.I + 1)
+		if name == "transfer-in-progress" && !l.Passed(in.pat, 3, first.I, list[len(list)-1].I) && slices.ContainsFunc(in.t.Leaders(),
+			func(c timeline.Claim) bool { return c.Term > role.Term }) {
+			continue // the transfer came to its end in time
+		}
+		r := in.newResult(check.Down, first, role.Term,
+			fmt.Sprintf("node %s rejects proposals (%s): %s", l.Node, phrase.Times(len(list)), refusalWords[name]),
+			cause{name, []raftdiag.NodeID{l.Node}, fmt.Sprintf("node %s: %s", l.Node, refusalWords[name]),
+				check.AddQuotes(in.quote(first, "the first rejected proposal"), in.quote(list[len(list)-1], "the last rejected proposal")...)})
+		r.setLeader(role.Lead)
+		in.confirm(r, catalogue.ProposalDropped).Gate = refusalGate(name)
+		results = append(results, r)
+	}
+	return results
+}
+
+// isProbing reports whether a node's refusals as a follower are part of a client's search for
+// the leader: a test offers its proposals to every node, no node leads, or another node is asked next.
+func (in *Input) isProbing(l *timeline.Lane, refusals []timeline.Proof) bool {
+	if in.Test != raftdiag.NoTest || len(in.t.Leaders()) == 0 && len(in.t.Lanes) > 1 {
+		return true
+	}
+	const retry = raftdiag.Stamp(50 * time.Millisecond)
+	retried := 0
+	for _, p := range refusals {
+		at := l.StampNear(p.I)
+		if slices.ContainsFunc(in.t.Lanes, func(o *timeline.Lane) bool { return o != l && o.IsProposedTo(at, at+retry) }) {
+			retried++
+		}
+	}
+	return 4*retried >= 3*len(refusals)
+}
+
+// findRefusedForwards returns the forwarded proposals that a leader did not take.
+func (in *Input) findRefusedForwards(l *timeline.Lane) []timeline.Proof {
+	lo, hi := l.Bounds()
+	return slices.DeleteFunc(l.All(raftdiag.StepFailed, lo, hi), func(p timeline.Proof) bool {
+		e := p.Event()
+		role, _ := l.RoleAt(p.I + 1)
+		return e.Type != raftdiag.MsgProp || role.Role != raftdiag.Leader || !strings.Contains(strings.ToLower(e.Text), "proposal dropped")
+	})
+}
+
+var refusalWords = map[string]string{
+	"not-leader":           "it is not the leader and does not forward them",
+	"forwarding-disabled":  "it has a leader but does not forward to it",
+	"transfer-in-progress": "a leadership transfer is in progress",
+	"uncommitted-limit":    "the uncommitted log has reached its size limit",
+	"quota-exceeded":       "the store has exceeded its quota",
+}
+
+func refusalGate(name string) timeline.Gate {
+	if name == "forwarding-disabled" || name == "not-leader" {
+		return timeline.Forwarded
+	}
+	return timeline.Proposed
+}
+
+// classifyRefusal names why a proposal was refused: by the words of the log first, then
+// by the role of the node. It is empty where another finding covers it or where
+// it cannot be told.
+func (in *Input) classifyRefusal(l *timeline.Lane, p timeline.Proof) string {
+	role, known := l.RoleAt(p.I + 1)
+	has := func(words ...string) bool { return mentions(p.Event().Text, words...) }
+	switch {
+	case has("quota", "nospace", "space exceeded"):
+		return "quota-exceeded"
+	case has("no leader", "leader unknown", "unknown leader", "leaderless"):
+		return ""
+	case has("transfer"):
+		return "transfer-in-progress"
+	case has("uncommitted", "too large", "limit", "quota of proposals"):
+		return "uncommitted-limit"
+	case has("forwarding"):
+		return "forwarding-disabled"
+	case has("not leader", "not the leader", "notleader", "not a leader"):
+		start, hasBooted := l.Last(raftdiag.Booted, p.I)
+		_, hasCommit := l.CommitAt(p.I)
+		if role.Lead == 0 && (l.ShowsIn() || hasBooted && !hasCommit) && !hearsLeader(l, max(int(role.At), start.I), p.I) {
+			return "" // there is no leader to name
+		}
+		return "not-leader"
+	case role.Role == raftdiag.Leader:
+		if l.Transferring(p.I) {
+			return "transfer-in-progress"
+		}
+		switch {
+		case in.isDuringStall(l, p.I):
+			return "" // the stall's consequence
+		case l.Uncommitted(p.I):
+			return "uncommitted-limit"
+		}
+		// A leader that takes nothing, with nothing uncommitted, is handing over.
+		return "transfer-in-progress"
+	case known && role.Role != raftdiag.Follower && role.Role != raftdiag.UnknownRole:
+		return ""
+	case role.Lead != 0 && role.Lead != l.Node, role.Lead == 0 && hearsLeader(l, int(role.At), p.I):
+		return "forwarding-disabled"
+	}
+	return ""
+}
+
+// hearsLeader reports whether appends or heartbeats of another node arrive between
+// two places. Logs that print no state show by them alone that a node knows its
+// leader.
+func hearsLeader(l *timeline.Lane, lo, hi int) bool {
+	for _, c := range l.Channels(timeline.In) {
+		if c.Type != raftdiag.MsgApp && c.Type != raftdiag.MsgHeartbeat || c.From == l.Node {
+			continue
+		}
+		if places := l.Receives(c); slices.ContainsFunc(places, func(i int32) bool { return int(i) >= lo && int(i) < hi }) {
+			return true
+		}
+	}
+	return false
+}
+
+// isDuringStall reports whether entries of the leader wait for commit in a stall
+// that is known: then a refusal is the stall's consequence.
+func (in *Input) isDuringStall(l *timeline.Lane, i int) bool {
+	return slices.ContainsFunc(in.Stalls, func(s *timeline.Stall) bool { return s.Tenure.Lane == l && i >= s.From && i < s.To })
+}
+
+// countAccepted counts the node's proposals that went through between the first and the
+// last one that were refused.
+func (in *Input) countAccepted(l *timeline.Lane, first, last timeline.Proof) int {
+	return max(l.Count(raftdiag.Proposed, first.I+1, last.I), l.Count(raftdiag.Replied, first.I+1, last.I))
+}
+
+// transportCause returns the cause that a transport's error names.
+func (in *Input) transportCause(l *timeline.Lane, to raftdiag.NodeID, p timeline.Proof) []cause {
+	name := errclass.Of(p.Event().Text).InTransport
+	if name == "" {
+		return nil
+	}
+	return []cause{{name, []raftdiag.NodeID{l.Node, to},
+		fmt.Sprintf("the transport from node %s to node %s reports: %s", l.Node, to, p.Event().Text), in.cite(p, p.Event().Text)}}
+}
+
+// nearFailure is how many events before a transport's error the message stands
+// that it is about.
+const nearFailure = 16
+
+// findLostForwards judges MsgProp that a node sends to a leader.
+func (in *Input) findLostForwards(l *timeline.Lane) (results []*Result) {
+	for _, c := range l.Channels(timeline.Out) {
+		if c.Type != raftdiag.MsgProp || c.To == l.Node {
+			continue
+		}
+		var why []cause
+		lost := in.t.LostSends(c)
+		_, hi := l.Bounds()
+		if tail := in.t.UnpairedTail(c); len(tail) > 0 {
+			if p, failed := l.FailuresTo(c.To, tail[0].I, hi); failed && in.t.GoesOn(c.To, c.From, in.pat) {
+				if to := in.t.Lane(c.To); to == nil || to.Prints(timeline.In, c.Type) == 0 {
+					// What was sent before the transport complained may have arrived unseen.
+					tail = slices.DeleteFunc(tail, func(s timeline.Proof) bool { return s.I < p.I-nearFailure })
+				}
+				lost = tail // the transport says so itself
+				why = in.transportCause(l, c.To, p)
+			}
+		}
+		lo, _ := l.Bounds()
+		who, detail, assumes := []raftdiag.NodeID{l.Node, c.To}, "they do not arrive", ""
+		// Rows whose heading is lost may stand in the wrong group, where their addressee never led.
+		hasLed := slices.ContainsFunc(in.t.Leaders(), func(claim timeline.Claim) bool { return claim.Leader == c.To })
+		if held := l.HeldBack(c, lo, hi, in.pat); hasLed && len(held) > len(lost) {
+			lost, who, detail = held, who[:1], "never hands them to the transport"
+			assumes = l.HandOverCoverage(c.Type, in.pat).Assumption(timeline.AssumesHandOver(c.Type))
+		} else if hasLed && len(lost) == 0 {
+			lost = in.findUnreceivedForwards(l, c)
+		}
+		if len(lost) < in.pat.Rounds && !(in.pat.Complete && len(lost) > 0) {
+			continue
+		}
+		first := cause{"forward-lost", who, fmt.Sprintf("node %s forwards proposals to node %s, but %s", l.Node, c.To, detail),
+			check.AddQuotes(in.quote(lost[0], "the first lost proposal"), in.quote(lost[len(lost)-1], "the last lost proposal")...)}
+		r := in.newResult(check.Lost, lost[0], termAt(lost[0]),
+			fmt.Sprintf("%d proposals that node %s forwards to node %s do not arrive", len(lost), l.Node, c.To), append([]cause{first}, why...)...)
+		r.Leader, r.Receiver, r.LastAt, r.Assumes = new(c.To.String()), c.To, lost[len(lost)-1], assumes
+		in.confirm(r, catalogue.ProposalDropped).Gate = timeline.Forwarded
+		results = append(results, r)
+	}
+	return results
+}
+
+// findUnreceivedForwards returns the proposals that a node forwards to a leader that logs every
+// message, receives none of them, and has not made entries of them either.
+func (in *Input) findUnreceivedForwards(l *timeline.Lane, c timeline.Channel) (lost []timeline.Proof) {
+	to := in.t.Lane(c.To)
+	if to == nil || to.Prints(timeline.In, c.Type) > 0 || to.Coverage(timeline.In, c.Type, in.pat) != timeline.Logged || !to.BeginsWithBoot() {
+		return nil
+	}
+	entries := 0
+	for _, ten := range to.Tenures() {
+		first, _ := to.LastAt(ten.Begin)
+		last, _ := to.LastAt(ten.End)
+		entries += int(last-min(first, last)) - 1 - to.Count(raftdiag.Proposing, ten.Begin, ten.End) // less its empty entry and its own clients'
+	}
+	_, hi := l.Bounds()
+	for _, i := range l.Sends(c) {
+		if l.Passed(in.pat, 1, int(i), hi) {
+			lost = append(lost, l.Proof(int(i)))
+		}
+	}
+	if 2*entries >= len(lost) || len(lost) == 0 || !in.t.IsHeardAfter(lost[len(lost)-1], c.To) {
+		return nil
+	}
+	return lost
+}
+
+// findUnappendedProposals looks for a leader whose log grows by far fewer entries than it
+// receives MsgProp, each of which carries one at least.
+func (in *Input) findUnappendedProposals() []*Result {
+	tenures := in.t.Tenures()
+	if len(tenures) == 0 {
+		return nil
+	}
+	ten := tenures[len(tenures)-1]
+	l := ten.Lane
+	var forwards []timeline.Proof
+	for _, c := range l.Channels(timeline.In) {
+		for _, i := range l.Receives(c) {
+			if c.Type != raftdiag.MsgProp {
+				break
+			}
+			if int(i) > ten.Begin && int(i) < ten.End && l.Passed(in.pat, 1, int(i), ten.End) {
+				forwards = append(forwards, l.Proof(int(i)))
+			}
+		}
+	}
+	if len(forwards) < manyRounds*in.pat.Rounds || l.Shows(raftdiag.LogRow) == 0 || l.Transferring(ten.End) {
+		return nil
+	}
+	first := slices.MinFunc(forwards, func(a, b timeline.Proof) int { return a.I - b.I })
+	before, isKnown := l.LastAt(first.I)
+	after, _ := l.LastAt(ten.End)
+	missing := len(forwards) - l.Count(raftdiag.StepFailed, first.I, ten.End) - int(after-before)
+	if !isKnown || missing < max(in.pat.Rounds, len(forwards)/4) {
+		return nil
+	}
+	summary := fmt.Sprintf("leader %s receives %d forwarded proposals, but its log grows by only %d entries",
+		l.Node, len(forwards), after-before)
+	r := in.newResult(check.Lost, first, ten.Term, summary,
+		cause{"step-error", []raftdiag.NodeID{l.Node}, summary, in.quote(first, "a forwarded proposal arrives")})
+	r.setLeader(l.Node)
+	in.confirm(r, catalogue.ProposalDropped).Gate = timeline.Forwarded
+	return one(r)
+}

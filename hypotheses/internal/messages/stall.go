@@ -1,0 +1,523 @@
+package messages
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	"go.etcd.io/raft/v3/quorum"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/catalogue"
+	"github.com/raftdiag/raftdiag/internal/phrase"
+	"github.com/raftdiag/raftdiag/timeline"
+)
+
+// A stalledEntry is one stall with everything that bears on it.
+type stalledEntry struct {
+	in        *Input
+	s         *timeline.Stall
+	voters    timeline.Voters
+	places    []timeline.Place
+	later     timeline.Proof   // a later leader's commit of the entry
+	ownAt     raftdiag.Index   // an index that is known to be of the leader's term, 0 if none is
+	described []raftdiag.Place // of places, once they are described
+
+	isOfOneVoter      bool // the entry has committed, and this voter lacks it
+	isFirstCauseGuess bool // the lines fit the later causes just as well
+}
+
+// findStalls judges the stuck entries of every tenure.
+func (in *Input) findStalls() (results []*Result) {
+	for _, ten := range in.t.Tenures() {
+		for _, s := range ten.Stalls(in.pat) {
+			r := in.judgeStall(&s)
+			if s.Unlogged && r.isHeldByMajority { // it may have committed, and a later entry be stuck
+				if later, ok := s.After(r.majorityMatch, in.pat); ok {
+					r = in.judgeStall(&later)
+				}
+			}
+			if in.isProvenStall(r) {
+				results = append(results, r)
+			}
+		}
+	}
+	return results
+}
+
+// isProvenStall reports whether the entry of a stall is known not to have committed, and was due to.
+func (in *Input) isProvenStall(r *Result) bool {
+	s := r.Stall
+	own := in.t.OwnTerm(s.Tenure)
+	if r.Point() == nil && (own == 0 || own > s.Last) && r.isHeldByMajority && s.Tenure.Lane.Prints(timeline.Out, raftdiag.MsgHeartbeat) == 0 {
+		return false // a Raft without an empty first entry commits older entries with its next proposal
+	}
+	l := s.Tenure.Lane
+	proposal, _ := l.Last(raftdiag.Proposing, s.To)
+	if r.isHeldByMajority && s.Last == own && !l.SamplesCommit() && l.Shows(raftdiag.Proposed) > 0 && termAt(proposal) < s.Tenure.Term &&
+		l.Count(raftdiag.Sent, s.Tenure.Begin, s.From) <= len(r.Followers) {
+		return false // the empty entry of a new leader, whose commit a program may not log
+	}
+	if !s.Unlogged || r.Point() != nil && r.Point() != catalogue.NoCommitAdvance {
+		return true // an entry that no majority has accepted cannot have committed
+	}
+	r.Assumes = "the program logs every entry that it commits"
+	return r.Point() != nil && l.Shows(raftdiag.Applied) == 0 &&
+		(in.Test == raftdiag.TestFailed || l.Count(raftdiag.ProposalTimedOut, s.From, s.To) > 0)
+}
+
+// findOrphanStalls judges the stuck entries of leaders whose logs are missing.
+func (in *Input) findOrphanStalls() (results []*Result) {
+	for _, s := range in.t.Orphans(in.pat) {
+		results = append(results, in.judgeStall(&s))
+	}
+	return results
+}
+
+// judgeStall returns the result of a stall, confirmed if the gates show where its entry stopped.
+func (in *Input) judgeStall(s *timeline.Stall) *Result {
+	r, ruling, proof := in.followEntry(s)
+	if ruling.point != nil {
+		r.Confirm(ruling.point, proof)
+		r.Gate = ruling.gate
+	} else if l := s.Tenure.Lane; l != nil && s.Open && !in.pat.Complete {
+		// Ready blocks follow each other at any speed: only timestamps or heartbeats measure the wait.
+		r.IsTentative = r.From.Time == nil && l.Prints(timeline.Out, raftdiag.MsgHeartbeat) == 0
+	}
+	return r
+}
+
+// followEntry follows the stuck entry through the gates. If they show where it stopped, the
+// caller has to confirm or suspect that point with the proof; all else is in the result.
+func (in *Input) followEntry(s *timeline.Stall) (r *Result, ruling gateRuling, proof []raftdiag.Quote) {
+	c := &stalledEntry{in: in, s: s, ownAt: in.t.OwnTerm(s.Tenure)}
+	var note *raftdiag.Note
+	if c.ownAt > s.Index && c.ownAt <= s.Last {
+		if c.isHeldByMajority(s.Index) {
+			note = c.noteOldTerm()
+		}
+		s.Index = c.ownAt // entries before it wait for it, legally
+	}
+	c.voters = in.t.VotersOf(s.Tenure.Lane, s.To)
+	voters := c.voters.All()
+	c.places = make([]timeline.Place, 0, len(voters))
+	for _, n := range voters {
+		c.places = append(c.places, in.t.Place(s, n, in.pat))
+	}
+	r = c.newResult()
+	r.Note, ruling = note, c.findGate()
+	c.explain(r, ruling)
+	if ruling.point != nil {
+		proof = c.quoteProof(r, ruling)
+	}
+	r.isHeldByMajority = c.vote(timeline.Matched) == quorum.VoteWon
+	r.majorityMatch = c.majorityMatch()
+	for _, p := range ruling.because {
+		r.Assumes = cmp.Or(r.Assumes, p.Marks[p.Stop].Assumes)
+	}
+	return r, ruling, proof
+}
+
+// majorityMatch returns the highest index that a majority is known to match.
+func (c *stalledEntry) majorityMatch() (most raftdiag.Index) {
+	for _, candidate := range c.places {
+		votes := map[raftdiag.NodeID]bool{}
+		for _, p := range c.places {
+			votes[p.Node] = p.Leader || p.Match >= candidate.Match
+		}
+		if !candidate.Leader && c.voters.Vote(votes) == quorum.VoteWon {
+			most = max(most, candidate.Match)
+		}
+	}
+	return most
+}
+
+// isHeldByMajority reports whether a majority matches the entry.
+func (c *stalledEntry) isHeldByMajority(i raftdiag.Index) bool {
+	s := *c.s
+	s.Index = i
+	voters := c.in.t.VotersOf(s.Tenure.Lane, s.To)
+	votes := map[raftdiag.NodeID]bool{}
+	for _, n := range voters.All() {
+		p := c.in.t.Place(&s, n, c.in.pat)
+		votes[n] = p.Marks[timeline.Matched].Answer == timeline.Yes
+	}
+	return voters.Vote(votes) == quorum.VoteWon
+}
+
+func (c *stalledEntry) noteOldTerm() *raftdiag.Note {
+	return &raftdiag.Note{
+		Name: "old-term-entries",
+		Summary: fmt.Sprintf("a majority has entry %d, which is from before leader %s's term %d; "+
+			"Raft requires it to wait for entry %d of the leader's own term",
+			c.s.Index, c.s.Tenure.Leader, c.s.Tenure.Term, c.ownAt),
+		Evidence: c.in.quote(timeline.Proof{Lane: c.s.Tenure.Lane, I: c.s.From}, "the leader's log extends past it"),
+	}
+}
+
+// vote counts one gate: who passed, who is stopped there or before, and who
+// cannot be told.
+func (c *stalledEntry) vote(g timeline.Gate) quorum.VoteResult {
+	votes := map[raftdiag.NodeID]bool{}
+	for _, p := range c.places {
+		switch c.answer(&p, g) {
+		case timeline.Yes:
+			votes[p.Node] = true
+		case timeline.No:
+			votes[p.Node] = false
+		}
+	}
+	return c.voters.Vote(votes)
+}
+
+// answer returns the voter's mark at a gate; a voter that was stopped before it does
+// not pass it, and one that is down passes none.
+func (c *stalledEntry) answer(p *timeline.Place, g timeline.Gate) timeline.Answer {
+	if p.Down.OK() && p.Stop != timeline.Committed {
+		return timeline.No
+	}
+	if p.Marks[g].Answer == timeline.Yes {
+		return timeline.Yes
+	}
+	for h := timeline.Sent; h <= g; h++ {
+		if p.Marks[h].Answer == timeline.No {
+			return timeline.No
+		}
+	}
+	return timeline.CannotSay
+}
+
+// stoppedAt returns the voters whose lane ends at the gate.
+func (c *stalledEntry) stoppedAt(g timeline.Gate) []*timeline.Place {
+	var out []*timeline.Place
+	for i := range c.places {
+		p := &c.places[i]
+		if p.Stop == g && p.Marks[g].Answer == timeline.No && !p.Leader {
+			out = append(out, p)
+		}
+	}
+	return out
+}
+
+// downVoters returns the voters that are down, with proof.
+func (c *stalledEntry) downVoters() []*timeline.Place {
+	var out []*timeline.Place
+	for i := range c.places {
+		if p := &c.places[i]; p.Down.OK() && p.Stop != timeline.Committed {
+			out = append(out, p)
+		}
+	}
+	return out
+}
+
+// ghostVoters are voters that never appear, while every voter with a log of its own
+// has the entry.
+func (c *stalledEntry) ghostVoters() []*timeline.Place {
+	if c.voters.From != "config" {
+		return nil
+	}
+	var out []*timeline.Place
+	others := 0
+	for i := range c.places {
+		p := &c.places[i]
+		switch {
+		case p.Lane != nil && p.Marks[timeline.Matched].Answer == timeline.Yes:
+			if !p.Leader {
+				others++
+			}
+		case p.Lane != nil:
+			return nil
+		case c.in.t.EverHeard(p.Node):
+			return nil
+		default:
+			out = append(out, p)
+		}
+	}
+	if others == 0 {
+		return nil
+	}
+	return out
+}
+
+// lacksQuorumWithout reports whether no quorum can form without the given voters.
+func (c *stalledEntry) lacksQuorumWithout(without []*timeline.Place) bool {
+	votes := map[raftdiag.NodeID]bool{}
+	for _, n := range c.voters.All() {
+		votes[n] = true
+	}
+	for _, p := range without {
+		votes[p.Node] = false
+	}
+	return len(without) > 0 && c.voters.Vote(votes) == quorum.VoteLost
+}
+
+// A gateRuling is what the gates came to.
+type gateRuling struct {
+	point   *catalogue.Hypothesis // nil if it cannot be told
+	gate    timeline.Gate
+	from    timeline.Gate // the range in which the point lies, if it cannot be told
+	to      timeline.Gate
+	why     string
+	because []*timeline.Place
+}
+
+// findGate finds the first gate at which the vote is lost.
+func (c *stalledEntry) findGate() gateRuling {
+	if c.s.Tenure.Lane == nil && !c.voters.Printed() {
+		return gateRuling{from: timeline.Received, to: timeline.Committed,
+			why: fmt.Sprintf("node %s's log was not provided, and the voters are not logged", c.s.Tenure.Leader)}
+	}
+	if c.s.Tenure.Lane == nil && !c.s.Open {
+		return gateRuling{from: timeline.Received, to: timeline.Committed, why: fmt.Sprintf("node %s's log was not provided", c.s.Tenure.Leader)}
+	}
+	if gone := c.downVoters(); c.lacksQuorumWithout(gone) {
+		return gateRuling{point: catalogue.NoQuorum, gate: timeline.Matched, because: gone,
+			why: fmt.Sprintf("%s %s down, so no quorum can form", phrase.NodeIDs(nodesOf(gone)), phrase.Plural(len(gone), "is", "are"))}
+	}
+	if ghosts := c.ghostVoters(); c.lacksQuorumWithout(ghosts) {
+		return gateRuling{point: catalogue.NoQuorum, gate: timeline.Matched, because: ghosts,
+			why: fmt.Sprintf("the configuration includes %s, which never %s",
+				phrase.NodeIDs(nodesOf(ghosts)), phrase.Plural(len(ghosts), "appears", "appear"))}
+	}
+	pending := timeline.NumGates
+	for g := timeline.Sent; g <= timeline.Matched; g++ {
+		v := c.vote(g)
+		switch {
+		case v == quorum.VotePending && pending == timeline.NumGates:
+			pending = g
+		case v == quorum.VoteLost && pending < g:
+			return gateRuling{from: pending, to: g, why: c.pendingWhy(pending)}
+		case v == quorum.VoteLost:
+			if g == timeline.Matched && !c.voters.Printed() && c.someFollowerMatches() {
+				return gateRuling{from: g, to: timeline.Committed, why: "the voters are not logged, and some Progress rows may belong to learners"}
+			}
+			if refused := c.refusingVoters(); len(refused) > 0 && g == timeline.Received && !c.lacksQuorumWithout(c.stoppedFor(g, refused)) {
+				return gateRuling{from: g, to: timeline.Matched,
+					why: fmt.Sprintf("%s %s connections; to find out whether %s down or unreachable, check %s own log",
+						phrase.NodeIDs(nodesOf(refused)), phrase.Plural(len(refused), "refuses", "refuse"),
+						phrase.Plural(len(refused), "it is", "they are"), phrase.Plural(len(refused), "its", "their"))}
+			}
+			if g == timeline.Matched && !c.hadTimeToStep() && !c.waitsForStorage() {
+				return gateRuling{from: g, to: timeline.Committed,
+					why: "responses that cover the entry arrived, but the log does not show whether the leader had time to process them"}
+			}
+			return gateRuling{point: catalogue.PointAt(g), gate: g, because: c.stoppedAt(g)}
+		}
+	}
+	if pending < timeline.NumGates {
+		return gateRuling{from: pending, to: timeline.Committed, why: c.pendingWhy(pending)}
+	}
+	// A majority matches.
+	switch {
+	case c.voters.From == "seen" && !c.s.Tenure.Lane.BeginsWithBoot(),
+		c.voters.From != "config" && !c.everyoneMatches() && !c.areFoundingVoters():
+		return gateRuling{from: timeline.Matched, to: timeline.Committed,
+			why: "the voters are not logged, and some Progress rows may belong to learners"}
+	case c.hasUnprintedConfig():
+		return gateRuling{from: timeline.Matched, to: timeline.Committed,
+			why: "a configuration change is committed, but no log shows the new configuration"}
+	case c.ownAt == 0 || c.ownAt > c.s.Last:
+		return gateRuling{from: timeline.Committed, to: timeline.Committed,
+			why: fmt.Sprintf("the logs do not show whether entry %d is from the leader's own term %d, "+
+				"and entries from an earlier term are expected to wait", c.s.Index, c.s.Tenure.Term)}
+	case !c.s.Open && c.isCommitLate():
+	case !c.hadTimeToCommit():
+		return gateRuling{from: timeline.Committed, to: timeline.Committed,
+			why: "the leader's log does not show its commit index long enough after a majority acknowledged the entry"}
+	case !c.s.Open:
+		return gateRuling{from: timeline.Received, to: timeline.Committed,
+			why: "the entry eventually committed, and the logs do not show where it was delayed"}
+	}
+	return gateRuling{point: catalogue.NoCommitAdvance, gate: timeline.Committed}
+}
+
+// hasUnprintedConfig reports whether the voters changed and no log prints to whom.
+func (c *stalledEntry) hasUnprintedConfig() bool {
+	if c.s.Tenure.Lane == nil {
+		return false
+	}
+	_, ok := c.in.t.Unprinted(c.voters, c.s.Tenure.Lane, c.s.To)
+	return ok
+}
+
+// hadTimeToCommit reports whether the leader's loop went on for its patience after the
+// majority was there. What is received is printed before Raft takes it, and a
+// loop that stands still takes nothing.
+func (c *stalledEntry) hadTimeToCommit() bool {
+	l := c.s.Tenure.Lane
+	if l == nil || c.in.pat.Complete {
+		return l != nil
+	}
+	at, ok := c.majorityAt()
+	if !ok || l.Count(raftdiag.Slow, c.s.From, c.s.To) >= c.in.pat.Rounds {
+		return false // while the disk is slow, what arrives waits for the loop
+	}
+	row, ok := l.LoopRow(at, c.s.To)
+	return ok && l.Passed(c.in.pat, 1, at, row.I+1)
+}
+
+// hadTimeToStep reports whether the leader's loop had time to take the accepts that it
+// heard: it went on for its patience after one of each voter whose match does
+// not move. A rejection needs no such time, and neither does an answer that
+// covers less.
+func (c *stalledEntry) hadTimeToStep() bool {
+	l := c.s.Tenure.Lane
+	if l == nil || c.in.pat.Complete || !c.s.Open {
+		return true
+	}
+	var early []*timeline.Place
+	slow := l.Count(raftdiag.Slow, c.s.From, c.s.To) >= c.in.pat.Rounds // then its loop is behind with what arrives
+	for _, p := range c.stoppedAt(timeline.Matched) {
+		at, ok := c.firstAccept(p)
+		if !ok {
+			continue
+		}
+		if row, ok := l.LoopRow(at, c.s.To); slow || !ok || !l.Passed(c.in.pat, 1, at, row.I+1) {
+			early = append(early, p)
+		}
+	}
+	// Those are not known to be passed over; is the quorum lost without them?
+	return len(early) == 0 || c.lacksQuorumWithout(c.stoppedFor(timeline.Matched, early))
+}
+
+// waitsForStorage reports whether the leader says over and over that its storage is
+// slow while the entry waits, and goes on for its patience after the accepts
+// that it heard: they wait behind its writes.
+func (c *stalledEntry) waitsForStorage() bool {
+	l := c.s.Tenure.Lane
+	if l == nil || c.slowLoopCause() != "slow-disk" {
+		return false
+	}
+	for _, p := range c.stoppedAt(timeline.Matched) {
+		at, ok := c.firstAccept(p)
+		if row, turned := l.LoopRow(at, c.s.To); ok && (!turned || !l.Passed(c.in.pat, 1, at, row.I+1)) {
+			return false
+		}
+	}
+	return true
+}
+
+// slowLoopCause returns the cause by which the leader says, as often as patience has
+// rounds, that its loop is slow while the entry waits; empty if it does not.
+func (c *stalledEntry) slowLoopCause() string {
+	l := c.s.Tenure.Lane
+	if l == nil {
+		return ""
+	}
+	disk, other := 0, 0
+	for _, q := range l.All(raftdiag.Slow, c.s.From, c.s.To) {
+		if isAboutStorage(q.Event().Text) {
+			disk++
+		} else {
+			other++
+		}
+	}
+	switch {
+	case disk >= c.in.pat.Rounds:
+		return "slow-disk"
+	case disk+other >= c.in.pat.Rounds:
+		return "overloaded"
+	}
+	return ""
+}
+
+// firstAccept returns the place of the first accept of the entry that the leader
+// heard of a voter.
+func (c *stalledEntry) firstAccept(p *timeline.Place) (int, bool) {
+	l := c.s.Tenure.Lane
+	for _, i := range l.Receives(timeline.Channel{From: p.Node, To: c.s.Tenure.Leader, Type: raftdiag.MsgAppResp}) {
+		e := l.Event(int(i))
+		if int(i) > c.s.From && int(i) < c.s.To && !e.Reject && e.Has(raftdiag.HasIndex) && e.Index >= c.s.Index &&
+			(!e.Has(raftdiag.HasTerm) || e.Message.Term == c.s.Tenure.Term) {
+			return int(i), true
+		}
+	}
+	return 0, false
+}
+
+// isCommitLate reports whether a majority matched long before the commit that
+// came in the end.
+func (c *stalledEntry) isCommitLate() bool {
+	at, ok := c.majorityAt()
+	if c.s.Tenure.Lane.Count(raftdiag.Slow, c.s.From, c.s.To) >= c.in.pat.Rounds {
+		return false // a slow disk makes commits late
+	}
+	return ok && c.s.Tenure.Lane.Passed(c.in.pat, 3, at, c.s.To)
+}
+
+// majorityAt returns the leader's place from which on a majority is known to match.
+func (c *stalledEntry) majorityAt() (int, bool) {
+	var places []int
+	for _, p := range c.places {
+		if p.MatchAt >= 0 {
+			places = append(places, p.MatchAt)
+		}
+	}
+	slices.Sort(places)
+	for _, at := range places { // the first place at which those before it are a quorum
+		votes := map[raftdiag.NodeID]bool{}
+		for _, p := range c.places {
+			votes[p.Node] = p.MatchAt >= 0 && p.MatchAt <= at
+		}
+		if c.voters.Vote(votes) == quorum.VoteWon {
+			return at, true
+		}
+	}
+	return 0, false
+}
+
+// refusingVoters are voters whose addresses refuse and whose logs are missing: they may
+// be down, or not reachable.
+func (c *stalledEntry) refusingVoters() []*timeline.Place {
+	var out []*timeline.Place
+	for i := range c.places {
+		if p := &c.places[i]; p.Refused && !p.Down.OK() {
+			out = append(out, p)
+		}
+	}
+	return out
+}
+
+// stoppedFor returns the voters that do not pass a gate, but for some.
+func (c *stalledEntry) stoppedFor(g timeline.Gate, but []*timeline.Place) []*timeline.Place {
+	var out []*timeline.Place
+	for i := range c.places {
+		if p := &c.places[i]; !slices.Contains(but, p) && c.answer(p, g) == timeline.No {
+			out = append(out, p)
+		}
+	}
+	return out
+}
+
+func (c *stalledEntry) someFollowerMatches() bool {
+	return slices.ContainsFunc(c.places, func(p timeline.Place) bool { return !p.Leader && p.Marks[timeline.Matched].Answer == timeline.Yes })
+}
+
+// areFoundingVoters reports whether the voters are those of a campaign in a log from the start, in
+// which no other node appears and no learner can hide.
+func (c *stalledEntry) areFoundingVoters() bool {
+	l := c.s.Tenure.Lane
+	return c.voters.From == "campaign" && l != nil && l.BeginsWithBoot() && l.Shows(raftdiag.ProgressRow) == 0 &&
+		slices.Equal(c.voters.All(), c.in.t.Nodes)
+}
+
+func (c *stalledEntry) everyoneMatches() bool {
+	return !slices.ContainsFunc(c.places, func(p timeline.Place) bool { return !p.Leader && p.Marks[timeline.Matched].Answer != timeline.Yes })
+}
+
+func (c *stalledEntry) pendingWhy(g timeline.Gate) string {
+	for _, p := range c.places {
+		if m := p.Marks[g]; c.answer(&p, g) == timeline.CannotSay && m.Why != "" {
+			return m.Why
+		}
+	}
+	return "the logs do not show it"
+}
+
+func nodesOf(places []*timeline.Place) []raftdiag.NodeID {
+	var out []raftdiag.NodeID
+	for _, p := range places {
+		out = append(out, p.Node)
+	}
+	return out
+}

@@ -1,0 +1,354 @@
+package messages
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/catalogue"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
+	"github.com/raftdiag/raftdiag/internal/phrase"
+	"github.com/raftdiag/raftdiag/timeline"
+)
+
+// newResult returns the times, the state and the voters' places of the stall.
+func (c *stalledEntry) newResult() *Result {
+	s, ten := c.s, c.s.Tenure
+	at, end := s.Receipt, s.CommitHeard
+	if l := ten.Lane; l != nil {
+		at, end = l.Proof(s.From), timeline.Proof{}
+		if _, hi := l.Bounds(); !s.Open {
+			end = l.Proof(s.To)
+		} else if ten.End < hi {
+			end = l.Proof(ten.End)
+		}
+	}
+	state := check.Down
+	if !s.Open {
+		state = check.Delayed
+	} else if c.in.t.Replaced(s) {
+		state = check.Lost
+	} else if by, ok := c.in.t.CommittedLater(s); ok {
+		state, c.later, end = check.Delayed, by, by
+	} else if by := c.in.t.CommitUnderLaterLeader(s); by.OK() {
+		end = by
+	}
+	r := c.in.newResult(state, at, 0, "")
+	r.To, r.Stall, r.IsStuck = momentAt(end), s, s.Open
+	r.Leader, r.Term, r.Index = new(ten.Leader.String()), new(uint64(ten.Term)), new(uint64(s.Index))
+	r.Followers = make([]raftdiag.Place, len(c.places))
+	for i := range c.places {
+		r.Followers[i] = *c.place(&c.places[i])
+	}
+	return r
+}
+
+// explain gives r its sentence, its causes, and the findings of all points but that of the ruling.
+func (c *stalledEntry) explain(r *Result, ruling gateRuling) {
+	ten := c.s.Tenure
+	what := fmt.Sprintf("entry %d of leader %s in term %d", c.s.Index, ten.Leader, ten.Term)
+	still := "does not commit"
+	switch {
+	case !c.s.Open && ten.Lane == nil:
+		still = "was reported committed late"
+	case !c.s.Open:
+		still = "committed late"
+	case c.later.OK():
+		still = fmt.Sprintf("commits only under a later leader, node %s", c.later.Lane.Node)
+	}
+	clock := ""
+	if c.s.ByClock {
+		clock = " (based on timestamps alone: the log shows no heartbeat rounds)"
+	}
+	if ruling.point != nil {
+		found := gateCauses(ruling.point, c, ruling.because)
+		if len(found) > 0 || ruling.point != catalogue.NoCommitAdvance { // a majority has the entry, whatever ails the others
+			found = c.addNodeCauses(found)
+		}
+		r.SetCauses(mergeCauses(found))
+		if c.isFirstCauseGuess && r.Causes[0].Name == "answer-not-sent" {
+			r.Causes[0].Suggested = true
+		}
+		r.Says = fmt.Sprintf("%s %s: %s%s", what, still, cmp.Or(ruling.why, c.describeGate(ruling.gate, ruling.because)), clock)
+	} else {
+		r.Says = fmt.Sprintf("%s %s; the failure point is unknown: %s%s", what, still, ruling.why, clock)
+		r.Suspects = c.suspects(ruling)
+		r.SetCauses(mergeCauses(c.addNodeCauses(c.possibleCauses(ruling))))
+		for i := range r.Causes {
+			r.Causes[i].Suggested = c.restsOnEndOfLog(&r.Causes[i])
+		}
+		r.Ask(c.ask(ruling))
+	}
+	for _, h := range catalogue.Points {
+		switch h {
+		case ruling.point:
+		case catalogue.ProposalDropped:
+			r.RuleOut(h, "the entry has an index, so the proposal was accepted")
+		case catalogue.NoLeader:
+			r.RuleOut(h, fmt.Sprintf("node %s leads in term %d", ten.Leader, ten.Term))
+		case catalogue.ApplyStalled:
+			r.RuleOut(h, "the entry is not committed, so there is nothing to apply")
+		default:
+			c.judgeOtherPoint(r, h, ruling)
+		}
+	}
+}
+
+// maxProof is how many lines a failure point quotes.
+const maxProof = 12
+
+// quoteProof returns the lines that show the point of the ruling.
+func (c *stalledEntry) quoteProof(r *Result, ruling gateRuling) (proof []raftdiag.Quote) {
+	for _, cause := range r.Causes {
+		proof = check.AddQuotes(proof, cause.Evidence...)
+	}
+	for _, p := range ruling.because {
+		proof = check.AddQuotes(proof, c.place(p).Evidence...)
+	}
+	if ruling.point == catalogue.NoCommitAdvance {
+		for i := range c.places {
+			proof = check.AddQuotes(proof, c.place(&c.places[i]).Evidence...)
+		}
+		proof = check.AddQuotes(proof, c.quoteCommit()...)
+	}
+	if len(proof) == 0 { // what stops the entry is a line that is missing
+		return c.in.quote(r.At, "the incident starts here")
+	}
+	return proof[:min(len(proof), maxProof)]
+}
+
+// judgeOtherPoint sets the finding of a point between the gates that the ruling does not name.
+func (c *stalledEntry) judgeOtherPoint(r *Result, h *catalogue.Hypothesis, ruling gateRuling) {
+	first, final := h.Gates[0], h.Gates[len(h.Gates)-1]
+	switch isKnown := ruling.point != nil; {
+	case isKnown && first < ruling.gate, !isKnown && final < ruling.from:
+		r.RuleOut(h, c.passedWhy(first), c.passedEvidence(first)...)
+	case isKnown:
+		r.RuleOut(h, fmt.Sprintf("not reached: the entry stopped at stage %s", ruling.gate))
+	case first > ruling.to:
+		r.RuleOut(h, fmt.Sprintf("the quorum is lost before stage %s", first))
+	default:
+		f := r.Finding(h)
+		f.Says, f.Ask = ruling.why, h.Ask
+		for _, p := range c.places {
+			for _, g := range h.Gates {
+				if g <= timeline.Matched && c.answer(&p, g) == timeline.CannotSay && p.Marks[g].Missing != "" &&
+					!slices.Contains(f.Missing, p.Marks[g].Missing) {
+					f.Missing = append(f.Missing, p.Marks[g].Missing)
+				}
+			}
+		}
+		if len(f.Missing) > 0 {
+			f.Ask = "add " + f.Missing[0]
+		}
+	}
+}
+
+// place returns a voter's place as the report has it.
+func (c *stalledEntry) place(p *timeline.Place) *raftdiag.Place {
+	for i := range c.places {
+		if p != &c.places[i] {
+			continue
+		}
+		if c.described == nil {
+			c.described = make([]raftdiag.Place, len(c.places))
+		}
+		if c.described[i].Node == "" {
+			c.described[i] = c.describePlace(p)
+			c.described[i].Evidence = slices.Clip(c.described[i].Evidence) // others add to it
+		}
+		return &c.described[i]
+	}
+	out := c.describePlace(p)
+	return &out
+}
+
+// describePlace says how far a voter came.
+func (c *stalledEntry) describePlace(p *timeline.Place) raftdiag.Place {
+	out := raftdiag.Place{Node: p.Node.String(), Leader: p.Leader, Voter: c.voters.Has(p.Node), Logged: p.Lane != nil,
+		Passed: make([]string, 0, timeline.NumGates), Evidence: make([]raftdiag.Quote, 0, timeline.NumGates)}
+	out.Traffic = c.in.t.Traffic(c.s, p, c.in.pat)
+	for g := timeline.Sent; g < p.Stop && g <= timeline.Matched; g++ {
+		out.Passed = append(out.Passed, g.String())
+	}
+	if p.Stop == timeline.Committed {
+		out.Gate, out.Status = timeline.Matched.String(), "passed"
+		out.Summary = p.Marks[timeline.Matched].Why
+		out.Evidence = check.AddQuotes(out.Evidence, c.in.quote(p.Marks[timeline.Matched].Proof, "matched")...)
+		return out
+	}
+	m := p.Marks[p.Stop]
+	out.Gate, out.Summary = p.Stop.String(), m.Why
+	switch {
+	case p.Down.OK():
+		out.Status, out.Summary = "down", p.DownWhy
+		out.Evidence = check.AddQuotes(out.Evidence, c.in.cite(p.Down, p.DownWhy)...)
+	case m.Answer == timeline.No:
+		out.Status = "blocked"
+		if m.Late {
+			out.Status = "late"
+		}
+	default:
+		out.Status = "unknown"
+	}
+	if p.Head.OK() && !p.Leader {
+		out.Evidence = check.AddQuotes(out.Evidence, c.in.quote(p.Head, "the leader's append to node %s", p.Node)...)
+	}
+	for g := timeline.Received; g < p.Stop; g++ {
+		if pr := p.Marks[g].Proof; pr.OK() {
+			out.Evidence = check.AddQuotes(out.Evidence, c.in.cite(pr, g.String())...)
+		}
+	}
+	out.Evidence = check.AddQuotes(out.Evidence, c.in.cite(m.Proof, m.Why)...)
+	if p.Row.OK() {
+		out.Evidence = check.AddQuotes(out.Evidence, c.in.quote(p.Row, "the leader's Progress for node %s", p.Node)...)
+	}
+	return out
+}
+
+// describeGate says in a sentence what the vote was lost on.
+func (c *stalledEntry) describeGate(g timeline.Gate, because []*timeline.Place) string {
+	var at []raftdiag.NodeID
+	for _, p := range because {
+		at = append(at, p.Node)
+	}
+	who := phrase.NodeIDs(at)
+	switch g {
+	case timeline.Sent:
+		return fmt.Sprintf("the leader sends %s no append that carries it", who)
+	case timeline.Received:
+		return fmt.Sprintf("the append does not reach %s", who)
+	case timeline.Answered:
+		return fmt.Sprintf("%s received the append but %s not respond", who, phrase.Plural(len(at), "does", "do"))
+	case timeline.Heard:
+		return fmt.Sprintf("the responses from %s do not reach the leader", who)
+	case timeline.Matched:
+		if len(at) == 0 {
+			return "no majority has acknowledged it"
+		}
+		return fmt.Sprintf("the responses from %s arrive but do not acknowledge it", who)
+	}
+	return "a majority has acknowledged it, but the leader's commit index does not advance"
+}
+
+// quoteCommit quotes the last row that shows the commit index.
+func (c *stalledEntry) quoteCommit() []raftdiag.Quote {
+	l := c.s.Tenure.Lane
+	if l == nil {
+		return nil
+	}
+	if p, ok := l.CommitRow(c.s.From, c.s.To); ok {
+		return c.in.quote(p, "the commit index is still %d", c.s.Commit)
+	}
+	return nil
+}
+
+func (c *stalledEntry) passedWhy(g timeline.Gate) string {
+	var who []raftdiag.NodeID
+	for _, p := range c.places {
+		if !p.Leader && p.Marks[g].Answer == timeline.Yes {
+			who = append(who, p.Node)
+		}
+	}
+	if len(who) == 0 {
+		return "the entry reached a later stage"
+	}
+	text := map[timeline.Gate]string{
+		timeline.Sent:     "the append was sent to %s",
+		timeline.Received: "%s received the append",
+		timeline.Answered: "%s responded to the append",
+		timeline.Heard:    "the leader received the responses from %s",
+		timeline.Matched:  "%s acknowledged the entry",
+	}[g]
+	if text == "" {
+		text = "%s passed stage " + g.String()
+	}
+	return fmt.Sprintf(text, phrase.NodeIDs(who))
+}
+
+func (c *stalledEntry) passedEvidence(g timeline.Gate) []raftdiag.Quote {
+	var out []raftdiag.Quote
+	for _, p := range c.places {
+		if m := p.Marks[g]; !p.Leader && m.Answer == timeline.Yes && len(out) < 2 {
+			out = check.AddQuotes(out, c.in.cite(m.Proof, m.Why)...)
+		}
+	}
+	return out
+}
+
+// suspects share a weight of one by the gates at which each unknown voter may
+// stand.
+func (c *stalledEntry) suspects(r gateRuling) []raftdiag.Suspect {
+	score := map[*catalogue.Hypothesis]float64{}
+	total := 0.0
+	for i := range c.places {
+		p := &c.places[i]
+		if p.Leader {
+			continue
+		}
+		var open []timeline.Gate
+		for g := max(r.from, timeline.Sent); g <= min(r.to, timeline.Matched); g++ {
+			switch c.answer(p, g) {
+			case timeline.CannotSay:
+				open = append(open, g)
+			case timeline.No:
+				open = append(open, g)
+				if p.Refused && g == timeline.Received {
+					open = append(open, timeline.Matched)
+				}
+				g = timeline.NumGates
+			}
+		}
+		for _, g := range open {
+			score[catalogue.PointAt(g)] += 1 / float64(len(open))
+			total += 1 / float64(len(open))
+		}
+	}
+	if r.to == timeline.Committed {
+		score[catalogue.NoCommitAdvance] += 0.5
+		total += 0.5
+	}
+	out := []raftdiag.Suspect{}
+	for _, h := range catalogue.Points {
+		if s := score[h]; s > 0 {
+			out = append(out, raftdiag.Suspect{Name: h.Name, Score: float64(int(100*s/total+0.5)) / 100})
+		}
+	}
+	slices.SortStableFunc(out, func(a, b raftdiag.Suspect) int {
+		switch {
+		case a.Score > b.Score:
+			return -1
+		case a.Score < b.Score:
+			return 1
+		}
+		return 0
+	})
+	return out
+}
+
+// ask says which log or line would settle the case.
+func (c *stalledEntry) ask(r gateRuling) string {
+	var missing []string
+	for g := max(r.from, timeline.Sent); g <= min(r.to, timeline.Matched); g++ {
+		for _, p := range c.places {
+			if m := p.Marks[g]; c.answer(&p, g) == timeline.CannotSay && m.Missing != "" && !slices.Contains(missing, m.Missing) {
+				missing = append(missing, m.Missing)
+			}
+			if log := fmt.Sprintf("node %s's log", p.Node); p.Refused && !slices.Contains(missing, log) {
+				missing = append(missing, log)
+			}
+		}
+	}
+	if len(missing) == 0 {
+		return "log the voters (ConfState) and the leader's Progress rows; see raftdiag explain logging"
+	}
+	s := "add " + missing[0]
+	for i, m := range missing[1:] {
+		if i == 2 {
+			break
+		}
+		s += ", or " + m
+	}
+	return s
+}

@@ -1,0 +1,111 @@
+package messages
+
+import (
+	"fmt"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/catalogue"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
+	"github.com/raftdiag/raftdiag/timeline"
+)
+
+// findFrozenLoops looks for leaders whose loops do nothing while proposals come in, so that no
+// append can leave.
+func (in *Input) findFrozenLoops() (results []*Result) {
+	for _, f := range in.t.Freezes(in.pat) {
+		leader := f.Tenure.Leader
+		name, what := "leader-stalled", "logs nothing"
+		detail := fmt.Sprintf("node %s's Raft loop is stalled: its log continues with %d proposals and %d incoming messages, "+
+			"but no Ready, state or outgoing message", leader, f.Waiting, f.Received)
+		if f.States > 1 {
+			name, what = "ready-not-drained", "processes no Ready"
+			detail = fmt.Sprintf("node %s logs %d times that a Ready is available, but none is consumed and no message is sent", leader, f.States)
+		}
+		evidence := check.AddQuotes(in.quote(f.Last, "the loop's last activity"), in.quote(f.First, "the first proposal after that")...)
+		evidence = check.AddQuotes(evidence, in.quote(f.Next, "the loop resumes")...)
+		says := fmt.Sprintf("leader %s of term %d receives %s, and its Raft loop %s after that",
+			leader, f.Tenure.Term, countProposals(f.Waiting), what)
+		r := in.newResult(check.Down, f.First, f.Tenure.Term, says, cause{name, []raftdiag.NodeID{leader}, detail, evidence})
+		r.Leader, r.Freeze, r.IsStuck = new(leader.String()), &f, !f.Next.OK()
+		if f.Next.OK() {
+			r.State, r.To = check.Delayed, momentAt(f.Next)
+		}
+		results = append(results, in.confirm(r, catalogue.NoBroadcast))
+	}
+	return results
+}
+
+// findUnsent looks for times in which a leader takes proposals and sends no append for
+// them, in logs that show only what is sent and received.
+func (in *Input) findUnsent() (results []*Result) {
+	for _, ten := range in.t.Tenures() {
+		for _, u := range ten.Unsent(in.pat) {
+			results = append(results, in.judgeUnsent(&u))
+		}
+	}
+	return results
+}
+
+// judgeUnsent judges one such time. Until an append shows that the proposals became
+// entries, the leader may as well have dropped them, and that stays open beside H1.
+func (in *Input) judgeUnsent(u *timeline.Unsent) *Result {
+	ten, lane := u.Tenure, u.Tenure.Lane
+	point := catalogue.NoBroadcast
+	summary := fmt.Sprintf("leader %s accepts %s but sends no append, and commit is stuck at %d", ten.Leader,
+		countProposals(u.Proposals), u.Commit)
+	switch {
+	case u.Appended == timeline.No && !u.Next.OK():
+		point = catalogue.ProposalDropped
+		summary = fmt.Sprintf("leader %s accepts %s, but its log does not grow beyond entry %d", ten.Leader,
+			countProposals(u.Proposals), u.Commit)
+	case u.Appended == timeline.No:
+		point = catalogue.ProposalDropped
+		summary = fmt.Sprintf("leader %s accepted %s while commit was stuck at %d, and most of them never became entries", ten.Leader,
+			countProposals(u.Proposals), u.Commit)
+	case u.Next.OK():
+		summary = fmt.Sprintf("leader %s accepted %s without sending an append, and commit was stuck at %d", ten.Leader,
+			countProposals(u.Proposals), u.Commit)
+	}
+	r := in.newResult(check.Down, u.First, ten.Term, summary)
+	r.Leader, r.IsStuck, r.Assumes = new(ten.Leader.String()), !u.Next.OK(), u.Assumes
+	if point == catalogue.ProposalDropped {
+		r.Remedy = fmt.Sprintf("On node %s, check that each proposal is passed to Propose or Step, and log the error that they return.",
+			ten.Leader)
+	} else {
+		r.Remedy = fmt.Sprintf("On node %s, check that every MsgApp in Ready.Messages reaches the transport. "+
+			"If Ready contains none, log the leader's Progress rows to see why Raft withholds them.", ten.Leader)
+	}
+	if _, hi := lane.Bounds(); u.Next.OK() {
+		r.To = momentAt(u.Next)
+	} else if ten.End < hi {
+		r.To = momentAt(lane.Proof(ten.End))
+	}
+	evidence := in.quote(u.First, "the first proposal without an append")
+	evidence = check.AddQuotes(evidence, in.quote(u.Heartbeat, "heartbeats are sent, but the commit index is still %d", u.Commit)...)
+	evidence = check.AddQuotes(evidence, in.quote(u.Next, "appends are sent again")...)
+	evidence = check.AddQuotes(evidence, in.quote(u.Last, "the last proposal without an append")...)
+	r.ruleOutOthers(point)
+	r.Confirm(point, evidence)
+	switch u.Appended {
+	case timeline.Yes:
+		r.Index, r.State = new(uint64(u.Commit+1)), check.Delayed
+	case timeline.No:
+		r.State = check.Lost
+	default:
+		*r.Finding(catalogue.ProposalDropped) = check.Finding{Says: "no line shows whether the leader appended these proposals",
+			Missing: []string{"the leader's last index"}, Ask: "log the leader's last index, or the result of each proposal"}
+		r.AddSuspect(catalogue.ProposalDropped, 0.5)
+	}
+	return r
+}
+
+// countProposals names a number of proposals, some of which came from other nodes.
+func countProposals(n int) string {
+	switch n {
+	case 0:
+		return "proposals from other nodes"
+	case 1:
+		return "a proposal"
+	}
+	return fmt.Sprintf("%d proposals", n)
+}

@@ -1,0 +1,219 @@
+package conditions
+
+import (
+	"fmt"
+	"net/netip"
+	"slices"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/serverlogs/history"
+)
+
+// addLostMajorities adds a condition for each node whose silent peers leave it no
+// majority. A node that follows a leader needs none, so only the last leader, nodes
+// without one, and a lone witness whose connection to it has timed out are counted.
+func (v *view) addLostMajorities() {
+	voters, size := v.Voters(v.group)
+	for _, m := range v.Members {
+		var parts []*condition
+		for _, c := range v.open {
+			isVoter := c.peer == nil && !v.HasVoterList(v.group) || slices.Contains(voters, c.peer)
+			if c.node != m || !c.CostsVote || c.peerName == "" || !isVoter {
+				continue
+			}
+			if i := slices.IndexFunc(parts, func(o *condition) bool { return o.peerName == c.peerName }); i < 0 {
+				parts = append(parts, c)
+			} else if c.rank() > parts[i].rank() {
+				parts[i] = c
+			}
+		}
+		isLeaderless := v.find(m, func(c *condition) bool { return c.Effect == leaderless }) != nil
+		missesLeader := v.countLogs() == 1 && slices.ContainsFunc(parts, func(p *condition) bool {
+			return p.peer == v.leader && p.is("connection-lost") && p.reason == v.reasons["timed_out"]
+		})
+		all := max(size, len(parts)+1)
+		if !v.HasVoterList(v.group) {
+			all = max(all, usualVoters)
+		}
+		if len(parts) == 0 || v.HasVoterList(v.group) && !slices.Contains(voters, m) || all-len(parts) > all/2 || !isLeaderless && (v.leader != m && !missesLeader || v.isReelectedAfter(parts)) {
+			continue
+		}
+		c := v.combine("no-majority", parts)
+		if !isLeaderless { // a leader that does not step down without a quorum
+			row := *c.NodeCondition
+			row.Effect, c.NodeCondition = blocked, &row
+		}
+		c.isProven = isLeaderless || !slices.ContainsFunc(parts, func(p *condition) bool { return !p.counts() })
+		for _, o := range v.open { // a node without a majority does not get a leader by waiting
+			o.isProven = o.isProven || o.node == m && o.is("no-leader") && c.reason != nil
+		}
+		v.open = append(v.open, c)
+	}
+}
+
+// usualVoters is the least number of voters that is assumed where no line lists them.
+const usualVoters = 3
+
+// isReelectedAfter reports whether a line names a leader after the last line of all of the conditions.
+func (v *view) isReelectedAfter(list []*condition) bool {
+	named := v.Groups[v.group].LastNamed
+	return named != nil && !slices.ContainsFunc(list, func(c *condition) bool { return c.last.End >= named.At })
+}
+
+// derive makes a condition of a node from one line.
+func (v *view) derive(name string, m *history.Member, f *history.Fact) *condition {
+	return &condition{NodeCondition: v.packs.Condition(name), key: key{scope: scope{m, v.group}, name: name}, first: f, last: f, best: f, events: 1}
+}
+
+// combine makes a condition of others of one node. It has the reason of the most telling one.
+func (v *view) combine(name string, parts []*condition) *condition {
+	best := slices.MaxFunc(parts, compareRanks)
+	c := &condition{NodeCondition: v.packs.Condition(name), key: key{scope: best.scope, name: name}, first: best.first, last: best.last, best: best.best, reason: best.reason, parts: parts}
+	for _, p := range parts {
+		if p.first.At > c.first.At { // the last of them completes it
+			c.first = p.first
+		}
+		if p.last.End > c.last.End {
+			c.last = p.last
+		}
+	}
+	return c
+}
+
+// addMajorityFaults adds the conditions that others raise when a majority of the voters have them.
+func (v *view) addMajorityFaults() {
+	found := map[string][]*condition{}
+	for _, k := range v.keys[v.group] {
+		if c := v.newest[k]; c.endedBy == nil && c.OnMajority != "" && v.packs.Condition(c.OnMajority) != nil {
+			found[c.OnMajority] = append(found[c.OnMajority], v.derive(c.OnMajority, c.node, c.last))
+		}
+	}
+	_, size := v.Voters(v.group)
+	for _, name := range generic.SortedKeys(found) {
+		if list := generic.Filter(found[name], v.isOpen); len(list) > max(size, usualVoters)/2 {
+			v.open = append(v.open, list...)
+		}
+	}
+}
+
+// refineRemovals replaces the removal of a node that has just started empty. Its old data is not what keeps it out.
+func (v *view) refineRemovals() {
+	for i, c := range v.open {
+		if c.name != "removed" {
+			continue
+		}
+		said := history.Between(v.FactsBy[c.node.Index], c.last.At-v.Timeouts(history.Quiet), c.last.At)
+		k := generic.LastIndex(said, func(f *history.Fact) bool {
+			return f.Sign == raftdiag.StartedUp && f.Has(raftdiag.HasTerm|raftdiag.HasLast)
+		})
+		if k >= 0 && said[k].Term == 0 && said[k].Last == 0 && !v.KnowsLeaderSince(c.node, said[k].At) {
+			refined := *c
+			refined.name = "starts-as-removed"
+			refined.NodeCondition, v.open[i] = v.packs.Condition(refined.name), &refined
+		}
+	}
+}
+
+// addUnlistedAddresses adds a condition for each node that campaigns from an IP address
+// which the list of members that it started with does not have.
+func (v *view) addUnlistedAddresses() {
+	for _, c := range generic.Filter(v.open, func(c *condition) bool { return c.is("no-leader") }) {
+		var listed, own []netip.AddrPort
+		var list *history.Fact
+		for _, f := range v.FactsBy[c.node.Index] {
+			switch {
+			case f.Symptom == nil || f.Group != c.group:
+			case len(f.Symptom.Members) > 0 && f.HasSign(raftdiag.StartedUp, raftdiag.Membership):
+				list, listed, own = f, nil, nil
+				for _, m := range f.Symptom.Members {
+					listed = append(listed, parseAddresses(m.Words)...)
+				}
+			case f.Sign == raftdiag.RoleTaken && f.View == history.Leaderless:
+				own = parseAddresses(f.Symptom.Self)
+			}
+		}
+		if list != nil && len(own) == 1 && len(listed) == len(list.Symptom.Members) && !slices.Contains(listed, own[0]) {
+			v.open = append(v.open, v.derive("address-not-listed", c.node, list))
+		}
+	}
+}
+
+// addOutdatedEntries adds a condition for each node that its peers fail to reach, and whose settings have another IP
+// address than the stored member list. Host names are not compared, since two may mean one machine.
+func (v *view) addOutdatedEntries() {
+	for _, m := range v.Members {
+		if !slices.ContainsFunc(v.open, func(c *condition) bool { return c.CostsVote && c.peer == m }) || v.Table.LoggedExit(m) {
+			continue
+		}
+		if start, entry := v.FindOutdatedEntry(m); start != nil && len(parseAddresses([]string{start.OwnAddress(), entry.OwnAddress()})) == 2 {
+			c := v.derive("entry-outdated", m, entry)
+			c.first, c.detail = start, fmt.Sprintf("It advertises %s, but the list has %s.", start.OwnAddress(), entry.OwnAddress())
+			v.open = append(v.open, c)
+		}
+	}
+}
+
+// parseAddresses returns the words that are an IP address of one machine with a port, each once.
+func parseAddresses(words []string) (list []netip.AddrPort) {
+	for _, w := range words {
+		if a, err := netip.ParseAddrPort(w); err == nil && !a.Addr().IsUnspecified() && !slices.Contains(list, a) {
+			list = append(list, a)
+		}
+	}
+	return list
+}
+
+// flappingElections is more elections than a rolling restart of five nodes brings as a rule.
+const flappingElections = 5
+
+// findRecentElections returns the elections that follow one another without a long calm up
+// to the end, if the logs end before the next one is overdue.
+func (v *view) findRecentElections(list []*history.Fact, end raftdiag.Stamp) []*history.Fact {
+	n := len(list)
+	i := n - 1
+	for i > 0 && list[i].At-list[i-1].At <= v.Timeouts(history.LongCalm) {
+		i--
+	}
+	if i >= n-1 || !v.HasStamps || end-list[n-1].At > missedPeriods*(list[n-1].At-list[i].At)/raftdiag.Stamp(n-1-i) {
+		return nil
+	}
+	return list[i:]
+}
+
+// addLeaderDoubts adds what speaks against the last leader, although no node says that it has none.
+func (v *view) addLeaderDoubts() {
+	l, end := v.Groups[v.group], min(v.End, v.ShutdownAt)
+	if l == nil || l.IsMixed {
+		return
+	}
+	if f := l.LastYield; f != nil && end-f.At <= v.Timeouts(history.Missed) { // it may have yielded to another candidate
+		v.open = append(v.open, v.derive("election-runs", f.By, f))
+	}
+	if list := v.findRecentElections(l.Elections, end); len(list) >= flappingElections {
+		c := v.derive("leader-flaps", list[len(list)-1].By, list[len(list)-1])
+		c.first, c.events = list[0], len(list)
+		v.open = append(v.open, c)
+		return
+	}
+	changes := generic.Filter(l.Changes, func(c *history.LeaderChange) bool { return c.Old != nil && !c.IsPlanned })
+	changes = slices.CompactFunc(changes, func(a, b *history.LeaderChange) bool { return a.New == b.New }) // two layers log one change
+	n := len(changes)
+	if n == 0 {
+		return
+	}
+	last := changes[n-1]
+	if n >= 2 && (n >= history.Repeated || last.IsUnplanned) && end-last.At < min(last.At-changes[n-2].At, v.Timeouts(history.Missed)) {
+		c := v.derive("leader-is-new", last.Line.By, last.Line)
+		c.first, c.events = changes[max(n-history.Repeated, 0)].Line, min(n, c.Needs-1) // it stays a doubt
+		v.open = append(v.open, c)
+	}
+	// Where followers log whom they follow, so would the old leader.
+	isTold := slices.ContainsFunc(history.Between(v.Facts, last.At, last.At+v.Timeouts(history.Around)), func(f *history.Fact) bool {
+		return f.Group == v.group && f.Sign == raftdiag.LeaderKnown && f.About == last.New
+	})
+	if isTold && v.HasStamps && last.Old != l.Leader && !last.IsUnplanned && l.LastViewAt[last.Old] < last.At-v.Timeouts(history.Around) &&
+		last.Old.LastLineAt() > last.At+v.Timeouts(history.Missed) {
+		v.open = append(v.open, v.derive("old-leader-unaware", last.Old, last.Line))
+	}
+}

@@ -1,0 +1,63 @@
+package conditions
+
+import (
+	"slices"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/serverlogs/history"
+)
+
+// With etcd's raft and raft-rs, the application runs the timer and the transport. Both libraries log their start,
+// every campaign and every vote request at the same level, so a log that has the start would have the others.
+
+// addReadyLoopFaults adds a condition if the voters never campaign, or never receive each other's vote requests.
+func (v *view) addReadyLoopFaults() {
+	if v.Options.System != raftdiag.EtcdRaft && v.Options.System != raftdiag.RaftRs {
+		return
+	}
+	voters, size := v.Voters(v.group)
+	if size == 0 || len(voters) < size || slices.ContainsFunc(voters, func(m *history.Member) bool { return !v.runsWithoutLeader(m) }) {
+		return
+	}
+	campaigns := func(m *history.Member) []*history.Fact {
+		return history.Between(v.Campaigns[m.Index], v.lastStart(m).At, history.Forever)
+	}
+	isLate := func(m *history.Member) bool {
+		return v.HasStamps && m.LastLineAt()-v.lastStart(m).At > v.Timeouts(history.Quiet)
+	}
+	isUnheard := func(m *history.Member) bool {
+		return history.CountLines(campaigns(m)) >= history.Repeated && v.IsConnectedSince(m, v.lastStart(m).At) &&
+			!slices.ContainsFunc(v.FactsAbout[m.Index], isElectionMessage)
+	}
+	hasCampaigns := slices.ContainsFunc(voters, func(m *history.Member) bool { return len(campaigns(m)) > 0 })
+	areAllUnheard := len(generic.Filter(voters, isUnheard)) == size
+	for _, m := range voters {
+		switch {
+		case areAllUnheard:
+			v.open = append(v.open, v.derive("votes-lost", m, campaigns(m)[0]))
+		case hasCampaigns:
+		case !v.HasVoterList(v.group):
+			v.open = append(v.open, v.derive("no-voters-listed", m, v.lastStart(m)))
+		default:
+			c := v.derive("no-campaign", m, v.lastStart(m))
+			c.isProven = isLate(m)
+			v.open = append(v.open, c)
+		}
+	}
+}
+
+// runsWithoutLeader reports whether a member's last run is in its log, has known no leader, and has no other explanation for that.
+func (v *view) runsWithoutLeader(m *history.Member) bool {
+	return len(v.Runs[m.Index]) > 0 && !v.KnowsLeaderSince(m, v.lastStart(m).At) &&
+		v.find(m, func(c *condition) bool { return c.Layer != "election" && c.Layer != "request" }) == nil
+}
+
+// lastStart returns the first line of a member's last run. The member must have one.
+func (v *view) lastStart(m *history.Member) *history.Fact {
+	return v.Runs[m.Index][len(v.Runs[m.Index])-1]
+}
+
+// isElectionMessage reports whether a line shows that a peer's vote request or response arrived.
+var isElectionMessage = history.WithSign(raftdiag.VoteGot, raftdiag.VoteDenied, raftdiag.VoteGranted, raftdiag.VoteRefused,
+	raftdiag.VoteIgnored, raftdiag.HigherTermSeen, raftdiag.LowerTermIgnored)

@@ -1,0 +1,33 @@
+package history
+
+import "strings"
+
+// Histories holds the history of each cluster in the input.
+type Histories []*History
+
+// FindCluster returns the history of the cluster of a report's group, or nil, and what its lines call the group.
+func (all Histories) FindCluster(group string) (*History, string) {
+	var found *History
+	name := group
+	for _, h := range all {
+		own, isOf := strings.CutPrefix(group, h.Cluster+"/")
+		switch {
+		case h.Cluster == "":
+			own, isOf = group, true
+		case h.Cluster == group:
+			own, isOf = "", true
+		}
+		if isOf && (found == nil || found.Groups[name] == nil) {
+			found, name = h, own
+		}
+	}
+	return found, name
+}
+
+// FindGroup is FindCluster for a group of whose leaders or voters some line tells.
+func (all Histories) FindGroup(group string) (*History, string) {
+	if h, name := all.FindCluster(group); h != nil && h.Groups[name] != nil {
+		return h, name
+	}
+	return nil, group
+}

@@ -1,0 +1,60 @@
+package patterns
+
+import (
+	"slices"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/serverlogs/history"
+)
+
+var (
+	writesSlowly  = observeOwnSign("its disk writes are slow", raftdiag.DiskSlow, raftdiag.AppendSlow)
+	appliesSlowly = observeOwnSign("applying entries is slow", raftdiag.ApplySlow)
+	cannotApply   = observeOwnSign("its state machine fails", raftdiag.ApplyBroken)
+	appliesBehind = observeOwnSign("its applied index lags behind the commit index", raftdiag.ApplyBehind) // as each server is when it starts
+	noSpace       = observeOwnTrouble("its disk is full", raftdiag.DiskFull)
+	diskFails     = observeOwnTrouble("its disk returns errors", raftdiag.DiskBroken, raftdiag.PermissionDenied)
+	dataCorrupt   = observeOwnTrouble("its data fails an integrity check", raftdiag.Corrupted)
+	appendsWait   = &observation{"appends to it time out, but its leader reports no missed heartbeat", seeWaitingAppends}
+	overQuota     = observeOwnSign("the space quota is exceeded", raftdiag.QuotaExceeded)
+	losesData     = &observation{"entries that it had acknowledged are lost", seeLostData}
+)
+
+func seeLostData(c *Incident, m *history.Member) []*history.Fact {
+	return slices.Concat(
+		c.OwnLines(m, history.WithSign(raftdiag.EntriesLost)),
+		c.OwnLines(m, func(f *history.Fact) bool {
+			return f.Sign == raftdiag.CampaignBegun && f.Has(raftdiag.HasIndex|raftdiag.HasTerm) && f.Index == 0 && f.Term > history.Repeated
+		}),
+		c.OwnLines(m, func(f *history.Fact) bool {
+			return f.HasSign(raftdiag.Died, raftdiag.JoinFailed) &&
+				(f.What() == "bootstrapped before" || f.Has(raftdiag.HasLast|raftdiag.HasCommit) && f.Last < f.Commit)
+		}))
+}
+
+// seeWaitingAppends finds that only appends to a member time out. A follower answers heartbeats
+// without its disk. The leader's log must begin before its term, to show that it missed none.
+func seeWaitingAppends(c *Incident, m *history.Member) []*history.Fact {
+	if m == nil {
+		return nil
+	}
+	waits := func(f *history.Fact) bool {
+		return f.Sign == raftdiag.LinkDown && f.What() == "append" && f.Trouble == raftdiag.TimedOut
+	}
+	list := c.mentions(m, waits)
+	if len(list) == 0 {
+		return nil
+	}
+	said, roles := c.FactsBy[list[0].By.Index], history.Between(c.Roles[list[0].By.Index], 0, list[0].At)
+	if len(roles) == 0 || roles[len(roles)-1].View != history.Leads {
+		return nil
+	}
+	since := max(roles[len(roles)-1].At, list[0].At-c.Timeouts(history.Quiet))
+	if slices.ContainsFunc(history.Between(said, since, c.To), func(f *history.Fact) bool {
+		return f.View == history.Leaderless || f.View == history.Yields ||
+			f.About == m && (f.Sign == raftdiag.ContactLost || f.Sign == raftdiag.LinkDown && f.What() == "heartbeat")
+	}) {
+		return nil
+	}
+	return list
+}

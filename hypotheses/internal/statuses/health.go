@@ -1,0 +1,137 @@
+package statuses
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/serverlogs/history"
+	"github.com/raftdiag/raftdiag/internal/phrase"
+)
+
+// findMovement returns the newest movement of a commit index: it shows that writes committed
+// between two outputs.
+func (s *Outputs) findMovement() (movement, bool) {
+	var best movement
+	for _, m := range s.members {
+		looks := s.snapshotsOf(m)
+		for i := 1; i < len(looks); i++ {
+			a, b := looks[i-1], looks[i]
+			if a.commit.ok() && b.commit.ok() && b.commit.n > a.commit.n && (best.b == nil || b.at >= best.b.at) {
+				best = movement{a, b}
+			}
+		}
+	}
+	return best, best.b != nil
+}
+
+// findIdleLeader returns the newest snapshot of a leader that has nothing uncommitted and hears a majority
+// that has what it has.
+func (s *Outputs) findIdleLeader() *snapshot {
+	for _, l := range slices.Backward(s.snapshots) {
+		if !l.isLeader() || !l.commit.ok() {
+			continue
+		}
+		if !l.last.ok() || l.last.n != l.commit.n {
+			return nil
+		}
+		if t, ok := s.tallyMatches(l); !ok && s.isHeldByMajority(l) {
+			return l
+		} else if ok && t.quorum == l.commit.n && 2*len(s.findLost(l)) < len(s.voters) && (!l.waiting.ok() || l.waiting.n == 0) {
+			return l
+		}
+		return nil
+	}
+	return nil
+}
+
+// isHeldByMajority reports whether a majority of the voters answered for themselves and has what
+// is committed, and no more.
+func (s *Outputs) isHeldByMajority(l *snapshot) bool {
+	have := 0
+	for _, m := range s.voters {
+		if answered, _ := s.findLast(m); answered != nil && answered.last.ok() && answered.last.n == max(l.commit.n, answered.commit.n) {
+			have++
+		}
+	}
+	return 2*have > len(s.voters)
+}
+
+// quoteHealthy returns the answers of members that a quorum served just then, if they are a
+// majority of those that were asked.
+func (s *Outputs) quoteHealthy() []raftdiag.Quote {
+	var lines []raftdiag.Quote
+	asked, well := 0, 0
+	for _, m := range s.members {
+		answered, silent := s.findLast(m)
+		if answered != nil || silent != nil {
+			asked++
+		}
+		if answered != nil && answered.healthy != nil && (silent == nil || silent.at <= answered.at) {
+			well++
+			lines = check.AddQuotes(lines, s.quote(answered.healthy, "%s is healthy", m.Name)...)
+		}
+	}
+	if 2*well <= max(asked, len(s.voters)) {
+		return nil
+	}
+	return lines
+}
+
+// judgeSilent judges members that give no answer while others work on: that costs no write.
+func (s *Outputs) judgeSilent() (out []draft) {
+	if _, moves := s.findMovement(); !moves && s.NoteIdle() == nil {
+		return nil
+	}
+	for _, m := range s.voters {
+		answered, silent := s.findLast(m)
+		if silent == nil || answered != nil {
+			continue
+		}
+		ev := s.quote(silent.silent, "%s does not respond: %s", m.Name, phrase.Shorten(silent.silent.Status.Failed))
+		r := draft{isHarmless: true, from: silent, evidence: ev,
+			summary: fmt.Sprintf("%s does not respond (%s), but a majority is healthy", m.Name, phrase.Shorten(silent.silent.Status.Failed))}
+		if silent.refused || strings.Contains(silent.silent.Status.Failed, "nodedown") {
+			r.causes = []cause{{"node-down", []*history.Member{m}, m.Name + " has no responding process", ev}}
+		}
+		out = append(out, r)
+	}
+	return out
+}
+
+// A movement is a commit index that rises between two snapshots of one member.
+type movement struct{ a, b *snapshot }
+
+// Commits says that writes committed between two outputs.
+type Commits struct {
+	Since    check.Moment // the first of the two
+	From, To uint64       // the commit index in each
+	Note     raftdiag.Note
+}
+
+// FindCommits returns the newest rise of a commit index, or nil.
+func (s *Outputs) FindCommits() *Commits {
+	m, ok := s.findMovement()
+	if !ok {
+		return nil
+	}
+	a, b := m.a.commit, m.b.commit
+	return &Commits{Since: m.a.moment(), From: a.n, To: b.n, Note: raftdiag.Note{Name: "writes-commit",
+		Summary:  fmt.Sprintf("writes commit between two outputs: the commit index of %s rises from %d to %d", m.b.by.Name, a.n, b.n),
+		Evidence: check.AddQuotes(s.quote(a.from, "commit %d", a.n), s.quote(b.from, "commit %d", b.n)...)}}
+}
+
+// NoteIdle returns a note if one output shows that the group works and nothing waits, or nil.
+func (s *Outputs) NoteIdle() *raftdiag.Note {
+	if l := s.findIdleLeader(); l != nil {
+		return &raftdiag.Note{Name: "nothing-waits", Evidence: s.quoteIndexes(l),
+			Summary: fmt.Sprintf("leader %s has committed all its entries, and a majority has them: nothing is pending at that moment", l.by.Name)}
+	}
+	if lines := s.quoteHealthy(); lines != nil {
+		return &raftdiag.Note{Name: "nothing-waits", Evidence: lines,
+			Summary: "a majority of the members is healthy: they had a quorum at that moment"}
+	}
+	return nil
+}

@@ -1,0 +1,114 @@
+package statuses
+
+import (
+	"fmt"
+	"slices"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/catalogue"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/serverlogs/history"
+	"github.com/raftdiag/raftdiag/internal/phrase"
+)
+
+// judgeVacancies judges the times in which nobody that answers knows a leader. Without times,
+// only what each member answered last counts.
+func (s *Outputs) judgeVacancies() (out []draft, asks []Question) {
+	if slices.ContainsFunc(s.snapshots, func(l *snapshot) bool { return l.at == raftdiag.NoStamp }) {
+		var last []*snapshot
+		for _, m := range s.members {
+			if answered, silent := s.findLast(m); answered != nil {
+				last = append(last, s.snapshotsOf(m)...)
+				if answered.hasLeader() {
+					return nil, nil
+				}
+			} else if silent != nil {
+				last = append(last, silent)
+			}
+		}
+		return s.judgeLeaderless(last, nil)
+	}
+	for i := 0; i < len(s.snapshots); i++ {
+		from := i
+		for i < len(s.snapshots) && !s.snapshots[i].hasLeader() {
+			i++
+		}
+		var until *snapshot
+		if i < len(s.snapshots) {
+			until = s.snapshots[i]
+		}
+		proofs, open := s.judgeLeaderless(s.snapshots[from:i], until)
+		out = append(out, proofs...)
+		if until == nil {
+			asks = open
+		}
+	}
+	return out, asks
+}
+
+// hasLeader reports whether a snapshot tells of a leader.
+func (l *snapshot) hasLeader() bool { return l.isLeader() || l.leader != nil || l.healthy != nil }
+
+// judgeLeaderless judges snapshots of which none tells of a leader, until one that does.
+func (s *Outputs) judgeLeaderless(looks []*snapshot, until *snapshot) (out []draft, asks []Question) {
+	var none, gone []*history.Member
+	var lines, missing []raftdiag.Quote
+	refused := []*history.Member{}
+	var first *snapshot
+	again, rising, answered := true, false, 0
+	for _, m := range s.members {
+		last, silent := findLastIn(looks, m)
+		switch {
+		case last != nil && last.noLeader != nil:
+			answered++
+			none = append(none, m)
+			lines = check.AddQuotes(lines, s.quoteLeader(last.noLeader, m.Name+" has no leader")...)
+			begins := looks[slices.IndexFunc(looks, func(l *snapshot) bool { return l.by == m && l.noLeader != nil })]
+			again = again && areApart(begins, last)
+			rising = rising || begins.term.ok() && last.term.ok() && last.term.n > begins.term.n
+			if first == nil || begins.at < first.at {
+				first = begins
+			}
+		case last != nil && last.role != raftdiag.UnknownRole:
+			answered++
+		case silent != nil && last == nil:
+			gone = append(gone, m)
+			if silent.refused {
+				refused = append(refused, m)
+			}
+			missing = check.AddQuotes(missing,
+				s.quote(silent.silent, "%s does not respond: %s", m.Name, phrase.Shorten(silent.silent.Status.Failed))...)
+		}
+	}
+	if len(none) == 0 {
+		return nil, nil
+	}
+	voters := max(len(s.voters), answered+len(gone))
+	r := draft{point: catalogue.NoLeader, from: first, until: until, evidence: check.AddQuotes(lines, missing...)}
+	switch {
+	case len(gone) > 0 && 2*(voters-len(gone)) <= voters && (until == nil || again): // what passes by the next snapshot may be a start
+		r.summary = fmt.Sprintf("%s %s no leader, and %d of %d voters do not respond (%s)", history.JoinNames(none),
+			phrase.Plural(len(none), "has", "have"), len(gone), voters, history.JoinNames(gone))
+		r.causes = append(r.causes, cause{"quorum-lost", gone,
+			fmt.Sprintf("only %d of %d voters respond, which is not a majority", voters-len(gone), voters), check.AddQuotes(missing, lines...)})
+		if len(refused) > 0 {
+			r.causes = append(r.causes,
+				cause{"node-down", refused, history.JoinNames(refused) + " " + phrase.Plural(len(refused), "refuses",
+					"refuse") + " connections: no process is listening", missing})
+		}
+		return []draft{r}, nil
+	case again && 2*len(none) > voters && voters > 1:
+		r.summary = fmt.Sprintf("%d of %d voters have no leader, in outputs taken at different times", len(none), voters)
+		if rising {
+			r.causes = append(r.causes, cause{"election-storm", none, "terms rise, but no candidate wins", lines})
+		}
+		return []draft{r}, nil
+	}
+	summary := fmt.Sprintf("%s %s no leader at that moment, as during any election; the other voters were queried once or not at all",
+		history.JoinNames(none), phrase.Plural(len(none), "has", "have"))
+	return nil, []Question{{
+		Says:  summary,
+		Ask:   "run the same command on every voter, and repeat it after 5 seconds (date -u; " + commandOf(first.answers[0].Status) + ")",
+		Lines: lines, About: []*catalogue.Hypothesis{catalogue.NoLeader},
+	}}
+}

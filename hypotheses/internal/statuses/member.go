@@ -1,0 +1,119 @@
+package statuses
+
+import (
+	"fmt"
+	"slices"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/catalogue"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/serverlogs/history"
+)
+
+// judgeReported judges what members say is wrong with themselves.
+func (s *Outputs) judgeReported() (out []draft) {
+	seen := map[string]int{}
+	for _, l := range s.snapshots {
+		for _, e := range l.answers {
+			for _, t := range e.Status.Troubles {
+				i, ok := seen[t]
+				if !ok {
+					i = len(out)
+					seen[t] = i
+					r := draft{from: l, point: catalogue.ProposalDropped,
+						summary: "writes are rejected before they reach Raft: the store has exceeded its quota"}
+					switch t {
+					case "quota-exceeded":
+					case "overloaded", "disk-full":
+						r.summary = "publishers are blocked before their messages reach Raft: " + catalogue.Title(t)
+					default:
+						r.point, r.summary = nil, "a member reports: "+catalogue.Title(t)
+					}
+					r.causes = []cause{{name: t, summary: r.summary}}
+					out = append(out, r)
+				}
+				ev := s.quote(e, "%s", catalogue.Title(t))
+				out[i].evidence, out[i].causes[0].evidence = check.AddQuotes(out[i].evidence, ev...), check.AddQuotes(out[i].causes[0].evidence, ev...)
+				if l.by != nil && !slices.Contains(out[i].causes[0].who, l.by) {
+					out[i].causes[0].who = append(out[i].causes[0].who, l.by)
+				}
+			}
+		}
+	}
+	return out
+}
+
+// refusesAt is how far an etcd server may apply behind its commit before it refuses writes.
+const refusesAt = 5000
+
+// busyQueue is how many batches may wait for a state machine that keeps up with new commits.
+const busyQueue = 16
+
+// judgeUnapplied judges a state machine that stays behind the commit.
+func (s *Outputs) judgeUnapplied(m *history.Member) ([]draft, []Question) {
+	looks := s.snapshotsOf(m)
+	var behind []*snapshot
+	for _, l := range looks {
+		if l.commit.ok() && l.applied.ok() && l.applied.n < l.commit.n || l.undone.ok() && l.undone.n > 0 {
+			behind = append(behind, l)
+		} else if l.commit.ok() && l.applied.ok() || l.undone.ok() {
+			behind = nil
+		}
+	}
+	if len(behind) == 0 {
+		return nil, nil
+	}
+	a, b := behind[0], behind[len(behind)-1]
+	name, words := "state-machine-blocked", ""
+	gap := func(l *snapshot) uint64 { return l.commit.n - l.applied.n }
+	switch {
+	case !b.applied.ok():
+		if a == b || !areApart(a, b) || b.undone.n == 0 || b.commit.n > a.commit.n && b.undone.n < busyQueue {
+			return nil, nil
+		}
+		words = fmt.Sprintf("in two outputs, committed entries are waiting to be applied on %s", m.Name)
+	case a != b && areApart(a, b) && a.applied.ok() && a.applied.n == b.applied.n:
+		words = fmt.Sprintf("%s has committed entry %d, but its applied index is stuck at %d", m.Name, b.commit.n, b.applied.n)
+	case a != b && areApart(a, b) && a.applied.ok() && b.applied.n < a.commit.n, s.system == raftdiag.Etcd && gap(b) > refusesAt:
+		name, words = "slow-apply",
+			fmt.Sprintf("%s applies entries but lags behind: commit index %d, applied index %d", m.Name, b.commit.n, b.applied.n)
+		if a == b || a.applied.n == b.applied.n {
+			name, words = "state-machine-blocked",
+				fmt.Sprintf("%s has commit index %d and applied index %d; it rejects writes while it is that far behind",
+					m.Name, b.commit.n, b.applied.n)
+		}
+	default:
+		return nil, nil
+	}
+	ev := s.quote(b.answers[0], "%s: commit %d, applied %d", m.Name, b.commit.n, b.applied.n)
+	if !b.applied.ok() {
+		ev = s.quote(b.undone.from, "%s: %d waiting to be applied", m.Name, b.undone.n)
+	}
+	if a != b {
+		ev = check.AddQuotes(ev, s.quote(a.answers[0], "the earlier output")...)
+	}
+	r := draft{point: catalogue.ApplyStalled, summary: words, from: a, evidence: ev,
+		causes: []cause{{name, []*history.Member{m}, words, ev}}, isSlow: name == "slow-apply"}
+	if b.isLeader() {
+		r.leader, r.term = m, b.term
+	} else if leader := s.findLeader(); leader != nil && leader != m {
+		r.isHarmless = true // a follower's state machine holds up no write
+	}
+	if b.applied.ok() {
+		r.index = b.applied.n + 1
+	}
+	return []draft{r}, nil
+}
+
+// findLeader returns the member that leads by the newest snapshot that tells.
+func (s *Outputs) findLeader() *history.Member {
+	for _, l := range slices.Backward(s.snapshots) {
+		switch {
+		case l.isLeader():
+			return l.by
+		case l.leader != nil:
+			return l.leader
+		}
+	}
+	return nil
+}

@@ -1,0 +1,60 @@
+package statuses
+
+import (
+	"slices"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/members"
+)
+
+// ListMembers returns the member table by the newest output about each member. A data directory
+// gives the last index, and no status.
+func (s *Outputs) ListMembers() raftdiag.Members {
+	rows := make(raftdiag.Members, len(s.members))
+	wasAsked := make([]bool, len(s.members))
+	indexes := map[string]int{}
+	for i, m := range s.members {
+		rows[i] = raftdiag.MemberState{Name: m.Name, Status: raftdiag.MemberUnknown, Voter: slices.Contains(s.voters, m)}
+		indexes[m.Name] = i
+	}
+	for _, l := range s.snapshots {
+		for _, e := range l.answers {
+			if l.by == nil {
+				continue
+			}
+			i := indexes[l.by.Name]
+			row := &rows[i]
+			if wasAsked[i] = true; l.last.ok() {
+				row.LastIndex = new(l.last.n)
+			}
+			switch {
+			case e.Status.Stored != nil:
+			case e.Status.Failed == "" || len(e.Status.Troubles) > 0:
+				row.Status, row.Role, row.Evidence = raftdiag.MemberRunning, members.NameRole(l.role), members.Locate(e.Pos, e.Time)
+			case slices.ContainsFunc(l.answers, func(o *raftdiag.Event) bool { return o.Status.Failed == "" && o.Status.Stored == nil }):
+			case e.Status.Refused:
+				row.Status, row.Role, row.Evidence = raftdiag.MemberDown, nil, members.Locate(e.Pos, e.Time)
+			default:
+				row.Status, row.Role, row.Evidence = raftdiag.MemberUnreachable, nil, members.Locate(e.Pos, e.Time)
+			}
+		}
+	}
+	for i, m := range s.members { // what its peers say of a member that was not asked
+		for _, l := range s.snapshots {
+			p := l.peers[m]
+			if p == nil || wasAsked[i] || l.rows.Status.Stored != nil {
+				continue
+			}
+			at := members.Locate(raftdiag.Position{Source: l.rows.Pos.Source, Line: max(p.Line, l.rows.Status.Begin)}, l.rows.Time)
+			if slices.Contains(s.findLost(l), m) {
+				rows[i].Status, rows[i].Evidence = raftdiag.MemberUnreachable, at
+			} else if p.Contact != nil && !p.Contact.Never {
+				rows[i].Status, rows[i].Evidence = raftdiag.MemberRunning, at
+			}
+			if p.Last != nil {
+				rows[i].LastIndex = new(uint64(*p.Last))
+			}
+		}
+	}
+	return slices.DeleteFunc(rows, func(m raftdiag.MemberState) bool { return !m.Voter && m.Evidence == nil && m.LastIndex == nil })
+}

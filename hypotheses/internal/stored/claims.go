@@ -1,0 +1,49 @@
+package stored
+
+import (
+	"slices"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
+	"github.com/raftdiag/raftdiag/internal/answer"
+	"github.com/raftdiag/raftdiag/internal/phrase"
+)
+
+// Judge returns what the stored data claims: the gravest risk, or else a forced start, a reverted reset and damage.
+// isMismatch says that the logs end with members that reject each other for their cluster IDs.
+func (s *Set) Judge(isMismatch bool) (results []*check.Result) {
+	copyFirst := []raftdiag.AnswerStep{answer.CopyFirst()}
+	if risk := s.findRisk(isMismatch); risk != nil {
+		a := raftdiag.Answer{State: raftdiag.Impaired, Scope: raftdiag.ClusterScope,
+			Nodes: risk.Nodes, Headline: risk.Headline, Since: risk.Since,
+			Cause: &risk.Cause, CauseNodes: risk.Nodes, Certainty: risk.Certainty, Because: risk.Because, Proof: risk.Proof,
+			Data: risk.Data, Steps: copyFirst, Unsafe: risk.Violation != ""}
+		if risk.Now != "" {
+			a.Steps[0].Says += " " + risk.Now
+		}
+		for _, says := range risk.Then {
+			a.Steps = append(a.Steps, raftdiag.AnswerStep{Says: says, Run: []string{}})
+		}
+		r := check.NewClaim(answer.DataRisk, a)
+		if a.Unsafe {
+			r.Breaks = &raftdiag.Violation{Name: risk.Violation, Nodes: r.Causes[0].Nodes, Summary: r.Says, Evidence: slices.Clone(a.Proof),
+				Unsafe: true, Remedy: answer.CopyFirst().Says}
+		}
+		return []*check.Result{r}
+	}
+	if nodes, proof := s.findForced(); len(nodes) > 0 {
+		results = append(results, check.NewClaim(answer.Forced, raftdiag.Answer{Cause: new("forced-new-cluster"), CauseNodes: nodes, Proof: proof,
+			Because: phrase.Subject(nodes) + " was forced to form a new cluster, which removed the other members.", Steps: copyFirst}))
+	}
+	if nodes := s.filter(func(n *node) bool { return n.hasReverted }); len(nodes) > 0 {
+		results = append(results, check.NewClaim(answer.Reverted, raftdiag.Answer{Because: subject(nodes...) +
+			" ran on another data directory before returning to the previous one. Any writes from that time exist only in the other directory."}))
+	}
+	if nodes, says, proof := s.findDamage(); len(nodes) > 0 {
+		results = append(results, check.NewClaim(answer.Damage, raftdiag.Answer{State: raftdiag.Impaired, Nodes: nodes,
+			Headline: "The stored data of " + phrase.Nodes(nodes) + " is corrupt.",
+			Cause:    new("log-corrupt"), CauseNodes: nodes, Because: says, Proof: proof, Steps: copyFirst,
+			Unknown: []string{"Files that a running server wrote to while they were read or copied can look corrupt."}}))
+	}
+	return results
+}

@@ -1,0 +1,109 @@
+package stored
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
+)
+
+const undecided = "The available data does not show which member is the most up to date."
+
+// Choose says whose data to keep where findRisk finds none. hasLeader tells that the group's
+// last leader still leads.
+func (s *Set) Choose(hasLeader bool) *raftdiag.Data {
+	keep, says := s.choose(hasLeader)
+	return s.newData(raftdiag.NoRisk, keep, says)
+}
+
+func (s *Set) choose(hasLeader bool) ([]*node, string) {
+	if hasLeader && s.h != nil && s.h.Groups[s.group] != nil {
+		if leaders := s.filter(func(n *node) bool {
+			return n.member == s.h.Groups[s.group].Leader && n.member != nil && !n.IsOut && n.Damage == ""
+		}); len(leaders) == 1 {
+			return leaders, fmt.Sprintf("%s is the leader, so it has every committed entry.", subject(leaders...))
+		}
+	}
+	// A node that is out takes part only if its figures are final.
+	var compared, left []*node
+	for _, n := range s.nodes {
+		switch {
+		case n.IsEmpty() || !n.isVoter && !n.IsStored:
+		case n.IsOut && !n.IsCurrent, n.Damage != "" && !n.IsCurrent, n.member != nil && !n.IsStored && s.hasOnlyDirectories():
+			left = append(left, n)
+		default:
+			compared = append(compared, n)
+		}
+	}
+	if forced := generic.Filter(compared, func(n *node) bool { return n.Forced }); len(forced) > 0 && len(forced) < len(compared) {
+		return nil, fmt.Sprintf("%s %s forced to form a new cluster, so a higher term or index does not imply newer data.",
+			subject(forced...), verb(forced, "was", "were"))
+	}
+	keep := generic.Filter(compared, func(n *node) bool {
+		return n.Damage == "" && !slices.ContainsFunc(compared, func(o *node) bool { return o != n && !n.Covers(&o.NodeData) }) &&
+			!slices.ContainsFunc(left, func(o *node) bool { return o.isAheadOf(n) })
+	})
+	says := ""
+	switch {
+	case len(keep) == 0 && len(s.nodes) == 1 && s.nodes[0].Damage != "":
+		return nil, fmt.Sprintf("The only available copy is corrupt. On %s, %s.", name(s.nodes...), s.nodes[0].Damage)
+	case len(keep) == 0, len(compared) == 1 && !keep[0].IsStored &&
+		(len(left) == 0 && len(s.filter(func(n *node) bool { return n.isVoter })) < 2 && !s.hasOneVoter() ||
+			keep[0].member != nil && !keep[0].member.HasLog()):
+		return nil, undecided
+	case len(compared) == 1 && len(left) > 0 && !keep[0].IsStored:
+		says = fmt.Sprintf("Among the reachable voters, only %s has data.", name(keep...))
+	case len(compared) == 1:
+		says = fmt.Sprintf("These inputs show data only on %s.", name(keep...))
+	case len(keep) == len(compared):
+		says = fmt.Sprintf("%s have the same entries, so you can recover from any of them.", subject(keep...))
+	default:
+		behind := generic.Filter(compared, func(n *node) bool { return !slices.Contains(keep, n) })
+		says = fmt.Sprintf("%s %s the newest data. Do not recover from %s.", subject(keep...), verb(keep, "has", "have"), name(behind...))
+	}
+	if len(left) > 0 {
+		says += fmt.Sprintf(" %s may hold newer entries.", subject(left...))
+	} else if n := s.countUnseenVoters(); n > 0 {
+		says += " Voters that are missing from these inputs may hold newer entries."
+	}
+	return keep, says
+}
+
+// isAheadOf reports whether n has shown entries that o, whose figures are final, lacks.
+func (n *node) isAheadOf(o *node) bool {
+	if !o.IsCurrent {
+		return false
+	}
+	if n.LastTerm != nil && o.LastTerm != nil && cmp.Or(cmp.Compare(*n.LastTerm, *o.LastTerm), cmp.Compare(*n.LastIndex, *o.LastIndex)) > 0 {
+		return true
+	}
+	return max(generic.Deref(n.Commit), generic.Deref(n.Applied)) > *o.LastIndex
+}
+
+// hasOnlyDirectories reports whether data directories give all the figures that are final.
+func (s *Set) hasOnlyDirectories() bool {
+	return len(s.filter(func(n *node) bool { return n.IsStored })) > 1 && !slices.ContainsFunc(s.nodes,
+		func(n *node) bool { return n.IsCurrent && !n.IsStored })
+}
+
+// countVoters returns how many voters the newest list has, or 0 if there is none.
+func (s *Set) countVoters() int {
+	most := 0
+	for _, n := range s.nodes {
+		if n.stored != nil {
+			most = max(most, len(generic.Filter(n.stored.Status.Peers, func(p raftdiag.Standing) bool { return !p.Learner })))
+		}
+	}
+	if most == 0 && s.h != nil && s.h.HasVoterList(s.group) {
+		_, most = s.h.Voters(s.group)
+	}
+	return most
+}
+
+func (s *Set) hasOneVoter() bool { return s.countVoters() == 1 }
+
+func (s *Set) countUnseenVoters() int {
+	return s.countVoters() - len(s.filter(func(n *node) bool { return n.isVoter }))
+}

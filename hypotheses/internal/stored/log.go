@@ -1,0 +1,231 @@
+package stored
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/serverlogs/history"
+)
+
+// A logReader follows the log of one node.
+type logReader struct {
+	*Set
+	*node
+	id      string        // as a member
+	led     *history.Fact // in which it knows the leader of its highest term
+	figure  *history.Fact // that gives its last index
+	applied *history.Fact // what its database had applied at this start
+	started *history.Fact // the last start that printed its figures
+	file    *history.Fact // it found a recovery file, and has not got past it yet
+
+	dir, ledDir string // its data directory now, and when it logged led; empty if it does not log one
+}
+
+// readLog takes the newest figures of a node from its own log, or else from the vote requests
+// that others got from it.
+func (s *Set) readLog(n *node) {
+	r := &logReader{Set: s, node: n}
+	for _, f := range s.h.FactsBy[n.member.Index] {
+		if f.Group == s.group {
+			r.read(f)
+		}
+		if f.BeginsRun {
+			n.lostState = nil
+		} else if f.Sign == raftdiag.LogRecovered && f.What() == raftdiag.NoState && s.wasMember(n.member, f) {
+			n.lostState = f
+		}
+	}
+	for _, f := range slices.Backward(s.h.FactsAbout[n.member.Index]) {
+		if !n.member.HasLog() && f.Group == s.group && f.HasSign(raftdiag.VoteGranted, raftdiag.VoteRefused,
+			raftdiag.VoteIgnored) && f.Has(raftdiag.HasIndex|raftdiag.HasLogTerm) {
+			r.setLast(f, f.Index, new(uint64(f.LogTerm)))
+			break
+		}
+	}
+	n.IsCurrent = r.figure != nil && s.isFinal(n.member, r.figure)
+	if !n.IsCurrent && generic.Deref(n.LastIndex) == 0 {
+		n.LastIndex, n.Commit, n.Applied, n.From = nil, nil, nil, nil // it has got all its entries since
+	}
+	if f := s.h.FindDeath(n.member); f != nil && f.Trouble == raftdiag.Corrupted {
+		n.Damage, n.damageLine = "the process exited because it cannot read its data", locate(f.Pos)
+	}
+}
+
+func (r *logReader) read(f *history.Fact) {
+	r.dir = cmp.Or(f.DataDir(), r.dir)
+	switch {
+	case f.Sign == raftdiag.NamesItself && f.What() == raftdiag.InCluster:
+		r.readIdentity(f)
+	case f.Sign == raftdiag.LogRecovered && f.Has(raftdiag.HasApplied):
+		r.applied = f
+	case f.Sign == raftdiag.StartedUp && f.Has(raftdiag.HasTerm|raftdiag.HasLast):
+		r.readStart(f)
+	case isUnconfigured(f):
+		r.noteEmptyStart(f)
+		r.setLast(f, 0, nil)
+	case f.Sign == raftdiag.Membership && f.What() == raftdiag.RecoveryFile:
+		r.file = f
+	case f.Sign == raftdiag.Died:
+		r.file = nil
+	case f.Sign == raftdiag.StartedUp && r.file != nil:
+		r.Forced, r.force, r.file = true, &force{line: r.file}, nil
+	case f.Sign == raftdiag.VoteAsked && f.Has(raftdiag.HasIndex|raftdiag.HasLogTerm):
+		r.setLast(f, f.Index, new(uint64(f.LogTerm)))
+	case f.HasSign(raftdiag.VoteGranted, raftdiag.VoteRefused) && f.Has(raftdiag.HasLast) && f.Last > 0:
+		r.setLast(f, f.Last, nil)
+	}
+	if !knowsLeader(f) || !f.Has(raftdiag.HasTerm) || !f.HasSign(raftdiag.LeaderKnown, raftdiag.RoleTaken) {
+		return
+	}
+	if x := r.reset; x != nil && x.reusedTerm == nil && f.Term <= x.before.Term {
+		x.reusedTerm = f
+	}
+	if r.led == nil || f.Term > r.led.Term {
+		r.led, r.ledDir = f, r.dir
+	}
+}
+
+// wasMember reports whether a member took part in a cluster with a leader before the start that a line belongs to.
+func (s *Set) wasMember(m *history.Member, f *history.Fact) bool {
+	before := f.At - s.h.Timeouts(history.AtOnce)
+	isLinked := slices.ContainsFunc(history.Between(s.h.FactsAbout[m.Index], 0, before), (*history.Fact).IsConnectionLoss)
+	return slices.ContainsFunc(history.Between(s.h.FactsBy[m.Index], 0, before), knowsLeader) || isLinked && s.h.FirstLeaderAt < before
+}
+
+func namesCluster(said []*history.Fact) bool {
+	return slices.ContainsFunc(said, func(f *history.Fact) bool { return f.What() == raftdiag.InCluster })
+}
+
+func knowsLeader(f *history.Fact) bool {
+	return f.View == history.Leads || f.View == history.KnowsLeader
+}
+
+// setLast notes the last entry. Without its term, one that is known for the same index stays.
+func (r *logReader) setLast(f *history.Fact, index raftdiag.Index, term *uint64) {
+	if term != nil || r.LastIndex == nil || *r.LastIndex != uint64(index) {
+		r.LastTerm = term
+	}
+	r.figure, r.LastIndex, r.From = f, new(uint64(index)), locate(f.Pos)
+}
+
+// readIdentity takes the line in which a starting node names itself and its cluster.
+func (r *logReader) readIdentity(f *history.Fact) {
+	if len(f.Symptom.Self) > 0 && f.Symptom.Self[0] != r.id { // a new member has no past
+		r.id, r.led, r.reset = f.Symptom.Self[0], nil, nil
+	}
+	if f.Text != "" && f.Text != r.ClusterID {
+		r.formerCluster, r.ClusterID, r.clusterLine, r.led, r.reset = r.ClusterID, f.Text, locate(f.Pos), nil, nil
+	}
+	if !f.IsForcedStart() {
+		return
+	}
+	if r.force != nil && r.force.commit > 0 {
+		return // the first one dropped the others
+	}
+	r.Forced, r.force = true, &force{line: f, commit: uint64(f.Commit)}
+	if f.Has(raftdiag.HasIndex) {
+		r.force.commit = uint64(f.Index)
+	}
+	if r.figure != nil && !r.hasKnownLeaderBetween(r.member, r.figure, f.Seq) {
+		r.force.last = *r.LastIndex
+	}
+}
+
+// readStart takes the figures with which a node starts, and compares them with its past.
+func (r *logReader) readStart(f *history.Fact) {
+	if r.started == f || r.started != nil && r.started.Pos == f.Pos {
+		return
+	}
+	if p := r.started; p != nil && p.At == f.At && p.Term == f.Term && p.Last == f.Last {
+		return // a collector wrote the line twice
+	}
+	hasGoneBack := r.started != nil && f.Last < r.started.Last || r.led != nil && f.Term < r.led.Term
+	if r.force != nil && r.started != nil && r.started.Seq > r.force.line.Seq && hasGoneBack {
+		r.Forced, r.force, r.led = false, nil, nil // it had forced a temporary copy, as k3s does at each start, or was restored since
+	}
+	if x := r.reset; x != nil && x.formerDir != "" && x.formerDir == r.dir && f.Term >= x.before.Term {
+		r.reset, r.led, r.hasReverted = nil, nil, x.reusedTerm != nil && x.isOtherElection()
+	}
+	// A crash can take the last term back. Only a line that names the cluster shows that the
+	// start is of the same group: a library logs each new group in the same words.
+	if r.led != nil && r.ClusterID != "" && (f.Term+1 < r.led.Term || f.Term <= 1 && r.led.Term > 1) {
+		if r.reset == nil {
+			r.reset = &reset{before: r.led}
+			if r.dir != r.ledDir {
+				r.reset.formerDir = r.ledDir
+			}
+		}
+		r.reset.start, r.led = f, nil
+	} else if r.reset != nil && f.Term > r.reset.before.Term && r.reset.reusedTerm == nil {
+		r.reset = nil // it has its old data again
+	}
+	if f.Term == 0 && f.Last == 0 {
+		r.noteEmptyStart(f)
+	}
+	r.setLast(f, f.Last, nil)
+	if r.started = f; f.Has(raftdiag.HasCommit) {
+		r.Commit, r.commitLine = new(uint64(f.Commit)), locate(f.Pos)
+	}
+	r.Applied, r.Damage, r.isCutShort = nil, "", false
+	if r.applied != nil {
+		r.Applied, r.applied = new(uint64(r.applied.Applied)), nil
+		r.compareWithDatabase(locate(f.Pos))
+	}
+}
+
+// compareWithDatabase notes a log that ends before the entries that its database has applied.
+func (n *node) compareWithDatabase(at *raftdiag.Where) {
+	if n.Applied == nil || n.LastIndex == nil || *n.Applied <= *n.LastIndex || *n.LastIndex == 0 {
+		return
+	}
+	if n.isCutShort = true; n.Damage == "" {
+		n.Damage, n.damageLine = fmt.Sprintf("the log ends at entry %d, but the database has applied entry %d", *n.LastIndex, *n.Applied), at
+	}
+}
+
+func (r *logReader) noteEmptyStart(f *history.Fact) {
+	r.emptyStart, r.Forced, r.force = f, false, nil
+	r.StartedEmpty = r.h.IsAligned && r.h.FirstLeaderAt < f.At-r.h.Timeouts(history.Missed)
+	r.LastTerm, r.Commit = nil, nil
+}
+
+// hasKnownLeaderBetween reports whether a member knows a leader after a line, and before the fact with the number until.
+func (s *Set) hasKnownLeaderBetween(m *history.Member, after *history.Fact, until int) bool {
+	return slices.ContainsFunc(history.Between(s.h.FactsBy[m.Index], after.At, history.Forever), func(f *history.Fact) bool {
+		return f.Seq > after.Seq && f.Seq < until && f.Group == s.group && knowsLeader(f)
+	})
+}
+
+// isFinal reports whether a member has got no entry after a line. Many followers do not log whom
+// they follow, so silence shows nothing: the line must be among the member's last.
+func (s *Set) isFinal(m *history.Member, f *history.Fact) bool {
+	h := s.h
+	soon := h.Timeouts(history.Missed)
+	later := generic.Filter(history.Between(h.FactsBy[m.Index], f.At, history.Forever), func(x *history.Fact) bool {
+		return x.Seq > f.Seq && (x.Group == s.group || x.Group == "")
+	})
+	hasEnded := slices.ContainsFunc(later, history.WithSign(raftdiag.Died, raftdiag.ShuttingDown))
+	isLeaderless := h.IsAligned && !h.HasLeaderSince(f.End+1)
+	switch {
+	case slices.ContainsFunc(later, func(x *history.Fact) bool { return x.Group == s.group && knowsLeader(x) }):
+		return false
+	case isUnconfigured(f): // it stays so while it says that it has no members
+		return isLeaderless && slices.ContainsFunc(later,
+			history.WithSign(raftdiag.CampaignBarred, raftdiag.Died)) && (hasEnded || h.IsLeaderlessAtEnd(s.group)) &&
+			!slices.ContainsFunc(later, func(x *history.Fact) bool {
+				return x.HasSign(raftdiag.CampaignBegun, raftdiag.LeaderLost, raftdiag.VoteGranted, raftdiag.AppendRefused,
+					raftdiag.SnapshotApplied) || x.Sign == raftdiag.StartedUp && x.Has(raftdiag.HasIndex) && !isUnconfigured(x)
+			})
+	case !m.HasLog():
+		return isLeaderless && h.End-f.End <= soon
+	}
+	return m.LastLineAt()-f.End <= soon && (hasEnded || isLeaderless || h.End-m.LastLineAt() <= soon)
+}
+
+// isUnconfigured reports whether a node starts without an entry that lists members.
+func isUnconfigured(f *history.Fact) bool {
+	return f.Sign == raftdiag.StartedUp && f.Has(raftdiag.HasIndex) && f.Index == 0 && f.Symptom != nil && len(f.Symptom.Members) == 0
+}

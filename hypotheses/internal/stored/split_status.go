@@ -1,0 +1,88 @@
+package stored
+
+import (
+	"fmt"
+	"net"
+	"slices"
+	"strings"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
+)
+
+// findLeaderBehind finds a leader whose status, taken after that of its followers, lacks entries that they have committed.
+func (s *Set) findLeaderBehind() *Risk {
+	for _, n := range s.filter(func(n *node) bool { return len(n.statuses) > 0 }) {
+		leader := n.statuses[len(n.statuses)-1]
+		ahead := s.filter(func(o *node) bool { return o != n && o.ClusterID == n.ClusterID && o.staysAheadOf(leader) })
+		if leader.Role != raftdiag.Leader || len(ahead) == 0 {
+			continue
+		}
+		follower := ahead[0].statuses[0]
+		r := s.newSplit("committed-conflict", []*node{n}, ahead)
+		r.Headline = fmt.Sprintf("The data is split: %s leads without the writes of %s.", name(n), name(ahead...))
+		r.Because = fmt.Sprintf("The leader is at index %d, but %s had already committed index %d.",
+			max(leader.Last, leader.Commit), name(ahead[0]), follower.Commit)
+		r.Proof = slices.Concat(s.quote(locate(leader.Pos), "the leader"), s.quote(locate(follower.Pos), "a follower"))
+		return r
+	}
+	return nil
+}
+
+// staysAheadOf reports whether a follower's commit index is beyond a leader's log, in that leader's term. Outputs are
+// not simultaneous and clocks differ, so the index must be the same in two outputs, of which one precedes the leader's.
+func (n *node) staysAheadOf(leader *raftdiag.Event) bool {
+	if len(n.statuses) < 2 {
+		return false
+	}
+	first, last := n.statuses[0], n.statuses[len(n.statuses)-1]
+	follows := termOf(last) == termOf(leader) && slices.ContainsFunc(last.Status.Leader, func(w string) bool { return slices.Contains(leader.Status.Self, w) })
+	isEarlier := first.Time != raftdiag.NoStamp && first.Time < min(leader.Time, last.Time)
+	isAhead := first.Commit == last.Commit && first.Commit > max(leader.Last, leader.Commit)
+	return follows && isEarlier && isAhead
+}
+
+// termOf returns the term of a status output. etcd prints only that of its last entry.
+func termOf(e *raftdiag.Event) raftdiag.Term { return max(e.Term, e.LogTerm) }
+
+// defaultEtcdID is the ID of every etcd member that is started or restored without a peer URL and a member list.
+const defaultEtcdID = "8e9e05c52164694d"
+
+// findSharedLeaderID finds endpoints that lead under one member ID. They are several processes if the commit index
+// decreases within one output, and probably so if the ID is the default.
+func (s *Set) findSharedLeaderID() (likely *Risk) {
+	for _, n := range s.nodes {
+		led := generic.Filter(n.statuses, func(e *raftdiag.Event) bool { return e.Role == raftdiag.Leader && findHost(e) != "" })
+		for i := 1; i < len(led); i++ {
+			a, b := led[i-1], led[i]
+			isOneOutput := a.Pos.Source == b.Pos.Source && a.Status.Begin == b.Status.Begin
+			if !isOneOutput || findHost(a) == findHost(b) {
+				continue
+			}
+			r := s.newSplit("one-node-groups", nil, nil)
+			r.Headline = fmt.Sprintf("%s and %s both lead, under one member ID.", findHost(a), findHost(b))
+			r.Proof = check.AddQuotes(s.quote(locate(a.Pos), ""), s.quote(locate(b.Pos), "")...)
+			if termOf(b) <= termOf(a) && b.Commit < a.Commit {
+				r.Because = fmt.Sprintf("The data is split between separate clusters, at index %d and %d.", a.Commit, b.Commit)
+				return r
+			}
+			if a.Status.Self[0] == defaultEtcdID {
+				r.Because = "Each is a separate cluster, unless these addresses belong to one machine."
+				r.Violation, r.Certainty, r.Now, likely = "", raftdiag.Likely, "", r
+			}
+		}
+	}
+	return likely
+}
+
+// findHost returns the host of the endpoint that gave a status output. It is empty if that is unknown or the local one.
+func findHost(e *raftdiag.Event) string {
+	for _, word := range e.Status.Self {
+		host, _, err := net.SplitHostPort(word[strings.LastIndexByte(word, '/')+1:])
+		if err == nil && host != "localhost" && !net.ParseIP(host).IsLoopback() {
+			return host
+		}
+	}
+	return ""
+}

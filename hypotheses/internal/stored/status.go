@@ -1,0 +1,69 @@
+package stored
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/raftdiag/raftdiag"
+)
+
+// AddStatus takes the figures of a status output or a data directory, which is of the node
+// with that name. A directory goes before all else, and an output before older lines.
+func (s *Set) AddStatus(nodeName string, e *raftdiag.Event) {
+	y := e.Status
+	i := slices.IndexFunc(s.nodes, func(n *node) bool { return n.Node == nodeName })
+	if i < 0 && y.Stored == nil && (y.Failed != "" || y.Cluster == "" && e.Set&(raftdiag.HasLast|raftdiag.HasCommit) == 0) {
+		return
+	}
+	if i >= 0 && y.Stored != nil && s.nodes[i].IsStored { // a second directory of one node, such as a copy
+		i, nodeName = -1, nodeName+" in "+e.Pos.Source
+	}
+	if i < 0 {
+		i, s.nodes = len(s.nodes), append(s.nodes, &node{NodeData: raftdiag.NodeData{Node: nodeName}, isVoter: true})
+	}
+	n := s.nodes[i]
+	if y.Stored == nil && (n.IsStored || y.Failed != "" || s.isOutdated(n, e)) {
+		return
+	}
+	if y.Stored == nil && e.Has(raftdiag.HasCommit) && termOf(e) > 0 {
+		n.statuses = append(n.statuses, e)
+	}
+	at := locate(e.Pos)
+	if y.Cluster != "" {
+		if n.ClusterID != y.Cluster {
+			n.formerCluster = n.ClusterID
+		}
+		n.ClusterID, n.clusterLine, n.answered = y.Cluster, at, true
+	}
+	if e.Has(raftdiag.HasCommit) {
+		n.Commit, n.commitLine = new(uint64(e.Commit)), at
+		n.IsCurrent = n.IsCurrent && *n.Commit <= *n.LastIndex
+	}
+	if e.Has(raftdiag.HasApplied) {
+		n.Applied = new(uint64(e.Applied))
+	}
+	if e.Has(raftdiag.HasLast) {
+		n.LastIndex, n.LastTerm, n.From, n.IsCurrent = new(uint64(e.Last)), nil, at, y.NoLeader
+		if e.Has(raftdiag.HasIndex|raftdiag.HasLogTerm) && e.Index == e.Last {
+			n.LastTerm = new(uint64(e.LogTerm))
+		}
+	}
+	if y.Stored == nil {
+		return
+	}
+	n.stored, n.IsStored, n.IsCurrent = e, true, e.Has(raftdiag.HasLast) && !y.Stored.IsPartial
+	n.Damage, n.damageLine, n.isCutShort = y.Stored.Damage, &raftdiag.Where{Source: e.Pos.Source, Line: cmp.Or(y.Stored.DamageLine, e.Pos.Line)}, false
+	n.compareWithDatabase(at)
+}
+
+// isOutdated reports whether the log of a node has a start, or a higher index, after an output.
+func (s *Set) isOutdated(n *node, e *raftdiag.Event) bool {
+	if n.member == nil || !n.member.HasLog() {
+		return false
+	}
+	runs := s.h.Runs[n.member.Index]
+	if e.Time == raftdiag.NoStamp {
+		return n.LastIndex != nil && e.Has(raftdiag.HasLast) && uint64(e.Last) < *n.LastIndex
+	}
+	return len(runs) > 0 && runs[len(runs)-1].At > e.Time+s.h.Timeouts(1) || n.IsOut && n.member.LastLineAt() > e.Time
+}

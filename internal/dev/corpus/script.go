@@ -1,0 +1,100 @@
+package corpus
+
+import (
+	"encoding/json"
+	"strconv"
+	"strings"
+	"testing"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/timeline"
+)
+
+// A script is a log in shorthand: a line is "NODE KIND key=value ...", each
+// line of one node follows the one before it in that node's log, and
+// "repeat N" to "end" says its lines N times. A value with commas is a list of
+// voters. Each "repeat" round moves every clock by 100 ms.
+type script struct {
+	store *timeline.Store
+	feeds map[string]func(*raftdiag.Event)
+	lines map[string]int64
+	now   raftdiag.Stamp
+}
+
+func newScript() *script {
+	return &script{store: timeline.New(), feeds: map[string]func(*raftdiag.Event){}, lines: map[string]int64{}, now: 1_700_000_000_000_000_000}
+}
+
+func (s *script) run(t *testing.T, lines []string) {
+	for i := 0; i < len(lines); i++ {
+		line := strings.TrimSpace(lines[i])
+		if line == "" || strings.HasPrefix(line, "#") {
+			continue
+		}
+		if n, ok := strings.CutPrefix(line, "repeat "); ok {
+			times, err := strconv.Atoi(n)
+			if err != nil {
+				t.Fatal(err)
+			}
+			end := i + 1
+			for strings.TrimSpace(lines[end]) != "end" {
+				end++
+			}
+			for range times {
+				s.run(t, lines[i+1:end])
+				s.now += 100_000_000
+			}
+			i = end
+			continue
+		}
+		s.line(t, line)
+	}
+}
+
+func (s *script) line(t *testing.T, line string) {
+	fields := strings.Fields(line)
+	obj := map[string]any{"node": fields[0], "kind": fields[1], "group": "g-0"}
+	for _, f := range fields[2:] {
+		key, value, _ := strings.Cut(f, "=")
+		switch {
+		case key == "voters":
+			list := []string{}
+			if value != "" {
+				list = strings.Split(value, ",")
+			}
+			obj["config"] = map[string]any{"voters": list}
+		case key == "learners": // after voters
+			obj["config"].(map[string]any)[key] = strings.Split(value, ",")
+		case value == "true" || value == "false":
+			obj[key] = value == "true"
+		default:
+			obj[key] = strings.ReplaceAll(value, "_", " ")
+			if n, err := strconv.ParseUint(value, 10, 64); err == nil {
+				obj[key] = n
+			}
+		}
+	}
+	raw, err := json.Marshal(obj)
+	if err != nil {
+		t.Fatal(err)
+	}
+	var e raftdiag.Event
+	if err := e.UnmarshalJSON(raw); err != nil {
+		t.Fatalf("%s: %v", line, err)
+	}
+	src := "n" + fields[0]
+	if s.feeds[src] == nil {
+		s.feeds[src] = s.store.Open(src, len(s.feeds))
+	}
+	s.now += 1_000_000
+	s.lines[src]++
+	e.Time, e.Pos = s.now, raftdiag.Position{Source: src, Line: s.lines[src]}
+	s.feeds[src](&e)
+}
+
+// RunScript returns the timelines of a log in the shorthand of type script.
+func RunScript(t *testing.T, text string) *timeline.Timelines {
+	s := newScript()
+	s.run(t, strings.Split(text, "\n"))
+	return s.store.Finish(nil)
+}
