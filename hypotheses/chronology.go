@@ -6,6 +6,7 @@ import (
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/serverlogs"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/serverlogs/history"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/statuses"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -39,4 +40,21 @@ func GroupChronology(speakers []*timeline.Speaker, group string, o Options) []ra
 // minute, with no change of leader in between, is listed once.
 func Chronology(speakers []*timeline.Speaker, groups []string) []raftdiag.Saying {
 	return serverlogs.Chronology(speakers, groups)
+}
+
+// StatusSayings lists the results of status commands for a chronology. If groups is not empty, it keeps only
+// the results of those groups and those that name no group.
+func StatusSayings(answers []*raftdiag.Event, groups []string) []raftdiag.Saying {
+	return statuses.Chronology(answers, groups)
+}
+
+// StatusGroups are the groups that status outputs name, each once.
+func StatusGroups(answers []*raftdiag.Event) []string {
+	var out []string
+	for _, e := range answers {
+		if e.Group != "" && !slices.Contains(out, e.Group) {
+			out = append(out, e.Group)
+		}
+	}
+	return out
 }

@@ -9,17 +9,6 @@ import (
 	"github.com/raftdiag/raftdiag/internal/answer"
 )
 
-// endings holds, by the name of a group, the results that make a claim about the end of its logs.
-type endings map[string][]*check.Result
-
-// findLogEnd returns what the conditions claim of a group, or nil.
-func (e endings) findLogEnd(group string) *check.Result {
-	if list := e[group]; len(list) > 0 && list[0].Claim.Basis == answer.LogEnd {
-		return list[0]
-	}
-	return nil
-}
-
 // decide has the answer of a group chosen from its results, and files those that decide it as episodes.
 // An answer that rests on the episodes alone is left unset, unless isNeeded: it is worded once the
 // report has its inputs, like that of a stored report.

@@ -13,7 +13,7 @@ import (
 
 // judgeFatalLines adds a result for a server's log that ends in a fatal error, although no rule recognises any of its
 // lines. The conditions cover the other logs. With several groups, nothing shows which one the process belongs to.
-func judgeFatalLines(groups []raftdiag.Group, ends endings, unknown []*timeline.Speaker, o Options) {
+func judgeFatalLines(groups []raftdiag.Group, ends check.Endings, unknown []*timeline.Speaker, o Options) {
 	if len(groups) != 1 || o.Text == nil {
 		return
 	}

@@ -10,6 +10,8 @@ import (
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/statuses"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/stored"
 	"github.com/raftdiag/raftdiag/remedies"
 	"github.com/raftdiag/raftdiag/systems"
 	"github.com/raftdiag/raftdiag/timeline"
@@ -90,14 +92,14 @@ func Alone(t *timeline.Timelines, o Options, atLeast int) []raftdiag.Group {
 // status commands, and lines that were not understood. Then it sums up. Of t it needs
 // the speakers, the answers and the events that name no node.
 func Conclude(t *timeline.Timelines, groups []raftdiag.Group, o Options) *raftdiag.Report {
-	ends := endings{}
+	ends := check.Endings{}
 	groups, histories := combineSymptoms(groups, ends, t.Speakers(), o)
-	groups = combineStatuses(groups, t.Answers(), o)
+	groups = statuses.Judge(groups, t.Answers(), o.forChecks())
 	completeTables(groups, histories, t.Answers(), o)
 	if len(groups)+len(t.Unattributed)+len(o.Groups) == 0 {
 		groups, _ = combineSymptoms(groups, ends, t.HintSpeakers(), o)
 	}
-	groups, data := combineData(groups, ends, histories, t.Answers(), o)
+	groups, data := stored.Judge(groups, ends, histories, t.Answers(), o.forChecks())
 	judgeUnknownErrors(groups, ends, histories, o.Errors)
 	judgeFatalLines(groups, ends, t.HintSpeakers(), o)
 	judgeUnread(groups, ends, o.Unread)
@@ -109,9 +111,9 @@ func Conclude(t *timeline.Timelines, groups []raftdiag.Group, o Options) *raftdi
 	for i := range groups {
 		g := &groups[i]
 		g.TestRun = o.Test
-		decide(g, ends[g.Group], data[i].hasDirectories)
+		decide(g, ends[g.Group], data[i].HasDirectories)
 		checker.verify(g)
-		data[i].advise(g.Answer)
+		data[i].Advise(g.Answer)
 	}
 	dropHealthyTables(groups)
 	if len(groups) > raftdiag.MostWhole {

@@ -17,7 +17,7 @@ type UnknownError struct {
 }
 
 // judgeUnknownErrors adds a result to each group for the first of these errors that no sign of health follows.
-func judgeUnknownErrors(groups []raftdiag.Group, ends endings, histories history.Histories, errors []UnknownError) {
+func judgeUnknownErrors(groups []raftdiag.Group, ends check.Endings, histories history.Histories, errors []UnknownError) {
 	if len(errors) == 0 {
 		return
 	}

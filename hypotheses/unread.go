@@ -28,7 +28,7 @@ type Unread struct {
 }
 
 // judgeUnread adds results to each group of which a log is mostly unread. A log of no known node counts for all groups.
-func judgeUnread(groups []raftdiag.Group, ends endings, unread []Unread) {
+func judgeUnread(groups []raftdiag.Group, ends check.Endings, unread []Unread) {
 	if len(unread) == 0 {
 		return
 	}
@@ -62,7 +62,7 @@ func judgeUnread(groups []raftdiag.Group, ends endings, unread []Unread) {
 
 // judgeLeaderless keeps logs from passing for healthy that list the voters, and tell of no leader and no
 // message in any group.
-func judgeLeaderless(groups []raftdiag.Group, ends endings) {
+func judgeLeaderless(groups []raftdiag.Group, ends check.Endings) {
 	if slices.ContainsFunc(groups, func(g raftdiag.Group) bool {
 		return g.Verdict != raftdiag.Healthy || len(g.Voters) < 2 || len(g.Ledgers.Leadership)+len(g.Ledgers.Pairs) > 0 ||
 			slices.ContainsFunc(g.Nodes, func(n raftdiag.NodeState) bool { return n.Commit != nil || n.Applied != nil })

@@ -27,3 +27,14 @@ func NewClaim(basis answer.Basis, a raftdiag.Answer) *Result {
 	}
 	return r
 }
+
+// Endings holds, by group name, the results that make a claim about the end of the group's logs.
+type Endings map[string][]*Result
+
+// FindLogEnd returns the claim of the server logs about a group, or nil.
+func (e Endings) FindLogEnd(group string) *Result {
+	if list := e[group]; len(list) > 0 && list[0].Claim.Basis == answer.LogEnd {
+		return list[0]
+	}
+	return nil
+}

@@ -1,4 +1,4 @@
-package hypotheses
+package statuses
 
 import (
 	"fmt"
@@ -8,15 +8,14 @@ import (
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
-	"github.com/raftdiag/raftdiag/hypotheses/internal/statuses"
 	"github.com/raftdiag/raftdiag/internal/phrase"
 )
 
-// StatusSayings tell what nodes answered to status commands, for a chronology. Groups
+// Chronology tell what nodes answered to status commands, for a chronology. Groups
 // limits them to these groups and to what names none; no groups means all.
-func StatusSayings(answers []*raftdiag.Event, groups []string) []raftdiag.Saying {
+func Chronology(answers []*raftdiag.Event, groups []string) []raftdiag.Saying {
 	var out []raftdiag.Saying
-	s := statuses.Read(answers, nil, check.Options{})
+	s := Read(answers, nil, check.Options{})
 	for _, e := range answers {
 		if e.Group != "" && len(groups) > 0 && !slices.Contains(groups, e.Group) {
 			continue
@@ -56,17 +55,6 @@ func StatusSayings(answers []*raftdiag.Event, groups []string) []raftdiag.Saying
 		}
 		out = append(out, raftdiag.Saying{Node: s.NameOf(e), Says: "status: " + strings.Join(words, ", "),
 			Mood: mood, Times: 1, Until: e.Time, Event: e})
-	}
-	return out
-}
-
-// StatusGroups are the groups that status outputs name, each once.
-func StatusGroups(answers []*raftdiag.Event) []string {
-	var out []string
-	for _, e := range answers {
-		if e.Group != "" && !slices.Contains(out, e.Group) {
-			out = append(out, e.Group)
-		}
 	}
 	return out
 }

@@ -1,4 +1,4 @@
-package hypotheses
+package stored
 
 import (
 	"slices"
@@ -9,7 +9,6 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/serverlogs/history"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/statuses"
-	"github.com/raftdiag/raftdiag/hypotheses/internal/stored"
 	"github.com/raftdiag/raftdiag/internal/answer"
 	"github.com/raftdiag/raftdiag/internal/causes"
 )
@@ -17,16 +16,16 @@ import (
 // mostCompared is in how many groups the nodes' data is compared. Each takes a pass over all lines.
 const mostCompared = 16
 
-// A storedData holds what is known of the data of a group's nodes.
-type storedData struct {
-	*stored.Set
-	hasDirectories bool
+// A Data holds what is known of the data of a group's nodes.
+type Data struct {
+	*Set
+	HasDirectories bool
 }
 
-// combineData adds to ends what the newest status outputs and the stored data claim. It adds
+// Judge adds to ends what the newest status outputs and the stored data claim. It adds
 // a group for data directories without logs, and returns the data by the index of the group.
-func combineData(groups []raftdiag.Group, ends endings, histories history.Histories, outputs []*raftdiag.Event,
-	o Options) ([]raftdiag.Group, map[int]storedData) {
+func Judge(groups []raftdiag.Group, ends check.Endings, histories history.Histories, outputs []*raftdiag.Event,
+	o check.Options) ([]raftdiag.Group, map[int]Data) {
 	isStored := func(e *raftdiag.Event) bool { return e.Status.Stored != nil }
 	byIndex := map[int][]*raftdiag.Event{}
 	byName := statuses.SortByGroup(outputs)
@@ -34,39 +33,39 @@ func combineData(groups []raftdiag.Group, ends endings, histories history.Histor
 		at := statuses.FindGroup(groups, name, byName[name])
 		if at < 0 && o.Groups == nil && slices.ContainsFunc(byName[name], isStored) {
 			g, r := judgeDirectories(name)
-			g.Members = statuses.Read(byName[name], nil, o.forChecks()).ListMembers()
+			g.Members = statuses.Read(byName[name], nil, o).ListMembers()
 			at, groups, ends[name] = len(groups), append(groups, g), []*check.Result{r}
 		}
 		byIndex[at] = append(byIndex[at], byName[name]...)
 	}
-	data := map[int]storedData{}
+	data := map[int]Data{}
 	for i := range groups {
-		g, own, logs := &groups[i], byIndex[i], ends.findLogEnd(groups[i].Group)
+		g, own, logs := &groups[i], byIndex[i], ends.FindLogEnd(groups[i].Group)
 		if len(data) == mostCompared || len(own) == 0 && (logs == nil || g.Group != "" && logs.Claim.State == raftdiag.Fine) {
 			continue
 		}
 		h, name := histories.FindGroup(g.Group)
-		set, outputs := stored.New(h, name, g.Members, o.forChecks()), statuses.Read(own, g.Nodes, o.forChecks())
+		set, outputs := New(h, name, g.Members, o), statuses.Read(own, g.Nodes, o)
 		for _, e := range own {
 			set.AddStatus(outputs.NameOf(e), e)
 		}
 		if asked := generic.Filter(own, func(e *raftdiag.Event) bool { return !isStored(e) }); len(asked) > 0 {
-			ends[g.Group] = append(ends[g.Group], statuses.Read(asked, g.Nodes, o.forChecks()).JudgeEnd(g, logs, findLastChange(h))...)
+			ends[g.Group] = append(ends[g.Group], statuses.Read(asked, g.Nodes, o).JudgeEnd(g, logs, findLastChange(h))...)
 		}
 		isMismatch := logs != nil && answer.IsTrouble(&logs.Claim.Answer) && generic.Deref(logs.Claim.Cause) == "cluster-id-mismatch"
 		ends[g.Group] = append(ends[g.Group], set.Judge(isMismatch)...)
-		data[i] = storedData{set, slices.ContainsFunc(own, isStored)}
+		data[i] = Data{set, slices.ContainsFunc(own, isStored)}
 	}
 	return groups, data
 }
 
-// advise adds to an answer whose data to keep, where that may matter. a may be nil.
-func (s storedData) advise(a *raftdiag.Answer) {
+// Advise adds to an answer whose data to keep, where that may matter. a may be nil.
+func (s Data) Advise(a *raftdiag.Answer) {
 	if s.Set == nil || a == nil || a.Data != nil {
 		return
 	}
 	lacksQuorum := a.State == raftdiag.Down && causes.Has(generic.Deref(a.Cause), causes.LacksQuorum)
-	if s.hasDirectories || answer.IsTrouble(a) && s.HasFigures() || lacksQuorum {
+	if s.HasDirectories || answer.IsTrouble(a) && s.HasFigures() || lacksQuorum {
 		a.Data = s.Choose(a.State != raftdiag.Down && a.State != raftdiag.Open && a.Scope == raftdiag.ClusterScope)
 	}
 }

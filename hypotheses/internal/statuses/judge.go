@@ -1,4 +1,4 @@
-package hypotheses
+package statuses
 
 import (
 	"cmp"
@@ -9,26 +9,25 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses/internal/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
-	"github.com/raftdiag/raftdiag/hypotheses/internal/statuses"
 )
 
 // statusChecks lists the checks on status outputs, the gravest first. The results of one row
-// are taken member by member. statuses.SilentVoter runs after them, if no write is held up.
-var statusChecks = [][]*statuses.Check{
-	{statuses.WaitingEntries},
-	{statuses.NoLeader},
-	{statuses.ReportedTrouble},
-	{statuses.Unapplied},
+// are taken member by member. SilentVoter runs after them, if no write is held up.
+var statusChecks = [][]*Check{
+	{WaitingEntries},
+	{NoLeader},
+	{ReportedTrouble},
+	{Unapplied},
 }
 
-// combineStatuses adds what status outputs show to the groups that the logs show. What the
+// Judge adds what status outputs show to the groups that the logs show. What the
 // logs prove stays: an output holds for its moment only, and one that was made after the
 // end of an incident shows health.
-func combineStatuses(groups []raftdiag.Group, answers []*raftdiag.Event, o Options) []raftdiag.Group {
-	byGroup := statuses.SortByGroup(generic.Filter(answers, func(e *raftdiag.Event) bool { return e.Status.Stored == nil }))
+func Judge(groups []raftdiag.Group, answers []*raftdiag.Event, o check.Options) []raftdiag.Group {
+	byGroup := SortByGroup(generic.Filter(answers, func(e *raftdiag.Event) bool { return e.Status.Stored == nil }))
 	for _, name := range generic.SortedKeys(byGroup) {
 		isWanted := o.Groups == nil || slices.Contains(o.Groups, name)
-		at := statuses.FindGroup(groups, name, byGroup[name])
+		at := FindGroup(groups, name, byGroup[name])
 		if !isWanted && (name != "" || at < 0) {
 			continue
 		}
@@ -37,15 +36,15 @@ func combineStatuses(groups []raftdiag.Group, answers []*raftdiag.Event, o Optio
 			at, groups = len(groups), append(groups, check.NewGroup(name))
 		}
 		g := &groups[at]
-		combineStatus(g, statuses.Read(byGroup[name], g.Nodes, o.forChecks()), hasLogs)
+		combineStatus(g, Read(byGroup[name], g.Nodes, o), hasLogs)
 	}
 	return groups
 }
 
 // combineStatus adds what the outputs of one group show.
-func combineStatus(g *raftdiag.Group, outputs *statuses.Outputs, hasLogs bool) {
+func combineStatus(g *raftdiag.Group, outputs *Outputs, hasLogs bool) {
 	outputs.Describe(g, hasLogs)
-	var questions []*statuses.Question
+	var questions []*Question
 	for _, row := range statusChecks {
 		questions = append(questions, runStatusChecks(g, outputs, row...)...)
 	}
@@ -54,7 +53,7 @@ func combineStatus(g *raftdiag.Group, outputs *statuses.Outputs, hasLogs bool) {
 		closeWithCommits(g, commits)
 	}
 	if !holdsUpWrites(g) {
-		runStatusChecks(g, outputs, statuses.SilentVoter)
+		runStatusChecks(g, outputs, SilentVoter)
 	}
 	if hasLogs {
 		addQuestions(g, questions)
@@ -75,12 +74,12 @@ func combineStatus(g *raftdiag.Group, outputs *statuses.Outputs, hasLogs bool) {
 }
 
 // runStatusChecks adds to g what the checks prove, and returns what they leave open.
-func runStatusChecks(g *raftdiag.Group, outputs *statuses.Outputs, checks ...*statuses.Check) (questions []*statuses.Question) {
-	var results []*statuses.Result
+func runStatusChecks(g *raftdiag.Group, outputs *Outputs, checks ...*Check) (questions []*Question) {
+	var results []*Result
 	for _, c := range checks {
 		results = append(results, c.Run(outputs)...)
 	}
-	slices.SortStableFunc(results, func(a, b *statuses.Result) int { return a.Order - b.Order })
+	slices.SortStableFunc(results, func(a, b *Result) int { return a.Order - b.Order })
 	for _, r := range results {
 		if r.Question != nil {
 			questions = append(questions, r.Question)
@@ -102,7 +101,7 @@ func isOpenAtEnd(e *raftdiag.Episode) bool {
 
 // decideOpenEpisode gives the last episode that is open at the end of the logs the point and the
 // causes of r. It reports whether there was one.
-func decideOpenEpisode(g *raftdiag.Group, r *statuses.Result) bool {
+func decideOpenEpisode(g *raftdiag.Group, r *Result) bool {
 	i := generic.LastIndex(g.Episodes, func(e raftdiag.Episode) bool { return isOpenAtEnd(&e) })
 	if i < 0 || r.State == check.Impaired {
 		return false
@@ -124,7 +123,7 @@ func decideOpenEpisode(g *raftdiag.Group, r *statuses.Result) bool {
 
 // supportEpisode adds the lines and causes of r to an ongoing episode whose failure point is the
 // same or explains it. It reports whether there was one.
-func supportEpisode(g *raftdiag.Group, r *statuses.Result) bool {
+func supportEpisode(g *raftdiag.Group, r *Result) bool {
 	i := slices.IndexFunc(g.Episodes, func(e raftdiag.Episode) bool {
 		return r.About != nil && e.FailurePoint != nil && e.End == nil && e.EndAt == nil &&
 			(*e.FailurePoint == r.About.Name || explains(*e.FailurePoint, r.About))
@@ -152,7 +151,7 @@ func explains(proven string, h *catalogue.Hypothesis) bool {
 
 // closeWithCommits notes that writes committed between two outputs. That ends the open episodes
 // which began before, or rules out what the logs leave open if no write was held up.
-func closeWithCommits(g *raftdiag.Group, commits *statuses.Commits) {
+func closeWithCommits(g *raftdiag.Group, commits *Commits) {
 	note, since := commits.Note, commits.Since
 	g.Notes = append(g.Notes, note)
 	for i := range g.Episodes {
@@ -174,8 +173,8 @@ func closeWithCommits(g *raftdiag.Group, commits *statuses.Commits) {
 
 // addQuestions notes what outputs leave open in a group with logs. A missing leader makes a
 // healthy group undecided; a busy leader does not.
-func addQuestions(g *raftdiag.Group, questions []*statuses.Question) {
-	i := slices.IndexFunc(questions, func(q *statuses.Question) bool { return slices.Contains(q.About, catalogue.NoLeader) })
+func addQuestions(g *raftdiag.Group, questions []*Question) {
+	i := slices.IndexFunc(questions, func(q *Question) bool { return slices.Contains(q.About, catalogue.NoLeader) })
 	if i >= 0 && g.Verdict == raftdiag.Healthy {
 		g.Episodes = append(g.Episodes, check.NewEpisode(questions[i].Result()))
 	}

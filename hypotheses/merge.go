@@ -16,7 +16,7 @@ import (
 // combineSymptoms adds what symptoms show to the groups that messages and states show.
 // Where those follow a group's writes, they decide: see addSymptoms. Otherwise the result about the
 // end of the logs goes into ends. It also returns the history of each cluster.
-func combineSymptoms(groups []raftdiag.Group, ends endings, speakers []*timeline.Speaker, o Options) ([]raftdiag.Group, history.Histories) {
+func combineSymptoms(groups []raftdiag.Group, ends check.Endings, speakers []*timeline.Speaker, o Options) ([]raftdiag.Group, history.Histories) {
 	hasMessages := slices.ContainsFunc(groups, func(g raftdiag.Group) bool { return len(g.Ledgers.Pairs) > 0 || canDecide(g) })
 	told, histories := serverlogs.Judge(speakers, o.forChecks())
 	if len(told) > 0 && !hasMessages && !slices.ContainsFunc(told, func(j serverlogs.Result) bool { return j.Group.Group == "" }) {
@@ -69,7 +69,7 @@ func canDecide(g raftdiag.Group) bool {
 
 // preferSymptoms puts what symptoms show in the place of a group whose other lines
 // follow no write, or beside it if those have findings of their own.
-func preferSymptoms(g *raftdiag.Group, j *serverlogs.Result, ends endings, keepsNotes bool) {
+func preferSymptoms(g *raftdiag.Group, j *serverlogs.Result, ends check.Endings, keepsNotes bool) {
 	symptoms, claim := &j.Group, j.End.Claim
 	if symptoms.Verdict == raftdiag.Healthy && g.Verdict.Worse(raftdiag.Healthy) {
 		return // the other lines show trouble
