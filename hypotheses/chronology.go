@@ -28,7 +28,7 @@ func GroupChronology(speakers []*timeline.Speaker, group string, o Options) []ra
 	for _, c := range history.SplitClusters(speakers, o.forChecks()) {
 		for own := range c.ListGroups() {
 			if c.GroupName(own) == group {
-				return Chronology(c.Speakers, []string{own})
+				return Chronology(c.Logs, []string{own})
 			}
 		}
 	}

@@ -5,8 +5,8 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses/internal/serverlogs/history"
 )
 
-// IsTrouble reports whether an event is trouble that a log gives away, and not
+// IsError reports whether an event is trouble that a log gives away, and not
 // what comes with every start, stop or hand-over.
 func IsTrouble(e *raftdiag.Event) bool {
-	return history.IsTrouble[history.SignOf(e)] && (e.Symptom == nil || e.Symptom.Trouble != raftdiag.Cancelled)
+	return history.IsError[history.SignOf(e)] && (e.Symptom == nil || e.Symptom.Trouble != raftdiag.Cancelled)
 }

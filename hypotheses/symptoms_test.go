@@ -187,13 +187,13 @@ func (c *chronicle) whoIsWho() string {
 	s := ""
 	for _, m := range list {
 		s += m.Name + " [" + strings.Join(m.Aliases, " ") + "]"
-		for _, sp := range m.Speakers {
+		for _, sp := range m.Logs {
 			s += " " + sp.Source
 		}
 		s += "\n"
 	}
 	for _, d := range doubles {
-		s += "double " + d.Id + "\n"
+		s += "double " + d.ID + "\n"
 	}
 	return s
 }

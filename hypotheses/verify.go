@@ -44,7 +44,7 @@ func listLines(e *history.Evidence) []verify.Line {
 		}
 	}
 	for _, m := range e.Members { // errors that no rule knows
-		for _, sp := range m.Speakers {
+		for _, sp := range m.Logs {
 			for i := range sp.Hints {
 				if s := &sp.Hints[i]; s.Symptom.What == raftdiag.Hint && s.Time != raftdiag.NoStamp {
 					lines = append(lines, verify.Line{Event: &s.Event, Sign: s.Symptom.Sign, From: s.Time, To: s.Until, Times: s.Times, By: m.Name})

@@ -160,7 +160,7 @@ func (l *Logs) isStale(at raftdiag.Stamp) bool {
 		return false
 	}
 	leaderless, _ := h.LeaderlessAtEnd("")
-	return end-at > h.Timeouts(history.LongCalm) || len(leaderless) > 0 && !slices.ContainsFunc(leaderless, func(s *history.Span) bool { return s.From <= at })
+	return end-at > h.Timeouts(history.LongQuiet) || len(leaderless) > 0 && !slices.ContainsFunc(leaderless, func(s *history.Span) bool { return s.From <= at })
 }
 
 // isUnobserved reports whether the logs go on after a member was last seen, and all peers that would have missed it have exited.

@@ -49,7 +49,7 @@ func (r *groupBuilder) buildGroups() []Result {
 	for _, f := range r.Facts {
 		if f.Group != "" {
 			n := 0
-			if history.IsTrouble[f.Sign] {
+			if history.IsError[f.Sign] {
 				n = f.Times
 			}
 			harm[f.Group] += n
@@ -402,7 +402,7 @@ func (r *groupBuilder) describeNode(m *history.Member) raftdiag.NodeState {
 		s.Also = slices.DeleteFunc(slices.Clone(m.Aliases), func(w string) bool { return w == m.Name })
 	}
 	listed := map[string]bool{}
-	for _, sp := range m.Speakers {
+	for _, sp := range m.Logs {
 		for _, name := range append([]string{sp.Source}, sp.Later...) {
 			if !listed[name] {
 				listed[name], s.Sources = true, append(s.Sources, name)

@@ -19,7 +19,7 @@ func Judge(speakers []*timeline.Speaker, o check.Options) (groups []Result, hist
 		for i, name := range own.Groups {
 			own.Groups[i] = strings.TrimPrefix(name, c.Name+"/")
 		}
-		h := history.Build(c.Speakers, own)
+		h := history.Build(c.Logs, own)
 		h.Cluster, histories = c.Name, append(histories, h)
 		for _, g := range judgeSymptoms(h) {
 			g.Group.Group = c.GroupName(g.Group.Group)

@@ -76,7 +76,7 @@ func findLastChange(h *history.History) (at raftdiag.Stamp) {
 		return raftdiag.NoStamp
 	}
 	for _, f := range h.Facts {
-		if history.IsTrouble[f.Sign] || f.BeginsRun || f.Sign == raftdiag.ShuttingDown ||
+		if history.IsError[f.Sign] || f.BeginsRun || f.Sign == raftdiag.ShuttingDown ||
 			f.View == history.Leads || f.View == history.KnowsLeader {
 			at = max(at, f.End)
 		}

@@ -313,11 +313,11 @@ func (v *view) answerHint(worst *condition) *raftdiag.Answer {
 func (v *view) answerCalm(hasLeader bool) (*raftdiag.Answer, *history.Fact) {
 	logged := generic.Filter(v.Members, (*history.Member).HasLog)
 	f := v.finding
-	if f != nil && f.IsOngoing && v.isLongAgo(f.Last.End, history.LongCalm) && v.areLogging(f.Nodes) {
+	if f != nil && f.IsOngoing && v.isLongAgo(f.Last.End, history.LongQuiet) && v.areLogging(f.Nodes) {
 		f.IsOngoing, f.To = false, f.Last.End // the present outranks the past
 	}
 	past := findWorst(generic.Filter(v.past, func(c *condition) bool {
-		return c.Effect != noEffect && (f == nil && c.depth() < 3 || f != nil && f.First.At-c.last.End <= v.Timeouts(history.LongCalm))
+		return c.Effect != noEffect && (f == nil && c.depth() < 3 || f != nil && f.First.At-c.last.End <= v.Timeouts(history.LongQuiet))
 	}))
 	if f != nil && f.Certainty == raftdiag.Possible && !f.HadOutage && !f.IsOngoing {
 		f = nil
@@ -373,7 +373,7 @@ func (v *view) answerCalm(hasLeader bool) (*raftdiag.Answer, *history.Fact) {
 		a.State, a.Scope, a.Headline, a.Until = raftdiag.Recovered, raftdiag.ClusterScope, v.States["recovered"], v.FormatStamp(proof.At)
 		a.Proof = check.AddQuotes(a.Proof[:min(len(a.Proof), 2)], v.Quote(proof, "end of the incident"))
 	}
-	if a.State == raftdiag.Open && v.isLongAgo(last, history.LongCalm) {
+	if a.State == raftdiag.Open && v.isLongAgo(last, history.LongQuiet) {
 		a.Unknown = []string{} // it is about a cause that lasts
 	}
 	if v.isPast = true; a.State == raftdiag.Recovered {
@@ -405,7 +405,7 @@ func (v *view) isBygone(past *condition, f *Finding, last raftdiag.Stamp, hasRec
 		return v.isLongAgo(f.To, missedPeriods*history.Quiet)
 	}
 	isTelling := past != nil && past.Harmless.Why == "" || f != nil && (f.Certainty == raftdiag.Proven || causes.Has(f.Cause, causes.NodeIsDown|causes.LooksLikeDown))
-	return !(hasRecovered && isTelling) && v.isLongAgo(last, history.LongCalm)
+	return !(hasRecovered && isTelling) && v.isLongAgo(last, history.LongQuiet)
 }
 
 // findJustEnded returns a missing peer or leader that was found in the last moments of the logs,
@@ -447,7 +447,7 @@ func (v *view) findRecovery(past *condition, first *history.Fact, last raftdiag.
 	later := history.Between(v.Facts, last-v.Timeouts(history.Around), v.ShutdownAt)
 	if i := slices.IndexFunc(later, func(f *history.Fact) bool {
 		isLedLater := v.finding != nil && (v.finding.HadOutage || v.finding.Cause == "node-restart") && v.isLedAfter(f) // it ends with a leader
-		return f.Seq > first.Seq && !history.IsTrouble[f.Sign] && (f.ShowsLeader() || history.IsRecovery[f.Sign] && f.Sign != raftdiag.StartedUp && !isLedLater)
+		return f.Seq > first.Seq && !history.IsError[f.Sign] && (f.ShowsLeader() || history.IsRecovery[f.Sign] && f.Sign != raftdiag.StartedUp && !isLedLater)
 	}); i >= 0 {
 		return later[i]
 	}

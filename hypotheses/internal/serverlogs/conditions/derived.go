@@ -172,7 +172,7 @@ const flappingElections = 5
 func (v *view) findRecentElections(list []*history.Fact, end raftdiag.Stamp) []*history.Fact {
 	n := len(list)
 	i := n - 1
-	for i > 0 && list[i].At-list[i-1].At <= v.Timeouts(history.LongCalm) {
+	for i > 0 && list[i].At-list[i-1].At <= v.Timeouts(history.LongQuiet) {
 		i--
 	}
 	if i >= n-1 || !v.HasStamps || end-list[n-1].At > missedPeriods*(list[n-1].At-list[i].At)/raftdiag.Stamp(n-1-i) {

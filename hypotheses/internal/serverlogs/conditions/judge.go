@@ -176,7 +176,7 @@ func (v *view) isOpen(c *condition) bool {
 		if isLedLater && !c.counts() { // many followers do not log whom they follow
 			return c.last.Sign == raftdiag.NoLeaderKnown && l.LastNamed != nil && l.LastNamed.Sign == raftdiag.LeaderKnown && c.node.LastLineAt()-c.last.End <= v.Timeouts(history.Around)
 		}
-		if v.HasStamps && c.node.LastLineAt()-c.last.End > v.Timeouts(history.LongCalm) && c.Every > 0 {
+		if v.HasStamps && c.node.LastLineAt()-c.last.End > v.Timeouts(history.LongQuiet) && c.Every > 0 {
 			return false // a node without a leader would have campaigned or complained again
 		}
 		hasCeased := c.last.Sign != raftdiag.NoLeaderKnown && c.longestGap > 0 && v.IsAligned && end-c.last.End > missedPeriods*max(c.longestGap, v.Timeouts(history.Missed))
@@ -197,7 +197,7 @@ func (v *view) isOpen(c *condition) bool {
 // lines were written, and its node had none shortly before.
 func (v *view) isOneBurst(c *condition) bool {
 	before := v.counted[c.key]
-	isFirst := before == nil || before == c || c.first.At-before.last.End > v.Timeouts(history.LongCalm)
+	isFirst := before == nil || before == c || c.first.At-before.last.End > v.Timeouts(history.LongQuiet)
 	return isFirst && c.took > 0 && c.Every > 0 && c.Effect == impaired && c.About == "" && c.last.End-c.first.At <= v.Timeouts(history.Quiet)
 }
 

@@ -56,7 +56,7 @@ func (v *view) nameNodes(nodes []*history.Member) []string {
 	for _, m := range nodes {
 		switch {
 		case m == nil:
-		case v.countLogs() == 1 && len(m.Aliases) == 0 && (len(m.Speakers) == 0 || m.Speakers[0].Writer == ""):
+		case v.countLogs() == 1 && len(m.Aliases) == 0 && (len(m.Logs) == 0 || m.Logs[0].Writer == ""):
 			names = append(names, thisNode)
 		default:
 			names = append(names, m.Name)

@@ -66,7 +66,7 @@ func New(h *history.History, table *members.Logs, packs systems.Set) *Judge {
 func withHints(h *history.History) []*history.Fact {
 	facts := slices.Clone(h.Facts)
 	for _, m := range h.Members {
-		for _, sp := range m.Speakers {
+		for _, sp := range m.Logs {
 			for i := range sp.Hints {
 				s := &sp.Hints[i]
 				if s.Symptom.What != raftdiag.Hint || s.Symptom.Level < raftdiag.Warn {

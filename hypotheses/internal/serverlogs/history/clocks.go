@@ -200,7 +200,7 @@ func (e *Evidence) shiftClocks(speakers []*timeline.Speaker, offsets map[*Member
 		for _, s := range m.Lines {
 			whose[s] = m
 		}
-		for _, sp := range m.Speakers {
+		for _, sp := range m.Logs {
 			spans[sp] = m
 		}
 	}

@@ -15,9 +15,9 @@ import (
 // A Cluster is the logs of nodes that belong together.
 type Cluster struct {
 	// Name tells its groups from those of other clusters. It is empty if their own names do.
-	Name     string
-	System   raftdiag.System // UnknownSystem unless other systems are among the logs
-	Speakers []*timeline.Speaker
+	Name   string
+	System raftdiag.System // UnknownSystem unless other systems are among the logs
+	Logs   []*timeline.Speaker
 
 	origin origin
 }
@@ -60,19 +60,19 @@ func SplitClusters(speakers []*timeline.Speaker, o check.Options) []*Cluster {
 		}
 		c := clusters[i]
 		c.origin.namespace, c.origin.product = cmp.Or(c.origin.namespace, from.namespace), cmp.Or(c.origin.product, from.product)
-		c.Speakers = append(c.Speakers, sp)
+		c.Logs = append(c.Logs, sp)
 	}
 	var parts []*Cluster
 	for _, c := range clusters {
-		for _, part := range splitStrangers(c.Speakers) {
-			parts = append(parts, &Cluster{Speakers: part, origin: c.origin})
+		for _, part := range splitStrangers(c.Logs) {
+			parts = append(parts, &Cluster{Logs: part, origin: c.origin})
 		}
 	}
 	for _, sp := range others {
 		parts = attachSpeaker(parts, sp, findOrigin(sp, o))
 	}
 	if len(parts) == 1 {
-		return []*Cluster{{Speakers: speakers}}
+		return []*Cluster{{Logs: speakers}}
 	}
 	nameClusters(parts, o)
 	return parts
@@ -123,7 +123,7 @@ func attachSpeaker(clusters []*Cluster, sp *timeline.Speaker, from origin) []*Cl
 		best = &Cluster{origin: from}
 		clusters = append(clusters, best)
 	}
-	best.Speakers = append(best.Speakers, sp)
+	best.Logs = append(best.Logs, sp)
 	return clusters
 }
 
@@ -136,7 +136,7 @@ func scoreKinship(c *Cluster, sp *timeline.Speaker, from origin) (score int) {
 		func(o *timeline.Speaker) bool { return speaksOfAny(o, aliases) },
 		func(o *timeline.Speaker) bool { return processOf(o) == processOf(sp) && o.Writer == sp.Writer },
 	} {
-		if slices.ContainsFunc(c.Speakers, holds) {
+		if slices.ContainsFunc(c.Logs, holds) {
 			score += 1 << i
 		}
 	}
@@ -227,7 +227,7 @@ func nameClusters(clusters []*Cluster, o check.Options) {
 	groups, uses := make([]map[string]bool, len(clusters)), map[string]int{}
 	for i, c := range clusters {
 		if o.SystemOf != nil {
-			c.System = o.SystemOf(c.Speakers[0].Source)
+			c.System = o.SystemOf(c.Logs[0].Source)
 		}
 		groups[i] = c.ListGroups()
 		for g := range groups[i] {
@@ -251,7 +251,7 @@ func nameClusters(clusters []*Cluster, o check.Options) {
 // ListGroups returns the groups that the cluster's lines name, or else the one without a name.
 func (c *Cluster) ListGroups() map[string]bool {
 	groups := map[string]bool{}
-	for _, sp := range c.Speakers {
+	for _, sp := range c.Logs {
 		for i := range sp.Seen {
 			if g := sp.Seen[i].Group; g != "" {
 				groups[g] = true
@@ -276,13 +276,13 @@ func chooseClusterName(c *Cluster, all []*Cluster) string {
 			return name
 		}
 	}
-	return "cluster-of-" + speakerNames(c.Speakers[0])[0]
+	return "cluster-of-" + speakerNames(c.Logs[0])[0]
 }
 
 // findCommonDir returns the name of the deepest directory that holds all logs of a cluster.
 func findCommonDir(c *Cluster) string {
-	common := strings.Split(logpath.Dir(c.Speakers[0].Source), "/")
-	for _, sp := range c.Speakers {
+	common := strings.Split(logpath.Dir(c.Logs[0].Source), "/")
+	for _, sp := range c.Logs {
 		parts := strings.Split(logpath.Dir(sp.Source), "/")
 		for len(common) > 0 && (len(common) > len(parts) || !slices.Equal(common, parts[:len(common)])) {
 			common = common[:len(common)-1]

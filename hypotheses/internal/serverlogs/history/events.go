@@ -27,7 +27,7 @@ func (h *History) EachRoutineEvent(visit func(kind string, f *Fact, m *Member)) 
 				isAdded[f.About] = true
 				visit(raftdiag.KindMemberAdded, f, f.About)
 			}
-		case f.About != nil && h.Retirements[f.About.Index] != nil && h.Retirements[f.About.Index].First == f && !h.IsOfStart(f):
+		case f.About != nil && h.Retirements[f.About.Index] != nil && h.Retirements[f.About.Index].First == f && !h.IsDuringStartup(f):
 			isAdded[f.About] = false
 			visit(raftdiag.KindMemberRetired, f, f.About)
 		case f.Sign == raftdiag.Maintenance && f.What() != "" && !h.isOfFirstStart(f):

@@ -55,7 +55,7 @@ func (h *History) markOrdinaryChanges(l *Leadership) {
 			continue
 		}
 		o.IsUnplanned, c.IsUnplanned = false, false
-		c.IsHasty = i > 0 && l.Changes[i-1].Old != nil && c.At-l.Changes[i-1].At < h.Timeouts(Missed)
+		c.IsRapid = i > 0 && l.Changes[i-1].Old != nil && c.At-l.Changes[i-1].At < h.Timeouts(Missed)
 	}
 }
 
@@ -66,6 +66,6 @@ func (h *History) hasTroubleAround(m *Member, from, elected raftdiag.Stamp) bool
 	until := elected + h.Timeouts(Missed)
 	return slices.ContainsFunc(Between(h.FactsAbout[m.Index], from, until), func(f *Fact) bool { return IsLink[f.Sign] }) ||
 		slices.ContainsFunc(Between(h.FactsBy[m.Index], from, until), func(f *Fact) bool {
-			return IsLink[f.Sign] || IsFatal[f.Sign] || IsOfSelf[f.Sign] || f.BeginsRun || f.Sign == raftdiag.LogConflict || f.At > elected+h.Timeouts(AtOnce) && f.View == Leaderless
+			return IsLink[f.Sign] || IsFatal[f.Sign] || IsLocalError[f.Sign] || f.BeginsRun || f.Sign == raftdiag.LogConflict || f.At > elected+h.Timeouts(AtOnce) && f.View == Leaderless
 		})
 }

@@ -31,12 +31,12 @@ func (f *Fact) IsReady() bool { return f.Symptom != nil && f.Symptom.Condition =
 // ShowsStateBefore reports whether the logs show that an incident did not begin before a time: an earlier line
 // identifies a leader, a member loses its leader just then, or the logs begin with a long time without errors.
 func (h *History) ShowsStateBefore(at raftdiag.Stamp) bool {
-	isCalm := slices.ContainsFunc(h.Members, func(m *Member) bool { return m.FirstLineAt() < at-h.Timeouts(LongCalm) })
+	isCalm := slices.ContainsFunc(h.Members, func(m *Member) bool { return m.FirstLineAt() < at-h.Timeouts(LongQuiet) })
 	for _, f := range Between(h.Facts, -Forever, at) {
-		if f.ShowsLeader() && !IsTrouble[f.Sign] || f.NamesLostLeader() {
+		if f.ShowsLeader() && !IsError[f.Sign] || f.NamesLostLeader() {
 			return true
 		}
-		isCalm = isCalm && (f.At == at || !IsTrouble[f.Sign])
+		isCalm = isCalm && (f.At == at || !IsError[f.Sign])
 	}
 	return isCalm
 }

@@ -37,7 +37,7 @@ type LeaderChange struct {
 	Term          raftdiag.Term
 	IsPlanned     bool           // a transfer or an orderly stop came before it
 	IsUnplanned   bool           // the old one was missed
-	IsHasty       bool           // soon after the change before, and nobody missed the old one
+	IsRapid       bool           // soon after the change before, and nobody missed the old one
 	IsLearnedLate bool           // the old one did not know of it, and says later that it lost its followers
 	LearnedAt     raftdiag.Stamp // when it says so
 	IsUnexplained bool           // no line says why, and nothing is heard of the old one since, whose log is missing

@@ -153,7 +153,7 @@ func IdentifyMembers(speakers []*timeline.Speaker) (list []*Member, doubles []Du
 			continue
 		}
 		m := of(speakerAlias(i))
-		m.Speakers = append(m.Speakers, sp)
+		m.Logs = append(m.Logs, sp)
 		for k := range sp.Seen {
 			m.Lines = append(m.Lines, &sp.Seen[k])
 		}
@@ -167,7 +167,7 @@ func IdentifyMembers(speakers []*timeline.Speaker) (list []*Member, doubles []Du
 	list = slices.DeleteFunc(list, func(m *Member) bool { return len(m.Aliases) == 0 && !m.HasLog() })
 	for _, m := range list {
 		slices.Sort(m.Aliases)
-		if len(m.Speakers) > 1 {
+		if len(m.Logs) > 1 {
 			slices.SortStableFunc(m.Lines, func(a, b *timeline.Sighting) int { return cmp.Compare(a.Time, b.Time) })
 			m.Spans = mergeSpans(m.Spans)
 		}
@@ -215,7 +215,7 @@ func isOwnGossipJoin(seen []timeline.Sighting) bool {
 
 // A Duplicate is an id that two processes use at one time.
 type Duplicate struct {
-	Id   string
+	ID   string
 	a, b *timeline.Speaker
 }
 

@@ -201,7 +201,7 @@ func (h *History) endSpansAtGap(l *Leadership, next *Fact) {
 	for m, s := range l.OpenLeaderless {
 		from, last = min(from, s.From), max(last, l.LeaderlessUntil[m])
 	}
-	if next.At-last <= h.Timeouts(LongCalm) || !(next.BeginsRun && l.OpenLeaderless[next.By] != nil) && (!l.HasKnownLeader || !h.HasRepeatedCampaigns(&Span{From: from, To: last})) &&
+	if next.At-last <= h.Timeouts(LongQuiet) || !(next.BeginsRun && l.OpenLeaderless[next.By] != nil) && (!l.HasKnownLeader || !h.HasRepeatedCampaigns(&Span{From: from, To: last})) &&
 		!slices.ContainsFunc(Between(h.Facts, last-h.Timeouts(Quiet), last+h.Timeouts(Quiet)), WithSign(raftdiag.ShuttingDown, raftdiag.Died)) {
 		return
 	}
@@ -307,9 +307,9 @@ func (h *History) addChange(l *Leadership, f *Fact, x *Member) {
 	}
 	if l.Leader != x && !c.IsUnplanned && len(l.Changes) > 0 {
 		last := l.Changes[len(l.Changes)-1]
-		c.IsHasty = f.At-last.At < h.Timeouts(Missed) && !h.isStoppingAt(l.Leader, f.At) // a rolling restart may be quick
+		c.IsRapid = f.At-last.At < h.Timeouts(Missed) && !h.isStoppingAt(l.Leader, f.At) // a rolling restart may be quick
 		if !h.HasStamps {                                                                // nothing shows how soon it came, so repeated changes count, and one requested transfer does not
-			c.IsHasty = last.Old != nil || c.IsHasty && !h.IsPlannedHandover(l, f.At)
+			c.IsRapid = last.Old != nil || c.IsRapid && !h.IsPlannedHandover(l, f.At)
 		}
 	}
 	if old := l.Leader; old != nil && old != x && !old.HasLog() && !c.IsUnplanned && !h.IsPlannedHandover(l, f.At) {
@@ -391,7 +391,7 @@ func (h *History) markLateLoss(l *Leadership, f *Fact) {
 	if h.isStoppingAt(f.By, f.At) {
 		return // it says so as part of an orderly stop
 	}
-	c.IsUnplanned, c.IsLearnedLate, c.IsHasty, c.LearnedAt = true, true, false, f.At
+	c.IsUnplanned, c.IsLearnedLate, c.IsRapid, c.LearnedAt = true, true, false, f.At
 	h.LateLosses[f] = true
 	o := &Span{From: c.At - h.Timeout, To: c.At, First: c.Line, Last: c.Line, Group: l.Group, OldLeader: c.Old, IsUnplanned: true}
 	h.Outages = append(h.Outages, o)

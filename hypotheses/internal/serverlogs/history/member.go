@@ -58,12 +58,12 @@ func JoinNames(list []*Member) string {
 // A Member is a node as logs without messages show it. It has several aliases, and either has a
 // log or only appears in the logs of others.
 type Member struct {
-	Index    int      // its position in Evidence.Members, and in all lists by member
-	Aliases  []string // ids, names, addresses; sorted
-	Speakers []*timeline.Speaker
-	Lines    []*timeline.Sighting // what it says, in the order of its log
-	Spans    []timeline.Span      // when its log has lines
-	Name     string
+	Index   int      // its position in Evidence.Members, and in all lists by member
+	Aliases []string // ids, names, addresses; sorted
+	Logs    []*timeline.Speaker
+	Lines   []*timeline.Sighting // what it says, in the order of its log
+	Spans   []timeline.Span      // when its log has lines
+	Name    string
 
 	IsWitness bool // it is a client or a host, and only its lines count; see witness.go
 }
@@ -88,8 +88,8 @@ func (m *Member) ChooseName() string {
 			best, shape = w, s
 		}
 	}
-	if best == "" && len(m.Speakers) > 0 {
-		names := speakerNames(m.Speakers[0])
+	if best == "" && len(m.Logs) > 0 {
+		names := speakerNames(m.Logs[0])
 		if best = names[0]; best == "-" {
 			best = "stdin"
 		}
@@ -101,10 +101,10 @@ func (m *Member) ChooseName() string {
 // member has it. A server's commands need its id, so this is only for programs on a library.
 func preferLogNames(members []*Member) {
 	for _, m := range members {
-		if !isUUID(m.Name) || len(m.Speakers) == 0 {
+		if !isUUID(m.Name) || len(m.Logs) == 0 {
 			continue
 		}
-		name := speakerNames(m.Speakers[0])[0]
+		name := speakerNames(m.Logs[0])[0]
 		if isPlainName(name) && !slices.ContainsFunc(members, func(o *Member) bool { return o.Name == name || o.HasAlias(name) }) {
 			m.Name = name
 		}

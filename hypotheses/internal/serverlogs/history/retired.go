@@ -21,7 +21,7 @@ func (h *History) findRetirements() {
 		}
 		removal := about[i]
 		s := &Span{From: removal.At, To: Forever, First: removal}
-		successors := Between(h.Additions, removal.At-h.Timeouts(LongCalm), Forever)
+		successors := Between(h.Additions, removal.At-h.Timeouts(LongQuiet), Forever)
 		if k := slices.IndexFunc(successors, func(f *Fact) bool { return f.About == m && f.Seq > removal.Seq }); k >= 0 {
 			s.To = successors[k].At + h.Timeouts(Missed) // its successor has its name
 			if runs := Between(h.Runs[m.Index], successors[k].At, Forever); len(runs) > 0 {
@@ -58,7 +58,7 @@ func (h *History) isAddition(f *Fact) bool {
 	}
 	isNew := f.Sign == raftdiag.NamesPeer && h.FactsAbout[f.About.Index][0].At == f.At &&
 		slices.ContainsFunc(Between(h.FactsBy[f.By.Index], f.At-h.Timeouts(AtOnce), f.At), func(x *Fact) bool { return x.Sign == raftdiag.Membership && x.Has(raftdiag.HasConfig) })
-	return (isNew || f.Sign == raftdiag.MemberAdded) && !h.IsOfStart(f)
+	return (isNew || f.Sign == raftdiag.MemberAdded) && !h.IsDuringStartup(f)
 }
 
 // IsRetired reports whether a member is out on purpose at a moment. m may be nil.
@@ -70,9 +70,9 @@ func (h *History) IsRetired(m *Member, at raftdiag.Stamp) bool {
 	return s.From-h.Timeouts(Around) <= at && at <= s.To
 }
 
-// IsOfStart reports whether a line comes before its process has known a leader for a while. The
+// IsDuringStartup reports whether a line comes before its process has known a leader for a while. The
 // changes of members that it prints then are read from its stored log, or found the cluster.
-func (h *History) IsOfStart(f *Fact) bool {
+func (h *History) IsDuringStartup(f *Fact) bool {
 	runs := Between(h.Runs[f.By.Index], -Forever, f.At)
 	if len(runs) == 0 {
 		return false

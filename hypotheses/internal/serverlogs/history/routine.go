@@ -44,7 +44,7 @@ func (h *History) IsRoutine(f *Fact) bool {
 	if IsFatal[f.Sign] || IsIdentity[f.Trouble] {
 		return f.Sign == raftdiag.StorageBroken && (h.IsPlannedStop(f.By, f.At) || f.HasTrouble(raftdiag.UnclearTrouble) && h.isDuringStop(f))
 	}
-	if l := h.Groups[f.Group]; l != nil && IsOfGroup[f.Sign] {
+	if l := h.Groups[f.Group]; l != nil && IsGroupError[f.Sign] {
 		a := h.Timeouts(Around)
 		i := sort.Search(len(l.Outages), func(i int) bool { return min(l.Outages[i].To, h.End)+a >= f.At })
 		for ; i < len(l.Outages) && l.Outages[i].From-a <= f.At; i++ {
@@ -79,7 +79,7 @@ func (h *History) IsBeforeFirstLink(f *Fact) bool {
 		return true
 	}
 	return slices.ContainsFunc(Between(h.FactsAbout[f.About.Index], first-h.Timeouts(Quiet), f.At), WithSign(raftdiag.MemberAdded)) ||
-		slices.ContainsFunc(Between(h.Additions, first-h.Timeouts(LongCalm), f.At), func(x *Fact) bool { return x.About == f.About })
+		slices.ContainsFunc(Between(h.Additions, first-h.Timeouts(LongQuiet), f.At), func(x *Fact) bool { return x.About == f.About })
 }
 
 // isOfMaintenance reports whether a line tells of a wait that overlaps with routine work of any node.

@@ -127,7 +127,7 @@ func (p *process) findFirstServing() raftdiag.Stamp {
 // worksAfterStop reports whether a line shows the process at work long after its stop, although
 // the line of its next start is missing.
 func (p *process) worksAfterStop(f *Fact) bool {
-	isAtWork := f.View != NoView && f.View != Yields || IsPassing[f.Sign] || IsOfSelf[f.Sign] || f.HasSign(raftdiag.DiskSlow, raftdiag.LinkUp, raftdiag.SnapshotMade, raftdiag.Serving)
+	isAtWork := f.View != NoView && f.View != Yields || IsTransient[f.Sign] || IsLocalError[f.Sign] || f.HasSign(raftdiag.DiskSlow, raftdiag.LinkUp, raftdiag.SnapshotMade, raftdiag.Serving)
 	isResumed := p.stop.What() == raftdiag.Suspended && f.Sign == raftdiag.Serving
 	return isAtWork && (isResumed || p.HasStamps && f.At-p.stop.At > p.Timeouts(Retried)) && !p.StartsAgain(p.m, p.stop.At-1) &&
 		!slices.ContainsFunc(Between(p.FactsBy[p.m.Index], f.At, f.At+p.Timeouts(AtOnce)), p.isStart)

@@ -41,13 +41,13 @@ var (
 	passingSigns = []raftdiag.Sign{raftdiag.VoteIgnored, raftdiag.VoteRefused, raftdiag.VoteDenied, raftdiag.HigherTermSeen, raftdiag.LowerTermIgnored, raftdiag.LogConflict,
 		raftdiag.AppendRefused, raftdiag.SnapshotArrived, raftdiag.SnapshotApplied, raftdiag.RequestSlow, raftdiag.ReadSlow, raftdiag.ApplySlow, raftdiag.AppendSlow, raftdiag.LoopSlow}
 
-	IsPassing  = NewSet(passingSigns)
-	IsLink     = NewSet(LinkSigns)
-	IsRefusal  = NewSet(refusals)
-	IsIdentity = NewSet(identityTroubles)
-	IsFatal    = NewSet(fatalSigns)
-	IsOfSelf   = NewSet(ownSigns)
-	IsOfPeer   = NewSet(peerSigns)
-	IsOfGroup  = NewSet(groupSigns, peerSigns)
-	IsTrouble  = NewSet(LinkSigns, refusals, fatalSigns, ownSigns, peerSigns, groupSigns)
+	IsTransient  = NewSet(passingSigns)
+	IsLink       = NewSet(LinkSigns)
+	IsRefusal    = NewSet(refusals)
+	IsIdentity   = NewSet(identityTroubles)
+	IsFatal      = NewSet(fatalSigns)
+	IsLocalError = NewSet(ownSigns)
+	IsPeerError  = NewSet(peerSigns)
+	IsGroupError = NewSet(groupSigns, peerSigns)
+	IsError      = NewSet(LinkSigns, refusals, fatalSigns, ownSigns, peerSigns, groupSigns)
 )

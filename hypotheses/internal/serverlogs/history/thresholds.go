@@ -11,9 +11,9 @@ const (
 	Missed = 3    // a node that misses its leader this long has campaigned
 	Quiet  = 12   // after this long without trouble, the next trouble is another incident
 
-	LongCalm = 600  // the same where the timeout is only a default
-	outlived = 3600 // an error that has not recurred for this long is history
-	Retried  = 60   // a client that gave up a write has tried again by then
+	LongQuiet = 600  // the same where the timeout is only a default
+	outlived  = 3600 // an error that has not recurred for this long is history
+	Retried   = 60   // a client that gave up a write has tried again by then
 
 	Repeated         = 3   // what happens this often repeats itself
 	ChanceShare      = 0.2 // a share that chance can bring

@@ -135,5 +135,5 @@ func (h *History) SeparatesIncidents(calm raftdiag.Stamp) bool {
 	if h.IsTimeoutKnown {
 		return calm > h.Timeouts(Quiet)
 	}
-	return h.HasStamps && calm > h.Timeouts(LongCalm)
+	return h.HasStamps && calm > h.Timeouts(LongQuiet)
 }

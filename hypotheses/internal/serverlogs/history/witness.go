@@ -80,7 +80,7 @@ func (e *Evidence) markWitnesses() {
 	hasServer := slices.ContainsFunc(e.Members, e.LogsAsServer)
 	for _, m := range e.Members {
 		said := e.FactsBy[m.Index]
-		isHost := hasServer && slices.ContainsFunc(m.Speakers, isHostLog) && !slices.ContainsFunc(said, WithSign(raftdiag.Died))
+		isHost := hasServer && slices.ContainsFunc(m.Logs, isHostLog) && !slices.ContainsFunc(said, WithSign(raftdiag.Died))
 		m.IsWitness = m.HasLog() && !e.LogsAsServer(m) && (isHost || slices.ContainsFunc(said, func(f *Fact) bool { return isOfClient(f.What()) }))
 	}
 }
@@ -137,7 +137,7 @@ func (m *Member) addHostLog(host *timeline.Speaker) {
 	for _, s := range m.Spans {
 		begin = min(begin, s.From)
 	}
-	m.Speakers = append(m.Speakers, host)
+	m.Logs = append(m.Logs, host)
 	for i := range host.Seen {
 		s := &host.Seen[i]
 		if sign := SignOf(&s.Event); s.Until >= begin-restart && sign != raftdiag.NoiseLine && sign != raftdiag.UnknownError {

@@ -34,7 +34,7 @@ type Incident struct {
 func findIncidents(h *history.History) []*Incident {
 	odd := map[*history.Fact]bool{} // leader changes that are trouble themselves
 	for _, c := range h.Changes {
-		odd[c.Line] = odd[c.Line] || c.IsHasty || c.IsLearnedLate
+		odd[c.Line] = odd[c.Line] || c.IsRapid || c.IsLearnedLate
 	}
 	var list []*Incident
 	var part []*history.Fact
@@ -51,7 +51,7 @@ func findIncidents(h *history.History) []*Incident {
 		if f.At >= h.ShutdownAt {
 			break
 		}
-		if !odd[f] && (f.Trouble == raftdiag.Cancelled || !history.IsTrouble[f.Sign] || h.IsRoutine(f)) && !h.IsUnplannedRestart(f) {
+		if !odd[f] && (f.Trouble == raftdiag.Cancelled || !history.IsError[f.Sign] || h.IsRoutine(f)) && !h.IsUnplannedRestart(f) {
 			continue
 		}
 		for next < len(h.Outages) && h.Outages[next].From < min(f.At, until+h.Timeouts(history.Quiet)) { // a later one does not span the calm
@@ -89,7 +89,7 @@ func findFinalIncident(h *history.History) *Incident {
 		}
 	}
 	list := generic.Filter(h.Facts, func(f *history.Fact) bool {
-		return f.End >= from && f.At < h.ShutdownAt && history.IsTrouble[f.Sign] && f.Trouble != raftdiag.Cancelled &&
+		return f.End >= from && f.At < h.ShutdownAt && history.IsError[f.Sign] && f.Trouble != raftdiag.Cancelled &&
 			(len(stuck) > 0 && !h.IsBeforeFirstLink(f) || !h.IsRoutine(f))
 	})
 	if len(list) == 0 {
@@ -178,9 +178,9 @@ func (c *Incident) findSuspect(f *history.Fact) *history.Member {
 	switch {
 	case link && f.About == nil:
 		return nil
-	case f.About == nil || f.About == f.By || f.IsOwnRefusal() || !link && !history.IsOfPeer[f.Sign] && !history.IsRefusal[f.Sign] && f.Sign != raftdiag.LeaderLost:
+	case f.About == nil || f.About == f.By || f.IsOwnRefusal() || !link && !history.IsPeerError[f.Sign] && !history.IsRefusal[f.Sign] && f.Sign != raftdiag.LeaderLost:
 		return f.By
-	case c.refused[f.About] || history.IsOfPeer[f.Sign] || f.Trouble == raftdiag.NameUnknown:
+	case c.refused[f.About] || history.IsPeerError[f.Sign] || f.Trouble == raftdiag.NameUnknown:
 		return f.About
 	case len(c.missedBy[f.About]) == 1 && len(c.links[f.By.Index]) > 1 && len(c.missedBy[f.By]) > 1:
 		return f.By // a follower that only this node misses has nothing to log

@@ -191,7 +191,7 @@ func seeLosesAgain(c *Incident, m *history.Member) []*history.Fact {
 func seeChanges(c *Incident, _ *history.Member) []*history.Fact {
 	var out []*history.Fact
 	for _, x := range c.ChangesBetween(c.From-c.Timeouts(history.Around), c.To+c.Timeouts(history.Around)) {
-		if x.IsHasty {
+		if x.IsRapid {
 			out = append(out, x.Line)
 		}
 	}

@@ -258,7 +258,7 @@ func seeDoubles(c *Incident, m *history.Member) []*history.Fact {
 		return nil
 	}
 	for _, d := range c.Duplicates {
-		if m.HasAlias(d.Id) {
+		if m.HasAlias(d.ID) {
 			if said := c.FactsBy[m.Index]; len(said) > 0 {
 				return said[:1]
 			}

@@ -26,7 +26,7 @@ func (c *Incident) isSignificant(troubles []*history.Fact) bool {
 		slow = c.Timeouts(history.AtOnce)
 	}
 	passing := generic.Filter(troubles, func(f *history.Fact) bool {
-		return history.IsPassing[f.Sign] && !(f.Sign == raftdiag.RequestSlow && raftdiag.Stamp(f.Duration) > slow) && !f.IsAbandonedWrite()
+		return history.IsTransient[f.Sign] && !(f.Sign == raftdiag.RequestSlow && raftdiag.Stamp(f.Duration) > slow) && !f.IsAbandonedWrite()
 	})
 	n := history.CountEvents(passing, c.Timeouts(history.AtOnce))
 	asked := slices.ContainsFunc(passing, history.WithSign(raftdiag.VoteIgnored)) // another node misses the leader
@@ -51,7 +51,7 @@ func (c *Incident) quietPeriod() raftdiag.Stamp {
 // isWonElection reports whether the incident is an election that a node won. Requests that were slow
 // and votes that were ignored are told of late, so they count only if they began after it.
 func (c *Incident) isWonElection() bool {
-	if slices.ContainsFunc(c.Troubles, func(f *history.Fact) bool { return !history.IsOfGroup[f.Sign] }) {
+	if slices.ContainsFunc(c.Troubles, func(f *history.Fact) bool { return !history.IsGroupError[f.Sign] }) {
 		return false
 	}
 	if slices.ContainsFunc(history.Between(c.Troubles, min(c.End, c.ShutdownAt)-c.Timeouts(history.Missed), history.Forever), func(f *history.Fact) bool {
@@ -60,12 +60,12 @@ func (c *Incident) isWonElection() bool {
 		return false // the last lines are of requests that waited, and none shows that the next ones do not
 	}
 	end := c.Troubles[len(c.Troubles)-1]
-	if i := generic.LastIndex(c.Troubles, func(f *history.Fact) bool { return !history.IsPassing[f.Sign] }); i >= 0 {
+	if i := generic.LastIndex(c.Troubles, func(f *history.Fact) bool { return !history.IsTransient[f.Sign] }); i >= 0 {
 		end = c.Troubles[i]
 	}
 	after := history.Between(c.Facts, end.At, c.ShutdownAt)
 	i := generic.LastIndex(after, func(f *history.Fact) bool {
-		return f.Seq > end.Seq && !history.IsTrouble[f.Sign] && f.View == history.Leads
+		return f.Seq > end.Seq && !history.IsError[f.Sign] && f.View == history.Leads
 	})
 	return i >= 0 && !c.isSignificant(generic.Filter(c.Troubles, func(f *history.Fact) bool {
 		return f.End-raftdiag.Stamp(f.Duration) > after[i].At+c.Timeouts(history.Missed)

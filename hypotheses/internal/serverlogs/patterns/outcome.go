@@ -215,6 +215,6 @@ func (t *ExplainedIncident) isBriefElection(s *history.Span) bool {
 	failed := func(f *history.Fact) bool { return history.IsLink[f.Sign] && f.Trouble != raftdiag.NoTrouble }
 	return !slices.ContainsFunc(history.Between(t.FactsAbout[s.OldLeader.Index], from, to),
 		failed) && !slices.ContainsFunc(history.Between(t.FactsBy[s.OldLeader.Index], from, to), func(f *history.Fact) bool {
-		return failed(f) || history.IsFatal[f.Sign] || history.IsOfSelf[f.Sign] || f.BeginsRun
+		return failed(f) || history.IsFatal[f.Sign] || history.IsLocalError[f.Sign] || f.BeginsRun
 	})
 }
