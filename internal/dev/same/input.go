@@ -4,6 +4,8 @@ import (
 	"bytes"
 	"compress/gzip"
 	"crypto/sha256"
+	"encoding/json"
+	"errors"
 	"fmt"
 	"hash/crc32"
 	"io"
@@ -20,7 +22,8 @@ import (
 type input struct {
 	name   string
 	isPage bool
-	args   []string // the whole command line of a page; else what follows "analyze"
+	args   []string // the whole command line of a page; otherwise the arguments of analyze
+	extra  []string // "args" of want.json; kept apart because events rejects the flags of analyze
 	files  []txtar.File
 	stdin  []byte
 }
@@ -45,8 +48,9 @@ func (in input) commands() map[string][]string {
 		return map[string][]string{"page": in.args}
 	}
 	logs := slices.DeleteFunc(slices.Clone(in.args), isFlag)
+	analyze := []string{"analyze", "-o", "text", "-o", "text=../out/full", "-o", "json=../out/json", "-o", "markdown=../out/markdown"}
 	return map[string][]string{
-		"screen": append([]string{"analyze", "-o", "text", "-o", "text=../out/full", "-o", "json=../out/json", "-o", "markdown=../out/markdown"}, in.args...),
+		"screen": slices.Concat(analyze, in.extra, in.args),
 		"events": append([]string{"events"}, logs...),
 	}
 }
@@ -128,8 +132,13 @@ func isCaseFolder(path string) bool {
 func readCaseFolder(folder string) (input, error) {
 	in := input{name: filepath.ToSlash(folder)}
 	files := os.DirFS(folder)
-	err := fs.WalkDir(files, ".", func(name string, d fs.DirEntry, err error) error {
-		if err != nil || !d.Type().IsRegular() || isExpectation(name) || name == "README.md" {
+	var err error
+	if in.extra, err = readExtraArgs(files); err != nil {
+		return input{}, fmt.Errorf("want.json: %w", err)
+	}
+	err = fs.WalkDir(files, ".", func(name string, d fs.DirEntry, err error) error {
+		isMetadata := isExpectation(name) || name == "README.md"
+		if err != nil || !d.Type().IsRegular() || isMetadata {
 			return err
 		}
 		data, err := fs.ReadFile(files, name)
@@ -139,16 +148,29 @@ func readCaseFolder(folder string) (input, error) {
 	return in, err
 }
 
+// readExtraArgs returns "args" of the folder's want.json, if it has one, such as ["--test-outcome", "failed"].
+func readExtraArgs(folder fs.FS) ([]string, error) {
+	data, err := fs.ReadFile(folder, "want.json")
+	if errors.Is(err, fs.ErrNotExist) {
+		return nil, nil
+	} else if err != nil {
+		return nil, err
+	}
+	var want struct{ Args []string }
+	err = json.Unmarshal(data, &want)
+	return want.Args, err
+}
+
 // withVariants returns the input, its first half, and its first log alone if it has several.
 func (in input) withVariants() []input {
-	half := input{name: in.name + " (half)", args: in.args, stdin: cutInHalf(in.stdin)}
+	half := input{name: in.name + " (half)", args: in.args, extra: in.extra, stdin: cutInHalf(in.stdin)}
 	for _, f := range in.files {
 		half.files = append(half.files, txtar.File{Name: f.Name, Data: cutInHalf(f.Data)})
 	}
 	if len(in.files) < 2 {
 		return []input{in, half}
 	}
-	one := input{name: in.name + " (one log)", files: in.files[:1]}
+	one := input{name: in.name + " (one log)", extra: in.extra, files: in.files[:1]}
 	one.args = slices.DeleteFunc(slices.Clone(in.args), func(arg string) bool {
 		return slices.ContainsFunc(in.files[1:], func(f txtar.File) bool { return arg == f.Name || strings.HasSuffix(arg, "="+f.Name) })
 	})

@@ -7,6 +7,7 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+	"testing/fstest"
 )
 
 // Two scripts stand in for builds. Their JSON differs only if the second log has
@@ -57,5 +58,32 @@ func TestCompare(t *testing.T) {
 	}
 	if got := compareAnew(true); !strings.Contains(got, "\n-last\n+changed\n") {
 		t.Errorf("no diff in\n%s", got)
+	}
+}
+
+func TestArgsOfWantJSON(t *testing.T) {
+	read := func(want string) ([]input, error) {
+		dir := t.TempDir()
+		if err := os.CopyFS(dir, fstest.MapFS{"a.log": {}, "b.log": {}, "want.json": {Data: []byte(want)}}); err != nil {
+			t.Fatal(err)
+		}
+		return readCases([]string{dir})
+	}
+	inputs, err := read(`{"state": "down", "args": ["--test-outcome", "failed"]}`)
+	if err != nil || len(inputs) != 3 {
+		t.Fatalf("%d inputs, error %v; want the case and its two variants", len(inputs), err)
+	}
+	for i, logs := range []string{"a.log b.log", "a.log b.log", "a.log"} {
+		commands := inputs[i].commands()
+		analyze, events := strings.Join(commands["screen"], " "), strings.Join(commands["events"], " ")
+		if !strings.HasSuffix(analyze, " --test-outcome failed "+logs) || events != "events "+logs {
+			t.Errorf("%s runs %q and %q", inputs[i].name, analyze, events)
+		}
+	}
+	if plain, err := read(`{}`); err != nil || plain[0].hash() == inputs[0].hash() {
+		t.Errorf("the arguments are not part of the cache key (error %v)", err)
+	}
+	if _, err := read(`{"args": "--full"}`); err == nil {
+		t.Error("a malformed want.json is accepted")
 	}
 }
