@@ -23,7 +23,6 @@ import (
 	"github.com/raftdiag/raftdiag/internal/phrase"
 	"github.com/raftdiag/raftdiag/internal/reword"
 	"github.com/raftdiag/raftdiag/parser"
-	"github.com/raftdiag/raftdiag/report"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -173,6 +172,9 @@ func (l *Logs) judging(o Options) hypotheses.Options {
 		Unread:    unread(l.Result),
 		Eventless: listEventless(l.Result),
 		Errors:    l.listUnknownErrors(l.Inputs, o.Formats),
+		IsHeuristic: func(source string) bool {
+			return slices.ContainsFunc(l.Inputs, func(in raftdiag.Input) bool { return in.Source == source && in.IsHeuristic })
+		},
 	}
 }
 
@@ -327,7 +329,7 @@ func (l *Logs) explain(r *raftdiag.Report, formats *parser.Described) {
 		}
 	}
 	place(quotes, r.Inputs, formats)
-	report.Headlines(r)
+	hypotheses.Decide(r)
 	l.addPackAdvice(r, quotes, formats)
 }
 
@@ -368,3 +370,6 @@ func recovered(err *error) {
 		*err = &InternalError{Panic: p, Stack: debug.Stack()}
 	}
 }
+
+// Between limits a report to a time range, as [hypotheses.Between] does.
+func Between(r *raftdiag.Report, since, until raftdiag.Stamp) { hypotheses.Between(r, since, until) }

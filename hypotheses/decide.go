@@ -1,78 +1,28 @@
 package hypotheses
 
 import (
-	"slices"
-
 	"github.com/raftdiag/raftdiag"
-	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
-	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
-	"github.com/raftdiag/raftdiag/internal/answer"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/decision"
 )
 
-// decide has the answer of a group chosen from its results, and files those that decide it as episodes.
-// An answer that rests on the episodes alone is left unset, unless isNeeded: it is worded once the
-// report has its inputs, like that of a stored report.
-func decide(g *raftdiag.Group, results []*check.Result, isNeeded bool) {
-	if len(results) == 0 && !isNeeded {
-		return
-	}
-	claims := make([]answer.Claim, len(results))
-	for i, r := range results {
-		claims[i] = *r.Claim
-	}
-	chosen, deciding := answer.NewSource(&raftdiag.Report{}).Choose(g, claims)
-	a := &chosen.Answer
-	for _, i := range deciding {
-		a.Episode = file(g, results[i], a)
-	}
-	a.Group, a.Nodes, a.CauseNodes, a.Also, a.Unknown = g.Group, generic.OrEmpty(a.Nodes), generic.OrEmpty(a.CauseNodes), generic.OrEmpty(a.Also), generic.OrEmpty(a.Unknown)
-	a.Proof, a.Harmless, a.Steps = generic.OrEmpty(a.Proof), generic.OrEmpty(a.Harmless), generic.OrEmpty(a.Steps)
-	if len(deciding) > 0 {
-		check.RankAgain(g)
-	}
-	switch {
-	case g.IsOfTest(), g.IsInstrumented, chosen.Basis == answer.Unread: // a claim is worded for operators, and a doubt only as an episode
-	case chosen.Basis != answer.Episodes:
-		g.Answer = a
-	case isNeeded:
-		g.Answer, a.Steps = a, []raftdiag.AnswerStep{} // the advice comes later
-	}
-}
+// Decide sets the answers and the headlines of a report that [Judge] or [Conclude] made. Call it once the report has
+// its inputs, since an answer states how much was read, and again after removing or renaming groups.
+// A group keeps the answer that it has: after changing its findings, set that to nil.
+func Decide(r *raftdiag.Report) { decision.New(r, true).Fill() }
 
-// file enters a result that decides an answer among the episodes, and returns the index of the answer's episode.
-// A result with an end closes the ongoing episodes. Another joins the ongoing episode, or becomes one.
-func file(g *raftdiag.Group, r *check.Result, a *raftdiag.Answer) *int {
-	if v := r.Breaks; v != nil {
-		others := slices.DeleteFunc(g.Violations, func(o raftdiag.Violation) bool { return o.Name == v.Name })
-		g.Violations, g.Verdict, g.Summary = slices.Insert(others, 0, *v), v.Verdict(), v.Summary
-	}
-	i := generic.LastIndex(g.Episodes, func(e raftdiag.Episode) bool { return e.IsOngoing() })
-	switch basis := r.Claim.Basis; {
-	case basis <= answer.Directories: // it is among the episodes already; a status output may have added causes
-		if k := r.Claim.Episode; k != nil {
-			g.Episodes[*k].Causes = check.PutFirst(g.Episodes[*k].Causes, r.Causes)
-		}
-		return r.Claim.Episode
-	case basis == answer.UnknownError: // it says nothing about the path of a write
-		return nil
-	case basis == answer.Unread:
-		leaveUndecided(g, r)
-		return new(len(g.Episodes) - 1)
-	case !r.IsOngoing():
-		for k := range g.Episodes {
-			if e := &g.Episodes[k]; e.IsOngoing() {
-				e.End, e.EndAt = r.To.Time, r.To.Line
-			}
-		}
-		return a.Episode
-	case i < 0:
-		i, g.Episodes = len(g.Episodes), append(g.Episodes, check.NewEpisode(r))
-	case len(r.Causes) == 0:
-		return nil
-	}
-	e := &g.Episodes[i]
-	if e.Causes = check.PutFirst(e.Causes, r.Causes); a.State == raftdiag.Down && e.Impact == raftdiag.NoImpact {
-		e.Impact = check.Open.Impact()
-	}
-	return &i
-}
+// Review is [Decide] for a report that another program built or edited. It also withdraws the claims
+// of existing answers that the report does not support.
+func Review(r *raftdiag.Report) { decision.New(r, false).Fill() }
+
+// Answers looks up the answers of one report, and never changes it. Where the report has none, as in those of
+// early releases, it returns what [Review] would set.
+type Answers struct{ decider *decision.Decider }
+
+// AnswersOf returns the answers of r.
+func AnswersOf(r *raftdiag.Report) Answers { return Answers{decision.New(r, r.Answer != nil)} }
+
+// OfReport returns the report's answer and its group. The answer is nil if nothing was read, the group if there is none.
+func (a Answers) OfReport() (*raftdiag.Answer, *raftdiag.Group) { return a.decider.OfReport() }
+
+// OfGroup returns the answer of one of the report's groups.
+func (a Answers) OfGroup(g *raftdiag.Group) *raftdiag.Answer { return a.decider.OfGroup(g) }

@@ -10,6 +10,7 @@ import (
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/decision"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/statuses"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/stored"
 	"github.com/raftdiag/raftdiag/remedies"
@@ -39,6 +40,10 @@ type Options struct {
 	// LibraryOf returns the Raft library whose own lines an input has beside its trace. It may be nil.
 	LibraryOf func(source string) raftdiag.System
 	Eventless []string // inputs in which no line was recognised
+
+	// IsHeuristic reports whether no line of a source matched an exact rule. Such a source cannot prove a safety
+	// violation. It may be nil.
+	IsHeuristic func(source string) bool
 }
 
 // forChecks returns the options that the judges need.
@@ -74,7 +79,7 @@ func Alone(t *timeline.Timelines, o Options, atLeast int) []raftdiag.Group {
 	runParallel(names, o.Workers, func(i int) {
 		if n := t.CountNodes(names[i]); n > mostNodes {
 			groups[i] = check.NewGroup(names[i])
-			leaveUndecided(&groups[i],
+			check.LeaveUndecided(&groups[i],
 				newDoubt(fmt.Sprintf("this group has lines from %d nodes, and groups of more than %d are not analyzed", n, mostNodes),
 					"pass the logs of a single cluster, and check which field is parsed as the node (see raftdiag events LOG)"))
 			return
@@ -107,12 +112,11 @@ func Conclude(t *timeline.Timelines, groups []raftdiag.Group, o Options) *raftdi
 	if len(t.Speakers()) == 0 {
 		judgeLeaderless(groups, ends)
 	}
-	checker := verifier{histories: histories}
+	verifier := &decision.Verifier{Histories: histories, IsHeuristic: o.IsHeuristic}
 	for i := range groups {
 		g := &groups[i]
 		g.TestRun = o.Test
-		decide(g, ends[g.Group], data[i].HasDirectories)
-		checker.verify(g)
+		decision.Weigh(g, ends[g.Group], data[i].HasDirectories, verifier)
 		data[i].Advise(g.Answer)
 	}
 	dropHealthyTables(groups)

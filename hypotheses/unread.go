@@ -106,18 +106,11 @@ func newDoubt(summary, ask string) *check.Result {
 	return r
 }
 
-// leaveUndecided makes a doubt the episode that sums g up.
-func leaveUndecided(g *raftdiag.Group, doubt *check.Result) {
-	e := check.NewEpisode(doubt)
-	g.Episodes = append(g.Episodes, e)
-	g.Verdict, g.Summary, g.Hypotheses = raftdiag.Undecided, e.Summary, slices.Clone(e.Hypotheses)
-}
-
 // Unjudged returns an undecided group of which no line could be judged. summary says why,
 // and ask what to do about it.
 func Unjudged(summary, ask string) raftdiag.Group {
 	g := check.NewGroup("")
-	leaveUndecided(&g, newDoubt(summary, ask))
+	check.LeaveUndecided(&g, newDoubt(summary, ask))
 	return g
 }
 

@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses"
 	"github.com/raftdiag/raftdiag/internal/answer"
 	"github.com/raftdiag/raftdiag/internal/screen"
 	"github.com/raftdiag/raftdiag/internal/shell"
@@ -90,10 +91,10 @@ func Build(in Input) *Model {
 
 // head chooses the group to draw, and fills in its answer.
 func (b *builder) head() {
-	source := answer.NewSource(b.Report)
-	a, g := source.OfReport()
+	answers := hypotheses.AnswersOf(b.Report)
+	a, g := answers.OfReport()
 	if b.Group != nil && b.Group != g {
-		a, g = source.OfGroup(b.Group), b.Group
+		a, g = answers.OfGroup(b.Group), b.Group
 	}
 	if g == nil {
 		g = Worst(b.Report)
@@ -102,7 +103,7 @@ func (b *builder) head() {
 	if a == nil {
 		return
 	}
-	b.m.Screen = screen.Of(source, b.Report, a, g, screen.Options{})
+	b.m.Screen = screen.New(b.Report, a, g, screen.Options{})
 	b.m.State, b.m.Headline, b.m.Rows = string(a.State), b.m.Screen.Headline, listRows(b.m.Screen)
 	if a.Unsafe {
 		b.m.State = "unsafe"

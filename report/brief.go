@@ -10,6 +10,7 @@ import (
 	"github.com/charmbracelet/lipgloss"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses"
 	"github.com/raftdiag/raftdiag/internal/phrase"
 	"github.com/raftdiag/raftdiag/internal/screen"
 )
@@ -28,7 +29,8 @@ func Brief(w io.Writer, r *raftdiag.Report, o Options) error {
 	if program, ok := strings.CutSuffix(o.Command, " analyze"); ok {
 		how.Program = program
 	}
-	if s := screen.New(r, how); s == nil {
+	a, g := hypotheses.AnswersOf(r).OfReport()
+	if s := screen.New(r, a, g, how); s == nil {
 		p.nothingRead(r)
 	} else {
 		p.b.WriteString(newFitter(p, s, o).fit(cmp.Or(o.Rows, screenRows)))

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses"
 	"github.com/raftdiag/raftdiag/internal/answer"
 	"github.com/raftdiag/raftdiag/internal/logtext"
 	"github.com/raftdiag/raftdiag/internal/screen"
@@ -20,22 +21,23 @@ type Locator interface {
 
 // A head is the answer with which every output begins.
 type head struct {
-	report *raftdiag.Report
-	source *answer.Source
-	answer *raftdiag.Answer // nil if nothing was read
-	group  *raftdiag.Group  // nil if the report has none
+	report  *raftdiag.Report
+	answers hypotheses.Answers
+	source  *answer.Source
+	answer  *raftdiag.Answer // nil if nothing was read
+	group   *raftdiag.Group  // nil if the report has none
 }
 
 func headOf(r *raftdiag.Report) head {
-	h := head{report: r, source: answer.NewSource(r)}
-	h.answer, h.group = h.source.OfReport()
+	h := head{report: r, answers: hypotheses.AnswersOf(r), source: answer.NewSource(r)}
+	h.answer, h.group = h.answers.OfReport()
 	return h
 }
 
 // forGroup returns the head of one group of the same report.
 func (h head) forGroup(g *raftdiag.Group) head {
 	if g != h.group {
-		h.answer, h.group = h.source.OfGroup(g), g
+		h.answer, h.group = h.answers.OfGroup(g), g
 	}
 	return h
 }
@@ -96,7 +98,7 @@ func listCIFindings(h head) []ciFinding {
 	out := []ciFinding{newNotable(g, h.answer, g.Verdict)}
 	if d := answer.MainDeviation(g); d != nil {
 		if out[0].deviation = d; out[0].rule == "" {
-			out[0].rule, out[0].title = d.Rule, titleOrName(d.Rule, "")
+			out[0].rule, out[0].title = d.Rule, d.Rule
 		}
 	}
 	mainViolation, mainEpisode := answer.MainFinding(g)
@@ -122,7 +124,7 @@ func listCIFindings(h head) []ciFinding {
 // newNotable gives an answer the rule of its cause, else that of its failure point.
 func newNotable(g *raftdiag.Group, a *raftdiag.Answer, verdict raftdiag.RunVerdict) ciFinding {
 	n := ciFinding{Answer: a, verdict: verdict, rule: cmp.Or(deref(a.Cause), deref(a.FailurePoint))}
-	n.title = pointWords[n.rule]
+	n.title = answer.PointTitles[n.rule]
 	for _, v := range g.Violations {
 		if v.Name == n.rule {
 			n.title = v.Title
@@ -130,9 +132,9 @@ func newNotable(g *raftdiag.Group, a *raftdiag.Answer, verdict raftdiag.RunVerdi
 	}
 	for i := 0; i < len(g.Episodes) && a.Cause != nil && n.title == ""; i++ {
 		if causes := g.Episodes[i].Causes; len(causes) > 0 && causes[0].Name == n.rule {
-			n.title = titleOrName(n.rule, causes[0].Title)
+			n.title = cmp.Or(causes[0].Title, n.rule)
 		}
 	}
-	n.title = titleOrName(n.rule, n.title)
+	n.title = cmp.Or(n.title, n.rule)
 	return n
 }

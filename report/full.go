@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses"
 	"github.com/raftdiag/raftdiag/internal/answer"
 	"github.com/raftdiag/raftdiag/internal/phrase"
 	"github.com/raftdiag/raftdiag/internal/screen"
@@ -48,7 +49,7 @@ type fullReport struct {
 
 func writeFull(m medium, r *raftdiag.Report) {
 	f := &fullReport{medium: m, report: r, source: answer.NewSource(r), quoted: map[raftdiag.Position]bool{}}
-	if a, g := f.source.OfReport(); a == nil {
+	if a, g := hypotheses.AnswersOf(r).OfReport(); a == nil {
 		m.nothingRead(r)
 	} else {
 		f.writeAnswer(a, g)

@@ -27,7 +27,7 @@ func (f *fullReport) writeGroup(g *raftdiag.Group, k groupClass, isMain bool) {
 		f.paragraph(styled(normal, g.Summary))
 	}
 	for _, v := range g.Violations {
-		f.title("Impossible state: " + v.Name + describeNodes(v.Nodes))
+		f.title("Impossible state: " + v.Name + answer.DescribeNodes(v.Nodes))
 		f.writeFinding(v.Summary, v.Evidence, v.Rule, v.Remedy)
 	}
 	if e != nil {
@@ -90,7 +90,7 @@ func (f *fullReport) writeEpisode(g *raftdiag.Group, e *raftdiag.Episode) {
 		if len(e.Causes) > 1 {
 			label = fmt.Sprintf("Cause %d of %d: ", i+1, len(e.Causes))
 		}
-		f.title(label + c.Name + describeNodes(c.Nodes))
+		f.title(label + c.Name + answer.DescribeNodes(c.Nodes))
 		if slices.ContainsFunc(e.Remedies, func(m raftdiag.Remedy) bool { return m.Cause == c.Name && len(m.Steps) > 0 }) {
 			c.Remedy = "" // a procedure has it
 		}

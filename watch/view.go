@@ -14,6 +14,7 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/diagnose"
+	"github.com/raftdiag/raftdiag/hypotheses"
 	"github.com/raftdiag/raftdiag/internal/answer"
 	"github.com/raftdiag/raftdiag/internal/causes"
 	"github.com/raftdiag/raftdiag/internal/logtext"
@@ -126,7 +127,7 @@ func (v *view) writeDiagnosis(u Update, now time.Time) {
 		}
 		return 0
 	})
-	a, g := answer.NewSource(r).OfReport()
+	a, g := hypotheses.AnswersOf(r).OfReport()
 	v.writeStatus(u, end, now)
 	if u.Silent != nil { // the answer is of logs that have stopped
 		for i, part := range v.wrap(u.Silent.What, 2) {
@@ -139,7 +140,7 @@ func (v *view) writeDiagnosis(u Update, now time.Time) {
 	}
 	isStale := now.Sub(u.Newest) > leastSilence || !u.Settled
 	v.writeFirstScreen(r, v.color && !(isStale && answer.IsCalm(a))) // an all-clear that may be outdated is not green
-	if g != nil && (answer.SeesCommits(g) || screen.New(r, screen.Options{}).Members == nil) {
+	if g != nil && (answer.SeesCommits(g) || screen.New(r, a, g, screen.Options{}).Members == nil) {
 		v.writeGroups(r, g, end)
 	}
 	open = slices.DeleteFunc(open, func(x Incident) bool { return x.isMain && slices.Contains(x.Groups, a.Group) })

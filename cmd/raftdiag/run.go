@@ -14,6 +14,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses"
 	"github.com/raftdiag/raftdiag/internal/gotest"
 	"github.com/raftdiag/raftdiag/internal/phrase"
 	"github.com/raftdiag/raftdiag/parser"
@@ -345,7 +346,7 @@ func (r *runner) write(code int) error {
 	fmt.Fprint(r.stderr, r.kept)
 	if rep == nil {
 		rep = &raftdiag.Report{Schema: raftdiag.ReportSchema, Summary: "no Raft events found in the input"}
-		report.Headlines(rep)
+		hypotheses.Decide(rep)
 	}
 	return writeAll(r.outs, io.Discard, o, func(format string, w io.Writer, o report.Options) error {
 		return writeReport(format, w, rep, o)

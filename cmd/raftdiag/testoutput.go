@@ -9,11 +9,11 @@ import (
 	"slices"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses"
 	"github.com/raftdiag/raftdiag/intake"
 	"github.com/raftdiag/raftdiag/internal/abort"
 	"github.com/raftdiag/raftdiag/internal/gotest"
 	"github.com/raftdiag/raftdiag/parser"
-	"github.com/raftdiag/raftdiag/report"
 )
 
 // diagnoseTests diagnoses each test run by itself, if all inputs are outputs of go test.
@@ -76,7 +76,7 @@ func only(r *raftdiag.Report, wanted []string) error {
 			*r.Verdict, r.Summary = g.Verdict, g.Summary
 		}
 	}
-	report.Headlines(r)
+	hypotheses.Decide(r)
 	return nil
 }
 

@@ -9,7 +9,6 @@ import (
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses"
 	"github.com/raftdiag/raftdiag/internal/gotest"
-	"github.com/raftdiag/raftdiag/report"
 )
 
 // merge makes one report whose groups are the runs; nil if there are none. Where runs have
@@ -59,7 +58,7 @@ func (d *runDiagnosis) merge() *raftdiag.Report {
 			note(n)
 		}
 	}
-	report.Headlines(all)
+	hypotheses.Decide(all)
 	return all
 }
 
@@ -84,7 +83,7 @@ func openReport(run raftdiag.TestRun, summary, ask string) *raftdiag.Report {
 		g.Test = cmp.Or(run.Name, run.Package)
 	}
 	r := &raftdiag.Report{Schema: raftdiag.ReportSchema, Verdict: new(g.Verdict), Summary: g.Summary, Groups: []raftdiag.Group{g}}
-	report.Headlines(r)
+	hypotheses.Decide(r)
 	return r
 }
 

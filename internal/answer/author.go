@@ -31,20 +31,20 @@ func addAuthorsAdvice(a *raftdiag.Answer, g *raftdiag.Group, e *raftdiag.Episode
 	step := CodeStep(cause, point)
 	switch {
 	case g.IsOfTest() && causes.Has(cause, causes.EndsProcess):
-		step = say("test-stops-nodes", values{})
+		step = Say("test-stops-nodes", phrase.Values{})
 	case len(e.Causes) > 0:
 		a.Rule, step = cmp.Or(e.Causes[0].Rule, a.Rule), cmp.Or(step, e.Causes[0].Remedy)
 	case point != "" && (step == "" || e.Index == nil && e.Remedy != "" && e.MemberPoint == ""): // the judge has a step for these lines
 		step = e.Remedy
 	}
 	if step != "" {
-		a.Steps = []raftdiag.AnswerStep{{Says: toSentence(step), Destroys: CodeStep(cause, point) == "" && causes.Has(cause, causes.RemedyMovesData)}}
+		a.Steps = []raftdiag.AnswerStep{{Says: ToSentence(step), Destroys: CodeStep(cause, point) == "" && causes.Has(cause, causes.RemedyMovesData)}}
 	}
 	if len(e.Causes) > 1 && e.Causes[0].Suggested && CodeStep(e.Causes[1].Name, point) != "" {
 		a.Steps = append(a.Steps, raftdiag.AnswerStep{Says: CodeStep(e.Causes[1].Name, point)})
 	}
 	if point == "" && e.ToDecide != nil && e.ToDecide.Logs != "" {
-		a.Steps = append(a.Steps, raftdiag.AnswerStep{Says: toSentence(e.ToDecide.Logs)})
+		a.Steps = append(a.Steps, raftdiag.AnswerStep{Says: ToSentence(e.ToDecide.Logs)})
 	}
 	if text := SaySuspects(e); point == "" && text != "" {
 		a.Unknown = append(a.Unknown, text)
@@ -53,12 +53,12 @@ func addAuthorsAdvice(a *raftdiag.Answer, g *raftdiag.Group, e *raftdiag.Episode
 
 // SaySuspects lists the failure points that are still possible. It is empty for one, for many, and if e is nil.
 func SaySuspects(e *raftdiag.Episode) string {
-	if e == nil || len(e.Suspects) < 2 || len(e.Suspects) > mostNamed {
+	if e == nil || len(e.Suspects) < 2 || len(e.Suspects) > phrase.MostNamed {
 		return ""
 	}
 	var names []string
 	for _, x := range e.Suspects {
 		names = append(names, WithID(x.Name))
 	}
-	return say("suspects", values{nodes: names, who: phrase.List(names)})
+	return Say("suspects", phrase.Values{Nodes: names, Who: phrase.List(names)})
 }

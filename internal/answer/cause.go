@@ -7,16 +7,16 @@ import (
 	"github.com/raftdiag/raftdiag/internal/causes"
 )
 
-// limitCause keeps the cause of an answer to what the evidence supports. Only the member table says that a node is down,
+// LimitCause keeps the cause of an answer to what the evidence supports. Only the member table says that a node is down,
 // and an answer that does not know the state offers no generic cause.
-func limitCause(a *raftdiag.Answer, g *raftdiag.Group) {
+func LimitCause(a *raftdiag.Answer, g *raftdiag.Group) {
 	cause := deref(a.Cause)
 	if isOngoing := IsTrouble(a) && a.Until == nil; isOngoing && causes.Has(cause, causes.NodeIsDown) && mayStillRun(g, CauseNodes(a)) {
 		if !causes.Has(cause, causes.LacksQuorum) {
 			a.Certainty = raftdiag.Possible
 		}
 		if a.Certainty != raftdiag.Proven && a.Because != "" && !isAnyRunning(g, CauseNodes(a)) {
-			a.Because = say("not-responding", about(g, CauseNodes(a)))
+			a.Because = Say("not-responding", About(g, CauseNodes(a)))
 		}
 	}
 	if causes.Has(cause, causes.IsGeneric) && isGuess(a, g) {

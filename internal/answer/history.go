@@ -2,7 +2,6 @@ package answer
 
 import (
 	"fmt"
-	"slices"
 	"strings"
 
 	"github.com/raftdiag/raftdiag"
@@ -38,20 +37,6 @@ func NameEvents(kind string, n int) string {
 		nouns = [2]string{kind, kind + "s"}
 	}
 	return phrase.Plural(n, nouns[0], nouns[1])
-}
-
-// FindIncident returns the episode that an answer is about, or nil. For a stored answer that
-// names none, it is the last one with a beginning.
-func FindIncident(a *raftdiag.Answer, g *raftdiag.Group) *raftdiag.Episode {
-	if i := a.Episode; i != nil && *i >= 0 && *i < len(g.Episodes) {
-		return &g.Episodes[*i]
-	}
-	for i := range slices.Backward(g.Episodes) {
-		if e := &g.Episodes[i]; a.State != raftdiag.Fine && (i == 0 || hasBeginning(e)) {
-			return e
-		}
-	}
-	return nil
 }
 
 // CountByNode lists up to most nodes of a row with their counts.

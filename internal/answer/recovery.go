@@ -15,8 +15,8 @@ func HasRecoveryHeadline(a *raftdiag.Answer, g *raftdiag.Group) bool {
 		!phrase.ParseTime(a.Since).IsZero()
 }
 
-// nameRecovery gives a past incident its headline, as in "No leader for 13 s from 16:01:47 UTC."
-func (s *Source) nameRecovery(a *raftdiag.Answer, g *raftdiag.Group) {
+// NameRecovery gives a past incident its headline, as in "No leader for 13 s from 16:01:47 UTC."
+func (s *Source) NameRecovery(a *raftdiag.Answer, g *raftdiag.Group) {
 	if !HasRecoveryHeadline(a, g) {
 		return
 	}

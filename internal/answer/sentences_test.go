@@ -35,8 +35,8 @@ func TestSentences(t *testing.T) {
 		var forms []string
 		for _, isPast := range []bool{false, true} {
 			for _, nodes := range [][]string{{"2"}, {"m2", "m3"}} {
-				v := about(&raftdiag.Group{}, nodes)
-				v.isPast, v.leader, v.what, v.count, v.total, v.index = isPast, "1", "WHAT", int64(len(nodes)), 3, 403
+				v := About(&raftdiag.Group{}, nodes)
+				v.IsPast, v.Leader, v.What, v.Count, v.Voters, v.Index = isPast, "1", "WHAT", int64(len(nodes)), 3, 403
 				text := fill(all[key], v)
 				isClause := strings.HasPrefix(key, "gate/")
 				if strings.ContainsAny(text, "{}[]|") || strings.Count(text, ": ") > 1 || !isClause && !strings.HasSuffix(text, ".") {
@@ -62,7 +62,7 @@ func TestSentences(t *testing.T) {
 
 // A name from a log is never read as a hole.
 func TestNamesAreNoHoles(t *testing.T) {
-	if got := sayCause("node-down", "", about(&raftdiag.Group{}, []string{"x{is|are}[a|b]"})); got != "x{is|are}[a|b] is down." {
+	if got := SayCause("node-down", "", About(&raftdiag.Group{}, []string{"x{is|are}[a|b]"})); got != "x{is|are}[a|b] is down." {
 		t.Error(got)
 	}
 }

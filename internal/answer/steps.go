@@ -8,7 +8,7 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/causes"
-	"github.com/raftdiag/raftdiag/internal/verify"
+	"github.com/raftdiag/raftdiag/internal/phrase"
 )
 
 // AddAdvice appends steps to those that an answer has. With a proven cause they are the
@@ -21,15 +21,15 @@ func AddAdvice(a *raftdiag.Answer, g *raftdiag.Group, remedies []raftdiag.Remedy
 	own, m := a.Steps, chooseRemedy(a, remedies)
 	isCrashLoop := a.Claim != nil && a.Claim.Kind == raftdiag.ClaimCrashLoop
 	if isCrashLoop && (m == nil && len(own) == 0 || m != nil && causes.Has(m.Cause, causes.NeedsStart)) {
-		a.Steps = []raftdiag.AnswerStep{{Says: say("fix-crash", about(g, a.Nodes))}} // another start would fail in the same way
+		a.Steps = []raftdiag.AnswerStep{{Says: Say("fix-crash", About(g, a.Nodes))}} // another start would fail in the same way
 		return
 	}
 	var steps []raftdiag.AnswerStep
 	switch {
-	case m == nil && isProven(a) && len(own) > 0: // nothing is left to decide
+	case m == nil && IsProven(a) && len(own) > 0: // nothing is left to decide
 	case m == nil:
 		steps = AskSteps(q)
-	case len(m.Steps) == 0 && (isProven(a) || a.FailurePoint != nil): // the catalogue's sentence says where to look
+	case len(m.Steps) == 0 && (IsProven(a) || a.FailurePoint != nil): // the catalogue's sentence says where to look
 		steps = RemedySteps(m)
 	case len(own) > 0 && len(m.Steps) > 0 && !isSettled(a) && !isWorthOffering(a, m):
 		steps = AskSteps(q)
@@ -39,8 +39,8 @@ func AddAdvice(a *raftdiag.Answer, g *raftdiag.Group, remedies []raftdiag.Remedy
 		steps = steps[:min(len(steps), 2)]
 	case a.State == raftdiag.Recovered && len(m.Steps) > 0 && causes.Has(m.Cause, causes.NodeIsDown): // they would start a node that runs again
 	case a.State == raftdiag.Recovered && m.Destroys != "":
-		steps = withCondition(RemedySteps(m), "it happens again")
-	case isSettled(a) || isProven(a) && len(own) == 0:
+		steps = WithCondition(RemedySteps(m), "it happens again")
+	case isSettled(a) || IsProven(a) && len(own) == 0:
 		steps = append(provenSteps(a, g, m, q), alternativeSteps(a, m, remedies)...)
 		if len(own) == 1 && len(own[0].Run) == 0 && (causes.Has(m.Cause, causes.NodeIsDown) || len(g.Voters) == 1 && m.Tried != "") {
 			own = nil // the remedy says the same in the system's words
@@ -49,35 +49,25 @@ func AddAdvice(a *raftdiag.Answer, g *raftdiag.Group, remedies []raftdiag.Remedy
 		steps = append(confirmingSteps(a, m, q), alternativeSteps(a, m, remedies)...)
 	}
 	a.Steps = slices.Concat(own, withoutRepeats(steps, own))
-	guardUnjustifiedLosses(a, g)
+	GuardUnjustifiedLosses(a, g)
 }
 
-// guardUnjustifiedLosses puts the steps that destroy data under a condition, unless the cause is proven and no data is at stake
-// that only the node to repair has.
-func guardUnjustifiedLosses(a *raftdiag.Answer, g *raftdiag.Group) {
-	if !isProven(a) || causes.Has(*a.Cause, causes.RemedyMovesData) && !verify.HasBetterCopy(a, g, CauseNodes(a)) {
-		a.Steps = guardLosses(a.Steps)
-	}
-}
-
-// addFirstStep gives every answer but fine and recovered a first step that destroys nothing, unless the cause is proven and a
+// AddFirstStep gives every answer but fine and recovered a first step that destroys nothing, unless the cause is proven and a
 // better copy exists. Where the cluster is down and the figures do not say whose data to keep, it adds a backup of all data,
 // except for a full quota: that cluster has a leader, and its remedies touch no data directory.
-func addFirstStep(a *raftdiag.Answer, g *raftdiag.Group) {
+func AddFirstStep(a *raftdiag.Answer, g *raftdiag.Group) {
 	if a.Data != nil && len(a.Data.Keep) == 0 && a.State == raftdiag.Down && DestroysData(a) && deref(a.Cause) != "quota-exceeded" {
 		addBackup(a)
 	}
 	lacks := len(a.Steps) == 0 && !IsCalm(a)
-	risks := len(a.Steps) > 0 && a.Steps[0].Destroys && !(isProven(a) && verify.HasBetterCopy(a, g, CauseNodes(a)))
+	risks := len(a.Steps) > 0 && a.Steps[0].Destroys && !(IsProven(a) && HasBetterCopy(a, g, CauseNodes(a)))
 	if lacks || risks {
 		a.Steps = slices.Insert(slices.Clone(a.Steps), 0, readingStep(a, g))
 	}
 }
 
-func isProven(a *raftdiag.Answer) bool { return a.Cause != nil && a.Certainty == raftdiag.Proven }
-
 // isSettled reports whether the cause is proven, and says what to repair. A lost quorum does not.
-func isSettled(a *raftdiag.Answer) bool { return isProven(a) && *a.Cause != "quorum-lost" }
+func isSettled(a *raftdiag.Answer) bool { return IsProven(a) && *a.Cause != "quorum-lost" }
 
 // isWorthOffering reports whether the remedy of an unproven cause may follow the step that tests
 // it: for a likely cause of trouble that lasts. It may destroy data only on a node that cannot go on.
@@ -88,7 +78,7 @@ func isWorthOffering(a *raftdiag.Answer, m *raftdiag.Remedy) bool {
 // provenSteps are the remedy of a proven cause. If it destroys data and no line shows that a
 // better copy exists, a step that reads comes first.
 func provenSteps(a *raftdiag.Answer, g *raftdiag.Group, m *raftdiag.Remedy, q *raftdiag.Question) []raftdiag.AnswerStep {
-	if m.Destroys == "" || verify.HasBetterCopy(a, g, CauseNodes(a)) {
+	if m.Destroys == "" || HasBetterCopy(a, g, CauseNodes(a)) {
 		return RemedySteps(m)
 	}
 	return append(findCheck(m, q), RemedySteps(m)...)
@@ -103,7 +93,7 @@ func confirmingSteps(a *raftdiag.Answer, m *raftdiag.Remedy, q *raftdiag.Questio
 	} else if len(a.Steps)+len(first) == 0 {
 		first = AskSteps(q)
 	}
-	return append(first, withCondition(RemedySteps(m), conditionOf(m))...)
+	return append(first, WithCondition(RemedySteps(m), conditionOf(m))...)
 }
 
 // findCheck returns the read-only step with which a remedy begins, as a step of its own, or else the probe.
@@ -137,8 +127,8 @@ func alternativeSteps(a *raftdiag.Answer, m *raftdiag.Remedy, list []raftdiag.Re
 		}
 		lacksUsual = lacksUsual && isConditional
 		more := RemedySteps(other)
-		if !isProven(a) && !causes.Has(m.Cause, causes.LacksQuorum|causes.NodeIsDown) { // the reader knows who is permanently lost
-			more = withCondition(more, conditionOf(other))
+		if !IsProven(a) && !causes.Has(m.Cause, causes.LacksQuorum|causes.NodeIsDown) { // the reader knows who is permanently lost
+			more = WithCondition(more, conditionOf(other))
 		}
 		steps = append(steps, more...)
 	}
@@ -177,14 +167,6 @@ func withoutRepeats(steps, earlier []raftdiag.AnswerStep) (kept []raftdiag.Answe
 	return kept
 }
 
-// CauseNodes are the nodes that an answer's remedy is for.
-func CauseNodes(a *raftdiag.Answer) []string {
-	if len(a.CauseNodes) > 0 {
-		return a.CauseNodes
-	}
-	return a.Nodes
-}
-
 // chooseRemedy returns the first remedy of the answer's cause, or without a cause that of
 // its failure point. The list has the safest first.
 func chooseRemedy(a *raftdiag.Answer, list []raftdiag.Remedy) *raftdiag.Remedy {
@@ -213,17 +195,17 @@ func probeSteps(q *raftdiag.Question) []raftdiag.AnswerStep {
 	if q.Read {
 		key = "probe-read"
 	}
-	return []raftdiag.AnswerStep{{Says: say(key, values{who: q.On, what: q.Shows}), Run: []string{q.Run}, On: ptr(q.On), ReadOnly: true}}
+	return []raftdiag.AnswerStep{{Says: Say(key, phrase.Values{Who: q.On, What: q.Shows}), Run: []string{q.Run}, On: new(q.On), ReadOnly: true}}
 }
 
 // AskSteps are all that would decide a question: its command, and more logs.
 func AskSteps(q *raftdiag.Question) []raftdiag.AnswerStep {
 	steps := probeSteps(q)
 	if q != nil && q.Logs != "" {
-		steps = append(steps, raftdiag.AnswerStep{Says: toSentence(q.Logs)})
+		steps = append(steps, raftdiag.AnswerStep{Says: ToSentence(q.Logs)})
 	}
 	if q != nil && q.Collect != "" {
-		steps = append(steps, raftdiag.AnswerStep{Says: say("collect", values{}), Run: []string{q.Collect}})
+		steps = append(steps, raftdiag.AnswerStep{Says: Say("collect", phrase.Values{}), Run: []string{q.Collect}})
 	}
 	return steps
 }
@@ -239,25 +221,25 @@ func readingStep(a *raftdiag.Answer, g *raftdiag.Group) raftdiag.AnswerStep {
 	case len(a.Proof) > 0:
 		key = "read-proof"
 	}
-	return raftdiag.AnswerStep{Says: say(key, values{})}
+	return raftdiag.AnswerStep{Says: Say(key, phrase.Values{})}
 }
 
 // RemedySteps returns a remedy's title with its risks as one step, and then its own steps.
 func RemedySteps(m *raftdiag.Remedy) []raftdiag.AnswerStep {
-	title := toSentence(cmp.Or(m.Action, m.Title))
+	title := ToSentence(cmp.Or(m.Action, m.Title))
 	head := raftdiag.AnswerStep{Says: title, Destroys: m.Destroys != "" || len(m.Steps) == 0 && causes.Has(m.Cause, causes.RemedyMovesData)}
 	if m.When != "" {
-		head.When = ptr(m.When)
+		head.When = new(m.When)
 	}
 	for _, risk := range [][2]string{{"destroys", m.Destroys}, {"not-when", m.NotWhen}, {"keep", m.Keep}} {
 		if risk[1] != "" {
-			head.Says += " " + say(risk[0], values{what: strings.TrimSuffix(risk[1], ".")})
+			head.Says += " " + Say(risk[0], phrase.Values{What: strings.TrimSuffix(risk[1], ".")})
 		}
 	}
 	origin := ""
 	if m.Tried != "" || m.Source != "" || m.Destroys != "" {
 		origin = m.Origin()
-		head.Says += " (" + toSentence(origin) + ")"
+		head.Says += " (" + ToSentence(origin) + ")"
 	}
 	if len(m.Steps) > 0 || m.Destroys != "" {
 		head.Heading = &raftdiag.Heading{Title: title, Destroys: m.Destroys, NotWhen: m.NotWhen, Keep: m.Keep, Versions: m.Versions,
@@ -271,10 +253,10 @@ func RemedySteps(m *raftdiag.Remedy) []raftdiag.AnswerStep {
 			step.Run = strings.Split(s.Run, "\n")
 		}
 		if s.On != "" {
-			step.On = ptr(s.On)
+			step.On = new(s.On)
 		}
 		if s.Destroys != "" {
-			step.Says += " " + say("destroys", values{what: s.Destroys})
+			step.Says += " " + Say("destroys", phrase.Values{What: s.Destroys})
 		}
 		steps = append(steps, step)
 	}
@@ -285,22 +267,22 @@ func RemedySteps(m *raftdiag.Remedy) []raftdiag.AnswerStep {
 func describeStep(s raftdiag.RemedyStep) string {
 	switch {
 	case s.Place == "":
-		return toSentence(s.Does)
+		return ToSentence(s.Does)
 	case s.Action != "":
-		return toSentence(s.Place + ", " + s.Action)
+		return ToSentence(s.Place + ", " + s.Action)
 	case s.Run != "":
-		return toSentence("run this " + s.Place)
+		return ToSentence("run this " + s.Place)
 	}
-	return toSentence(s.Place)
+	return ToSentence(s.Place)
 }
 
-// withCondition puts steps under a condition, beside those that they have.
-func withCondition(steps []raftdiag.AnswerStep, when string) []raftdiag.AnswerStep {
+// WithCondition puts steps under a condition, beside those that they have.
+func WithCondition(steps []raftdiag.AnswerStep, when string) []raftdiag.AnswerStep {
 	for i := range steps {
 		if own := steps[i].When; own != nil {
-			steps[i].When = ptr(*own + ", and " + when)
+			steps[i].When = new(*own + ", and " + when)
 		} else {
-			steps[i].When = ptr(when)
+			steps[i].When = new(when)
 		}
 	}
 	return steps

@@ -2,9 +2,10 @@ package answer
 
 import (
 	"cmp"
+	"fmt"
 	"slices"
+	"strconv"
 	"strings"
-	"time"
 	"unicode"
 	"unicode/utf8"
 
@@ -13,58 +14,39 @@ import (
 	"github.com/raftdiag/raftdiag/internal/phrase"
 )
 
-// values are the phrase.Values of an answer's sentences.
-type values struct {
-	nodes        []string
-	who          string // the nodes in words
-	leader, what string
-	count        int64
-	total        int
-	index        uint64
-	took         time.Duration
-	isPast       bool
-}
-
-const mostNamed = phrase.MostNamed
-
-// about returns the values of a sentence about some nodes.
-func about(g *raftdiag.Group, nodes []string) values {
+// About returns the values of a sentence about some nodes.
+func About(g *raftdiag.Group, nodes []string) phrase.Values {
 	nodes = slices.SortedFunc(slices.Values(nodes), func(a, b string) int { return cmp.Or(cmp.Compare(len(a), len(b)), cmp.Compare(a, b)) })
-	v := values{nodes: nodes, who: phrase.SomeNodes(nodes, "a node")}
+	v := phrase.Values{Nodes: nodes, Who: phrase.SomeNodes(nodes, "a node")}
 	if len(nodes) == 1 && (IsNamedByFile(g, nodes[0]) || nodes[0] == raftdiag.NodeID(0).String()) {
-		v.who = "this node"
+		v.Who = "this node"
 	}
 	return v
 }
 
-// say fills in the sentence with this key.
-func say(key string, v values) string { return fill(sentences[key], v) }
+// Say fills in the sentence with this key.
+func Say(key string, v phrase.Values) string { return fill(sentences[key], v) }
 
-// sayCause words a cause. One that the table lacks is called by its title.
-func sayCause(name, title string, v values) string {
+// SayCause words a cause. One that the table lacks is called by its title.
+func SayCause(name, title string, v phrase.Values) string {
 	if text := causes.Get(name).Says; text != "" {
 		return fill(text, v)
 	}
-	return toSentence(cmp.Or(title, name))
+	return ToSentence(cmp.Or(title, name))
 }
 
 // fill fills in a sentence. A node's own name keeps its case at the beginning.
-func fill(template string, v values) string {
-	text := fillClause(template, v)
-	if len(v.nodes) > 0 && strings.HasPrefix(text, v.nodes[0]) && strings.HasPrefix(v.who, v.nodes[0]) {
+func fill(template string, v phrase.Values) string {
+	text := v.Fill(template)
+	if len(v.Nodes) > 0 && strings.HasPrefix(text, v.Nodes[0]) && strings.HasPrefix(v.Who, v.Nodes[0]) {
 		return text
 	}
 	return capitalize(text)
 }
 
-func fillClause(template string, v values) string {
-	return phrase.Values{Nodes: v.nodes, Who: v.who, Leader: v.leader, What: v.what, Count: v.count, Voters: v.total, Index: v.index,
-		Took: v.took, IsPast: v.isPast}.Fill(template)
-}
-
-// toSentence gives a clause its capital and its full stop. A first word that is no plain
+// ToSentence gives a clause its capital and its full stop. A first word that is no plain
 // word may be a name, and keeps its case.
-func toSentence(clause string) string {
+func ToSentence(clause string) string {
 	if clause = strings.TrimSpace(clause); clause == "" {
 		return ""
 	}
@@ -96,4 +78,62 @@ func Uncapitalize(text string, names []string) string {
 		return text
 	}
 	return strings.ToLower(text[:1]) + text[1:]
+}
+
+// SayDeviation words a deviation in one sentence, with its location and its count.
+func SayDeviation(d *raftdiag.Deviation) string {
+	var facts []string
+	if d.Location != nil {
+		facts = append(facts, d.Location.String())
+	}
+	if d.Count > 1 {
+		facts = append(facts, phrase.Times(d.Count))
+	}
+	if len(facts) == 0 {
+		return d.Summary
+	}
+	return fmt.Sprintf("%s (%s).", strings.TrimSuffix(d.Summary, "."), strings.Join(facts, ", "))
+}
+
+// SayPastCause words a cause of trouble that does not last.
+func SayPastCause(g *raftdiag.Group, name string, nodes []string) string {
+	v := About(g, nodes)
+	v.IsPast = true
+	return SayCause(name, causes.Get(name).Title, v)
+}
+
+var hypothesisIDs = []string{"no-broadcast", "no-response", "no-delivery", "no-quorum", "no-commit-advance"}
+
+// WithID is a hypothesis with its number, if it has one: H3 no-delivery.
+func WithID(name string) string {
+	if i := slices.Index(hypothesisIDs, name); i >= 0 {
+		return "H" + strconv.Itoa(i+1) + " " + name
+	}
+	return name
+}
+
+// PointTitles say what a failure point means for the cluster, in a few words.
+var PointTitles = map[string]string{
+	"proposal-dropped":  "proposals are rejected",
+	"no-leader":         "no leader",
+	"no-broadcast":      "the leader does not send appends",
+	"no-delivery":       "Raft messages are lost between nodes",
+	"no-response":       "followers do not respond to appends",
+	"no-quorum":         "no quorum",
+	"no-commit-advance": "the commit index does not advance",
+	"apply-stalled":     "committed entries are not applied",
+}
+
+// MostInHeadline is how many nodes a headline names at most.
+const MostInHeadline = 3
+
+// DescribeNodes names the nodes of a finding, or counts them.
+func DescribeNodes(ids []string) string {
+	switch {
+	case len(ids) == 0:
+		return ""
+	case len(ids) > MostInHeadline:
+		return fmt.Sprintf(" (%s nodes)", phrase.Count(len(ids)))
+	}
+	return " (" + phrase.Nodes(ids) + ")"
 }

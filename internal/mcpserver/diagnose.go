@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses"
 	"github.com/raftdiag/raftdiag/internal/answer"
 	"github.com/raftdiag/raftdiag/internal/phrase"
 	"github.com/raftdiag/raftdiag/internal/redact"
@@ -32,7 +33,8 @@ func (s *Server) diagnose(ctx context.Context, in DiagnoseInput) (string, error)
 	if s.options.Redactor != nil {
 		shown = redact.Copy(s.options.Redactor, shown)
 	}
-	layout := screen.New(shown, screen.Options{})
+	found, group := hypotheses.AnswersOf(shown).OfReport()
+	layout := screen.New(shown, found, group, screen.Options{})
 	if in.Procedure != 0 {
 		return describeProcedure(layout, in.Procedure)
 	}

@@ -181,9 +181,17 @@ func (b *builder) describeTestRuns() string {
 	}
 	alike := map[raftdiag.TestRun]bool{}
 	for i := range b.report.Groups {
-		o := b.OfGroup(&b.report.Groups[i])
-		if o.State == a.State && o.Unsafe == a.Unsafe && deref(o.Cause) == deref(a.Cause) && deref(o.FailurePoint) == deref(a.FailurePoint) {
-			alike[runKey(b.report.Groups[i].TestRun)] = true
+		g := &b.report.Groups[i]
+		if g.Short() {
+			continue
+		}
+		o := g.Answer
+		if o == nil { // another program built the report, and set no answers to count
+			return fmt.Sprintf("Group %s.", b.group.Group)
+		}
+		hasSameCause := deref(o.Cause) == deref(a.Cause) && deref(o.FailurePoint) == deref(a.FailurePoint)
+		if o.State == a.State && o.Unsafe == a.Unsafe && hasSameCause {
+			alike[runKey(g.TestRun)] = true
 		}
 	}
 	runs := "test runs"

@@ -86,14 +86,12 @@ type Options struct {
 	Program string
 }
 
-// New lays out the answer of a report. It returns nil if no input yielded a Raft event.
-func New(r *raftdiag.Report, o Options) *Screen {
-	source := answer.NewSource(r)
-	a, g := source.OfReport()
+// New lays out the answer a of group g of a report. It returns nil if a is nil, as when no input had a Raft event.
+func New(r *raftdiag.Report, a *raftdiag.Answer, g *raftdiag.Group, o Options) *Screen {
 	if a == nil {
 		return nil
 	}
-	return Of(source, r, a, g, o)
+	return Of(answer.NewSource(r), r, a, g, o)
 }
 
 // Of lays out one answer of a report. source must be that of r; g may be nil.

@@ -20,7 +20,7 @@ func screenOf(t *testing.T, fixture string) *screen.Screen {
 	if err != nil {
 		t.Fatal(err)
 	}
-	return screen.New(r, screen.Options{Arguments: "logs/"})
+	return screen.New(r, r.Answer, &r.Groups[0], screen.Options{Arguments: "logs/"})
 }
 
 // A stage passes only where lines show it working. The counts are those of the fixtures' lines after the stall begins.
@@ -124,7 +124,7 @@ func TestStagesBeforeAViolationAreNotChecked(t *testing.T) {
 	e := &g.Episodes[*r.Answer.Episode]
 	e.Followers, g.Violations = nil, []raftdiag.Violation{{Name: e.Causes[0].Name}}
 	marks := ""
-	for _, h := range screen.New(r, screen.Options{}).Hypotheses {
+	for _, h := range screen.New(r, r.Answer, &r.Groups[0], screen.Options{}).Hypotheses {
 		marks += h.Mark.Glyph()
 	}
 	if marks != "???✗-" {

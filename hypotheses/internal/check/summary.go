@@ -96,3 +96,10 @@ func RankAgain(g *raftdiag.Group) {
 		}
 	}
 }
+
+// LeaveUndecided makes a doubt the episode that sums g up.
+func LeaveUndecided(g *raftdiag.Group, doubt *Result) {
+	e := NewEpisode(doubt)
+	g.Episodes = append(g.Episodes, e)
+	g.Verdict, g.Summary, g.Hypotheses = raftdiag.Undecided, e.Summary, slices.Clone(e.Hypotheses)
+}

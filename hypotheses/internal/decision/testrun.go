@@ -1,4 +1,4 @@
-package answer
+package decision
 
 import (
 	"fmt"
@@ -6,21 +6,24 @@ import (
 	"slices"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
+	"github.com/raftdiag/raftdiag/internal/answer"
 	"github.com/raftdiag/raftdiag/internal/causes"
+	"github.com/raftdiag/raftdiag/internal/phrase"
 )
 
 // excuseStoppedNodes keeps a node that stops from being the answer for a failed test: tests
 // stop nodes on purpose, and all of them when they end.
 func excuseStoppedNodes(a *raftdiag.Answer, g *raftdiag.Group) {
-	if g.Test == "" || a.FailurePoint != nil || !causes.Has(deref(a.Cause), causes.EndsProcess) {
+	if g.Test == "" || a.FailurePoint != nil || !causes.Has(generic.Deref(a.Cause), causes.EndsProcess) {
 		return
 	}
 	also := a.Also
 	if len(a.Nodes) > 0 {
-		also = slices.Insert(slices.Clone(also), 0, say("test-stops-node", about(g, a.Nodes)))
+		also = slices.Insert(slices.Clone(also), 0, answer.Say("test-stops-node", answer.About(g, a.Nodes)))
 	}
 	*a = raftdiag.Answer{State: raftdiag.Open, Scope: a.Scope, Certainty: raftdiag.Proven, Group: a.Group, Nodes: a.Nodes,
-		Headline: say("test-open", values{}), Also: also, Proof: a.Proof, Harmless: a.Harmless}
+		Headline: answer.Say("test-open", phrase.Values{}), Also: also, Proof: a.Proof, Harmless: a.Harmless}
 }
 
 // reportPanic makes the panic that ended a test the answer, where the logs show no other fault.

@@ -1,10 +1,11 @@
-package answer
+package decision
 
 import (
 	"strings"
 	"testing"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
 )
 
 // A claim that fails takes its sentences and its steps with it.
@@ -33,7 +34,7 @@ func TestWithdrawnClaimsLeaveNoSentence(t *testing.T) {
 		t.Run(c.name, func(t *testing.T) {
 			a := answerOf(t, raftdiag.Group{Verdict: raftdiag.Fault, Members: table, Answer: &c.given})
 			text := a.Headline + a.Because + a.Detail + a.Steps[0].Says
-			if a.State != c.state || deref(a.Cause) != c.cause || len(a.Withdrawn) != 1 || strings.Contains(text, wrong) {
+			if a.State != c.state || generic.Deref(a.Cause) != c.cause || len(a.Withdrawn) != 1 || strings.Contains(text, wrong) {
 				t.Errorf("%+v", *a)
 			}
 		})

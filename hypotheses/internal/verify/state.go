@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/answer"
 	"github.com/raftdiag/raftdiag/internal/causes"
 	"github.com/raftdiag/raftdiag/internal/phrase"
 )
@@ -157,17 +158,6 @@ func checkDestructive(in *Input, c raftdiag.Claim) string {
 	if in.Cause == nil || in.Certainty != raftdiag.Proven {
 		return "the cause is not proven"
 	}
-	return unless(!causes.Has(*in.Cause, causes.RemedyMovesData) || HasBetterCopy(in.Answer, in.Group, c.Nodes),
+	return unless(!causes.Has(*in.Cause, causes.RemedyMovesData) || answer.HasBetterCopy(in.Answer, in.Group, c.Nodes),
 		"no line shows a better copy of the data")
-}
-
-// HasBetterCopy reports whether a member other than these nodes leads at the end of the logs, or has the data to keep.
-func HasBetterCopy(a *raftdiag.Answer, g *raftdiag.Group, nodes []string) bool {
-	isOther := func(name string) bool { return !slices.Contains(nodes, name) && !g.Members.StatusOf(name).IsAbsent() }
-	if terms := g.Ledgers.Leadership; len(terms) > 0 {
-		if t := terms[len(terms)-1]; t.Leader != nil && t.To == nil && isOther(*t.Leader) {
-			return true
-		}
-	}
-	return a.Data != nil && slices.ContainsFunc(a.Data.Keep, func(name string) bool { return !slices.Contains(nodes, name) })
 }

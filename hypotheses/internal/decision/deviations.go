@@ -1,34 +1,23 @@
-package answer
+package decision
 
 import (
 	"cmp"
 	"fmt"
 	"slices"
-	"strings"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
+	"github.com/raftdiag/raftdiag/internal/answer"
 	"github.com/raftdiag/raftdiag/internal/phrase"
 )
-
-// StalledAtEnd names the note on a stall that ends a failed test, and that the test may have injected.
-const StalledAtEnd = "stalled-at-end"
 
 // mostOtherDeviations is how many deviations an answer words beside the main one.
 const mostOtherDeviations = 2
 
-// MainDeviation returns the deviation that a group's answer is about, or nil if there are only hints.
-func MainDeviation(g *raftdiag.Group) *raftdiag.Deviation {
-	r := g.Replay
-	if leadsToViolation := r != nil && r.Scene != nil && len(r.Deviations) > 0; leadsToViolation || r.IsExplained() {
-		return &r.Deviations[0]
-	}
-	return nil
-}
-
 // deriveReplayed makes the answer for the trace of a hand-written Raft.
-func (s *Source) deriveReplayed(g *raftdiag.Group) (a raftdiag.Answer) {
+func (s *Decider) deriveReplayed(g *raftdiag.Group) (a raftdiag.Answer) {
 	others := g.Replay.Deviations
-	switch d := MainDeviation(g); {
+	switch d := answer.MainDeviation(g); {
 	case d != nil:
 		if a, others = s.ofDeviation(g, d), others[1:]; a.Unsafe && !d.Unsafe {
 			others = addViolation(&a, g, others)
@@ -40,7 +29,7 @@ func (s *Source) deriveReplayed(g *raftdiag.Group) (a raftdiag.Answer) {
 	}
 	a.Deviations = g.Replay.Deviations
 	for _, d := range others[:min(len(others), mostOtherDeviations)] {
-		a.Also = append(a.Also, SayDeviation(&d))
+		a.Also = append(a.Also, answer.SayDeviation(&d))
 	}
 	if untraced := g.Replay.Untraced; len(untraced) > 0 {
 		a.Unknown = append(a.Unknown, "The trace failed its self-check for "+phrase.List(untraced)+", so the rules that need that were skipped.")
@@ -51,29 +40,14 @@ func (s *Source) deriveReplayed(g *raftdiag.Group) (a raftdiag.Answer) {
 	return a
 }
 
-// SayDeviation words a deviation in one sentence, with its location and its count.
-func SayDeviation(d *raftdiag.Deviation) string {
-	var facts []string
-	if d.Location != nil {
-		facts = append(facts, d.Location.String())
-	}
-	if d.Count > 1 {
-		facts = append(facts, phrase.Times(d.Count))
-	}
-	if len(facts) == 0 {
-		return d.Summary
-	}
-	return fmt.Sprintf("%s (%s).", strings.TrimSuffix(d.Summary, "."), strings.Join(facts, ", "))
-}
-
-func (s *Source) ofDeviation(g *raftdiag.Group, d *raftdiag.Deviation) raftdiag.Answer {
+func (s *Decider) ofDeviation(g *raftdiag.Group, d *raftdiag.Deviation) raftdiag.Answer {
 	a := raftdiag.Answer{State: raftdiag.Impaired, Scope: raftdiag.NodeScope, Nodes: d.Nodes, Headline: d.Summary, Detail: sayRepeats(d)}
-	switch e := mainEpisode(g); {
+	switch e := answer.MainEpisode(g); {
 	case e == nil && d.Explains: // damage, or a panic
 		a.State = raftdiag.Down
 	case e == nil || !e.IsOngoing():
 	case !d.Explains:
-		if a.Also = []string{s.headlineOf(g, e)}; s.stateOf(g, e) == raftdiag.Down {
+		if a.Also = []string{s.HeadlineOf(g, e)}; s.StateOf(g, e) == raftdiag.Down {
 			a.State = raftdiag.Down
 		}
 	case !g.TestRun.Outcome.IsFinished(): // the deviation is the reason for the hypothesis that fails
@@ -81,14 +55,14 @@ func (s *Source) ofDeviation(g *raftdiag.Group, d *raftdiag.Deviation) raftdiag.
 		a.Because, a.Rule = d.Summary, ""
 	default:
 		e, a.Episode = &g.Episodes[0], new(0)
-		if point := cmp.Or(deref(e.FailurePoint), e.MemberPoint); point != "" {
+		if point := cmp.Or(generic.Deref(e.FailurePoint), e.MemberPoint); point != "" {
 			a.FailurePoint = &point
 		}
 		if e.Impact != raftdiag.NoImpact {
 			a.State = raftdiag.Down
 		}
 		if e.Assumes != "" {
-			a.Unknown = []string{say("assumes", values{what: e.Assumes})}
+			a.Unknown = []string{answer.Say("assumes", phrase.Values{What: e.Assumes})}
 		}
 	}
 	a.Cause, a.CauseNodes, a.Certainty, a.Proof = d.Cause, d.Nodes, raftdiag.Proven, d.Proof
@@ -107,7 +81,7 @@ func (s *Source) ofDeviation(g *raftdiag.Group, d *raftdiag.Deviation) raftdiag.
 func sayRepeats(d *raftdiag.Deviation) string {
 	switch {
 	case d.Earlier != "":
-		return "Earlier, " + Uncapitalize(d.Earlier, d.Nodes)
+		return "Earlier, " + answer.Uncapitalize(d.Earlier, d.Nodes)
 	case d.Count > 1:
 		return fmt.Sprintf("Seen %s, on %s.", phrase.Times(d.Count), phrase.Nodes(d.Nodes))
 	}
@@ -116,7 +90,7 @@ func sayRepeats(d *raftdiag.Deviation) string {
 
 // addViolation states why a run is unsafe, where the main deviation does not. It returns the deviations that are left to mention.
 func addViolation(a *raftdiag.Answer, g *raftdiag.Group, others []raftdiag.Deviation) []raftdiag.Deviation {
-	v, _ := MainFinding(g)
+	v, _ := answer.MainFinding(g)
 	if v == nil {
 		return others
 	}
@@ -136,7 +110,7 @@ func ofUnexplainedFailure(g *raftdiag.Group) raftdiag.Answer {
 	a := raftdiag.Answer{State: raftdiag.Open, Certainty: raftdiag.Proven,
 		Headline: "The trace shows no broken rule of Raft that explains the failure."}
 	step := "Check what the trace does not show: the state machine, the contents of commands and snapshots, and the test's own expectations."
-	if i := slices.IndexFunc(g.Notes, func(n raftdiag.Note) bool { return n.Name == StalledAtEnd }); i >= 0 {
+	if i := slices.IndexFunc(g.Notes, func(n raftdiag.Note) bool { return n.Name == answer.StalledAtEnd }); i >= 0 {
 		a.Also = []string{"At the end of the trace, " + g.Notes[i].Summary + "."}
 		step = "Check whether the test leaves a majority running and connected, and allows for a change of leader. Then check the transport."
 	}
@@ -153,10 +127,10 @@ func ofUnexplainedFailure(g *raftdiag.Group) raftdiag.Answer {
 // findCommonApplied returns the applied index if it is the same on all nodes, or 0.
 func findCommonApplied(g *raftdiag.Group) (applied uint64) {
 	for i, n := range g.Nodes {
-		if i > 0 && deref(n.Applied) != applied {
+		if i > 0 && generic.Deref(n.Applied) != applied {
 			return 0
 		}
-		applied = deref(n.Applied)
+		applied = generic.Deref(n.Applied)
 	}
 	return applied
 }

@@ -8,15 +8,17 @@ import (
 	"slices"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/answer"
 	"github.com/raftdiag/raftdiag/internal/causes"
 )
 
 // An Input is an answer with what it is checked against.
 type Input struct {
 	*raftdiag.Answer
-	Group  *raftdiag.Group  // for its member table, its message counts, its leaders and its verdict
-	Events *Events          // nil where the answer rests on Raft messages or status outputs, or the report was stored
-	Inputs []raftdiag.Input // of the report; nil while it has none
+	Group  *raftdiag.Group // for its member table, its message counts, its leaders and its verdict
+	Events *Events         // nil where the answer rests on Raft messages or status outputs, or the report was stored
+
+	IsHeuristic func(source string) bool // whether a log was parsed heuristically; may be nil
 }
 
 // checks says for each kind of claim why it does not hold, or returns the empty string.
@@ -84,7 +86,14 @@ func (in *Input) listClaims() (claims []raftdiag.Claim) {
 	if len(suspects) == 0 {
 		suspects = in.Nodes
 	}
-	lasts, isProven := isTrouble && !in.isOver(), cause != "" && in.Certainty == raftdiag.Proven
+	isProven := cause != "" && in.Certainty == raftdiag.Proven
+	// The member table must agree with an incident for as long as its episode is open; the lines, until the answer's end.
+	isUnended := isTrouble && in.Until == nil
+	lasts := isUnended
+	if e := in.findEpisode(); e != nil {
+		isOpenInLines := isUnended && in.Events != nil
+		lasts = isOpenInLines || isTrouble && e.IsOngoing()
+	}
 
 	add(in.Unsafe, raftdiag.ClaimUnsafe)
 	add(in.State == raftdiag.Fine, raftdiag.ClaimFine)
@@ -100,22 +109,14 @@ func (in *Input) listClaims() (claims []raftdiag.Claim) {
 	add(lasts && causes.Has(cause, causes.NodeIsDown) && (isProven || !causes.Has(cause, causes.LacksQuorum)), raftdiag.ClaimDown, suspects...)
 	explainsExit := in.Claim != nil && (in.Claim.Kind == raftdiag.ClaimDown || in.Claim.Kind == raftdiag.ClaimCrashLoop)
 	add(lasts && !explainsExit && slices.Contains(needRunningNodes, cause), raftdiag.ClaimRunning, suspects...)
-	add(lasts && cause == "quorum-lost", raftdiag.ClaimQuorumLost)
-	add(lasts && (cause == "partition" || cause == "one-way-partition"), raftdiag.ClaimPartition, suspects...)
+	add(isUnended && cause == "quorum-lost", raftdiag.ClaimQuorumLost)
+	add(isUnended && (cause == "partition" || cause == "one-way-partition"), raftdiag.ClaimPartition, suspects...)
 	add(cause != "" && len(in.CauseNodes) > 0, raftdiag.ClaimRepair, in.CauseNodes...)
-	add(lasts && cause != "", raftdiag.ClaimCurrent)
+	add(isUnended && cause != "", raftdiag.ClaimCurrent)
 	add(isProven && isTrouble, raftdiag.ClaimProven)
 	add(in.Since != nil, raftdiag.ClaimSince)
-	add(slices.ContainsFunc(in.Steps, IsUnconditionalLoss), raftdiag.ClaimDestructive, suspects...)
+	add(slices.ContainsFunc(in.Steps, answer.IsUnconditionalLoss), raftdiag.ClaimDestructive, suspects...)
 	return claims
-}
-
-// isOver reports whether the answer is about an incident that has ended.
-func (in *Input) isOver() bool {
-	if e := in.findEpisode(); e != nil && in.Events == nil {
-		return !e.IsOngoing()
-	}
-	return in.Until != nil
 }
 
 // findEpisode returns the episode that the answer is about, or nil.
@@ -125,9 +126,6 @@ func (in *Input) findEpisode() *raftdiag.Episode {
 	}
 	return nil
 }
-
-// IsUnconditionalLoss reports whether a step destroys data, and stands under no condition.
-func IsUnconditionalLoss(s raftdiag.AnswerStep) bool { return s.Destroys && s.When == nil }
 
 // unless returns the reason if a claim does not hold.
 func unless(holds bool, reason string) string {

@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"github.com/raftdiag/raftdiag"
-	"github.com/raftdiag/raftdiag/internal/verify"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/verify"
 )
 
 var epoch = time.Date(2026, 1, 1, 0, 0, 0, 0, time.UTC)
@@ -220,7 +220,7 @@ func TestStuckEntry(t *testing.T) {
 func TestUnsafeNeedsExactRules(t *testing.T) {
 	for isHeuristic, fails := range map[bool]raftdiag.ClaimKind{false: "", true: "unsafe"} {
 		expect(t, verify.Input{Answer: &answer{State: raftdiag.Open, Unsafe: true, Proof: firstLine}, Group: &raftdiag.Group{Verdict: raftdiag.Unsafe},
-			Inputs: []raftdiag.Input{{Source: "log", IsHeuristic: isHeuristic}}}, fails)
+			IsHeuristic: func(string) bool { return isHeuristic }}, fails)
 	}
 }
 

@@ -1,4 +1,4 @@
-package hypotheses
+package decision
 
 import (
 	"cmp"
@@ -6,30 +6,31 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/serverlogs/history"
-	"github.com/raftdiag/raftdiag/internal/answer"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/verify"
 	"github.com/raftdiag/raftdiag/internal/phrase"
-	"github.com/raftdiag/raftdiag/internal/verify"
 )
 
-// A verifier checks answers against the lines of their clusters. It lists the lines of a cluster once.
-type verifier struct {
-	histories history.Histories
-	lines     map[*history.History][]verify.Line
+// A Verifier checks answers against the lines of their clusters.
+type Verifier struct {
+	Histories   history.Histories
+	IsHeuristic func(source string) bool // may be nil
+
+	cached *history.History // whose lines are listed; the groups of a cluster are adjacent
+	lines  []verify.Line
 }
 
-// verify weakens the answer of a group where the events do not support it. An answer that is
-// worded later, from the episodes, is verified then.
-func (v *verifier) verify(g *raftdiag.Group) {
-	h, name := v.histories.FindCluster(g.Group)
-	if g.Answer == nil || h == nil {
-		return
+// verify weakens the answer of g where the evidence does not support it.
+func (v *Verifier) verify(g *raftdiag.Group) {
+	in := verify.Input{Answer: g.Answer, Group: g, IsHeuristic: v.IsHeuristic}
+	h, name := v.Histories.FindCluster(g.Group)
+	if h != nil {
+		if v.cached != h {
+			v.cached, v.lines = h, listLines(h.Evidence)
+		}
+		in.Events = &verify.Events{Lines: v.lines, Timeout: h.Timeouts(1), IsOrdered: h.IsAligned, Group: name}
 	}
-	if v.lines[h] == nil {
-		v.lines = map[*history.History][]verify.Line{h: listLines(h.Evidence)}
-	}
-	events := &verify.Events{Lines: v.lines[h], Timeout: h.Timeouts(1), IsOrdered: h.IsAligned, Group: name}
-	answer.Verify(verify.Input{Answer: g.Answer, Group: g, Events: events})
-	if a := g.Answer; a.Since != nil {
+	withdrawUnsupported(in)
+	if a := g.Answer; h != nil && a.Since != nil {
 		a.IsStartUnknown = !h.ShowsStateBefore(phrase.DecodeStamp(a.Since))
 	}
 }

@@ -1,20 +1,21 @@
-package answer
+package decision
 
 import (
-	"cmp"
 	"slices"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/verify"
+	"github.com/raftdiag/raftdiag/internal/answer"
 	"github.com/raftdiag/raftdiag/internal/phrase"
-	"github.com/raftdiag/raftdiag/internal/verify"
 )
 
-// mostWithdrawn bounds the rounds of Verify. Each round removes the claim that failed, so it is never reached.
+// mostWithdrawn bounds the rounds of withdrawUnsupported. Each round removes the claim that failed, so it is never reached.
 const mostWithdrawn = 32
 
-// Verify weakens an answer until each of its claims holds, and lists those that did not in Withdrawn.
+// withdrawUnsupported weakens an answer until each of its claims holds, and lists those that did not in Withdrawn.
 // It changes nothing that the answer shares with other answers, and a verified answer passes unchanged.
-func Verify(in verify.Input) {
+func withdrawUnsupported(in verify.Input) {
 	a, g := in.Answer, in.Group
 	for range mostWithdrawn {
 		f := in.FindFailure()
@@ -29,7 +30,7 @@ func Verify(in verify.Input) {
 // withdraw removes a claim from an answer, with the sentences and the steps that rest on it.
 func withdraw(a *raftdiag.Answer, g *raftdiag.Group, f *verify.Failure) {
 	if f.IsHeadline {
-		withdrawState(a, say("unverified", values{}))
+		withdrawState(a, answer.Say("unverified", phrase.Values{}))
 		return
 	}
 	switch f.Kind {
@@ -44,22 +45,22 @@ func withdraw(a *raftdiag.Answer, g *raftdiag.Group, f *verify.Failure) {
 	case raftdiag.ClaimFine, raftdiag.ClaimRecovered:
 		withdrawAllClear(a, g)
 	case raftdiag.ClaimDestructive:
-		a.Steps = guardLosses(a.Steps)
+		a.Steps = answer.GuardLosses(a.Steps)
 	case raftdiag.ClaimDown:
-		if deref(a.Cause) == "dead-voters" { // the headline counts them as down
-			a.Headline, a.Claim = say("plain/no-quorum", values{}), nil
+		if generic.Deref(a.Cause) == "dead-voters" { // the headline counts them as down
+			a.Headline, a.Claim = answer.Say("plain/no-quorum", phrase.Values{}), nil
 		}
 		withdrawCause(a)
-		a.Cause, a.CauseNodes, a.Certainty = ptr("unreachable"), f.Nodes, raftdiag.Likely
-		a.Because = sayCause("unreachable", "", about(g, f.Nodes))
+		a.Cause, a.CauseNodes, a.Certainty = new("unreachable"), f.Nodes, raftdiag.Likely
+		a.Because = answer.SayCause("unreachable", "", answer.About(g, f.Nodes))
 	case raftdiag.ClaimProven:
-		withdrawState(a, say("one-warning", values{}))
+		withdrawState(a, answer.Say("one-warning", phrase.Values{}))
 	case raftdiag.ClaimFailurePoint, raftdiag.ClaimMajorityDown, raftdiag.ClaimQuorumLost, raftdiag.ClaimCurrent:
 		withdrawCause(a)
-		withdrawState(a, say("unverified", values{}))
+		withdrawState(a, answer.Say("unverified", phrase.Values{}))
 	case raftdiag.ClaimMember:
 		withdrawCause(a)
-		withdrawState(a, say("other-program", values{}))
+		withdrawState(a, answer.Say("other-program", phrase.Values{}))
 		a.Nodes = []string{}
 	default:
 		withdrawCause(a)
@@ -80,7 +81,7 @@ func withdrawCause(a *raftdiag.Answer) {
 	isInHeadline := a.Because == ""
 	a.Cause, a.CauseNodes, a.Episode, a.Because, a.Rule, a.Steps = nil, []string{}, nil, "", "", []raftdiag.AnswerStep{}
 	if a.Certainty = raftdiag.Likely; isInHeadline {
-		withdrawState(a, say("unverified", values{}))
+		withdrawState(a, answer.Say("unverified", phrase.Values{}))
 	}
 }
 
@@ -89,25 +90,13 @@ func withdrawAllClear(a *raftdiag.Answer, g *raftdiag.Group) {
 	absent := g.Members.AbsentAfter(phrase.ParseTime(a.Until))
 	switch {
 	case a.State == raftdiag.Recovered && len(absent) > 0:
-		a.State, a.Nodes, a.Headline = raftdiag.Impaired, absent, say("still-absent", about(g, absent))
+		a.State, a.Nodes, a.Headline = raftdiag.Impaired, absent, answer.Say("still-absent", answer.About(g, absent))
 	case a.State == raftdiag.Recovered:
-		a.State, a.Until, a.Headline = raftdiag.Open, nil, say("no-end", values{})
+		a.State, a.Until, a.Headline = raftdiag.Open, nil, answer.Say("no-end", phrase.Values{})
 	case len(absent) > 0:
-		withdrawState(a, say("absent", about(g, absent)))
+		withdrawState(a, answer.Say("absent", answer.About(g, absent)))
 		a.Nodes, a.Proof = absent, []raftdiag.Quote{}
 	default:
-		withdrawState(a, say("unverified", values{}))
+		withdrawState(a, answer.Say("unverified", phrase.Values{}))
 	}
-}
-
-// guardLosses puts the first step that destroys data, and the unconditional ones after it, under the condition that a copy exists.
-func guardLosses(steps []raftdiag.AnswerStep) []raftdiag.AnswerStep {
-	steps = slices.Clone(steps)
-	if first := slices.IndexFunc(steps, verify.IsUnconditionalLoss); first >= 0 {
-		for i := range steps[first:] {
-			step := &steps[first+i]
-			step.When = cmp.Or(step.When, ptr("it is confirmed that another member or a backup has the data"))
-		}
-	}
-	return steps
 }

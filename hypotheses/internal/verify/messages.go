@@ -73,8 +73,6 @@ func checkUnsafe(in *Input, _ raftdiag.Claim) string {
 	if in.Group.Verdict != raftdiag.Unsafe {
 		return "no check of the messages or the data found a broken safety property"
 	}
-	isExact := func(q raftdiag.Quote) bool {
-		return !slices.ContainsFunc(in.Inputs, func(log raftdiag.Input) bool { return log.Source == q.Source && log.IsHeuristic })
-	}
+	isExact := func(q raftdiag.Quote) bool { return in.IsHeuristic == nil || !in.IsHeuristic(q.Source) }
 	return unless(len(in.Proof) == 0 || slices.ContainsFunc(in.Proof, isExact), "the lines were parsed heuristically")
 }

@@ -1,4 +1,4 @@
-package diagnose
+package hypotheses
 
 import (
 	"fmt"
@@ -6,7 +6,6 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/phrase"
-	"github.com/raftdiag/raftdiag/report"
 )
 
 // Between takes out of a report what was over before since and what began after
@@ -47,7 +46,7 @@ func Between(r *raftdiag.Report, since, until raftdiag.Stamp) {
 	if worst != "" {
 		r.Verdict = &worst
 	}
-	report.Headlines(r)
+	Decide(r)
 }
 
 // dropDeviations removes those whose lines are all outside the range, and returns how many they were.

@@ -41,20 +41,18 @@ func FollowsEntry(e *raftdiag.Episode) bool { return len(e.Followers) > 0 || e.I
 
 // SeesCommits reports whether the logs show how far the group committed.
 func SeesCommits(g *raftdiag.Group) bool {
-	return hasNote(g, "writes-commit") || slices.ContainsFunc(g.Nodes, func(n raftdiag.NodeState) bool {
+	return HasNote(g, "writes-commit") || slices.ContainsFunc(g.Nodes, func(n raftdiag.NodeState) bool {
 		return n.Commit != nil && *n.Commit > 0 && (len(g.Ledgers.Pairs) > 0 || n.Applied != nil) // a commit alone may be that of the start
 	})
 }
 
-func hasNote(g *raftdiag.Group, name string) bool {
+func HasNote(g *raftdiag.Group, name string) bool {
 	return slices.ContainsFunc(g.Notes, func(n raftdiag.Note) bool { return n.Name == name })
 }
 
-func isOngoing(e *raftdiag.Episode) bool { return e.End == nil && e.EndAt == nil }
-
-// hasBeginning reports whether a line shows trouble. Without one, the logs only lack
+// HasBeginning reports whether a line shows trouble. Without one, the logs only lack
 // what would show that all is well.
-func hasBeginning(e *raftdiag.Episode) bool { return e.StartAt != nil || e.Start != nil }
+func HasBeginning(e *raftdiag.Episode) bool { return e.StartAt != nil || e.Start != nil }
 
 // IsProduct reports whether a system's users run it and cannot change its code.
 func IsProduct(s raftdiag.System) bool {
@@ -87,7 +85,7 @@ func MainFinding(g *raftdiag.Group) (*raftdiag.Violation, *raftdiag.Episode) {
 	if i := slices.IndexFunc(g.Violations, func(v raftdiag.Violation) bool { return v.Unsafe }); i >= 0 {
 		return &g.Violations[i], nil
 	}
-	e := mainEpisode(g)
+	e := MainEpisode(g)
 	if len(g.Violations) == 0 {
 		return nil, e
 	}
@@ -98,8 +96,8 @@ func MainFinding(g *raftdiag.Group) (*raftdiag.Violation, *raftdiag.Episode) {
 	return v, nil
 }
 
-// mainEpisode is the episode that weighs most, and of equal ones the first.
-func mainEpisode(g *raftdiag.Group) *raftdiag.Episode {
+// MainEpisode is the episode that weighs most, and of equal ones the first.
+func MainEpisode(g *raftdiag.Group) *raftdiag.Episode {
 	var best *raftdiag.Episode
 	most := -1
 	for i := range g.Episodes {
@@ -107,10 +105,10 @@ func mainEpisode(g *raftdiag.Group) *raftdiag.Episode {
 		isRedirect := len(e.Causes) > 0 && e.Causes[0].Name == "not-leader" // any fault of a member says more
 		weight := 0
 		for _, counts := range []bool{
-			isOngoing(e) && hasBeginning(e) && e.Impact != raftdiag.NoImpact && !isRedirect,
+			e.IsOngoing() && HasBeginning(e) && e.Impact != raftdiag.NoImpact && !isRedirect,
 			e.Mistake != "" && !e.IsTentative,
 			e.FailurePoint != nil && len(g.Ledgers.Pairs) > 0 && !isRedirect, // with messages, the failure point is the headline
-			isOngoing(e) && hasBeginning(e),
+			e.IsOngoing() && HasBeginning(e),
 			!isRedirect,
 			e.FailurePoint != nil,
 			e.Impact != raftdiag.NoImpact,
@@ -149,8 +147,8 @@ func InvolvedNodes(e *raftdiag.Episode) []string {
 	return stopped
 }
 
-// nodesWithoutLog are the members whose own logs are not among the inputs.
-func nodesWithoutLog(g *raftdiag.Group) []string {
+// NodesWithoutLog are the members whose own logs are not among the inputs.
+func NodesWithoutLog(g *raftdiag.Group) []string {
 	var out []string
 	for _, n := range g.Nodes {
 		if !n.Logged && n.Node != phrase.UnnamedNode {
@@ -160,10 +158,46 @@ func nodesWithoutLog(g *raftdiag.Group) []string {
 	return out
 }
 
-// lastLeader is the leadership in the newest term, or nil if that term has none.
-func lastLeader(g *raftdiag.Group) *raftdiag.TermRow {
+// LastLeader is the leadership in the newest term, or nil if that term has none.
+func LastLeader(g *raftdiag.Group) *raftdiag.TermRow {
 	if list := g.Ledgers.Leadership; len(list) > 0 && list[len(list)-1].Leader != nil {
 		return &list[len(list)-1]
+	}
+	return nil
+}
+
+// MainDeviation returns the deviation that a group's answer is about, or nil if there are only hints.
+func MainDeviation(g *raftdiag.Group) *raftdiag.Deviation {
+	r := g.Replay
+	if leadsToViolation := r != nil && r.Scene != nil && len(r.Deviations) > 0; leadsToViolation || r.IsExplained() {
+		return &r.Deviations[0]
+	}
+	return nil
+}
+
+// StalledAtEnd names the note on a stall that ends a failed test, and that the test may have injected.
+const StalledAtEnd = "stalled-at-end"
+
+// FindUnreadLog returns the input that is named after a node and has no recognised line, or the empty string.
+func FindUnreadLog(g *raftdiag.Group, node string) string {
+	for _, n := range g.Nodes {
+		if n.Node == node {
+			return n.UnreadLog
+		}
+	}
+	return ""
+}
+
+// FindIncident returns the episode that an answer is about, or nil. For a stored answer that
+// names none, it is the last one with a beginning.
+func FindIncident(a *raftdiag.Answer, g *raftdiag.Group) *raftdiag.Episode {
+	if i := a.Episode; i != nil && *i >= 0 && *i < len(g.Episodes) {
+		return &g.Episodes[*i]
+	}
+	for i := range slices.Backward(g.Episodes) {
+		if e := &g.Episodes[i]; a.State != raftdiag.Fine && (i == 0 || HasBeginning(e)) {
+			return e
+		}
 	}
 	return nil
 }

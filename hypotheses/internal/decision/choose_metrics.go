@@ -1,20 +1,16 @@
-package answer
+package decision
 
 import (
 	"slices"
 	"strings"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
+	"github.com/raftdiag/raftdiag/internal/answer"
 	"github.com/raftdiag/raftdiag/internal/causes"
 )
 
 // The conditions and the results of the rows of precedence that weigh metrics.
-
-// IsUnexplainedDelay reports whether an answer states how long something takes, and at most guesses why.
-func IsUnexplainedDelay(a *raftdiag.Answer) bool {
-	isGuess := !isProven(a) && causes.Has(deref(a.Cause), causes.MayBeLatency)
-	return (a.Cause == nil || isGuess) && a.Claim != nil && a.Claim.Kind == raftdiag.ClaimDuration
-}
 
 // isSlowdown reports whether the cluster is slow and not down, and the claim says more about why than the logs do.
 func isSlowdown(p *pair) bool {
@@ -22,14 +18,14 @@ func isSlowdown(p *pair) bool {
 	if a.State != raftdiag.Impaired && a.State != raftdiag.Open || c.Cause != nil && c.State != raftdiag.Impaired {
 		return false
 	}
-	if isProven(a) {
+	if answer.IsProven(a) {
 		isOmitted := func(n string) bool { return !slices.Contains(c.CauseNodes, n) }
-		return isProven(c) && *c.Cause == *a.Cause && !slices.ContainsFunc(CauseNodes(a), isOmitted)
+		return answer.IsProven(c) && *c.Cause == *a.Cause && !slices.ContainsFunc(answer.CauseNodes(a), isOmitted)
 	}
-	isLed := slices.ContainsFunc(p.group.Members, func(m raftdiag.MemberState) bool { return deref(m.Role) == "leader" })
+	isLed := slices.ContainsFunc(p.group.Members, func(m raftdiag.MemberState) bool { return generic.Deref(m.Role) == "leader" })
 	isGuess := a.Cause == nil || a.Certainty == raftdiag.Possible
-	isVague := p.best.Basis == LogEnd && a.State == raftdiag.Open && a.FailurePoint == nil && isGuess
-	return IsUnexplainedDelay(a) || causes.Has(p.cause(), causes.MayBeLatency) || isVague && isLed && isProven(c)
+	isVague := p.best.Basis == answer.LogEnd && a.State == raftdiag.Open && a.FailurePoint == nil && isGuess
+	return answer.IsUnexplainedDelay(a) || causes.Has(p.cause(), causes.MayBeLatency) || isVague && isLed && answer.IsProven(c)
 }
 
 // hasNoFinding reports whether nothing but the claim speaks against a working cluster. A mean since
@@ -40,9 +36,9 @@ func hasNoFinding(p *pair) bool {
 	case p.claim.State != raftdiag.Impaired:
 		return isFine(p) || isStatusUndecided(p)
 	case a.State == raftdiag.Recovered:
-		return isProven(&p.claim.Answer)
-	case a.Basis == LogEnd && a.State == raftdiag.Open:
-		return a.Cause == nil && (len(a.Proof) == 0 || hasNote(p.group, "writes-commit"))
+		return answer.IsProven(&p.claim.Answer)
+	case a.Basis == answer.LogEnd && a.State == raftdiag.Open:
+		return a.Cause == nil && (len(a.Proof) == 0 || answer.HasNote(p.group, "writes-commit"))
 	}
 	return isFine(p) || isStatusUndecided(p)
 }
@@ -51,12 +47,12 @@ func hasNoFinding(p *pair) bool {
 func isStatusUndecided(p *pair) bool {
 	hasLogs := slices.ContainsFunc(p.group.Nodes, func(n raftdiag.NodeState) bool { return n.Logged })
 	hasFault := slices.ContainsFunc(p.group.Episodes, func(e raftdiag.Episode) bool { return e.FailurePoint != nil || e.Index != nil })
-	return p.best.Basis == Episodes && p.best.State == raftdiag.Open && p.best.Cause == nil && !hasLogs && !hasFault
+	return p.best.Basis == answer.Episodes && p.best.State == raftdiag.Open && p.best.Cause == nil && !hasLogs && !hasFault
 }
 
 func isExplainedByLatency(p *pair) bool {
-	isGuess := causes.Has(p.cause(), causes.MayBeLatency) && !isProven(&p.best.Answer)
-	return p.best.Basis == LogEnd && !isCalm(p) && isGuess && isProven(&p.claim.Answer)
+	isGuess := causes.Has(p.cause(), causes.MayBeLatency) && !answer.IsProven(&p.best.Answer)
+	return p.best.Basis == answer.LogEnd && !isCalm(p) && isGuess && answer.IsProven(&p.claim.Answer)
 }
 
 // isOfMetricsAlone reports whether the claim, which has a state only without other input, would be hidden by an empty answer.
@@ -65,26 +61,26 @@ func isOfMetricsAlone(p *pair) bool {
 }
 
 // replaceSlowdown takes the claim, and keeps the symptom that the logs show beside it.
-func replaceSlowdown(p pair) Claim {
+func replaceSlowdown(p pair) answer.Claim {
 	a, logs := p.claim, p.best
 	isSymptom := logs.State == raftdiag.Impaired || logs.Claim != nil || logs.Cause == nil && len(logs.Proof) > 0
-	if a.Also = slices.Concat(a.Also, logs.Also); isSymptom && !(isProven(&logs.Answer) && *logs.Cause == *a.Cause) {
+	if a.Also = slices.Concat(a.Also, logs.Also); isSymptom && !(answer.IsProven(&logs.Answer) && *logs.Cause == *a.Cause) {
 		a.Also = slices.Insert(a.Also, 0, logs.Headline)
 	}
 	return a
 }
 
 // explainByLatency keeps the state. The cause is only likely, since the metrics do not show what the latency led to.
-func explainByLatency(p pair) Claim {
+func explainByLatency(p pair) answer.Claim {
 	p.claim.Because, p.claim.Certainty = p.claim.Headline, raftdiag.Likely
 	return explain(p)
 }
 
 // narrowSlowdown adds the figures, and drops a guess at a disk that was measured. The claim's nodes are those with a normal disk.
-func narrowSlowdown(p pair) Claim {
+func narrowSlowdown(p pair) answer.Claim {
 	a, c := p.best, p.claim
 	isUnmeasured := func(n string) bool { return !slices.Contains(c.Nodes, n) }
-	if nodes := CauseNodes(&a.Answer); p.cause() == "slow-disk" && len(nodes) > 0 && !slices.ContainsFunc(nodes, isUnmeasured) {
+	if nodes := answer.CauseNodes(&a.Answer); p.cause() == "slow-disk" && len(nodes) > 0 && !slices.ContainsFunc(nodes, isUnmeasured) {
 		a.Cause, a.CauseNodes, a.Because, a.Certainty = nil, nil, "", raftdiag.Proven
 	}
 	if a.Also, a.Unknown = append(slices.Clip(a.Also), strings.TrimSpace(c.Headline+" "+c.Detail)), c.Unknown; len(c.Unknown) == 0 {

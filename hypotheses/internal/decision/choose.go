@@ -1,0 +1,240 @@
+package decision
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
+	"github.com/raftdiag/raftdiag/internal/answer"
+	"github.com/raftdiag/raftdiag/internal/causes"
+)
+
+// choose returns the answer of a group, and the indexes of the claims that decide its state or its cause. No other
+// function decides an answer: afterwards the checks only weaken it, and advice only adds to it.
+//
+// It starts from the claim about the end of the logs, or else from the episodes. Each further claim is weighed
+// against the answer so far by the first row of precedence that fits it, and is ignored if none does.
+func (s *Decider) choose(g *raftdiag.Group, claims []answer.Claim) (best answer.Claim, deciding []int) {
+	if i := slices.IndexFunc(claims, func(c answer.Claim) bool { return c.Basis <= answer.Directories && fitsVerdict(&c.Answer, g.Verdict) }); i < 0 {
+		best.Answer = s.derive(g)
+	} else if hidesBlockedWrites(&claims[i].Answer, g) {
+		best = mention(pair{g, answer.Claim{Answer: s.derive(g), Basis: answer.LogEnd}, claims[i]})
+		best.Steps = nil // the advice comes later
+	} else {
+		best, deciding = claims[i], []int{i}
+	}
+	for basis := answer.UnknownError; basis <= answer.CutLines; basis++ {
+		i := slices.IndexFunc(claims, func(c answer.Claim) bool { return c.Basis == basis })
+		if i < 0 {
+			continue
+		}
+		p := pair{g, best, claims[i]}
+		if r := findRule(&p); r != nil {
+			if best = r.then(p); r.decides {
+				deciding = append(deciding, i)
+			}
+		}
+	}
+	if best.Basis != answer.Episodes {
+		answer.LimitCause(&best.Answer, g)
+	}
+	if best.State == raftdiag.Fine && answer.HasNote(g, "writes-commit") {
+		best.Unknown = slices.DeleteFunc(slices.Clone(best.Unknown), func(text string) bool { return text == answer.CommitsUnknown })
+	}
+	return best, deciding
+}
+
+// hidesBlockedWrites reports whether an answer is about single nodes, while the leader rejects all writes for another reason.
+func hidesBlockedWrites(a *raftdiag.Answer, g *raftdiag.Group) bool {
+	e := answer.MainEpisode(g)
+	if isStuck := e != nil && e.IsOngoing() && e.Index != nil; isStuck && a.State == raftdiag.Impaired && a.Cause == nil {
+		return answer.OngoingStateOf(g, e) == raftdiag.Down // failing requests are the effect of the stall that a status output shows
+	}
+	isRejecting := e != nil && e.IsOngoing() && generic.Deref(e.FailurePoint) == "proposal-dropped" && len(e.Causes) > 0
+	return isRejecting && answer.IsTrouble(a) && (a.State != raftdiag.Down || a.Scope != raftdiag.ClusterScope) && e.Causes[0].Name != generic.Deref(a.Cause)
+}
+
+// A pair is the answer so far, and a claim that is weighed against it.
+type pair struct {
+	group       *raftdiag.Group
+	best, claim answer.Claim
+}
+
+// A rule says what becomes of the answer so far if a claim of one basis meets it.
+type rule struct {
+	basis   answer.Basis
+	name    string
+	when    func(*pair) bool
+	then    func(pair) answer.Claim
+	decides bool // the claim gives the answer its state or its cause
+}
+
+var precedence = []rule{
+	{answer.UnknownError, "an unrecognised error forbids an all-clear", isFine, replace, true},
+	{answer.UnknownError, "an unrecognised error is all that is known", isClueless, replace, true},
+	{answer.FatalLine, "a fatal last line says more than lines that decide nothing", isUndecided, replace, true},
+	{answer.Sealed, "a line states why members are sealed", hasProven("sealed"), blameNodes, true},
+	{answer.Sealed, "a line proves another cause", hasProvenFault, mention, false},
+	{answer.Sealed, "sealed members explain their absence", always, seal, true},
+	{answer.NoLeaderStatus, "a later status output outranks an all-clear", isCalm, replace, true},
+	{answer.NeverJoined, "the missing voter has never started", missesClaimedNodes, explain, true},
+	{answer.AllLed, "the logs end during a start that has since finished", isAtStart, finishStart, true},
+	{answer.AllLed, "every voter has a leader after the incident", isAboutAbsence, recovery, true},
+	{answer.Responding, "a member that responds is not down", blamesOnlyClaimedNodes, explain, true},
+	{answer.SlowMetrics, "metrics tell why requests are slow", isSlowdown, replaceSlowdown, true},
+	{answer.SlowMetrics, "a slow disk or link is the only finding", hasNoFinding, replace, true},
+	{answer.SlowMetrics, "a slow disk or link explains unstable leadership", isExplainedByLatency, explainByLatency, true},
+	{answer.SlowMetrics, "the logs show another fault", always, mention, false},
+	{answer.NormalMetrics, "metrics narrow down a slowdown", isSlowdown, narrowSlowdown, false},
+	{answer.NormalMetrics, "partial metrics are no all-clear", isOfMetricsAlone, replace, true},
+	{answer.DataRisk, "lost or diverged data comes first", always, putRiskFirst, true},
+	{answer.Forced, "a forced start explains removed members", hasCause("member-removed"), explain, true},
+	{answer.Reverted, "the writes made after the reset are left behind", always, mention, false},
+	{answer.Damage, "the logs prove another cause", hasCauseBesideDamage, mention, false},
+	{answer.Damage, "damaged data explains the incident", isTrouble, explain, true},
+	{answer.Damage, "damaged data is the only finding", always, replace, true},
+	{answer.Unread, "an unread log forbids an all-clear", isHealthy, replace, true},
+	{answer.CutLines, "truncated lines forbid an all-clear", isFine, doubtHealth, true},
+	{answer.CutLines, "truncated lines may hide the cause", always, weaken, false},
+}
+
+func findRule(p *pair) *rule {
+	if i := slices.IndexFunc(precedence, func(r rule) bool { return r.basis == p.claim.Basis && r.when(p) }); i >= 0 {
+		return &precedence[i]
+	}
+	return nil
+}
+
+func (p *pair) cause() string { return generic.Deref(p.best.Cause) }
+
+func always(*pair) bool      { return true }
+func isFine(p *pair) bool    { return p.best.State == raftdiag.Fine }
+func isCalm(p *pair) bool    { return answer.IsCalm(&p.best.Answer) }
+func isTrouble(p *pair) bool { return answer.IsTrouble(&p.best.Answer) }
+func isHealthy(p *pair) bool {
+	return p.group.Verdict == raftdiag.Healthy && !isTrouble(p) && p.best.Basis != answer.UnknownError
+}
+
+func isAtStart(p *pair) bool { return p.best.IsAtStart && p.best.Cause == nil }
+
+func isClueless(p *pair) bool {
+	return p.best.Basis == answer.LogEnd && p.best.State == raftdiag.Open && p.best.Cause == nil
+}
+
+// isUndecided reports whether the messages and states show neither a fault nor a commit.
+func isUndecided(p *pair) bool {
+	isOpen := p.best.State == raftdiag.Open || isFine(p) && !answer.SeesCommits(p.group)
+	return isOpen && p.best.Basis == answer.Episodes && len(p.group.Violations) == 0
+}
+
+func hasCause(name string) func(*pair) bool {
+	return func(p *pair) bool { return isTrouble(p) && p.cause() == name }
+}
+
+func hasProven(name string) func(*pair) bool {
+	return func(p *pair) bool {
+		return p.best.Basis == answer.LogEnd && hasCause(name)(p) && answer.IsProven(&p.best.Answer)
+	}
+}
+
+func hasProvenFault(p *pair) bool {
+	return p.best.Basis == answer.LogEnd && isTrouble(p) && answer.IsProven(&p.best.Answer) && !isAboutAbsence(p)
+}
+
+func hasCauseBesideDamage(p *pair) bool {
+	isCompatible := p.cause() == "log-corrupt" || p.cause() == "node-down"
+	return isTrouble(p) && !isCompatible && (p.best.Certainty == raftdiag.Proven || causes.Has(p.cause(), causes.LacksQuorum))
+}
+
+// isAboutAbsence reports whether all that the logs show is that nodes or a leader are missing.
+func isAboutAbsence(p *pair) bool {
+	switch cause := p.cause(); {
+	case p.best.Basis != answer.LogEnd || isCalm(p) || cause == "packet-loss":
+		return false
+	case cause == "" || cause == "quota-exceeded":
+		return !isTrouble(p)
+	default:
+		return cause == "sealed" || causes.Has(cause, causes.EndsProcess|causes.LacksQuorum|causes.LooksLikeDown)
+	}
+}
+
+func missesClaimedNodes(p *pair) bool {
+	isBlamed := slices.Contains(answer.CauseNodes(&p.best.Answer), p.claim.CauseNodes[0])
+	return isTrouble(p) && isAboutAbsence(p) && (isBlamed || causes.Has(p.cause(), causes.LacksQuorum))
+}
+
+func blamesOnlyClaimedNodes(p *pair) bool {
+	isGuess := isTrouble(p) && isAboutAbsence(p) && causes.Has(p.cause(), causes.NodeIsDown) && p.best.Certainty != raftdiag.Proven
+	return isGuess && slices.Equal(answer.CauseNodes(&p.best.Answer), p.claim.CauseNodes)
+}
+
+func replace(p pair) answer.Claim { return p.claim }
+
+// explain keeps the state, and takes the claim's cause.
+func explain(p pair) answer.Claim {
+	a, c := p.best, p.claim
+	a.Basis, a.Cause, a.CauseNodes, a.Certainty, a.Because = c.Basis, c.Cause, c.CauseNodes, c.Certainty, c.Because
+	a.Proof, a.Steps, a.Unknown = slices.Concat(c.Proof, a.Proof[:min(len(a.Proof), 1)]), c.Steps, nil
+	return a
+}
+
+func blameNodes(p pair) answer.Claim {
+	p.best.CauseNodes = p.claim.CauseNodes
+	return p.best
+}
+
+func mention(p pair) answer.Claim {
+	p.best.Also = append(slices.Clip(p.best.Also), cmp.Or(p.claim.Because, p.claim.Headline))
+	return p.best
+}
+
+// doubtHealth withdraws an all-clear that rests on truncated lines.
+func doubtHealth(p pair) answer.Claim {
+	p.best.State, p.best.Headline = raftdiag.Open, "The lines of these logs are truncated, and the missing text may show a fault."
+	return weaken(p)
+}
+
+// weaken makes a guess of a cause that no line states, since it may rest on an error text that is only truncated.
+func weaken(p pair) answer.Claim {
+	if p.best.Unknown = slices.Concat(p.claim.Unknown, p.best.Unknown); p.best.Cause != nil && p.best.Certainty == raftdiag.Likely {
+		p.best.Certainty = raftdiag.Possible
+	}
+	return p.best
+}
+
+func seal(p pair) answer.Claim {
+	if isTrouble(&p) {
+		p.claim.Since, p.claim.FailurePoint = p.best.Since, p.best.FailurePoint
+	}
+	if p.best.State == raftdiag.Down && p.best.Basis == answer.LogEnd {
+		p.claim.State = raftdiag.Down
+	}
+	return p.claim
+}
+
+func finishStart(p pair) answer.Claim {
+	p.claim.State, p.claim.Until, p.claim.Headline = raftdiag.Fine, nil, "The logs end during startup."
+	return p.claim
+}
+
+// recovery ends the incident of the logs, and keeps its cause unless that is a guess.
+func recovery(p pair) answer.Claim {
+	a, past := p.claim, p.best
+	a.Nodes, a.Since, a.FailurePoint, a.Episode = past.Nodes, past.Since, past.FailurePoint, past.Episode
+	a.Proof = slices.Concat(past.Proof[:min(len(past.Proof), 1)], a.Proof)
+	if past.Cause != nil && past.Certainty != raftdiag.Possible {
+		a.Cause, a.CauseNodes, a.Certainty = past.Cause, past.CauseNodes, past.Certainty
+		a.Because = answer.SayPastCause(p.group, *a.Cause, answer.CauseNodes(&a.Answer))
+	}
+	return a
+}
+
+// putRiskFirst takes the claim, and keeps an outage beside it.
+func putRiskFirst(p pair) answer.Claim {
+	a, outage := p.claim, p.best
+	if a.Since = cmp.Or(a.Since, outage.Since); outage.State == raftdiag.Down {
+		a.State, a.Scope, a.FailurePoint, a.Also = raftdiag.Down, outage.Scope, outage.FailurePoint, []string{outage.Headline}
+	}
+	return a
+}

@@ -1,0 +1,151 @@
+// Package decision decides the answer of each group and of the report.
+//
+// An answer is made in one of two ways, and is verified where it is made:
+//
+//   - [Weigh] ranks the claims that the judges of server logs, status outputs and stored data make about the end of
+//     the logs (choose.go).
+//   - For any other group, [Decider.Fill] derives it from the deviations, violations and episodes (derive.go,
+//     deviations.go, testrun.go). That needs the report's inputs and remedies, so it comes last.
+//
+// Verification only weakens an answer (weaken.go), and advice only adds steps to it.
+package decision
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/verify"
+	"github.com/raftdiag/raftdiag/internal/answer"
+)
+
+// A Decider decides the answers of one report.
+type Decider struct {
+	*answer.Source
+	report     *raftdiag.Report
+	isVerified bool
+}
+
+// New returns a Decider for r. isVerified says that the answers which r already has were made by this package.
+// Others are verified before they are kept.
+func New(r *raftdiag.Report, isVerified bool) *Decider {
+	return &Decider{answer.NewSource(r), r, isVerified}
+}
+
+// Fill sets the answers and the headlines of the report and of its groups. Shortened groups get no answer.
+func (s *Decider) Fill() {
+	r := s.report
+	if r.Answer = nil; r.Verdict != nil {
+		r.Answer, _ = s.findWorst(func(g *raftdiag.Group) *raftdiag.Answer {
+			a := s.decide(g)
+			if !g.Short() {
+				g.Answer = a
+			}
+			return a
+		})
+	}
+	setHeadlines(r)
+}
+
+// OfReport returns the answer that Fill has set or would set, and its group.
+func (s *Decider) OfReport() (*raftdiag.Answer, *raftdiag.Group) {
+	r := s.report
+	if r.Verdict == nil {
+		return nil, nil
+	}
+	if fitsVerdict(r.Answer, *r.Verdict) {
+		if i := slices.IndexFunc(r.Groups, func(g raftdiag.Group) bool { return g.Group == r.Answer.Group }); i >= 0 {
+			return r.Answer, &r.Groups[i]
+		}
+	}
+	return s.findWorst(s.decide)
+}
+
+// OfGroup returns the answer that Fill has set or would set for g.
+func (s *Decider) OfGroup(g *raftdiag.Group) *raftdiag.Answer {
+	if s.isVerified && fitsVerdict(g.Answer, g.Verdict) {
+		return g.Answer
+	}
+	return s.decide(g)
+}
+
+// decide returns the final answer of g, which it does not change.
+func (s *Decider) decide(g *raftdiag.Group) *raftdiag.Answer {
+	var a raftdiag.Answer
+	isKept := fitsVerdict(g.Answer, g.Verdict)
+	if isKept {
+		a = *g.Answer
+	} else {
+		chosen, _ := s.choose(g, nil)
+		a = chosen.Answer
+	}
+	a.Group = g.Group
+	a.Scope, a.Certainty = cmp.Or(a.Scope, raftdiag.NodeScope), cmp.Or(a.Certainty, raftdiag.Likely)
+	if !slices.Contains(statesWorstFirst, a.State) {
+		a.State = raftdiag.Open
+	}
+	if !isKept || !s.isVerified {
+		excuseStoppedNodes(&a, g)
+		withdrawUnsupported(verify.Input{Answer: &a, Group: g, IsHeuristic: s.IsHeuristic})
+		reportPanic(&a, g)
+	}
+	answer.GuardUnjustifiedLosses(&a, g) // the remedies may have added steps since Weigh
+	answer.AddFirstStep(&a, g)
+	s.NameRecovery(&a, g)
+	return &a
+}
+
+// findWorst returns the worst answer of any group, with that group's members and the report's harmless lines.
+func (s *Decider) findWorst(answerOf func(*raftdiag.Group) *raftdiag.Answer) (*raftdiag.Answer, *raftdiag.Group) {
+	r := s.report
+	var worst raftdiag.Answer
+	var group *raftdiag.Group
+	for i := range r.Groups {
+		g := &r.Groups[i]
+		if group != nil && g.Short() {
+			continue
+		}
+		if a := answerOf(g); group == nil || isWorse(a, g, &worst, group) {
+			worst, group = *a, g
+			worst.Members = g.Members
+		}
+	}
+	if group == nil {
+		worst = *s.decide(&raftdiag.Group{Verdict: *r.Verdict, Summary: r.Summary})
+	}
+	worst.Harmless = slices.Clip(worst.Harmless)
+	for _, h := range r.Harmless {
+		if !slices.ContainsFunc(worst.Harmless, func(o raftdiag.Harmless) bool { return o.Kind == h.Kind }) {
+			worst.Harmless = append(worst.Harmless, h)
+		}
+	}
+	return &worst, group
+}
+
+// fitsVerdict reports whether a is set, and does not hide a violation or a fault that another judge has proven.
+func fitsVerdict(a *raftdiag.Answer, v raftdiag.RunVerdict) bool {
+	switch {
+	case a == nil:
+		return false
+	case v == raftdiag.Unsafe:
+		return a.Unsafe
+	}
+	return v != raftdiag.Fault || a.State != raftdiag.Fine
+}
+
+var statesWorstFirst = []raftdiag.AnswerState{raftdiag.Down, raftdiag.Impaired, raftdiag.Open, raftdiag.Recovered, raftdiag.Fine}
+
+// isWorse orders answers by safety, then state, then verdict. Of two that are fine, the
+// one that leaves more unknown is worse.
+func isWorse(a *raftdiag.Answer, g *raftdiag.Group, than *raftdiag.Answer, thanGroup *raftdiag.Group) bool {
+	if a.Unsafe != than.Unsafe {
+		return a.Unsafe
+	}
+	if order := cmp.Compare(slices.Index(statesWorstFirst, a.State), slices.Index(statesWorstFirst, than.State)); order != 0 {
+		return order < 0
+	}
+	if g.Verdict != thanGroup.Verdict {
+		return g.Verdict.Worse(thanGroup.Verdict)
+	}
+	return a.State == raftdiag.Fine && len(a.Unknown) > len(than.Unknown)
+}

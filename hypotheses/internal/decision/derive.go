@@ -1,0 +1,129 @@
+package decision
+
+import (
+	"slices"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
+	"github.com/raftdiag/raftdiag/internal/answer"
+	"github.com/raftdiag/raftdiag/internal/phrase"
+	"github.com/raftdiag/raftdiag/internal/reword"
+)
+
+// derive makes a group's answer from its other fields.
+func (s *Decider) derive(g *raftdiag.Group) raftdiag.Answer {
+	if g.Replay != nil {
+		return s.deriveReplayed(g)
+	}
+	return s.deriveFromFindings(g)
+}
+
+func (s *Decider) deriveFromFindings(g *raftdiag.Group) raftdiag.Answer {
+	var a raftdiag.Answer
+	v, e := answer.MainFinding(g)
+	switch {
+	case v != nil:
+		a = s.OfViolation(g, v)
+	case e != nil:
+		a = s.OfEpisode(g, e)
+	case g.Verdict == raftdiag.Healthy:
+		a = s.deriveFine(g)
+	default:
+		a = raftdiag.Answer{State: raftdiag.Open, Certainty: raftdiag.Proven, Headline: answer.Say("commits-unknown", phrase.Values{}), Detail: answer.ToSentence(g.Summary)}
+		a.Steps = answer.AskSteps(g.ToDecide)
+	}
+	for i := range g.Violations {
+		if o := &g.Violations[i]; o.Name != generic.Deref(a.Cause) {
+			addAlso(&a, answer.SayCause(o.Name, o.Title, answer.About(g, o.Nodes)))
+		}
+	}
+	for _, n := range g.Notes {
+		if n.Name == "needless-election" && n.Name != generic.Deref(a.Cause) {
+			addAlso(&a, "Hint: "+n.Summary+". Check that heartbeats reset the election timer.")
+		}
+	}
+	isExact := func(q raftdiag.Quote) bool { return !s.IsHeuristic(q.Source) }
+	if a.Certainty == raftdiag.Possible || len(a.Proof) > 0 && !slices.ContainsFunc(a.Proof, isExact) {
+		answer.DropLosses(&a)
+	}
+	answer.GuardUnjustifiedLosses(&a, g)
+	s.addOtherEpisodes(&a, g, e)
+	if missing := answer.NodesWithoutLog(g); len(missing) > 0 && generic.Deref(e).Mistake != "wrong-member-id" {
+		key := "logs-missing"
+		wasPassed := slices.ContainsFunc(missing, func(n string) bool { return answer.FindUnreadLog(g, n) != "" })
+		if wasPassed || g.IsOfTest() { // a test's output covers every node
+			key = "unattributed"
+		}
+		a.Unknown = append(a.Unknown, answer.Say(key, answer.About(g, missing)))
+	}
+	reword.ForLibrary(&a, g.Library)
+	return a
+}
+
+// deriveFine is the answer where nothing was found.
+func (s *Decider) deriveFine(g *raftdiag.Group) raftdiag.Answer {
+	a := raftdiag.Answer{State: raftdiag.Fine, Scope: raftdiag.NodeScope, Certainty: raftdiag.Proven}
+	key := "fine"
+	switch {
+	case answer.SeesCommits(g):
+		a.Scope, key = raftdiag.ClusterScope, "fine-commits"
+	case answer.HasNote(g, "nothing-waits"):
+		key = "fine-status"
+	default:
+		a.Unknown = []string{answer.Say("commits-unknown", phrase.Values{})}
+	}
+	a.Headline = answer.Say(key, phrase.Values{Count: s.Extent().Lines})
+	if l := answer.LastLeader(g); l != nil {
+		a.Detail = answer.Say("last-leader", answer.About(g, []string{*l.Leader}))
+	}
+	if g.Test != "" {
+		a.State, a.Headline, a.Detail = raftdiag.Open, answer.Say("test-open", phrase.Values{}), a.Headline
+	} else if key == "fine" && answer.LastLeader(g) == nil && s.IsAllHeuristic() { // no line is a sign of health
+		a.State, a.Headline, a.Unknown = raftdiag.Open, answer.CommitsUnknown, nil
+	} else if len(a.Unknown)+len(answer.NodesWithoutLog(g)) > 0 {
+		a.Steps = answer.WithCondition(answer.AskSteps(g.ToDecide), "writes fail")
+		a.Steps = a.Steps[:min(len(a.Steps), 1)]
+	}
+	return a
+}
+
+// addOtherEpisodes tells of the episodes beside the main one. Trouble that lasts keeps
+// the state from being recovered.
+func (s *Decider) addOtherEpisodes(a *raftdiag.Answer, g *raftdiag.Group, main *raftdiag.Episode) {
+	over := 0
+	for i := range g.Episodes {
+		e := &g.Episodes[i]
+		switch {
+		case e == main || !answer.HasBeginning(e), e.Mistake != "" && a.Unsafe:
+		case !e.IsOngoing():
+			if e.Impact != raftdiag.NoImpact {
+				over++
+			}
+		case a.State == raftdiag.Recovered:
+			a.State, a.Headline = raftdiag.Impaired, a.Headline+" "+s.HeadlineOf(g, e)
+		case len(a.Also) < mostAlso && !isAlike(e, main):
+			addAlso(a, s.HeadlineOf(g, e))
+		}
+	}
+	if over > 0 {
+		a.Also = append(a.Also, answer.Say("other-incidents", phrase.Values{Count: int64(over)}))
+	}
+}
+
+// mostAlso is how many other findings an answer words.
+const mostAlso = 3
+
+func addAlso(a *raftdiag.Answer, text string) {
+	if len(a.Also) < mostAlso && text != a.Headline && !slices.Contains(a.Also, text) {
+		a.Also = append(a.Also, text)
+	}
+}
+
+// isAlike reports whether an episode adds nothing to the main one: it has the same failure
+// point, or none and no proven cause.
+func isAlike(e, main *raftdiag.Episode) bool {
+	if e.FailurePoint == nil {
+		return len(e.Causes) == 0 || !e.Causes[0].Proven && e.Impact != raftdiag.NoImpact
+	}
+	return main != nil && *e.FailurePoint == generic.Deref(main.FailurePoint)
+}

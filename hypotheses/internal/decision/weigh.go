@@ -1,0 +1,80 @@
+package decision
+
+import (
+	"slices"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
+	"github.com/raftdiag/raftdiag/internal/answer"
+)
+
+// Weigh ranks the claims of results, records those that decide as episodes of g, and sets the verified answer.
+// If the answer rests on the episodes alone, it is left to [Decider.Fill], unless isNeeded.
+func Weigh(g *raftdiag.Group, results []*check.Result, isNeeded bool, v *Verifier) {
+	if len(results) == 0 && !isNeeded {
+		return
+	}
+	claims := make([]answer.Claim, len(results))
+	for i, r := range results {
+		claims[i] = *r.Claim
+	}
+	chosen, deciding := New(&raftdiag.Report{}, true).choose(g, claims)
+	a := &chosen.Answer
+	for _, i := range deciding {
+		a.Episode = recordEpisode(g, results[i], a)
+	}
+	a.Group, a.Nodes, a.CauseNodes, a.Also, a.Unknown = g.Group, generic.OrEmpty(a.Nodes), generic.OrEmpty(a.CauseNodes), generic.OrEmpty(a.Also), generic.OrEmpty(a.Unknown)
+	a.Proof, a.Harmless, a.Steps = generic.OrEmpty(a.Proof), generic.OrEmpty(a.Harmless), generic.OrEmpty(a.Steps)
+	if len(deciding) > 0 {
+		check.RankAgain(g)
+	}
+	switch {
+	case g.IsOfTest(), g.IsInstrumented, chosen.Basis == answer.Unread: // a claim is worded for operators, and a doubt only as an episode
+	case chosen.Basis != answer.Episodes:
+		g.Answer = a
+	case isNeeded:
+		g.Answer, a.Steps = a, []raftdiag.AnswerStep{} // the advice comes later
+	}
+	if g.Answer != nil {
+		v.verify(g)
+	}
+}
+
+// recordEpisode enters a result that decides an answer among the episodes, and returns the index of the answer's episode.
+// A result with an end closes the ongoing episodes. Another joins the ongoing episode, or becomes one.
+func recordEpisode(g *raftdiag.Group, r *check.Result, a *raftdiag.Answer) *int {
+	if v := r.Breaks; v != nil {
+		others := slices.DeleteFunc(g.Violations, func(o raftdiag.Violation) bool { return o.Name == v.Name })
+		g.Violations, g.Verdict, g.Summary = slices.Insert(others, 0, *v), v.Verdict(), v.Summary
+	}
+	i := generic.LastIndex(g.Episodes, func(e raftdiag.Episode) bool { return e.IsOngoing() })
+	switch basis := r.Claim.Basis; {
+	case basis <= answer.Directories: // it is among the episodes already; a status output may have added causes
+		if k := r.Claim.Episode; k != nil {
+			g.Episodes[*k].Causes = check.PutFirst(g.Episodes[*k].Causes, r.Causes)
+		}
+		return r.Claim.Episode
+	case basis == answer.UnknownError: // it says nothing about the path of a write
+		return nil
+	case basis == answer.Unread:
+		check.LeaveUndecided(g, r)
+		return new(len(g.Episodes) - 1)
+	case !r.IsOngoing():
+		for k := range g.Episodes {
+			if e := &g.Episodes[k]; e.IsOngoing() {
+				e.End, e.EndAt = r.To.Time, r.To.Line
+			}
+		}
+		return a.Episode
+	case i < 0:
+		i, g.Episodes = len(g.Episodes), append(g.Episodes, check.NewEpisode(r))
+	case len(r.Causes) == 0:
+		return nil
+	}
+	e := &g.Episodes[i]
+	if e.Causes = check.PutFirst(e.Causes, r.Causes); a.State == raftdiag.Down && e.Impact == raftdiag.NoImpact {
+		e.Impact = check.Open.Impact()
+	}
+	return &i
+}

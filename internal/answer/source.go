@@ -1,0 +1,90 @@
+package answer
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/phrase"
+)
+
+// A Source makes the answers of one report. It does not change the report.
+type Source struct {
+	report           *raftdiag.Report
+	lines            int64     // of the inputs that yielded events
+	logs             int       // the number of those inputs
+	groups, troubled int       // all groups, and those that are not healthy
+	from, to         time.Time // what they span; zero without times
+	isDateGuessed    bool
+	lastLine         map[string]time.Time // by node, where an input is of one node
+}
+
+// NewSource prepares to answer for a report.
+func NewSource(r *raftdiag.Report) *Source {
+	s := &Source{report: r, lastLine: map[string]time.Time{}, groups: len(r.HealthyGroups)}
+	for i := range r.Groups {
+		g := &r.Groups[i]
+		if g.Group == "" && len(r.Groups) > 1 { // lines of the process, beside those of its groups
+			continue
+		}
+		if s.groups += max(g.Alike, 1); g.Verdict != raftdiag.Healthy {
+			s.troubled += max(g.Alike, 1)
+		}
+	}
+	for _, in := range r.Inputs {
+		if in.Events == 0 {
+			continue
+		}
+		s.lines += in.Lines
+		s.logs++
+		s.isDateGuessed = s.isDateGuessed || in.IsDateGuessed
+		first, last := phrase.ParseTime(in.First), phrase.ParseTime(new(cmp.Or(in.LastLine, deref(in.Last))))
+		if !first.IsZero() && (s.from.IsZero() || first.Before(s.from)) {
+			s.from = first
+		}
+		if last.After(s.to) {
+			s.to = last
+		}
+		if in.Node != nil && last.After(s.lastLine[*in.Node]) {
+			s.lastLine[*in.Node] = last
+		}
+	}
+	return s
+}
+
+// An Extent is what the inputs with Raft events cover.
+type Extent struct {
+	Lines            int64
+	Logs             int
+	Groups, Troubled int       // all groups, and those that are not healthy
+	From, To         time.Time // zero without timestamps
+}
+
+// Extent returns what the report's inputs cover.
+func (s *Source) Extent() Extent { return Extent{s.lines, s.logs, s.groups, s.troubled, s.from, s.to} }
+
+// Moment formats a time, without its date if that is a guess.
+func (s *Source) Moment(t time.Time) string {
+	if s.isDateGuessed {
+		return t.UTC().Format(time.TimeOnly)
+	}
+	return phrase.Moment(t)
+}
+
+// Clock is Moment without the date, if that is the day on which the logs end.
+func (s *Source) Clock(t time.Time) string {
+	if !s.isDateGuessed && t.UTC().Format(time.DateOnly) == s.to.UTC().Format(time.DateOnly) {
+		return t.UTC().Format(time.TimeOnly) + " UTC"
+	}
+	return s.Moment(t)
+}
+
+func (s *Source) IsHeuristic(source string) bool {
+	return slices.ContainsFunc(s.report.Inputs, func(in raftdiag.Input) bool { return in.Source == source && in.IsHeuristic })
+}
+
+// IsAllHeuristic reports whether there are logs, and all were parsed heuristically.
+func (s *Source) IsAllHeuristic() bool {
+	return s.logs > 0 && !slices.ContainsFunc(s.report.Inputs, func(in raftdiag.Input) bool { return in.Events > 0 && !in.IsHeuristic })
+}
