@@ -13,8 +13,8 @@ import (
 	"github.com/raftdiag/raftdiag/systems"
 )
 
-// addPackAdvice adds to the report's answer what the packs know of single lines: the note on its proof, and documented
-// bugs. An unrecognised error that did not decide the answer becomes a footnote. quotes are all that the report has.
+// addPackAdvice adds the packs' note on the first quoted line, and known bugs that match any of quotes, to the report's
+// answer. An unrecognised error that did not decide the answer becomes a footnote.
 func (l *Logs) addPackAdvice(r *raftdiag.Report, quotes []*raftdiag.Quote, formats *parser.Described) {
 	if r.Answer == nil {
 		return
@@ -51,7 +51,7 @@ func (l *Logs) listUnknownErrors(inputs []raftdiag.Input, formats *parser.Descri
 		}
 		last := raftdiag.Quote{Source: in.Source, Line: errors.Last}
 		last.Text = l.Text(last.Position())
-		place([]*raftdiag.Quote{&last}, inputs, formats)
+		annotateQuotes([]*raftdiag.Quote{&last}, inputs, formats)
 		at, message := phrase.DecodeStamp(&last.Time), formats.ReadMessage(last.Text)
 		if message == "" || at != raftdiag.NoStamp && time.Duration(phrase.DecodeStamp(in.Last)-at) > oldestError {
 			continue
@@ -60,8 +60,8 @@ func (l *Logs) listUnknownErrors(inputs []raftdiag.Input, formats *parser.Descri
 			at = t // the error follows the last recognised line
 		}
 		e := hypotheses.UnknownError{ErrorLine: raftdiag.ErrorLine{Lines: errors.Lines, Last: last, Message: message}, At: at}
-		if trouble := errclass.Trouble(message); trouble != raftdiag.TimedOut || errclass.IsAboutNetwork(message) {
-			e.Reason = hypotheses.ExplainError(trouble).Means
+		if class := errclass.Trouble(message); class != raftdiag.TimedOut || errclass.IsAboutNetwork(message) {
+			e.Reason = hypotheses.ExplainError(class).Means
 		}
 		if e.Reason != "" {
 			classified = append(classified, e)

@@ -9,8 +9,7 @@ import (
 	"github.com/raftdiag/raftdiag/diagnose"
 )
 
-// Of 05/06/2026 other lines tell which part is the day, also in an export; where none
-// does, a note says what was taken.
+// Other lines resolve an ambiguous date such as 05/06/2026, also in an export. If none does, a note states the assumption.
 func TestSlashedDates(t *testing.T) {
 	const event = `"{""node"":""1"",""group"":""stock"",""kind"":""state"",""role"":""Leader"",""term"":4,""commit"":9}"`
 	for last, want := range map[string]string{"05/06/2026": "2026-05-06", "06/06/2026": "2026-06-05", "14/06/2026": "2026-06-05", "05/07/2026": "2026-05-06"} {

@@ -26,8 +26,8 @@ import (
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
-// ErrNothingRead is returned with a report without a verdict: no input has a
-// line about Raft that is understood. The report says why, for each input.
+// ErrNothingRead is returned, with a report that has no verdict, if no Raft line was recognised. The report gives the reason
+// for each input.
 var ErrNothingRead = errors.New("no Raft events found in the input")
 
 // A GroupError is returned for a wanted group that no line names.
@@ -56,7 +56,7 @@ type Options struct {
 	// Patience is how many rounds of heartbeats, resends or elections something
 	// may wait before it counts as stuck; 0 means three.
 	Patience int
-	// Complete says that the logs are complete: what waits at their end is stuck.
+	// Complete marks the logs as complete, so an entry still pending at their end is stuck.
 	Complete bool
 	// Test is the run of a Go test that wrote the logs. The answer is then for its author.
 	Test raftdiag.TestRun
@@ -64,22 +64,20 @@ type Options struct {
 	Workers int
 	// Formats are log formats of your own (parser.ReadFormats).
 	Formats *parser.Described
-	// Held are logs of which the caller holds the text; they are read beside the
-	// paths, of which there may then be none.
+	// Held are in-memory logs. They are read in addition to the paths, which may then be empty.
 	Held []parser.Held
-	// Progress is told the bytes read and their total, 0 if it is unknown.
+	// Progress is called with the bytes read so far and the total, which is 0 if unknown.
 	Progress func(done, total int64)
 	// Tap, if set, is called for each source and returns a function that is called
 	// with its events, in the order of the lines, and passes them on to next.
 	Tap func(source string, order int, next func(*raftdiag.Event)) func(*raftdiag.Event)
 }
 
-// Files reads logs and judges the cluster that wrote them. A path is a file, a
-// directory or a glob, or NODE=FILE to say which node wrote a file. Compressed
-// files are unpacked. What is wrong with one input stands in its entry of the
-// report's Inputs and is no error.
+// Files reads logs and diagnoses the cluster that wrote them. A path is a file, a directory, a glob, or NODE=FILE to name
+// the node that wrote a file. Compressed files are unpacked. A problem with one input is recorded in the report's Inputs
+// rather than returned.
 //
-// When ctx ends, the reading does, and the report is about what was read.
+// If ctx is cancelled, reading stops and the report covers the lines read so far.
 func Files(ctx context.Context, paths ...string) (*raftdiag.Report, error) {
 	return Read(ctx, paths, Options{})
 }
@@ -105,19 +103,19 @@ type Logs struct {
 func Open(ctx context.Context, paths []string, o Options) (l *Logs, err error) {
 	defer recovered(&err)
 	store := timeline.New()
-	open, goOn := store.Open, store.Continue
+	open, resume := store.Open, store.Continue
 	if o.Tap != nil {
 		open = func(source string, order int) func(*raftdiag.Event) {
 			return o.Tap(source, order, store.Open(source, order))
 		}
-		goOn = func(source string, order int) func(*raftdiag.Event) {
+		resume = func(source string, order int) func(*raftdiag.Event) {
 			return o.Tap(source, order, store.Continue(source, order))
 		}
 	}
 	result, err := parser.Read(ctx, paths, parser.Options{
 		Stdin:    o.Stdin,
 		Open:     open,
-		Continue: goOn,
+		Continue: resume,
 		Workers:  o.Workers,
 		Formats:  o.Formats,
 		Held:     o.Held,
@@ -135,26 +133,24 @@ func Open(ctx context.Context, paths []string, o Options) (l *Logs, err error) {
 // Formats.
 func (l *Logs) Report(o Options) (r *raftdiag.Report, err error) {
 	defer recovered(&err)
-	if err := l.known(o.Groups); err != nil {
+	if err := l.checkGroups(o.Groups); err != nil {
 		return nil, err
 	}
 	r = l.Judge(o)
-	l.explain(r, o.Formats)
+	l.finish(r, o.Formats)
 	if r.Verdict == nil {
 		return r, ErrNothingRead
 	}
 	return r, nil
 }
 
-// Judge is Report without headlines, titles and the times of quotes, for those
-// who judge many times. It panics where Report returns an InternalError, and
-// knows no unknown groups.
+// Judge is a cheaper Report for repeated calls: it omits the report's answer, headlines, titles and the times of quotes. It
+// does not recover from panics or validate o.Groups.
 func (l *Logs) Judge(o Options) *raftdiag.Report {
-	return l.named(hypotheses.Judge(l.Timelines, l.judging(o)))
+	return l.addInputs(hypotheses.Judge(l.Timelines, l.judgeOptions(o)))
 }
 
-// judging are the options of package hypotheses.
-func (l *Logs) judging(o Options) hypotheses.Options {
+func (l *Logs) judgeOptions(o Options) hypotheses.Options {
 	libraries := findLibraries(l.Inputs)
 	return hypotheses.Options{
 		Patience:  o.Patience,
@@ -169,7 +165,7 @@ func (l *Logs) judging(o Options) hypotheses.Options {
 		Packs:     o.Formats.Packs(),
 		Alarms:    l.Alarms(),
 		ByWords:   l.ByWords,
-		Unread:    unread(l.Result),
+		Unread:    listUnread(l.Result),
 		Eventless: listEventless(l.Result),
 		Errors:    l.listUnknownErrors(l.Inputs, o.Formats),
 		IsHeuristic: func(source string) bool {
@@ -178,8 +174,7 @@ func (l *Logs) judging(o Options) hypotheses.Options {
 	}
 }
 
-// named adds the inputs and notes to a report.
-func (l *Logs) named(r *raftdiag.Report) *raftdiag.Report {
+func (l *Logs) addInputs(r *raftdiag.Report) *raftdiag.Report {
 	r.Inputs = append(append(r.Inputs, l.Inputs...), l.PassedOver...)
 	nameWriters(r)
 	r.Notes = append(r.Notes, l.Notes...)
@@ -211,8 +206,8 @@ func listEventless(r *parser.Result) (sources []string) {
 	return sources
 }
 
-// unread are the logs of which too little was understood.
-func unread(r *parser.Result) []hypotheses.Unread {
+// listUnread returns the logs that are truncated or mostly unrecognised.
+func listUnread(r *parser.Result) []hypotheses.Unread {
 	var out []hypotheses.Unread
 	// Most lines of a host's log are about other programs, so unknown ones say nothing about the cluster.
 	hasServerLog := slices.ContainsFunc(r.Inputs, func(in raftdiag.Input) bool { return in.Events > 0 && !logpath.IsOfHost(in.Source) })
@@ -234,8 +229,7 @@ func unread(r *parser.Result) []hypotheses.Unread {
 	return out
 }
 
-// Groups are the names of the Raft groups that the logs are about; the empty one
-// is that of a system which names none.
+// Groups returns the names of the Raft groups in the logs. A system without named groups has the empty name.
 func (l *Logs) Groups() []string {
 	groups := slices.Concat(l.Timelines.Groups(), l.Timelines.SymptomGroups(), hypotheses.StatusGroups(l.Timelines.Answers()))
 	if len(groups) == 0 && len(l.Timelines.Speakers())+len(l.Timelines.Answers()) > 0 {
@@ -244,13 +238,13 @@ func (l *Logs) Groups() []string {
 	return groups
 }
 
-// known looks for a wanted group that no line names. Without any group there is
-// nothing to choose from, and the report says so.
-func (l *Logs) known(wanted []string) error {
+// checkGroups returns a GroupError for a wanted group that is not in the logs. Logs without any group pass, because the
+// report explains that better.
+func (l *Logs) checkGroups(wanted []string) error {
 	if len(wanted) == 0 {
 		return nil
 	}
-	groups := append(l.Groups(), hypotheses.ClusterGroups(l.Timelines.Speakers(), l.judging(Options{}))...)
+	groups := append(l.Groups(), hypotheses.ClusterGroups(l.Timelines.Speakers(), l.judgeOptions(Options{}))...)
 	if len(groups) == 0 {
 		return nil
 	}
@@ -262,15 +256,15 @@ func (l *Logs) known(wanted []string) error {
 	return nil
 }
 
-// nameWriters calls who wrote an input as the groups call it, where they know:
-// an etcd server by its name, and not by the number that its id stands for.
+// nameWriters labels each input with the name that the groups use for its node, such as an etcd member's name instead of its
+// ID.
 func nameWriters(r *raftdiag.Report) {
 	writers := map[string]string{}
 	for _, g := range r.Groups {
 		for _, n := range g.Nodes {
 			for _, s := range n.Sources {
 				if w, ok := writers[s]; ok && w != n.Node {
-					writers[s] = "" // several write in it
+					writers[s] = "" // the file has lines of several nodes
 					continue
 				}
 				writers[s] = n.Node
@@ -284,9 +278,8 @@ func nameWriters(r *raftdiag.Report) {
 	}
 }
 
-// explain adds what names mean, who wrote which quote and when, and the
-// headlines.
-func (l *Logs) explain(r *raftdiag.Report, formats *parser.Described) {
+// finish adds titles and the origin of each quote, which the answer copies, and then has the answer decided.
+func (l *Logs) finish(r *raftdiag.Report, formats *parser.Described) {
 	title := func(name string) string {
 		d, _ := hypotheses.Lookup(name)
 		return d.Title
@@ -328,14 +321,13 @@ func (l *Logs) explain(r *raftdiag.Report, formats *parser.Described) {
 			cite(g.Notes[k].Evidence)
 		}
 	}
-	place(quotes, r.Inputs, formats)
+	annotateQuotes(quotes, r.Inputs, formats)
 	hypotheses.Decide(r)
 	l.addPackAdvice(r, quotes, formats)
 }
 
-// place gives quotes their times and writers, as far as the lines and the inputs
-// tell.
-func place(quotes []*raftdiag.Quote, inputs []raftdiag.Input, formats *parser.Described) {
+// annotateQuotes sets the time and the node of each quote, where they are known.
+func annotateQuotes(quotes []*raftdiag.Quote, inputs []raftdiag.Input, formats *parser.Described) {
 	type input struct {
 		*raftdiag.Input
 		first, last raftdiag.Stamp

@@ -61,7 +61,7 @@ func TestPanicIsAnError(t *testing.T) {
 	}
 }
 
-// What ended before a time, or began after it, is left out.
+// Findings outside the time range are removed.
 func TestBetween(t *testing.T) {
 	at := func(s string) raftdiag.Stamp {
 		stamp, err := time.Parse(time.RFC3339Nano, s)
@@ -102,7 +102,7 @@ func TestConsumer(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	_, requires, _ := strings.Cut(string(mod), "\nrequire (") // the versions that are at hand
+	_, requires, _ := strings.Cut(string(mod), "\nrequire (") // reuse the versions in the module cache
 	sum, err := os.ReadFile(filepath.Join(root, "go.sum"))
 	if err != nil {
 		t.Fatal(err)

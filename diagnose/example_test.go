@@ -53,7 +53,7 @@ func ExampleFiles_report() {
 	}
 }
 
-// Errors that a program can tell apart.
+// Errors that a caller can handle.
 func ExampleRead_errors() {
 	_, err := diagnose.Read(context.Background(), []string{"testdata/*.log"}, diagnose.Options{Groups: []string{"orders"}})
 	if unknown := (*diagnose.GroupError)(nil); errors.As(err, &unknown) {

@@ -12,8 +12,7 @@ import (
 	"github.com/raftdiag/raftdiag/report"
 )
 
-// manyGroups are the logs of three nodes with n groups, each of which commits an entry,
-// but for the last one: nobody receives its appends.
+// manyGroups returns the logs of three nodes with n groups. Each commits an entry, except the last, whose appends are lost.
 func manyGroups(n int) string {
 	var b strings.Builder
 	second := 0
@@ -50,8 +49,7 @@ func manyGroups(n int) string {
 	return b.String()
 }
 
-// Up to 1,000 groups are told in full. Of more, JSON has short rows for the healthy ones,
-// and reads back as it was.
+// Up to 1,000 groups are reported in full. Above that, JSON has short rows for the healthy ones, and still round-trips.
 func TestVeryManyGroups(t *testing.T) {
 	for _, c := range []struct{ groups, whole, short int }{{1000, 1000, 0}, {1002, 2, 1000}} {
 		r, err := diagnose.Read(t.Context(), []string{"-"}, diagnose.Options{Stdin: strings.NewReader(manyGroups(c.groups))})

@@ -14,11 +14,10 @@ import (
 // before it begins.
 const mostMessages = 200
 
-// rowsAround is in how many events on each side of the beginning they are looked for.
+// rowsAround limits the search for messages to this many events on each side of the incident's start.
 const rowsAround = 1 << 13
 
-// Messages sets the messages around the beginning of the incident that the report is
-// headed by, where the logs show messages and times.
+// Messages adds the messages around the start of the main incident to the report, if the logs have messages and timestamps.
 func (l *Logs) Messages(r *raftdiag.Report) {
 	g := picture.Worst(r)
 	if g == nil || g.Verdict == raftdiag.Healthy || len(g.Ledgers.Pairs) == 0 {

@@ -7,8 +7,7 @@ import (
 	"github.com/raftdiag/raftdiag/diagnose"
 )
 
-// The messages of a report are those around the beginning of its incident, with what
-// became of each.
+// A report lists the messages around the start of its incident, each with its outcome.
 func TestMessages(t *testing.T) {
 	for name, lost := range map[string]string{"answers-lost": "MsgAppResp", "all-well": ""} {
 		logs, err := diagnose.Open(t.Context(), []string{"../fixtures/" + name}, diagnose.Options{})

@@ -7,14 +7,13 @@ import (
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
-// Picture makes the page about the group of a report that is worst off. rec must
-// have been tapped into the reading (Options.Tap).
+// Picture builds the HTML model for the report's worst group. rec must have been attached with Options.Tap.
 func (l *Logs) Picture(r *raftdiag.Report, rec *picture.Recorder) *picture.Model {
 	return l.draw(r, rec, true)
 }
 
-// Lanes sets the lanes of the group of a report that is worst off. It takes far less
-// than Picture, which pairs the messages; rec is as there.
+// Lanes sets the lanes of the report's worst group. It is much cheaper than Picture, which pairs the messages, and takes the
+// same rec.
 func (l *Logs) Lanes(r *raftdiag.Report, rec *picture.Recorder) {
 	if g := picture.Worst(r); g != nil {
 		g.Lanes = l.draw(r, rec, false).Lanes()
@@ -27,7 +26,7 @@ func (l *Logs) draw(r *raftdiag.Report, rec *picture.Recorder, messages bool) *p
 		return picture.Build(in)
 	}
 	name := in.Group.Group
-	in.Sayings = hypotheses.GroupChronology(l.Timelines.Speakers(), name, l.judging(Options{}))
+	in.Sayings = hypotheses.GroupChronology(l.Timelines.Speakers(), name, l.judgeOptions(Options{}))
 	if !messages {
 		return picture.Build(in)
 	}

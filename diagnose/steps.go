@@ -9,15 +9,14 @@ import (
 // makes the report of the groups that one or several calls return.
 func (l *Logs) Alone(o Options, atLeast int) (groups []raftdiag.Group, err error) {
 	defer recovered(&err)
-	return hypotheses.Alone(l.Timelines, l.judging(o), atLeast), nil
+	return hypotheses.Alone(l.Timelines, l.judgeOptions(o), atLeast), nil
 }
 
-// Conclude is Report for groups that Alone judged, sorted by their names. Of the logs'
-// Timelines it needs the speakers, the answers and the events that name no node.
+// Conclude is Report for the groups that Alone returned, sorted by name. It does not need the lanes of l.Timelines.
 func (l *Logs) Conclude(groups []raftdiag.Group, o Options) (r *raftdiag.Report, err error) {
 	defer recovered(&err)
-	r = l.named(hypotheses.Conclude(l.Timelines, groups, l.judging(o)))
-	l.explain(r, o.Formats)
+	r = l.addInputs(hypotheses.Conclude(l.Timelines, groups, l.judgeOptions(o)))
+	l.finish(r, o.Formats)
 	if r.Verdict == nil {
 		return r, ErrNothingRead
 	}

@@ -17,11 +17,11 @@ import (
 
 // Events that cannot be read may be the fault: the run does not pass for healthy.
 func TestUnreadEvents(t *testing.T) {
-	for _, unread := range []int{0, 10, 200} {
+	for _, listUnread := range []int{0, 10, 200} {
 		var b strings.Builder
 		for i := range 200 {
 			commit := fmt.Sprint(i)
-			if i < unread {
+			if i < listUnread {
 				commit = `"none"`
 			}
 			fmt.Fprintf(&b, `{"time":"2026-03-04T05:06:07.%03dZ","node":"1","group":"stock","kind":"state","role":"Leader","term":4,"commit":%s}`+"\n", i, commit)
@@ -35,8 +35,8 @@ func TestUnreadEvents(t *testing.T) {
 			t.Fatal(err)
 		}
 		healthy := r.Verdict != nil && *r.Verdict == raftdiag.Healthy
-		if healthy != (unread == 0) || r.Inputs[0].Garbled != int64(unread) {
-			t.Errorf("with %d unread events: %s, %d garbled", unread, r.Headline, r.Inputs[0].Garbled)
+		if healthy != (listUnread == 0) || r.Inputs[0].Garbled != int64(listUnread) {
+			t.Errorf("with %d unread events: %s, %d garbled", listUnread, r.Headline, r.Inputs[0].Garbled)
 		}
 	}
 }

@@ -8,8 +8,8 @@ import (
 	"github.com/raftdiag/raftdiag/internal/phrase"
 )
 
-// removeZones puts the times of the inputs on the clock that the findings have, and drops the
-// notes which doubt that these inputs are of one time.
+// removeZones shifts the inputs' times by the time zones that the judge inferred, and drops the notes about their clock
+// offsets.
 func (l *Logs) removeZones(r *raftdiag.Report) {
 	zones := map[string]time.Duration{}
 	for _, g := range r.Groups {

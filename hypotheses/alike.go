@@ -2,18 +2,16 @@ package hypotheses
 
 import "slices"
 
-// An Alike is a class of causes that no log can tell apart: whoever reads one
-// of them in a report has to think of the others too. It is published, by
-// raftdiag explain limits, and a grade takes one of its causes for another.
+// An Alike is a class of causes that logs cannot distinguish, so a report that names one implies the others. raftdiag
+// explain limits lists the classes, and grading accepts any cause of a class.
 type Alike struct {
 	Causes []string
 	Healed bool   // alike only where the fault ended within the log
-	Why    string // why no log can tell them apart
-	Tells  string // the line, or the look at the machine, that would
+	Why    string // why logs cannot distinguish them
+	Tells  string // the extra logging or inspection that would
 }
 
-// Alikes lists the classes. There are few, and each has its reason: a pair that
-// some log could tell apart does not belong here.
+// Alikes lists the classes. Causes that some log could distinguish do not belong here.
 func Alikes() []Alike {
 	return []Alike{
 		{
@@ -31,11 +29,10 @@ func Alikes() []Alike {
 	}
 }
 
-// LookAlike reports whether two names are of one class. Where the fault lasts
-// until the end of the log, those that are alike only once it has healed are
-// told apart.
+// LookAlike reports whether two causes are in one class. healed is whether the fault ended within the logs.
 func LookAlike(a, b string, healed bool) bool {
 	return slices.ContainsFunc(Alikes(), func(c Alike) bool {
-		return (healed || !c.Healed) && slices.Contains(c.Causes, a) && slices.Contains(c.Causes, b)
+		applies := healed || !c.Healed
+		return applies && slices.Contains(c.Causes, a) && slices.Contains(c.Causes, b)
 	})
 }

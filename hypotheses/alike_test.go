@@ -6,8 +6,7 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses/internal/catalogue"
 )
 
-// A class names causes of the catalogue, at least two, and says why and what
-// would tell.
+// A class has at least two known causes, a reason, and a way to distinguish them.
 func TestAlikes(t *testing.T) {
 	for _, c := range Alikes() {
 		if len(c.Causes) < 2 || c.Why == "" || c.Tells == "" {

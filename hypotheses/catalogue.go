@@ -13,11 +13,11 @@ type Doc struct {
 	Class  string // hypothesis, cause, violation or note
 	Title  string
 	Doc    string
-	Under  []string // for a cause: the hypotheses that it may stand under; none means any
-	Needs  []string // the log lines that it takes
+	Under  []string // for a cause: the hypotheses that it can explain; empty means any
+	Needs  []string // the log lines needed to evaluate it
 	Remedy string
 	Ask    string
-	Rule   string // of the Raft paper, where code that shows this breaks one
+	Rule   string // the rule of the Raft paper that it breaks, if any
 }
 
 // Catalogue lists everything that a report can name: hypotheses in the order of

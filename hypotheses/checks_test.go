@@ -8,8 +8,7 @@ import (
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
-// judged judges events of one group, each of which names its node, as a log that
-// was read by its words.
+// judged returns the report for the events of one group, treated as heuristically parsed.
 func judged(events ...raftdiag.Event) *raftdiag.Report { return judgeEvents(true, events) }
 
 func judgeEvents(byWords bool, events []raftdiag.Event) *raftdiag.Report {
@@ -58,7 +57,7 @@ func TestRules(t *testing.T) {
 	}
 }
 
-// What rests on inferred facts is left open, unless the other end's log has the message.
+// A finding based on inferred fields is undecided, unless the peer's log confirms the message.
 func TestInferred(t *testing.T) {
 	grant := func(kind raftdiag.Kind, node, to raftdiag.NodeID, inferred raftdiag.Field) raftdiag.Event {
 		return raftdiag.Event{Kind: kind, Node: node, Set: raftdiag.HasType | raftdiag.HasFrom | raftdiag.HasTo | raftdiag.HasTerm | raftdiag.HasReject | inferred,

@@ -10,9 +10,9 @@ import (
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
-// ClusterGroups returns the names that groups get where the logs are of several clusters.
-func ClusterGroups(speakers []*timeline.Speaker, o Options) (names []string) {
-	for _, c := range history.SplitClusters(speakers, o.forChecks()) {
+// ClusterGroups returns the qualified group names used when the logs come from several clusters.
+func ClusterGroups(processes []*timeline.Speaker, o Options) (names []string) {
+	for _, c := range history.SplitClusters(processes, o.forChecks()) {
 		if c.Name != "" {
 			for group := range c.ListGroups() {
 				names = append(names, c.GroupName(group))
@@ -24,22 +24,22 @@ func ClusterGroups(speakers []*timeline.Speaker, o Options) (names []string) {
 }
 
 // GroupChronology is the Chronology of a group of a report, without the logs of other clusters.
-func GroupChronology(speakers []*timeline.Speaker, group string, o Options) []raftdiag.Saying {
-	for _, c := range history.SplitClusters(speakers, o.forChecks()) {
+func GroupChronology(processes []*timeline.Speaker, group string, o Options) []raftdiag.Saying {
+	for _, c := range history.SplitClusters(processes, o.forChecks()) {
 		for own := range c.ListGroups() {
 			if c.GroupName(own) == group {
 				return Chronology(c.Logs, []string{own})
 			}
 		}
 	}
-	return Chronology(speakers, []string{group})
+	return Chronology(processes, []string{group})
 }
 
 // Chronology lists the events other than messages by timestamp, those without one first. If groups is not empty,
 // it keeps only the events of those groups and those that name no group. An event that a node repeats within a
 // minute, with no change of leader in between, is listed once.
-func Chronology(speakers []*timeline.Speaker, groups []string) []raftdiag.Saying {
-	return serverlogs.Chronology(speakers, groups)
+func Chronology(processes []*timeline.Speaker, groups []string) []raftdiag.Saying {
+	return serverlogs.Chronology(processes, groups)
 }
 
 // StatusSayings lists the results of status commands for a chronology. If groups is not empty, it keeps only

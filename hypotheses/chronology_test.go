@@ -9,7 +9,7 @@ import (
 )
 
 func TestChronology(t *testing.T) {
-	c := newChronicle()
+	c := newLogBuilder()
 	c.self("a.log", 0, "8e9e05c52164694d", "etcd-0")
 	c.self("b.log", 0, "91bc3c398fb3c146", "etcd-1")
 	c.put("b.log", 1, inTerm(2, raftdiag.Leader, &raftdiag.Symptom{Sign: raftdiag.RoleTaken}))
@@ -19,11 +19,11 @@ func TestChronology(t *testing.T) {
 	c.put("a.log", 61, inTerm(2, 0, &raftdiag.Symptom{Sign: raftdiag.CampaignBegun}))
 	c.put("a.log", 62, raftdiag.Event{Symptom: &raftdiag.Symptom{Sign: raftdiag.LinkDown, Trouble: raftdiag.Refused, Peer: []string{"91bc3c398fb3c146"}}})
 	c.put("b.log", 2, raftdiag.Event{Group: "other", Symptom: &raftdiag.Symptom{Sign: raftdiag.QuorumLost}})
-	speakers := c.speakers() // a store is finished once
-	tell := func(groups ...string) string {
+	processes := c.processes() // a store is finished once
+	render := func(groups ...string) string {
 		var out strings.Builder
-		for _, s := range Chronology(speakers, groups) {
-			fmt.Fprintf(&out, "%v %s %s (%s) %d\n", (s.Event.Time - dawn).Time().Format("05"), s.Node, s.Says, s.Mood, s.Times)
+		for _, s := range Chronology(processes, groups) {
+			fmt.Fprintf(&out, "%v %s %s (%s) %d\n", (s.Event.Time - logStart).Time().Format("05"), s.Node, s.Says, s.Mood, s.Times)
 		}
 		return out.String()
 	}
@@ -33,10 +33,10 @@ func TestChronology(t *testing.T) {
 01 etcd-0 campaigns in term 2 (ruling) 1
 02 etcd-0 has no connection with etcd-1: connection refused (ailing) 1
 `
-	if got := tell(); got != want {
+	if got := render(); got != want {
 		t.Errorf("got\n%swant\n%s", got, want)
 	}
-	if got := tell("db"); strings.Contains(got, "quorum") || !strings.Contains(got, "leads") {
+	if got := render("db"); strings.Contains(got, "quorum") || !strings.Contains(got, "leads") {
 		t.Errorf("of another group:\n%s", got)
 	}
 }

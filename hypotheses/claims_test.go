@@ -9,7 +9,7 @@ import (
 // isExhaustive is set by the build tag long.
 var isExhaustive bool
 
-// Cut before its fault is healed, a recording of an outage needs no claim withdrawn, and is not fine while its lines show it.
+// A recording truncated during its outage has no withdrawn claim, and is not OK if its lines show errors.
 func TestClaimsOfCutRecordings(t *testing.T) {
 	for i, r := range recordings(t) {
 		if !isExhaustive && i%5 != 0 {
@@ -17,11 +17,11 @@ func TestClaimsOfCutRecordings(t *testing.T) {
 		}
 		t.Run(r.name, func(t *testing.T) {
 			t.Parallel()
-			report, showsTrouble := judge(t, r.logs, 0, r.end(), r.start())
+			report, showsErrors := judge(t, r.logs, 0, r.end(), r.start())
 			if report == nil || report.Answer == nil {
 				return
 			}
-			if a := report.Answer; showsTrouble && a.State == raftdiag.Fine {
+			if a := report.Answer; showsErrors && a.State == raftdiag.Fine {
 				t.Errorf("it is fine: %s", a.Headline)
 			}
 			for _, c := range report.Answer.Withdrawn {

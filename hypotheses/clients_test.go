@@ -7,8 +7,7 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
 )
 
-// Clients that are refused over and over keep a group from passing for healthy,
-// unless the node took more proposals than it refused.
+// Repeatedly rejected proposals prevent a healthy verdict, unless the node accepted more than it rejected.
 func TestUnserved(t *testing.T) {
 	commit := func(i raftdiag.Index) raftdiag.Event {
 		return raftdiag.Event{Kind: raftdiag.State, Node: 1, Set: raftdiag.HasCommit | raftdiag.HasTerm, Message: raftdiag.Message{Term: 2, Commit: i}}

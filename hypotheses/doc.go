@@ -1,22 +1,19 @@
-// Package hypotheses judges what the timelines show, and makes the report's groups.
+// Package hypotheses evaluates the timelines and decides the answer.
 //
-// The work is done by the packages below internal/:
+// [Judge] runs one judge for each kind of evidence. Each is a package below internal/ with an entry function Judge:
 //
-//	catalogue  failure points, causes and impossible states, with their documentation
-//	check      Check and Result, which the judges share
-//	gates      logs with Raft messages: follows a stuck entry through the gates
-//	history    logs without messages: members, clocks, runs and leaderships
-//	members    the member table: the status of each member at the end, with its evidence
-//	patterns   incidents in a history, and their causes by a table of weights
-//	conditions how logs without messages end: the state, its cause and the first step
-//	snapshots  outputs of status commands
-//	copies     what each node has stored, and whose data to keep
+//	replay      traces of a hand-written Raft: the rules of the paper
+//	messages    logs with Raft messages: H1 to H5, elections, safety
+//	serverlogs  servers' own logs, which have no messages
+//	statuses    status outputs and metrics
+//	stored      data directories: whose data to keep
 //
-// Every judge returns results, and the combine files of this package make episodes of them. Where messages and
-// symptoms tell of one group, the messages decide. A result about the end of the logs carries a claim: decide.go
-// has package answer choose among the claims, and files those that decide as episodes.
+// traces.go combines the first two, and merge.go adds the third; where they overlap, messages take precedence. unread.go,
+// unknown_error.go and fatal_line.go keep unrecognised lines from producing an all-clear.
 //
-// A verdict is confirmed only by what lines show, or by the absence of lines
-// that the log would have shown. Everything else is unknown, and says which
-// line or which node's log would settle it.
+// [Decide] then sets the answer: internal/decision chooses it, and internal/verify checks its claims. The judges share
+// internal/check (results), internal/catalogue (names) and internal/members (the member table).
+//
+// A hypothesis is confirmed only by log lines, or by the absence of lines that the log would have printed. Otherwise it is
+// unknown, and the report names the line or the log that would decide it.
 package hypotheses

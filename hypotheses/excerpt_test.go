@@ -12,8 +12,7 @@ import (
 	"github.com/raftdiag/raftdiag/report"
 )
 
-// tails are the last lines of a node's log before the fault was taken back, as people
-// paste them from a terminal or a log collector.
+// tails returns the last lines of a node's log before the fault was removed, as users would paste them.
 func (r *recording) tails(l *log) (list []string) {
 	end := 0
 	for i, line := range l.lines {
@@ -34,7 +33,7 @@ func (r *recording) tails(l *log) (list []string) {
 	return list
 }
 
-// shows reports whether a line of a text tells of an applied write or a change of members.
+// shows reports whether the text has an applied write or a membership change.
 func shows(text string, line int64) bool {
 	s := strings.Split(text, "\n")[line-1]
 	return strings.Contains(s, "took too long") || strings.Contains(s, "member")
@@ -50,10 +49,8 @@ func brief(t *testing.T, r *raftdiag.Report) string {
 	return b.String()
 }
 
-// A few lines of one node's log that end inside an incident, and show any of its
-// trouble, are never healthy, and no report on them says that writes went on unless a
-// line shows it: none of these systems logs that at its usual level, but for etcd's slow
-// writes and changes of members.
+// An excerpt that ends during an incident and has any of its errors is never healthy. Its report claims that writes
+// continued only if a line shows it; at default log levels, only etcd's slow writes and membership changes do.
 func TestExcerpts(t *testing.T) {
 	judged := 0
 	for _, r := range recordings(t) {
@@ -63,7 +60,7 @@ func TestExcerpts(t *testing.T) {
 				if err := os.WriteFile(path, []byte(text), 0o600); err != nil {
 					t.Fatal(err)
 				}
-				rep, trouble := diagnosed(t, []string{path}, r.start())
+				rep, hasErrors := diagnosed(t, []string{path}, r.start())
 				for _, g := range rep.Groups {
 					for _, e := range g.Episodes {
 						if e.Served != nil && !shows(text, e.Served.Line) {
@@ -78,7 +75,7 @@ func TestExcerpts(t *testing.T) {
 						t.Errorf("%s, %s: no line shows a write\n%s", r.name, l.node, page)
 					}
 				}
-				if !trouble {
+				if !hasErrors {
 					continue
 				}
 				judged++

@@ -15,8 +15,8 @@ func ExplainEvent(e *raftdiag.Event, packs systems.Set) Explanation {
 	return conditions.ExplainEvent(e, packs)
 }
 
-// ExplainError explains a class of errors. Means is empty if the class tells nothing.
+// ExplainError explains a class of errors. Means is empty if the class has no specific meaning.
 func ExplainError(t raftdiag.Trouble) Explanation { return conditions.ExplainError(t) }
 
-// DescribeExcuse says why a line is often harmless, and when it counts. Both are clauses.
+// DescribeExcuse builds the sentence on a line that is usually harmless from two clauses: the reason and the exception.
 func DescribeExcuse(why, unless string) string { return conditions.DescribeExcuse(why, unless) }

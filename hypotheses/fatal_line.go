@@ -47,9 +47,9 @@ func claimFatalLine(s *timeline.Sighting, text string) *check.Result {
 		Unknown: []string{"These logs do not show whether the other members have a leader."},
 		Steps:   []raftdiag.AnswerStep{{Says: "Read this error and the lines before it. Back up the data directory before any repair.", Run: []string{}}}}
 	// Only the operating system's errors mean the same in every program.
-	switch trouble := s.Symptom.Trouble; trouble {
+	switch class := s.Symptom.Trouble; class {
 	case raftdiag.PortInUse, raftdiag.AddressNotLocal, raftdiag.DiskFull, raftdiag.OutOfMemory:
-		x := ExplainError(trouble)
+		x := ExplainError(class)
 		a.Cause, a.Certainty, a.Because = &x.Cause, raftdiag.Likely, x.Means
 		a.Steps = []raftdiag.AnswerStep{{Says: x.Step, Run: x.Run}}
 	}

@@ -12,9 +12,8 @@ import (
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
-// FuzzJudge takes any lines for events of logs of their nodes. Whatever they
-// say, they are judged without a panic, the order of the logs is no matter, and
-// each verdict is one of those that there are.
+// FuzzJudge checks that arbitrary events cause no panic, yield a valid verdict, and give the same result for logs in any
+// order.
 func FuzzJudge(f *testing.F) {
 	for _, name := range []string{"no-address", "node-restart", "log-lost", "quorum-lost", "not-leader"} {
 		r, err := lab.Stage(f.Context(), name, 2)

@@ -18,23 +18,22 @@ import (
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
-// Options are how to judge.
+// Options configure the judges.
 type Options struct {
 	Patience int                            // rounds; 0 means the default of three
-	Complete bool                           // the end of the input is final: what waits there is stuck
+	Complete bool                           // the logs are complete, so an entry still pending at their end is stuck
 	Test     raftdiag.TestRun               // the run of a Go test that wrote the logs; zero for other logs
 	Text     func(raftdiag.Position) string // the line at a position, for quotes; nil leaves them out
 	Groups   []string                       // only these; nil means all
 	Workers  int                            // 0 means one for each processor
 
-	// For the remedies: the system whose logs these are, and which one wrote an
-	// input. They may be left out.
+	// System and SystemOf select the remedies, for all logs and for one source. Both are optional.
 	System   raftdiag.System
 	SystemOf func(source string) raftdiag.System
 	Packs    systems.Set              // a user's packs, whose timeouts and advice come before the built-in
-	ByWords  func(source string) bool // whether a source was read by its words, not by a known format; nil means none was
-	Unread   []Unread                 // logs of which too little was understood to call anything healthy
-	Errors   []UnknownError           // the last unrecognised error of each log, the most telling first
+	ByWords  func(source string) bool // whether any line of a source was parsed heuristically; may be nil
+	Unread   []Unread                 // logs with too many unrecognised lines to support a healthy verdict
+	Errors   []UnknownError           // the last unrecognised error of each log, the most informative first
 	Alarms   []raftdiag.Alarm         // lines that look alarming; the report names those that are harmless
 
 	// LibraryOf returns the Raft library whose own lines an input has beside its trace. It may be nil.
@@ -52,8 +51,7 @@ func (o Options) forChecks() check.Options {
 		System: o.System, SystemOf: o.SystemOf, Packs: o.Packs, ByWords: o.ByWords, Failure: o.Test.Failure, LibraryOf: o.LibraryOf}
 }
 
-// Judge weighs every group and sums up. It leaves the report's inputs and notes
-// to the caller, who knows the sources.
+// Judge evaluates every group. The caller then adds the report's inputs and notes, and calls [Decide].
 func Judge(t *timeline.Timelines, o Options) *raftdiag.Report {
 	return Conclude(t, Alone(t, o, len(t.Groups())), o)
 }
@@ -61,9 +59,8 @@ func Judge(t *timeline.Timelines, o Options) *raftdiag.Report {
 // mostNodes is the largest group that is judged by its messages. The cost grows with the cube of its nodes.
 const mostNodes = 500
 
-// Alone weighs each group by the messages and states that its lanes show: the part of
-// Judge that needs no other group. The cluster has at least so many groups as atLeast
-// says; of very many, healthy ones may be short.
+// Alone evaluates each group by its messages and states: the part of Judge that can be distributed. atLeast is a lower bound
+// on the cluster's number of groups; above [raftdiag.MostWhole], healthy groups may be shortened.
 func Alone(t *timeline.Timelines, o Options, atLeast int) []raftdiag.Group {
 	names := t.Groups()
 	if o.Groups != nil {
@@ -74,7 +71,7 @@ func Alone(t *timeline.Timelines, o Options, atLeast int) []raftdiag.Group {
 		o.Workers = runtime.GOMAXPROCS(0)
 	}
 	groups := make([]raftdiag.Group, len(names))
-	// What else may be said of a healthy group needs it whole.
+	// Shortening early saves memory, but Conclude needs whole groups if it has other evidence to merge.
 	alone := atLeast > raftdiag.MostWhole && len(t.Speakers())+len(t.Answers())+len(o.Unread)+len(o.Errors) == 0
 	runParallel(names, o.Workers, func(i int) {
 		if n := t.CountNodes(names[i]); n > mostNodes {
@@ -93,16 +90,15 @@ func Alone(t *timeline.Timelines, o Options, atLeast int) []raftdiag.Group {
 	return groups
 }
 
-// Conclude adds to groups, sorted by name, what concerns several: symptoms, answers to
-// status commands, and lines that were not understood. Then it sums up. Of t it needs
-// the speakers, the answers and the events that name no node.
+// Conclude builds the report from the groups that [Alone] returned, sorted by name. It adds the evidence that spans groups:
+// server logs, status outputs, stored data and unrecognised lines. It does not need the lanes of t.
 func Conclude(t *timeline.Timelines, groups []raftdiag.Group, o Options) *raftdiag.Report {
 	ends := check.Endings{}
-	groups, histories := combineSymptoms(groups, ends, t.Speakers(), o)
+	groups, histories := mergeServerLogs(groups, ends, t.Speakers(), o)
 	groups = statuses.Judge(groups, t.Answers(), o.forChecks())
 	completeTables(groups, histories, t.Answers(), o)
 	if len(groups)+len(t.Unattributed)+len(o.Groups) == 0 {
-		groups, _ = combineSymptoms(groups, ends, t.HintSpeakers(), o)
+		groups, _ = mergeServerLogs(groups, ends, t.HintSpeakers(), o)
 	}
 	groups, data := stored.Judge(groups, ends, histories, t.Answers(), o.forChecks())
 	judgeUnknownErrors(groups, ends, histories, o.Errors)
@@ -155,15 +151,15 @@ func Conclude(t *timeline.Timelines, groups []raftdiag.Group, o Options) *raftdi
 	return r
 }
 
-// shortenHealthy leaves of a healthy group what a report of very many tells.
+// shortenHealthy reduces a healthy group to its summary, to bound the size of a report.
 func shortenHealthy(g *raftdiag.Group) {
 	if g.Verdict == raftdiag.Healthy {
 		*g = raftdiag.Group{Group: g.Group, Verdict: g.Verdict, Summary: g.Summary, Alike: g.Alike}
 	}
 }
 
-// runParallel does something for each name, side by side. It panics if one of them does, once all ended,
-// so that the caller may recover.
+// runParallel calls do concurrently for each name. It re-raises a worker's panic after all have finished, so that the caller
+// can recover.
 func runParallel(names []string, workers int, do func(i int)) {
 	var wg sync.WaitGroup
 	next := make(chan int)

@@ -64,12 +64,12 @@ func brief(r *raftdiag.Report) string {
 	return b.String()
 }
 
-// TestJudge checks the report of each script. With the argument
-// "words", its logs count as read by their words; with "test=OUTCOME", as the output of a Go test.
+// TestJudge checks the report of each script. The argument "words" marks its logs as heuristically parsed, and
+// "test=OUTCOME" as the output of a Go test.
 func TestJudge(t *testing.T) {
 	datadriven.Walk(t, "testdata", func(t *testing.T, path string) {
 		if strings.Contains(path, "fuzz") {
-			return // the fuzzers' own
+			return // the fuzz corpus
 		}
 		datadriven.RunTest(t, path, func(t *testing.T, d *datadriven.TestData) string {
 			lines, o := corpus.RunScript(t, d.Input), Options{Complete: d.HasArg("complete")}

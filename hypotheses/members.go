@@ -10,8 +10,7 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses/internal/statuses"
 )
 
-// completeTables merges into each member table what the other kinds of input show: the lines without
-// messages beside those with messages, status outputs and data directories.
+// completeTables merges the evidence from server logs, status outputs and data directories into each member table.
 func completeTables(groups []raftdiag.Group, histories history.Histories, outputs []*raftdiag.Event, o Options) {
 	logs := map[*history.History]*members.Logs{}
 	for i := range groups {
@@ -23,7 +22,7 @@ func completeTables(groups []raftdiag.Group, histories history.Histories, output
 		if logs[h] == nil {
 			logs[h] = members.ReadLogs(h)
 		}
-		// Messages know a node by its id alone, so a row under another name may be the same member.
+		// Messages identify a node only by ID, so a row under another name could duplicate a member.
 		isUnlisted := func(m raftdiag.MemberState) bool { return g.Members.Find(m.Name) == nil }
 		g.Members = members.Merge(g.Members, slices.DeleteFunc(logs[h].OfGroup(name), isUnlisted))
 	}

@@ -13,18 +13,17 @@ import (
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
-// combineSymptoms adds what symptoms show to the groups that messages and states show.
-// Where those follow a group's writes, they decide: see addSymptoms. Otherwise the result about the
-// end of the logs goes into ends. It also returns the history of each cluster.
-func combineSymptoms(groups []raftdiag.Group, ends check.Endings, speakers []*timeline.Speaker, o Options) ([]raftdiag.Group, history.Histories) {
+// mergeServerLogs judges the server logs and merges their groups with those found in messages. Messages that trace a group's
+// writes take precedence; otherwise the server logs' claim is added to ends. It also returns each cluster's history.
+func mergeServerLogs(groups []raftdiag.Group, ends check.Endings, processes []*timeline.Speaker, o Options) ([]raftdiag.Group, history.Histories) {
 	hasMessages := slices.ContainsFunc(groups, func(g raftdiag.Group) bool { return len(g.Ledgers.Pairs) > 0 || canDecide(g) })
-	told, histories := serverlogs.Judge(speakers, o.forChecks())
-	if len(told) > 0 && !hasMessages && !slices.ContainsFunc(told, func(j serverlogs.Result) bool { return j.Group.Group == "" }) {
+	results, histories := serverlogs.Judge(processes, o.forChecks())
+	if len(results) > 0 && !hasMessages && !slices.ContainsFunc(results, func(j serverlogs.Result) bool { return j.Group.Group == "" }) {
 		// The starts that a library logs without a group were judged with the symptoms of the named groups.
 		groups = slices.DeleteFunc(groups, func(g raftdiag.Group) bool { return g.Group == "" && len(g.Violations) == 0 })
 	}
 	judged := len(groups)
-	for _, j := range told {
+	for _, j := range results {
 		g := j.Group
 		if hasMessages && g.Verdict == raftdiag.Healthy {
 			continue // the messages say more
@@ -62,17 +61,18 @@ func canDecide(g raftdiag.Group) bool {
 	if slices.ContainsFunc(g.Episodes, func(e raftdiag.Episode) bool { return e.Index != nil || g.IsInstrumented && e.FailurePoint != nil }) {
 		return true
 	}
-	return slices.ContainsFunc(g.Ledgers.Leadership, func(t raftdiag.TermRow) bool { return t.Leader != nil }) &&
-		slices.ContainsFunc(g.Nodes, func(n raftdiag.NodeState) bool { return n.Commit != nil && *n.Commit > 0 }) ||
-		len(g.Ledgers.Pairs) > 0 && slices.ContainsFunc(g.Episodes, func(e raftdiag.Episode) bool { return e.FailurePoint != nil })
+	hasLeader := slices.ContainsFunc(g.Ledgers.Leadership, func(t raftdiag.TermRow) bool { return t.Leader != nil })
+	hasCommit := slices.ContainsFunc(g.Nodes, func(n raftdiag.NodeState) bool { return generic.Deref(n.Commit) > 0 })
+	hasPoint := len(g.Ledgers.Pairs) > 0 && slices.ContainsFunc(g.Episodes, func(e raftdiag.Episode) bool { return e.FailurePoint != nil })
+	return hasLeader && hasCommit || hasPoint
 }
 
-// preferSymptoms puts what symptoms show in the place of a group whose other lines
-// follow no write, or beside it if those have findings of their own.
+// preferSymptoms replaces a group whose messages trace no write by the result of the server logs. If the group has findings
+// of its own, both are kept.
 func preferSymptoms(g *raftdiag.Group, j *serverlogs.Result, ends check.Endings, keepsNotes bool) {
 	symptoms, claim := &j.Group, j.End.Claim
 	if symptoms.Verdict == raftdiag.Healthy && g.Verdict.Worse(raftdiag.Healthy) {
-		return // the other lines show trouble
+		return // quiet server logs do not refute a finding
 	}
 	hasOwnViolation := slices.ContainsFunc(g.Violations, func(v raftdiag.Violation) bool { return !hasViolation(symptoms, v) })
 	if len(g.Episodes)+len(g.Violations) == 0 || !hasOwnViolation && len(g.Ledgers.Pairs) == 0 {
@@ -84,7 +84,8 @@ func preferSymptoms(g *raftdiag.Group, j *serverlogs.Result, ends check.Endings,
 		return
 	}
 	hasCause := slices.ContainsFunc(g.Episodes, func(e raftdiag.Episode) bool { return len(e.Causes) > 0 && e.End == nil && e.EndAt == nil })
-	if !hasOwnViolation && !g.Verdict.Worse(symptoms.Verdict) && !(hasCause && claim.State == raftdiag.Fine) {
+	hidesCause := hasCause && claim.State == raftdiag.Fine
+	if !hasOwnViolation && !g.Verdict.Worse(symptoms.Verdict) && !hidesCause {
 		if ends[g.Group] = []*check.Result{j.End}; claim.Episode != nil {
 			claim.Episode = new(*claim.Episode + len(g.Episodes))
 		}
@@ -100,9 +101,8 @@ func hasViolation(g *raftdiag.Group, v raftdiag.Violation) bool {
 	return slices.ContainsFunc(g.Violations, func(o raftdiag.Violation) bool { return o.Name == v.Name && o.Unsafe == v.Unsafe })
 }
 
-// addSymptoms adds to a group that its messages decide what they cannot show: the
-// causes of its episodes, what happened to a process or its storage, and what began
-// after the last message. It takes nothing away from what the messages prove.
+// addSymptoms supplements a group that its messages decide with evidence that messages lack: causes, process and storage
+// faults, and incidents after the last message. It removes nothing.
 func addSymptoms(g, symptoms *raftdiag.Group) {
 	for _, v := range symptoms.Violations {
 		if !hasViolation(g, v) {
@@ -117,16 +117,18 @@ func addSymptoms(g, symptoms *raftdiag.Group) {
 		}
 		k := slices.IndexFunc(g.Episodes[:own], func(o raftdiag.Episode) bool { return isConcurrent(&o, &e) })
 		isDuring, isAfter := compareWithMessages(g, e.StartAt)
-		isOfNode := len(e.Causes) > 0 && !e.Causes[0].Suggested && canStandUnder(e.Causes[0].Name, "")
+		isOfNode := len(e.Causes) > 0 && !e.Causes[0].Suggested && canExplain(e.Causes[0].Name, "")
+		isRemoval := isOfNode && e.Causes[0].Name == "member-removed"
+		addsNoPoint := e.FailurePoint == nil || isDuring && !isOfNode
 		switch {
-		case isOfNode && e.Causes[0].Name == "member-removed" && g.IsInstrumented && !slices.ContainsFunc(e.Causes[0].Nodes, isVoter):
-			// The leader's configuration shows the removal, and the group goes on.
-		case k >= 0 && (g.Episodes[k].FailurePoint != nil || e.FailurePoint == nil || isDuring && !isOfNode):
+		case isRemoval && g.IsInstrumented && !slices.ContainsFunc(e.Causes[0].Nodes, isVoter):
+		// The leader's configuration shows the removal, so it was intended.
+		case k >= 0 && (g.Episodes[k].FailurePoint != nil || addsNoPoint):
 			if own := &g.Episodes[k]; len(own.Causes) > 0 || !g.IsInstrumented || generic.Deref(own.FailurePoint) != "no-broadcast" {
-				addCauses(own, e.Causes) // else they would stand first, and blame followers for what the leader does not send
+				addCauses(own, e.Causes) // as first causes, they would blame followers for appends that the leader never sent
 			}
 		case isAfter, e.FailurePoint != nil && !isDuring && !g.IsInstrumented,
-			isOfNode && (e.Impact == raftdiag.NoImpact || e.End == nil && e.EndAt == nil):
+			isOfNode && (e.Impact == raftdiag.NoImpact || e.IsOngoing()):
 			g.Episodes = append(g.Episodes, e)
 		}
 	}
@@ -148,12 +150,13 @@ func isConcurrent(a, b *raftdiag.Episode) bool {
 	return !endsBefore(a, b) && !endsBefore(b, a)
 }
 
-// compareWithMessages reports whether a line stands before or after the last append,
-// heartbeat or response to them in its file. It is neither if that file has none.
+// compareWithMessages reports whether a line precedes or follows the last replication message in its file. Both are false if
+// the file has none.
 func compareWithMessages(g *raftdiag.Group, at *raftdiag.Where) (isDuring, isAfter bool) {
 	replication := []string{raftdiag.MsgApp.String(), raftdiag.MsgAppResp.String(), raftdiag.MsgHeartbeat.String(), raftdiag.MsgHeartbeatResp.String()}
 	for _, p := range g.Ledgers.Pairs {
-		if at != nil && p.Last != nil && p.Last.Source == at.Source && slices.Contains(replication, p.Type) {
+		isSameFile := at != nil && p.Last != nil && p.Last.Source == at.Source
+		if isSameFile && slices.Contains(replication, p.Type) {
 			if p.Last.Line > at.Line {
 				return true, false
 			}
@@ -163,9 +166,9 @@ func compareWithMessages(g *raftdiag.Group, at *raftdiag.Where) (isDuring, isAft
 	return false, isAfter
 }
 
-// canStandUnder reports whether a cause can explain a failure point. Those of a
+// canExplain reports whether a cause can explain a failure point. Those of a
 // process or its storage can explain any, and are the only ones for the empty point.
-func canStandUnder(cause, point string) bool {
+func canExplain(cause, point string) bool {
 	doc, _ := catalogue.Lookup(cause)
 	return len(doc.Under) == 0 || slices.Contains(doc.Under, point)
 }
@@ -174,7 +177,7 @@ func canStandUnder(cause, point string) bool {
 func addCauses(e *raftdiag.Episode, more []raftdiag.Cause) {
 	for _, c := range more {
 		isKnown := slices.ContainsFunc(e.Causes, func(o raftdiag.Cause) bool { return o.Name == c.Name })
-		if !isKnown && !c.Suggested && canStandUnder(c.Name, generic.Deref(e.FailurePoint)) {
+		if !isKnown && !c.Suggested && canExplain(c.Name, generic.Deref(e.FailurePoint)) {
 			e.Causes = append(e.Causes, c)
 		}
 	}

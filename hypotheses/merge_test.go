@@ -6,7 +6,7 @@ import (
 	"github.com/raftdiag/raftdiag"
 )
 
-// What the library's own lines suggest does not join the findings of a program that logs its messages.
+// Causes that a library's own lines merely suggest are not added to the findings of an instrumented program.
 func TestSymptomsOfInstrumentedGroup(t *testing.T) {
 	for _, cause := range []string{"process-paused", "one-way-partition"} {
 		for isInstrumented, want := range map[bool]int{false: 1, true: 0} {

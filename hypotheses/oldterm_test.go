@@ -6,7 +6,7 @@ import (
 	"github.com/raftdiag/raftdiag"
 )
 
-// What a program of one's own may get wrong beside what it may do.
+// Each bug of a hand-written Raft is paired with similar behaviour that is legal.
 func TestOldTerms(t *testing.T) {
 	msg := func(kind raftdiag.Kind, node raftdiag.NodeID, set raftdiag.Field, m raftdiag.Message) raftdiag.Event {
 		return raftdiag.Event{Kind: kind, Node: node, Set: raftdiag.HasType | raftdiag.HasFrom | raftdiag.HasTo | raftdiag.HasTerm | set, Message: m}
@@ -54,15 +54,14 @@ func TestOldTerms(t *testing.T) {
 	}
 }
 
-// What piled up while a link was broken and arrives at once is gone through in less time
-// than passes between two heartbeats: no state machine is blocked.
+// A backlog that arrives after a partition and is applied within one heartbeat interval is not a blocked state machine.
 func TestBacklog(t *testing.T) {
 	for _, c := range []struct {
 		name  string
 		apart raftdiag.Stamp // the rounds while applied stays behind
 		want  int
 	}{{"at once", 1000, 0}, {"over many rounds", 1e8, 1}} {
-		now, events := dawn, []raftdiag.Event{}
+		now, events := logStart, []raftdiag.Event{}
 		add := func(after raftdiag.Stamp, e raftdiag.Event) {
 			now += after
 			e.Node, e.Time = 2, now

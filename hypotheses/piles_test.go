@@ -10,7 +10,7 @@ import (
 	"github.com/raftdiag/raftdiag"
 )
 
-// 100,000 mixed symptoms are judged. A search through all of them for each would exceed the test's timeout.
+// 100,000 random symptoms get an answer that is no all-clear and covers every group. A quadratic judge would also time out.
 func TestSymptomPiles(t *testing.T) {
 	for _, x := range []struct {
 		name          string
@@ -19,11 +19,11 @@ func TestSymptomPiles(t *testing.T) {
 		nodes         int
 	}{{"one group", 100_000, 0, 0.01, 3}, {"slow and long", 100_000, 0, 3, 3}, {"many groups", 100_000, 2000, 0.01, 3}, {"hundred nodes", 100_000, 0, 0.1, 100}} {
 		t.Run(x.name, func(t *testing.T) {
-			c, r := newChronicle(), rand.New(rand.NewPCG(1, 2))
+			c, r := newLogBuilder(), rand.New(rand.NewPCG(1, 2))
 			name := func(i int) string { return fmt.Sprintf("n%d", i+1) }
 			term := raftdiag.Term(1)
 			for i := range x.lines {
-				e := oddSymptom(r, x.groups)
+				e := randomSymptom(r, x.groups)
 				if y := e.Symptom; y != nil {
 					y.Self, y.Members = nil, nil
 					if len(y.Peer) > 0 {
@@ -39,8 +39,18 @@ func TestSymptomPiles(t *testing.T) {
 				}
 				c.put(name(i%x.nodes)+".log", float64(i)*x.gap, e)
 			}
-			done := c.store.Finish(nil)
-			Judge(done, Options{})
+			report := Judge(c.store.Finish(nil), Options{})
+			Decide(report)
+			if a := report.Answer; a == nil || a.State == raftdiag.Fine || *report.Verdict == raftdiag.Healthy {
+				t.Fatalf("logs full of errors got the answer %+v", a)
+			}
+			groups := 0
+			for _, g := range report.Groups {
+				groups += max(g.Alike, 1)
+			}
+			if groups < x.groups {
+				t.Errorf("the report covers %d groups, want %d", groups, x.groups)
+			}
 		})
 	}
 }

@@ -26,8 +26,7 @@ var (
 	windows = flag.Int("windows", 4, "how many parts of each recording TestStuckNow judges")
 )
 
-// A recording is what the nodes of a real cluster printed, and what was done to
-// them: fixtures/real/README.md.
+// A recording is the logs of a real cluster and the injected fault; see fixtures/real/README.md.
 type recording struct {
 	name  string
 	truth struct {
@@ -51,7 +50,7 @@ func recordings(t *testing.T) []*recording {
 	return slices.DeleteFunc(allRecordings(t), func(r *recording) bool { return !r.hasBlockedWrites() })
 }
 
-// hasBlockedWrites leaves out an orderly restart of a leader, which may block writes too.
+// hasBlockedWrites excludes a clean restart of the leader, which may also block writes.
 func (r *recording) hasBlockedWrites() bool { return r.truth.Impact == "blocked" && !r.truth.Healthy }
 
 func allRecordings(t *testing.T) (list []*recording) {
@@ -110,7 +109,7 @@ func readLog(t *testing.T, path string) *log {
 
 func (r *recording) start() raftdiag.Stamp { return raftdiag.Stamp(r.truth.Start.UnixNano()) }
 
-// end is when the fault was taken back, or when the logs end.
+// end returns when the fault was removed, or else when the logs end.
 func (r *recording) end() raftdiag.Stamp {
 	if r.truth.End != nil {
 		return raftdiag.Stamp(r.truth.End.UnixNano())
@@ -128,9 +127,8 @@ func (r *recording) survivors() []*log {
 	return slices.DeleteFunc(slices.Clone(r.logs), func(l *log) bool { return slices.Contains(r.truth.Nodes, l.node) })
 }
 
-// judge is the verdict on what logs say in a time, and whether any of that is
-// trouble since a moment.
-func judge(t *testing.T, logs []*log, from, to, since raftdiag.Stamp) (r *raftdiag.Report, trouble bool) {
+// judge returns the verdict for a time window of the logs, and whether it has errors after a given time.
+func judge(t *testing.T, logs []*log, from, to, since raftdiag.Stamp) (r *raftdiag.Report, hasErrors bool) {
 	t.Helper()
 	dir := t.TempDir()
 	var paths []string
@@ -156,12 +154,12 @@ func judge(t *testing.T, logs []*log, from, to, since raftdiag.Stamp) (r *raftdi
 	return diagnosed(t, paths, since)
 }
 
-// diagnosed is the verdict on logs, and whether they show any trouble since a moment.
-func diagnosed(t *testing.T, paths []string, since raftdiag.Stamp) (r *raftdiag.Report, trouble bool) {
+// diagnosed returns the verdict for logs, and whether they have errors after a given time.
+func diagnosed(t *testing.T, paths []string, since raftdiag.Stamp) (r *raftdiag.Report, hasErrors bool) {
 	t.Helper()
-	seen := map[string]*sights{}
+	seen := map[string]*errorTracker{}
 	o := diagnose.Options{Workers: 1, Tap: func(source string, _ int, next func(*raftdiag.Event)) func(*raftdiag.Event) {
-		s := &sights{lost: map[string]int{}}
+		s := &errorTracker{lost: map[string]int{}}
 		seen[source] = s
 		return func(e *raftdiag.Event) {
 			s.add(e, since)
@@ -173,33 +171,32 @@ func diagnosed(t *testing.T, paths []string, since raftdiag.Stamp) (r *raftdiag.
 		t.Fatal(err)
 	}
 	for _, s := range seen {
-		trouble = trouble || s.trouble || s.electing || s.closed || s.starting && s.early
+		hasErrors = hasErrors || s.hasErrors || s.electing || s.closed || s.starting && s.early
 	}
-	return r, trouble
+	return r, hasErrors
 }
 
-// Sights are what a log shows of trouble. A start that ends with a leader is none, nor
-// is an election that does, unless it happens again, nor a connection that was closed
-// and made again.
-type sights struct {
-	trouble  bool
-	electing bool
-	closed   bool
-	led      bool           // a leader was known
-	starting bool           // its process started and knows no leader yet
-	early    bool           // there was trouble in that time
-	stopped  bool           // its process was stopped in order, and knows no leader since
-	lost     map[string]int // elections by group
+// An errorTracker decides whether a log shows errors. It ignores a start that ends with a leader, a single successful
+// election, and a connection that was re-established.
+type errorTracker struct {
+	hasErrors bool
+	electing  bool
+	closed    bool
+	led       bool           // a leader was known
+	starting  bool           // its process started and knows no leader yet
+	early     bool           // it logged errors while starting
+	stopped   bool           // it shut down cleanly, and has had no leader since
+	lost      map[string]int // elections by group
 }
 
-func (s *sights) add(e *raftdiag.Event, since raftdiag.Stamp) {
+func (s *errorTracker) add(e *raftdiag.Event, since raftdiag.Stamp) {
 	const instant = 10 * time.Millisecond // a step of the loop that took less is not slow
 	if e.Symptom == nil {
 		return
 	}
 	switch sign := e.Symptom.Sign; {
 	case sign == raftdiag.LeaderKnown, sign == raftdiag.RoleTaken && e.Role == raftdiag.Leader:
-		s.trouble = s.trouble && !s.stopped
+		s.hasErrors = s.hasErrors && !s.stopped
 		s.led, s.electing, s.starting, s.early, s.stopped = true, false, false, false, false
 	case sign == raftdiag.LinkUp:
 		s.closed = false
@@ -207,13 +204,13 @@ func (s *sights) add(e *raftdiag.Event, since raftdiag.Stamp) {
 		s.stopped = true
 	case sign == raftdiag.StartedUp && e.Group == "", sign == raftdiag.Serving && !s.led:
 		s.starting = true
-	case e.Time < since || !hypotheses.IsTrouble(e) || sign == raftdiag.LoopSlow && e.Has(raftdiag.HasDuration) && e.Duration < instant:
+	case e.Time < since || !hypotheses.IsError(e) || sign == raftdiag.LoopSlow && e.Has(raftdiag.HasDuration) && e.Duration < instant:
 	case sign == raftdiag.NoLeaderKnown:
 		s.electing = true
 	case sign == raftdiag.CampaignBegun, sign == raftdiag.LeaderLost:
 		if !s.electing {
 			s.lost[e.Group]++
-			s.trouble = s.trouble || s.lost[e.Group] > 1
+			s.hasErrors = s.hasErrors || s.lost[e.Group] > 1
 		}
 		s.electing = true
 	case s.starting:
@@ -221,7 +218,7 @@ func (s *sights) add(e *raftdiag.Event, since raftdiag.Stamp) {
 	case sign == raftdiag.LinkDown && e.Symptom.Trouble == raftdiag.Closed:
 		s.closed = true
 	default:
-		s.trouble = true
+		s.hasErrors = true
 	}
 }
 
@@ -247,18 +244,17 @@ func verdict(r *raftdiag.Report) string {
 
 func is(r *raftdiag.Report, v raftdiag.RunVerdict) bool { return r.Verdict != nil && *r.Verdict == v }
 
-// Of an incident that lasts, whoever looks while it does is not told that all is
-// well: not with all logs, not with those of the nodes that it spared, and not
-// with a part of them that shows any of its trouble.
+// An ongoing incident is never reported as healthy: with all logs, with those of the unaffected nodes, or with any window
+// that has one of its errors.
 func TestStuckNow(t *testing.T) {
 	type row struct{ all, left, windows string }
 	var faults, shown [2]int
 	for _, r := range recordings(t) {
 		var row row
 		for i, logs := range [][]*log{r.logs, r.survivors()} {
-			rep, trouble := judge(t, logs, 0, r.end(), r.start())
+			rep, hasErrors := judge(t, logs, 0, r.end(), r.start())
 			v := verdict(rep)
-			if !trouble {
+			if !hasErrors {
 				v = "(" + v + ")"
 			} else {
 				shown[i]++
@@ -287,8 +283,8 @@ func TestStuckNow(t *testing.T) {
 			if random.IntN(2) == 0 {
 				logs = logs[random.IntN(len(logs)):][:1]
 			}
-			rep, trouble := judge(t, logs, from, to, r.start())
-			if trouble && is(rep, raftdiag.Healthy) {
+			rep, hasErrors := judge(t, logs, from, to, r.start())
+			if hasErrors && is(rep, raftdiag.Healthy) {
 				span := fmt.Sprintf("%d logs from %+.1fs to %+.1fs", len(logs), time.Duration(from-r.start()).Seconds(), time.Duration(to-r.start()).Seconds())
 				row.windows += " " + span
 				t.Errorf("%s, %s (%s): healthy", r.name, span, logs[0].node)

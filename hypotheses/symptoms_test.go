@@ -14,22 +14,21 @@ import (
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
-// A chronicle is logs of symptoms in the making: at and log say when and where
-// the next line stands.
-type chronicle struct {
+// A logBuilder builds logs of symptoms for a test.
+type logBuilder struct {
 	store *timeline.Store
 	feeds map[string]func(*raftdiag.Event)
 	lines map[string]int64
 }
 
-const dawn = raftdiag.Stamp(1_700_000_000_000_000_000)
+const logStart = raftdiag.Stamp(1_700_000_000_000_000_000)
 
-func newChronicle() *chronicle {
-	return &chronicle{store: timeline.New(), feeds: map[string]func(*raftdiag.Event){}, lines: map[string]int64{}}
+func newLogBuilder() *logBuilder {
+	return &logBuilder{store: timeline.New(), feeds: map[string]func(*raftdiag.Event){}, lines: map[string]int64{}}
 }
 
-// put writes a symptom into a log, so many seconds after dawn.
-func (c *chronicle) put(log string, at float64, e raftdiag.Event) {
+// put appends an event to a log, at an offset in seconds from logStart.
+func (c *logBuilder) put(log string, at float64, e raftdiag.Event) {
 	if c.feeds[log] == nil {
 		c.feeds[log] = c.store.Open(log, len(c.feeds))
 	}
@@ -39,28 +38,28 @@ func (c *chronicle) put(log string, at float64, e raftdiag.Event) {
 		e.Kind = raftdiag.SymptomSeen
 	}
 	if e.Time == raftdiag.NoStamp && at >= 0 {
-		e.Time = dawn + raftdiag.Stamp(at*1e9)
+		e.Time = logStart + raftdiag.Stamp(at*1e9)
 	}
 	c.feeds[log](&e)
 }
 
 // say writes a plain symptom about a peer.
-func (c *chronicle) say(log string, at float64, sign raftdiag.Sign, peer ...string) {
+func (c *logBuilder) say(log string, at float64, sign raftdiag.Sign, peer ...string) {
 	c.put(log, at, raftdiag.Event{Symptom: &raftdiag.Symptom{Sign: sign, Peer: peer}})
 }
 
-func (c *chronicle) speakers() []*timeline.Speaker { return c.store.Finish(nil).Speakers() }
+func (c *logBuilder) processes() []*timeline.Speaker { return c.store.Finish(nil).Speakers() }
 
-func (c *chronicle) judge() *raftdiag.Report { return Judge(c.store.Finish(nil), Options{}) }
+func (c *logBuilder) judge() *raftdiag.Report { return Judge(c.store.Finish(nil), Options{}) }
 
 var (
-	oddSigns    = raftdiag.Signs()
-	oddWords    = []string{"n1", "n2", "n3", "8e9e05c52164694d", "91bc3c398fb3c146", "10.0.0.1:2380", "10.0.0.2:2380", "127.0.0.1:2380", "localhost:1", "", "\x00", "0.0.0.0:9", "aB3dE5gH"}
-	oddTroubles = len(raftdiag.Troubles()) + 1
+	oddSigns     = raftdiag.Signs()
+	oddWords     = []string{"n1", "n2", "n3", "8e9e05c52164694d", "91bc3c398fb3c146", "10.0.0.1:2380", "10.0.0.2:2380", "127.0.0.1:2380", "localhost:1", "", "\x00", "0.0.0.0:9", "aB3dE5gH"}
+	errorClasses = len(raftdiag.Troubles()) + 1
 )
 
-// oddSymptom makes any symptom of numbers.
-func oddSymptom(r *rand.Rand, groups int) raftdiag.Event {
+// randomSymptom draws an arbitrary symptom.
+func randomSymptom(r *rand.Rand, groups int) raftdiag.Event {
 	word := func() []string {
 		list := make([]string, r.IntN(3))
 		for i := range list {
@@ -68,7 +67,7 @@ func oddSymptom(r *rand.Rand, groups int) raftdiag.Event {
 		}
 		return list
 	}
-	y := &raftdiag.Symptom{Sign: oddSigns[r.IntN(len(oddSigns))].Sign, Trouble: raftdiag.Trouble(r.IntN(oddTroubles)), Way: raftdiag.Way(r.IntN(3)),
+	y := &raftdiag.Symptom{Sign: oddSigns[r.IntN(len(oddSigns))].Sign, Trouble: raftdiag.Trouble(r.IntN(errorClasses)), Way: raftdiag.Way(r.IntN(3)),
 		Level: raftdiag.Level(r.IntN(7)), Self: word(), Peer: word()}
 	if r.IntN(20) == 0 {
 		y.Members = []raftdiag.Member{{Words: word()}, {Words: word(), Learner: r.IntN(2) == 0}}
@@ -116,8 +115,7 @@ func oddSymptom(r *rand.Rand, groups int) raftdiag.Event {
 	return e
 }
 
-// Any sequence of symptoms is judged without a panic, and the order of the logs
-// is no matter.
+// No sequence of symptoms causes a panic, and the order of the logs does not affect the result.
 func FuzzSymptoms(f *testing.F) {
 	f.Add(uint64(1), uint64(1), 10, uint8(3), uint8(0))
 	f.Add(uint64(2), uint64(1), 400, uint8(3), uint8(0))
@@ -135,14 +133,14 @@ func FuzzSymptoms(f *testing.F) {
 			e   raftdiag.Event
 		}
 		var all []line
-		at := dawn
+		at := logStart
 		for range n {
-			e := oddSymptom(r, int(groups))
+			e := randomSymptom(r, int(groups))
 			switch stamps {
 			case 0: // none
 			case 1: // equal
-				e.Time = dawn
-			case 2: // now and then back
+				e.Time = logStart
+			case 2: // occasionally decreasing
 				at += raftdiag.Stamp(r.Int64N(4e9)) - 1e9
 				e.Time = at
 			case 3:
@@ -157,7 +155,7 @@ func FuzzSymptoms(f *testing.F) {
 			all = append(all, line{fmt.Sprintf("n%d.log", r.IntN(int(logs))+1), e})
 		}
 		judge := func(order []string) string {
-			c := newChronicle()
+			c := newLogBuilder()
 			for _, log := range order {
 				c.feeds[log] = c.store.Open(log, len(c.feeds))
 			}
@@ -181,9 +179,9 @@ func FuzzSymptoms(f *testing.F) {
 	})
 }
 
-// whoIsWho words the members that a chronicle comes to: name, words, logs.
-func (c *chronicle) whoIsWho() string {
-	list, doubles := history.IdentifyMembers(c.speakers())
+// describeMembers lists the identified members with their aliases and logs.
+func (c *logBuilder) describeMembers() string {
+	list, doubles := history.IdentifyMembers(c.processes())
 	s := ""
 	for _, m := range list {
 		s += m.Name + " [" + strings.Join(m.Aliases, " ") + "]"
@@ -200,56 +198,56 @@ func (c *chronicle) whoIsWho() string {
 
 func words(w ...string) []string { return w }
 
-// self writes that the writer of a log goes by these words.
-func (c *chronicle) self(log string, at float64, w ...string) {
+// self logs the aliases of the process that writes a log.
+func (c *logBuilder) self(log string, at float64, w ...string) {
 	c.put(log, at, raftdiag.Event{Symptom: &raftdiag.Symptom{Sign: raftdiag.NamesItself, Self: w}})
 }
 
 func TestMembers(t *testing.T) {
 	for _, x := range []struct {
-		name string
-		tell func(c *chronicle)
-		want string
+		name  string
+		write func(c *logBuilder)
+		want  string
 	}{
-		{"a line that names id and address joins them", func(c *chronicle) {
+		{"a line that names id and address joins them", func(c *logBuilder) {
 			c.self("a.log", 0, "8e9e05c52164694d", "etcd-0")
 			c.say("a.log", 1, raftdiag.NamesPeer, "91bc3c398fb3c146", "10.0.0.2:2380")
 			c.say("a.log", 2, raftdiag.LinkDown, "10.0.0.2:2380")
 		}, "91bc3c398fb3c146 [10.0.0.2:2380 91bc3c398fb3c146]\netcd-0 [8e9e05c52164694d etcd-0] a.log\n"},
-		{"what every host listens at means nobody", func(c *chronicle) {
+		{"what every host listens at means nobody", func(c *logBuilder) {
 			c.self("a.log", 0, "n1", "0.0.0.0:2380")
 			c.self("b.log", 0.1, "n2", "0.0.0.0:2380")
 			c.self("a.log", 9, "n1")
 			c.self("b.log", 9, "n2")
 		}, "n1 [n1] a.log\nn2 [n2] b.log\n"},
-		{"an address of two logs that run side by side does not join them", func(c *chronicle) {
+		{"an address of two logs that run side by side does not join them", func(c *logBuilder) {
 			for at := range 20 {
 				c.self("a.log", float64(at)/4, "n1", "127.0.0.1:2380")
 				c.self("b.log", float64(at)/4+0.1, "n2", "127.0.0.1:2380")
 			}
 		}, "n1 [127.0.0.1:2380 n1] a.log\nn2 [n2] b.log\n"},
-		{"a log that is continued in another is one node's", func(c *chronicle) {
+		{"a log that is continued in another is one node's", func(c *logBuilder) {
 			c.self("a.log.1", 0, "8e9e05c52164694d")
 			c.self("a.log.1", 5, "8e9e05c52164694d")
 			c.self("a.log", 6, "8e9e05c52164694d")
 		}, "8e9e05c52164694d [8e9e05c52164694d] a.log.1 a.log\n"},
-		{"a copy of a log is one node's", func(c *chronicle) {
+		{"a copy of a log is one node's", func(c *logBuilder) {
 			for at := range 9 {
 				c.self("a.log", float64(at), "8e9e05c52164694d")
 				c.self("copy.log", float64(at), "8e9e05c52164694d")
 			}
 		}, "8e9e05c52164694d [8e9e05c52164694d] a.log copy.log\n"},
-		{"two logs that run side by side under one id are two processes", func(c *chronicle) {
+		{"two logs that run side by side under one id are two processes", func(c *logBuilder) {
 			for at := range 40 {
 				c.self("a.log", float64(at)/4, "8e9e05c52164694d")
 				c.self("b.log", float64(at)/4+0.1, "8e9e05c52164694d")
 			}
 		}, "8e9e05c52164694d [8e9e05c52164694d] a.log\nb [] b.log\ndouble 8e9e05c52164694d\n"},
-		{"without stamps, two logs that say the same are one node's", func(c *chronicle) {
+		{"without stamps, two logs that say the same are one node's", func(c *logBuilder) {
 			c.self("a.log", -1, "8e9e05c52164694d")
 			c.self("b.log", -1, "8e9e05c52164694d")
 		}, "8e9e05c52164694d [8e9e05c52164694d] a.log b.log\n"},
-		{"whoever is never addressed writes the log", func(c *chronicle) {
+		{"whoever is never addressed writes the log", func(c *logBuilder) {
 			for at := range 3 {
 				c.say("x.log", float64(at), raftdiag.VoteAsked, "n2")
 				c.say("x.log", float64(at), raftdiag.VoteAsked, "n3")
@@ -257,28 +255,28 @@ func TestMembers(t *testing.T) {
 				c.say("y.log", float64(at), raftdiag.LinkDown, "n3")
 			}
 		}, "n1 [n1] x.log\nn2 [n2] y.log\nn3 [n3]\n"},
-		{"two that are left decide nothing", func(c *chronicle) {
+		{"two that are left decide nothing", func(c *logBuilder) {
 			c.say("x.log", 0, raftdiag.VoteAsked, "n2")
 			c.say("y.log", 0, raftdiag.VoteGranted, "n1")
 			c.say("y.log", 1, raftdiag.LinkUp, "n3")
 			c.say("z.log", 1, raftdiag.LinkUp, "n4")
 		}, "n1 [n1]\nn2 [n2]\nn3 [n3]\nn4 [n4]\nx [] x.log\ny [] y.log\nz [] z.log\n"},
-		{"a stream of several nodes is cut by who speaks", func(c *chronicle) {
+		{"a stream of several nodes is cut by who speaks", func(c *logBuilder) {
 			for at := range 6 {
 				c.self("all.log", float64(at), "8e9e05c52164694d")
 				c.self("all.log", float64(at)+0.2, "91bc3c398fb3c146")
 			}
 		}, "8e9e05c52164694d [8e9e05c52164694d]\n91bc3c398fb3c146 [91bc3c398fb3c146]\n"},
-		{"empty words name nobody", func(c *chronicle) {
+		{"empty words name nobody", func(c *logBuilder) {
 			c.self("a.log", 0, "", "n1")
 			c.say("a.log", 1, raftdiag.LinkDown, "", "n2")
 			c.say("a.log", 1, raftdiag.LinkDown, "")
 		}, "n1 [n1] a.log\nn2 [n2]\n"},
 	} {
 		t.Run(x.name, func(t *testing.T) {
-			c := newChronicle()
-			x.tell(c)
-			if got := c.whoIsWho(); got != x.want {
+			c := newLogBuilder()
+			x.write(c)
+			if got := c.describeMembers(); got != x.want {
 				t.Errorf("got\n%swant\n%s", got, x.want)
 			}
 		})
@@ -295,10 +293,10 @@ func inTerm(term raftdiag.Term, role raftdiag.Role, y *raftdiag.Symptom) raftdia
 	return e
 }
 
-// Elections prove that a clock is off: who leads does so before others know it.
+// Elections reveal clock skew, because a node becomes leader before others learn of it.
 func TestClockOffsets(t *testing.T) {
-	tell := func(off float64) *history.Evidence {
-		c := newChronicle()
+	write := func(off float64) *history.Evidence {
+		c := newLogBuilder()
 		vote := func(log string, at float64, sign raftdiag.Sign, self, peer string, term raftdiag.Term) {
 			c.put(log, at, inTerm(term, 0, &raftdiag.Symptom{Sign: sign, Self: words(self), Peer: words(peer)}))
 		}
@@ -316,10 +314,10 @@ func TestClockOffsets(t *testing.T) {
 			}
 			c.put(leader+".log", at+0.003+map[string]float64{"n2": off}[leader], inTerm(term, raftdiag.Leader, &raftdiag.Symptom{Sign: raftdiag.RoleTaken, Self: words(leader)}))
 		}
-		return history.GatherEvidence(c.speakers(), check.Options{})
+		return history.GatherEvidence(c.processes(), check.Options{})
 	}
 	for _, off := range []float64{0, 0.01, -1.5, 0.3, 1.5, 7200} {
-		q := tell(off)
+		q := write(off)
 		got := q.FindClockOffsets()
 		want := off
 		if off < 0.03 && off > -0.03 {

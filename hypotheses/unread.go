@@ -13,12 +13,11 @@ import (
 	"github.com/raftdiag/raftdiag/internal/phrase"
 )
 
-// A Unread is a log that speaks of Raft in lines that were not understood, so many
-// that what was understood of it proves nothing to be well.
+// An Unread is a log with so many unrecognised Raft lines that the rest is no evidence of health.
 type Unread struct {
 	Source string
-	Lines  int64 // that were not understood
-	Read   int64 // events that were
+	Lines  int64 // unrecognised lines
+	Read   int64 // recognised events
 
 	Incomplete bool // its end could not be read; Lines and Read are not set
 
@@ -49,7 +48,7 @@ func judgeUnread(groups []raftdiag.Group, ends check.Endings, unread []Unread) {
 			continue
 		}
 		u := unread[at]
-		ends[g.Group] = append(ends[g.Group], newDoubt(u.words()))
+		ends[g.Group] = append(ends[g.Group], newDoubt(u.describe()))
 		if u.CutEnds || u.CutStarts {
 			lost := "The ends of the lines are truncated, which is where error messages appear."
 			if u.CutStarts {
@@ -60,12 +59,12 @@ func judgeUnread(groups []raftdiag.Group, ends check.Endings, unread []Unread) {
 	}
 }
 
-// judgeLeaderless keeps logs from passing for healthy that list the voters, and tell of no leader and no
-// message in any group.
+// judgeLeaderless prevents an all-clear for logs that list the voters, but show no leader and no message in any group.
 func judgeLeaderless(groups []raftdiag.Group, ends check.Endings) {
 	if slices.ContainsFunc(groups, func(g raftdiag.Group) bool {
-		return g.Verdict != raftdiag.Healthy || len(g.Voters) < 2 || len(g.Ledgers.Leadership)+len(g.Ledgers.Pairs) > 0 ||
+		isActive := len(g.Ledgers.Leadership)+len(g.Ledgers.Pairs) > 0 ||
 			slices.ContainsFunc(g.Nodes, func(n raftdiag.NodeState) bool { return n.Commit != nil || n.Applied != nil })
+		return g.Verdict != raftdiag.Healthy || len(g.Voters) < 2 || isActive
 	}) {
 		return
 	}
@@ -75,8 +74,8 @@ func judgeLeaderless(groups []raftdiag.Group, ends check.Endings) {
 	}
 }
 
-// words says what was not read, and what to do.
-func (u Unread) words() (summary, ask string) {
+// describe returns why the log was not read, and how to fix that.
+func (u Unread) describe() (summary, ask string) {
 	summary = fmt.Sprintf("%s of %s about Raft could not be parsed and may show a fault", phrase.CountOf(int(u.Lines), "line"), u.Source)
 	ask = "save the log exactly as the program wrote it, or describe its format " +
 		"(raftdiag formats LOG lists the lines; raftdiag explain format-files shows how)"

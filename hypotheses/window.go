@@ -8,17 +8,17 @@ import (
 	"github.com/raftdiag/raftdiag/internal/phrase"
 )
 
-// Between takes out of a report what was over before since and what began after
-// until, and changes the verdicts accordingly. The cluster was judged with all
-// that its logs say, so that what led to an incident still counts. NoStamp leaves
-// an end open. What has no time stays.
+// Between removes the findings that ended before since or began after until, and updates the verdicts and answers. The logs
+// were evaluated whole, so earlier events still explain an incident in the range. NoStamp leaves a bound open. Findings
+// without a timestamp are kept.
 func Between(r *raftdiag.Report, since, until raftdiag.Stamp) {
 	if since == raftdiag.NoStamp && until == raftdiag.NoStamp || r.Verdict == nil {
 		return
 	}
 	outside := func(from, to raftdiag.Stamp) bool {
-		return since != raftdiag.NoStamp && to != raftdiag.NoStamp && to < since ||
-			until != raftdiag.NoStamp && from != raftdiag.NoStamp && from > until
+		endsBefore := since != raftdiag.NoStamp && to != raftdiag.NoStamp && to < since
+		beginsAfter := until != raftdiag.NoStamp && from != raftdiag.NoStamp && from > until
+		return endsBefore || beginsAfter
 	}
 	isAllOutside := func(quotes []raftdiag.Quote) bool {
 		return len(quotes) > 0 && !slices.ContainsFunc(quotes, func(q raftdiag.Quote) bool {
@@ -31,10 +31,10 @@ func Between(r *raftdiag.Report, since, until raftdiag.Stamp) {
 		episodes, states := len(g.Episodes), len(g.Violations)
 		g.Episodes = slices.DeleteFunc(g.Episodes, func(e raftdiag.Episode) bool { return outside(phrase.DecodeStamp(e.Start), phrase.DecodeStamp(e.End)) })
 		g.Violations = slices.DeleteFunc(g.Violations, func(v raftdiag.Violation) bool { return isAllOutside(v.Evidence) })
-		if gone := max(episodes+states-len(g.Episodes)-len(g.Violations), dropDeviations(g, isAllOutside)); gone > 0 {
-			lessen(g, gone)
+		if removed := max(episodes+states-len(g.Episodes)-len(g.Violations), dropDeviations(g, isAllOutside)); removed > 0 {
+			summarizeRest(g, removed)
 		} else if g.Answer != nil && outside(phrase.DecodeStamp(g.Answer.Since), phrase.DecodeStamp(g.Answer.Until)) {
-			lessen(g, 1)
+			summarizeRest(g, 1)
 		}
 	}
 	worst := raftdiag.RunVerdict("")
@@ -49,8 +49,8 @@ func Between(r *raftdiag.Report, since, until raftdiag.Stamp) {
 	Decide(r)
 }
 
-// dropDeviations removes those whose lines are all outside the range, and returns how many they were.
-// The reason for an episode that is left stays.
+// dropDeviations removes the deviations outside the range, except one that explains a remaining episode, and returns their
+// number.
 func dropDeviations(g *raftdiag.Group, isAllOutside func([]raftdiag.Quote) bool) int {
 	if g.Replay == nil || len(g.Replay.Deviations) == 0 {
 		return 0
@@ -63,9 +63,9 @@ func dropDeviations(g *raftdiag.Group, isAllOutside func([]raftdiag.Quote) bool)
 	return len(before) - len(g.Replay.Deviations)
 }
 
-// lessen judges a group by what is left of its findings.
-func lessen(g *raftdiag.Group, gone int) {
-	g.Answer = nil // it may speak of a finding that is gone
+// summarizeRest updates a group from which some findings were removed.
+func summarizeRest(g *raftdiag.Group, removed int) {
+	g.Answer = nil // it may be about a removed finding
 	if rest := g.Rank(); g.Verdict.Worse(rest) {
 		g.Verdict = rest
 	}
@@ -81,7 +81,7 @@ func lessen(g *raftdiag.Group, gone int) {
 	case len(g.Violations) > 0:
 		g.Summary = g.Violations[0].Summary
 	default:
-		g.Summary = fmt.Sprintf("no fault in this time range; findings outside it: %d", gone)
+		g.Summary = fmt.Sprintf("no fault in this time range; findings outside it: %d", removed)
 	}
 	if first != nil && len(first.Hypotheses) == len(g.Hypotheses) {
 		g.Hypotheses = first.Hypotheses

@@ -1,8 +1,7 @@
-// Package answer chooses the answer of a group and checks it. Package screen lays it out.
+// Package answer has the parts of an answer that the judges, the remedies and the outputs share: its sentences, its steps,
+// lookups in a group, and the description of a single finding ([Source.OfEpisode], [Source.OfViolation]).
 //
-// [Source.Choose] is the only function that decides an answer. It weighs the judges' claims by the table in
-// choose.go. Without claims it derives the answer from the group's episodes and violations, as it does for Raft
-// messages, status outputs, stored reports and reports that a program built. Every answer then passes the same checks.
+// It sets no answer in a report. Package hypotheses does that.
 package answer
 
 import (
@@ -30,9 +29,11 @@ func IsCalm(a *raftdiag.Answer) bool {
 // IsUnexplainedDelay reports whether an answer states how long something takes, and at most guesses why.
 func IsUnexplainedDelay(a *raftdiag.Answer) bool {
 	isGuess := !IsProven(a) && causes.Has(deref(a.Cause), causes.MayBeLatency)
-	return (a.Cause == nil || isGuess) && a.Claim != nil && a.Claim.Kind == raftdiag.ClaimDuration
+	statesDuration := a.Claim != nil && a.Claim.Kind == raftdiag.ClaimDuration
+	return statesDuration && (a.Cause == nil || isGuess)
 }
 
+// IsProven reports whether an answer has a proven cause.
 func IsProven(a *raftdiag.Answer) bool { return a.Cause != nil && a.Certainty == raftdiag.Proven }
 
 // CauseNodes are the nodes that an answer's remedy is for.

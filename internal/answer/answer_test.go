@@ -20,7 +20,7 @@ func TestIsConsequence(t *testing.T) {
 	}
 }
 
-// After a recovery, nobody is told to destroy data now.
+// After a recovery, destructive steps apply only if the fault recurs.
 func TestRecoveredRepairsOnlyIfItRecurs(t *testing.T) {
 	a := &raftdiag.Answer{State: raftdiag.Recovered, Cause: new("log-corrupt"), Certainty: raftdiag.Proven}
 	AddAdvice(a, &raftdiag.Group{}, []raftdiag.Remedy{{Cause: "log-corrupt", Title: "Replace it", Destroys: "its data", Steps: []raftdiag.RemedyStep{{Run: "mv a b"}}}}, nil)
@@ -29,7 +29,7 @@ func TestRecoveredRepairsOnlyIfItRecurs(t *testing.T) {
 	}
 }
 
-// A process that fails on every start is not told to start again.
+// A crash loop gets no restart step.
 func TestCrashLoopIsNotRestarted(t *testing.T) {
 	start := []raftdiag.Remedy{{Cause: "node-down", Title: "Start it",
 		Steps: []raftdiag.RemedyStep{{Run: "systemctl start etcd", Does: "start it"}}}}

@@ -16,7 +16,8 @@ func CodeStep(cause, point string) string { return causes.Get(cmp.Or(cause, poin
 
 // IsForAuthor reports whether an episode was found in logs whose reader can change the code that wrote them.
 func IsForAuthor(g *raftdiag.Group, e *raftdiag.Episode, system raftdiag.System) bool {
-	return g.IsOfTest() || g.IsInstrumented || HasMessages(g, e) && !IsProduct(system)
+	isOwnProgram := HasMessages(g, e) && !IsProduct(system)
+	return g.IsOfTest() || g.IsInstrumented || isOwnProgram
 }
 
 func (s *Source) isForAuthor(g *raftdiag.Group, e *raftdiag.Episode) bool {
@@ -29,12 +30,13 @@ func addAuthorsAdvice(a *raftdiag.Answer, g *raftdiag.Group, e *raftdiag.Episode
 	point, cause := deref(a.FailurePoint), deref(a.Cause)
 	a.Rule = causes.Get(point).Rule
 	step := CodeStep(cause, point)
+	hasJudgesStep := e.Index == nil && e.Remedy != "" && e.MemberPoint == ""
 	switch {
 	case g.IsOfTest() && causes.Has(cause, causes.EndsProcess):
 		step = Say("test-stops-nodes", phrase.Values{})
 	case len(e.Causes) > 0:
 		a.Rule, step = cmp.Or(e.Causes[0].Rule, a.Rule), cmp.Or(step, e.Causes[0].Remedy)
-	case point != "" && (step == "" || e.Index == nil && e.Remedy != "" && e.MemberPoint == ""): // the judge has a step for these lines
+	case point != "" && (step == "" || hasJudgesStep):
 		step = e.Remedy
 	}
 	if step != "" {

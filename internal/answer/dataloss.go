@@ -60,7 +60,7 @@ func HasBetterCopy(a *raftdiag.Answer, g *raftdiag.Group, nodes []string) bool {
 	return a.Data != nil && slices.ContainsFunc(a.Data.Keep, func(name string) bool { return !slices.Contains(nodes, name) })
 }
 
-// IsUnconditionalLoss reports whether a step destroys data, and stands under no condition.
+// IsUnconditionalLoss reports whether a step destroys data and has no precondition.
 func IsUnconditionalLoss(s raftdiag.AnswerStep) bool { return s.Destroys && s.When == nil }
 
 // GuardLosses puts the first step that destroys data, and the unconditional ones after it, under the condition that a copy exists.

@@ -112,11 +112,13 @@ func (s *Source) OfEpisode(g *raftdiag.Group, e *raftdiag.Episode) raftdiag.Answ
 // isLeadersFault reports whether the node to repair is the leader, although the cause names the followers that it affects.
 func isLeadersFault(a *raftdiag.Answer) bool {
 	point, cause := deref(a.FailurePoint), deref(a.Cause)
-	return causes.Has(cause, causes.IsOfLeader) && point != "no-leader" || cause == "" && (point == "no-broadcast" || point == "no-commit-advance")
+	if cause == "" {
+		return point == "no-broadcast" || point == "no-commit-advance"
+	}
+	return causes.Has(cause, causes.IsOfLeader) && point != "no-leader"
 }
 
-// HasMessages reports whether an episode was judged by Raft messages or indexes, and not
-// by what servers say of their troubles.
+// HasMessages reports whether an episode is based on Raft messages or indexes rather than on servers' error lines.
 func HasMessages(g *raftdiag.Group, e *raftdiag.Episode) bool {
 	return len(g.Ledgers.Pairs) > 0 || e.Gate != nil || FollowsEntry(e)
 }
@@ -135,8 +137,11 @@ func (s *Source) StateOf(g *raftdiag.Group, e *raftdiag.Episode) raftdiag.Answer
 	return raftdiag.Recovered
 }
 
+// OngoingStateOf returns the state of a group during an episode that has not ended.
 func OngoingStateOf(g *raftdiag.Group, e *raftdiag.Episode) raftdiag.AnswerState {
 	hasProvenCause := len(e.Causes) > 0 && certaintyOf(g, e, &e.Causes[0]) == raftdiag.Proven
+	isTracedElection := deref(e.FailurePoint) == "no-leader" && len(g.Ledgers.Pairs) > 0
+	isOnlyDelayed := e.Impact == raftdiag.SlowedBy && (FollowsEntry(e) || isTracedElection)
 	switch {
 	case e.Impact == raftdiag.NoImpact:
 		return raftdiag.Impaired
@@ -146,7 +151,7 @@ func OngoingStateOf(g *raftdiag.Group, e *raftdiag.Episode) raftdiag.AnswerState
 		return raftdiag.Impaired
 	case deref(e.FailurePoint) == "apply-stalled" && len(e.Causes) > 0 && isOfFollowers(g, e.Causes[0].Nodes):
 		return raftdiag.Impaired
-	case e.FailurePoint != nil && e.Impact == raftdiag.SlowedBy && (FollowsEntry(e) || *e.FailurePoint == "no-leader" && len(g.Ledgers.Pairs) > 0):
+	case e.FailurePoint != nil && isOnlyDelayed:
 		return raftdiag.Impaired
 	case e.FailurePoint != nil, e.Index != nil && e.Impact == raftdiag.Blocked:
 		return raftdiag.Down
@@ -172,11 +177,12 @@ func isOfFollowers(g *raftdiag.Group, nodes []string) bool {
 		return n.Node == *leader.Leader && n.Applied != nil && *n.Applied >= deref(n.Commit)
 	})
 	hasLed := func(t raftdiag.TermRow) bool { return slices.Contains(nodes, deref(t.Leader)) }
-	return (2*len(nodes) < len(g.Voters) || isLeaderCurrent) && leader != nil && !slices.ContainsFunc(g.Ledgers.Leadership, hasLed)
+	areFollowers := leader != nil && !slices.ContainsFunc(g.Ledgers.Leadership, hasLed)
+	return areFollowers && (2*len(nodes) < len(g.Voters) || isLeaderCurrent)
 }
 
-// showsSuccess reports whether a line shows that what failed in an episode works again: a
-// commit of its entry, or a word from the nodes that were out.
+// showsSuccess reports whether the logs show a recovery: a commit of the episode's entry, or activity of the nodes that were
+// down.
 func (s *Source) showsSuccess(g *raftdiag.Group, e *raftdiag.Episode) bool {
 	if e.Index != nil {
 		if !slices.ContainsFunc(g.Nodes, func(n raftdiag.NodeState) bool { return n.Commit != nil }) {
@@ -213,7 +219,8 @@ func (s *Source) listAbsent(g *raftdiag.Group, e *raftdiag.Episode) []string {
 func nodesBehind(g *raftdiag.Group, e *raftdiag.Episode) []string {
 	var out []string
 	for _, n := range g.Nodes {
-		if !e.IsOngoing() && n.Logged && n.Commit != nil && *n.Commit < deref(e.Index) && slices.Contains(g.Voters, n.Node) {
+		lags := n.Logged && n.Commit != nil && *n.Commit < deref(e.Index)
+		if !e.IsOngoing() && lags && slices.Contains(g.Voters, n.Node) {
 			out = append(out, n.Node)
 		}
 	}
@@ -222,7 +229,8 @@ func nodesBehind(g *raftdiag.Group, e *raftdiag.Episode) []string {
 
 func scopeOf(g *raftdiag.Group, e *raftdiag.Episode) raftdiag.Scope {
 	seesAll := len(g.Nodes) > 1 && len(NodesWithoutLog(g)) == 0
-	if FollowsEntry(e) || deref(e.FailurePoint) == "no-quorum" || seesAll && deref(e.Gate) != "forwarded" {
+	affectsAll := seesAll && deref(e.Gate) != "forwarded"
+	if FollowsEntry(e) || deref(e.FailurePoint) == "no-quorum" || affectsAll {
 		return raftdiag.ClusterScope
 	}
 	return raftdiag.NodeScope
@@ -232,6 +240,7 @@ func scopeOf(g *raftdiag.Group, e *raftdiag.Episode) raftdiag.Scope {
 // show, such as an append that is never sent, but not why a link loses them.
 func certaintyOf(g *raftdiag.Group, e *raftdiag.Episode, c *raftdiag.Cause) raftdiag.Certainty {
 	isDecided := e.FailurePoint != nil || e.Impact == raftdiag.NoImpact
+	isObserved := len(c.Evidence) > 0 && !causes.Has(c.Name, causes.IsInferred)
 	switch {
 	case c.Suggested:
 		return raftdiag.Possible
@@ -239,13 +248,13 @@ func certaintyOf(g *raftdiag.Group, e *raftdiag.Episode, c *raftdiag.Cause) raft
 		return raftdiag.Likely
 	case c.Proven, c.Name == "dead-voters" && deref(e.FailurePoint) == "no-quorum":
 		return raftdiag.Proven
-	case HasMessages(g, e) && isDecided && len(c.Evidence) > 0 && !causes.Has(c.Name, causes.IsInferred):
+	case HasMessages(g, e) && isDecided && isObserved:
 		return raftdiag.Proven
 	}
 	return raftdiag.Likely
 }
 
-// causeOf words the first cause of an episode.
+// causeOf returns the sentence for the first cause of an episode.
 func causeOf(g *raftdiag.Group, e *raftdiag.Episode) string {
 	c := &e.Causes[0]
 	v := About(g, c.Nodes)
@@ -256,7 +265,7 @@ func causeOf(g *raftdiag.Group, e *raftdiag.Episode) string {
 	return SayCause(c.Name, c.Title, v)
 }
 
-// HeadlineOf words the state of an episode.
+// HeadlineOf returns the sentence for the state of an episode.
 func (s *Source) HeadlineOf(g *raftdiag.Group, e *raftdiag.Episode) string {
 	v := About(g, InvolvedNodes(e))
 	v.IsPast, v.Leader, v.Index = !e.IsOngoing(), deref(e.Leader), deref(e.Index)
@@ -285,17 +294,20 @@ func (s *Source) HeadlineOf(g *raftdiag.Group, e *raftdiag.Episode) string {
 	return Say("commits-unknown", v)
 }
 
-// sayFailurePoint words a confirmed failure point, with its hypothesis where messages show it.
+// sayFailurePoint returns the headline for a confirmed failure point. It has the hypothesis ID if messages show it.
 func (s *Source) sayFailurePoint(g *raftdiag.Group, e *raftdiag.Episode, point string, v phrase.Values) string {
 	key, cause := point, ""
 	if len(e.Causes) > 0 {
 		cause = e.Causes[0].Name
 	}
 	isNumbered := len(g.Ledgers.Pairs) > 0 || s.isForAuthor(g, e)
+	countsDeadVoters := cause == "dead-voters" && len(e.Causes[0].Nodes) > 0 && len(g.Voters) >= len(e.Causes[0].Nodes)
+	isInTransit := deref(e.Gate) == "received" || deref(e.Gate) == "heard"
+	hasBothEnds := e.Leader != nil && len(e.Followers) > 0
 	switch {
 	case e.FailurePoint == nil:
 		key = "member/" + key
-	case key == "no-quorum" && cause == "dead-voters" && len(e.Causes[0].Nodes) > 0 && len(g.Voters) >= len(e.Causes[0].Nodes):
+	case key == "no-quorum" && countsDeadVoters:
 		key, v.Count, v.Voters = "no-quorum/dead", int64(len(e.Causes[0].Nodes)), cmp.Or(g.Members.CountVoters(), len(g.Voters))
 		v.Nodes, v.Who = e.Causes[0].Nodes, About(g, e.Causes[0].Nodes).Who
 		if e.IsOngoing() && mayStillRun(g, e.Causes[0].Nodes) {
@@ -315,7 +327,7 @@ func (s *Source) sayFailurePoint(g *raftdiag.Group, e *raftdiag.Episode, point s
 		key = "no-quorum/progress"
 	case key == "no-quorum" && !FollowsEntry(e):
 		key = "no-quorum/leaderless"
-	case key == "no-delivery" && e.Leader != nil && len(e.Followers) > 0 && (deref(e.Gate) == "received" || deref(e.Gate) == "heard"):
+	case key == "no-delivery" && hasBothEnds && isInTransit:
 		key += "/" + *e.Gate
 	}
 	text, isKnown := sentences[key]
@@ -331,7 +343,8 @@ func (s *Source) sayFailurePoint(g *raftdiag.Group, e *raftdiag.Episode, point s
 // detailOf gives the figures of an episode: its entry, or the judge's own summary.
 func (s *Source) detailOf(g *raftdiag.Group, e *raftdiag.Episode) string {
 	if len(e.Followers) == 0 || e.Index == nil {
-		isRepeated := deref(e.FailurePoint) == "no-leader" || deref(e.FailurePoint) == "no-quorum" || !HasMessages(g, e) && len(e.Causes) > 0
+		isInHeadline := deref(e.FailurePoint) == "no-leader" || deref(e.FailurePoint) == "no-quorum"
+		isRepeated := isInHeadline || !HasMessages(g, e) && len(e.Causes) > 0
 		if isRepeated {
 			return ""
 		}
@@ -347,7 +360,8 @@ func (s *Source) detailOf(g *raftdiag.Group, e *raftdiag.Episode) string {
 		return Say("entry-late", v)
 	}
 	for _, n := range g.Nodes {
-		if n.Node == deref(e.Leader) && e.IsOngoing() && n.Commit != nil && deref(n.Last) > *n.Commit {
+		hasUncommitted := n.Commit != nil && deref(n.Last) > *n.Commit
+		if n.Node == deref(e.Leader) && e.IsOngoing() && hasUncommitted {
 			v = phrase.Values{Index: *n.Commit, Count: int64(*n.Last - *n.Commit)}
 			if start := phrase.ParseTime(e.Start); !start.IsZero() && !g.IsOfTest() { // the other inputs may be of other runs
 				v.Took = cmp.Or(s.lastLine[n.Node], s.to).Sub(start).Truncate(time.Millisecond)

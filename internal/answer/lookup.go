@@ -16,10 +16,11 @@ var Gates = []string{"forwarded", "proposed", "sent", "received", "answered", "h
 var firstGates = map[string]string{"proposal-dropped": "forwarded", "no-leader": "proposed", "no-broadcast": "sent", "no-delivery": "received",
 	"no-response": "answered", "no-quorum": "matched", "no-commit-advance": "committed", "apply-stalled": "applied"}
 
-// IsConsequence reports whether a hypothesis that is not the failure point of e holds
-// only because that one does. Its verdict is ruled_out, though no line speaks against it.
+// IsConsequence reports whether a hypothesis holds only as a result of e's failure point. Its verdict is ruled_out although
+// no line refutes it.
 func IsConsequence(e *raftdiag.Episode, f *raftdiag.Finding) bool {
-	if e == nil || e.FailurePoint == nil || e.Impact == raftdiag.NoImpact || f.Verdict != raftdiag.RuledOut {
+	stopsWrites := e != nil && e.FailurePoint != nil && e.Impact != raftdiag.NoImpact
+	if !stopsWrites || f.Verdict != raftdiag.RuledOut {
 		return false
 	}
 	if f.IsConsequence {
@@ -42,16 +43,16 @@ func FollowsEntry(e *raftdiag.Episode) bool { return len(e.Followers) > 0 || e.I
 // SeesCommits reports whether the logs show how far the group committed.
 func SeesCommits(g *raftdiag.Group) bool {
 	return HasNote(g, "writes-commit") || slices.ContainsFunc(g.Nodes, func(n raftdiag.NodeState) bool {
-		return n.Commit != nil && *n.Commit > 0 && (len(g.Ledgers.Pairs) > 0 || n.Applied != nil) // a commit alone may be that of the start
+		return deref(n.Commit) > 0 && (len(g.Ledgers.Pairs) > 0 || n.Applied != nil) // a commit index alone may be from startup
 	})
 }
 
+// HasNote reports whether a group has a note with the given name.
 func HasNote(g *raftdiag.Group, name string) bool {
 	return slices.ContainsFunc(g.Notes, func(n raftdiag.Note) bool { return n.Name == name })
 }
 
-// HasBeginning reports whether a line shows trouble. Without one, the logs only lack
-// what would show that all is well.
+// HasBeginning reports whether a line shows the start of an incident. Without one, the logs merely lack evidence of health.
 func HasBeginning(e *raftdiag.Episode) bool { return e.StartAt != nil || e.Start != nil }
 
 // IsProduct reports whether a system's users run it and cannot change its code.
@@ -79,8 +80,8 @@ func IsNamedByFile(g *raftdiag.Group, node string) bool {
 	return found
 }
 
-// MainFinding returns what the derived answer of a group is about: a violation, an
-// episode, or neither. A broken safety property comes first, then what lasts.
+// MainFinding returns the violation or the episode that a derived answer is about, if any. A safety violation comes first,
+// then an ongoing episode.
 func MainFinding(g *raftdiag.Group) (*raftdiag.Violation, *raftdiag.Episode) {
 	if i := slices.IndexFunc(g.Violations, func(v raftdiag.Violation) bool { return v.Unsafe }); i >= 0 {
 		return &g.Violations[i], nil
@@ -90,25 +91,30 @@ func MainFinding(g *raftdiag.Group) (*raftdiag.Violation, *raftdiag.Episode) {
 		return nil, e
 	}
 	v := &g.Violations[0]
-	if e != nil && (e.FailurePoint != nil || len(e.Causes) > 0 && e.Causes[0].Name == v.Name) {
-		return nil, e // it tells more: since when, and the commands that repair it
+	if e == nil {
+		return v, nil
+	}
+	if e.FailurePoint != nil || len(e.Causes) > 0 && e.Causes[0].Name == v.Name {
+		return nil, e // unlike a violation, it has a start time and remedies
 	}
 	return v, nil
 }
 
-// MainEpisode is the episode that weighs most, and of equal ones the first.
+// MainEpisode returns the most important episode, or nil. Each criterion outranks all later ones, and the first episode wins
+// a tie.
 func MainEpisode(g *raftdiag.Group) *raftdiag.Episode {
 	var best *raftdiag.Episode
 	most := -1
 	for i := range g.Episodes {
 		e := &g.Episodes[i]
 		isRedirect := len(e.Causes) > 0 && e.Causes[0].Name == "not-leader" // any fault of a member says more
+		isActive := e.IsOngoing() && HasBeginning(e)
 		weight := 0
 		for _, counts := range []bool{
-			e.IsOngoing() && HasBeginning(e) && e.Impact != raftdiag.NoImpact && !isRedirect,
+			isActive && e.Impact != raftdiag.NoImpact && !isRedirect,
 			e.Mistake != "" && !e.IsTentative,
 			e.FailurePoint != nil && len(g.Ledgers.Pairs) > 0 && !isRedirect, // with messages, the failure point is the headline
-			e.IsOngoing() && HasBeginning(e),
+			isActive,
 			!isRedirect,
 			e.FailurePoint != nil,
 			e.Impact != raftdiag.NoImpact,

@@ -10,7 +10,7 @@ import (
 // mostProof is how many lines an answer quotes.
 const mostProof = 6
 
-// proofOf returns the lines that prove an episode, the most telling first.
+// proofOf returns the evidence for an episode, the strongest first.
 func proofOf(g *raftdiag.Group, e *raftdiag.Episode) []raftdiag.Quote {
 	var list []raftdiag.Quote
 	if len(e.Causes) > 0 {
@@ -20,8 +20,9 @@ func proofOf(g *raftdiag.Group, e *raftdiag.Episode) []raftdiag.Quote {
 		if f.Status == "passed" || len(f.Evidence) == 0 {
 			continue
 		}
-		if len(list) > 0 && list[0].Position() == f.Evidence[0].Position() && len(f.Evidence) > 2 && f.Status != "down" {
-			// The cause quotes the entry's whole way, of which the end shows where it stops.
+		isQuotedByCause := len(list) > 0 && list[0].Position() == f.Evidence[0].Position()
+		if isQuotedByCause && len(f.Evidence) > 2 && f.Status != "down" {
+			// The cause quotes the entry's whole path; its last lines show where the entry stops.
 			list = append(withoutGateNotes(f.Evidence[len(f.Evidence)-2:]), list...)
 		}
 		list = append(list, withoutGateNotes(f.Evidence)...)

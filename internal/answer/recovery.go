@@ -11,8 +11,9 @@ import (
 // With Raft messages it names the failure point instead, and a cause without a sentence of its own stays in it.
 func HasRecoveryHeadline(a *raftdiag.Answer, g *raftdiag.Group) bool {
 	e := FindIncident(a, g)
-	return a.State == raftdiag.Recovered && (e == nil || !HasMessages(g, e)) && (a.Because != "" || a.Cause == nil) &&
-		!phrase.ParseTime(a.Since).IsZero()
+	isDatedRecovery := a.State == raftdiag.Recovered && !phrase.ParseTime(a.Since).IsZero()
+	namesPoint, namesCause := e != nil && HasMessages(g, e), a.Cause != nil && a.Because == ""
+	return isDatedRecovery && !namesPoint && !namesCause
 }
 
 // NameRecovery gives a past incident its headline, as in "No leader for 13 s from 16:01:47 UTC."
@@ -22,7 +23,8 @@ func (s *Source) NameRecovery(a *raftdiag.Answer, g *raftdiag.Group) {
 	}
 	key, from, to := "past/incident", phrase.ParseTime(a.Since), phrase.ParseTime(a.Until)
 	e := FindIncident(a, g)
-	if e != nil && e.Start != nil && e.End != nil && e.Impact == raftdiag.Blocked && sentences["past/"+deref(e.FailurePoint)] != "" {
+	hasSpan := e != nil && e.Start != nil && e.End != nil
+	if hasSpan && e.Impact == raftdiag.Blocked && sentences["past/"+deref(e.FailurePoint)] != "" {
 		key, from, to = "past/"+*e.FailurePoint, phrase.ParseTime(e.Start), phrase.ParseTime(e.End)
 	}
 	v := phrase.Values{What: "at " + s.Clock(from)}

@@ -3,7 +3,7 @@ package answer
 // CommitsUnknown is true of most logs without messages, so only the full report has it.
 const CommitsUnknown = "These logs do not show whether writes commit."
 
-// sentences are all that derived answers say, but for the causes. phrase.Values explains the placeholders.
+// sentences holds the templates of derived answers, except those of causes. phrase.Values explains the placeholders.
 var sentences = map[string]string{
 	// Failure points, where Raft messages show them.
 	"proposal-dropped":      "Proposals [are|were] dropped before they [become|became] log entries.",

@@ -15,8 +15,7 @@ import (
 
 var update = flag.Bool("update", false, "rewrite the golden file")
 
-// The golden file lists every sentence with one node and with two, while the trouble lasts
-// and after it. Forms that are equal stand once.
+// The golden file lists the distinct forms of every sentence: singular and plural, ongoing and past.
 func TestSentences(t *testing.T) {
 	all := maps.Clone(sentences)
 	for _, r := range causes.Rows {

@@ -9,7 +9,7 @@ import (
 	"github.com/raftdiag/raftdiag/internal/phrase"
 )
 
-// A Source makes the answers of one report. It does not change the report.
+// A Source describes the findings of one report, using the extent of its inputs. It does not change the report.
 type Source struct {
 	report           *raftdiag.Report
 	lines            int64     // of the inputs that yielded events
@@ -20,7 +20,7 @@ type Source struct {
 	lastLine         map[string]time.Time // by node, where an input is of one node
 }
 
-// NewSource prepares to answer for a report.
+// NewSource returns the Source of r.
 func NewSource(r *raftdiag.Report) *Source {
 	s := &Source{report: r, lastLine: map[string]time.Time{}, groups: len(r.HealthyGroups)}
 	for i := range r.Groups {
@@ -80,6 +80,7 @@ func (s *Source) Clock(t time.Time) string {
 	return s.Moment(t)
 }
 
+// IsHeuristic reports whether an input was parsed heuristically.
 func (s *Source) IsHeuristic(source string) bool {
 	return slices.ContainsFunc(s.report.Inputs, func(in raftdiag.Input) bool { return in.Source == source && in.IsHeuristic })
 }

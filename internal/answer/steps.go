@@ -11,29 +11,30 @@ import (
 	"github.com/raftdiag/raftdiag/internal/phrase"
 )
 
-// AddAdvice appends steps to those that an answer has. With a proven cause they are the
-// safest of its remedies. Otherwise a command that only reads comes first, and the remedy
-// stands under a condition. The remedies for worse cases follow, each under its own. q may be nil.
+// AddAdvice appends steps to an answer. A proven cause gets its safest remedy. Otherwise a read-only check comes first, and
+// the remedy is conditional. Remedies for worse cases follow, each with its own condition. q may be nil.
 func AddAdvice(a *raftdiag.Answer, g *raftdiag.Group, remedies []raftdiag.Remedy, q *raftdiag.Question) {
 	if g.IsOfTest() { // a test has no machines to repair
 		remedies, q = slices.DeleteFunc(slices.Clone(remedies), func(m raftdiag.Remedy) bool { return len(m.Steps) > 0 }), nil
 	}
 	own, m := a.Steps, chooseRemedy(a, remedies)
 	isCrashLoop := a.Claim != nil && a.Claim.Kind == raftdiag.ClaimCrashLoop
-	if isCrashLoop && (m == nil && len(own) == 0 || m != nil && causes.Has(m.Cause, causes.NeedsStart)) {
+	hasNoStep, wouldRestart := m == nil && len(own) == 0, m != nil && causes.Has(m.Cause, causes.NeedsStart)
+	if isCrashLoop && (hasNoStep || wouldRestart) {
 		a.Steps = []raftdiag.AnswerStep{{Says: Say("fix-crash", About(g, a.Nodes))}} // another start would fail in the same way
 		return
 	}
 	var steps []raftdiag.AnswerStep
+	isPremature := m != nil && !isSettled(a) && !isWorthOffering(a, m)
 	switch {
 	case m == nil && IsProven(a) && len(own) > 0: // nothing is left to decide
 	case m == nil:
 		steps = AskSteps(q)
 	case len(m.Steps) == 0 && (IsProven(a) || a.FailurePoint != nil): // the catalogue's sentence says where to look
 		steps = RemedySteps(m)
-	case len(own) > 0 && len(m.Steps) > 0 && !isSettled(a) && !isWorthOffering(a, m):
+	case len(own) > 0 && len(m.Steps) > 0 && isPremature:
 		steps = AskSteps(q)
-		if len(probeSteps(q)) > 0 && len(steps) > 1 { // more logs tell more than a probe
+		if len(probeSteps(q)) > 0 && len(steps) > 1 { // more logs are more informative than a probe
 			steps[0], steps[1] = steps[1], steps[0]
 		}
 		steps = steps[:min(len(steps), 2)]
@@ -42,8 +43,9 @@ func AddAdvice(a *raftdiag.Answer, g *raftdiag.Group, remedies []raftdiag.Remedy
 		steps = WithCondition(RemedySteps(m), "it happens again")
 	case isSettled(a) || IsProven(a) && len(own) == 0:
 		steps = append(provenSteps(a, g, m, q), alternativeSteps(a, m, remedies)...)
-		if len(own) == 1 && len(own[0].Run) == 0 && (causes.Has(m.Cause, causes.NodeIsDown) || len(g.Voters) == 1 && m.Tried != "") {
-			own = nil // the remedy says the same in the system's words
+		isCovered := causes.Has(m.Cause, causes.NodeIsDown) || len(g.Voters) == 1 && m.Tried != ""
+		if len(own) == 1 && len(own[0].Run) == 0 && isCovered {
+			own = nil // the system's remedy replaces the generic sentence
 		}
 	default:
 		steps = append(confirmingSteps(a, m, q), alternativeSteps(a, m, remedies)...)
@@ -56,11 +58,14 @@ func AddAdvice(a *raftdiag.Answer, g *raftdiag.Group, remedies []raftdiag.Remedy
 // better copy exists. Where the cluster is down and the figures do not say whose data to keep, it adds a backup of all data,
 // except for a full quota: that cluster has a leader, and its remedies touch no data directory.
 func AddFirstStep(a *raftdiag.Answer, g *raftdiag.Group) {
-	if a.Data != nil && len(a.Data.Keep) == 0 && a.State == raftdiag.Down && DestroysData(a) && deref(a.Cause) != "quota-exceeded" {
+	isBestCopyUnknown := a.Data != nil && len(a.Data.Keep) == 0
+	touchesData := DestroysData(a) && deref(a.Cause) != "quota-exceeded"
+	if a.State == raftdiag.Down && isBestCopyUnknown && touchesData {
 		addBackup(a)
 	}
 	lacks := len(a.Steps) == 0 && !IsCalm(a)
-	risks := len(a.Steps) > 0 && a.Steps[0].Destroys && !(IsProven(a) && HasBetterCopy(a, g, CauseNodes(a)))
+	isLossJustified := IsProven(a) && HasBetterCopy(a, g, CauseNodes(a))
+	risks := len(a.Steps) > 0 && a.Steps[0].Destroys && !isLossJustified
 	if lacks || risks {
 		a.Steps = slices.Insert(slices.Clone(a.Steps), 0, readingStep(a, g))
 	}
@@ -69,10 +74,11 @@ func AddFirstStep(a *raftdiag.Answer, g *raftdiag.Group) {
 // isSettled reports whether the cause is proven, and says what to repair. A lost quorum does not.
 func isSettled(a *raftdiag.Answer) bool { return IsProven(a) && *a.Cause != "quorum-lost" }
 
-// isWorthOffering reports whether the remedy of an unproven cause may follow the step that tests
-// it: for a likely cause of trouble that lasts. It may destroy data only on a node that cannot go on.
+// isWorthOffering reports whether the remedy of an unproven cause may follow the check for it. The cause must be likely and
+// ongoing, and the remedy may destroy data only on a node that cannot start anyway.
 func isWorthOffering(a *raftdiag.Answer, m *raftdiag.Remedy) bool {
-	return a.Certainty != raftdiag.Possible && IsTrouble(a) && (m.Destroys == "" || causes.Has(m.Cause, causes.StopsNode))
+	isSafe := m.Destroys == "" || causes.Has(m.Cause, causes.StopsNode)
+	return a.Certainty != raftdiag.Possible && IsTrouble(a) && isSafe
 }
 
 // provenSteps are the remedy of a proven cause. If it destroys data and no line shows that a
@@ -122,7 +128,8 @@ func alternativeSteps(a *raftdiag.Answer, m *raftdiag.Remedy, list []raftdiag.Re
 	for i := range list {
 		other := &list[i]
 		isConditional := other.When != ""
-		if other == m || other.Cause != m.Cause || len(other.Steps) == 0 || !isConditional && !lacksUsual {
+		isAlternative := other != m && other.Cause == m.Cause && len(other.Steps) > 0
+		if !isAlternative || !isConditional && !lacksUsual {
 			continue
 		}
 		lacksUsual = lacksUsual && isConditional
@@ -183,12 +190,13 @@ func chooseRemedy(a *raftdiag.Answer, list []raftdiag.Remedy) *raftdiag.Remedy {
 	return nil
 }
 
-// lacksValues matches a probe that has words to be filled in.
+// lacksValues matches a probe with unfilled placeholders.
 var lacksValues = regexp.MustCompile(`URL|_IP\b|ACCOUNT`).MatchString
 
 // probeSteps are the command of a question, if it has one. The script of collect takes the place of one that lacks values.
 func probeSteps(q *raftdiag.Question) []raftdiag.AnswerStep {
-	if q == nil || q.Run == "" || q.Collect != "" && lacksValues(q.Run) {
+	hasProbe := q != nil && q.Run != ""
+	if !hasProbe || q.Collect != "" && lacksValues(q.Run) {
 		return nil
 	}
 	key := "probe"
@@ -288,8 +296,7 @@ func WithCondition(steps []raftdiag.AnswerStep, when string) []raftdiag.AnswerSt
 	return steps
 }
 
-// FirstCommand returns the first command of an answer that stands under no condition and
-// destroys nothing, or the empty string.
+// FirstCommand returns the first unconditional, non-destructive command of an answer, or the empty string.
 func FirstCommand(a *raftdiag.Answer) string {
 	for _, step := range a.Steps {
 		if step.Destroys || step.When != nil {

@@ -27,7 +27,7 @@ func About(g *raftdiag.Group, nodes []string) phrase.Values {
 // Say fills in the sentence with this key.
 func Say(key string, v phrase.Values) string { return fill(sentences[key], v) }
 
-// SayCause words a cause. One that the table lacks is called by its title.
+// SayCause returns the sentence for a cause, or its title if it has none.
 func SayCause(name, title string, v phrase.Values) string {
 	if text := causes.Get(name).Says; text != "" {
 		return fill(text, v)
@@ -80,7 +80,7 @@ func Uncapitalize(text string, names []string) string {
 	return strings.ToLower(text[:1]) + text[1:]
 }
 
-// SayDeviation words a deviation in one sentence, with its location and its count.
+// SayDeviation describes a deviation in one sentence, with its location and its count.
 func SayDeviation(d *raftdiag.Deviation) string {
 	var facts []string
 	if d.Location != nil {
@@ -95,7 +95,7 @@ func SayDeviation(d *raftdiag.Deviation) string {
 	return fmt.Sprintf("%s (%s).", strings.TrimSuffix(d.Summary, "."), strings.Join(facts, ", "))
 }
 
-// SayPastCause words a cause of trouble that does not last.
+// SayPastCause returns the sentence for a cause in the past tense.
 func SayPastCause(g *raftdiag.Group, name string, nodes []string) string {
 	v := About(g, nodes)
 	v.IsPast = true

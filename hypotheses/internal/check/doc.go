@@ -1,4 +1,3 @@
-// Package check holds what the judges share. A judge is a set of [Check] values, each of
-// which returns [Result] values for its input. Package hypotheses combines the results and
-// makes episodes of them. A result about the end of the logs also carries a claim ([NewClaim]).
+// Package check holds the types that the judges share. A judge produces [Result] values, turns them into episodes
+// ([NewEpisode]) and summarises the group ([SumUp]). A result about the end of the logs also carries a claim ([NewClaim]).
 package check

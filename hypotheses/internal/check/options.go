@@ -16,7 +16,7 @@ type Options struct {
 	System   raftdiag.System
 	SystemOf func(source string) raftdiag.System // may be nil
 	Packs    systems.Set                         // a user's packs; nil for the built-in ones alone
-	ByWords  func(source string) bool            // whether a source was read by its words; may be nil
+	ByWords  func(source string) bool            // whether any line of a source was parsed heuristically; may be nil
 
 	LibraryOf func(source string) raftdiag.System // may be nil
 }

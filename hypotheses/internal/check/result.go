@@ -11,16 +11,16 @@ import (
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
-// A State says what became of the writes.
+// A State is the outcome of the writes.
 type State uint8
 
 // The states.
 const (
-	Open     State = iota // no line shows whether writes passed
+	Open     State = iota // no line shows whether writes committed
 	Down                  // they do not commit
 	Lost                  // they were dropped, or replaced by another leader's entries
 	Delayed               // they committed late
-	Impaired              // something is wrong, and it held up no write
+	Impaired              // there is a fault, but it blocked no write
 )
 
 // Impact returns the state as reports print it. They have no value for Open.

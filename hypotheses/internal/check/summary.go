@@ -15,8 +15,7 @@ func Rank(g *raftdiag.Group) raftdiag.RunVerdict {
 	return g.Verdict
 }
 
-// SumUp draws the group's verdict, its hypotheses over the whole log, and its
-// summary from its parts.
+// SumUp sets the verdict, the hypotheses and the summary of a group from its episodes and violations.
 func SumUp(g *raftdiag.Group, activity string, blanks []CoverageGap) {
 	g.Verdict = Rank(g)
 	g.Hypotheses = slices.Grow(g.Hypotheses, len(catalogue.Points))
@@ -26,9 +25,8 @@ func SumUp(g *raftdiag.Group, activity string, blanks []CoverageGap) {
 	g.Summary = SummarizeGroup(g, activity, blanks)
 }
 
-// OverallFinding is a hypothesis over the whole log: the strongest of what the
-// episodes say. Where no episode speaks of a write that was held up, what the
-// logs do not carry leaves it open.
+// OverallFinding returns the strongest finding for h in any episode. If no episode affected writes, gaps in the logs can
+// still leave it unknown.
 func OverallFinding(g *raftdiag.Group, h *catalogue.Hypothesis, activity string, blanks []CoverageGap) raftdiag.Finding {
 	var best *raftdiag.Finding
 	strength := map[raftdiag.Verdict]int{raftdiag.Confirmed: 3, raftdiag.Unknown: 2, raftdiag.RuledOut: 1}
@@ -55,7 +53,7 @@ func OverallFinding(g *raftdiag.Group, h *catalogue.Hypothesis, activity string,
 	return f
 }
 
-// SummarizeGroup is the group in one sentence: the worst thing first.
+// SummarizeGroup returns the summary of the group's most severe finding.
 func SummarizeGroup(g *raftdiag.Group, activity string, blanks []CoverageGap) string {
 	for _, v := range g.Violations {
 		if v.Unsafe {
@@ -97,7 +95,7 @@ func RankAgain(g *raftdiag.Group) {
 	}
 }
 
-// LeaveUndecided makes a doubt the episode that sums g up.
+// LeaveUndecided records doubt as an episode, and makes it the group's summary and verdict.
 func LeaveUndecided(g *raftdiag.Group, doubt *Result) {
 	e := NewEpisode(doubt)
 	g.Episodes = append(g.Episodes, e)

@@ -10,16 +10,15 @@ import (
 	"github.com/raftdiag/raftdiag/internal/causes"
 )
 
-// choose returns the answer of a group, and the indexes of the claims that decide its state or its cause. No other
-// function decides an answer: afterwards the checks only weaken it, and advice only adds to it.
+// choose returns the answer of a group, and the indexes of the claims that decide its state or its cause.
 //
-// It starts from the claim about the end of the logs, or else from the episodes. Each further claim is weighed
-// against the answer so far by the first row of precedence that fits it, and is ignored if none does.
-func (s *Decider) choose(g *raftdiag.Group, claims []answer.Claim) (best answer.Claim, deciding []int) {
+// It starts from the claim about the end of the logs, or else from the episodes. Each further claim is weighed against the
+// answer so far by the first row of precedence that fits it, and is ignored if none does.
+func (dc *Decider) choose(g *raftdiag.Group, claims []answer.Claim) (best answer.Claim, deciding []int) {
 	if i := slices.IndexFunc(claims, func(c answer.Claim) bool { return c.Basis <= answer.Directories && fitsVerdict(&c.Answer, g.Verdict) }); i < 0 {
-		best.Answer = s.derive(g)
+		best.Answer = dc.derive(g)
 	} else if hidesBlockedWrites(&claims[i].Answer, g) {
-		best = mention(pair{g, answer.Claim{Answer: s.derive(g), Basis: answer.LogEnd}, claims[i]})
+		best = mention(pair{g, answer.Claim{Answer: dc.derive(g), Basis: answer.LogEnd}, claims[i]})
 		best.Steps = nil // the advice comes later
 	} else {
 		best, deciding = claims[i], []int{i}
@@ -51,8 +50,10 @@ func hidesBlockedWrites(a *raftdiag.Answer, g *raftdiag.Group) bool {
 	if isStuck := e != nil && e.IsOngoing() && e.Index != nil; isStuck && a.State == raftdiag.Impaired && a.Cause == nil {
 		return answer.OngoingStateOf(g, e) == raftdiag.Down // failing requests are the effect of the stall that a status output shows
 	}
-	isRejecting := e != nil && e.IsOngoing() && generic.Deref(e.FailurePoint) == "proposal-dropped" && len(e.Causes) > 0
-	return isRejecting && answer.IsTrouble(a) && (a.State != raftdiag.Down || a.Scope != raftdiag.ClusterScope) && e.Causes[0].Name != generic.Deref(a.Cause)
+	isRejecting := e != nil && e.IsOngoing() && generic.Deref(e.FailurePoint) == "proposal-dropped"
+	hasOtherCause := isRejecting && len(e.Causes) > 0 && e.Causes[0].Name != generic.Deref(a.Cause)
+	isClusterDown := a.State == raftdiag.Down && a.Scope == raftdiag.ClusterScope
+	return hasOtherCause && answer.IsTrouble(a) && !isClusterDown
 }
 
 // A pair is the answer so far, and a claim that is weighed against it.
@@ -72,12 +73,12 @@ type rule struct {
 
 var precedence = []rule{
 	{answer.UnknownError, "an unrecognised error forbids an all-clear", isFine, replace, true},
-	{answer.UnknownError, "an unrecognised error is all that is known", isClueless, replace, true},
+	{answer.UnknownError, "an unrecognised error is all that is known", isUnexplained, replace, true},
 	{answer.FatalLine, "a fatal last line says more than lines that decide nothing", isUndecided, replace, true},
 	{answer.Sealed, "a line states why members are sealed", hasProven("sealed"), blameNodes, true},
 	{answer.Sealed, "a line proves another cause", hasProvenFault, mention, false},
 	{answer.Sealed, "sealed members explain their absence", always, seal, true},
-	{answer.NoLeaderStatus, "a later status output outranks an all-clear", isCalm, replace, true},
+	{answer.NoLeaderStatus, "a later status output outranks an all-clear", isAllClear, replace, true},
 	{answer.NeverJoined, "the missing voter has never started", missesClaimedNodes, explain, true},
 	{answer.AllLed, "the logs end during a start that has since finished", isAtStart, finishStart, true},
 	{answer.AllLed, "every voter has a leader after the incident", isAboutAbsence, recovery, true},
@@ -92,7 +93,7 @@ var precedence = []rule{
 	{answer.Forced, "a forced start explains removed members", hasCause("member-removed"), explain, true},
 	{answer.Reverted, "the writes made after the reset are left behind", always, mention, false},
 	{answer.Damage, "the logs prove another cause", hasCauseBesideDamage, mention, false},
-	{answer.Damage, "damaged data explains the incident", isTrouble, explain, true},
+	{answer.Damage, "damaged data explains the incident", isFailing, explain, true},
 	{answer.Damage, "damaged data is the only finding", always, replace, true},
 	{answer.Unread, "an unread log forbids an all-clear", isHealthy, replace, true},
 	{answer.CutLines, "truncated lines forbid an all-clear", isFine, doubtHealth, true},
@@ -108,17 +109,17 @@ func findRule(p *pair) *rule {
 
 func (p *pair) cause() string { return generic.Deref(p.best.Cause) }
 
-func always(*pair) bool      { return true }
-func isFine(p *pair) bool    { return p.best.State == raftdiag.Fine }
-func isCalm(p *pair) bool    { return answer.IsCalm(&p.best.Answer) }
-func isTrouble(p *pair) bool { return answer.IsTrouble(&p.best.Answer) }
+func always(*pair) bool       { return true }
+func isFine(p *pair) bool     { return p.best.State == raftdiag.Fine }
+func isAllClear(p *pair) bool { return answer.IsCalm(&p.best.Answer) }
+func isFailing(p *pair) bool  { return answer.IsTrouble(&p.best.Answer) }
 func isHealthy(p *pair) bool {
-	return p.group.Verdict == raftdiag.Healthy && !isTrouble(p) && p.best.Basis != answer.UnknownError
+	return p.group.Verdict == raftdiag.Healthy && !isFailing(p) && p.best.Basis != answer.UnknownError
 }
 
 func isAtStart(p *pair) bool { return p.best.IsAtStart && p.best.Cause == nil }
 
-func isClueless(p *pair) bool {
+func isUnexplained(p *pair) bool {
 	return p.best.Basis == answer.LogEnd && p.best.State == raftdiag.Open && p.best.Cause == nil
 }
 
@@ -129,7 +130,7 @@ func isUndecided(p *pair) bool {
 }
 
 func hasCause(name string) func(*pair) bool {
-	return func(p *pair) bool { return isTrouble(p) && p.cause() == name }
+	return func(p *pair) bool { return isFailing(p) && p.cause() == name }
 }
 
 func hasProven(name string) func(*pair) bool {
@@ -139,21 +140,23 @@ func hasProven(name string) func(*pair) bool {
 }
 
 func hasProvenFault(p *pair) bool {
-	return p.best.Basis == answer.LogEnd && isTrouble(p) && answer.IsProven(&p.best.Answer) && !isAboutAbsence(p)
+	isProvenInLogs := p.best.Basis == answer.LogEnd && answer.IsProven(&p.best.Answer)
+	return isProvenInLogs && isFailing(p) && !isAboutAbsence(p)
 }
 
 func hasCauseBesideDamage(p *pair) bool {
 	isCompatible := p.cause() == "log-corrupt" || p.cause() == "node-down"
-	return isTrouble(p) && !isCompatible && (p.best.Certainty == raftdiag.Proven || causes.Has(p.cause(), causes.LacksQuorum))
+	isEstablished := p.best.Certainty == raftdiag.Proven || causes.Has(p.cause(), causes.LacksQuorum)
+	return isFailing(p) && !isCompatible && isEstablished
 }
 
 // isAboutAbsence reports whether all that the logs show is that nodes or a leader are missing.
 func isAboutAbsence(p *pair) bool {
 	switch cause := p.cause(); {
-	case p.best.Basis != answer.LogEnd || isCalm(p) || cause == "packet-loss":
+	case p.best.Basis != answer.LogEnd || isAllClear(p) || cause == "packet-loss":
 		return false
 	case cause == "" || cause == "quota-exceeded":
-		return !isTrouble(p)
+		return !isFailing(p)
 	default:
 		return cause == "sealed" || causes.Has(cause, causes.EndsProcess|causes.LacksQuorum|causes.LooksLikeDown)
 	}
@@ -161,11 +164,13 @@ func isAboutAbsence(p *pair) bool {
 
 func missesClaimedNodes(p *pair) bool {
 	isBlamed := slices.Contains(answer.CauseNodes(&p.best.Answer), p.claim.CauseNodes[0])
-	return isTrouble(p) && isAboutAbsence(p) && (isBlamed || causes.Has(p.cause(), causes.LacksQuorum))
+	isMissed := isBlamed || causes.Has(p.cause(), causes.LacksQuorum)
+	return isFailing(p) && isAboutAbsence(p) && isMissed
 }
 
 func blamesOnlyClaimedNodes(p *pair) bool {
-	isGuess := isTrouble(p) && isAboutAbsence(p) && causes.Has(p.cause(), causes.NodeIsDown) && p.best.Certainty != raftdiag.Proven
+	isPresumedDown := causes.Has(p.cause(), causes.NodeIsDown) && p.best.Certainty != raftdiag.Proven
+	isGuess := isFailing(p) && isAboutAbsence(p) && isPresumedDown
 	return isGuess && slices.Equal(answer.CauseNodes(&p.best.Answer), p.claim.CauseNodes)
 }
 
@@ -195,7 +200,7 @@ func doubtHealth(p pair) answer.Claim {
 	return weaken(p)
 }
 
-// weaken makes a guess of a cause that no line states, since it may rest on an error text that is only truncated.
+// weaken lowers an inferred cause to possible, since truncation may have removed the text that contradicts it.
 func weaken(p pair) answer.Claim {
 	if p.best.Unknown = slices.Concat(p.claim.Unknown, p.best.Unknown); p.best.Cause != nil && p.best.Certainty == raftdiag.Likely {
 		p.best.Certainty = raftdiag.Possible
@@ -204,7 +209,7 @@ func weaken(p pair) answer.Claim {
 }
 
 func seal(p pair) answer.Claim {
-	if isTrouble(&p) {
+	if isFailing(&p) {
 		p.claim.Since, p.claim.FailurePoint = p.best.Since, p.best.FailurePoint
 	}
 	if p.best.State == raftdiag.Down && p.best.Basis == answer.LogEnd {

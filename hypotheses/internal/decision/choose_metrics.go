@@ -15,7 +15,8 @@ import (
 // isSlowdown reports whether the cluster is slow and not down, and the claim says more about why than the logs do.
 func isSlowdown(p *pair) bool {
 	a, c := &p.best.Answer, &p.claim.Answer
-	if a.State != raftdiag.Impaired && a.State != raftdiag.Open || c.Cause != nil && c.State != raftdiag.Impaired {
+	mayBeSlow := a.State == raftdiag.Impaired || a.State == raftdiag.Open
+	if !mayBeSlow || c.Cause != nil && c.State != raftdiag.Impaired {
 		return false
 	}
 	if answer.IsProven(a) {
@@ -24,12 +25,14 @@ func isSlowdown(p *pair) bool {
 	}
 	isLed := slices.ContainsFunc(p.group.Members, func(m raftdiag.MemberState) bool { return generic.Deref(m.Role) == "leader" })
 	isGuess := a.Cause == nil || a.Certainty == raftdiag.Possible
-	isVague := p.best.Basis == answer.LogEnd && a.State == raftdiag.Open && a.FailurePoint == nil && isGuess
-	return answer.IsUnexplainedDelay(a) || causes.Has(p.cause(), causes.MayBeLatency) || isVague && isLed && answer.IsProven(c)
+	isOpenInLogs := p.best.Basis == answer.LogEnd && a.State == raftdiag.Open
+	isVague := isOpenInLogs && a.FailurePoint == nil && isGuess
+	isOnlyEvidence := isVague && isLed && answer.IsProven(c)
+	return answer.IsUnexplainedDelay(a) || causes.Has(p.cause(), causes.MayBeLatency) || isOnlyEvidence
 }
 
-// hasNoFinding reports whether nothing but the claim speaks against a working cluster. A mean since
-// the process started does not outrank a recovery, since it includes the incident.
+// hasNoFinding reports whether the claim is the only evidence of a fault. A mean since the process started does not outrank
+// a recovery, because it includes the incident.
 func hasNoFinding(p *pair) bool {
 	a := &p.best
 	switch {
@@ -47,12 +50,14 @@ func hasNoFinding(p *pair) bool {
 func isStatusUndecided(p *pair) bool {
 	hasLogs := slices.ContainsFunc(p.group.Nodes, func(n raftdiag.NodeState) bool { return n.Logged })
 	hasFault := slices.ContainsFunc(p.group.Episodes, func(e raftdiag.Episode) bool { return e.FailurePoint != nil || e.Index != nil })
-	return p.best.Basis == answer.Episodes && p.best.State == raftdiag.Open && p.best.Cause == nil && !hasLogs && !hasFault
+	isOpen := p.best.Basis == answer.Episodes && p.best.State == raftdiag.Open && p.best.Cause == nil
+	return isOpen && !hasLogs && !hasFault
 }
 
 func isExplainedByLatency(p *pair) bool {
 	isGuess := causes.Has(p.cause(), causes.MayBeLatency) && !answer.IsProven(&p.best.Answer)
-	return p.best.Basis == answer.LogEnd && !isCalm(p) && isGuess && answer.IsProven(&p.claim.Answer)
+	isIncidentInLogs := p.best.Basis == answer.LogEnd && !isAllClear(p)
+	return isIncidentInLogs && isGuess && answer.IsProven(&p.claim.Answer)
 }
 
 // isOfMetricsAlone reports whether the claim, which has a state only without other input, would be hidden by an empty answer.
@@ -63,7 +68,8 @@ func isOfMetricsAlone(p *pair) bool {
 // replaceSlowdown takes the claim, and keeps the symptom that the logs show beside it.
 func replaceSlowdown(p pair) answer.Claim {
 	a, logs := p.claim, p.best
-	isSymptom := logs.State == raftdiag.Impaired || logs.Claim != nil || logs.Cause == nil && len(logs.Proof) > 0
+	hasUnexplainedLines := logs.Cause == nil && len(logs.Proof) > 0
+	isSymptom := logs.State == raftdiag.Impaired || logs.Claim != nil || hasUnexplainedLines
 	if a.Also = slices.Concat(a.Also, logs.Also); isSymptom && !(answer.IsProven(&logs.Answer) && *logs.Cause == *a.Cause) {
 		a.Also = slices.Insert(a.Also, 0, logs.Headline)
 	}

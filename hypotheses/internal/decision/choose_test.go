@@ -104,7 +104,7 @@ func TestChoose(t *testing.T) {
 	}
 }
 
-// Without a claim, or with one that hides a confirmed fault, the episodes decide: what lasts before what is over.
+// Without a claim, or with one that hides a confirmed fault, the episodes decide; ongoing ones come first.
 func TestChooseFromEpisodes(t *testing.T) {
 	over := raftdiag.Episode{Start: early, End: late, Impact: raftdiag.Blocked, FailurePoint: new("no-leader")}
 	g := &raftdiag.Group{Verdict: raftdiag.Fault, Episodes: []raftdiag.Episode{over, nodeDown("m2")}}

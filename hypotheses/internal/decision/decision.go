@@ -33,11 +33,11 @@ func New(r *raftdiag.Report, isVerified bool) *Decider {
 }
 
 // Fill sets the answers and the headlines of the report and of its groups. Shortened groups get no answer.
-func (s *Decider) Fill() {
-	r := s.report
+func (dc *Decider) Fill() {
+	r := dc.report
 	if r.Answer = nil; r.Verdict != nil {
-		r.Answer, _ = s.findWorst(func(g *raftdiag.Group) *raftdiag.Answer {
-			a := s.decide(g)
+		r.Answer, _ = dc.findWorst(func(g *raftdiag.Group) *raftdiag.Answer {
+			a := dc.decide(g)
 			if !g.Short() {
 				g.Answer = a
 			}
@@ -48,8 +48,8 @@ func (s *Decider) Fill() {
 }
 
 // OfReport returns the answer that Fill has set or would set, and its group.
-func (s *Decider) OfReport() (*raftdiag.Answer, *raftdiag.Group) {
-	r := s.report
+func (dc *Decider) OfReport() (*raftdiag.Answer, *raftdiag.Group) {
+	r := dc.report
 	if r.Verdict == nil {
 		return nil, nil
 	}
@@ -58,25 +58,25 @@ func (s *Decider) OfReport() (*raftdiag.Answer, *raftdiag.Group) {
 			return r.Answer, &r.Groups[i]
 		}
 	}
-	return s.findWorst(s.decide)
+	return dc.findWorst(dc.decide)
 }
 
 // OfGroup returns the answer that Fill has set or would set for g.
-func (s *Decider) OfGroup(g *raftdiag.Group) *raftdiag.Answer {
-	if s.isVerified && fitsVerdict(g.Answer, g.Verdict) {
+func (dc *Decider) OfGroup(g *raftdiag.Group) *raftdiag.Answer {
+	if dc.isVerified && fitsVerdict(g.Answer, g.Verdict) {
 		return g.Answer
 	}
-	return s.decide(g)
+	return dc.decide(g)
 }
 
 // decide returns the final answer of g, which it does not change.
-func (s *Decider) decide(g *raftdiag.Group) *raftdiag.Answer {
+func (dc *Decider) decide(g *raftdiag.Group) *raftdiag.Answer {
 	var a raftdiag.Answer
 	isKept := fitsVerdict(g.Answer, g.Verdict)
 	if isKept {
 		a = *g.Answer
 	} else {
-		chosen, _ := s.choose(g, nil)
+		chosen, _ := dc.choose(g, nil)
 		a = chosen.Answer
 	}
 	a.Group = g.Group
@@ -84,20 +84,20 @@ func (s *Decider) decide(g *raftdiag.Group) *raftdiag.Answer {
 	if !slices.Contains(statesWorstFirst, a.State) {
 		a.State = raftdiag.Open
 	}
-	if !isKept || !s.isVerified {
+	if !isKept || !dc.isVerified {
 		excuseStoppedNodes(&a, g)
-		withdrawUnsupported(verify.Input{Answer: &a, Group: g, IsHeuristic: s.IsHeuristic})
+		withdrawUnsupported(verify.Input{Answer: &a, Group: g, IsHeuristic: dc.IsHeuristic})
 		reportPanic(&a, g)
 	}
 	answer.GuardUnjustifiedLosses(&a, g) // the remedies may have added steps since Weigh
 	answer.AddFirstStep(&a, g)
-	s.NameRecovery(&a, g)
+	dc.NameRecovery(&a, g)
 	return &a
 }
 
 // findWorst returns the worst answer of any group, with that group's members and the report's harmless lines.
-func (s *Decider) findWorst(answerOf func(*raftdiag.Group) *raftdiag.Answer) (*raftdiag.Answer, *raftdiag.Group) {
-	r := s.report
+func (dc *Decider) findWorst(answerOf func(*raftdiag.Group) *raftdiag.Answer) (*raftdiag.Answer, *raftdiag.Group) {
+	r := dc.report
 	var worst raftdiag.Answer
 	var group *raftdiag.Group
 	for i := range r.Groups {
@@ -111,7 +111,7 @@ func (s *Decider) findWorst(answerOf func(*raftdiag.Group) *raftdiag.Answer) (*r
 		}
 	}
 	if group == nil {
-		worst = *s.decide(&raftdiag.Group{Verdict: *r.Verdict, Summary: r.Summary})
+		worst = *dc.decide(&raftdiag.Group{Verdict: *r.Verdict, Summary: r.Summary})
 	}
 	worst.Harmless = slices.Clip(worst.Harmless)
 	for _, h := range r.Harmless {

@@ -40,7 +40,7 @@ func nodeDown(node string) raftdiag.Episode {
 	return raftdiag.Episode{Start: early, Impact: raftdiag.NoImpact, Causes: []raftdiag.Cause{{Name: "node-down", Nodes: []string{node}, Proven: true, Evidence: line}}}
 }
 
-// A judge's answer keeps only the claims that the report bears out.
+// An existing answer keeps only the claims that the report supports.
 func TestChecks(t *testing.T) {
 	wipe := []raftdiag.AnswerStep{{Says: "Move the data away.", Destroys: true}}
 	for _, c := range []struct {
@@ -71,7 +71,7 @@ func TestChecks(t *testing.T) {
 	}
 }
 
-// What lasts comes before what is over, and a broken safety property before both.
+// A safety violation outranks an ongoing incident, which outranks a past one.
 func TestReportTakesTheWorstAnswer(t *testing.T) {
 	over := raftdiag.Group{Group: "over", Verdict: raftdiag.Fault, Episodes: []raftdiag.Episode{{Start: early, End: late, Impact: raftdiag.Blocked, FailurePoint: new("no-leader")}}}
 	lasts := raftdiag.Group{Group: "lasts", Verdict: raftdiag.Degraded, Episodes: []raftdiag.Episode{nodeDown("m2")}}
@@ -87,7 +87,7 @@ func TestReportTakesTheWorstAnswer(t *testing.T) {
 	}
 }
 
-// An entry whose leader is gone has recovered only if a later commit covers it, on every node.
+// An entry of a deposed leader has recovered only if a later commit covers it on every node.
 func TestRecoveredNeedsACommit(t *testing.T) {
 	for want, commits := range map[raftdiag.AnswerState][2]uint64{raftdiag.Open: {5, 5}, raftdiag.Impaired: {5, 9}, raftdiag.Recovered: {9, 9}} {
 		a := answerOf(t, raftdiag.Group{Verdict: raftdiag.Fault, Voters: []string{"1", "2"},
@@ -110,7 +110,7 @@ func TestAdviceFitsTheReader(t *testing.T) {
 	}
 }
 
-// A node that a failed test stops is not the answer, and nobody is told to start it.
+// A node that a failed test stops is not the answer, and gets no restart step.
 func TestFailedTest(t *testing.T) {
 	e := nodeDown("2")
 	e.Remedies = []raftdiag.Remedy{{Cause: "node-down", Title: "Start it",

@@ -11,23 +11,23 @@ import (
 )
 
 // derive makes a group's answer from its other fields.
-func (s *Decider) derive(g *raftdiag.Group) raftdiag.Answer {
+func (dc *Decider) derive(g *raftdiag.Group) raftdiag.Answer {
 	if g.Replay != nil {
-		return s.deriveReplayed(g)
+		return dc.deriveReplayed(g)
 	}
-	return s.deriveFromFindings(g)
+	return dc.deriveFromFindings(g)
 }
 
-func (s *Decider) deriveFromFindings(g *raftdiag.Group) raftdiag.Answer {
+func (dc *Decider) deriveFromFindings(g *raftdiag.Group) raftdiag.Answer {
 	var a raftdiag.Answer
 	v, e := answer.MainFinding(g)
 	switch {
 	case v != nil:
-		a = s.OfViolation(g, v)
+		a = dc.OfViolation(g, v)
 	case e != nil:
-		a = s.OfEpisode(g, e)
+		a = dc.OfEpisode(g, e)
 	case g.Verdict == raftdiag.Healthy:
-		a = s.deriveFine(g)
+		a = dc.deriveFine(g)
 	default:
 		a = raftdiag.Answer{State: raftdiag.Open, Certainty: raftdiag.Proven, Headline: answer.Say("commits-unknown", phrase.Values{}), Detail: answer.ToSentence(g.Summary)}
 		a.Steps = answer.AskSteps(g.ToDecide)
@@ -42,12 +42,12 @@ func (s *Decider) deriveFromFindings(g *raftdiag.Group) raftdiag.Answer {
 			addAlso(&a, "Hint: "+n.Summary+". Check that heartbeats reset the election timer.")
 		}
 	}
-	isExact := func(q raftdiag.Quote) bool { return !s.IsHeuristic(q.Source) }
+	isExact := func(q raftdiag.Quote) bool { return !dc.IsHeuristic(q.Source) }
 	if a.Certainty == raftdiag.Possible || len(a.Proof) > 0 && !slices.ContainsFunc(a.Proof, isExact) {
 		answer.DropLosses(&a)
 	}
 	answer.GuardUnjustifiedLosses(&a, g)
-	s.addOtherEpisodes(&a, g, e)
+	dc.addOtherEpisodes(&a, g, e)
 	if missing := answer.NodesWithoutLog(g); len(missing) > 0 && generic.Deref(e).Mistake != "wrong-member-id" {
 		key := "logs-missing"
 		wasPassed := slices.ContainsFunc(missing, func(n string) bool { return answer.FindUnreadLog(g, n) != "" })
@@ -61,7 +61,7 @@ func (s *Decider) deriveFromFindings(g *raftdiag.Group) raftdiag.Answer {
 }
 
 // deriveFine is the answer where nothing was found.
-func (s *Decider) deriveFine(g *raftdiag.Group) raftdiag.Answer {
+func (dc *Decider) deriveFine(g *raftdiag.Group) raftdiag.Answer {
 	a := raftdiag.Answer{State: raftdiag.Fine, Scope: raftdiag.NodeScope, Certainty: raftdiag.Proven}
 	key := "fine"
 	switch {
@@ -72,13 +72,13 @@ func (s *Decider) deriveFine(g *raftdiag.Group) raftdiag.Answer {
 	default:
 		a.Unknown = []string{answer.Say("commits-unknown", phrase.Values{})}
 	}
-	a.Headline = answer.Say(key, phrase.Values{Count: s.Extent().Lines})
+	a.Headline = answer.Say(key, phrase.Values{Count: dc.Extent().Lines})
 	if l := answer.LastLeader(g); l != nil {
 		a.Detail = answer.Say("last-leader", answer.About(g, []string{*l.Leader}))
 	}
 	if g.Test != "" {
 		a.State, a.Headline, a.Detail = raftdiag.Open, answer.Say("test-open", phrase.Values{}), a.Headline
-	} else if key == "fine" && answer.LastLeader(g) == nil && s.IsAllHeuristic() { // no line is a sign of health
+	} else if key == "fine" && answer.LastLeader(g) == nil && dc.IsAllHeuristic() { // no line is a sign of health
 		a.State, a.Headline, a.Unknown = raftdiag.Open, answer.CommitsUnknown, nil
 	} else if len(a.Unknown)+len(answer.NodesWithoutLog(g)) > 0 {
 		a.Steps = answer.WithCondition(answer.AskSteps(g.ToDecide), "writes fail")
@@ -87,9 +87,8 @@ func (s *Decider) deriveFine(g *raftdiag.Group) raftdiag.Answer {
 	return a
 }
 
-// addOtherEpisodes tells of the episodes beside the main one. Trouble that lasts keeps
-// the state from being recovered.
-func (s *Decider) addOtherEpisodes(a *raftdiag.Answer, g *raftdiag.Group, main *raftdiag.Episode) {
+// addOtherEpisodes mentions the episodes other than main. An ongoing one turns recovered into impaired.
+func (dc *Decider) addOtherEpisodes(a *raftdiag.Answer, g *raftdiag.Group, main *raftdiag.Episode) {
 	over := 0
 	for i := range g.Episodes {
 		e := &g.Episodes[i]
@@ -100,9 +99,9 @@ func (s *Decider) addOtherEpisodes(a *raftdiag.Answer, g *raftdiag.Group, main *
 				over++
 			}
 		case a.State == raftdiag.Recovered:
-			a.State, a.Headline = raftdiag.Impaired, a.Headline+" "+s.HeadlineOf(g, e)
+			a.State, a.Headline = raftdiag.Impaired, a.Headline+" "+dc.HeadlineOf(g, e)
 		case len(a.Also) < mostAlso && !isAlike(e, main):
-			addAlso(a, s.HeadlineOf(g, e))
+			addAlso(a, dc.HeadlineOf(g, e))
 		}
 	}
 	if over > 0 {
@@ -110,7 +109,7 @@ func (s *Decider) addOtherEpisodes(a *raftdiag.Answer, g *raftdiag.Group, main *
 	}
 }
 
-// mostAlso is how many other findings an answer words.
+// mostAlso limits the secondary findings in an answer.
 const mostAlso = 3
 
 func addAlso(a *raftdiag.Answer, text string) {

@@ -11,21 +11,21 @@ import (
 	"github.com/raftdiag/raftdiag/internal/phrase"
 )
 
-// mostOtherDeviations is how many deviations an answer words beside the main one.
+// mostOtherDeviations limits the secondary deviations that an answer mentions.
 const mostOtherDeviations = 2
 
 // deriveReplayed makes the answer for the trace of a hand-written Raft.
-func (s *Decider) deriveReplayed(g *raftdiag.Group) (a raftdiag.Answer) {
+func (dc *Decider) deriveReplayed(g *raftdiag.Group) (a raftdiag.Answer) {
 	others := g.Replay.Deviations
 	switch d := answer.MainDeviation(g); {
 	case d != nil:
-		if a, others = s.ofDeviation(g, d), others[1:]; a.Unsafe && !d.Unsafe {
+		if a, others = dc.ofDeviation(g, d), others[1:]; a.Unsafe && !d.Unsafe {
 			others = addViolation(&a, g, others)
 		}
 	case g.TestRun.Outcome == raftdiag.TestFailed && len(g.Episodes)+len(g.Violations) == 0:
 		a = ofUnexplainedFailure(g)
 	default:
-		a = s.deriveFromFindings(g)
+		a = dc.deriveFromFindings(g)
 	}
 	a.Deviations = g.Replay.Deviations
 	for _, d := range others[:min(len(others), mostOtherDeviations)] {
@@ -40,18 +40,18 @@ func (s *Decider) deriveReplayed(g *raftdiag.Group) (a raftdiag.Answer) {
 	return a
 }
 
-func (s *Decider) ofDeviation(g *raftdiag.Group, d *raftdiag.Deviation) raftdiag.Answer {
+func (dc *Decider) ofDeviation(g *raftdiag.Group, d *raftdiag.Deviation) raftdiag.Answer {
 	a := raftdiag.Answer{State: raftdiag.Impaired, Scope: raftdiag.NodeScope, Nodes: d.Nodes, Headline: d.Summary, Detail: sayRepeats(d)}
 	switch e := answer.MainEpisode(g); {
 	case e == nil && d.Explains: // damage, or a panic
 		a.State = raftdiag.Down
 	case e == nil || !e.IsOngoing():
 	case !d.Explains:
-		if a.Also = []string{s.HeadlineOf(g, e)}; s.StateOf(g, e) == raftdiag.Down {
+		if a.Also = []string{dc.HeadlineOf(g, e)}; dc.StateOf(g, e) == raftdiag.Down {
 			a.State = raftdiag.Down
 		}
 	case !g.TestRun.Outcome.IsFinished(): // the deviation is the reason for the hypothesis that fails
-		a = s.OfEpisode(g, e)
+		a = dc.OfEpisode(g, e)
 		a.Because, a.Rule = d.Summary, ""
 	default:
 		e, a.Episode = &g.Episodes[0], new(0)

@@ -43,7 +43,7 @@ func groupHeadline(g *raftdiag.Group) string {
 	if g.Short() && g.Summary != "" {
 		return g.Summary
 	}
-	if e := g.WorstEpisode(); unsafeFirst(g, e) == nil && e != nil {
+	if e := g.WorstEpisode(); findLeadingViolation(g, e) == nil && e != nil {
 		return episodeHeadline(g, e)
 	}
 	var titles []string
@@ -80,6 +80,8 @@ func episodeHeadline(g *raftdiag.Group, e *raftdiag.Episode) string {
 			likely, joint = "not proven; check first whether ", "; check first whether "
 		}
 	}
+	isInferredDelay := e.Impact == raftdiag.SlowedBy && !answer.FollowsEntry(e)
+	hasUsableCause := cause != "" && (answer.HasBeginning(e) || e.Causes[0].Suggested)
 	point := ""
 	switch {
 	case e.FailurePoint != nil:
@@ -96,9 +98,9 @@ func episodeHeadline(g *raftdiag.Group, e *raftdiag.Episode) string {
 		return "no blocked write is logged"
 	case e.Impact == raftdiag.NoImpact:
 		return "writes were not affected"
-	case e.Impact == raftdiag.SlowedBy && !answer.FollowsEntry(e) && cause != "" && (answer.HasBeginning(e) || e.Causes[0].Suggested):
+	case isInferredDelay && hasUsableCause:
 		return likely + cause
-	case e.Impact == raftdiag.SlowedBy && !answer.FollowsEntry(e) && answer.HasBeginning(e):
+	case isInferredDelay && answer.HasBeginning(e):
 		return "errors without a known cause"
 	case e.Impact == raftdiag.SlowedBy && cause != "":
 		return "writes were delayed; " + likely + cause
@@ -139,7 +141,7 @@ func causeWords(g *raftdiag.Group, c *raftdiag.Cause, lasts bool) string {
 	n := len(c.Nodes)
 	is := phrase.Plural(n, "is", "are")
 	if !lasts {
-		is = "went" // and may still be down, though others go on
+		is = "went" // it may still be down although the cluster recovered
 	}
 	switch {
 	case c.Name == "dead-voters" && n > 0 && len(g.Voters) >= n:
@@ -150,14 +152,17 @@ func causeWords(g *raftdiag.Group, c *raftdiag.Cause, lasts bool) string {
 	return cmp.Or(c.Title, c.Name) + answer.DescribeNodes(c.Nodes)
 }
 
-// unsafeFirst is the violation that a group is headed by, if one is. An episode with the
-// same cause says more: since when, and the commands that repair it.
-func unsafeFirst(g *raftdiag.Group, e *raftdiag.Episode) *raftdiag.Violation {
+// findLeadingViolation returns the violation for the group's headline, or nil. An episode with the same cause is preferred,
+// because it has a start time and remedies.
+func findLeadingViolation(g *raftdiag.Group, e *raftdiag.Episode) *raftdiag.Violation {
 	if i := slices.IndexFunc(g.Violations, func(v raftdiag.Violation) bool { return v.Unsafe }); i >= 0 {
 		return &g.Violations[i]
 	}
+	if len(g.Violations) == 0 {
+		return nil
+	}
 	isFirst := func(c raftdiag.Cause) bool { return c.Name == g.Violations[0].Name }
-	if len(g.Violations) > 0 && (e == nil || e.FailurePoint == nil && !slices.ContainsFunc(e.Causes, isFirst)) {
+	if e == nil || e.FailurePoint == nil && !slices.ContainsFunc(e.Causes, isFirst) {
 		return &g.Violations[0]
 	}
 	return nil

@@ -48,7 +48,8 @@ func (e *Events) count(matches func(*Line) bool) (n int, span raftdiag.Stamp) {
 
 func (e *Events) each(matches func(*Line) bool, visit func(*Line)) {
 	for i := range e.Lines {
-		if l := &e.Lines[i]; (l.Group == "" || e.Group == "" || l.Group == e.Group) && matches(l) {
+		l := &e.Lines[i]
+		if isInGroup := l.Group == "" || e.Group == "" || l.Group == e.Group; isInGroup && matches(l) {
 			visit(l)
 		}
 	}
@@ -67,7 +68,8 @@ func (e *Events) findQuoted(quotes []raftdiag.Quote) (lines []*Line) {
 // follows reports whether line l certainly begins after the end of another. Clocks may differ by an election timeout.
 func (e *Events) follows(l, other *Line) bool {
 	if l.By == other.By {
-		return l.From > other.To || l.From == other.To && other.Times == 1 && l.Pos.Source == other.Pos.Source && l.Pos.Line > other.Pos.Line
+		isLaterInFile := other.Times == 1 && l.Pos.Source == other.Pos.Source && l.Pos.Line > other.Pos.Line
+		return l.From > other.To || l.From == other.To && isLaterInFile
 	}
 	return e.IsOrdered && l.From > other.To+e.Timeout
 }
@@ -83,19 +85,34 @@ func (l *Line) symptom() *raftdiag.Symptom {
 
 func (l *Line) namesLeader() bool {
 	isElected := l.Sign == raftdiag.RoleTaken && l.Role == raftdiag.Leader
-	follows := l.Sign == raftdiag.RoleTaken && l.Role == raftdiag.Follower && l.About != "" && l.About != l.By
-	return isElected || follows || l.Sign == raftdiag.LeaderKnown && l.About != ""
+	follows := l.Sign == raftdiag.RoleTaken && l.Role == raftdiag.Follower && l.About != l.By
+	namesPeerAsLeader := l.About != "" && (follows || l.Sign == raftdiag.LeaderKnown)
+	return isElected || namesPeerAsLeader
 }
 
 func (l *Line) lacksLeader() bool {
-	return l.is(raftdiag.LeaderLost, raftdiag.QuorumLost, raftdiag.NoLeaderKnown, raftdiag.CampaignBegun, raftdiag.VoteAsked,
-		raftdiag.CampaignBarred) || l.Sign == raftdiag.RoleTaken && (l.Role == raftdiag.Candidate || l.Role == raftdiag.PreCandidate)
+	campaigns := l.Sign == raftdiag.RoleTaken && (l.Role == raftdiag.Candidate || l.Role == raftdiag.PreCandidate)
+	return campaigns || l.is(raftdiag.LeaderLost, raftdiag.QuorumLost, raftdiag.NoLeaderKnown, raftdiag.CampaignBegun, raftdiag.VoteAsked,
+		raftdiag.CampaignBarred)
 }
 
 // showsSuccess reports whether a line shows a leader, a commit or a working link. A rule that names a signal says so too.
 func (l *Line) showsSuccess() bool {
-	return l.namesLeader() || l.is(raftdiag.LinkUp, raftdiag.Serving, raftdiag.SnapshotApplied, raftdiag.SnapshotMade, raftdiag.QuotaCleared,
-		raftdiag.MemberRemoved, raftdiag.Maintenance) || l.Sign == raftdiag.NoiseLine && l.symptom().Condition != ""
+	isSignal := l.Sign == raftdiag.NoiseLine && l.symptom().Condition != ""
+	return isSignal || l.namesLeader() || l.is(raftdiag.LinkUp, raftdiag.Serving, raftdiag.SnapshotApplied, raftdiag.SnapshotMade,
+		raftdiag.QuotaCleared, raftdiag.MemberRemoved, raftdiag.Maintenance)
+}
+
+func (l *Line) isAboutElection() bool { return l.namesLeader() || l.lacksLeader() }
+
+// findRejoin returns the last start of a node if the node has found a leader since, or nil.
+func (e *Events) findRejoin(node string) *Line {
+	start := e.last(func(l *Line) bool { return l.By == node && l.Sign == raftdiag.StartedUp })
+	led := e.last(func(l *Line) bool { return l.By == node && l.namesLeader() })
+	if start == nil || led == nil || !e.follows(led, start) {
+		return nil
+	}
+	return start
 }
 
 func (l *Line) isFailedContact() bool {

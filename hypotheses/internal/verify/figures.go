@@ -9,7 +9,7 @@ import (
 
 // The claims about times and counts.
 
-// checkSince wants the time to be that of a line about Raft, and to come before the end of the incident.
+// checkSince requires the time to be that of a line about Raft, and to come before the end of the incident.
 func checkSince(in *Input, _ raftdiag.Claim) string {
 	since := phrase.DecodeStamp(in.Since)
 	if in.Until != nil && phrase.DecodeStamp(in.Until) < since {
@@ -19,10 +19,7 @@ func checkSince(in *Input, _ raftdiag.Claim) string {
 		return ""
 	}
 	if len(in.Nodes) == 1 && in.Scope == raftdiag.NodeScope && in.State == raftdiag.Down {
-		n := in.Nodes[0]
-		start := in.Events.last(func(l *Line) bool { return l.By == n && l.Sign == raftdiag.StartedUp })
-		if led := in.Events.last(func(l *Line) bool { return l.By == n && l.namesLeader() }); start != nil && led != nil &&
-			since < start.From-in.Events.Timeout && in.Events.follows(led, start) {
+		if start := in.Events.findRejoin(in.Nodes[0]); start != nil && since < start.From-in.Events.Timeout {
 			return "the node has restarted and found a leader since that time"
 		}
 	}
@@ -31,7 +28,7 @@ func checkSince(in *Input, _ raftdiag.Claim) string {
 	}), "no line about Raft has that time")
 }
 
-// checkCount wants at least so many lines of the kinds that the answer quotes, or so many elections.
+// checkCount requires at least the claimed number of lines of the kinds that the answer quotes.
 func checkCount(in *Input, c raftdiag.Claim) string {
 	if in.Events == nil {
 		return ""
@@ -39,14 +36,14 @@ func checkCount(in *Input, c raftdiag.Claim) string {
 	quoted := in.Events.findQuoted(in.Proof)
 	n, _ := in.Events.count(func(l *Line) bool {
 		return slices.ContainsFunc(quoted, func(q *Line) bool {
-			areOfElections := (q.namesLeader() || q.lacksLeader()) && (l.namesLeader() || l.lacksLeader())
-			return q.Sign == l.Sign || areOfElections || q.isFailedContact() && l.isFailedContact()
+			areOfElections, areOfLinks := q.isAboutElection() && l.isAboutElection(), q.isFailedContact() && l.isFailedContact()
+			return q.Sign == l.Sign || areOfElections || areOfLinks
 		})
 	})
 	return unless(c.Count <= n, "fewer lines show it")
 }
 
-// checkDuration wants a line of one of the nodes that prints at least that duration.
+// checkDuration requires a line of one of the nodes that prints at least that duration.
 func checkDuration(in *Input, c raftdiag.Claim) string {
 	return unless(in.Events == nil || in.Events.last(func(l *Line) bool {
 		return slices.Contains(c.Nodes, l.By) && l.Duration.Milliseconds() >= int64(c.Count)

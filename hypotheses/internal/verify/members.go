@@ -56,13 +56,14 @@ func checkMajorityDown(in *Input, c raftdiag.Claim) string {
 		return ""
 	}
 	missed := in.Events.last(func(l *Line) bool {
-		return slices.Contains(c.Nodes, l.About) && l.isFailedContact() || slices.Contains(c.Nodes, l.By) || l.lacksLeader()
+		failsToReachThem := slices.Contains(c.Nodes, l.About) && l.isFailedContact()
+		return failsToReachThem || slices.Contains(c.Nodes, l.By) || l.lacksLeader()
 	})
 	led := in.Events.last((*Line).namesLeader)
 	return unless(led == nil || missed == nil || !in.Events.follows(led, missed), "a later line names a leader")
 }
 
-// checkPartition wants a link that has not worked since it last failed. Where the lines name no
+// checkPartition requires a link that has not worked since it last failed. Where the lines name no
 // link, the partition is inferred from elections and only its ends are checked.
 func checkPartition(in *Input, c raftdiag.Claim) string {
 	if in.Events == nil {
@@ -71,7 +72,8 @@ func checkPartition(in *Input, c raftdiag.Claim) string {
 	failedAt, workedAt := map[[2]string]raftdiag.Stamp{}, map[[2]string]raftdiag.Stamp{}
 	in.Events.each(func(l *Line) bool {
 		isOfIncident := in.Since == nil || l.To >= phrase.DecodeStamp(in.Since)
-		return isOfIncident && l.About != "" && (slices.Contains(c.Nodes, l.By) || slices.Contains(c.Nodes, l.About))
+		involvesNodes := slices.Contains(c.Nodes, l.By) || slices.Contains(c.Nodes, l.About)
+		return isOfIncident && l.About != "" && involvesNodes
 	}, func(l *Line) {
 		if link := [2]string{l.By, l.About}; l.isFailedContact() {
 			failedAt[link] = max(failedAt[link], l.To)
@@ -87,10 +89,11 @@ func checkPartition(in *Input, c raftdiag.Claim) string {
 	return unless(len(failedAt) == 0, "every link has been re-established")
 }
 
-// checkRepair wants each node to have logged the evidence or to be named in it, and to be the minority in a disagreement.
+// checkRepair requires each node to have logged the evidence or to be named in it, and to be the minority in a disagreement.
 func checkRepair(in *Input, c raftdiag.Claim) string {
 	voters := in.Group.Members.CountVoters()
-	if *in.Cause == "cluster-id-mismatch" && voters > 2 && 2*len(c.Nodes) > voters && len(c.Nodes) < voters {
+	outnumberRest := voters > 2 && 2*len(c.Nodes) > voters && len(c.Nodes) < voters
+	if *in.Cause == "cluster-id-mismatch" && outnumberRest {
 		return "the nodes are the majority"
 	}
 	if in.Events == nil || len(in.Events.findQuoted(in.Proof)) < len(in.Proof) {

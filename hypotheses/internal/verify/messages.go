@@ -8,7 +8,7 @@ import (
 
 // The claims that rest on Raft messages.
 
-// checkFailurePoint wants the message counts to show the steps before a hypothesis. Without messages it holds by default.
+// checkFailurePoint requires the message counts to show the steps before a hypothesis. Without messages it holds by default.
 func checkFailurePoint(in *Input, _ raftdiag.Claim) string {
 	ledgers := &in.Group.Ledgers
 	hasLeader := slices.ContainsFunc(ledgers.Leadership, func(t raftdiag.TermRow) bool { return t.Leader != nil })
@@ -31,11 +31,13 @@ func checkFailurePoint(in *Input, _ raftdiag.Claim) string {
 	return ""
 }
 
-// checkStuckEntry wants the entry of an ongoing episode to be overdue and uncommitted, and the voters that have it
+// checkStuckEntry requires the entry of an ongoing episode to be overdue and uncommitted, and the voters that have it
 // to be a majority for H5 and none for H4.
 func checkStuckEntry(in *Input, point string) string {
 	e := in.findEpisode()
-	if e == nil || e.Index == nil || e.FailurePoint == nil || !e.IsOngoing() || e.Impact != raftdiag.Blocked || point == "apply-stalled" {
+	isBlocked := e != nil && e.IsOngoing() && e.Impact == raftdiag.Blocked
+	hasStuckEntry := isBlocked && e.Index != nil && e.FailurePoint != nil
+	if !hasStuckEntry || point == "apply-stalled" {
 		return ""
 	}
 	if len(in.Group.Violations) > 0 {
@@ -45,7 +47,8 @@ func checkStuckEntry(in *Input, point string) string {
 		return "the entry has not waited long enough to count as stuck"
 	}
 	if slices.ContainsFunc(in.Group.Nodes, func(n raftdiag.NodeState) bool {
-		return e.Leader != nil && n.Node == *e.Leader && n.Commit != nil && *n.Commit >= *e.Index
+		isLeader := e.Leader != nil && n.Node == *e.Leader
+		return isLeader && n.Commit != nil && *n.Commit >= *e.Index
 	}) {
 		return "the leader's commit index covers the entry"
 	}
@@ -68,7 +71,7 @@ func checkStuckEntry(in *Input, point string) string {
 	return ""
 }
 
-// checkUnsafe wants the verdict, and evidence from a log that exact rules have read.
+// checkUnsafe requires the verdict, and evidence from a log that exact rules have read.
 func checkUnsafe(in *Input, _ raftdiag.Claim) string {
 	if in.Group.Verdict != raftdiag.Unsafe {
 		return "no check of the messages or the data found a broken safety property"

@@ -12,7 +12,7 @@ import (
 
 // The claims about the state of the cluster, and about the cause and the steps of an answer.
 
-// checkQuorumLost wants more than the lines with which any start or election begins.
+// checkQuorumLost requires more than the lines with which any start or election begins.
 func checkQuorumLost(in *Input, _ raftdiag.Claim) string {
 	if in.Events == nil {
 		return ""
@@ -30,7 +30,7 @@ func checkQuorumLost(in *Input, _ raftdiag.Claim) string {
 	return unless(isSilent || span >= in.Events.Timeout || warning != nil, "no member keeps reporting that it has no leader or no majority")
 }
 
-// checkNoLeader wants no line to name a leader after the nodes last missed one. For the whole cluster, any member's line counts.
+// checkNoLeader requires no line to name a leader after the nodes last missed one. For the whole cluster, any member's line counts.
 func checkNoLeader(in *Input, c raftdiag.Claim) string {
 	if in.Events == nil {
 		return ""
@@ -40,7 +40,10 @@ func checkNoLeader(in *Input, c raftdiag.Claim) string {
 	}
 	for _, n := range c.Nodes {
 		missed := in.Events.last(func(l *Line) bool {
-			return l.By == n && (l.lacksLeader() || l.is(raftdiag.RequestFailed, raftdiag.StartedUp, raftdiag.ShuttingDown) || l.mayBeFatal())
+			if l.By != n {
+				return false
+			}
+			return l.lacksLeader() || l.is(raftdiag.RequestFailed, raftdiag.StartedUp, raftdiag.ShuttingDown) || l.mayBeFatal()
 		})
 		led := in.Events.last(func(l *Line) bool { return l.By == n && l.namesLeader() })
 		if missed != nil && led != nil && in.Events.follows(led, missed) {
@@ -61,13 +64,17 @@ func checkRecovered(in *Input, _ raftdiag.Claim) string {
 		return unless(hasEnd, "no line shows that the incident ended")
 	}
 	success := in.Events.last((*Line).showsSuccess)
-	return unless(hasEnd && success != nil && (in.Since == nil || success.To >= phrase.DecodeStamp(in.Since)), "no line shows that the incident ended")
+	hasLaterSuccess := success != nil && (in.Since == nil || success.To >= phrase.DecodeStamp(in.Since))
+	return unless(hasEnd && hasLaterSuccess, "no line shows that the incident ended")
 }
 
-// checkFine wants no member to be down or unreachable, and no unrecognised error after the last sign of health of its node.
+// checkFine requires no member to be down or unreachable, and no unrecognised error after the last sign of health of its node.
 func checkFine(in *Input, _ raftdiag.Claim) string {
 	isDown := func(m raftdiag.MemberState) bool {
-		return m.Status == raftdiag.MemberDown && (m.Voter || m.LastLine != nil) || m.Status == raftdiag.MemberUnreachable && m.Voter
+		if m.Status == raftdiag.MemberDown {
+			return m.Voter || m.LastLine != nil
+		}
+		return m.Status == raftdiag.MemberUnreachable && m.Voter
 	}
 	if slices.ContainsFunc(in.Group.Members, isDown) {
 		return "a member is down or unreachable"
@@ -84,7 +91,8 @@ func checkFine(in *Input, _ raftdiag.Claim) string {
 		case l.is(raftdiag.ShuttingDown, raftdiag.SelfRemoved), l.symptom().Trouble == raftdiag.PeerRemoved:
 			isStopping[l.By] = true
 		case l.Sign == raftdiag.UnknownError && in.isOutlived(l):
-		case !isStopping[l.By] && (l.Sign == raftdiag.Died || l.Sign == raftdiag.UnknownError && l.symptom().Level >= raftdiag.Error):
+		case isStopping[l.By]: // errors are expected during a shutdown
+		case l.Sign == raftdiag.Died, l.Sign == raftdiag.UnknownError && l.symptom().Level >= raftdiag.Error:
 			isOpen[l.By] = true
 		}
 	})
@@ -103,7 +111,7 @@ func checkVerdict(in *Input, _ raftdiag.Claim) string {
 	return unless(verdict != raftdiag.Healthy && (verdict != raftdiag.Degraded || in.State != raftdiag.Down), "the verdict is better")
 }
 
-// checkCurrent wants a quoted line that is still in force: its node has not since restarted and found a leader.
+// checkCurrent requires a quoted line that is still in force: its node has not since restarted and found a leader.
 // Lost or diverged data stays so after a restart.
 func checkCurrent(in *Input, _ raftdiag.Claim) string {
 	if in.Events == nil || in.Data != nil && in.Data.Risk != raftdiag.NoRisk {
@@ -111,13 +119,12 @@ func checkCurrent(in *Input, _ raftdiag.Claim) string {
 	}
 	quoted := in.Events.findQuoted(in.Proof)
 	return unless(len(quoted) == 0 || len(quoted) < len(in.Proof) || slices.ContainsFunc(quoted, func(q *Line) bool {
-		start := in.Events.last(func(l *Line) bool { return l.By == q.By && l.Sign == raftdiag.StartedUp })
-		led := in.Events.last(func(l *Line) bool { return l.By == q.By && l.namesLeader() })
-		return start == nil || led == nil || !in.Events.follows(start, q) || !in.Events.follows(led, start)
+		start := in.Events.findRejoin(q.By)
+		return start == nil || !in.Events.follows(start, q)
 	}), "every quoted line is from a previous run of a node that has a leader again")
 }
 
-// checkCrashLoop wants a fatal line both before and after a start.
+// checkCrashLoop requires a fatal line both before and after a start.
 func checkCrashLoop(in *Input, c raftdiag.Claim) string {
 	if in.Events == nil {
 		return ""
@@ -146,14 +153,14 @@ func checkProven(in *Input, _ raftdiag.Claim) string {
 	level := q.symptom().Level
 	isWarning := level <= raftdiag.Warn && (level != raftdiag.UnknownLevel || q.symptom().Trouble == raftdiag.UnclearTrouble)
 	isRetried := q.is(raftdiag.StorageBroken, raftdiag.EntriesLost) && q.symptom().Condition == ""
-	if trouble := q.symptom().Trouble; level == raftdiag.Warn && (trouble == raftdiag.DiskFull || trouble == raftdiag.DiskBroken) {
+	if class := q.symptom().Trouble; level == raftdiag.Warn && (class == raftdiag.DiskFull || class == raftdiag.DiskBroken) {
 		return "" // the operating system states the fault
 	}
 	n, _ := in.Events.count(func(l *Line) bool { return l.By == q.By && (l.Sign == q.Sign || l.Sign == raftdiag.Died) })
 	return unless(!isWarning || !isRetried || n > 1, "it rests on one warning that the system retries")
 }
 
-// checkDestructive wants a proven cause, and a better copy before the data of a node is moved away.
+// checkDestructive requires a proven cause, and a better copy before the data of a node is moved away.
 func checkDestructive(in *Input, c raftdiag.Claim) string {
 	if in.Cause == nil || in.Certainty != raftdiag.Proven {
 		return "the cause is not proven"

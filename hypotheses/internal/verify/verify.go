@@ -1,7 +1,7 @@
-// Package verify checks the claims of an answer against the events and the member table. It shares no code with
-// the judges, and reads no sentence: the claims are the answer's typed fields, and [raftdiag.Answer.Claim] for its headline.
+// Package verify checks the claims of an answer against the events and the member table. It uses no conclusion of the
+// judges, and parses no sentence: the claims are the answer's typed fields, and [raftdiag.Answer.Claim] for its headline.
 //
-// It only reports what fails. Package answer weakens the answer.
+// It only reports the claims that fail. Package decision weakens the answer.
 package verify
 
 import (
@@ -78,7 +78,7 @@ func (in *Input) listClaims() (claims []raftdiag.Claim) {
 			claims = append(claims, raftdiag.Claim{Kind: kind, Nodes: nodes})
 		}
 	}
-	isTrouble := in.State == raftdiag.Down || in.State == raftdiag.Impaired
+	isFailing := in.State == raftdiag.Down || in.State == raftdiag.Impaired
 	cause, suspects := "", in.CauseNodes
 	if in.Cause != nil && in.Certainty != raftdiag.Possible {
 		cause = *in.Cause
@@ -88,17 +88,17 @@ func (in *Input) listClaims() (claims []raftdiag.Claim) {
 	}
 	isProven := cause != "" && in.Certainty == raftdiag.Proven
 	// The member table must agree with an incident for as long as its episode is open; the lines, until the answer's end.
-	isUnended := isTrouble && in.Until == nil
+	isUnended := isFailing && in.Until == nil
 	lasts := isUnended
 	if e := in.findEpisode(); e != nil {
 		isOpenInLines := isUnended && in.Events != nil
-		lasts = isOpenInLines || isTrouble && e.IsOngoing()
+		lasts = isOpenInLines || isFailing && e.IsOngoing()
 	}
 
 	add(in.Unsafe, raftdiag.ClaimUnsafe)
 	add(in.State == raftdiag.Fine, raftdiag.ClaimFine)
 	add(in.State == raftdiag.Recovered, raftdiag.ClaimRecovered)
-	add(isTrouble, raftdiag.ClaimVerdict)
+	add(isFailing, raftdiag.ClaimVerdict)
 	if in.Claim != nil {
 		add(true, raftdiag.ClaimMember, in.Claim.Nodes...)
 	}
@@ -106,14 +106,15 @@ func (in *Input) listClaims() (claims []raftdiag.Claim) {
 	add(in.FailurePoint != nil, raftdiag.ClaimFailurePoint)
 	add(lasts && cause == "dead-voters", raftdiag.ClaimMajorityDown, suspects...)
 	add(lasts && causes.Has(cause, causes.NodeIsDown), raftdiag.ClaimAbsent, suspects...)
-	add(lasts && causes.Has(cause, causes.NodeIsDown) && (isProven || !causes.Has(cause, causes.LacksQuorum)), raftdiag.ClaimDown, suspects...)
+	impliesExit := causes.Has(cause, causes.NodeIsDown) && (isProven || !causes.Has(cause, causes.LacksQuorum))
+	add(lasts && impliesExit, raftdiag.ClaimDown, suspects...)
 	explainsExit := in.Claim != nil && (in.Claim.Kind == raftdiag.ClaimDown || in.Claim.Kind == raftdiag.ClaimCrashLoop)
 	add(lasts && !explainsExit && slices.Contains(needRunningNodes, cause), raftdiag.ClaimRunning, suspects...)
 	add(isUnended && cause == "quorum-lost", raftdiag.ClaimQuorumLost)
 	add(isUnended && (cause == "partition" || cause == "one-way-partition"), raftdiag.ClaimPartition, suspects...)
 	add(cause != "" && len(in.CauseNodes) > 0, raftdiag.ClaimRepair, in.CauseNodes...)
 	add(isUnended && cause != "", raftdiag.ClaimCurrent)
-	add(isProven && isTrouble, raftdiag.ClaimProven)
+	add(isProven && isFailing, raftdiag.ClaimProven)
 	add(in.Since != nil, raftdiag.ClaimSince)
 	add(slices.ContainsFunc(in.Steps, answer.IsUnconditionalLoss), raftdiag.ClaimDestructive, suspects...)
 	return claims

@@ -46,8 +46,8 @@ func parseEvents(t *testing.T, text string) *verify.Events {
 		l := verify.Line{Event: &raftdiag.Event{Pos: raftdiag.Position{Source: "log", Line: int64(i + 1)}, Symptom: symptom},
 			Sign: sign, From: when, To: when, Times: 1, By: words[1]}
 		for _, word := range words[3:] {
-			if trouble, ok := raftdiag.TroubleByName(word); ok {
-				symptom.Trouble = trouble
+			if class, ok := raftdiag.TroubleByName(word); ok {
+				symptom.Trouble = class
 			} else if level, ok := raftdiag.LevelByName(word); ok {
 				symptom.Level = level
 			} else {
