@@ -1,181 +1,174 @@
 package repo
 
 import (
-	"go/parser"
-	"go/token"
-	"io/fs"
 	"path"
-	"path/filepath"
 	"slices"
-	"strconv"
 	"strings"
 	"testing"
 )
 
 const module = "github.com/raftdiag/raftdiag"
 
-// imports is the picture of the house: which packages of ours a package may
-// import. Those below internal/ and cmd/ may import all, and all may import
-// internal/abort and internal/causes.
-var imports = map[string][]string{
-	".":          nil,
-	"intake":     nil,
-	"status":     {"."},
-	"systems":    {"."},
-	"parser":     {".", "systems", "intake", "status", "internal/logpath", "internal/shell", "internal/errclass"},
-	"timeline":   {".", "internal/errclass"},
-	"remedies":   {".", "internal/reword", "systems", "internal/shell", "internal/answer", "internal/phrase"},
-	"hypotheses": {".", "internal/reword", "systems", "timeline", "remedies", "internal/answer", "internal/verify", "internal/logpath", "internal/phrase", "internal/shell", "internal/errclass"},
-	"report":     {".", "internal/screen", "internal/logtext", "internal/answer", "internal/phrase"},
-	"picture":    {".", "internal/errclass", "report", "internal/answer", "internal/screen", "internal/shell"},
-	"export":     {".", "report", "picture"},
-	"diff":       {"."},
-	"digest":     {".", "parser", "diagnose", "report", "internal/logpath", "internal/moment", "internal/phrase", "internal/redact", "internal/secrets"},
-	"diagnose": {".", "internal/reword", "internal/errclass", "systems", "parser", "timeline", "hypotheses", "report", "picture", "internal/answer",
-		"internal/logpath", "internal/phrase"},
-	"steps":        {".", "parser", "timeline", "picture", "diagnose"},
-	"watch":        {".", "intake", "parser", "diagnose", "report", "picture", "internal/answer", "internal/screen", "internal/logtext", "internal/phrase"},
-	"raftlog":      {"."},
-	"raftdiagtest": {".", "diagnose", "report", "internal/gotest", "internal/shell"},
-	"cluster":      {".", "raftlog"},
-	"fixtures":     {"."},
-	"examples":     {".", "rafttrace", "rafttrace/etcdtrace", "rafttrace/hashicorptrace"},
-	"rafttrace":    nil, // a module without dependencies
-	"fetch":        nil, // a module of its own, which go install takes without the others
-	"scale":        {".", "parser", "steps", "diagnose", "report", "picture", "fetch"},
+// A stack lists folders from the lowest layer to the highest. A package may import its own folder and lower
+// layers, so the folders of one layer are independent of each other.
+type stack [][]string
 
-	"rafttrace/etcdtrace":      {"rafttrace/internal/sink"},
-	"rafttrace/hashicorptrace": {"rafttrace/internal/sink"},
+// stacks has the layers of the repository, and of the folders that have layers of their own.
+var stacks = map[string]stack{
+	"": {
+		// Shared types and utilities.
+		{".", "intake", "fetch", "rafttrace"}, // these import nothing of ours
+		{"internal/abort", "internal/causes", "internal/logpath", "internal/logtext", "internal/moment", "internal/phrase",
+			"internal/secrets", "internal/shell", "systems", "status", "diff", "raftlog", "examples"},
+		{"internal/errclass", "internal/redact", "internal/reword", "internal/inpod", "cluster"},
+		// Input. The lab cannot import the parser or the judges that it grades.
+		{"parser", "timeline", "internal/answer", "internal/collect", "internal/datadir", "internal/gotest", "internal/instrument",
+			"internal/lab"},
+		// The diagnosis. The screen is below it, and so cannot decide an answer.
+		{"remedies", "internal/screen"},
+		{"hypotheses"},
+		// Output.
+		{"report"},
+		{"picture", "internal/lookup"},
+		// The whole pipeline, and its users.
+		{"diagnose", "export"},
+		{"digest", "steps", "watch", "raftdiagtest", "internal/evidence"},
+		{"internal/mcpserver", "scale"},
+		{"cmd"},
+		// Nothing that ships may import this.
+		{"internal/dev"},
+	},
+	"hypotheses/": {
+		{"internal/generic", "internal/catalogue", "internal/verify"},
+		{"internal/check"},
+		{"internal/serverlogs/history", "internal/replay"},
+		{"internal/members", "internal/decision"},
+		{"internal/serverlogs/patterns", "internal/serverlogs/conditions", "internal/messages", "internal/statuses"},
+		{"internal/serverlogs", "internal/stored"},
+		{"."},
+	},
+	"parser/": {
+		{"internal/ascii", "internal/dialect", "internal/intern", "internal/builtin"},
+		{"internal/scan", "internal/shape", "internal/stamp", "internal/template"},
+		{"internal/envelope", "internal/freeform"},
+		{"internal/item"},
+		{"internal/events", "internal/rules", "internal/guess"},
+		{"internal/messages", "internal/packtest"},
+		{"."},
+	},
 }
 
-// judgeImports says which packages below hypotheses/internal know one another. All of them
-// may import generic and catalogue.
-var judgeImports = map[string][]string{
-	"replay":     {"check"},
-	"gates":      {"check", "members"},
-	"history":    {"check"},
-	"members":    {"history"},
-	"patterns":   {"check", "history", "members"},
-	"conditions": {"check", "history", "members"},
-	"snapshots":  {"check", "history", "members"},
-	"copies":     {"check", "history"},
+// forbidden lists the imports of lower layers that would let a stage do the work of another.
+var forbidden = map[string][]string{
+	"remedies":        {"parser", "timeline"},
+	"hypotheses":      {"parser", "internal/screen", "internal/lab", "cluster"},
+	"internal/screen": {"parser", "timeline"},
+	"report":          {"parser", "timeline", "remedies"},
+	"picture":         {"parser", "timeline", "remedies"},
 }
 
-// parserImports says which packages below parser/internal know one another. All of them may import
-// ascii, dialect, intern, scan, shape, stamp and template, and none may import parser.
-var parserImports = map[string][]string{
-	"item":     {"envelope", "freeform"},
-	"events":   {"envelope", "item"},
-	"messages": {"envelope", "item", "events"},
-	"rules":    {"envelope", "item", "freeform", "builtin"},
-	"guess":    {"envelope", "item", "freeform"},
-}
-
-// foreign is what a package may import of others, by prefix. The standard
-// library is open to all.
-var foreign = map[string][]string{
-	".":            nil,
-	"intake":       {"github.com/tidwall/gjson", "github.com/klauspost/compress", "github.com/ulikunitz/xz", "golang.org/x/text/"},
-	"systems":      {"go.yaml.in/yaml/v4"},
-	"parser":       {"github.com/tidwall/gjson", "go.yaml.in/yaml/v4"},
-	"timeline":     {"go.etcd.io/raft/v3/quorum"},
-	"remedies":     nil,
-	"hypotheses":   {"go.etcd.io/raft/v3/quorum"},
-	"report":       {"github.com/charmbracelet/", "github.com/muesli/termenv"},
-	"picture":      nil,
-	"export":       nil,
-	"diff":         nil,
-	"digest":       nil,
-	"diagnose":     nil,
-	"steps":        {"github.com/klauspost/compress/zstd"},
-	"watch":        {"github.com/klauspost/compress/s2", "github.com/charmbracelet/x/ansi", "golang.org/x/term", "golang.org/x/sys/unix"},
-	"raftdiagtest": nil,
-	"raftlog":      {"go.etcd.io/raft/v3"},
-	"cluster":      {"go.etcd.io/raft/v3", "go.etcd.io/bbolt", "google.golang.org/grpc", "google.golang.org/protobuf"},
-	"fixtures":     nil,
-	"examples":     {"go.etcd.io/raft/v3", "github.com/hashicorp/raft", "github.com/klauspost/compress/zstd"},
-	"scale":        {"github.com/apache/beam/sdks/v2/"},
+// thirdParty lists the import path prefixes, beyond the standard library, that each folder may use.
+var thirdParty = map[string][]string{
+	"intake":     {"github.com/tidwall/gjson", "github.com/klauspost/compress", "github.com/ulikunitz/xz", "golang.org/x/text/"},
+	"systems":    {"go.yaml.in/yaml/v4"},
+	"parser":     {"github.com/tidwall/gjson", "go.yaml.in/yaml/v4"},
+	"timeline":   {"go.etcd.io/raft/v3/quorum"},
+	"hypotheses": {"go.etcd.io/raft/v3/quorum"},
+	"report":     {"github.com/charmbracelet/", "github.com/muesli/termenv"},
+	"steps":      {"github.com/klauspost/compress/zstd"},
+	"watch":      {"github.com/klauspost/compress/s2", "github.com/charmbracelet/x/ansi", "golang.org/x/term", "golang.org/x/sys/unix"},
+	"raftlog":    {"go.etcd.io/raft/v3"},
+	"cluster":    {"go.etcd.io/raft/v3", "go.etcd.io/bbolt", "google.golang.org/grpc", "google.golang.org/protobuf"},
+	"examples":   {"go.etcd.io/raft/v3", "github.com/hashicorp/raft", "github.com/klauspost/compress/zstd"},
+	"scale":      {"github.com/apache/beam/sdks/v2/"},
 	"fetch": {"github.com/hashicorp/go-retryablehttp", "github.com/klauspost/compress/zstd", "github.com/magiconair/properties", "github.com/minio/minio-go/v7",
 		"github.com/spf13/cobra", "github.com/tidwall/gjson", "github.com/twmb/franz-go/"},
 
 	"rafttrace/etcdtrace":      {"go.etcd.io/raft/v3"},
 	"rafttrace/hashicorptrace": {"github.com/hashicorp/raft"},
+
+	"internal/datadir":    {"go.etcd.io/raft/v3/raftpb", "google.golang.org/protobuf"},
+	"internal/gotest":     {"github.com/tidwall/gjson"},
+	"internal/instrument": {"golang.org/x/tools/"},
+	"internal/lab":        {"github.com/tidwall/gjson", "go.etcd.io/raft/v3"},
+	"internal/mcpserver":  {"github.com/modelcontextprotocol/go-sdk/"},
+	"cmd":                 {"github.com/spf13/", "github.com/charmbracelet/", "github.com/modelcontextprotocol/go-sdk/", "golang.org/x/"},
 }
 
-// Data goes one way, so the packages know one another one way. Tests may import
-// what they like: they look at a package from outside.
-func TestImports(t *testing.T) {
-	seen := map[string]bool{}
-	err := filepath.WalkDir(".", func(file string, d fs.DirEntry, err error) error {
-		if err != nil {
-			return err
+// find returns the innermost listed folder that contains a package, and its layer. The layer is -1 if there is none.
+func (s stack) find(pkg string) (folder string, layer int) {
+	for {
+		if layer = slices.IndexFunc(s, func(l []string) bool { return slices.Contains(l, pkg) }); layer >= 0 {
+			return pkg, layer
 		}
-		if name := d.Name(); d.IsDir() && file != "." && (strings.HasPrefix(name, ".") || name == "testdata") {
-			return filepath.SkipDir
+		if pkg = path.Dir(pkg); pkg == "." {
+			return "", -1
 		}
-		if !strings.HasSuffix(file, ".go") || strings.HasSuffix(file, "_test.go") {
-			return nil
-		}
-		pkg := path.Dir(filepath.ToSlash(file))
-		root, _, _ := strings.Cut(pkg, "/")
-		if root == "cmd" || root == "internal" {
-			return nil
-		}
-		ours, ok := imports[pkg]
-		if !ok {
-			if ours, ok = imports[root]; !ok {
-				t.Errorf("%s: package %s is not in the picture; say in imports what it may import", file, pkg)
-				return nil
-			}
-			ours = append(slices.Clone(ours), root)
-			pkg = root
-		}
-		seen[pkg] = true
-		f, err := parser.ParseFile(token.NewFileSet(), file, nil, parser.ImportsOnly)
-		if err != nil {
-			return err
-		}
-		for _, spec := range f.Imports {
-			name, err := strconv.Unquote(spec.Path.Value)
-			if err != nil {
-				return err
-			}
-			first, _, _ := strings.Cut(name, "/")
-			switch local, isOurs := strings.CutPrefix(name+"/", module+"/"); {
-			case isOurs:
-				local = strings.TrimSuffix(local, "/")
-				if local == "" {
-					local = "."
-				}
-				if !slices.Contains(ours, local) && local != "internal/abort" && local != "internal/causes" &&
-					!strings.HasPrefix(local, pkg+"/") {
-					t.Errorf("%s: %s must not import %s", file, pkg, local)
-				}
-				_, from, isPart := strings.Cut(path.Dir(filepath.ToSlash(file)), "hypotheses/internal/")
-				to, isOtherPart := strings.CutPrefix(local, "hypotheses/internal/")
-				if isPart && isOtherPart && !slices.Contains(append(judgeImports[from], "generic", "catalogue"), to) {
-					t.Errorf("%s: %s must not import %s", file, from, to)
-				}
-				if _, from, isPart := strings.Cut(path.Dir(filepath.ToSlash(file)), "parser/internal/"); isPart && strings.HasPrefix(local, "parser") {
-					allowed := append(parserImports[from], "ascii", "dialect", "intern", "scan", "shape", "stamp", "template")
-					if !slices.Contains(allowed, strings.TrimPrefix(local, "parser/internal/")) {
-						t.Errorf("%s: %s must not import %s", file, from, local)
-					}
-				}
-			case strings.Contains(first, "."):
-				if !slices.ContainsFunc(foreign[pkg], func(prefix string) bool { return strings.HasPrefix(name, prefix) }) {
-					t.Errorf("%s: %s must not import %s", file, pkg, name)
-				}
-			}
-		}
-		return nil
-	})
-	if err != nil {
-		t.Fatal(err)
 	}
-	for _, must := range []string{".", "intake", "parser", "timeline", "remedies", "hypotheses", "report", "diagnose", "raftlog", "cluster"} {
-		if !seen[must] {
-			t.Errorf("package %s was not found", must)
+}
+
+// relativeTo returns the path of pkg below prefix, which is empty or ends with a slash.
+func relativeTo(prefix, pkg string) (string, bool) {
+	rest, ok := strings.CutPrefix(pkg+"/", prefix)
+	return path.Clean(rest), ok
+}
+
+// mayImport reports whether pkg, a path in the repository, may import the package with the given import path.
+func mayImport(pkg, imported string) bool {
+	folder, _ := stacks[""].find(pkg)
+	local, isOurs := relativeTo(module+"/", imported)
+	if !isOurs {
+		host, _, _ := strings.Cut(imported, "/")
+		isListed := func(prefix string) bool { return strings.HasPrefix(imported, prefix) }
+		allowed := slices.Concat(thirdParty[folder], thirdParty[pkg])
+		return !strings.Contains(host, ".") || folder == "internal/dev" || slices.ContainsFunc(allowed, isListed)
+	}
+	for prefix, s := range stacks {
+		from, hasFrom := relativeTo(prefix, pkg)
+		to, hasTo := relativeTo(prefix, local)
+		if !hasFrom || !hasTo {
+			continue
+		}
+		from, upper := s.find(from)
+		if to, lower := s.find(to); from != to && lower >= upper {
+			return false
+		}
+	}
+	return !slices.Contains(forbidden[folder], local)
+}
+
+// Every package has a layer, and imports only lower ones. Test files are exempt.
+func TestImports(t *testing.T) {
+	for _, file := range readSources(t) {
+		pkg := path.Dir(file.path)
+		for prefix, s := range stacks {
+			if name, isInside := relativeTo(prefix, pkg); isInside {
+				if _, layer := s.find(name); layer < 0 {
+					t.Errorf("%s: package %s has no layer (hint: add it to stacks)", file.path, pkg)
+				}
+			}
+		}
+		for _, spec := range file.Imports {
+			if name := strings.Trim(spec.Path.Value, `"`); !mayImport(pkg, name) {
+				t.Errorf("%s must not import %s", file.path, name)
+			}
+		}
+	}
+}
+
+func TestImportsRejectsViolations(t *testing.T) {
+	for pkg, imported := range map[string]string{
+		"cmd/raftdiag":                 module + "/internal/dev/loggen",
+		"internal/screen":              module + "/hypotheses",
+		"timeline":                     module + "/parser",
+		"hypotheses":                   module + "/parser",
+		"rafttrace":                    module,
+		"hypotheses/internal/messages": module + "/hypotheses/internal/statuses",
+		"parser/internal/rules":        module + "/parser",
+		"internal/phrase":              "github.com/tidwall/gjson",
+	} {
+		if mayImport(pkg, imported) {
+			t.Errorf("%s may import %s", pkg, imported)
 		}
 	}
 }
