@@ -11,7 +11,7 @@ import (
 	"github.com/raftdiag/raftdiag"
 )
 
-// errDamaged is returned for bytes that no encoder wrote.
+// errDamaged is returned for malformed input.
 var errDamaged = errors.New("damaged")
 
 // A decoder reads the events of one file.
@@ -29,14 +29,14 @@ type decoder struct {
 	traces map[string]raftdiag.EventTrace // by their shared text
 }
 
-// A laneName says to whom events belong.
+// A laneName identifies a lane within a file.
 type laneName struct {
 	writer, group string
 	node          raftdiag.NodeID
 	source        string // of its first event
 }
 
-// events hands the events of a section to each, which must not keep them.
+// events calls each for every event of section b. each must not retain the event.
 func (r *decoder) events(b []byte, each func(*raftdiag.Event)) error {
 	r.b, r.bad = b, false
 	for len(r.b) > 0 && !r.bad {
@@ -241,7 +241,7 @@ func (r *decoder) signed() int64 {
 	return int64(v>>1) ^ -int64(v&1)
 }
 
-// length is a number of things of which each takes a byte at least.
+// length reads an element count. Each element takes at least one byte, so a count above the remaining size is corrupt.
 func (r *decoder) length() uint64 {
 	n := r.number()
 	if n > uint64(len(r.b)) {

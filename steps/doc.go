@@ -1,17 +1,17 @@
 // Package steps diagnoses a Raft cluster in three steps that can run on many machines:
 //
-//	Scan    reads logs and writes what they say, parted by Raft group
-//	Judge   judges the groups of one part
-//	Merge   makes one report of all parts
+//	Scan    parses logs and writes their events, partitioned by Raft group
+//	Judge   analyzes the groups of one part
+//	Merge   combines all parts into one report
 //
-// The report is the one that package diagnose makes of the same logs, however the work
-// was divided. The commands raftdiag scan, judge and merge are these functions on
+// The report equals that of package diagnose for the same logs, however the work was
+// divided. The commands raftdiag scan, judge and merge run these functions on
 // directories.
 //
 // # In a pipeline
 //
-// Scan writes files into an [Out]. Where there is no common file system, [Files] keeps
-// them in memory, and each file goes to those who need it:
+// Scan writes files to an [Out]. Without a shared file system, collect them in memory
+// with [Files] and route each one by its name:
 //
 //	var scan steps.Files
 //	err := steps.Scan(ctx, []string{"node1.log"}, &scan, steps.ScanOptions{Parts: 64, KeepLines: true})
@@ -23,13 +23,13 @@
 //		}
 //	})
 //
-// A key is thus a part, and a value a file with its name: group the files by part, and
-// give the facts to all. Whoever judges part 7 puts the files that came into Files again
+// In map-reduce terms, the key is the part and the value is a named file. Group the files
+// by part, and broadcast the facts. The worker for part 7 adds its files to a Files
 // (Files.Put), in any order, and calls
 //
 //	err := steps.Judge(ctx, []fs.FS{&files}, 7, &partial, steps.JudgeOptions{})
 //
-// Every part from 0 to Parts-1 has to be judged, also one that got no events. The merge
+// Every part from 0 to Parts-1 must be judged, even if it has no events. The merge
 // takes the partial reports (ReadPartial), the facts and the signs:
 //
 //	m, err := steps.Merge(ctx, []fs.FS{&files}, partials, steps.MergeOptions{})
@@ -38,18 +38,18 @@
 //
 // # Retries
 //
-// The same input gives the same bytes, file names among them, so a step may run twice,
-// and a later copy of a file may take the place of an earlier one.
+// The same input produces the same file names and bytes, so a step can be retried and its
+// output overwritten.
 //
-// # What belongs together
+// # Dividing the logs
 //
-// Give the rotated pieces of one log to one Scan: node1.log.1 and node1.log. Other logs
-// can be divided at will. Their names must differ: logs of two machines that have one
-// path are told apart by [ScanOptions].Under.
+// Pass all files of a rotated log, such as node1.log.1 and node1.log, to the same Scan.
+// Other logs can be divided freely, but their names must differ. Use [ScanOptions].Under
+// if several machines use the same path.
 //
 // # Quotes
 //
-// A report quotes lines. Judge and Merge read them in the logs, at the paths that Scan
-// had. Where they cannot, Scan has to keep the lines ([ScanOptions].KeepLines), which
-// makes the files about as large as compressed logs.
+// Judge and Merge read the lines that the report quotes from the paths given to Scan. If
+// those are not accessible, set [ScanOptions].KeepLines, which makes the files about as
+// large as compressed logs.
 package steps

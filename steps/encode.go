@@ -8,17 +8,17 @@ import (
 	"github.com/raftdiag/raftdiag"
 )
 
-// Events are written one behind the other, each as
+// Each event is encoded as
 //
-//	shape   kind, printed fields, and which numbers follow: a number for each such set
-//	lane    writer, group and node: a number too, 0 for that of the event before
-//	time    the difference to the event before, and so the line
-//	numbers those that are not 0, in the order of the list below
-//	rest    text, configuration, symptom, status and trace, where there are any
+//	shape   an ID for its kind, its logged fields and the set of numbers that follow
+//	lane    an ID for its writer, group and node; 0 repeats the previous event's
+//	time    the timestamp and the line number, as deltas from the previous event
+//	numbers the nonzero ones, in the order of the list below
+//	rest    text, configuration, symptom, status and trace, if present
 //
-// A shape, a lane or a text is spelt where it is first used, behind the next free
-// number. Numbers have a variable length (encoding/binary). Shape 0 names the source of
-// the events that follow.
+// A shape, lane or text is written in full on first use, and gets the next free ID.
+// Numbers are varints (encoding/binary). Shape 0 sets the source of the events that
+// follow.
 
 // The numbers of an event, by their bit in a shape. The order is part of the format.
 const (
@@ -60,7 +60,7 @@ const (
 	isActive
 	isLearner
 
-	// What follows the numbers.
+	// Optional parts after the numbers.
 	hasText
 	hasConfig
 	hasSymptom
@@ -68,7 +68,7 @@ const (
 	hasTrace
 )
 
-// A shape is what many events have in common.
+// A shape is the layout that many events share.
 type shape struct {
 	kind raftdiag.Kind
 	set  raftdiag.Field
@@ -92,7 +92,7 @@ type encoder struct {
 	room   []byte
 }
 
-// mostTexts is how many texts of a file are numbered; further ones are spelt each time.
+// mostTexts limits the interned texts per file. Further texts are written in full each time.
 const mostTexts = 1 << 16
 
 func newEncoder() *encoder {
@@ -308,5 +308,5 @@ func appendString(b []byte, s string) []byte {
 	return append(b, s...)
 }
 
-// conditionMark parts a symptom's What from its Condition, for which the files have no field.
+// conditionMark separates a symptom's What from its Condition, which has no field in the file format.
 const conditionMark = "\x00raises:"

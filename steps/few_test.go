@@ -2,5 +2,5 @@
 
 package steps_test
 
-// tried is how many of the recordings a test divides.
+// tried is the number of recordings that TestDivided samples.
 const tried = 8

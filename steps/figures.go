@@ -6,8 +6,7 @@ import (
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
-// Lanes adds to the report the lanes and the messages of the group that is worst off, as
-// raftdiag analyze does where it writes JSON.
+// Lanes adds the lanes and messages of the worst affected group to the report, as raftdiag analyze does for JSON output.
 func (m *Merged) Lanes() error {
 	logs, rec, err := m.worst()
 	if err == nil && logs != nil {
@@ -17,7 +16,7 @@ func (m *Merged) Lanes() error {
 	return err
 }
 
-// Picture makes the page about the group that is worst off.
+// Picture builds the page for the worst affected group.
 func (m *Merged) Picture() (*picture.Model, error) {
 	logs, rec, err := m.worst()
 	if err != nil {
@@ -29,7 +28,7 @@ func (m *Merged) Picture() (*picture.Model, error) {
 	return logs.Picture(m.Report, rec), nil
 }
 
-// worst reads the events of the group that is worst off again; nil if there is none.
+// worst reloads the events of the worst affected group. It returns nil if there is none.
 func (m *Merged) worst() (*diagnose.Logs, *picture.Recorder, error) {
 	g := picture.Worst(m.Report)
 	if g == nil || m.drawn != nil {

@@ -19,22 +19,21 @@ import (
 // Out takes the files of a scan. Dir writes them into a directory, and Files keeps them
 // in memory.
 type Out interface {
-	// Create begins a file. It takes the place of one with the same name when Commit
-	// returns, and not before.
+	// Create starts a file. It replaces any file of the same name only on Commit.
 	Create(name string) (File, error)
 }
 
-// A File is being written. Close ends it; without a Commit before nothing is left.
+// A File is an output file in progress. Closing it without Commit discards it.
 type File interface {
 	io.Writer
 	Commit() error
 	Close() error
 }
 
-// Dir is a directory that takes files. It is created with the first one.
+// Dir is an output directory. It is created with the first file.
 type Dir string
 
-// Create implements Out: the file has another name until it is whole.
+// Create implements Out. The file has a temporary name until it is committed.
 func (d Dir) Create(name string) (File, error) {
 	if err := os.MkdirAll(string(d), 0o777); err != nil {
 		return nil, err
@@ -85,7 +84,7 @@ func (m *Files) Put(name string, data []byte) {
 	m.data[name] = data
 }
 
-// Each hands every file to each, in no order.
+// Each calls each for every file, in unspecified order.
 func (m *Files) Each(each func(name string, data []byte)) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
@@ -170,13 +169,13 @@ func (dirInfo) Name() string      { return "." }
 func (dirInfo) Mode() fs.FileMode { return fs.ModeDir | 0o555 }
 func (dirInfo) IsDir() bool       { return true }
 
-// A file is a head, sections, and a sum:
+// A file consists of a header, sections and a checksum:
 //
-//	raftdiag 1 \n
+//	raftdiag steps 1      followed by a newline
 //	tag, length, bytes    for each section
-//	Z, 4 bytes            CRC-32C of all before
+//	Z, 4 bytes            CRC-32C of all preceding bytes
 //
-// A reader of one version refuses files of another.
+// Readers reject files of any other version.
 
 // Version is the version of the files that Scan and Judge write.
 const Version = 1
@@ -221,7 +220,7 @@ func (w *sectionWriter) section(tag byte, b []byte) {
 	w.write(b)
 }
 
-// end writes the sum and returns the first error of all writes.
+// end writes the checksum and returns the first write error.
 func (w *sectionWriter) end() error {
 	w.write([]byte{tagEnd})
 	w.write(binary.LittleEndian.AppendUint32(nil, w.sum))
@@ -239,8 +238,7 @@ func (e *VersionError) Error() string {
 		e.Name, Version, e.Head)
 }
 
-// sections hands each section of a file to each, whose bytes it may keep if it wants
-// the section; want may be nil for all.
+// sections calls each for every section whose tag is in want, or for all if want is empty. each may retain the bytes.
 func sections(fsys fs.FS, name string, want string, each func(tag byte, b []byte) error) error {
 	f, err := fsys.Open(name)
 	if err != nil {
@@ -296,7 +294,7 @@ func readSections(f io.Reader, name, want string, each func(tag byte, b []byte) 
 		if size <= 1<<24 {
 			b = make([]byte, size)
 			_, err = io.ReadFull(in, b)
-		} else { // the length may be damaged, so memory grows with what is there
+		} else { // the length may be corrupt, so allocate only as data arrives
 			var grown bytes.Buffer
 			_, err = io.CopyN(&grown, in, int64(size&(1<<62-1)))
 			b = grown.Bytes()
@@ -310,7 +308,7 @@ func readSections(f io.Reader, name, want string, each func(tag byte, b []byte) 
 	}
 }
 
-// summed counts the sum of what is read.
+// A checksumReader computes the checksum of the bytes read.
 type summed struct {
 	r   *bufio.Reader
 	sum uint32

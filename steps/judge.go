@@ -20,13 +20,13 @@ import (
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
-// JudgeOptions say how to judge. All parts need the same Patience and Complete.
+// JudgeOptions configure Judge. All parts must use the same Patience and Complete.
 type JudgeOptions struct {
 	Patience int  // as in diagnose.Options
 	Complete bool // as in diagnose.Options
 	Workers  int  // processors to use; 0 means all
 	Formats  *parser.Described
-	// Scans are names for the scans, which Scans returns to whoever merges.
+	// Scans are names for the scans, passed on to the merge through [Partial.Scans].
 	Scans []string
 }
 
@@ -34,18 +34,18 @@ func (o JudgeOptions) options() diagnose.Options {
 	return diagnose.Options{Patience: o.Patience, Complete: o.Complete, Workers: o.Workers, Formats: o.Formats}
 }
 
-// A partial is the head of a partial report.
+// A partial is the header of a partial report.
 type partial struct {
 	Part, Parts  int
 	Patience     int
 	Complete     bool
-	Logs         string // a sum over what was scanned
+	Logs         string // a hash of the scanned logs
 	Scans        []string
 	Mixed        bool             `json:",omitempty"`
 	Unattributed map[string]int64 `json:",omitempty"`
 }
 
-// sum tells one set of logs from another.
+// sum returns a hash that identifies the set of logs.
 func (l *loading) sum() string {
 	h := sha256.New()
 	for _, s := range slices.SortedFunc(slices.Values(l.logs), func(a, b *scanned) int { return strings.Compare(a.name, b.name) }) {
@@ -55,7 +55,7 @@ func (l *loading) sum() string {
 	return hex.EncodeToString(h.Sum(nil))
 }
 
-// Parts is into how many parts the logs of scans are divided.
+// Parts returns the number of parts that the scans were written with.
 func Parts(ctx context.Context, scans []fs.FS) (int, error) {
 	l, err := load(ctx, scans, nil)
 	if err != nil {
@@ -149,10 +149,10 @@ func ReadPartial(in io.Reader, name string) (*Partial, error) {
 	return p, err
 }
 
-// Scans are the names that Judge had for its scans.
+// Scans returns the [JudgeOptions].Scans that the report was written with.
 func (p *Partial) Scans() []string { return p.partial.Scans }
 
-// MergeOptions say how to merge. The zero value is usual.
+// MergeOptions configure Merge. The zero value selects the defaults.
 type MergeOptions struct {
 	Workers int
 	Formats *parser.Described // as given to Scan
@@ -166,15 +166,14 @@ type Merged struct {
 	logs    *diagnose.Logs
 	options diagnose.Options
 
-	// Of the group that is worst off, once it was read again.
+	// Cached by worst.
 	drawn    *diagnose.Logs
 	recorder *picture.Recorder
 }
 
-// Merge makes one report of the partial reports of all parts, the one that package
-// diagnose makes of the same logs in the order of their names. It needs the scans too:
-// symptoms and status outputs concern several groups. The error may be
-// diagnose.ErrNothingRead, with a report. Close the result.
+// Merge combines the partial reports of all parts. The result equals the report of package diagnose for the same logs,
+// sorted by name. It needs the scans too, because symptoms and status outputs span groups. It may return
+// diagnose.ErrNothingRead together with a report. The caller must close the result.
 func Merge(ctx context.Context, scans []fs.FS, partials []*Partial, o MergeOptions) (*Merged, error) {
 	l, err := load(ctx, scans, o.Formats)
 	if err != nil {
@@ -187,7 +186,7 @@ func Merge(ctx context.Context, scans []fs.FS, partials []*Partial, o MergeOptio
 	return m, err
 }
 
-// whole checks that the partial reports are of all parts of the logs, each once.
+// indexPartials indexes the partial reports by part. It fails if one is missing or was made from other logs or options.
 func (l *loading) whole(partials []*Partial) (map[int]*Partial, error) {
 	sum := l.sum()
 	by := map[int]*Partial{}
@@ -253,5 +252,5 @@ func (l *loading) merge(ctx context.Context, partials []*Partial, o MergeOptions
 	return m, err
 }
 
-// Close closes the logs of which lines were quoted.
+// Close closes the logs that were opened for quoting.
 func (m *Merged) Close() error { return m.loading.result.Close() }

@@ -11,8 +11,8 @@ import (
 	"github.com/raftdiag/raftdiag/parser"
 )
 
-// keptLines says into which files the text of each line of a source goes. It takes two
-// bytes a line, since nearly every line goes into one file.
+// keptLines records which output files need each line of a source. It uses two bytes per line, since nearly every line
+// belongs to a single file.
 type keptLines struct {
 	first []uint16        // by line: its first file plus fileBias; 0 if it has none
 	more  map[int64][]int // by line: its other files
@@ -57,7 +57,7 @@ func (f *feed) keep(file int, e *raftdiag.Event) {
 	}
 }
 
-// blockSize is how much text is compressed at once. A quote unpacks a whole block.
+// blockSize is the amount of text compressed at once. Quoting a line decompresses its whole block.
 const blockSize = 1 << 15
 
 // keepLines writes the lines that were noted.
@@ -76,7 +76,7 @@ func (s *scanner) keepLines(r *parser.Result) error {
 	return s.broken
 }
 
-// writeLines reads the source once more, from its first line to its last.
+// writeLines rereads the source sequentially and writes the kept lines.
 func (f *feed) writeLines(r *parser.Result, pack *zstd.Encoder) {
 	type block struct {
 		first, last int64

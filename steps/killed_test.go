@@ -55,7 +55,7 @@ func generated(t *testing.T, c loggen.Config) []string {
 	return names
 }
 
-// A dying Out stops to take anything after some writes, as if the worker were killed.
+// A dying Out fails after a number of writes, as if the worker were killed.
 type dying struct {
 	steps.Dir
 	left int
@@ -87,8 +87,7 @@ func (f *dyingFile) Commit() error {
 	return f.File.Commit()
 }
 
-// A scan that dies at any moment and is repeated leaves the files that it would have left
-// at once, and no others.
+// Retrying a scan that was killed at any point leaves exactly the files of an uninterrupted scan.
 func TestKilled(t *testing.T) {
 	logs := generated(t, loggen.Config{Seed: 3, Groups: 40, Size: 1 << 19})
 	o := steps.ScanOptions{Parts: 3, Workers: 1}
@@ -126,7 +125,7 @@ func TestKilled(t *testing.T) {
 	}
 }
 
-// When its context ends, a scan leaves nothing and says so.
+// A cancelled scan returns the context's error and leaves no files.
 func TestCancelled(t *testing.T) {
 	ctx, cancel := context.WithCancel(t.Context())
 	cancel()
@@ -139,7 +138,7 @@ func TestCancelled(t *testing.T) {
 	}
 }
 
-// Many groups are told in short, all as one process tells them.
+// A report with many groups is abbreviated exactly as in a single process.
 func TestManyGroups(t *testing.T) {
 	logs := generated(t, loggen.Config{Seed: 5, Groups: 1100, Size: 3 << 20})
 	dice := rand.New(rand.NewPCG(3, 17))
@@ -148,7 +147,7 @@ func TestManyGroups(t *testing.T) {
 	}
 }
 
-// A file that was cut short or changed is refused.
+// A truncated or modified file is rejected.
 func TestDamaged(t *testing.T) {
 	var scan steps.Files
 	if err := steps.Scan(t.Context(), []string{"../fixtures/all-well/node2.log"}, &scan, steps.ScanOptions{Parts: 1}); err != nil {

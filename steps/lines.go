@@ -8,7 +8,7 @@ import (
 	"github.com/klauspost/compress/zstd"
 )
 
-// lines are the lines that were kept beside events, packed.
+// lines holds the compressed log lines that were stored with the events.
 type lines struct {
 	mu     sync.Mutex
 	blocks map[string][]lineBlock // by source
@@ -23,7 +23,7 @@ type lineBlock struct {
 	packed      []byte
 }
 
-// add takes a section in.
+// add indexes a section of lines.
 func (l *lines) add(b []byte) error {
 	d := &decoder{b: b}
 	source := d.string()

@@ -20,27 +20,27 @@ import (
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
-// A scanned log is what the steps after Scan know of a log.
+// A scanned describes one log's scan output.
 type scanned struct {
 	facts
 	from fs.FS
-	name string // of its files, without their ends
+	name string // the name of its files, without their extensions
 	head []byte
 }
 
-// has reports whether there is such a file of the log.
+// has reports whether the log has a file for part.
 func (s *scanned) has(part int) bool {
 	return part == factsFile || part == signsFile && s.Signs || slices.Contains(s.Holds, part)
 }
 
-// A loading is the logs of several scans, joined.
+// A scanSet combines the logs of several scans.
 type loading struct {
 	logs   []*scanned
 	parts  int
 	result *parser.Result
 	lines  *lines
 
-	following sync.Mutex // of adding traces to the result
+	following sync.Mutex // serializes calls to result.Follow
 }
 
 // load reads the facts of all logs of the scans.
@@ -99,8 +99,7 @@ func load(ctx context.Context, scans []fs.FS, formats *parser.Described) (*loadi
 	return l, nil
 }
 
-// replay hands the events in the files of some parts to a store. Of groups, only the one
-// in only counts, if there is one.
+// replay adds the events in the given files of every log to store. If only is not nil, it skips all other named groups.
 func (l *loading) replay(ctx context.Context, store *timeline.Store, files []int, only *string, workers int) error {
 	add := map[string]func(*raftdiag.Event){}
 	for _, t := range l.result.Turns() {
@@ -179,7 +178,7 @@ func (l *loading) replayFile(s *scanned, part int, add map[string]func(*raftdiag
 	return err
 }
 
-// follow reads what tells the nodes of lanes that name none.
+// follow reads a traces section, which identifies the nodes of lanes whose lines name none.
 func (l *loading) follow(d *decoder, b []byte) error {
 	l.following.Lock()
 	defer l.following.Unlock()
@@ -201,7 +200,7 @@ func (l *loading) follow(d *decoder, b []byte) error {
 	return nil
 }
 
-// apart tells the store of one part what it has to know of the others.
+// shard configures store as one shard, with samples of the groups in the others.
 func (l *loading) apart(store *timeline.Store, first bool) {
 	samples := map[string][]timeline.Sample{}
 	for _, s := range l.logs {
@@ -212,7 +211,7 @@ func (l *loading) apart(store *timeline.Store, first bool) {
 	store.Apart(first, samples)
 }
 
-// quoted returns an error if a line could not be quoted: the report would be another one.
+// quoteError returns an error if a line could not be quoted, since that would change the report.
 func (l *loading) quoted() error {
 	if err := l.lines.err(); err != nil {
 		return err

@@ -2,5 +2,5 @@
 
 package steps_test
 
-// tried is how many of the recordings a test divides: all.
+// tried is large enough for TestDivided to use every recording.
 const tried = 1 << 20

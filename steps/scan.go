@@ -27,29 +27,25 @@ import (
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
-// ScanOptions say how to read logs. The zero value is usual.
+// ScanOptions configure Scan. The zero value selects the defaults.
 type ScanOptions struct {
-	// Parts is into how many parts the groups are divided, 0 means 16. All scans of a
-	// cluster need the same number.
+	// Parts is the number of parts to divide the groups into; 0 means 16. All scans of a cluster must use the same number.
 	Parts int
-	// KeepLines writes the text of the lines beside the events. Judge and Merge need it
-	// where they cannot read the logs at the paths that they had for Scan. Lines of
-	// pipes, exports, archives and compressed files are always kept.
+	// KeepLines stores the text of the lines with the events. It is needed if Judge and Merge cannot read the logs at the
+	// paths given to Scan. Lines from pipes, exports, archives and compressed files are always kept.
 	KeepLines bool
-	// Originals are the names of logs of which Scan gets temporary copies, by the paths
-	// of the copies. The report has these names, and the lines are kept.
+	// Originals maps the paths of temporary copies to the names that the report should use. It implies KeepLines.
 	Originals map[string]string
-	// Under is a directory in which the logs seem to lie: with m1, /var/log/etcd.log is
-	// called m1/var/log/etcd.log, and taken for a log of m1. It tells apart logs of several
-	// machines that have the same path.
+	// Under is a directory to prefix to log names: with m1, /var/log/etcd.log becomes m1/var/log/etcd.log and is attributed
+	// to m1. It distinguishes logs that have the same path on several machines.
 	Under    string
 	Workers  int               // processors to use; 0 means all
-	Formats  *parser.Described // formats of the user's own
+	Formats  *parser.Described // user-defined formats
 	Stdin    io.Reader         // for the path "-"
 	Progress func(done, total int64)
 }
 
-// name returns what the report calls the log at file.
+// name returns the report's name for the log at file.
 func (o *ScanOptions) name(file string) string {
 	file = cmp.Or(o.Originals[file], file)
 	if o.Under == "" {
@@ -59,22 +55,22 @@ func (o *ScanOptions) name(file string) string {
 	return path.Join(filepath.ToSlash(o.Under), path.Clean("/"+file))
 }
 
-// DefaultParts is the number of parts where ScanOptions give none.
+// DefaultParts is the default for [ScanOptions].Parts.
 const DefaultParts = 16
 
-// facts are the head of the file about a log that all steps read.
+// facts is the header of a log's facts file, which all steps read.
 type facts struct {
 	Log     string // the name of its first source
 	Parts   int
-	Holds   []int         // the parts of which the log has events
+	Holds   []int         // the parts in which the log has events
 	Signs   bool          `json:",omitempty"` // there is a file of signs
 	Symptom bool          `json:",omitempty"` // it shows symptoms, or holds status outputs
-	Groups  int           // how many groups it names with their node
+	Groups  int           // the number of groups whose node it identifies
 	State   *parser.State // of its inputs
 	Samples []sampleOf    `json:",omitempty"`
 }
 
-// A sampleOf is a timeline.Sample with what else is needed to tell its node.
+// A sampleOf is a timeline.Sample with the source and trace needed to identify its node.
 type sampleOf struct {
 	Source, Writer, Group string
 	Node                  uint64        `json:",omitempty"`
@@ -88,12 +84,11 @@ func partOf(group string, parts int) int {
 	return int(h.Sum64() % uint64(parts))
 }
 
-// Scan reads logs, as package diagnose does, and writes what they say into out: for
-// each log (with its rotated pieces) a file of facts that all judges read, one of signs
-// for Merge, and one for each part with the events of its groups.
+// Scan parses logs as package diagnose does, and writes the events to out. Each log, including its rotated files, produces a
+// facts file for all steps, a signs file for Merge, and one file of events per part.
 //
-// Several scans may write into one Out or several. The same logs give the same bytes,
-// and the files of a log count once its file of facts is there, which comes last.
+// Several scans may share an Out. The output is deterministic. The facts file is written last, and a log's other files are
+// ignored until it exists.
 func Scan(ctx context.Context, logs []string, out Out, o ScanOptions) error {
 	if len(logs) == 0 {
 		return errors.New("scan: no input")
@@ -175,15 +170,15 @@ type scanner struct {
 	o    ScanOptions
 	name string
 
-	// One goroutine at a time hands events over, see parser.Unit.
+	// Only one goroutine at a time delivers events; see parser.Unit.
 	files    map[int]*stream
 	feeds    []*feed
 	recorder picture.Recorder
-	symptom  bool // beside lines that only show that a process lives
+	symptom  bool // a status output or symptom was seen, other than lines that only show liveness
 	broken   error
 }
 
-// The files of a log beside its parts.
+// Pseudo part numbers for a log's other files.
 const (
 	factsFile = -1
 	signsFile = -2
@@ -206,8 +201,8 @@ const (
 	partEnd  = ".part"
 )
 
-// Part tells who needs a file of a scan: the judge of one part, all judges and the merge
-// (AllParts), or the merge alone (NoPart).
+// Part returns the part whose Judge needs the named file. It returns AllParts if every Judge and Merge need it, and NoPart
+// if only Merge does.
 func Part(name string) int {
 	switch {
 	case strings.HasSuffix(name, factsEnd):
@@ -224,7 +219,7 @@ func Part(name string) int {
 	return NoPart
 }
 
-// What Part returns beside parts.
+// Special results of Part.
 const (
 	AllParts = -1
 	NoPart   = -2
@@ -270,8 +265,7 @@ func (s *scanner) scan(ctx context.Context) (err error) {
 	return s.finish(result)
 }
 
-// unitName is made of the name of the first source, and tells apart those whose names
-// are alike.
+// unitName returns the base name of the unit's last input, plus a hash that distinguishes similar names.
 func (s *scanner) unitName() string {
 	var inputs []string
 	for _, in := range s.unit.Inputs {
@@ -288,7 +282,7 @@ func (s *scanner) unitName() string {
 	return cmp.Or(base, "log") + "." + hex.EncodeToString(sum[:6])
 }
 
-// stream is the file of a part, which begins with the first event.
+// stream returns the stream of a part, creating it on first use.
 func (s *scanner) stream(part int) *stream {
 	f := s.files[part]
 	if f == nil {
@@ -298,7 +292,7 @@ func (s *scanner) stream(part int) *stream {
 	return f
 }
 
-// flush writes the events that wait.
+// flush writes the buffered events.
 func (s *scanner) flush(part int, f *stream) {
 	if f.file == nil && s.broken == nil {
 		file, err := s.out.Create(fileName(s.name, part))
@@ -338,7 +332,7 @@ type laneKey struct {
 	node          raftdiag.NodeID
 }
 
-// A lane is what a source says of one group by one writer and node.
+// A lane holds the output state for one writer, group and node of a source.
 type lane struct {
 	laneKey
 	part   int
@@ -393,8 +387,7 @@ func (f *feed) add(e *raftdiag.Event) {
 
 func place(s string) uintptr { return uintptr(unsafe.Pointer(unsafe.StringData(s))) }
 
-// lane finds the lane of an event: nearly always by where its names stand in memory,
-// since the parser has one copy of each.
+// lane returns the lane of e. The parser interns names, so a cache keyed by their addresses nearly always hits.
 func (f *feed) lane(e *raftdiag.Event) *lane {
 	at := [2]uintptr{place(e.Writer), place(e.Group)}
 	h := uint64(e.Node)*0x9e3779b97f4a7c15 ^ uint64(at[1])*0xd6e8feb86659fd93 ^ uint64(at[0])*0xa0761d6478bd642f
@@ -418,13 +411,13 @@ func (f *feed) lane(e *raftdiag.Event) *lane {
 	return l
 }
 
-// finish writes what is known once all was read.
+// finish writes the remaining sections and commits the files.
 func (s *scanner) finish(r *parser.Result) error {
 	head := &facts{Log: s.o.name(s.unit.Inputs[0]), Parts: s.o.Parts, State: r.State()}
 	for i := range head.State.Sources {
 		x := &head.State.Sources[i]
 		if len(s.o.Originals) > 0 {
-			x.Path, x.Marks = "", nil // the copy will be gone
+			x.Path, x.Marks = "", nil // the temporary copy will be deleted
 		}
 		for name, copies := range s.unit.Copies {
 			if s.o.name(name) != x.Name {
@@ -488,9 +481,8 @@ func (s *scanner) commit(part int, head []byte) error {
 	return nil
 }
 
-// trace adds to the files of the parts whose lanes say no node what else tells it, and
-// samples to the head. It returns how many groups the source names with their node; of
-// more than a report tells in full, some.
+// trace writes the traces that identify the nodes of unattributed lanes, and adds samples to head. It returns the number of
+// groups whose node the source identifies, capped just above raftdiag.MostWhole.
 func (f *feed) trace(r *parser.Result, head *facts) int {
 	type voice struct {
 		writer string
@@ -531,7 +523,7 @@ func (s *scanner) fileOf(group string) int {
 	return partOf(group, s.o.Parts)
 }
 
-// draw adds what the diagram of a group needs beside its events.
+// draw adds the data that a group's diagram needs in addition to its events.
 func (f *feed) draw() {
 	var writers []string
 	known := map[string]bool{}

@@ -77,7 +77,7 @@ func divided(t *testing.T, logs []string, dice *rand.Rand) *raftdiag.Report {
 	return m.Report
 }
 
-// whole is the report of logs that are read at once.
+// whole returns the report of a single-process analysis.
 func whole(t *testing.T, logs []string) *raftdiag.Report {
 	t.Helper()
 	rec := &picture.Recorder{}

@@ -7,25 +7,24 @@ import (
 	"sync"
 )
 
-// An allocator hands out the parts in which strips keep their rows, and bounds their
-// memory: when the full parts exceed the limit, it moves them to a temporary file and
-// hands them out again.
+// An allocator provides the buffers (parts) that strips write their rows to, and bounds their memory: when the full parts
+// exceed the limit, it spills them to a temporary file and reuses them.
 type allocator struct {
 	limit int // bytes of full parts that stay in memory; 0 means no limit
 
 	mu      sync.Mutex
 	slab    []byte // from which new parts are cut
-	cut     int    // bytes that were cut from all slabs
+	cut     int    // total bytes allocated from slabs
 	free    [sizes][][]byte
-	strips  int      // that have a part
+	strips  int      // number of strips with an open part
 	full    int      // bytes of full parts in memory
-	holders []*strip // that have full parts in memory
+	holders []*strip // strips with full parts in memory
 	spill   spill
 }
 
 const (
 	firstPart = 128 // bytes; each next part of a strip is twice as large
-	sizes     = 6   // of parts
+	sizes     = 6   // number of size classes
 
 	fullLimit = 128 << 20 // the limit of a store's allocator
 	// Each strip has one part that it fills. With many strips these are smaller, down
@@ -34,7 +33,7 @@ const (
 	crowdedPart = 256
 
 	smallSlab = 64 << 10
-	largeSlab = 16 << 20 // spares page faults; used once a quarter of it was cut
+	largeSlab = 16 << 20 // reduces page faults; used once a quarter of this size has been allocated
 )
 
 // replacePart takes the full part of s, if it has one, and gives it an empty one.
@@ -106,8 +105,8 @@ func (a *allocator) spillFullParts() {
 	a.holders, a.full = a.holders[:0], 0
 }
 
-// finish is called when no more rows come. If a temporary file is in use, the rest of
-// the rows go there too, which leaves the memory to the judge.
+// finish is called after the last row. If the temporary file is in use, the remaining rows are spilled too, which frees
+// their memory for the analysis.
 func (a *allocator) finish(feeds []*sourceFeed) {
 	if a.spill.size > 0 && a.limit > 0 {
 		a.holders = a.holders[:0]

@@ -8,7 +8,7 @@ import (
 	"github.com/raftdiag/raftdiag"
 )
 
-// mostAnswers is how many answers to status commands of one source are kept: the newest.
+// mostAnswers limits the status outputs kept per source. The oldest are dropped.
 const mostAnswers = 1 << 14
 
 // addStatus stores a node's response to a status command. It belongs to no lane: a status output
@@ -22,7 +22,7 @@ func (f *sourceFeed) addStatus(e *raftdiag.Event) {
 	f.answers = append(f.answers, &kept)
 }
 
-// collectAnswers puts the answers of all sources into the order of the inputs.
+// collectAnswers gathers the status outputs of all sources in input order.
 func (t *Timelines) collectAnswers(feeds []*sourceFeed) {
 	feeds = slices.Clone(feeds)
 	slices.SortStableFunc(feeds, func(a, b *sourceFeed) int { return cmp.Compare(a.order, b.order) })
@@ -31,6 +31,5 @@ func (t *Timelines) collectAnswers(feeds []*sourceFeed) {
 	}
 }
 
-// Answers are what nodes answered to status commands, as events of kind status, in the
-// order of the inputs.
+// Answers returns the nodes' responses to status commands, as status events in input order.
 func (t *Timelines) Answers() []*raftdiag.Event { return t.answers }

@@ -8,28 +8,26 @@ import (
 	"github.com/raftdiag/raftdiag"
 )
 
-// The groups of a cluster may be taken in by several stores, each of which gets the
-// events of some groups and all events that name none. What a store has to know of the
-// others' groups is little: samples of who wrote about which.
+// A cluster's groups can be sharded across stores. Each store gets the events of its own groups and all events without a
+// group. About the other shards it needs only samples of which writers log which groups.
 
 // A remoteGroups is what a store knows about the groups that other stores hold.
 type remoteGroups struct {
-	first  bool // this store has the lines without a group for its own
+	first  bool // this store owns the lines without a group
 	voices map[string][]laneKey
 }
 
-// MostSampled is how many groups of one writer and node are worth a Sample.
+// MostSampled is the number of Samples that suffices for one writer and node.
 const MostSampled = manyGroups + 1
 
-// A Sample is a group of which a source speaks, with the writer and node of its lines.
+// A Sample is a group that occurs in a source, with the writer and node of its lines.
 type Sample struct {
 	Writer, Group string
 	Node          raftdiag.NodeID // 0 if the lines do not name it
 }
 
-// Apart says that the store gets some groups of several. samples are, by source, some of
-// all groups: up to MostSampled for each writer and node. One store is the first: it
-// takes the lines that name no group for a group, where no line names any.
+// Apart makes the store one of several shards. samples lists groups of all shards by source, up to MostSampled for each
+// writer and node. first must be true for exactly one shard, which owns the unnamed group if no line names a group.
 func (s *Store) Apart(first bool, samples map[string][]Sample) {
 	s.apart = &remoteGroups{first: first, voices: map[string][]laneKey{}}
 	for source, list := range samples {
@@ -113,8 +111,8 @@ func (f *sourceFeed) laneKeys() iter.Seq[laneKey] {
 	}
 }
 
-// Signs ends the intake of a store that got only what Speakers and Answers need, and
-// returns timelines without groups.
+// Signs replaces Finish for a store that received only the events that [Speaks] selects. The result has Speakers and
+// Answers, but no groups.
 func (s *Store) Signs(node func(source, writer, group string) raftdiag.NodeID) *Timelines {
 	t := &Timelines{store: s, groups: map[string]map[raftdiag.NodeID]*nodeRows{}, common: map[raftdiag.NodeID][]segment{},
 		Unattributed: map[string]int64{}}
@@ -123,10 +121,10 @@ func (s *Store) Signs(node func(source, writer, group string) raftdiag.NodeID) *
 	return t
 }
 
-// Hear takes the speakers and the answers of other timelines.
+// Hear adopts the Speakers, HintSpeakers and Answers of from.
 func (t *Timelines) Hear(from *Timelines) {
 	t.speakers, t.hinting, t.answers = from.speakers, from.hinting, from.answers
 }
 
-// Speaks reports whether events of a kind make speakers or answers.
+// Speaks reports whether events of kind k contribute to [Timelines.Speakers] or [Timelines.Answers].
 func Speaks(k raftdiag.Kind) bool { return isSpeakerEvent(k) || k == raftdiag.StatusSeen }

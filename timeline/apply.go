@@ -8,7 +8,7 @@ import (
 	"github.com/raftdiag/raftdiag"
 )
 
-// All are the events of a kind between two places.
+// All returns the events of kind k in [lo, hi).
 func (l *Lane) All(k raftdiag.Kind, lo, hi int) []Proof {
 	list := l.placesOf(k, lo, hi)
 	if len(list) == 0 {
@@ -21,13 +21,13 @@ func (l *Lane) All(k raftdiag.Kind, lo, hi int) []Proof {
 	return out
 }
 
-// placesOf are the places of a kind's events from lo up to hi.
+// placesOf returns the positions of the events of kind k in [lo, hi).
 func (l *Lane) placesOf(k raftdiag.Kind, lo, hi int) []int32 {
 	return placesBetween(l.byKind[k&63], lo, hi)
 }
 
-// Passed reports whether patience ran out in the lane between two places: in
-// rounds, or by the clock where the lane shows no rounds at all.
+// Passed reports whether factor times the patience expired between positions i and j. It counts rounds, or uses timestamps
+// if the lane has no rounds.
 func (l *Lane) Passed(p Patience, factor, i, j int) bool {
 	if l.HasRounds() {
 		return j-i > factor*p.Rounds && l.Rounds(i, j) >= factor*p.Rounds // a round has a row of its own
@@ -35,32 +35,30 @@ func (l *Lane) Passed(p Patience, factor, i, j int) bool {
 	return l.elapsed(i, j) >= time.Duration(factor)*p.Clock
 }
 
-// atOnce reports whether less time passed between two places than between two
-// heartbeats, however many rounds arrived in it.
+// atOnce reports whether less than one heartbeat interval elapsed between positions i and j, regardless of the number of
+// rounds.
 func (l *Lane) atOnce(i, j int) bool {
 	d := l.elapsed(i, j)
 	return d > 0 && d < l.heartbeatInterval()
 }
 
-// An ApplyStall is a time in which a lane's applied index stays behind its
-// commit beyond patience.
+// An ApplyStall is a period longer than the patience in which a node's applied index lags its commit index.
 type ApplyStall struct {
 	Commit    raftdiag.Index // the first commit that was not applied in time
 	CommitBy  Proof
 	Applied   raftdiag.Index
 	AppliedBy Proof // the row that shows it, or the last entry that was applied
-	Failed    Proof // what the state machine said
-	Moving    bool  // applied rises, and not far enough
-	Unstored  Proof // its own storage does not have what is committed: the row or the append that shows it
+	Failed    Proof // the state machine's error
+	Moving    bool  // the applied index advances, but too slowly
+	Unstored  Proof // the row or append showing that local storage lacks the committed entry
 	Open      bool
 	To        int
-	Hang      Hang   // of the node's Raft loop, if it stopped with the apply
-	Assumes   string // what the program must log for the stall to be one; empty if the lines prove it
+	Hang      Hang   // set if the Raft loop stopped too
+	Assumes   string // the assumption about logging that the stall depends on; empty if the lines prove it
 }
 
-// ApplyStall finds the apply stall that lasts to the end of the lane, or else its first: by the applied index that
-// Raft holds, or by what the state machine says that it applied. Entries that
-// follow one another count by the first that waits too long.
+// ApplyStall returns the apply stall that lasts to the end of the lane, or else the first one. It checks Raft's applied
+// index, then the state machine's apply lines. A stall is identified by its first overdue entry.
 func (l *Lane) ApplyStall(p Patience) (ApplyStall, bool) {
 	if len(l.sampled) > 0 {
 		if a, ok := l.lastingApplyStall(p, l.applies, l.sampled); ok {
@@ -88,14 +86,14 @@ func (l *Lane) lastingApplyStall(p Patience, applies []Step, rows []int32) (Appl
 	return first, true
 }
 
-// applyStall looks for the first of some commits that applies reaches too late. rows are
-// where applied is sampled; nil means that each rise is printed.
+// applyStall finds the first of commits that is applied too late. rows are the positions at which the applied index is
+// sampled, or nil if every increase is logged.
 func (l *Lane) applyStall(p Patience, commits, applies []Step, rows []int32) (ApplyStall, bool) {
 	if len(applies) == 0 {
 		return ApplyStall{}, false
 	}
 	k := 0
-	var waits *ApplyStall // for storage, and goes on
+	var waits *ApplyStall // fallback: the first stall that slow storage explains
 	for _, c := range commits {
 		inc := l.Incarnations[l.incarnationAt(int(c.At))]
 		for k < len(applies) && (int(applies[k].At) < inc.Begin || applies[k].Value < c.Value && int(applies[k].At) < inc.End) {
@@ -115,7 +113,7 @@ func (l *Lane) applyStall(p Patience, commits, applies []Step, rows []int32) (Ap
 		}
 		shown := firstStepFrom(applies, inc.Begin)
 		if shown < 0 || rows == nil && shown > int(c.At) {
-			continue // the kind has not been shown yet
+			continue // this incarnation has not logged an applied index yet
 		}
 		factor := healedFactor
 		if open {
@@ -125,7 +123,7 @@ func (l *Lane) applyStall(p Patience, commits, applies []Step, rows []int32) (Ap
 			continue
 		}
 		if !(p.Complete && open) && l.atOnce(int(c.At), until) {
-			continue // what had piled up arrived, and the loop goes through it
+			continue // the loop is working through a backlog that arrived in a burst
 		}
 		if rows == nil && !l.isApplyMissing(c, until, factor*p.Rounds) {
 			continue // a line or two may be lost
@@ -153,7 +151,7 @@ func (l *Lane) applyStall(p Patience, commits, applies []Step, rows []int32) (Ap
 			if waits == nil && l.Passed(p, healedFactor, int(c.At), until) {
 				waits = &a
 			}
-			continue // a later one may be the state machine's own
+			continue // a later stall may be caused by the state machine itself
 		}
 		return a, true
 	}
@@ -215,9 +213,8 @@ func (l *Lane) isApplyMissing(c Step, end, enough int) bool {
 	return false
 }
 
-// beyondChance is how many applies must be missing in a row so that lost lines
-// are no likely reason: where a share of the indexes was never said to be
-// applied one by one, that share is lost of any line.
+// beyondChance returns how many consecutive apply lines (at least enough) must be missing to rule out log loss. It estimates
+// the loss rate from the gaps between the logged indexes.
 func (l *Lane) beyondChance(enough int) int {
 	said, gaps := 0, 0
 	var before raftdiag.Index
@@ -234,8 +231,8 @@ func (l *Lane) beyondChance(enough int) int {
 	return max(enough, runBeyondChance(gaps, said+gaps, 1e-6)) // any commit may be the first of such a run
 }
 
-// runBeyondChance is how long a run of lines must be missing that is hardly the
-// doing of chance, where lost of all lines are lost and chance is so unlikely.
+// runBeyondChance returns the length of the shortest run of missing lines whose probability is at most chance, given a loss
+// rate of lost/all.
 func runBeyondChance(lost, all int, chance float64) int {
 	if lost == 0 || all == 0 {
 		return 1
@@ -247,7 +244,7 @@ func runBeyondChance(lost, all int, chance float64) int {
 	return n
 }
 
-// firstStepFrom returns the place of the first step at or after begin, or -1.
+// firstStepFrom returns the position of the first step at or after begin, or -1.
 func firstStepFrom(steps []Step, begin int) int {
 	for _, s := range steps {
 		if int(s.At) >= begin {
@@ -257,9 +254,8 @@ func firstStepFrom(steps []Step, begin int) int {
 	return -1
 }
 
-// ClientsWait reports whether clients wait on this node for what is not applied:
-// one proposes there from the last commit before the stall on, or one is told,
-// or gives up, after it began.
+// ClientsWait reports whether the stall affects clients of this node: one proposes between the preceding commit and the end
+// of the stall, or gets a reply or times out on an entry that the stall delayed.
 func (l *Lane) ClientsWait(a ApplyStall) bool {
 	from := a.CommitBy.I
 	if k := sort.Search(len(l.commits), func(k int) bool { return int(l.commits[k].At) >= from }); k > 0 {
@@ -281,15 +277,14 @@ func (l *Lane) ClientsWait(a ApplyStall) bool {
 	return false
 }
 
-// Untold finds a client that waits for an entry that is applied on its node,
-// beyond patience or until it gives up, and is not told: the wait, and what
-// shows the entry applied.
+// Untold finds a client that got no reply for longer than the patience although its entry was applied on this node. It
+// returns the client's wait or timeout, and the apply.
 func (l *Lane) Untold(p Patience) (wait, applied Proof, ok bool) {
 	if l.kinds[raftdiag.Waiting] == 0 && l.kinds[raftdiag.ProposalTimedOut] == 0 {
 		return
 	}
 	if len(l.Incarnations) > 1 {
-		return // applied begins anew, and who waited is gone
+		return // a restart resets the applied index and disconnects waiting clients
 	}
 	told := map[raftdiag.Index]bool{}
 	for _, r := range l.byKind[raftdiag.Replied] {
@@ -328,8 +323,8 @@ func (l *Lane) Untold(p Patience) (wait, applied Proof, ok bool) {
 	return Proof{}, Proof{}, false
 }
 
-// indexOf is the index that an event about one entry prints: of the kinds of
-// which pack keeps the index first.
+// indexOf returns the entry index of the event at position i. It is valid only for the kinds whose index pack stores in
+// field a.
 func (l *Lane) indexOf(i int32) (raftdiag.Index, bool) {
 	r := l.rec(int(i))
 	if r.isWide() {
@@ -339,11 +334,9 @@ func (l *Lane) indexOf(i int32) (raftdiag.Index, bool) {
 	return raftdiag.Index(r.a), r.has(raftdiag.HasIndex)
 }
 
-// sameEntry reports whether the entry that is applied at an index is the one
-// that a client of the lane waits for, as far as the lane tells: an index may
-// come to hold another leader's entry, and whose client waits for that is
-// another. The lane must know one entry for the index, or stay in one term from
-// where its log first reaches it to the apply.
+// sameEntry reports whether the entry applied at index i is the one that a local client waits for, rather than a later
+// leader's replacement. The index must have been assigned only once, and the term of the proposal must match the term of the
+// commit or apply, as far as they are logged.
 func (l *Lane) sameEntry(i raftdiag.Index, before int) bool {
 	at, n := -1, 0
 	var proposed raftdiag.Term
@@ -365,7 +358,7 @@ func (l *Lane) sameEntry(i raftdiag.Index, before int) bool {
 			return true
 		}
 		at = int(l.lasts[k].At)
-		// An accept is sent in the term in which the entry came.
+		// An accept carries the term in which the entry arrived.
 		if r := l.rec(at); r.kind == raftdiag.Sent && !r.isWide() && r.has(raftdiag.HasTerm) {
 			proposed = raftdiag.Term(r.a >> 32)
 		}
@@ -391,9 +384,8 @@ func (l *Lane) sameEntry(i raftdiag.Index, before int) bool {
 	return !ok || proposed == 0 || now.Term == proposed
 }
 
-// sentIn is the term in which the lane's node sends the entry near a place, 0 if
-// it does not: a leader's own messages know its term better than a receipt that
-// Raft has not seen yet.
+// sentIn returns the term in which the node sends entry i near position at, or 0. A leader's own messages show its term more
+// reliably than a received message that Raft has not processed yet.
 func (l *Lane) sentIn(i raftdiag.Index, at int) raftdiag.Term {
 	for k := max(l.lo, at-blockRows); k < min(l.hi, at+blockRows); k++ {
 		r := l.rec(k)
@@ -408,15 +400,14 @@ func (l *Lane) sentIn(i raftdiag.Index, at int) raftdiag.Term {
 	return 0
 }
 
-// Uncommitted reports whether the lane's log is known to reach beyond its commit
-// before place i.
+// Uncommitted reports whether the node is known to have uncommitted entries before position i.
 func (l *Lane) Uncommitted(i int) bool {
 	commit, ok := l.CommitAt(i)
 	last, known := l.LastAt(i)
 	return ok && known && last > commit
 }
 
-// Transferring reports whether the leader is handing over before place i.
+// Transferring reports whether the current tenure shows a leadership transfer before position i.
 func (l *Lane) Transferring(i int) bool {
 	begin := l.lo
 	for _, t := range l.tenures {
@@ -437,13 +428,11 @@ func (l *Lane) Transferring(i int) bool {
 	return false
 }
 
-// LostSends are the messages of a channel that are proven lost: the receiver
-// prints their kind, and shows an earlier and a later message of the sender.
-// Where headers recur, those that arrived cannot be told from those that did
-// not, and as many count as the receiver lacks. Where they do not, only those
-// count that were sent after the last one that arrived: the way may be open
-// again. What was sent while the receiver's process was down is not lost on the
-// way.
+// LostSends returns the messages of c that are proven lost: the receiver logs their type, and logs both an earlier and a
+// later message from the sender. Messages sent while the receiver was down do not count.
+//
+// If headers repeat, the lost messages cannot be identified, so it returns as many as the receiver lacks. Otherwise it
+// returns only those after the last delivery, since the link recovered from any earlier loss.
 func (t *Timeline) LostSends(c Channel) []Proof {
 	p := t.Pair(c)
 	if p.From == nil || p.To == nil || p.To.Prints(In, c.Type) == 0 {
@@ -533,13 +522,11 @@ func (t *Timeline) peerDowntimes(from, to *Lane) []gap {
 	return out
 }
 
-// inGaps reports whether a place lies in one of the stretches.
 func inGaps(list []gap, i int32) bool {
 	return slices.ContainsFunc(list, func(g gap) bool { return i > g.after && i < g.before })
 }
 
-// byChance reports whether the receiver's log lacks so many lines around the
-// time of some sends that theirs may be among them.
+// mayBeLogLoss reports whether the receiver's log drops enough lines around sends to explain their missing receipts.
 func (t *Timeline) byChance(c Channel, sends []Proof) bool {
 	lo, hi := t.expectedReceiveRange(c.From, c.To, sends[0].I, sends[len(sends)-1].I)
 	return len(sends) < t.Chance(t.Lane(c.To), lo, hi)
@@ -573,9 +560,8 @@ func (t *Timeline) isLinkLossy(c Channel, n, all int) bool {
 	return sent >= 8 && missing*all*2 >= n*sent
 }
 
-// LossRuns counts the times in which messages from one node to another stopped
-// arriving: runs of three lost heartbeats or appends at least, in channels of
-// which the receiver prints others before and after.
+// LossRuns counts how often messages between two nodes stopped arriving: runs of at least three lost messages after a
+// delivered one. It returns the highest count among heartbeats, appends and their responses.
 func (t *Timeline) LossRuns(from, to raftdiag.NodeID) int {
 	most := 0
 	for _, mt := range []raftdiag.MessageType{raftdiag.MsgHeartbeat, raftdiag.MsgHeartbeatResp, raftdiag.MsgApp, raftdiag.MsgAppResp} {
@@ -602,8 +588,7 @@ func (t *Timeline) LossRuns(from, to raftdiag.NodeID) int {
 	return most
 }
 
-// GoesOn reports whether a node's log goes on for its patience after it last
-// heard another node.
+// GoesOn reports whether n's log continues for the patience after its last message from node from.
 func (t *Timeline) GoesOn(n, from raftdiag.NodeID, p Patience) bool {
 	l := t.Lane(n)
 	if l == nil {
@@ -618,9 +603,8 @@ func (t *Timeline) GoesOn(n, from raftdiag.NodeID, p Patience) bool {
 	return l.Passed(p, 1, heard, l.hi)
 }
 
-// UnpairedTail are the messages of a channel behind the last one that arrived,
-// but for those that were sent while the receiver's process was down; without the
-// receiver's log, all of them.
+// UnpairedTail returns the messages of c after the last delivered one, except those sent while the receiver was down.
+// Without the receiver's log it returns all of them.
 func (t *Timeline) UnpairedTail(c Channel) []Proof {
 	p := t.Pair(c)
 	var out []Proof
@@ -638,8 +622,8 @@ func (t *Timeline) UnpairedTail(c Channel) []Proof {
 	return out
 }
 
-// Unanswered are the proposals that the lane shows behind its last commit, if
-// there are some and the lane goes on for its patience after the first.
+// Unanswered returns the first proposal after the lane's last commit, the number of such proposals, and whether they are
+// overdue.
 func (l *Lane) Unanswered(p Patience) (Proof, int, bool) {
 	from := l.lo
 	if n := len(l.commits); n > 0 {
@@ -690,8 +674,8 @@ func (l *Lane) Committed() bool {
 	return false
 }
 
-// FirstEntry is the first event that shows an entry to be committed: a proposal
-// or an append, with the words for it.
+// FirstEntry returns the first event that shows an entry awaiting commit, such as a proposal or an append, and a description
+// of it.
 func (l *Lane) FirstEntry() (Proof, string, bool) {
 	for i := l.lo; i < l.hi; i++ {
 		r := l.rec(i)
@@ -710,8 +694,8 @@ func (l *Lane) FirstEntry() (Proof, string, bool) {
 	return Proof{}, "", false
 }
 
-// Behind finds the wait of a voter whose match stays below the leader's commit
-// to the end of the tenure, beyond patience: a stall of that voter alone.
+// Behind returns a stall of voter n alone, if its match index stays below the leader's commit index for longer than the
+// patience and until the end of the tenure.
 func (ten *Tenure) Behind(n raftdiag.NodeID, p Patience) (Stall, bool) {
 	l := ten.Lane
 	commit, ok := l.CommitAt(ten.End)
@@ -729,7 +713,7 @@ func (ten *Tenure) Behind(n raftdiag.NodeID, p Patience) (Stall, bool) {
 			break
 		}
 	}
-	// What became of appends while the voter was away says nothing about why it does not catch up now.
+	// Appends sent while the voter was unreachable do not explain why it fails to catch up now.
 	if list := ten.Absences(n, p); len(list) > 0 && list[len(list)-1].Back.OK() && list[len(list)-1].Back.I > from {
 		since := *ten
 		since.Begin = list[len(list)-1].Back.I

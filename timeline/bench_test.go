@@ -12,7 +12,6 @@ func benchEvents(n int) []raftdiag.Event {
 	return makeWire(rand.New(rand.NewSource(1)), n, 0.01).events
 }
 
-// BenchmarkAdd takes events in.
 func BenchmarkAdd(b *testing.B) {
 	events := benchEvents(2000)
 	b.ReportAllocs()
@@ -27,7 +26,6 @@ func BenchmarkAdd(b *testing.B) {
 	b.ReportMetric(float64(b.Elapsed().Nanoseconds())/float64(b.N*len(events)), "ns/event")
 }
 
-// BenchmarkBuild makes the lanes of a group.
 func BenchmarkBuild(b *testing.B) {
 	events := benchEvents(20000)
 	b.ReportAllocs()
@@ -56,7 +54,6 @@ func BenchmarkPair(b *testing.B) {
 	b.ReportMetric(float64(b.Elapsed().Nanoseconds())/float64(b.N*len(events)), "ns/event")
 }
 
-// BenchmarkTranscript draws the whole of a large group.
 func BenchmarkTranscript(b *testing.B) {
 	events := benchEvents(20000)
 	tl := load(events).Build("")[0]

@@ -7,9 +7,7 @@ import (
 	"github.com/raftdiag/raftdiag"
 )
 
-// RestartBetween reports whether an incarnation begins behind place i and not
-// behind place j, or may have: stamps jump, or the role falls back to follower
-// at the same term.
+// RestartBetween reports whether the node restarted in (i, j], or may have: a leader became a follower in the same term.
 func (l *Lane) RestartBetween(i, j int) bool {
 	if l.incarnationAt(i) != l.incarnationAt(j) {
 		return true
@@ -30,9 +28,8 @@ func (l *Lane) CommittedEntries() iter.Seq[Proof] {
 	}
 }
 
-// BrokenRows are the first log rows that show applied above commit, after the
-// incarnation's first commit, and the first that show commit above the last
-// index where that includes unstable entries.
+// BrokenRows returns up to two log rows that violate Raft's invariants: the first with applied > commit (after the
+// incarnation's first commit), and the first with commit > last, where last includes unstable entries.
 func (l *Lane) BrokenRows() []Proof {
 	var out []Proof
 	var applied, lost bool
@@ -60,9 +57,8 @@ func (l *Lane) BrokenRows() []Proof {
 	return out
 }
 
-// BelowMatch finds a row in a tenure at which the leader's own log ends below
-// what a peer has acknowledged before it in that tenure, and stays so: the
-// peer's match or accept comes first, the row after it.
+// BelowMatch finds the row from which the leader's last index stays below an index that a peer acknowledged earlier in the
+// tenure. match is that acknowledgement or its Progress row.
 func (t *Timeline) BelowMatch(ten *Tenure) (row, match Proof, ok bool) {
 	if !ten.short {
 		return Proof{}, Proof{}, false
@@ -101,8 +97,7 @@ func (t *Timeline) BelowMatch(ten *Tenure) (row, match Proof, ok bool) {
 	return row, match, row.OK()
 }
 
-// OwnMatchBehind finds a leader whose own Progress row stays below what its
-// storage holds, for longer than patience.
+// OwnMatchBehind finds a leader whose own match index stays below its last stored index for longer than the patience.
 func (l *Lane) OwnMatchBehind(ten *Tenure, p Patience) (row, stored Proof, match, reach raftdiag.Index, ok bool) {
 	rows := placesBetween(l.progressRows(l.Node), ten.Begin, ten.End)
 	if len(rows) == 0 {
@@ -135,8 +130,7 @@ func (l *Lane) OwnMatchBehind(ten *Tenure, p Patience) (row, stored Proof, match
 	return
 }
 
-// countUnorderedFiles counts the files that start up to place i and are not known to follow their
-// predecessors.
+// countUnorderedFiles counts the files up to position i that are not known to follow their predecessors.
 func (l *Lane) countUnorderedFiles(i int) (n int) {
 	for _, inc := range l.Incarnations {
 		if inc.Begin > i {
@@ -190,7 +184,7 @@ func (t *Timeline) IsLostInCrash(p Proof) bool {
 	return l.kinds[raftdiag.Ready] > 0 && l.incarnationAt(p.I) < len(l.Incarnations)-1 && !t.HasLeft(p)
 }
 
-// isReceived reports whether the receiver's log shows the message that a lane sends at place i.
+// isReceived reports whether the receiver logged the message that l sends at position i.
 func (t *Timeline) isReceived(l *Lane, i int) bool {
 	r := l.rec(i)
 	p := t.Pair(Channel{l.Node, l.store.nodes.list[r.to], r.mtype})
@@ -198,12 +192,12 @@ func (t *Timeline) isReceived(l *Lane, i int) bool {
 	return ok && p.ReceiveOf[k] >= 0
 }
 
-// isHandedOver reports whether the message that a lane creates at place i is known to have reached the transport.
+// isHandedOver reports whether the message that l creates at position i is known to have reached the transport.
 func (t *Timeline) isHandedOver(l *Lane, i int) bool {
 	return t.isReceived(l, i) || l.handOver(i, DefaultPatience) == Yes
 }
 
-// CommitBetween returns the first line between two places that shows an index to be committed, or no proof.
+// CommitBetween returns the first event in (lo, hi) that shows index committed, or the zero Proof.
 func (l *Lane) CommitBetween(lo, hi int, index raftdiag.Index) Proof {
 	for _, s := range stepsBetween(l.commits, lo, hi) {
 		if s.Value >= index {
@@ -213,8 +207,7 @@ func (l *Lane) CommitBetween(lo, hi int, index raftdiag.Index) Proof {
 	return Proof{}
 }
 
-// LostAfterRestart finds an accept that left the lane's node in one incarnation
-// and a log that ends below it at the begin of the next.
+// LostAfterRestart finds an index that the node acknowledged before a restart and no longer has after it.
 func (t *Timeline) LostAfterRestart(l *Lane) (ack, row Proof, index, last raftdiag.Index, ok bool) {
 	for k := 1; k < len(l.Incarnations); k++ {
 		was, now := l.Incarnations[k-1], l.Incarnations[k]
@@ -260,8 +253,7 @@ func (t *Timeline) LostAfterRestart(l *Lane) (ack, row Proof, index, last raftdi
 	return Proof{}, Proof{}, 0, 0, false
 }
 
-// TermLostAfterRestart finds a vote or an answer that left the lane's node in one
-// incarnation and a lower term at the begin of the next.
+// TermLostAfterRestart finds a node that restarts in a lower term than that of a vote or an accept that it had sent.
 func (t *Timeline) TermLostAfterRestart(l *Lane) (vote, row Proof, was, now raftdiag.Term, ok bool) {
 	for k := 1; k < len(l.Incarnations); k++ {
 		before, after := l.Incarnations[k-1], l.Incarnations[k]
@@ -296,7 +288,7 @@ func (t *Timeline) TermLostAfterRestart(l *Lane) (vote, row Proof, was, now raft
 	return Proof{}, Proof{}, 0, 0, false
 }
 
-// Term is the term of a message that the event prints.
+// Term returns the term of a message event, if it is logged.
 func (p Proof) Term() (raftdiag.Term, bool) {
 	r := p.Lane.rec(p.I)
 	if r.isWide() {
@@ -305,7 +297,7 @@ func (p Proof) Term() (raftdiag.Term, bool) {
 	return raftdiag.Term(r.a >> 32), r.has(raftdiag.HasTerm)
 }
 
-// Entry is index and term of a committed entry, if the event prints both.
+// Entry returns the index and term of a committed entry, if both are logged.
 func (p Proof) Entry() (raftdiag.Index, raftdiag.Term, bool) {
 	r := p.Lane.rec(p.I)
 	if r.isWide() {
@@ -315,12 +307,11 @@ func (p Proof) Entry() (raftdiag.Index, raftdiag.Term, bool) {
 	return raftdiag.Index(r.a), raftdiag.Term(r.b), r.has(raftdiag.HasIndex | raftdiag.HasTerm)
 }
 
-// TakenBack finds an accept and, in the same term, rejections at or below its
-// index. The node's own sends are in order, so one rejection is enough, unless
-// it stands word for word before the accept as well: it may be a copy of that
-// line. On the leader rejections that the accept overtook on the way arrive
-// late, and there may be many of them: it takes three that answer appends which
-// the leader sent after it had heard the accept, with no other accept between.
+// TakenBack finds an accept that is followed, in the same term, by rejections at or below its index.
+//
+// A follower logs its sends in order, so one rejection suffices, unless an identical one precedes the accept and the line
+// may be a duplicate. A leader can receive many stale rejections that the accept overtook. It therefore takes three in a
+// row, each for an append that was sent after the accept arrived.
 func (l *Lane) TakenBack() (ack, reject Proof, ok bool) {
 	seams := slices.ContainsFunc(l.Incarnations, func(inc Incarnation) bool { return inc.Opened == "file" })
 	scan := func(places []int32, enough int, answers func(by, i int, prev raftdiag.Index, already int) bool) bool {
@@ -329,7 +320,7 @@ func (l *Lane) TakenBack() (ack, reject Proof, ok bool) {
 		var by Proof
 		var term raftdiag.Term
 		var before map[refusal]bool
-		n, part := 0, 0 // part is of the files that nothing puts in order
+		n, part := 0, 0 // part numbers the files whose order is unknown
 		counted := map[raftdiag.Index]int{}
 		for _, i := range places {
 			r := l.rec(int(i))
@@ -382,9 +373,9 @@ func (l *Lane) TakenBack() (ack, reject Proof, ok bool) {
 	return Proof{}, Proof{}, false
 }
 
-// rejectionMatcher returns a function that reports whether a rejection at place i responds to an
-// append with that previous index, sent after place by and not yet responded to. A lane without
-// such lines decides by elapsed rounds, since no message stays in flight that long.
+// rejectionMatcher returns a function that reports whether the rejection at position i responds to an outstanding append
+// with previous index prev, sent after position by. If sends are not logged, it requires the patience to have expired, since
+// no message stays in flight that long.
 func (l *Lane) rejectionMatcher(peer raftdiag.NodeID) func(by, i int, prev raftdiag.Index, already int) bool {
 	sends := l.sends.placesOf(Channel{l.Node, peer, raftdiag.MsgApp})
 	return func(by, i int, prev raftdiag.Index, already int) bool {

@@ -16,8 +16,8 @@ const (
 	accurate      = "accurate"      // many messages both ways, one line fits them all
 	approximate   = "approximate"   // messages both ways, but few of them or with steps
 	oneWay        = "one-way"       // messages in one direction: one bound only
-	noClock       = "none"          // no pair of messages with stamps
-	contradictory = "contradictory" // no line fits: an answer precedes its question
+	noClock       = "none"          // no message has a timestamp at both ends
+	contradictory = "contradictory" // no line fits: a response precedes its request
 )
 
 const (
@@ -25,28 +25,25 @@ const (
 	manyPoints = 8    // in each direction, for an accurate grade
 	fewPoints  = 3    // in each direction, for a regime that counts
 	maxRegimes = 16
-	manyBounds = 4096 // of more messages of one kind, so many at equal distances count
+	manyBounds = 4096 // longer lists of messages are sampled evenly down to this size
 )
 
 // A Clock bounds how far the clock of To is ahead of the clock of From.
 //
-// Every message is a bound: it cannot arrive before it was sent. With x the
-// time on From's clock and o(x) the offset, a message from From that is sent at
-// x and arrives at y on To's clock says o(x) <= y-x; one from To that is sent at
-// y and arrives at x says o(x) >= y-x. Between clock steps o is a line, and all
-// lines that keep to every bound give the interval (Duda et al. 1987; Jezequel
-// 1989). A stamp of a coarse clock is a moment within its tick, which widens
-// the bounds.
+// Every message gives a bound, since it cannot arrive before it was sent. Let x be the time on From's clock and o(x) the
+// offset. A message from From, sent at x and received at y on To's clock, implies o(x) <= y-x. One from To, sent at y and
+// received at x, implies o(x) >= y-x. Between clock steps o is linear, and the lines that satisfy every bound give the
+// interval (Duda et al. 1987; Jezequel 1989). Coarse timestamps widen the bounds by their resolution.
 //
-// A Clock serves drawing and latencies. Nothing is put in order by it.
+// A Clock is used for diagrams and latencies, never to order events.
 type Clock struct {
 	From, To raftdiag.NodeID
 	Grade    string
-	Pairs    int // messages that count: with both stamps and one possible pairing
+	Pairs    int // messages used: unambiguously paired, with both timestamps
 	Steps    int
 
 	Low, High *time.Duration // over the whole time that messages cover; nil if there is no bound
-	Drift     *float64       // parts per million, the middle of what is possible; nil if little is known
+	Drift     *float64       // parts per million, the midpoint of the feasible range; nil if that is too wide
 
 	regimes []clockRegime
 }
@@ -54,7 +51,7 @@ type Clock struct {
 // An offsetBound is the bound that one message puts on the offset between two clocks.
 type offsetBound struct {
 	x, d  int64 // time on From's clock, and the bound on the offset, both less the clock's origin
-	a, b  int32 // places in the lanes of From and To
+	a, b  int32 // positions in the lanes of From and To
 	upper bool
 }
 
@@ -95,7 +92,7 @@ func (t *Timeline) Clock(from, to raftdiag.NodeID) *Clock {
 	}
 	var bounds []offsetBound
 	if r.b1 <= r.b2 {
-		c.regimes = []clockRegime{r} // as nearly always: no step
+		c.regimes = []clockRegime{r} // the common case: no clock step
 	} else {
 		bounds, _ = sortRuns(slices.Concat(uppers, lowers), nil, precedesInBothLogs)
 	}
@@ -109,7 +106,7 @@ func (t *Timeline) Clock(from, to raftdiag.NodeID) *Clock {
 	}
 	fitting := c.Pairs - len(bounds)
 	if len(c.regimes) > 1 {
-		// Messages that were under way during a step fit neither side.
+		// Messages that were in flight during a step fit neither regime.
 		c.regimes = slices.DeleteFunc(c.regimes, func(r clockRegime) bool {
 			brief := min(r.uppers, r.lowers) < fewPoints
 			if brief {
@@ -131,7 +128,7 @@ func (t *Timeline) Clock(from, to raftdiag.NodeID) *Clock {
 	return c
 }
 
-// A clockMemory is what estimates are made in, one after the other.
+// A clockMemory holds buffers that are reused between estimates.
 type clockMemory struct {
 	uppers, lowers, merged []offsetBound
 	points                 []point
@@ -177,7 +174,7 @@ func (t *Timeline) offsetBounds(a, b *Lane, mem *clockMemory) (uppers, lowers []
 	uppers, mem.merged = sortRuns(uppers, mem.merged, precedesInBothLogs)
 	lowers, mem.merged = sortRuns(lowers, mem.merged, precedesInBothLogs)
 	mem.uppers, mem.lowers = uppers, lowers
-	switch { // the first of all is the origin
+	switch { // the earliest bound is the origin
 	case len(uppers) > 0 && (len(lowers) == 0 || !precedesInBothLogs(&lowers[0], &uppers[0])):
 		x0, d0 = uppers[0].x, uppers[0].d
 	case len(lowers) > 0:
@@ -195,9 +192,8 @@ func (t *Timeline) offsetBounds(a, b *Lane, mem *clockMemory) (uppers, lowers []
 // precedesInBothLogs reports whether a bound comes before another in the order of both logs.
 func precedesInBothLogs(p, q *offsetBound) bool { return p.a < q.a || p.a == q.a && p.b < q.b }
 
-// sortRuns sorts what consists of a few ascending runs, by merging them. Equal
-// ones stay in their order. It answers the list and the memory that is free
-// again, which is the list's or that of other.
+// sortRuns is a stable merge sort for a list made of a few ascending runs, with other as its buffer. It returns the sorted
+// list and whichever of the two arrays is free for reuse.
 func sortRuns[T any](list, other []T, less func(a, b *T) bool) (sorted, free []T) {
 	var memory [2][32]int
 	ends, merged := append(memory[0][:0], 0), memory[1][:0]
@@ -270,7 +266,7 @@ func (g *resolutionFinder) add(t int64) {
 		return
 	}
 	d := t
-	if t^g.last >= 0 { // else the difference may be too large for a number
+	if t^g.last >= 0 { // otherwise the difference may overflow
 		d -= g.last
 	}
 	for !isMultiple(d, g.tick) {
@@ -282,14 +278,13 @@ func (g *resolutionFinder) add(t int64) {
 // isMultiple reports whether a number is a multiple of a tick.
 func isMultiple(d, tick int64) bool {
 	if uint64(d) < 1<<32 {
-		return uint32(d)%uint32(tick) == 0 // quicker
+		return uint32(d)%uint32(tick) == 0 // 32-bit division is faster
 	}
 	return d%tick == 0
 }
 
-// regimeLength is how many of the bounds one line can keep to, from the first
-// on. A line that keeps to some keeps to fewer, so the end is found by doubling
-// and halving.
+// regimeLength returns the length of the longest prefix of bounds that one line satisfies. Any shorter prefix fits too,
+// which allows an exponential search.
 func regimeLength(bounds []offsetBound, mem *clockMemory) int {
 	fits := func(n int) bool {
 		r := newRegime(0, 0, mem, bounds[:n])
@@ -313,8 +308,8 @@ func regimeLength(bounds []offsetBound, mem *clockMemory) int {
 	return lo
 }
 
-// newRegime finds the slopes of the lines that keep to the bounds, of which each
-// direction is in order; b1 > b2 if there is none.
+// newRegime finds the range of slopes that satisfy the bounds, which must be sorted within each direction. If no line fits,
+// b1 > b2.
 func newRegime(x0, d0 int64, mem *clockMemory, lists ...[]offsetBound) clockRegime {
 	r := clockRegime{x0: x0, d0: d0, x1: math.Inf(1), x2: math.Inf(-1)}
 	uppers, all := 0, 0
@@ -360,11 +355,10 @@ func newRegime(x0, d0 int64, mem *clockMemory, lists ...[]offsetBound) clockRegi
 	if r.uppers == 0 || r.lowers == 0 {
 		return r
 	}
-	// gap is concave in the slope: its peak tells whether any line fits, and
-	// from the peak both ends are found by halving.
+	// gap is concave in the slope. Its peak decides whether any line fits, and bisection from there finds both ends.
 	gap := func(b float64) float64 { return r.maxIntercept(b) - r.minIntercept(b) }
 	peak := argmaxConcave(gap, -maxDrift, maxDrift)
-	const slack = 1 // nanosecond, for what floating point rounds away
+	const slack = 1 // nanosecond, for rounding errors
 	if gap(peak) < -slack {
 		r.b1, r.b2 = 1, -1
 		return r
@@ -380,7 +374,7 @@ func newRegime(x0, d0 int64, mem *clockMemory, lists ...[]offsetBound) clockRegi
 				out = mid
 			}
 		}
-		return out // the outer one, so that nothing possible is left out
+		return out // round outwards to include every feasible slope
 	}
 	r.b1, r.b2 = edge(peak, -maxDrift), edge(peak, maxDrift)
 	return r
@@ -399,19 +393,18 @@ func argmaxConcave(f func(float64) float64, lo, hi float64) float64 {
 	return (lo + hi) / 2
 }
 
-// lowerHull is the lower convex hull of the points: those that any line below them
-// all can touch.
+// lowerHull computes the lower convex hull of points, overwriting them.
 func lowerHull(points []point) []point {
-	for i := 1; i < len(points); i++ { // nearly always they are in order
+	for i := 1; i < len(points); i++ { // they are usually sorted already
 		if p, q := &points[i-1], &points[i]; p.x > q.x || p.x == q.x && p.d > q.d {
 			slices.SortFunc(points, func(p, q point) int { return cmp.Or(cmp.Compare(p.x, q.x), cmp.Compare(p.d, q.d)) })
 			break
 		}
 	}
-	h := points[:0] // never longer than what was read
+	h := points[:0] // writes never overtake reads
 	for _, p := range points {
 		if n := len(h); n > 0 && h[n-1].x == p.x {
-			continue // the lower one of the same moment came first
+			continue // a lower point with the same x came first
 		}
 		for n := len(h); n > 1 && (h[n-1].d-h[n-2].d)*(p.x-h[n-1].x) >= (p.d-h[n-1].d)*(h[n-1].x-h[n-2].x); n = len(h) {
 			h = h[:n-1]
@@ -439,14 +432,11 @@ func (r *clockRegime) minIntercept(b float64) float64 {
 	return m
 }
 
-// offsetRangeAt returns the lowest and the highest offset at x that any line allows. The highest
-// line touches the hull edge above x, or has the nearest possible slope; likewise the lowest.
-//
-// The line that is highest at x touches the edge of the hull above x, or has
-// the nearest slope that is possible; the lowest likewise.
+// offsetRangeAt returns the lowest and the highest offset at x that any line allows. The highest line touches the hull edge
+// above x, or has the nearest feasible slope; likewise the lowest.
 func (r *clockRegime) offsetRangeAt(x float64) (low, high float64) {
 	low, high = math.Inf(-1), math.Inf(1)
-	margin := 2 + 1e-9*math.Abs(x)*maxDrift // for what floating point rounds away
+	margin := 2 + 1e-9*math.Abs(x)*maxDrift // for rounding errors
 	if r.uppers > 0 {
 		b := min(max(slopeAt(r.up, x, r.b1, r.b2), r.b1), r.b2)
 		high = r.maxIntercept(b) + b*x + margin
@@ -458,8 +448,7 @@ func (r *clockRegime) offsetRangeAt(x float64) (low, high float64) {
 	return low, high
 }
 
-// slopeAt is the slope of the hull's edge at x; before and after are those
-// where the hull has not begun or is over.
+// slopeAt returns the slope of the hull's edge at x, or before or after if x is outside the hull.
 func slopeAt(h []point, x, before, after float64) float64 {
 	k := sort.Search(len(h), func(k int) bool { return h[k].x > x })
 	switch {
@@ -471,7 +460,7 @@ func slopeAt(h []point, x, before, after float64) float64 {
 	return (h[k].d - h[k-1].d) / (h[k].x - h[k-1].x)
 }
 
-// mergeRegimes combines the regimes.
+// mergeRegimes sets Low, High and Drift from the regimes.
 func (c *Clock) mergeRegimes() {
 	low, high := math.Inf(1), math.Inf(-1)
 	for i := range c.regimes {
@@ -498,9 +487,8 @@ func (c *Clock) mergeRegimes() {
 	}
 }
 
-// latency is how long a message took: the difference of its stamps less the
-// offset of the two clocks. Places a and b are those in the lanes of the
-// clock's From and To; x is the stamp on From's clock.
+// latency bounds the transit time of a message: the difference of its timestamps minus the clock offset. a and b are its
+// positions in the lanes of From and To, and x is its time on From's clock.
 func (c *Clock) latency(x, sent, received int64, a, b int32, upper bool, ticks int64) (low, high *time.Duration) {
 	r := c.regimeAt(a, b)
 	if r == nil {
@@ -508,8 +496,7 @@ func (c *Clock) latency(x, sent, received int64, a, b int32, upper bool, ticks i
 	}
 	l, h := r.offsetRangeAt(float64(x - r.x0))
 	raw := received - sent
-	// The offset is of To ahead of From; a message from To sees it with the
-	// other sign. The origin stays out of floating point.
+	// The offset is To minus From, so its sign flips for a message from To. The origin is applied in integer arithmetic.
 	if upper {
 		raw -= r.d0
 	} else {
@@ -529,7 +516,7 @@ func (c *Clock) latency(x, sent, received int64, a, b int32, upper bool, ticks i
 	return low, high
 }
 
-// regimeAt returns the regime that contains two places, or nil near a clock step.
+// regimeAt returns the regime that contains positions a and b, or nil near a clock step.
 func (c *Clock) regimeAt(a, b int32) *clockRegime {
 	if c.Steps == 0 {
 		if len(c.regimes) == 0 {
@@ -546,8 +533,7 @@ func (c *Clock) regimeAt(a, b int32) *clockRegime {
 	return nil
 }
 
-// encloses reports whether bounds of one direction stand on both sides of the
-// places, in both lanes.
+// encloses reports whether positions a and b lie between the first and the last bound of one direction.
 func (r *clockRegime) encloses(a, b int32, upper bool) bool {
 	s, n := &r.low, r.lowers
 	if upper {
@@ -569,7 +555,7 @@ func (c *Clock) reportRow() raftdiag.ClockRow {
 		DriftPM: c.Drift, Grade: c.Grade, Pairs: c.Pairs, Steps: c.Steps}
 }
 
-// Clocks are the estimates for every two nodes whose logs are there.
+// Clocks returns an estimate for every pair of lanes.
 func (t *Timeline) Clocks() []*Clock {
 	n := len(t.Lanes)
 	out := make([]*Clock, 0, n*(n-1)/2)

@@ -11,11 +11,11 @@ import (
 	"github.com/raftdiag/raftdiag"
 )
 
-// A skew is a made-up clock: what it shows at a true moment.
+// A skew is a simulated clock, which maps true time to displayed time.
 type skew struct {
 	offset int64
-	drift  float64 // parts of one
-	stepAt int64   // true moment, 0 for never
+	drift  float64 // as a fraction
+	stepAt int64   // true time of the step, or 0 for none
 	step   int64
 	tick   int64
 }
@@ -28,10 +28,10 @@ func (s skew) at(now int64) int64 {
 	return x - x%s.tick
 }
 
-// exact is what the clock shows without its tick.
+// exact is like at, without rounding to the tick.
 func (s skew) exact(now int64) int64 { s.tick = 1; return s.at(now) }
 
-// skewed puts the nodes' clocks into a history.
+// skewed returns the events with timestamps from each node's clock.
 func skewed(w *wire, clocks map[raftdiag.NodeID]skew) []raftdiag.Event {
 	out := slices.Clone(w.events)
 	for i := range out {
@@ -69,7 +69,7 @@ func covers(t *rapid.T, c *Clock, w *wire, a, b skew) {
 	if c.Low == nil || c.High == nil {
 		t.Fatalf("no bounds: %+v", c)
 	}
-	// The first and the last events may lie outside what messages cover.
+	// The first and last events may lie outside the period that messages cover.
 	const rim = 5e-4 * 1e7
 	if int64(*c.Low) > low+rim || int64(*c.High) < high-rim {
 		t.Fatalf("the offset is between %s and %s, the estimate says %s to %s (%s)", time.Duration(low), time.Duration(high), c.Low, c.High, c.Grade)
@@ -154,7 +154,7 @@ func TestLatencyCoversTruth(t *testing.T) {
 	})
 }
 
-// Messages in one direction give one bound; contradictions are said.
+// Messages in one direction give one bound, and contradictions are reported.
 func TestClockGrades(t *testing.T) {
 	one := readEvents(t, `
 1 .100 sent 1->2 MsgApp term=1 index=0 entries=1
@@ -166,7 +166,7 @@ func TestClockGrades(t *testing.T) {
 	if c := load(one[:1]).Build("")[0].Clock(1, 2); c.Grade != noClock {
 		t.Errorf("one log: %+v", c)
 	}
-	// Two nodes whose stamps jump to and fro with every message.
+	// Node 2's timestamps jump back and forth with every message.
 	w := makeWire(rand.New(rand.NewSource(1)), 100, 0)
 	for i := range w.events {
 		if e := &w.events[i]; e.Node == 2 {
@@ -178,7 +178,7 @@ func TestClockGrades(t *testing.T) {
 	}
 }
 
-// Stamps are multiples of the clock's tick.
+// The resolution is inferred from the timestamps.
 func TestTick(t *testing.T) {
 	for _, c := range []struct {
 		stamps string

@@ -8,7 +8,7 @@ import (
 	"github.com/raftdiag/raftdiag"
 )
 
-// noteMembers keeps who has ever been in a node's configuration, if its lines name no group.
+// noteMembers records every member that a node's configuration has had, if its lines name no group.
 func (f *sourceFeed) noteMembers(e *raftdiag.Event) {
 	if e.Group != "" || e.Node == 0 {
 		return

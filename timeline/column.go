@@ -6,10 +6,9 @@ import (
 	"github.com/raftdiag/raftdiag"
 )
 
-// A record is one event in 64 bytes without pointers, so that millions of them
-// cost the collector nothing. What a, b, c and d hold depends on the kind, see
-// pack and unpack. An event that does not fit goes to the store's wide list,
-// and a is its place there.
+// A record is one event in 64 bytes without pointers, so that the garbage collector need not scan millions of them. The
+// meaning of a, b, c and d depends on the kind; see pack and unpack. An event that does not fit is stored in Store.wide, and
+// a is its index there.
 type record struct {
 	time  int64
 	line  uint32
@@ -82,19 +81,16 @@ func packUint32s(hi, lo uint64) (uint64, bool) {
 	return hi<<32 | lo&(limit-1), hi < limit && lo < limit
 }
 
-// pack puts the event into r, all but its source; it reports false if the
-// event does not fit.
+// pack stores e in r, except for its source. It reports false if e does not fit.
 //
-// Two things come back in another form. The peer of a message that names its
-// sender is its receiver. Of entries, hint, snapshot and count one is kept, the
-// one that is not 0: no message has two.
+// It normalizes messages in two ways. If the sender is known, the peer becomes the receiver. Entries, hint, snapshot and
+// count share one field, since no message has more than one of them.
 func (f *sourceFeed) pack(r *record, e *raftdiag.Event) bool {
 	if e.Pos.Line < 0 || e.Pos.Line >= 1<<32 || e.Set > setMask || e.Config != nil ||
 		e.Role > 7 || e.OldRole > 7 || e.Progress.State > 3 || e.EntryType > 3 {
 		return false
 	}
-	// Field by field: a record that is put together elsewhere and then copied
-	// waits for its parts.
+	// Assign field by field: copying a freshly built record stalls on store forwarding.
 	*r = record{}
 	r.time, r.line, r.kind, r.mtype, r.set = int64(e.Time), uint32(e.Pos.Line), e.Kind, e.Type, uint64(e.Set)
 	r.flags = uint16(e.Role)<<roleShift | uint16(e.OldRole)<<oldRoleShift |
@@ -111,7 +107,7 @@ func (f *sourceFeed) pack(r *record, e *raftdiag.Event) bool {
 		from, to := e.From, e.To
 		if e.Has(raftdiag.HasPeer) {
 			if from != 0 && to != 0 && to != e.Peer {
-				return false // given to another than the message names
+				return false // the transport's peer differs from the addressee
 			}
 			if to == 0 && from != 0 {
 				to = e.Peer
@@ -196,7 +192,7 @@ func (f *sourceFeed) pack(r *record, e *raftdiag.Event) bool {
 	return ok1 && ok2
 }
 
-// unpack is pack's inverse, but for source, node and group.
+// unpack is the inverse of pack. It does not set the source, node or group.
 func unpack(r *record, e *raftdiag.Event, nodes []raftdiag.NodeID, texts []string) {
 	*e = raftdiag.Event{
 		Kind: r.kind, Set: raftdiag.Field(r.set & setMask), Time: raftdiag.Stamp(r.time), Role: r.role(),
@@ -272,20 +268,19 @@ func unpack(r *record, e *raftdiag.Event, nodes []raftdiag.NodeID, texts []strin
 	}
 }
 
-// setWhat sets what a shape has beside the fields.
+// setWhat unpacks the header of a rowShape into r.
 func (r *record) setWhat(x uint64) {
 	r.kind, r.mtype, r.flags = raftdiag.Kind(x), raftdiag.MessageType(x>>8), uint16(x>>16)
 	r.from, r.to = uint16(x>>32), uint16(x>>48)
 }
 
-// A column is records one behind the other.
+// A column is a growable array of records.
 type column struct {
 	rows []record // of which n are set
 	n    int
-	// forwards counts the received MsgProp that were dropped as repeats, of this
-	// column once it is woven.
+	// forwards counts the received MsgProp rows that were dropped as duplicates. mergeSegments sets it.
 	forwards int
-	// tick is that of the stamps, see resolutionFinder, where all of them were looked at; else 0.
+	// tick is the timestamp resolution if every row was examined, and otherwise 0. See resolutionFinder.
 	tick int64
 }
 
@@ -308,11 +303,8 @@ func (c *column) grow(n int) {
 	c.rows = grown
 }
 
-// at is the record at place i, counted from 0.
 func (c *column) at(i int) *record { return &c.rows[i] }
 
-// all are the records.
 func (c *column) all() []record { return c.rows[:c.n] }
 
-// truncate drops the records from place n on.
 func (c *column) truncate(n int) { c.n = n }

@@ -6,8 +6,8 @@ import (
 	"github.com/raftdiag/raftdiag"
 )
 
-// A Coverage says whether a lane would show a kind of line if the event had occurred.
-// It tells "never sent" from "not logged".
+// A Coverage states whether a lane would log a kind of event if it occurred. It distinguishes "never sent" from "not
+// logged".
 type Coverage uint8
 
 // The coverages, from weakest to strongest.
@@ -37,7 +37,7 @@ var responseTo = map[raftdiag.MessageType]raftdiag.MessageType{
 	raftdiag.MsgVote: raftdiag.MsgVoteResp, raftdiag.MsgPreVote: raftdiag.MsgPreVoteResp,
 }
 
-// groupLogging is what the lanes of a timeline log together, as one lane needs to know it.
+// groupLogging summarizes, for one lane, which events the lanes of its timeline log.
 type groupLogging struct {
 	types     [2]typeSet // by direction
 	handed    typeSet    // types with a hand-over line
@@ -104,7 +104,7 @@ func (l *Lane) Coverage(d Direction, mt raftdiag.MessageType, p Patience) Covera
 	return NotLogged
 }
 
-// hasInvalidLines reports whether more of the node's lines are unreadable than cuts explain. Any type of message may be among them.
+// hasInvalidLines reports whether more lines are unreadable than truncation explains. They may hide any type of message.
 func (l *Lane) hasInvalidLines() bool { return int(l.kinds[raftdiag.Garbled]) > len(l.Incarnations)+1 }
 
 // omitsType reports whether other lines show that the node sent or received messages of a type
@@ -175,13 +175,13 @@ func (l *Lane) HandOverCoverage(mt raftdiag.MessageType, p Patience) Coverage {
 	case l.group.handed&alike != 0, l.group.handed != 0 && l.kinds[raftdiag.Ready] > 0:
 		return Assumed
 	case l.kinds[raftdiag.Ready] > 0 && l.kinds[raftdiag.HandedOver]+l.kinds[raftdiag.SendFailed] == 0 && l.group.isMute:
-		return Assumed // the call that logs a hand-over stands in the send loop, which may be what is missing
+		return Assumed // hand-overs are logged in the send loop, and that loop may be missing altogether
 	}
 	return NotLogged
 }
 
-// HeldBack returns the messages of a channel between two places that were created and never
-// handed to the transport. It returns none if any of them was handed over.
+// HeldBack returns the messages of c in [lo, hi) that were created but never handed to the transport. It returns nil if any
+// of them was handed over.
 func (l *Lane) HeldBack(c Channel, lo, hi int, p Patience) (held []Proof) {
 	for _, i := range placesBetween(l.Sends(c), lo, hi) {
 		switch l.handOver(int(i), p) {
@@ -196,12 +196,12 @@ func (l *Lane) HeldBack(c Channel, lo, hi int, p Patience) (held []Proof) {
 
 // The assumptions on which a finding rests where the coverage is Assumed.
 
-// AssumesMessage words the assumption that a message type would have been logged.
+// AssumesMessage describes the assumption that a message type would have been logged.
 func AssumesMessage(d Direction, mt raftdiag.MessageType) string {
 	return "the program logs every " + mt.String() + " that it " + [...]string{Out: "sends", In: "receives"}[d]
 }
 
-// AssumesHandOver words the assumption that a hand-over would have been logged.
+// AssumesHandOver describes the assumption that a hand-over would have been logged.
 func AssumesHandOver(mt raftdiag.MessageType) string {
 	return "the program logs every " + mt.String() + " that it hands to the transport"
 }

@@ -6,7 +6,7 @@ import (
 	"github.com/raftdiag/raftdiag"
 )
 
-// traceEntry follows the entry at an index to each node. letters holds all messages of the group.
+// traceEntry follows the entry at index to each node, given all messages of the group.
 func (t *Timeline) traceEntry(index raftdiag.Index, letters []tracedMessage) *raftdiag.EntryPath {
 	f := Filter{Index: index, Limit: defaultLimit}
 	paths, _ := t.traceProposals(f)
@@ -35,8 +35,8 @@ func (t *Timeline) traceEntry(index raftdiag.Index, letters []tracedMessage) *ra
 	return out
 }
 
-// findCurrentTerm returns the term from which on the messages that cover an index are about one entry.
-// Before it, the index may have held another. It is 0 if no leader's log shows the index.
+// findCurrentTerm returns the first term from which all messages that cover index refer to the same entry. It returns 0 if
+// no leader's log shows the index.
 func (t *Timeline) findCurrentTerm(index raftdiag.Index) (since raftdiag.Term) {
 	created := 0
 	for _, ten := range t.Tenures() {
@@ -54,7 +54,7 @@ func (t *Timeline) findCurrentTerm(index raftdiag.Index) (since raftdiag.Term) {
 	return since
 }
 
-// progressOf returns what node n's own log says of an index. l is nil if that log is missing.
+// progressOf returns when node n committed and applied index. l is nil if the node's log is missing.
 func (l *Lane) progressOf(n raftdiag.NodeID, index raftdiag.Index) raftdiag.EntryProgress {
 	p := raftdiag.EntryProgress{Node: n, Logged: l != nil}
 	if l == nil {

@@ -8,13 +8,12 @@ import (
 	"github.com/raftdiag/raftdiag"
 )
 
-// A messageFate is the outcome of one message and the reason for it. It is small, since every
-// message has one; see Fate and Why.
+// A messageFate is the outcome of one message and the reason for it. It is kept small because every message has one.
 type messageFate struct {
 	fate      fateCode
 	reason    fateReason
 	ambiguous bool
-	by        int32 // place of a transport error, or number of a lane
+	by        int32 // position of a transport error, or index of a lane
 }
 
 type fateCode uint8
@@ -66,8 +65,7 @@ const (
 	sendNotShown
 )
 
-// explain describes the reason for the fate of a message on channel c. l is the lane that its place
-// refers to.
+// explain describes the reason for the fate of a message on channel c. l is the sender's lane.
 func (v messageFate) explain(c Channel, l *Lane, lanes []*Lane) string {
 	a, b := "node "+c.From.String(), "node "+c.To.String()
 	switch v.reason {
@@ -132,11 +130,11 @@ type directedLink struct {
 	from, to *Lane // nil if that log is missing
 	a, b     raftdiag.NodeID
 	pairings []*Pairing // by message type
-	first    int32      // place on from of the first send that is known to have arrived, or -1
-	newest   [3]int32   // of the last three, the newest first, or -1
+	first    int32      // position in from of the first delivered send, or -1
+	newest   [3]int32   // positions of the last three delivered sends, newest first, or -1
 	memory   [8]*Pairing
-	heard    int  // place on from of the first message from b that b's lane shows being sent, or -1
-	goesOn   bool // to's lane goes on for its patience after its last message from a
+	heard    int  // position in from of the first paired message from b, or -1
+	goesOn   bool // to continues for the patience after its last message from a
 }
 
 // pairLink pairs all messages from a to b.
@@ -226,9 +224,8 @@ func (r *directedLink) noteArrivals(p *Pairing) {
 	}
 }
 
-// receiverLogHadStarted reports whether the receiver's lane had started when place s of the
-// sender's lane was written: an earlier message arrived, a response had come, or the lane starts in
-// a lower term, which a message of this term would have ended.
+// receiverLogHadStarted reports whether the receiver's log had started by the time of the send at position s: an earlier
+// message was delivered in either direction, or the log starts in a lower term, which this message would have ended.
 func (r *directedLink) receiverLogHadStarted(s int, rec *record) bool {
 	if r.first >= 0 && int(r.first) < s || r.heard >= 0 && r.heard < s {
 		return true
@@ -277,12 +274,11 @@ func (r *directedLink) decideFates(p *Pairing) (sends, receives []messageFate) {
 	return sends, receives
 }
 
-// openFates says what became of the sends that have no receive.
+// openFates sets the fates of the sends that have no receive.
 func (r *directedLink) openFates(p *Pairing, sends []messageFate) {
 	mt := p.Channel.Type
 	strays := r.findMisdelivered(p)
-	// The first and the last send that arrived without doubt, and the furthest
-	// accept that arrived later in the same term.
+	// Track the first and last sends that were certainly delivered, and the highest accept delivered later in the same term.
 	firstSure, lastSure := len(p.Sends), -1
 	for k, j := range p.ReceiveOf {
 		if j >= 0 && !p.Vague(k) {
@@ -376,10 +372,10 @@ func (r *directedLink) explainMissingSend(p *Pairing, j int) messageFate {
 	return v
 }
 
-// failureReach is how far behind a send its transport error may stand.
+// failureReach is the maximum number of rows between a send and its transport error.
 const failureReach = 256
 
-// findTransportError returns the place of the transport error for send k, or -1.
+// findTransportError returns the position of the transport error for send k, or -1.
 func (r *directedLink) findTransportError(p *Pairing, k int) int32 {
 	fails := r.from.failures[r.b]
 	if len(fails) == 0 {
@@ -475,8 +471,7 @@ func (t *Timeline) waysOf(channels []Channel) []nodePair {
 	return out
 }
 
-// channels are the channels of messages between nodes that any lane shows, in
-// order.
+// channels returns the sorted channels of all network messages in any lane.
 func (t *Timeline) channels() []Channel {
 	out := make([]Channel, 0, 64) // on the stack
 	for _, l := range t.Lanes {

@@ -11,17 +11,15 @@ import (
 // A longer outage, or a longer time without errors, keeps its first and last lines.
 const flapPeriod = raftdiag.Stamp(120e9)
 
-// exactCycles is how often a symptom stays in the list before it is folded. The judges recognise
-// flapping by these cycles.
+// exactCycles is the number of occurrences kept before a symptom is aggregated. Flapping is detected from these cycles.
 const exactCycles = 16
 
-// foldFlapping aggregates failures and recoveries that alternate within one term, except in the
-// newest sightings. A sighting is folded only if the same symptom precedes and follows it within
-// flapPeriod, so every change in the pattern stays in the list.
+// foldFlapping aggregates failures and recoveries that alternate within one term, except in the newest sightings. A sighting
+// is aggregated only if the same symptom precedes and follows it within flapPeriod, so every change in the pattern is kept.
 //
-// A run stands where it starts, and the judges replay the list in order. Therefore a failure that
-// stays ends the runs of all recoveries, which start again after it, and any other sighting that
-// stays ends all runs. The state after a range of runs is then never a failure that has ended.
+// A run is listed at its start, and the analysis replays the list in order. Keeping a failure therefore closes all recovery
+// runs, and keeping any other sighting closes all runs. This ensures that replaying the runs never ends in a failure that
+// was already resolved.
 func (sp *openSpeaker) foldFlapping() {
 	symptoms, isPeriodic := findPeriodic(sp.Seen)
 	type run struct{ at, recoveries int }

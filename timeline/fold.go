@@ -8,11 +8,11 @@ import (
 	"github.com/raftdiag/raftdiag"
 )
 
-// condense makes room for more sightings. It tries these steps in turn, until half are gone:
+// condense makes room for more sightings. It tries these steps in order, until half are removed:
 //
-//  1. Fold repeats that are further and further apart. A run ends where its subject changes.
-//  2. Fold campaigns without a winner whatever their terms, and errors that alternate.
-//  3. Fold failures that alternate with recoveries (see foldFlapping).
+//  1. Aggregate repeats over growing intervals. A run ends when the state of its subject changes.
+//  2. Aggregate failed campaigns regardless of their terms, and errors that alternate.
+//  3. Aggregate failures that alternate with recoveries (see foldFlapping).
 //  4. Keep more sightings, up to mostSeen.
 //  5. Ignore all terms and indexes, and finally drop the oldest quarter.
 func (sp *openSpeaker) condense() {
@@ -46,8 +46,8 @@ func (sp *openSpeaker) condense() {
 	}
 }
 
-// foldRepeats joins sightings that say the same and are at most gap apart. Terms and indexes
-// may differ in those for which isCoarse, if there is one, is true, except for the newest.
+// foldRepeats merges equal sightings that are at most gap apart. It ignores the terms and indexes of those that isCoarse
+// selects, except in the newest sightings. isCoarse may be nil.
 func (sp *openSpeaker) foldRepeats(gap raftdiag.Stamp, isCoarse func(*raftdiag.Event) bool) {
 	clear(sp.runs)
 	kept := sp.Seen[:0]
@@ -55,7 +55,7 @@ func (sp *openSpeaker) foldRepeats(gap raftdiag.Stamp, isCoarse func(*raftdiag.E
 		s := &sp.Seen[i]
 		coarse := s.Symptom != nil && isCoarse != nil && i < len(sp.Seen)-exactSeen && isCoarse(&s.Event)
 		if s.Symptom == nil {
-			clear(sp.runs) // a start, an end or a change of members
+			clear(sp.runs) // a start, stop or membership change
 		} else if run := sp.runs.find(kept, &s.Event, coarse); run != nil && run.near(s, gap) {
 			run.extend(s)
 			continue
@@ -68,11 +68,11 @@ func (sp *openSpeaker) foldRepeats(gap raftdiag.Stamp, isCoarse func(*raftdiag.E
 	sp.Seen = kept
 }
 
-// openRuns are, by subject, the places of the sightings that a repeat may extend. A lasting
-// fault has several: a server complains of a dead peer in a few sentences, in turn.
+// openRuns holds, by subject, the indexes of the sightings that a repeat may extend. A persistent fault has several, since a
+// server cycles through a few different messages about a dead peer.
 type openRuns map[subject][]int
 
-// mostRuns is how many runs of one subject are open.
+// mostRuns limits the open runs per subject.
 const mostRuns = 32
 
 // find returns the open run among seen that e repeats, or nil.
@@ -85,9 +85,8 @@ func (r openRuns) find(seen []Sighting, e *raftdiag.Event, coarse bool) *Sightin
 	return nil
 }
 
-// begin opens a run for e, which the caller appends to seen. It ends the runs of the subject,
-// unless they and e are different sentences about trouble that goes on. With coarse, another
-// error makes another sentence.
+// begin opens a run for e, which the caller appends to seen. It closes the subject's other runs, unless they and e are
+// different messages about an ongoing fault. With coarse, a different error class counts as a different message.
 func (r openRuns) begin(seen []Sighting, e *raftdiag.Event, coarse bool) {
 	about := subjectOf(e)
 	open := slices.DeleteFunc(r[about], func(at int) bool {
@@ -111,7 +110,7 @@ var ongoingSigns = [256]bool{
 	raftdiag.VoteGranted: true, raftdiag.VoteRefused: true, raftdiag.VoteGot: true, raftdiag.VoteDenied: true, raftdiag.LowerTermIgnored: true,
 }
 
-// isOngoing reports whether a symptom tells of no change for the better in its subject.
+// isOngoing reports whether a symptom can repeat during a fault without indicating recovery.
 func isOngoing(e *raftdiag.Event) bool {
 	switch y := e.Symptom; y.Sign {
 	case raftdiag.RoleTaken:
@@ -123,8 +122,8 @@ func isOngoing(e *raftdiag.Event) bool {
 	}
 }
 
-// A subject is what a symptom speaks of: a peer, or the node itself. Each routine
-// symptom is its own subject, so that they fold although they alternate.
+// A subject is the peer or node that a symptom concerns. Each routine symptom is its own subject, so that they are
+// aggregated even when interleaved.
 type subject struct {
 	group, peer string
 	sign        raftdiag.Sign
@@ -150,8 +149,7 @@ func (s *Sighting) isSameSentence(e *raftdiag.Event) bool {
 		slices.Equal(a.Peer, b.Peer) && slices.Equal(a.Self, b.Self)
 }
 
-// repeats reports whether the symptom of e says what s says. With coarse, terms and
-// indexes may differ.
+// repeats reports whether e has the same symptom as s. With coarse, terms and indexes may differ.
 func (s *Sighting) repeats(e *raftdiag.Event, coarse bool) bool {
 	return s.Symptom.Trouble == e.Symptom.Trouble && (coarse || routine[s.Symptom.Sign] || s.Term == e.Term && s.Index == e.Index) && s.isSameSentence(e)
 }
@@ -164,14 +162,14 @@ func (s *Sighting) near(next *Sighting, gap raftdiag.Stamp) bool {
 	return next.Time >= s.Until && next.Time-s.Until <= gap
 }
 
-// routine are the signs that a busy server logs for single requests and snapshots, without end.
+// routine holds the signs that a busy server logs continually for individual requests and snapshots.
 var routine = [256]bool{raftdiag.RequestSlow: true, raftdiag.ReadSlow: true, raftdiag.ApplySlow: true, raftdiag.AppendSlow: true, raftdiag.SnapshotMade: true}
 
-// extendsRun counts a symptom of a long log with an equal one before it: a routine one
-// soon, and any once the log had to be condensed.
+// extendsRun tries to add e to an open run, and reports whether it did. Routine symptoms qualify after someSeen sightings,
+// and all others once the log has been condensed.
 func (sp *openSpeaker) extendsRun(e *raftdiag.Event) bool {
 	if e.Symptom == nil {
-		clear(sp.runs) // a start, an end or a change of members
+		clear(sp.runs) // a start, stop or membership change
 		return false
 	}
 	if !sp.folded && (len(sp.Seen) < someSeen || !routine[e.Symptom.Sign]) {
@@ -199,8 +197,8 @@ func (s *Sighting) extend(next *Sighting) {
 	s.Recurrences += next.Recurrences
 }
 
-// endRuns gives the last line of each open run of a condensed log a sighting of its own. The
-// judge asks what was said at the end, and a run stands where it began.
+// endRuns splits the last line off each open run of a condensed log. A run is listed at its start, but the analysis needs to
+// see which symptoms the log ends with.
 func (sp *openSpeaker) endRuns() {
 	if !sp.folded {
 		return

@@ -6,8 +6,7 @@ import (
 	"github.com/raftdiag/raftdiag"
 )
 
-// Slow requests of several kinds take turns without end. They are all counted, and the
-// election before them stays.
+// Endlessly alternating kinds of slow requests are all counted, and do not evict the earlier election.
 func TestRoutineSymptomsDisplaceNothing(t *testing.T) {
 	const lines = 2 * mostSeen
 	s := New()
@@ -28,8 +27,8 @@ func TestRoutineSymptomsDisplaceNothing(t *testing.T) {
 	}
 }
 
-// Once a log is long, repeats are counted as they come. A link that recovers in between
-// begins a new run, and the last line stands alone.
+// In a long log, repeats are aggregated as they arrive. A recovery starts a new run, and the last line gets its own
+// sighting.
 func TestLongLogKeepsChanges(t *testing.T) {
 	s := New()
 	add, at := s.Open("etcd.log", 0), raftdiag.Stamp(0)
@@ -48,7 +47,7 @@ func TestLongLogKeepsChanges(t *testing.T) {
 	}
 }
 
-// A node without a quorum says the same few sentences in turn, with or without rising terms.
+// A node without a quorum cycles through a few messages, with or without rising terms.
 func TestLastingFaultStaysSmall(t *testing.T) {
 	const rounds = 30_000
 	for _, step := range []int{0, 1} {

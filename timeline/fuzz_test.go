@@ -10,8 +10,7 @@ import (
 	"github.com/raftdiag/raftdiag/internal/lab"
 )
 
-// FuzzTimeline takes any lines for events of logs of their nodes. Whatever they
-// say, there is no panic, and the order of the logs is no matter.
+// FuzzTimeline checks that arbitrary events cause no panic, and that the order of the logs does not matter.
 func FuzzTimeline(f *testing.F) {
 	for _, name := range []string{"no-address", "node-restart", "log-lost"} {
 		r, err := lab.Stage(f.Context(), name, 2)

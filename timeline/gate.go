@@ -36,7 +36,7 @@ func (g Gate) String() string {
 	return fmt.Sprintf("gate(%d)", uint8(g))
 }
 
-// An Answer is yes, no, or that the log does not tell.
+// An Answer is yes, no or unknown.
 type Answer uint8
 
 // The answers.
@@ -46,17 +46,17 @@ const (
 	No
 )
 
-// A Mark is whether an entry passed a gate, and what shows it.
+// A Mark records whether an entry passed a gate, with the evidence.
 type Mark struct {
 	Answer  Answer
 	Proof   Proof  // an event that shows it, if one does
-	Why     string // what the proof says, or why nothing is known
-	Missing string // for CannotSay: the line or the log that would tell
+	Why     string // describes the evidence, or why there is none
+	Missing string // for CannotSay: the lines or log needed to decide
 	Late    bool   // for No: passed in the end, after a long wait
-	Assumes string // for No: what the program must log for it to hold; empty if the lines prove it
+	Assumes string // for No: the assumption about logging that it depends on; empty if the lines prove it
 }
 
-// A Place is how far a stuck entry came with one voter.
+// A Place describes how far the replication of a stuck entry to one voter got.
 type Place struct {
 	Node   raftdiag.NodeID
 	Leader bool
@@ -64,28 +64,28 @@ type Place struct {
 	Marks  [NumGates]Mark
 	Stop   Gate // the first gate from Sent to Matched without a yes, or Committed if all have one
 
-	MatchAt  int            // the leader's place from which on the match is known to cover the entry; -1 if it does not
-	Match    raftdiag.Index // what the leader knows to be in the voter's log
+	MatchAt  int            // the leader's first position at which the match index covers the entry, or -1
+	Match    raftdiag.Index // the voter's match index on the leader
 	MatchBy  Proof
 	Head     Proof // the oldest append above the match, on the leader
 	HeadLast raftdiag.Index
 	Attempts int     // appends that cover the head
 	Row      Proof   // the leader's newest Progress row for the voter
 	Receipt  Proof   // the voter's receipt of the head
-	Reply    Proof   // the voter's answer
-	Rejects  []Proof // rejections that the leader heard while the entry waited
-	Failures []Proof // what the leader's transport said about the voter
+	Reply    Proof   // the voter's response
+	Rejects  []Proof // rejections that the leader received during the stall
+	Failures []Proof // the leader's transport errors for the voter
 	Strays   []Proof // the voter's messages that arrived elsewhere
-	OnWay    bool    // what was late was late on the way: it arrived, and was answered at once
-	Quiet    Proof   // its log's last line, where the log ends without a word while the leader goes on; only that is known
-	Asleep   Proof   // its log's last line before it stood still, with the append on its way
-	Refused  bool    // its address refuses, and no log tells a dead process from a wrong port
-	Down     Proof   // shows that the voter's process is gone
+	OnWay    bool    // the delay was in transit: the voter responded as soon as the append arrived
+	Quiet    Proof   // the voter's last line, if its log ends without explanation while the leader's continues
+	Asleep   Proof   // the voter's last line before it paused with the append in flight
+	Refused  bool    // connections are refused, and the logs cannot distinguish a dead process from a wrong port
+	Down     Proof   // shows that the voter's process is down
 	DownWhy  string
-	Emptied  Proof // its receipt of an append whose entries were lost on the way
+	Emptied  Proof // the voter's receipt of an append that lost its entries in transit
 }
 
-// Place follows the stuck entry with one voter.
+// Place evaluates the gates of the stuck entry for voter n.
 func (t *Timeline) Place(s *Stall, n raftdiag.NodeID, pat Patience) Place {
 	p := Place{Node: n, Leader: n == s.Tenure.Leader, Lane: t.Lane(n), MatchAt: -1}
 	if p.Leader {
@@ -140,7 +140,7 @@ func (t *Timeline) markLeaderGates(p *Place, s *Stall) {
 			}
 		}
 	}
-	// Without a row for itself the leader's log tells.
+	// Without a Progress row for the leader itself, fall back on its last index.
 	for i := hi - 1; i > s.From; i-- {
 		r := l.rec(i)
 		if r.kind != raftdiag.LogRow || r.isWide() || !r.has(raftdiag.HasLast) {
@@ -163,12 +163,12 @@ func (t *Timeline) markLeaderGates(p *Place, s *Stall) {
 		}
 		return
 	}
-	// Nothing speaks against it: a leader stores what it proposes.
+	// Absent evidence to the contrary, assume that the leader stored its own entry.
 	p.Marks[Matched] = Mark{Answer: Yes, Why: "nothing in its log suggests that its own append failed"}
 	p.Stop = Committed
 }
 
-// A voterView is one voter's lane beside the leader's.
+// A voterView compares one voter's lane with the leader's. The head is the oldest append above the voter's match index.
 type voterView struct {
 	t      *Timeline
 	s      *Stall
@@ -178,12 +178,12 @@ type voterView struct {
 	term   raftdiag.Term
 	leader raftdiag.NodeID
 
-	sends    []int32 // of appends and snapshots above the match, on the leader
-	receipts []int32 // of the same, on the voter
+	sends    []int32 // appends and snapshots above the match index, in the leader's lane
+	receipts []int32 // those that cover the head, in the voter's lane
 	replies  []int32 // accepts and rejects by the voter in the leader's term
-	heard    []int32 // on the leader
+	heard    []int32 // the voter's responses, in the leader's lane
 	heardAt  int     // place of the first accept that covers the head, -1
-	lo, hi   int     // the leader's places that count
+	lo, hi   int     // the relevant range of the leader's lane
 
 	beats map[raftdiag.Index]int // cached by acksHeartbeat
 }
@@ -192,15 +192,14 @@ func (v *voterView) channel(from, to raftdiag.NodeID, mt raftdiag.MessageType) C
 	return Channel{from, to, mt}
 }
 
-// placesBetween returns the places from lo up to hi.
+// placesBetween returns the part of a sorted list that lies in [lo, hi).
 func placesBetween(places []int32, lo, hi int) []int32 {
 	a := sort.Search(len(places), func(k int) bool { return int(places[k]) >= lo })
 	b := sort.Search(len(places), func(k int) bool { return int(places[k]) >= hi })
 	return places[a:max(a, b)]
 }
 
-// ofTerm keeps the messages of the leader's term; a term that was not printed
-// may be it.
+// ofTerm keeps the messages that have the leader's term or no logged term.
 func (v *voterView) ofTerm(l *Lane, places []int32) []int32 {
 	mine := func(i int32) bool {
 		r := l.rec(int(i))
@@ -208,7 +207,7 @@ func (v *voterView) ofTerm(l *Lane, places []int32) []int32 {
 	}
 	n := slices.IndexFunc(places, func(i int32) bool { return !mine(i) })
 	if n < 0 {
-		return slices.Clip(places) // as nearly always
+		return slices.Clip(places) // the common case needs no copy
 	}
 	out := append(make([]int32, 0, len(places)), places[:n]...)
 	for _, i := range places[n:] {
@@ -227,12 +226,12 @@ func lastIndexCarried(r *record) raftdiag.Index {
 	return raftdiag.Index(r.b) + raftdiag.Index(uint32(r.d))
 }
 
-// saysReach reports whether the line prints how far the message reaches.
+// saysReach reports whether the fields that lastIndexCarried needs are logged.
 func saysReach(r *record) bool {
 	return r.has(raftdiag.HasIndex) || r.mtype == raftdiag.MsgSnap && r.has(raftdiag.HasSnapshot)
 }
 
-// collectMessages collects what both lanes show about the entry.
+// collectMessages gathers the messages about the entry from both lanes.
 func (v *voterView) collectMessages() {
 	p, s := v.p, v.s
 	n := p.Node
@@ -243,7 +242,7 @@ func (v *voterView) collectMessages() {
 		base := p.Match
 		if answers := v.l.receives.placesOf(v.channel(n, v.leader, raftdiag.MsgAppResp)); !p.MatchBy.OK() &&
 			(v.l.Prints(In, raftdiag.MsgAppResp) == 0 || len(placesBetween(answers, v.lo, v.hi)) > 0) {
-			base = s.Commit // else it never answered, and the first append is its head
+			base = s.Commit // a voter that never responded keeps base 0, so that the first append is its head
 			if prev, ok := v.catchesUpFrom(); ok && len(answers) == 0 {
 				base = prev
 			}
@@ -307,8 +306,8 @@ func (v *voterView) collectMessages() {
 	v.checkVoterDown()
 }
 
-// skipRejected leaves out the appends up to the voter's last rejection, if that is long past.
-// The question is what became of the later ones.
+// skipRejected drops the appends up to the voter's last rejection if that is long past, since only the later ones can
+// explain the stall.
 func (v *voterView) skipRejected() {
 	p := v.p
 	if len(p.Rejects) == 0 || !v.s.Open {
@@ -350,8 +349,8 @@ func (v *voterView) catchesUpFrom() (raftdiag.Index, bool) {
 	return raftdiag.Index(r.b), r.has(raftdiag.HasIndex) && uint32(r.d) > 0 && lastIndexCarried(r) <= commit
 }
 
-// snapshotOnly makes the snapshot the head where the leader has given up on
-// appends: the voter's progress is in Snapshot.
+// snapshotOnly makes the snapshot the head if the voter's progress is in StateSnapshot, in which the leader sends no
+// appends.
 func (v *voterView) snapshotOnly() {
 	if !v.p.Row.OK() {
 		return
@@ -480,10 +479,9 @@ func (v *voterView) retractsMatch() bool {
 	return n >= v.pat.Rounds && v.p.Match >= v.s.Index
 }
 
-// findUncountedAccept returns an append by which a leader without Progress rows shows
-// that it has not counted the voter's accept of the entry. A leader answers a heartbeat's
-// response with an append only while the voter's match is below its last index, so it
-// sends, round after round, what the voter has accepted.
+// findUncountedAccept returns an append which shows that a leader without Progress rows ignored the voter's accept. A
+// heartbeat response triggers an append only while the match index is below the leader's last index, so such a leader
+// resends the accepted entries in every round.
 func (v *voterView) findUncountedAccept() (Proof, bool) {
 	n := v.p.Node
 	if v.l == nil || v.p.Row.OK() || v.p.MatchAt < 0 {
@@ -524,7 +522,7 @@ func (v *voterView) judgeMatched() {
 	}
 }
 
-// judgeHeard looks for the answer on the leader.
+// judgeHeard looks for the voter's response in the leader's lane.
 func (v *voterView) judgeHeard() {
 	p := v.p
 	if v.l == nil {
@@ -543,8 +541,7 @@ func (v *voterView) judgeHeard() {
 		v.setMark(Heard, Yes, p.Rejects[k-1], "its rejection arrived")
 		return
 	}
-	// An answer that is no reject and brings nothing new, heard after the head
-	// went out, over and over.
+	// Responses may keep arriving after the head was sent without acknowledging anything new.
 	if n := v.staleAnswers(); len(n) >= v.pat.Rounds && (!v.answersIt() || v.areAltered(n)) &&
 		v.patienceExpired(v.l, n[0].I, n[len(n)-1].I+1) {
 		v.setMark(Heard, Yes, n[len(n)-1], "%d responses arrived, none of which covers it", len(n))
@@ -564,8 +561,7 @@ func (v *voterView) judgeHeard() {
 	}
 }
 
-// byChance reports whether a lane lacks so many lines between two places that n
-// more of them that are not there prove nothing, and says so at the gate.
+// markIfLogLoss reports whether log loss between lo and hi could explain n missing lines. If so, it marks g as unknown.
 func (v *voterView) byChance(g Gate, l *Lane, lo, hi, n int, why string) bool {
 	if n >= v.t.Chance(l, lo, hi) {
 		return false
@@ -588,10 +584,9 @@ func (v *voterView) countExpectedResponses() int {
 	return max(n, len(v.sends), 1)
 }
 
-// answerCovered reports whether the leader's lane goes on for its patience after
-// the voter's first answer: something that the voter sent later was heard, or
-// the voter heard what the leader sent that much later, or the answer followed
-// an append at once that was sent that long ago.
+// answerCovered reports whether the leader's log lasts long enough to show the voter's first response. It does if a later
+// message from the voter arrived, if the voter kept receiving the leader's logged messages for the patience, or if the
+// response promptly followed an append sent at least that long ago.
 func (v *voterView) answerCovered() bool {
 	if v.pat.Complete || v.pat.Whole {
 		return true
@@ -605,7 +600,7 @@ func (v *voterView) answerCovered() bool {
 			break
 		}
 	}
-	later := 0 // what the voter heard after its answer
+	later := 0 // messages that the voter received after its response
 	for _, c := range v.f.sends.channels {
 		if c.From != n || c.To != v.leader {
 			continue
@@ -635,16 +630,15 @@ func (v *voterView) answerCovered() bool {
 	}
 	send := int(p.Sends[p.SendOf[j]])
 	if p.Vague(int(p.SendOf[j])) {
-		// One of the equal sends; the latest that it can be has as many behind it
-		// as the voter received after it.
+		// The send is one of several identical ones. Assume the latest that leaves a send for each later receipt.
 		k := len(p.Sends) - (len(p.Receives) - j)
 		send = int(p.Sends[max(k, 0)])
 	}
 	return v.patienceExpired(v.l, send, v.hi)
 }
 
-// sentLater reports whether the leader's lane holds, after the head, as many
-// messages as patience has rounds that the voter received behind a place.
+// sentLater reports whether the voter received at least Patience.Rounds of the leader's logged messages after the given
+// position.
 func (v *voterView) sentLater(place int) bool {
 	found := 0
 	for _, c := range v.l.sends.channels {
@@ -661,8 +655,8 @@ func (v *voterView) sentLater(place int) bool {
 	return found >= v.pat.Rounds
 }
 
-// answersIt reports whether the voter's own log shows an accept that covers the
-// head: then those that the leader hears belong to older appends.
+// answersIt reports whether the voter logged an accept that covers the head. If so, the lower accepts that the leader
+// receives belong to older appends.
 func (v *voterView) answersIt() bool {
 	for _, i := range v.replies {
 		if r := v.f.rec(int(i)); !r.isReject() && r.has(raftdiag.HasIndex) &&
@@ -673,14 +667,14 @@ func (v *voterView) answersIt() bool {
 	return false
 }
 
-// areAltered reports whether some like responses that the leader received have an index that the voter never sent.
+// areAltered reports whether the repeated responses that the leader received have an index that the voter never sent.
 func (v *voterView) areAltered(received []Proof) bool {
 	index := v.l.rec(received[0].I).b
 	return v.f.BeginsWithBoot() && !slices.ContainsFunc(v.replies, func(i int32) bool { return v.f.rec(int(i)).b == index })
 }
 
-// acksHeartbeat reports whether an accept of this index is the right response to empty appends
-// that the leader keeps sending beside the head, as a Raft does that has no MsgHeartbeat.
+// acksHeartbeat reports whether an accept of index responds to the empty appends that an implementation without MsgHeartbeat
+// uses as heartbeats.
 func (v *voterView) acksHeartbeat(index raftdiag.Index) bool {
 	if v.l == nil || len(v.sends) == 0 || v.l.Prints(Out, raftdiag.MsgHeartbeat) > 0 {
 		return false
@@ -696,9 +690,8 @@ func (v *voterView) acksHeartbeat(index raftdiag.Index) bool {
 	return v.beats[index] > 0
 }
 
-// staleAnswers are accepts, heard after the head was sent, that cover less than
-// it or have another term, and do not grow: answers to older appends, which are
-// still on their way, do.
+// staleAnswers returns the accepts, received after the head was sent, that fall short of it or have an older term. It
+// restarts whenever their index rises, since in-flight responses to older appends have rising indexes.
 func (v *voterView) staleAnswers() []Proof {
 	var out []Proof
 	if len(v.sends) == 0 {
@@ -733,7 +726,7 @@ func (v *voterView) leaderOutwaited() bool {
 	return v.patienceExpired(v.l, from, v.hi)
 }
 
-// patienceExpired reports whether patience ran out in a lane between two places.
+// patienceExpired reports whether the patience ran out between positions i and j of l.
 func (v *voterView) patienceExpired(l *Lane, i, j int) bool {
 	if l.HasRounds() || len(l.busy) > 0 {
 		return l.Waits(i, j) >= v.pat.Rounds
@@ -749,9 +742,8 @@ func (v *voterView) checkVoterDown() {
 	}
 }
 
-// aliveMeanwhile reports whether the voter's process ran for its patience after
-// the entry was there: its own log goes on that long after it got it, the leader
-// hears it that late, or it hears what the leader sent that late.
+// aliveMeanwhile reports whether the voter was still running when the entry had waited for the patience: its log continues
+// that long after receiving the entry, or a message between it and the leader was delivered that late.
 func (v *voterView) aliveMeanwhile() bool {
 	n := v.p.Node
 	if got := v.firstPlaceWithEntry(); got >= 0 && v.patienceExpired(v.f, got, v.f.hi) {
@@ -793,8 +785,7 @@ func (v *voterView) aliveMeanwhile() bool {
 	return false
 }
 
-// firstPlaceWithEntry returns the first place at which the voter's lane receives or accepts the
-// entry, or -1.
+// firstPlaceWithEntry returns the position at which the voter first receives or accepts the entry, or -1.
 func (v *voterView) firstPlaceWithEntry() int {
 	if v.f == nil {
 		return -1
@@ -810,7 +801,7 @@ func (v *voterView) firstPlaceWithEntry() int {
 	return -1
 }
 
-// Refused reports whether a transport error says that nobody listens.
+// Refused reports whether a transport error means that the connection was refused.
 func Refused(text string) bool {
 	return errclass.Trouble(text) == raftdiag.Refused
 }

@@ -7,7 +7,7 @@ import (
 	"github.com/raftdiag/raftdiag"
 )
 
-// judgeAnswered looks for the answer on the voter.
+// judgeAnswered looks for the response in the voter's lane.
 func (v *voterView) judgeAnswered() {
 	p := v.p
 	if v.f == nil {
@@ -18,9 +18,9 @@ func (v *voterView) judgeAnswered() {
 	if len(v.receipts) > 0 {
 		receipt = int(v.receipts[0])
 	}
-	var held Proof // an answer that was made and not handed over
+	var held Proof // a response that was created but never sent
 	helds := 0
-	var made Proof // one of which that is not known
+	var made Proof // a response that may or may not have been sent
 	short := 0
 	for k := len(v.replies) - 1; k >= 0; k-- {
 		i := int(v.replies[k])
@@ -113,9 +113,8 @@ func (v *voterView) judgeAnswered() {
 	}
 }
 
-// keptBack reports whether the voter's answer at a place cannot have left, or none
-// that it is asked for again does, and says so. An answer is printed when it is
-// made: in a lane without hand-overs what the loop and the storage do next tells.
+// keptBack reports whether storage or a stalled Raft loop blocks the response at position reply, and marks the gate if so. A
+// response is logged when it is created, so without hand-over lines only later activity shows whether it was sent.
 func (v *voterView) keptBack(reply, receipt int) bool {
 	if row, stays := v.findUnstoredRow(receipt); row.OK() && !v.f.rec(reply).isReject() {
 		if stays {
@@ -149,7 +148,7 @@ func (v *voterView) findUnstoredRow(receipt int) (row Proof, stays bool) {
 			continue
 		}
 		if r.d == 0 && n == 0 {
-			continue // of the time before
+			continue // the row predates the append
 		}
 		if r.d == 0 || r.d > r.a || n > 0 && r.a-r.d != stored || raftdiag.Index(r.a-r.d) >= v.s.Index {
 			return Proof{}, false
@@ -166,10 +165,8 @@ func (v *voterView) findUnstoredRow(receipt int) (row Proof, stays bool) {
 	return Proof{v.f, at}, n >= v.pat.Rounds && v.patienceExpired(v.f, first, at)
 }
 
-// silentBehind counts the leader's messages that arrive behind the voter's first
-// answer to what it received at a place and that its Raft loop lets pass, if they
-// are as many as patience has rounds and the loop shows nothing else behind the
-// answer.
+// silentBehind counts the leader's messages that arrive after the voter's first response to receipt. It returns 0 if there
+// are fewer than Patience.Rounds, or if the Raft loop logs anything after the first of them.
 func (v *voterView) silentBehind(receipt int) int {
 	k := sort.Search(len(v.replies), func(k int) bool { return int(v.replies[k]) > receipt })
 	if k == len(v.replies) {
@@ -200,9 +197,8 @@ func (v *voterView) isStaleAppend(i int) bool {
 	return ok && role.Term > v.term
 }
 
-// judgePausedProbe moves the stop of a voter that the leader probes to the responses to its
-// heartbeats. Raft repeats a probe only when one of those arrives, so if none does, that is why
-// the voter gets no append, whatever became of the first one.
+// judgePausedProbe evaluates the heartbeat responses of a voter whose probe is paused. Raft repeats a probe only when one of
+// them arrives. If none does, that explains the missing appends regardless of the fate of the first.
 func (v *voterView) judgePausedProbe() {
 	p, back := v.p, Channel{v.p.Node, v.leader, raftdiag.MsgHeartbeatResp}
 	if v.l == nil || v.f == nil || len(v.sends) != 1 || p.Marks[Received].Answer == Yes || p.Marks[Sent].Answer != Yes {

@@ -9,8 +9,7 @@ import (
 	"github.com/raftdiag/raftdiag"
 )
 
-// judgeHealed finds the gate at which an entry was late that committed in the
-// end.
+// judgeHealed finds the gate that delayed an entry which eventually committed.
 func (v *voterView) judgeHealed() {
 	p, s := v.p, v.s
 	for g := Sent; g <= Matched; g++ {
@@ -29,7 +28,7 @@ func (v *voterView) judgeHealed() {
 			p.Marks[h] = Mark{Answer: No, Proof: by, Why: fmt.Sprintf(why, args...), Late: true}
 		}
 	}
-	if first >= 0 && v.l.Rounds(s.From, first) < v.pat.Rounds { // heard in time
+	if first >= 0 && v.l.Rounds(s.From, first) < v.pat.Rounds { // the accept arrived in time
 		if row, ok := v.findIgnoredAccept(first); ok {
 			late(Matched, row, "its acknowledgement arrived, but its match index stayed below entry %d for a long time", s.Index)
 			p.Marks[Heard].Proof = Proof{v.l, first}
@@ -49,7 +48,7 @@ func (v *voterView) judgeHealed() {
 			sends = append(sends, i)
 		}
 	}
-	var rejects []Proof // those of a voter that does not hold the entry: its hint would cover it
+	var rejects []Proof // excludes those whose hint shows that the voter has the entry
 	for _, r := range p.Rejects {
 		if o := v.l.rec(r.I); !o.has(raftdiag.HasHint) || raftdiag.Index(uint32(o.d)) < s.Index {
 			rejects = append(rejects, r)
@@ -117,7 +116,7 @@ func (v *voterView) judgeHealed() {
 		fail := v.answerFails(int(accepts[0]))
 		late(Heard, fail, "the transport reported: %s", fail.Event().Text)
 	case v.resumedWithAppend(sends[0], receipts[0]):
-		unknown() // whether its process stood still, or a loop that prints what it takes in, does not show
+		unknown() // a paused process looks the same as a paused loop that logs its own receipts
 	case first >= 0 && lostThere < v.pat.Rounds && lostBack < v.pat.Rounds && v.onTheWay(sends[0], receipts[0], accepts[0], first):
 		p.OnWay = true
 		if v.overtakenBack(accepts[0], first) {
@@ -131,7 +130,7 @@ func (v *voterView) judgeHealed() {
 			int(accepts[0])):
 		late(Answered, p.Receipt, "node %s received it but responded late", p.Node)
 	case accepts[0] > receipts[0] && v.patienceExpired(v.f, int(receipts[0]), v.firstReply(int(receipts[0]), int(accepts[0]))):
-		unknown() // what came late comes all at once
+		unknown() // delayed messages arrive in a burst
 	case v.askedAgain(receipts, int(accepts[0])):
 		late(Heard, p.Reply, "node %s responded, but the leader kept resending it", p.Node)
 	case v.beatsBefore(sends[0], receipts[0]) && v.missesFirst(sends, int(receipts[0])):
@@ -145,11 +144,9 @@ func (v *voterView) judgeHealed() {
 	}
 }
 
-// onTheWay reports whether an append and its answer, which both arrived, spent
-// the leader's patience on the way: neither lane stood still meanwhile, and the
-// voter answered in a fourth of the time at most. A node that is paused, or
-// whose loop is, prints late what arrived in time, but nothing else either. It
-// needs stamps, of each node's own clock.
+// onTheWay reports whether a delivered append and its response were in transit for longer than the patience. The voter must
+// have responded within a quarter of that time, and both nodes must have kept logging, since a paused process or loop also
+// logs its receipts late. It needs timestamps, but compares them only within a lane.
 func (v *voterView) onTheWay(send, receipt, reply int32, heard int) bool {
 	there := v.t.Pair(v.channel(v.leader, v.p.Node, raftdiag.MsgApp))
 	back := v.t.Pair(v.channel(v.p.Node, v.leader, raftdiag.MsgAppResp))
@@ -168,11 +165,9 @@ func (v *voterView) onTheWay(send, receipt, reply int32, heard int) bool {
 		4*v.f.longestGap(max(from-1, v.f.lo), int(reply)+1) <= 3*wait && 4*v.l.longestGap(int(send), heard+1) <= 3*wait
 }
 
-// Trips counts the voter's accepts that the leader heard while the entry waited
-// and that belong to appends whose way shows from end to end; and those of them
-// that spent the leader's patience on the way. Where a message is missing that
-// was sent before one that arrived, nothing is counted: it may have been lost,
-// and another come in its place.
+// Trips counts the fully logged round trips (append and accept) to voter n during a stall, and those that were in transit
+// for longer than the patience. slow is 0 if either direction has a gap, since a lost message and its retransmission could
+// pass for one slow message.
 func (t *Timeline) Trips(s *Stall, n raftdiag.NodeID, pat Patience) (slow, all int) {
 	v := voterView{t: t, s: s, p: &Place{Node: n}, pat: pat, l: s.Tenure.Lane, f: t.Lane(n), term: s.Tenure.Term, leader: s.Tenure.Leader}
 	if v.l == nil || v.f == nil || v.f.Adrift {
@@ -186,7 +181,7 @@ func (t *Timeline) Trips(s *Stall, n raftdiag.NodeID, pat Patience) (slow, all i
 			continue
 		}
 		reply := back.Sends[back.SendOf[k]]
-		// The append that it answers is the last one that came before.
+		// The accept responds to the last matching append before it.
 		at := sort.Search(len(there.Receives), func(k int) bool { return there.Receives[k] >= reply }) - 1
 		for ; at >= 0; at-- {
 			if a := v.f.rec(int(there.Receives[at])); a.has(raftdiag.HasIndex) && lastIndexCarried(a) == raftdiag.Index(r.b) {
@@ -224,8 +219,7 @@ func (p *Pairing) hasGaps(s *Stall) bool {
 	return false
 }
 
-// isCertainPair reports whether the send and the receive at these places are certainly the same
-// message.
+// isCertainPair reports whether the events at positions send and receive are certainly the same message.
 func (p *Pairing) isCertainPair(send, receive int32) bool {
 	k, ok := slices.BinarySearch(p.Sends, send)
 	if !ok || p.ReceiveOf[k] < 0 || p.Vague(k) {
@@ -234,8 +228,7 @@ func (p *Pairing) isCertainPair(send, receive int32) bool {
 	return p.Receives[p.ReceiveOf[k]] == receive
 }
 
-// Grain is how fine the stamps around a place are: the least by which two of
-// them differ.
+// Grain estimates the timestamp resolution around position i as the smallest step between consecutive timestamps.
 func (l *Lane) Grain(i int) time.Duration {
 	var last int64
 	least := time.Duration(0)
@@ -252,7 +245,7 @@ func (l *Lane) Grain(i int) time.Duration {
 	return least
 }
 
-// longestGap is the longest time without a line between two places.
+// longestGap returns the longest time without a line in [i, j).
 func (l *Lane) longestGap(i, j int) time.Duration {
 	var last, most int64
 	for k := i; k < j; k++ {
@@ -268,8 +261,8 @@ func (l *Lane) longestGap(i, j int) time.Duration {
 	return time.Duration(most)
 }
 
-// overtakenBack reports whether heartbeat answers that left after the voter's
-// answer arrived before it, as many as patience has rounds.
+// isOvertaken reports whether at least Patience.Rounds messages of c were sent after position send but received before
+// position receipt.
 func (v *voterView) overtakenBack(reply int32, heard int) bool {
 	p := v.t.Pair(v.channel(v.p.Node, v.leader, raftdiag.MsgHeartbeatResp))
 	n := 0
@@ -281,8 +274,7 @@ func (v *voterView) overtakenBack(reply int32, heard int) bool {
 	return n >= v.pat.Rounds
 }
 
-// answerFails is what the voter's transport says of the answer at a place: that
-// it could not be sent.
+// answerFails returns the voter's transport error for the response at position reply, if any.
 func (v *voterView) answerFails(reply int) Proof {
 	r := v.f.rec(reply)
 	for _, fail := range v.f.Failures(v.leader, reply, min(reply+blockRows, v.f.hi)) {
@@ -342,7 +334,7 @@ func (v *voterView) respondsLate(receipt, reply int) bool {
 		switch r := v.f.rec(i); r.kind {
 		case raftdiag.State, raftdiag.Ready:
 			if r.kind == raftdiag.Ready && r.has(raftdiag.HasPersisted) && uint32(r.a) > 0 && !v.f.listsAllMessages(i, reply) {
-				return false // it made an answer, whose line is missing
+				return false // a response was created, but its line is missing
 			}
 			if r.kind == raftdiag.Ready || v.f.kinds[raftdiag.Ready] == 0 {
 				turns++
@@ -352,9 +344,8 @@ func (v *voterView) respondsLate(receipt, reply int) bool {
 	return turns > 1 || v.f.StampNear(receipt) != raftdiag.NoStamp || v.f.Waits(receipt, reply) >= 4*v.pat.Rounds
 }
 
-// atOnce reports whether the rounds between two places of the voter's lane went
-// by in next to no time: what waited on the way, or in the leader, has come all
-// together. Clocks may go at any pace; the difference is of orders of magnitude.
+// isBacklog reports whether the rounds between the voter's positions i and j passed far faster than usual, as when messages
+// queued in the network or the leader arrive together. The test is relative because clocks may run at any rate.
 func (v *voterView) atOnce(i, j int) bool {
 	rounds := v.f.Waits(v.f.lo, v.f.hi)
 	usual := v.f.elapsed(v.f.lo, v.f.hi) / time.Duration(max(rounds, 1))
@@ -377,9 +368,8 @@ func (l *Lane) listsAllMessages(ready, reply int) bool {
 	return true
 }
 
-// heldBack is the first of an append's sends that was not handed to the
-// transport, with the place of the first one that was, or of the end; -1 if the
-// first one was handed over or that is not known.
+// heldBack returns the position of the first of sends if it was not handed to the transport, and the position of the first
+// that was (or v.hi). first is -1 if the first send was handed over or a hand-over is unknown.
 func (v *voterView) heldBack(sends []int32) (first, over int) {
 	first = -1
 	for _, i := range sends {
@@ -397,8 +387,8 @@ func (v *voterView) heldBack(sends []int32) (first, over int) {
 	return first, v.hi
 }
 
-// shortReplies are the voter's accepts between a receipt and the accept that
-// covers it, which cover less and do not grow: those to earlier appends do.
+// shortReplies returns the voter's accepts between a receipt and the accept that covers it. It restarts whenever their index
+// rises, as it does for responses to earlier appends.
 func (v *voterView) shortReplies(receipt, accept int) []int {
 	var out []int
 	var top raftdiag.Index
@@ -415,8 +405,7 @@ func (v *voterView) shortReplies(receipt, accept int) []int {
 	return out
 }
 
-// heardShort is the leader's place of the first accept that it heard while the
-// entry waited and that does not cover it, or -1.
+// heardShort returns the leader's position of the first accept during the stall that falls short of the entry, or -1.
 func (v *voterView) heardShort() int {
 	for _, i := range v.heard {
 		r := v.l.rec(int(i))
@@ -427,8 +416,8 @@ func (v *voterView) heardShort() int {
 	return -1
 }
 
-// firstReply is the place of the voter's first answer of either kind behind a
-// receipt, or of the accept: a rejection in time is no silence.
+// firstReply returns the position of the first rejection between receipt and accept, or else accept. A prompt rejection
+// shows that the voter was responsive.
 func (v *voterView) firstReply(receipt, accept int) int {
 	for _, i := range v.replies {
 		if int(i) > receipt && int(i) < accept && v.f.rec(int(i)).isReject() {
@@ -438,8 +427,7 @@ func (v *voterView) firstReply(receipt, accept int) int {
 	return accept
 }
 
-// askedAgain reports whether the leader's append came once more, its patience
-// after the voter had answered it.
+// askedAgain reports whether the append arrived again at least the patience after the voter accepted it.
 func (v *voterView) askedAgain(receipts []int32, accept int) bool {
 	for _, i := range receipts {
 		if int(i) > accept && v.patienceExpired(v.f, accept, int(i)) {
@@ -462,14 +450,13 @@ func (v *voterView) beatsBefore(send, receipt int32) bool {
 	return n >= v.pat.Rounds
 }
 
-// countAppendsReceived counts the appends that the voter received between two places. Each should
-// have a response.
+// countAppendsReceived counts the appends that the voter received in [receipt, reply). Each should have a response.
 func (v *voterView) countAppendsReceived(receipt, reply int) int {
 	return len(placesBetween(v.f.receives.placesOf(v.channel(v.leader, v.p.Node, raftdiag.MsgApp)), receipt, reply))
 }
 
-// missesFirst reports whether so many of the appends that carry the entry lack a
-// receipt before the first one that arrived that lost lines are no likely reason.
+// missesFirst reports whether more appends with the entry lack a receipt, before the first delivered one, than log loss
+// explains.
 func (v *voterView) missesFirst(sends []int32, receipt int) bool {
 	p := v.t.Pair(v.channel(v.leader, v.p.Node, raftdiag.MsgApp))
 	n, end := 0, int(sends[0])
@@ -507,8 +494,7 @@ func (v *voterView) countLost(from, to raftdiag.NodeID, end int) int {
 			}
 			continue
 		}
-		// The voter's places are not the leader's: what it sent between arrivals
-		// that lie on either side of the wait, or within it.
+		// The stall is a range of the leader's lane, so locate the voter's lost sends by the arrivals around them.
 		missing, over := 0, false
 		for k := range p.Sends {
 			r := p.ReceiveOf[k]
@@ -527,7 +513,7 @@ func (v *voterView) countLost(from, to raftdiag.NodeID, end int) int {
 		}
 	}
 	if l := v.t.Lane(to); l != nil && float64(n) < 2*v.t.missingShare(l)*float64(sent) {
-		return 0 // the receiver's log lacks lines as often
+		return 0 // the receiver's log loses lines at a similar rate
 	}
 	return n
 }

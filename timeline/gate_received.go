@@ -7,7 +7,7 @@ import (
 	"github.com/raftdiag/raftdiag"
 )
 
-// judgeReceived looks for the append on the voter.
+// judgeReceived looks for the append in the voter's lane.
 func (v *voterView) judgeReceived() {
 	p := v.p
 	if v.f == nil {
@@ -57,9 +57,8 @@ func (v *voterView) judgeReceived() {
 	}
 }
 
-// tooLong reports whether the first append that arrived was sent when the
-// leader's patience over the head had run out, to a voter that had gone on to a
-// later term: then the way was closed, and that the voter is silent follows.
+// tooLong reports whether the first delivered append was sent after the patience expired and reached a voter in a later
+// term. The cause is then the lost messages, and the voter's silence is only a consequence.
 func (v *voterView) tooLong() bool {
 	if v.l == nil || len(v.sends) == 0 || !v.isStaleAppend(int(v.receipts[0])) {
 		return false
@@ -74,9 +73,8 @@ func (v *voterView) tooLong() bool {
 		v.countLost(v.leader, v.p.Node, int(p.Sends[p.SendOf[j]])) >= v.pat.Rounds
 }
 
-// receiptByChance reports whether the voter's log lacks so many lines that those
-// of the receipts may be among them. Where nothing at all arrives after the head,
-// each message that left counts.
+// receiptByChance reports whether log loss on the voter could explain the missing receipts, and marks the gate if so.
+// Undelivered heartbeats that follow the head count as missing receipts too.
 func (v *voterView) receiptByChance() bool {
 	if v.l == nil || len(v.sends) == 0 {
 		return false
@@ -156,8 +154,7 @@ func (v *voterView) checkUndeliverable() bool {
 	if len(after) == 0 {
 		return false
 	}
-	// Anything heard of the voter after the first failure shows that the road
-	// to it is open again, unless the failures go on.
+	// A response after the last failure shows that the link has recovered.
 	lastFail := after[len(after)-1].I
 	for _, mt := range []raftdiag.MessageType{raftdiag.MsgAppResp, raftdiag.MsgHeartbeatResp} {
 		if places := v.l.receives.placesOf(v.channel(p.Node, v.leader, mt)); len(placesBetween(places, lastFail, v.hi)) > 0 {
@@ -192,8 +189,8 @@ func (v *voterView) lastHeard() int {
 	return at
 }
 
-// voterCovers reports whether the voter's lane would show the head if it had
-// arrived: the lane begins before the head was sent and goes on after.
+// voterCovers reports whether the voter's log spans the time at which the head would have arrived. If not, it returns the
+// reason.
 func (v *voterView) voterCovers() (string, bool) {
 	n := v.p.Node
 	if v.l == nil {
@@ -208,7 +205,7 @@ func (v *voterView) voterCovers() (string, bool) {
 	if v.pat.Complete || v.pat.Whole || v.f.Term() > v.term && len(v.f.Incarnations) == 1 && v.l.Term() > v.term {
 		return "", true
 	}
-	// Heartbeats that left after the head have come; so have empty appends, where those are the heartbeats.
+	// Count the delivered heartbeats that were sent after the head, including empty appends used as heartbeats.
 	later := 0
 	for _, mt := range [...]raftdiag.MessageType{raftdiag.MsgHeartbeat, raftdiag.MsgApp} {
 		pr := v.t.Pair(v.channel(v.leader, n, mt))
@@ -235,8 +232,7 @@ func (v *voterView) voterCovers() (string, bool) {
 	return fmt.Sprintf("node %s's log ends too soon after its last message from the leader", n), false
 }
 
-// voteFor is the place of the voter's vote for the leader, or of its step into
-// the leader's term, or -1.
+// voteFor returns the position at which the voter voted for the leader or entered its term, or -1.
 func (v *voterView) voteFor() int {
 	for _, i := range v.ofTerm(v.f, v.f.sends.placesOf(v.channel(v.p.Node, v.leader, raftdiag.MsgVoteResp))) {
 		if !v.f.rec(int(i)).isReject() {
@@ -251,9 +247,8 @@ func (v *voterView) voteFor() int {
 	return -1
 }
 
-// beginsBefore reports whether the voter's lane begins before the head was
-// sent: it shows an append below the head, its vote, an earlier term, or a log
-// that ends before the head.
+// beginsBefore reports whether the voter's log starts before the head was sent: it shows an earlier append, term or
+// heartbeat, its own start, or its vote.
 func (v *voterView) beginsBefore() bool {
 	for _, i := range v.ofTerm(v.f, v.f.receives.placesOf(v.channel(v.leader, v.p.Node, raftdiag.MsgApp))) {
 		if r := v.f.rec(int(i)); r.has(raftdiag.HasIndex) && lastIndexCarried(r) < v.p.HeadLast {
@@ -271,14 +266,14 @@ func (v *voterView) beginsBefore() bool {
 			return true
 		}
 	}
-	// More heartbeats came than left after the head.
+	// If more heartbeats arrived than were sent after the head, some predate it.
 	c := v.channel(v.leader, v.p.Node, raftdiag.MsgHeartbeat)
 	after := len(placesBetween(v.l.sends.placesOf(c), int(v.sends[0]), v.l.hi))
 	return len(v.ofTerm(v.f, v.f.receives.placesOf(c))) > after
 }
 
-// judgeEmptied stops a voter at Received that gets the leader's appends without their entries,
-// as from a transport that does not encode that field.
+// judgeEmptied fails the Received gate if appends arrive without their entries, as with a transport that does not encode
+// that field.
 func (v *voterView) judgeEmptied() {
 	if v.l == nil || v.f == nil || len(v.sends) == 0 || v.p.Marks[Sent].Answer != Yes {
 		return

@@ -6,7 +6,7 @@ import (
 	"github.com/raftdiag/raftdiag"
 )
 
-// judgeSent looks for the head on the leader.
+// judgeSent looks for the head in the leader's lane.
 func (v *voterView) judgeSent() {
 	p, s := v.p, v.s
 	if v.l == nil {
@@ -57,7 +57,7 @@ func (v *voterView) judgeSent() {
 	case coverage != NotLogged:
 		by := Proof{v.l, s.From}
 		if r, ok := v.l.Last(raftdiag.Ready, v.hi); ok && r.I > s.From && v.l.Prints(Out, raftdiag.MsgApp) == 0 {
-			by = r // it counts its messages
+			by = r // a Ready row states its number of messages
 		}
 		v.setMark(Sent, No, by, "the leader sends node %s no append that covers entry %d", p.Node, max(p.Match+1, s.Index))
 		v.noteAssumption(Sent, coverage, AssumesMessage(Out, raftdiag.MsgApp))
@@ -81,7 +81,7 @@ func (v *voterView) unsentBy(end int) int {
 	return max(most, len(placesBetween(v.l.receives.placesOf(v.channel(v.p.Node, v.leader, raftdiag.MsgHeartbeatResp)), v.s.From, end)))
 }
 
-// birthSeen reports whether the lane shows the log before the entry was in it.
+// birthSeen reports whether the leader's log starts early enough to show the entry being appended.
 func (v *voterView) birthSeen() bool {
 	inc := v.l.Incarnations[v.l.incarnationAt(v.s.From)]
 	want := min(v.s.Index, v.p.Match+1)
@@ -93,7 +93,7 @@ func (v *voterView) birthSeen() bool {
 			return true
 		}
 	}
-	// The row itself is the birth: the proposal is taken, or Ready has entries.
+	// The stall's first rows may themselves create the entry.
 	for i := v.s.From; want >= v.s.Index && i < v.hi && i < v.s.From+blockRows; i++ {
 		r := v.l.rec(i)
 		if r.kind == raftdiag.Proposed && r.has(raftdiag.HasIndex) && raftdiag.Index(r.a) >= want ||
@@ -101,7 +101,7 @@ func (v *voterView) birthSeen() bool {
 			return true
 		}
 	}
-	// The tenure's beginning is in the lane: a new leader probes every peer.
+	// Seeing the start of the tenure is enough, since a new leader probes every peer.
 	for _, r := range v.l.roles {
 		if int(r.At) >= inc.Begin && int(r.At) < v.s.Tenure.Begin && (r.Role != raftdiag.Leader || r.Term < v.term) {
 			return true
@@ -110,11 +110,9 @@ func (v *voterView) birthSeen() bool {
 	return false
 }
 
-// handOver reports whether the message at place i was given to the transport. A
-// lane that would not log a hand-over of any type is taken to have done so.
-// One that would log it for other types only does not tell, and neither does the
-// end of a log, where the hand-over may only not be written yet: the loop has to
-// turn once more, or the log has to go on for its patience without it.
+// handOver reports whether the message at position i was handed to the transport. It assumes Yes if the lane logs no
+// hand-overs, and returns CannotSay if it logs them only for other types. No requires another loop iteration or the patience
+// to pass, since at the end of a log the line may not be written yet.
 func (l *Lane) handOver(i int, pat Patience) Answer {
 	r := l.rec(i)
 	switch {
@@ -132,11 +130,11 @@ func (l *Lane) handOver(i int, pat Patience) Answer {
 		case o.has(raftdiag.HasType):
 			return o.mtype == r.mtype
 		}
-		torn = torn || o.kind == raftdiag.HandedOver // this log prints the types
+		torn = torn || o.kind == raftdiag.HandedOver // this log normally includes the type, so the line is incomplete
 		return o.kind == raftdiag.SendFailed
 	}
 	goesOn := false
-	end := l.Incarnations[l.incarnationAt(i)].End // a process that died hands over nothing when it comes back
+	end := l.Incarnations[l.incarnationAt(i)].End // pending messages do not survive a restart
 	for k := i + 1; k < end && k < i+256; k++ {
 		o := l.rec(k)
 		goesOn = goesOn || o.kind == raftdiag.State || o.kind == raftdiag.Ready
@@ -147,8 +145,7 @@ func (l *Lane) handOver(i int, pat Patience) Answer {
 			return Yes
 		}
 	}
-	// Lines of one moment may have changed places on their way: is there a
-	// hand-over that no earlier message needs?
+	// Lines written at the same time may be reordered. Look for an earlier hand-over that no earlier message accounts for.
 	spare, needed := 0, 0
 	for k := i - 1; k >= l.lo && k >= i-64 && r.time != 0 && (spare > 0 || k >= i-16); k-- {
 		o := l.rec(k)
@@ -196,13 +193,12 @@ func (l *Lane) BeginsWithBoot() bool {
 	return false
 }
 
-// listsAll reports whether the Ready rows between two places say how many
-// messages were made, and each is followed by that many: then a message that is
-// not listed was not made.
+// listsAll reports whether the Ready rows in [i, j) announce their message counts, and each is followed by that many
+// messages. If so, an unlisted message was never created.
 func (l *Lane) listsAll(i, j int) bool {
 	readies, announced, listed := 0, uint64(0), uint64(0)
 	for n := 0; n < 2*blockRows && i > l.lo && l.rec(i).kind != raftdiag.Ready; n++ {
-		i-- // the Ready whose rows these are
+		i-- // back up to the Ready that starts this block
 	}
 	for k := i; k < j; k++ {
 		r := l.rec(k)

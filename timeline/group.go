@@ -19,13 +19,11 @@ type Timelines struct {
 	Names raftdiag.NodeNames
 	// Unattributed counts, by source, the events whose node is not known.
 	Unattributed map[string]int64
-	// Mixed says that the lines of processes which never say who they are cannot be told
-	// apart, so that none of their groups was taken in.
+	// Mixed is set if lines from several unidentified processes could not be separated, so their groups were skipped.
 	Mixed bool
 	// Thinned counts the lines without a group that were left out, see keepFirstAndLast.
 	Thinned int64
-	// Dropped counts the node ids and texts that found no place in the store:
-	// the events are there, and that part of them is unknown.
+	// Dropped counts the node IDs and texts that overflowed the intern tables. Their events are kept without those fields.
 	Dropped  int64
 	speakers []*Speaker
 	hinting  []*Speaker
@@ -123,11 +121,11 @@ func (s *Store) Finish(node func(source, writer, group string) raftdiag.NodeID) 
 	return t
 }
 
-// addAnonymousLog adds the log of one process that never identifies itself, as node 0. Copies of
-// that log count as one. Logs of several such processes cannot be told apart and are omitted.
+// addAnonymousLog adds the log of one process that never identifies itself, as node 0. Copies of that log count as one. Logs
+// of several such processes are indistinguishable and are omitted.
 func (t *Timelines) addAnonymousLog(segments []segment, keys []laneKey) {
 	groups := map[string]map[raftdiag.NodeID]*nodeRows{}
-	first := map[string]*column{} // of each group's segments
+	first := map[string]*column{} // the first segment of each group
 	for k, seg := range segments {
 		s := groups[keys[k].group]
 		if s == nil {
@@ -151,9 +149,8 @@ func (t *Timelines) addAnonymousLog(segments []segment, keys []laneKey) {
 	t.groups = groups
 }
 
-// severalVoices reports whether rows contradict one another as those of one
-// node do not: two leaders that each know themselves, or a term or a last index
-// that falls again and again.
+// severalVoices reports whether the rows cannot come from a single node: two different nodes report themselves as leader, or
+// the term or last index decreases more than once.
 func (c *column) severalVoices() bool {
 	var term uint64
 	var leader uint16
@@ -186,7 +183,7 @@ func (c *column) severalVoices() bool {
 	return falls > 1
 }
 
-// equal reports whether two columns say the same, wherever they stand.
+// equal reports whether two columns have the same content, ignoring source positions.
 func (c *column) equal(o *column, s *Store) bool {
 	for i := range min(c.n, o.n) {
 		if c.at(i).contentKey(s) != o.at(i).contentKey(s) {
@@ -222,8 +219,7 @@ func (f *sourceFeed) soleNode(writer string, node func(source, writer, group str
 // Groups are the names of the groups, sorted.
 func (t *Timelines) Groups() []string { return t.names }
 
-// A Timeline is the lanes of one group side by side, over one life of the
-// cluster.
+// A Timeline holds the lanes of one group for one life of the cluster, that is, from one bootstrap to the next.
 type Timeline struct {
 	Group string
 	Life  int // counted from 0
@@ -233,11 +229,11 @@ type Timeline struct {
 	Names raftdiag.NodeNames // as in Timelines
 
 	tenures []*Tenure
-	claimed sync.Once // claims are there
+	claimed sync.Once // initializes claims
 	claims  []Claim
 
-	mu    sync.Mutex // of what follows, and of the lanes' losses
-	pairs []*Pairing // what Pair has answered, in the order of their channels
+	mu    sync.Mutex // guards the fields below and Lane.losses
+	pairs []*Pairing // cached by Pair, sorted by channel
 	room  pairRoom
 }
 
@@ -251,22 +247,20 @@ func (t *Timeline) Lane(n raftdiag.NodeID) *Lane {
 	return nil
 }
 
-// Lines without a group are copied into each group; from so many groups and
-// lines on they are thinned before.
+// Lines without a group are copied into every group. Above both of these limits they are sampled first.
 const (
 	manyGroups = 16
 	manyCommon = 4096
 )
 
-// Build makes a group's timelines, one for each life of the cluster. It may be
-// called for several groups at once.
+// Build returns a group's timelines, one for each life of the cluster. It may be called concurrently for different groups.
 func (t *Timelines) Build(group string) []*Timeline { return t.buildGroup(group, nil) }
 
 // CountNodes returns how many nodes have a lane in a group.
 func (t *Timelines) CountNodes(group string) int { return len(t.groups[group]) }
 
-// Visit makes a group's timelines as Build does, and takes their memory back
-// when see returns: they, their lanes and proofs must not be used after it.
+// Visit is like Build, but recycles the memory when see returns. The timelines, their lanes and their proofs must not be
+// used afterwards.
 func (t *Timelines) Visit(group string, see func([]*Timeline)) {
 	lives := t.buildGroup(group, &t.pool)
 	see(lives)
@@ -283,7 +277,7 @@ func (t *Timelines) Visit(group string, see func([]*Timeline)) {
 	}
 }
 
-// spareLanes are empty. A lane takes kilobytes, which is more than the events of a small group.
+// spareLanes pools zeroed lanes. A Lane takes kilobytes, more than the events of a small group.
 var spareLanes = sync.Pool{New: func() any { return new(Lane) }}
 
 // buildGroup builds the timelines of a group. With a pool, they are valid until their columns and
@@ -396,8 +390,8 @@ func (s *Store) keepFirstAndLast(col *column) *column {
 	return out
 }
 
-// blockRows is how far apart two falling numbers of one restart may stand: the
-// rows of one Ready block.
+// blockRows is the number of rows assumed for one Ready block. Values that decrease within this distance belong to the same
+// restart.
 const blockRows = 16
 
 // The numbers that should not fall within an incarnation.
@@ -415,12 +409,12 @@ var numberNames = [numNumbers]string{"term", "commit", "last", "applied"}
 type restartFinder struct {
 	l     *Lane
 	begin int  // of the incarnation
-	live  bool // a running node has spoken in it
+	live  bool // the incarnation has a row from a running Raft node
 	now   [numNumbers]sample
 	falls []Fall
-	role  raftdiag.Role // by the newest State row, with its term
+	role  raftdiag.Role // from the latest State row, as is term
 	term  uint64
-	led   uint64 // the term in which the newest row but one said that the node leads, or 0
+	led   uint64 // the term of the State row before that if the node was leader, or 0
 }
 
 type sample struct {
@@ -429,17 +423,9 @@ type sample struct {
 	ok    bool
 }
 
-// findIncarnations finds the lane's incarnations and falls. A boot line, the first Raft row after a
-// panic or a stop, and a fall of two of term, commit, last and applied within one block each open
-// an incarnation. A single number that falls is kept as a Fall and judged elsewhere. A node that
-// leads in the same term before and after the fall did not restart: it would have come back as a
-// follower.
-//
-// A boot line, and the first Raft row after a panic or a stop, open an
-// incarnation; so does a joint fall of two of term, commit, last and applied
-// within one block. A single number that falls is kept as a Fall and judged
-// elsewhere. A node that leads before and after the fall in one term was not
-// restarted: it would have come back as a follower.
+// findIncarnations sets l.Incarnations and l.Falls. An incarnation starts at a boot line, at the first Raft row after a
+// panic or stop, or when two of term, commit, last and applied decrease within one block. A single decrease is only recorded
+// as a Fall. A node that leads the same term before and after did not restart, since it would have come back as a follower.
 func (l *Lane) findIncarnations() {
 	w := restartFinder{l: l, begin: l.lo}
 	l.only[0] = Incarnation{Begin: l.lo, Opened: "start"}
@@ -457,7 +443,7 @@ func (l *Lane) findIncarnations() {
 		}
 		switch r.kind {
 		case raftdiag.Booted:
-			// A process and each of its groups may say that they boot.
+			// A process and each of its groups may log a boot line for the same start.
 			if w.live || dead != "" || l.Incarnations[len(l.Incarnations)-1].Opened != "boot" {
 				w.openIncarnation(i, "boot")
 			}
@@ -488,14 +474,13 @@ func (l *Lane) findIncarnations() {
 	l.Falls = w.falls
 }
 
-// isUnorderedFileStart reports whether the file that starts at place i is not known to follow the
-// previous one: neither has timestamps, and they are not pieces of one log.
+// isUnorderedFileStart reports whether the file that starts at position i is not known to follow the previous one: neither
+// has timestamps, and they are not parts of one rotated log.
 func (l *Lane) isUnorderedFileStart(i int) bool {
 	r, before := l.rec(i), l.rec(i-1)
 	return r.time == 0 && before.time == 0 && !l.store.feeds[r.source()].goesOn
 }
 
-// openIncarnation begins an incarnation at a place.
 func (w *restartFinder) openIncarnation(at int, how string) {
 	w.live, w.role, w.term, w.led = false, raftdiag.UnknownRole, 0, 0
 	switch incs := w.l.Incarnations; {
@@ -505,7 +490,7 @@ func (w *restartFinder) openIncarnation(at int, how string) {
 		incs[len(incs)-1].Opened = how
 	}
 	w.begin = at
-	// What was known before is no measure for what comes.
+	// Values from before the restart are not comparable with later ones.
 	for n := range w.now {
 		if w.now[n].at < at {
 			w.now[n] = sample{}

@@ -7,10 +7,10 @@ import (
 	"github.com/raftdiag/raftdiag"
 )
 
-// Hints stand apart from what a speaker was seen to do, so they change no history.
+// Hints are stored separately from Speaker.Seen so that they do not affect the reconstructed history.
 
-// addHint keeps a hint, or the error of a harmless line, as one sighting for each sign and class of
-// error: its first line, with the number of all and the stamp of the last.
+// addHint records a hint, or the error of a harmless line. It keeps one sighting per sign and error class: the first line,
+// with a count and the last timestamp.
 func (sp *Speaker) addHint(e *raftdiag.Event) {
 	y := e.Symptom
 	i := slices.IndexFunc(sp.Hints, func(s Sighting) bool { return s.Symptom.Sign == y.Sign && s.Symptom.Trouble == y.Trouble })
@@ -24,7 +24,7 @@ func (sp *Speaker) addHint(e *raftdiag.Event) {
 	sp.Hints = append(sp.Hints, Sighting{Event: kept, Until: e.Time, LastPos: e.Pos, Times: 1})
 }
 
-// hintSpeaker returns a speaker whose sightings are the hints of sp, or nil if it has none.
+// hintSpeaker returns a copy of sp with its hints as its sightings, or nil if it has none.
 func (sp *Speaker) hintSpeaker() *Speaker {
 	only := *sp
 	only.Seen = slices.DeleteFunc(slices.Clone(sp.Hints), func(s Sighting) bool { return s.Symptom.What != raftdiag.Hint })
@@ -34,5 +34,5 @@ func (sp *Speaker) hintSpeaker() *Speaker {
 	return &only
 }
 
-// HintSpeakers are the processes of which nothing but hints is known, with these as their sightings.
+// HintSpeakers returns the processes that logged only hints. Seen holds those hints.
 func (t *Timelines) HintSpeakers() []*Speaker { return t.hinting }

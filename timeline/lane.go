@@ -8,55 +8,52 @@ import (
 	"github.com/raftdiag/raftdiag"
 )
 
-// A Lane is what one node's log says about one group, in the order of that
-// log, over one life of the cluster.
+// A Lane holds the events of one node in one group, in log order, for one life of the cluster.
 //
-// Invariant: a lane holds events of its own node only, so lanes are filled
-// apart and join in any order.
+// Invariant: only events of that node change it, so lanes can be filled concurrently and joined in any order.
 type Lane struct {
 	Node  raftdiag.NodeID
 	Group string
 
 	store *Store
 	col   *column
-	lo    int // the life's first place
-	hi    int // behind its last
+	lo    int // first position
+	hi    int // one past the last position
 
-	// Incarnations are the runs of the process, in order. There is one at
-	// least.
+	// Incarnations are the runs of the process, in order. There is at least one.
 	Incarnations []Incarnation
-	only         [1]Incarnation // their memory where there is one
-	// Adrift says that the cluster began anew and that this lane does not show
-	// in which of its lives it stands: it is no witness against other lanes.
+	only         [1]Incarnation // avoids an allocation for a single incarnation
+	// Adrift is set if the cluster was bootstrapped again and it is unknown which life this lane belongs to. Such a lane
+	// must not be used as evidence against others.
 	Adrift bool
-	// Falls are the places at which a number fell that should not.
+	// Falls lists the decreases of values that should be monotonic.
 	Falls []Fall
 
-	ticks   atomic.Int64  // tick and one, once it was asked for
-	losses  *missingLines // what lossesOf has answered
-	vacated sync.Once     // vacant is known
+	ticks   atomic.Int64  // cached timeResolution plus one; 0 if not computed
+	losses  *missingLines // cached by lossesOf
+	vacated sync.Once     // initializes vacant
 	vacant  []Vacancy
 
 	scan
 }
 
-// An Incarnation is one run of a process, places Begin to End of its lane.
+// An Incarnation is one run of a process. It covers the positions [Begin, End) of its lane.
 type Incarnation struct {
 	Begin, End int
-	Opened     string // start, boot, panic, stop, fall, or file: what came before is not known
+	Opened     string // start, boot, panic, stop, fall, or file (a file whose order is unknown)
 }
 
-// A Fall is a number that went down within one lane: what is term, commit,
-// last or applied. Restart says that an incarnation begins here.
+// A Fall is a decrease of a value within one lane. What is term, commit, last or applied. Restart is set if an incarnation
+// begins here.
 type Fall struct {
 	What     string
-	At       int // place of the row with the lower number
-	Before   int // place of the row with the higher one
+	At       int // position of the lower value
+	Before   int // position of the higher value
 	From, To uint64
 	Restart  bool
 }
 
-// A Proof is an event that shows something.
+// A Proof refers to an event that serves as evidence. The zero Proof refers to none.
 type Proof struct {
 	Lane *Lane
 	I    int
@@ -68,18 +65,18 @@ func (p Proof) OK() bool { return p.Lane != nil }
 // Event is the event itself.
 func (p Proof) Event() raftdiag.Event { return p.Lane.Event(p.I) }
 
-// Position is where its line stands.
+// Position returns the event's source and line number.
 func (p Proof) Position() raftdiag.Position { return p.Lane.Position(p.I) }
 
 // Len is the number of events in the lane.
 func (l *Lane) Len() int { return l.hi - l.lo }
 
-// Bounds are the lane's first place and the one behind its last.
+// Bounds returns the lane's range of positions, [lo, hi).
 func (l *Lane) Bounds() (lo, hi int) { return l.lo, l.hi }
 
 func (l *Lane) rec(i int) *record { return l.col.at(i) }
 
-// Event is the event at place i.
+// Event unpacks the event at position i.
 func (l *Lane) Event(i int) (e raftdiag.Event) {
 	l.ReadEvent(i, &e)
 	return e
@@ -97,7 +94,7 @@ func (l *Lane) ReadEvent(i int, e *raftdiag.Event) {
 		unpack(r, e, l.store.nodes.list, l.store.texts.list)
 	}
 	e.Node, e.Group = l.Node, l.Group
-	// A line may leave out that the node itself sends or receives.
+	// A line may omit the local end of a message.
 	switch {
 	case e.Kind == raftdiag.Sent && !e.Has(raftdiag.HasFrom):
 		e.From = l.Node
@@ -107,16 +104,16 @@ func (l *Lane) ReadEvent(i int, e *raftdiag.Event) {
 	e.Pos = l.Position(i)
 }
 
-// Position is where the line of the event at place i stands.
+// Position returns the source and line number of event i.
 func (l *Lane) Position(i int) raftdiag.Position {
 	r := l.rec(i)
 	return raftdiag.Position{Source: l.store.feeds[r.source()].name, Line: int64(r.line)}
 }
 
-// Proof is the event at place i as a proof.
+// Proof returns a reference to event i.
 func (l *Lane) Proof(i int) Proof { return Proof{l, i} }
 
-// incarnationAt returns the number of the incarnation that contains place i.
+// incarnationAt returns the index of the incarnation that contains position i.
 func (l *Lane) incarnationAt(i int) int {
 	if len(l.Incarnations) == 1 {
 		return 0

@@ -16,17 +16,14 @@ import (
 	"github.com/raftdiag/raftdiag"
 )
 
-// A wire is a made-up history: what three nodes log while messages are lost,
-// come twice, overtake one another and take their time. Each event has the true
-// moment as its stamp.
+// A wire is a simulated history of three nodes whose messages are delayed or lost. Timestamps are true times.
 type wire struct {
 	events []raftdiag.Event
-	// truth is by the position of a received message that of its send.
+	// truth maps each receive to its send.
 	truth map[raftdiag.Position]raftdiag.Position
 }
 
-// drawWire draws a history of n rounds of appends, answers and heartbeats of
-// node 1 to the others.
+// drawWire generates n rounds of appends, responses and heartbeats, with node 1 as leader.
 func drawWire(t *rapid.T, n int) *wire {
 	r := rand.New(rand.NewSource(rapid.Int64().Draw(t, "seed")))
 	loss := rapid.SampledFrom([]float64{0, 0.05, 0.3}).Draw(t, "loss")
@@ -100,7 +97,7 @@ func makeWire(r *rand.Rand, n int, loss float64) *wire {
 	return w
 }
 
-// dump is all that a store's timelines say.
+// dump renders the lanes, messages and ledgers of all timelines.
 func dump(t interface{ Fatal(...any) }, tls *Timelines) string {
 	var b strings.Builder
 	for _, g := range tls.Groups() {
@@ -159,7 +156,7 @@ func TestOrder(t *testing.T) {
 	})
 }
 
-// A duplicated file, or a piece of it, changes nothing, whatever its stamps.
+// Duplicating all or part of a file changes nothing, at any timestamp resolution.
 func TestRepetition(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		events := drawWire(t, 40).events
@@ -182,11 +179,11 @@ func TestRepetition(t *testing.T) {
 		lo := rapid.IntRange(0, len(copied)/2).Draw(t, "from")
 		hi := rapid.IntRange(lo, len(copied)).Draw(t, "to")
 		if tick == 0 {
-			hi = len(copied) // without stamps only a head or a tail is known as such
+			hi = len(copied) // without timestamps, only a duplicated head or tail is recognized
 		}
 		both := slices.Clone(events)
 		for _, e := range copied[lo:hi] {
-			e.Pos.Source = "zcopy.log" // behind in every order, so that the first file's lines stay
+			e.Pos.Source = "zcopy.log" // sorts last, so that the original's lines are kept
 			both = append(both, e)
 		}
 		if got := positionless(dump(t, load(both))); got != positionless(want) {
@@ -195,8 +192,7 @@ func TestRepetition(t *testing.T) {
 	})
 }
 
-// What is found for a group depends on its own lines, and on those that name no
-// group.
+// A group's results depend only on its own lines and on lines without a group.
 func TestPartition(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		events := drawWire(t, 40).events
@@ -275,8 +271,7 @@ func TestClockChange(t *testing.T) {
 	})
 }
 
-// Nearly all pairs are right, those that are said to be sure without exception
-// where messages have headers of their own.
+// Every unambiguous pairing of messages with distinct headers is correct.
 func TestPairsAreTrue(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		w := drawWire(t, 60)
@@ -294,7 +289,7 @@ func TestPairsAreTrue(t *testing.T) {
 	})
 }
 
-// Cutting the receiver's log makes no message lost that arrived.
+// Truncating the receiver's log never makes a delivered message count as lost.
 func TestCutting(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		w := drawWire(t, 60)
@@ -322,8 +317,7 @@ func TestCutting(t *testing.T) {
 	})
 }
 
-// The script keeps to the order of every lane, and no message is sent before
-// those that its sender had received, whatever the clocks say.
+// The transcript preserves the order of every lane and causality, regardless of the clocks.
 func TestScriptOrder(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		w := drawWire(t, 40)
@@ -372,8 +366,7 @@ func TestScriptOrder(t *testing.T) {
 	})
 }
 
-// A receiver's log that begins a thousand messages late is paired all the same,
-// and nothing is taken for overtaken.
+// A receiver's log that starts a thousand lines late is still paired correctly.
 func TestPairFarOff(t *testing.T) {
 	w := makeWire(rand.New(rand.NewSource(2)), 2000, 0.05)
 	events := slices.DeleteFunc(slices.Clone(w.events), func(e raftdiag.Event) bool { return e.Node == 2 && e.Pos.Line < 1200 })
@@ -389,7 +382,7 @@ func TestPairFarOff(t *testing.T) {
 	}
 }
 
-// Sources may be fed, and groups built, side by side.
+// Sources can be added, and groups built, concurrently.
 func TestSideBySide(t *testing.T) {
 	w := makeWire(rand.New(rand.NewSource(3)), 300, 0.05)
 	var events []raftdiag.Event
@@ -484,7 +477,7 @@ func drawEvent(t *rapid.T) raftdiag.Event {
 	return e
 }
 
-// fold brings an event to the form in which it comes back, see pack.
+// normalize applies the normalizations of pack to e.
 func fold(e raftdiag.Event) raftdiag.Event {
 	switch e.Kind {
 	case raftdiag.Sent, raftdiag.Received, raftdiag.HandedOver, raftdiag.SendFailed, raftdiag.StepFailed:
@@ -514,7 +507,7 @@ func fold(e raftdiag.Event) raftdiag.Event {
 	return e
 }
 
-// Every event comes back as it went in.
+// Packing and unpacking preserves every event.
 func TestPackIsReversible(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		e := drawEvent(t)
@@ -533,7 +526,7 @@ func TestPackIsReversible(t *testing.T) {
 	})
 }
 
-// A strip gives back the rows that it was given, whatever they hold.
+// Encoding and decoding preserves arbitrary rows.
 func TestStrip(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		number := rapid.OneOf(rapid.Just(uint64(0)), rapid.Uint64Range(0, 300), rapid.Uint64Range(0, 1<<33), rapid.Uint64())
@@ -569,7 +562,7 @@ func TestStrip(t *testing.T) {
 	})
 }
 
-// Rows of two columns merge by their lines, wherever pieces end.
+// Two columns merge by line number, however their rows interleave.
 func TestMergeLines(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		draw := func(name string) (*column, []uint32) {

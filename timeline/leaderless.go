@@ -7,22 +7,19 @@ import (
 	"github.com/raftdiag/raftdiag"
 )
 
-// A Vacancy is a time in which a lane knows no leader.
+// A Vacancy is a period in which a node knows no leader.
 type Vacancy struct {
 	Lane      *Lane
-	From, To  int // places; it ends behind the lane where no leader follows
+	From, To  int // positions; To is the end of the lane if no leader follows
 	Campaigns int // of this node
 	Terms     int // distinct terms that the lane went through
-	Rounds    int // the most that any count of waiting shows
+	Rounds    int // the highest of the campaign, term and idle counts
 	Ignored   int // messages from leaders of earlier terms that arrive meanwhile
 	Open      bool
 }
 
-// Vacancies are the times in which the lane knows no leader, in order.
-//
-// A lane says so: its node campaigns, or prints that it has no leader. A lane
-// that prints neither roles nor leaders has none. The list is the lane's: it must
-// not be changed.
+// Vacancies returns the periods in which the node campaigns or logs that it has no leader, in order. A lane that logs
+// neither roles nor leaders has none. The caller must not modify the result.
 func (l *Lane) Vacancies() []Vacancy {
 	l.vacated.Do(func() { l.vacant = l.findVacancies() })
 	return l.vacant
@@ -49,7 +46,7 @@ func (l *Lane) findVacancies() []Vacancy {
 		switch {
 		case r.Role == raftdiag.Leader || r.Lead != 0:
 			end(int(r.At), false)
-			continue // whom it hears up to the next step is its leader
+			continue // the node has a leader until the next role change
 		case begin < 0:
 			begin = int(r.At)
 		}
@@ -57,7 +54,7 @@ func (l *Lane) findVacancies() []Vacancy {
 		if k+1 < len(l.roles) {
 			until = int(l.roles[k+1].At)
 		}
-		// A leader's message between two steps is a leader known.
+		// A message from a leader ends the vacancy even without a role change.
 		contacts, spare = l.leaderContacts(contacts, spare, int(r.At), until)
 		for _, at := range contacts {
 			end(int(at), false)
@@ -68,9 +65,8 @@ func (l *Lane) findVacancies() []Vacancy {
 	return out
 }
 
-// leaderContacts returns the places between lo and hi at which the node heard from a leader of its
-// own or a later term, in order. The result reuses the memory of one of the two lists; free is the
-// other.
+// leaderContacts returns the sorted positions in [lo, hi) at which the node received a message from a leader of its own or a
+// later term. The result reuses the memory of list or spare; free is the other.
 func (l *Lane) leaderContacts(list, spare []int32, lo, hi int) (contacts, free []int32) {
 	list = list[:0]
 	for c, places := range l.receives.all() {
@@ -155,13 +151,10 @@ func (l *Lane) EverLed() bool {
 // Term is the highest term that the lane shows its node in.
 func (l *Lane) Term() raftdiag.Term { return l.lastTerm }
 
-// DownProof looks for signs that a node's process is gone while others go on:
-// its log ends with a panic or a stop and another node misses it for its
-// patience, or the others are refused and its own log does not go on after the
-// last one of them that it shows.
+// DownProof looks for evidence that n's process is down while others keep running. Either its log ends with a panic, or with
+// a stop that a peer notices, or it refuses connections and its log ends soon after its last contact.
 //
-// Without the node's log a refusal does not tell a dead process from a wrong
-// port, unless two other nodes are refused.
+// Without n's log, two peers must report refusals, since a single one could have the wrong port.
 func (t *Timeline) DownProof(n raftdiag.NodeID, p Patience) (by Proof, why string) {
 	f := t.Lane(n)
 	if f != nil {
@@ -179,7 +172,7 @@ func (t *Timeline) DownProof(n raftdiag.NodeID, p Patience) (by Proof, why strin
 		}
 	}
 	reporters := 0
-	var failed Proof // the first error of those that lead to the refusal
+	var failed Proof // the first error in the series that ends with the refusal
 	for _, l := range t.Lanes {
 		if l.Node == n {
 			continue
@@ -231,8 +224,8 @@ func (t *Timeline) lastSeenRefusing(n raftdiag.NodeID) bool {
 	return still
 }
 
-// Refusal reports whether a node's last word of n is that it refuses connections. Where
-// n has restarted and caught up since, it returns that line instead.
+// Refusal reports whether some node's latest information about n is a refused connection. If n has since restarted and
+// caught up, still is false and over is the outdated refusal.
 func (t *Timeline) Refusal(n raftdiag.NodeID) (still bool, over Proof) {
 	for _, l := range t.Lanes {
 		fails := l.failures[n]
@@ -255,7 +248,7 @@ func (t *Timeline) Refusal(n raftdiag.NodeID) (still bool, over Proof) {
 			start, _ := f.CommitAt(f.Incarnations[len(f.Incarnations)-1].Begin)
 			if now, _ := f.CommitAt(f.hi); known && now > max(then, start) {
 				over = Proof{l, newest}
-				continue // it came back and caught up; followers do not hear one another
+				continue // it restarted and caught up; followers exchange no messages that would show this
 			}
 		}
 		return true, Proof{}
@@ -273,7 +266,7 @@ func (t *Timeline) outlivesPeers(f *Lane, n raftdiag.NodeID, p Patience) bool {
 			last = max(last, int(places[len(places)-1]))
 		}
 	}
-	for c, places := range f.sends.all() { // an answer shows that it heard
+	for c, places := range f.sends.all() { // a response implies a received request
 		if c.Type.IsResponse() && len(places) > 0 {
 			last = max(last, int(places[len(places)-1]))
 		}
@@ -284,9 +277,8 @@ func (t *Timeline) outlivesPeers(f *Lane, n raftdiag.NodeID, p Patience) bool {
 	return f.Rounds(last, f.hi) >= p.Rounds || f.elapsed(last, f.hi) >= p.Clock
 }
 
-// endedIdle reports whether a lane that prints no heartbeats ends with the end of
-// its process and shows no campaign behind a place: its Ready blocks there may be
-// those of an idle node before that end.
+// endedIdle reports whether a lane without heartbeat lines ends with an exit and has no campaign after position from. Its
+// last Ready blocks may then come from an idle node rather than a partitioned one.
 func (l *Lane) endedIdle(from int) bool {
 	if l.Prints(In, raftdiag.MsgHeartbeat)+l.Prints(Out, raftdiag.MsgHeartbeatResp) > 0 ||
 		countBetween(l.rounds[electionRound], from, l.hi) > 0 {
@@ -304,8 +296,8 @@ func (l *Lane) endedIdle(from int) bool {
 	return false
 }
 
-// speaksLater reports whether a node lived on after it was refused: its own log
-// reaches a later term than the sender was in, or another node hears it in one.
+// speaksLater reports whether n was running after the refusal: its own log, or a message from it, has a later term than the
+// refused sender had.
 func (t *Timeline) speaksLater(refusal Proof, n raftdiag.NodeID) bool {
 	role, _ := refusal.Lane.RoleAt(refusal.I)
 	if f := t.Lane(n); f != nil && f.Term() > role.Term {
@@ -324,9 +316,8 @@ func (t *Timeline) speaksLater(refusal Proof, n raftdiag.NodeID) bool {
 	return false
 }
 
-// cutShort reports whether a node's log lacks the end of what the refused sender
-// had sent before its first error: then the log ends too early to say when
-// its process did.
+// cutShort reports whether n's log lacks the last messages sent to it before the first transport error. The log is then
+// truncated, and does not show when the process ended.
 func (t *Timeline) cutShort(refusal Proof, n raftdiag.NodeID) bool {
 	l := refusal.Lane
 	for _, mt := range []raftdiag.MessageType{raftdiag.MsgHeartbeat, raftdiag.MsgApp} {
@@ -387,13 +378,13 @@ func (t *Timeline) isSilent(n raftdiag.NodeID, p Patience) bool {
 		from := max(heard, since)
 		if f := t.Lane(n); f != nil {
 			if then, ok := l.RoleAt(from + 1); ok && f.Term() > then.Term {
-				continue // it lived on without this node
+				continue // n reached a later term without this peer
 			}
 			if !t.wasConnectedUntilEnd(l, f, p, role.Role == raftdiag.Leader) || t.mayReach(l, f) {
 				continue
 			}
 			if len(f.Incarnations) == 1 && l.Rounds(from, l.hi) <= l.usualSilence(n, since) {
-				continue // it kept as silent before, and spoke again
+				continue // n has resumed after an equally long silence before
 			}
 		}
 		if asks && countBetween(l.rounds[electionRound], from, l.hi) >= p.Rounds || !asks && l.Passed(p, 1, from, l.hi) {
@@ -403,8 +394,7 @@ func (t *Timeline) isSilent(n raftdiag.NodeID, p Patience) bool {
 	return false
 }
 
-// usualSilence is the most rounds that went by in the lane from a place on
-// between two messages of a node.
+// usualSilence returns the most rounds between two consecutive messages from n, starting at position since.
 func (l *Lane) usualSilence(n raftdiag.NodeID, since int) int {
 	var heard []int32
 	for _, c := range l.receives.channels {
@@ -451,8 +441,7 @@ func (l *Lane) endsWithStop() bool {
 	return false
 }
 
-// lastDeliveredSend returns the last place at which l sent a message that n's log shows as
-// received, or -1.
+// lastDeliveredSend returns the position of l's last send that n logged as received, or -1.
 func (t *Timeline) lastDeliveredSend(l *Lane, n raftdiag.NodeID) int {
 	last := -1
 	for _, c := range l.sends.channels {
@@ -469,7 +458,7 @@ func (t *Timeline) lastDeliveredSend(l *Lane, n raftdiag.NodeID) int {
 	return last
 }
 
-// sendsToSince reports whether the lane sends anything to a node after a place.
+// sendsToSince reports whether the lane sends anything to n after position since.
 func (l *Lane) sendsToSince(n raftdiag.NodeID, since int) bool {
 	for c, places := range l.sends.all() {
 		if c.To == n && len(places) > 0 && int(places[len(places)-1]) > since {
@@ -499,18 +488,16 @@ func (t *Timeline) Transferred(term raftdiag.Term) bool {
 	return false
 }
 
-// A Tally is how one candidate fared in a vacancy: whom it asked, who granted,
-// who refused, who said nothing.
+// A Tally summarizes one candidate's vote requests and their responses during a vacancy.
 type Tally struct {
 	Asked, Granted, Refused []raftdiag.NodeID
-	Late                    []Proof // answers to an earlier term
+	Late                    []Proof // responses for an earlier term
 	Ask                     Proof   // the last request
 	Unattributed            int     // responses whose lines name no sender
-	HearsVotes              bool    // the lane prints received votes at all
+	HearsVotes              bool    // the lane logs received vote responses
 }
 
-// Tally counts votes and pre-votes that the lane's node asked for between two
-// places.
+// Tally counts the votes and pre-votes that the node requested and received in [lo, hi).
 func (l *Lane) Tally(lo, hi int) Tally {
 	var t Tally
 	put := func(list *[]raftdiag.NodeID, n raftdiag.NodeID) {
@@ -556,8 +543,8 @@ func (l *Lane) Tally(lo, hi int) Tally {
 	return t
 }
 
-// Unanswered is the beginning of a vacancy, up to the campaign that got the first answer. It
-// has no campaigns where the lane prints no vote message that it receives.
+// Unanswered returns the part of the vacancy before the first campaign that got a response. Campaigns is 0 if the lane logs
+// no received vote messages.
 func (v Vacancy) Unanswered() Vacancy {
 	l, first, shown := v.Lane, v.To, false
 	for c, places := range l.receives.all() {
@@ -577,7 +564,7 @@ func (v Vacancy) Unanswered() Vacancy {
 	return v
 }
 
-// FailuresTo are the newest transport errors about a peer between two places.
+// FailuresTo returns the last transport error for peer in [lo, hi).
 func (l *Lane) FailuresTo(peer raftdiag.NodeID, lo, hi int) (Proof, bool) {
 	list := placesBetween(l.failures[peer], lo, hi)
 	if len(list) == 0 {
@@ -586,8 +573,7 @@ func (l *Lane) FailuresTo(peer raftdiag.NodeID, lo, hi int) (Proof, bool) {
 	return Proof{l, int(list[len(list)-1])}, true
 }
 
-// ShowsIn reports whether the lane prints what it receives of any type: then a
-// message that it does not show did not arrive.
+// ShowsIn reports whether the lane logs received messages of any type. If so, a message that it does not log did not arrive.
 func (l *Lane) ShowsIn() bool {
 	for mt := range l.printed[In] {
 		if l.printed[In][mt] > 0 {
@@ -608,8 +594,7 @@ func (l *Lane) Heard(from raftdiag.NodeID, types ...raftdiag.MessageType) bool {
 	return false
 }
 
-// Deposer is who brought the higher term at which the tenure ended, as the
-// leader's own log shows it.
+// Deposer returns the sender of the higher term that ended the tenure, according to the leader's log.
 func (ten *Tenure) Deposer() (raftdiag.NodeID, Proof, bool) {
 	l := ten.Lane
 	if l == nil || ten.Ended == "log end" {
@@ -670,30 +655,28 @@ func (ten *Tenure) RaisedCommit() bool {
 	return !ok || after > before
 }
 
-// A Freeze is a time in which a leader's log goes on with proposals and shows
-// nothing that its Raft loop takes in hand: no Ready, no message.
+// A Freeze is a period in which a leader keeps logging proposals while its Raft loop handles no Ready and sends no message.
 type Freeze struct {
 	Tenure   *Tenure
-	Last     Proof // the last row of what the loop does
-	Next     Proof // the row with which it goes on; none if it never does
+	Last     Proof // the loop's last activity
+	Next     Proof // the row at which the loop resumes, if it does
 	First    Proof // the first proposal in between
 	Waiting  int   // proposals in between
 	Received int   // messages that arrived in between
-	States   int   // rows behind the first proposal that say what is ready, and is not taken
+	States   int   // state rows after the first proposal, which show a pending Ready that is not handled
 }
 
-// Covers reports whether what the leader's lane shows first at place i was held
-// up by the freeze: it stands in it, or in the first block after it.
+// Covers reports whether the freeze delayed the leader's event at position i: it lies within the freeze or in the first
+// block after it.
 func (f *Freeze) Covers(i int) bool {
 	return i >= f.Last.I && (!f.Next.OK() || i <= f.Next.I+4*blockRows)
 }
 
-// Freezes are the times in which leaders of this timeline take nothing in hand
-// while proposals come in. A loop that shows nothing at all has to do so for
-// longer than the clock allows, or until another leader came, or, without
-// stamps, over as many proposals and receipts as patience has rounds. One that
-// shows again and again what is ready, and does not take it, has to do so
-// many times, and far more often than it does otherwise.
+// Freezes returns the freezes of all leaders.
+//
+// A silent loop counts once Patience.Clock expires or another leader is elected or, without timestamps, after
+// Patience.Rounds proposals and receipts. A loop that keeps logging its state without handling the Ready counts if it does
+// so many times, and far more often than elsewhere in the lane.
 func (t *Timeline) Freezes(p Patience) []Freeze {
 	var out []Freeze
 	for _, l := range t.Lanes {
@@ -701,7 +684,7 @@ func (t *Timeline) Freezes(p Patience) []Freeze {
 			continue
 		}
 		var found []Freeze
-		most, next := 0, 0 // the most rows that one stretch has, and the most of the others
+		most, next := 0, 0 // the highest and second highest Freeze.States
 		l.idleLoops(func(f Freeze) {
 			most, next = max(most, f.States), max(next, min(most, f.States))
 			if !f.First.OK() {
@@ -732,8 +715,7 @@ func (t *Timeline) Freezes(p Patience) []Freeze {
 	return out
 }
 
-// stoodStill reports whether a leader's loop that shows nothing stood still: the
-// patience of its clients or of the other nodes ran out.
+// stoodStill reports whether a leader's loop was silent for long enough that its clients or peers gave up.
 func (t *Timeline) stoodStill(f *Freeze, p Patience) bool {
 	l := f.Last.Lane
 	end := l.hi
@@ -751,7 +733,7 @@ func (t *Timeline) stoodStill(f *Freeze, p Patience) bool {
 	if wait >= p.Clock || f.Waiting < p.Rounds {
 		return wait >= p.Clock
 	}
-	later := false // another leader came: the others' patience ran out
+	later := false // the peers timed out and elected another leader
 	if f.Next.OK() {
 		role, _ := l.RoleAt(f.Next.I + blockRows)
 		later = !l.handsOver(f.Last.I, f.Next.I+blockRows) && (role.Term > f.Tenure.Term || l.hearsTerm(f.Tenure.Term+1, f.Last.I, f.Next.I))
@@ -764,8 +746,7 @@ func (t *Timeline) stoodStill(f *Freeze, p Patience) bool {
 	return later && (f.Received >= p.Rounds || wait >= p.Clock/2) || !stamped && !f.Next.OK() && f.Received >= p.Rounds
 }
 
-// handsOver reports whether the node sends MsgTimeoutNow between two places: the
-// next leader comes because it was asked to.
+// handsOver reports whether the node sends MsgTimeoutNow in (i, j), which makes the next election a planned transfer.
 func (l *Lane) handsOver(i, j int) bool {
 	for k := i + 1; k < min(j, l.hi); k++ {
 		if r := l.rec(k); r.kind == raftdiag.Sent && r.mtype == raftdiag.MsgTimeoutNow {
@@ -775,8 +756,8 @@ func (l *Lane) handsOver(i, j int) bool {
 	return false
 }
 
-// hearsTerm reports whether an append or a heartbeat of a term or a later one
-// arrives between two places: its leader was elected.
+// hearsTerm reports whether an append or heartbeat of at least term arrives in (i, j), which shows that a leader was
+// elected.
 func (l *Lane) hearsTerm(term raftdiag.Term, i, j int) bool {
 	for k := i + 1; k < j; k++ {
 		r := l.rec(k)
@@ -788,16 +769,15 @@ func (l *Lane) hearsTerm(term raftdiag.Term, i, j int) bool {
 	return false
 }
 
-// idleLoops shows the stretches of the lane in which its loop takes nothing in
-// hand though a proposal came, or rows say that something is ready, in order.
+// idleLoops calls see, in order, for each range in which the loop does no work despite a proposal or a pending Ready.
 func (l *Lane) idleLoops(see func(Freeze)) {
 	const takes = 1<<raftdiag.Ready | 1<<raftdiag.Sent | 1<<raftdiag.HardStateSaved | 1<<raftdiag.Appended |
 		1<<raftdiag.RoleChanged | 1<<raftdiag.Committed | 1<<raftdiag.EntryCommitted
 	taken := uint64(takes)
-	if l.kinds[raftdiag.Ready]+l.kinds[raftdiag.Sent] == 0 { // states are all that its loop shows
+	if l.kinds[raftdiag.Ready]+l.kinds[raftdiag.Sent] == 0 { // the loop logs only its state
 		taken |= 1<<raftdiag.State | 1<<raftdiag.LogRow
 	}
-	last := -1 // the newest row of what the loop does, if none boots after it
+	last := -1 // the loop's last activity since the node started
 	f := Freeze{}
 	done := func() {
 		if last >= 0 && (f.First.OK() || f.States > 0) {

@@ -8,8 +8,8 @@ import (
 	"github.com/raftdiag/raftdiag"
 )
 
-// Ledgers are the group's books: who wrote to whom, who led and how it ended,
-// whom each node takes for a voter, and how the clocks stand.
+// Ledgers returns the group's summary tables: message counts, leadership by term, each node's view of the voters, and clock
+// offsets.
 func (t *Timeline) Ledgers() raftdiag.Ledgers {
 	out := raftdiag.Ledgers{Pairs: t.pairRows(), Leadership: t.termRows(), Membership: t.memberRows()}
 	clocks := t.Clocks()
@@ -20,17 +20,15 @@ func (t *Timeline) Ledgers() raftdiag.Ledgers {
 	return out
 }
 
-// anyType stands in a row for messages whose type no line names.
+// anyType labels the row for messages of unknown type.
 const anyType = "any"
 
-// pairRows count the messages of each type between two nodes. Lost are those
-// proven lost, refused those of them that a transport error names. What only
-// one of the two logs shows is open, as is an answer that a later one covers:
-// it may never have left.
+// pairRows counts the messages of each channel. Lost counts proven losses, and Refused those with a transport error. A send
+// whose fate is unknown is Open, as is a response that a later one supersedes, since it may never have been sent.
 func (t *Timeline) pairRows() []raftdiag.PairRow {
 	channels := t.channels()
 	out := make([]raftdiag.PairRow, 0, len(channels))
-	ends := make([]raftdiag.Where, 0, 2*len(channels)) // one memory for the places that the rows point to
+	ends := make([]raftdiag.Where, 0, 2*len(channels)) // one allocation for all First and Last pointers
 	fromTo := func(a *Lane, i int32, b *Lane, j int32) (from, to *raftdiag.Where) {
 		ends = append(ends, a.positionAt(i), b.positionAt(j))
 		return &ends[len(ends)-2], &ends[len(ends)-1]
@@ -97,12 +95,12 @@ func wherePtr(l *Lane, i int32) *raftdiag.Where {
 	return &at
 }
 
-// positionAt returns the source position of the event at place i.
+// positionAt returns the source and line number of event i.
 func (l *Lane) positionAt(i int32) raftdiag.Where {
 	return raftdiag.Where(l.Position(int(i)))
 }
 
-// A termBook is what the lanes show of one term.
+// A termBook collects the election and leadership events of one term.
 type termBook struct {
 	leader     raftdiag.NodeID
 	candidates []raftdiag.NodeID
@@ -112,7 +110,7 @@ type termBook struct {
 	at         Proof
 }
 
-// termRows are the terms in which something was said about leadership.
+// termRows returns a row for each term with a campaign, a vote or a leader.
 func (t *Timeline) termRows() []raftdiag.TermRow {
 	books := map[raftdiag.Term]*termBook{}
 	book := func(term raftdiag.Term, by Proof) *termBook {
@@ -174,8 +172,8 @@ func (t *Timeline) termRows() []raftdiag.TermRow {
 	return out
 }
 
-// firstFrom is the first message of its leader that the claim's lane received in
-// the term, or what else the claim rests on.
+// firstFrom returns the lane's first message from the claimed leader in that term, or claim.By if the claim is not based on
+// a message.
 func (l *Lane) firstFrom(claim Claim) Proof {
 	best := claim.By
 	if l.rec(best.I).kind != raftdiag.Received {
@@ -195,7 +193,7 @@ func (l *Lane) firstFrom(claim Claim) Proof {
 	return best
 }
 
-// recordVoteMessages records the vote messages of one channel in the books of their terms.
+// recordVoteMessages adds the vote messages of one channel to the summaries of their terms.
 func (l *Lane) recordVoteMessages(c Channel, places []int32, book func(raftdiag.Term, Proof) *termBook) {
 	for _, i := range places {
 		r := l.rec(int(i))
@@ -206,7 +204,7 @@ func (l *Lane) recordVoteMessages(c Channel, places []int32, book func(raftdiag.
 		switch {
 		case c.Type == raftdiag.MsgVote:
 			appendUnlessLast(&b.candidates, c.From)
-		case !r.has(raftdiag.HasReject): // which of the two it is does not show
+		case !r.has(raftdiag.HasReject): // unknown whether the vote was granted
 		case r.isReject():
 			appendUnlessLast(&b.refusals, nodePair{c.From, c.To})
 		default:
@@ -305,8 +303,7 @@ func (b *termBook) describeEnd(t *Timeline) string {
 	return ten.Ended
 }
 
-// handedTo is the node to which the leader gave its leadership: that of the
-// last MsgTimeoutNow in the tenure, if little followed.
+// handedTo returns the recipient of a MsgTimeoutNow sent shortly before the end of the tenure, or 0.
 func (l *Lane) handedTo(ten *Tenure) raftdiag.NodeID {
 	var to raftdiag.NodeID
 	at := -1
@@ -324,8 +321,7 @@ func (l *Lane) handedTo(ten *Tenure) raftdiag.NodeID {
 	return to
 }
 
-// raisedBy is the sender of the message that brought a term to the node: the
-// last one received in it before place i, or at it.
+// raisedBy returns the sender of the last message of term received at or shortly before position i, or 0.
 func (l *Lane) raisedBy(i int, term raftdiag.Term) raftdiag.NodeID {
 	for k := min(i, l.hi-1); k >= l.lo && k > i-4*blockRows; k-- {
 		if r := l.rec(k); r.kind == raftdiag.Received && !r.isWide() && r.has(raftdiag.HasTerm) &&
@@ -336,7 +332,7 @@ func (l *Lane) raisedBy(i int, term raftdiag.Term) raftdiag.NodeID {
 	return 0
 }
 
-// memberRows are whom each node takes for a voter, by its own log alone.
+// memberRows returns each node's view of the voters, based only on its own log.
 func (t *Timeline) memberRows() []raftdiag.MemberRow {
 	out := make([]raftdiag.MemberRow, 0, len(t.Lanes))
 	for k, l := range t.Lanes {

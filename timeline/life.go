@@ -73,16 +73,9 @@ func (l *Lane) initialTermAndIndex(inc Incarnation) (term, last uint64, ok bool)
 	return term, last, ok
 }
 
-// splitAtBootstraps splits the lanes where the whole cluster was bootstrapped again, so that terms
-// and indexes of different lives are never compared. A reset of every lane that reaches that far
-// starts a new life; a reset of one among several is that node's data loss. Lives are matched from
-// the end, since rotation removes the start of a log. A lane with fewer lives than the cluster is
-// adrift.
-//
-// A reset of every lane that reaches that far is a new life; a reset of one
-// among several is that node's loss. Lives are matched from the end, since it
-// is the head of a log that rotation takes away; a lane that shows fewer lives
-// than the cluster had is adrift.
+// splitAtBootstraps splits the lanes where the whole cluster was bootstrapped again, so that terms and indexes of different
+// lives are never compared. Lives are matched from the end, since rotation removes the start of a log. A lane with fewer
+// lives than the cluster is marked Adrift.
 func splitAtBootstraps(group string, lanes []*Lane) []*Timeline {
 	resets := make([][]int, len(lanes))
 	least, most := -1, 0
@@ -95,7 +88,7 @@ func splitAtBootstraps(group string, lanes []*Lane) []*Timeline {
 	}
 	n := 1
 	if most > 0 {
-		// With one lane alone, or where most lanes began anew, it is a new life.
+		// A reset of most lanes starts a new life. A reset of fewer is data loss on those nodes.
 		began := 0
 		for k := range lanes {
 			if len(resets[k]) > 0 {
@@ -136,7 +129,7 @@ func splitAtBootstraps(group string, lanes []*Lane) []*Timeline {
 	return out
 }
 
-// slice returns the part of the lane from place lo up to hi.
+// slice returns the part of the lane in [lo, hi).
 func (l *Lane) slice(lo, hi int) *Lane {
 	if lo == l.lo && hi == l.hi {
 		return l

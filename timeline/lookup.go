@@ -19,7 +19,7 @@ func (l *Lane) Peers() []raftdiag.NodeID {
 	return out
 }
 
-// AnyPeer is the newest Progress row before place i.
+// AnyPeer returns the last Progress row for any peer before position i.
 func (l *Lane) AnyPeer(i int) Proof {
 	best := Proof{}
 	for _, p := range l.peers {
@@ -30,13 +30,12 @@ func (l *Lane) AnyPeer(i int) Proof {
 	return best
 }
 
-// Rows are the Progress rows for a peer between two places.
+// Rows returns the Progress rows for peer in [lo, hi).
 func (l *Lane) Rows(peer raftdiag.NodeID, lo, hi int) []Proof {
 	return l.proofsBetween(l.progressRows(peer), lo, hi)
 }
 
-// NextBehind is the first Progress row for a peer between two places that shows
-// next at or below match.
+// NextBehind returns the first Progress row for peer in [lo, hi) with next <= match.
 func (l *Lane) NextBehind(peer raftdiag.NodeID, lo, hi int) (Proof, bool) {
 	for _, i := range placesBetween(l.progressRows(peer), lo, hi) {
 		if r := l.rec(int(i)); r.has(raftdiag.HasMatch|raftdiag.HasNext) && r.b <= r.a {
@@ -46,7 +45,7 @@ func (l *Lane) NextBehind(peer raftdiag.NodeID, lo, hi int) (Proof, bool) {
 	return Proof{}, false
 }
 
-// Failures are the transport's errors about a peer between two places.
+// Failures returns the transport errors for peer in [lo, hi).
 func (l *Lane) Failures(peer raftdiag.NodeID, lo, hi int) []Proof {
 	return l.proofsBetween(l.failures[peer], lo, hi)
 }
@@ -63,12 +62,12 @@ func (l *Lane) proofsBetween(places []int32, lo, hi int) []Proof {
 	return out
 }
 
-// Count is the number of events of a kind between two places.
+// Count returns the number of events of kind k in [lo, hi).
 func (l *Lane) Count(k raftdiag.Kind, lo, hi int) int {
 	return len(l.placesOf(k, lo, hi))
 }
 
-// First is the first event of a kind between two places.
+// First returns the first event of kind k in [lo, hi).
 func (l *Lane) First(k raftdiag.Kind, lo, hi int) (Proof, bool) {
 	if list := l.placesOf(k, lo, hi); len(list) > 0 {
 		return Proof{l, int(list[0])}, true
@@ -76,7 +75,7 @@ func (l *Lane) First(k raftdiag.Kind, lo, hi int) (Proof, bool) {
 	return Proof{}, false
 }
 
-// Last is the last event of a kind before place i.
+// Last returns the last event of kind k before position i.
 func (l *Lane) Last(k raftdiag.Kind, i int) (Proof, bool) {
 	list := l.byKind[k&63]
 	if n := lastIndexBefore(list, i); n >= 0 {
@@ -85,8 +84,7 @@ func (l *Lane) Last(k raftdiag.Kind, i int) (Proof, bool) {
 	return Proof{}, false
 }
 
-// Stray is a message between two nodes that arrived at this node, which is
-// neither.
+// Stray returns the first message between from and to that was misdelivered to this node.
 func (l *Lane) Stray(from, to raftdiag.NodeID) (Proof, bool) {
 	if l.Node == to {
 		return Proof{}, false
@@ -100,11 +98,10 @@ func (l *Lane) Stray(from, to raftdiag.NodeID) (Proof, bool) {
 	return best, best.OK()
 }
 
-// Elections counts the campaigns of this node between two places.
+// Elections counts the node's campaigns in (lo, hi).
 func (l *Lane) Elections(lo, hi int) int { return countBetween(l.rounds[electionRound], lo, hi) }
 
-// Grew is the first place between two at which the lane's log is known to
-// cover an index.
+// Grew returns the first event in [lo, hi) that shows the log reaching index i, or a Ready with entries.
 func (l *Lane) Grew(lo, hi int, i raftdiag.Index) Proof {
 	for k := lo; k < hi; k++ {
 		r := l.rec(k)
@@ -119,13 +116,13 @@ func (l *Lane) Grew(lo, hi int, i raftdiag.Index) Proof {
 	return Proof{}
 }
 
-// Commits counts the rises of what is known to be committed behind a place.
+// Commits counts the increases of the commit index after position i.
 func (l *Lane) Commits(i int) int {
 	return len(stepsBetween(l.commits, i, l.hi+1))
 }
 
-// StaysUnstable reports whether the last rows between two places show entries
-// that storage does not take, three rows in a row at least.
+// StaysUnstable reports whether at least the last three log rows in [lo, hi) have unstable entries, and returns the first
+// row of that run.
 func (l *Lane) StaysUnstable(lo, hi int) (Proof, bool) {
 	n := 0
 	var first Proof
@@ -146,7 +143,7 @@ func (l *Lane) StaysUnstable(lo, hi int) (Proof, bool) {
 	return first, n >= 3
 }
 
-// LastRow is the last row between two places that prints the log's last index.
+// LastRow returns the last log row in [lo, hi) that has a last index, and that index.
 func (l *Lane) LastRow(lo, hi int) (Proof, raftdiag.Index, bool) {
 	for i := min(hi, l.hi) - 1; i >= lo; i-- {
 		if r := l.rec(i); r.kind == raftdiag.LogRow && !r.isWide() && r.has(raftdiag.HasLast) {
@@ -156,8 +153,7 @@ func (l *Lane) LastRow(lo, hi int) (Proof, raftdiag.Index, bool) {
 	return Proof{}, 0, false
 }
 
-// ShortRow is the last row between two places that shows the log ending below an
-// index.
+// ShortRow returns the last log row in [lo, hi) whose last index is below index.
 func (l *Lane) ShortRow(lo, hi int, index raftdiag.Index) (Proof, raftdiag.Index, bool) {
 	for i := min(hi, l.hi) - 1; i >= lo; i-- {
 		if r := l.rec(i); r.kind == raftdiag.LogRow && !r.isWide() && r.has(raftdiag.HasLast) && raftdiag.Index(r.a) < index {
@@ -184,8 +180,7 @@ func (l *Lane) CommitFellBack(lo, hi int, i raftdiag.Index) (Proof, bool) {
 	return Proof{}, false
 }
 
-// ReadyMessages is how many messages the Ready rows between two places
-// announce.
+// ReadyMessages sums the message counts of the Ready rows in [lo, hi).
 func (l *Lane) ReadyMessages(lo, hi int) int {
 	n := uint64(0)
 	for k := lo; k < hi; k++ {
@@ -210,8 +205,7 @@ func (l *Lane) Channels(d Direction) []Channel {
 	return l.sends.channels
 }
 
-// Turn is the place at which the turn of the Raft loop begins that printed the
-// row at place i, as far as its rows stand together.
+// Turn returns the start of the Raft loop iteration that logged row i, or i if no start is found nearby.
 func (l *Lane) Turn(i int) int {
 	for k := i; k > l.lo && k > i-4*blockRows; k-- {
 		switch l.rec(k).kind {

@@ -12,13 +12,13 @@ import (
 // the node, but that its own log does not show as sent. Its receive lines may be missing too, so
 // their absence does not prove that a message was lost.
 type missingLines struct {
-	sends int     // how many the lane shows that another lane received
-	shown []int32 // their places, where there are gaps
+	sends int     // number of logged sends that another lane received
+	shown []int32 // their positions; set only if there are gaps
 	gaps  []gap
-	holes []gap // where so many lines of one kind are missing in a row that a whole piece of the log is
+	holes []gap // gaps with enough consecutive missing lines to suggest that a section of the log is missing
 }
 
-// A gap is a line that is missing between two places of a lane.
+// A gap locates a missing line between two positions of a lane.
 type gap struct{ after, before int32 }
 
 // lossesOf finds the lines that a lane lacks.
@@ -40,12 +40,12 @@ func (t *Timeline) lossesOf(l *Lane) *missingLines {
 				continue
 			}
 			if c.Type != raftdiag.MsgApp && c.Type != raftdiag.MsgAppResp {
-				continue // headers of others recur, and which line is missing does not show
+				continue // other types repeat their headers, so the missing line cannot be located
 			}
 			p := t.Pair(c)
 			pairings = append(pairings, p)
 			before := int32(l.lo - 1)
-			open := len(x.gaps) // from here on the gaps' end is to come
+			open := len(x.gaps) // gaps from this index have no end yet
 			for j, k := range p.SendOf {
 				switch {
 				case k >= 0:
@@ -102,17 +102,16 @@ func (x *missingLines) findHoles() {
 	}
 }
 
-// overlapsHole reports whether a hole overlaps the places from lo to hi.
+// overlapsHole reports whether a missing section overlaps the range from lo to hi.
 func (x *missingLines) overlapsHole(lo, hi int) bool {
 	return slices.ContainsFunc(x.holes, func(g gap) bool { return int(g.before) > lo && int(g.after) < hi })
 }
 
-// lossSample is how many lines a share of lost lines is drawn from, at least.
+// lossSample is the minimum sample size for estimating the rate of lost lines.
 const lossSample = 32
 
-// Chance is how many lines must be missing between two places of a lane so that
-// lost lines are no likely reason: 1 where the lane is not known to lack any. No
-// number is enough where a piece of the log is missing.
+// Chance returns how many lines must be absent between positions lo and hi to rule out log loss. It is 1 if the lane has no
+// known losses, and math.MaxInt if a section of the log is missing there.
 func (t *Timeline) Chance(l *Lane, lo, hi int) int {
 	if l == nil {
 		return 1
@@ -162,9 +161,8 @@ func (t *Timeline) lineLossExplains(l *Lane, n, all int) bool {
 	return r > 0 && float64(n) <= 1+r*float64(all)+4*math.Sqrt(r*(1-r)*float64(all))
 }
 
-// mayReach reports whether the last messages that a lane sent to another may have
-// arrived: their headers recur, and as many receipts are missing as the other's log
-// lacks lines.
+// mayReach reports whether l's last messages to the other lane may have arrived: their headers repeat, and log loss explains
+// the number of missing receipts.
 func (t *Timeline) mayReach(l, to *Lane) bool {
 	for _, c := range l.sends.channels {
 		if c.To != to.Node || c.Type != raftdiag.MsgHeartbeat && c.Type != raftdiag.MsgApp {
@@ -190,9 +188,8 @@ func (t *Timeline) mayReach(l, to *Lane) bool {
 	return false
 }
 
-// Lacking counts the lines that a lane is known to lack: before its first send
-// that another lane received, behind the last, and in between; and how many
-// sends it shows.
+// Lacking counts the send lines known to be missing from l: before its first paired send, after its last, and in between.
+// shown is the number of paired sends.
 func (t *Timeline) Lacking(l *Lane) (head, tail, within, shown int) {
 	x := t.lossesOf(l)
 	for _, g := range x.gaps {
@@ -208,8 +205,7 @@ func (t *Timeline) Lacking(l *Lane) (head, tail, within, shown int) {
 	return head, tail, within, x.sends
 }
 
-// expectedReceiveRange returns the range of the receiver's lane in which the receives of the sends
-// from place i to k would be.
+// expectedReceiveRange returns the range of the receiver's lane in which the sends at positions i to k would arrive.
 func (t *Timeline) expectedReceiveRange(from, to raftdiag.NodeID, i, k int) (lo, hi int) {
 	f, l := t.Lane(from), t.Lane(to)
 	if f == nil || l == nil {

@@ -36,11 +36,8 @@ func (c *column) appendStrip(f *sourceFeed, s *strip) {
 	c.n += s.n
 }
 
-// mergeSegments merges a lane's segments into one column from the pool. Rows of one source keep
-// their line order, sources are ordered by time, and duplicates are dropped. The order of the
-// inputs only breaks ties.
-//
-// The order in which the inputs were given decides only where no stamp does.
+// mergeSegments merges a lane's segments into one column from the pool. Rows of one source keep their line order, sources
+// are ordered by time, and duplicates are dropped. The order of the inputs only breaks ties.
 func (s *Store) mergeSegments(segments []segment, from *columnPool) *column {
 	slices.SortStableFunc(segments, func(a, b segment) int {
 		return cmp.Or(cmp.Compare(a.feed.order, b.feed.order), cmp.Compare(a.feed.index, b.feed.index))
@@ -48,8 +45,8 @@ func (s *Store) mergeSegments(segments []segment, from *columnPool) *column {
 	type source struct {
 		feed *sourceFeed
 		col  *column
-		time int64 // its first stamp
-		last int64 // the first stamp of its last piece
+		time int64 // first timestamp
+		last int64 // first timestamp of its last file
 	}
 	var sources []source
 	forwards := 0
@@ -60,10 +57,8 @@ func (s *Store) mergeSegments(segments []segment, from *columnPool) *column {
 		}
 		col := oneSource(segments[i:j], from)
 		forwards += s.dedupe(col)
-		// The pieces of one log follow one another, whatever the stamps at their
-		// ends are, unless the pieces themselves are out of order: one that begins
-		// before the piece in front of it did, and ended. A clock that was set back
-		// there ends low as well.
+		// Concatenate the files of a rotated log even if their timestamps overlap. A file is out of order only if it starts
+		// before both ends of its predecessor: if the clock was set back there, the predecessor ends early too.
 		next := source{feed: segments[i].feed, col: col, time: col.firstStamp()}
 		if n := len(sources); n > 0 && next.feed.goesOn && next.feed.order == sources[n-1].feed.order+1 &&
 			next.time >= min(sources[n-1].last, sources[n-1].col.lastStamp()) {
@@ -90,7 +85,7 @@ func (s *Store) mergeSegments(segments []segment, from *columnPool) *column {
 		sources[0].col.forwards = forwards
 		return sources[0].col
 	}
-	// The first one gets room for all of them, which mostly follow one another.
+	// Sources rarely overlap, so allocate once and append.
 	total := 0
 	for _, next := range sources {
 		total += next.col.n
@@ -126,7 +121,7 @@ func oneSource(segments []segment, from *columnPool) *column {
 	}
 	col := &column{rows: from.get(total)}
 	if inOrder && len(segments) > 1 {
-		// Nearly always one ends before the next one begins.
+		// Segments rarely interleave.
 		order := append(make([]segment, 0, 8), segments...)
 		slices.SortFunc(order, func(a, b segment) int { return cmp.Compare(a.strip.first, b.strip.first) })
 		for k := 1; k < len(order); k++ {
@@ -171,7 +166,7 @@ func (c *column) isSortedByTime() bool {
 	return true
 }
 
-// firstStamp is the first stamp that a row has, or 0.
+// firstStamp returns the first nonzero timestamp, or 0.
 func (c *column) firstStamp() int64 {
 	for i := range c.n {
 		if t := c.at(i).time; t != 0 {
@@ -190,8 +185,7 @@ func (c *column) lastStamp() int64 {
 	return 0
 }
 
-// mergeLines puts o's rows among c's by their lines, from behind, so that what
-// stands in c need not be copied elsewhere.
+// mergeLines merges o into c by line number. It works backwards to avoid a temporary copy.
 func (c *column) mergeLines(o *column) {
 	i, j := c.n-1, o.n-1
 	c.grow(o.n)
@@ -202,7 +196,7 @@ func (c *column) mergeLines(o *column) {
 			j--
 			continue
 		}
-		// All rows of c behind that of o move at once.
+		// Move all rows of c that follow o's row with one copy.
 		line, end := o.at(j).line, i
 		for i > 0 && c.at(i-1).line > line {
 			i--
@@ -212,8 +206,8 @@ func (c *column) mergeLines(o *column) {
 	}
 }
 
-// A timeRun is the rows from lo to hi of a column that have one stamp. A row
-// without a stamp goes with the row before it, or the first stamp that follows.
+// A timeRun is a range [lo, hi) of rows with the same timestamp. A row without one inherits that of the previous row or, at
+// the start, the first that follows.
 type timeRun struct {
 	lo, hi int
 	time   int64
@@ -295,7 +289,7 @@ func (s *Store) mergeByTime(a, b *column, ascends bool, from *columnPool) *colum
 	return out
 }
 
-// mergeAfter puts o's rows behind c's.
+// mergeAfter appends o's rows to c.
 func (c *column) mergeAfter(o *column) {
 	c.grow(o.n)
 	c.n += copy(c.rows[c.n:], o.all())
@@ -309,7 +303,7 @@ func (s *Store) mergeRuns(out, a *column, x timeRun, b *column, y timeRun) {
 		key := a.at(i).contentKey(s)
 		have[key] = append(have[key], int32(i))
 	}
-	// extra are b's own rows, by the row of a before which they go.
+	// extra holds the rows unique to b, keyed by the row of a that they precede.
 	extra := map[int][]int{}
 	var waiting []int
 	anchor := x.lo - 1
@@ -353,7 +347,7 @@ func (s *Store) containsRows(a, b *column) bool {
 	return false
 }
 
-// commonPrefixAt returns how many of b's first rows match a's from place at.
+// commonPrefixAt returns the length of the common prefix of b and a[at:].
 func (s *Store) commonPrefixAt(a, b *column, at int) int {
 	for j := range b.n {
 		if a.at(at+j).contentKey(s) != b.at(j).contentKey(s) {
@@ -363,30 +357,28 @@ func (s *Store) commonPrefixAt(a, b *column, at int) int {
 	return b.n
 }
 
-// coarse is the clock tick from which on a message may well be followed by its
-// like within one tick.
+// coarse is the timestamp resolution from which two identical messages can plausibly share a timestamp.
 const coarse = 10 * time.Millisecond
 
-// dedupe drops the exact repeats within one source: rows that say the same at
-// the same stamp. What a repeat is depends on how fine the stamps are: within a
-// microsecond nothing happens twice, within a millisecond a repeat must follow
-// at once (what other nodes and groups print between is no matter), and within
-// a second a message may come again. Without a stamp only a stretch is dropped
-// that takes the node back to where it was: see findDuplicatedRange. A row notes how many repeats it stands for: within a
-// millisecond two equal messages may well arrive.
+// dedupe drops the rows of one source that repeat another's content and timestamp. The rule depends on the resolution:
 //
-// It returns how many forwarded proposals it dropped that may have been ones of
-// their own: they have nothing by which one is told from the next.
+//   - Finer than a millisecond, every repeat is a duplicate.
+//   - At a millisecond, only one that directly follows its original in the lane. Two equal messages can arrive that
+//     close together, so the remaining row counts its repeats.
+//   - At coarser resolutions, repeated messages are kept.
+//   - Without timestamps, only a range that rewinds the node's state is dropped; see findDuplicatedRange.
+//
+// It returns the number of dropped MsgProp rows that may have been distinct proposals, since no field distinguishes them.
 func (s *Store) dedupe(col *column) (forwards int) {
 	g := resolutionFinder{tick: int64(time.Second)}
 	for i := 0; i < col.n && i < manyBounds && g.tick > 1; i++ {
 		g.add(col.at(i).time)
 	}
 	if col.n > 4*blockRows && col.at(0).time != 0 && col.at(0).time == col.lastStamp() {
-		g.tick = int64(time.Second) // a simulated clock that stands still tells no message from its repeat
+		g.tick = int64(time.Second) // a frozen simulated clock cannot distinguish a resend from a duplicate line
 	}
 	if col.n < manyBounds {
-		col.tick = g.tick // a repeat that is dropped has the stamp of another row
+		col.tick = g.tick // dropping duplicates does not change the set of timestamps
 	}
 	fine, rough := g.tick < int64(time.Millisecond), g.tick >= int64(coarse)
 	n := 0
@@ -451,16 +443,12 @@ func (m *monotonicValues) update(r *record) (fell bool) {
 	return fell
 }
 
-// mostCompared is how many rows of one source are looked at for copies.
+// mostCompared limits the row comparisons per source in the search for duplicated ranges.
 const mostCompared = 1 << 23
 
-// findDuplicatedRange looks for a range that is logged twice, given that a number fell at row i:
-// the first n rows repeat from some place on. It returns how many of the n rows, and how many rows
-// from i on, belong to the copy. The first rows of a copy may be parsed differently from the
-// originals if list headers precede them.
-//
-// The first rows of a copy may be read in another way than those that it copies,
-// where the heads of lists stand before it.
+// findDuplicatedRange looks for a range that is logged twice, given that a value decreased at row i and that n rows were
+// kept so far. It returns how many of those rows (back), and how many from i onwards (on), belong to the copy. The first
+// rows of a copy may be parsed differently from the originals if list headers precede them.
 func (s *Store) findDuplicatedRange(col *column, n, i int, effort *int) (back, on int) {
 	const few = 4
 	for k := n - 1; k >= 0 && *effort > 0; k-- {
@@ -477,7 +465,7 @@ func (s *Store) findDuplicatedRange(col *column, n, i int, effort *int) (back, o
 			if s.hasSameContent(col.at(a), col.at(b)) {
 				a++
 			} else if !s.hasSameContent(col.at(b-1), col.at(b)) {
-				break // and else it is a repeat, which the first rows lack already
+				break // only repeated rows may be skipped, since the original has been deduplicated
 			}
 			b++
 		}
@@ -495,8 +483,8 @@ func (s *Store) hasSameContent(a, b *record) bool {
 	return a.hasSameContent(b, s)
 }
 
-// findDuplicate returns the place of a row equal to r among the first n, or -1. Either the last of
-// them has r's timestamp, or timestamps are fine-grained and r's is older than newest.
+// findDuplicate returns the index of a row equal to r among the first n, or -1. Either the last of them has r's timestamp,
+// or timestamps are fine-grained and r's is older than newest.
 func (s *Store) findDuplicate(col *column, n int, r *record, fine bool, newest int64) int {
 	if s.hasSameContent(col.at(n-1), r) {
 		return n - 1
@@ -513,9 +501,7 @@ func (s *Store) findDuplicate(col *column, n int, r *record, fine bool, newest i
 		}
 		return -1
 	}
-	// The stamp is older than the newest: a copy of an earlier part, perhaps.
-	// Rows without a stamp go with the row before them, so the search is by
-	// the stamp before or at a place.
+	// An older timestamp may belong to a copy of an earlier section.
 	lo := col.searchStamp(n, r.time)
 	for k := lo; k < n && k < lo+window; k++ {
 		switch o := col.at(k); {
@@ -529,8 +515,8 @@ func (s *Store) findDuplicate(col *column, n int, r *record, fine bool, newest i
 	return -1
 }
 
-// searchStamp is the first of the first n places whose stamp, or that of the
-// row before it, is not below t, where stamps ascend.
+// searchStamp returns the first of n time-sorted rows whose timestamp is at least t. A row without a timestamp inherits that
+// of the previous row.
 func (c *column) searchStamp(n int, t int64) int {
 	lo, hi := 0, n
 	for lo < hi {

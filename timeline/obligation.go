@@ -8,15 +8,15 @@ import (
 	"github.com/raftdiag/raftdiag"
 )
 
-// Obligations that are open although no entry waits for its commit: a follower owes a response,
-// a Raft loop owes its next turn, and a commit is owed on every follower.
+// Liveness checks that apply even when no entry awaits commit: a follower must respond, a Raft loop must keep running, and
+// every follower must learn of a commit.
 
 // timeoutFactor is how many times the patience a node may be silent. With the default
 // patience that is 18 heartbeats, above the longest usual election timeout.
 const timeoutFactor = 2 * healedFactor
 
-// Overdue reports whether more time than an election timeout passes between two places, by the
-// lane's own heartbeat interval, or by the clock where it shows too few heartbeats.
+// Overdue reports whether more than an election timeout elapses between positions i and j. It estimates the timeout from the
+// lane's heartbeat interval, or uses p.Clock if there are too few heartbeats.
 func (l *Lane) Overdue(p Patience, i, j int) bool {
 	wait := l.elapsed(i, j+1)
 	if wait == 0 {
@@ -28,7 +28,7 @@ func (l *Lane) Overdue(p Patience, i, j int) bool {
 	return wait >= p.Clock
 }
 
-// An Absence is a time in which a leader keeps writing to a peer and receives nothing from it.
+// An Absence is a period in which a leader keeps sending to a peer and gets no response.
 type Absence struct {
 	Tenure   *Tenure
 	Node     raftdiag.NodeID
@@ -38,7 +38,7 @@ type Absence struct {
 	IsFirst  bool  // the leader had not heard from it before
 }
 
-// End returns the leader's place at which the absence ends.
+// End returns the position in the leader's lane at which the absence ends.
 func (a *Absence) End() int {
 	if a.Back.OK() {
 		return a.Back.I
@@ -64,7 +64,7 @@ func (ten *Tenure) Absences(n raftdiag.NodeID, p Patience) (out []Absence) {
 			heard = append(heard, places)
 		}
 	}
-	// Step through the heartbeat rounds, not the messages: under load these are far more.
+	// Iterate over heartbeat rounds, which under load are far fewer than messages.
 	beats := placesBetween(l.rounds[beatRound], ten.Begin, ten.End)
 	for k := 0; k < len(beats); k += need / 2 {
 		from, to := neighbours(heard, int(beats[k]), l.lo-1, l.hi)
@@ -89,7 +89,7 @@ func (ten *Tenure) Absences(n raftdiag.NodeID, p Patience) (out []Absence) {
 	return out
 }
 
-// RespondsSince returns the place from which a peer responds up to the end of the tenure, and whether it does.
+// RespondsSince reports whether peer n is responsive at the end of the tenure, and since which position.
 func (ten *Tenure) RespondsSince(n raftdiag.NodeID, p Patience) (int, bool) {
 	first, ok := ten.FirstResponse(n)
 	if list := ten.Absences(n, p); len(list) > 0 {
@@ -107,7 +107,7 @@ func (ten *Tenure) RespondsSince(n raftdiag.NodeID, p Patience) (int, bool) {
 	return first.I, ok && first.OK() && !l.Passed(p, 2, last, ten.End)
 }
 
-// neighbours returns the nearest places of some ascending lists before and after place i, or lo and hi.
+// neighbours returns the nearest positions in the sorted lists at or before i and after i, bounded by lo and hi.
 func neighbours(lists [][]int32, i, lo, hi int) (before, after int) {
 	for _, places := range lists {
 		k := lastIndexBefore(places, i+1)
@@ -121,8 +121,8 @@ func neighbours(lists [][]int32, i, lo, hi int) (before, after int) {
 	return lo, hi
 }
 
-// An Exchange counts what became of a leader's requests to a peer, over their whole logs.
-// Heartbeats look alike, so which of them were lost does not show.
+// An Exchange counts the outcomes of a leader's requests to a peer, over their whole logs. Heartbeats are identical, so the
+// lost ones can be counted but not identified.
 type Exchange struct {
 	Lost       int // requests that the peer does not log as received
 	Unanswered int // received, without a response
@@ -155,8 +155,8 @@ type Hang struct {
 var loopKinds = [...]raftdiag.Kind{raftdiag.State, raftdiag.Ready, raftdiag.LogRow, raftdiag.Sent, raftdiag.HandedOver,
 	raftdiag.Appended, raftdiag.HardStateSaved, raftdiag.Committed, raftdiag.EntryCommitted, raftdiag.Applied, raftdiag.Booted}
 
-// Hang finds the hang with which a lane ends. A leader owes heartbeats, and any other voter
-// owes responses or a campaign, so no loop that has exchanged messages is silent for an election timeout.
+// Hang reports whether the lane ends with a hang. A leader must send heartbeats and any other voter must respond or
+// campaign, so a loop that has exchanged messages is never silent for an election timeout.
 func (t *Timeline) Hang(l *Lane, p Patience) (Hang, bool) {
 	at := -1
 	for _, k := range loopKinds {
@@ -175,7 +175,8 @@ func (t *Timeline) Hang(l *Lane, p Patience) (Hang, bool) {
 	if !p.OneProcess || l.Count(raftdiag.Stopped, at, l.hi) > 0 {
 		return Hang{}, false
 	}
-	// The process cannot have ended alone. A request to a node that the test cut off fails; one to a blocked node waits.
+	// A node cannot exit alone in a shared process. A request to a disconnected node fails, whereas one to a blocked node
+	// waits.
 	for _, other := range t.Lanes {
 		for _, mt := range [...]raftdiag.MessageType{raftdiag.MsgVote, raftdiag.MsgApp} {
 			tail := t.UnpairedTail(Channel{other.Node, l.Node, mt})
@@ -187,7 +188,7 @@ func (t *Timeline) Hang(l *Lane, p Patience) (Hang, bool) {
 	return Hang{}, false
 }
 
-// nextFailure returns the place of the transport's first error about a peer after place i, or the lane's end.
+// nextFailure returns the position of the first transport error for peer after i, or the end of the lane.
 func (l *Lane) nextFailure(peer raftdiag.NodeID, i int) int {
 	_, next := neighbours([][]int32{l.failures[peer]}, i, 0, l.hi)
 	return next
@@ -230,7 +231,8 @@ func (t *Timeline) CommitLag(ten *Tenure, f *Lane, p Patience) (lag CommitLag, o
 			}
 		}
 	}
-	// Where fields change on the way, messages do not pair. An entry that the leader appended later shows the order too.
+	// Messages that are altered in transit do not pair. An entry that the leader appended after the commit also proves the
+	// order.
 	known, _ := l.LastAt(lag.Committed.I + 1)
 	if k := slices.IndexFunc(f.lasts, func(s Step) bool { return s.Value > known }); k >= 0 && lag.Messages == 0 && from < l.hi {
 		first = int(f.lasts[k].At)
@@ -243,7 +245,7 @@ func (t *Timeline) CommitLag(ten *Tenure, f *Lane, p Patience) (lag CommitLag, o
 	return lag, lag.Messages >= healedFactor*p.Rounds && f.Passed(p, healedFactor, first, f.hi) && !f.atOnce(first, f.hi)
 }
 
-// firstAccept returns the place of a peer's first accept in the tenure that covers an index, or the lane's end.
+// firstAccept returns the position of n's first accept in the tenure that covers index, or the end of the lane.
 func (ten *Tenure) firstAccept(n raftdiag.NodeID, index raftdiag.Index) int {
 	l := ten.Lane
 	for _, i := range placesBetween(l.Receives(Channel{n, l.Node, raftdiag.MsgAppResp}), ten.Begin, ten.End) {
@@ -254,8 +256,8 @@ func (ten *Tenure) firstAccept(n raftdiag.NodeID, index raftdiag.Index) int {
 	return l.hi
 }
 
-// isAcceptedByAll reports whether every peer that responds had accepted an index a patience
-// before the tenure's end, in a log without a Ready loop, behind which accepts may wait.
+// isAcceptedByAll reports whether every responding peer had accepted index at least the patience before the tenure ended. It
+// is false for a node with a Ready loop, where accepts may be queued.
 func (ten *Tenure) isAcceptedByAll(index raftdiag.Index, p Patience) bool {
 	l, at := ten.Lane, -1
 	for _, c := range l.receives.channels {
@@ -319,13 +321,13 @@ func (l *Lane) IdleSinceBoot() (Proof, bool) {
 // LongestSilence is the longest time between two lines of one run of the node.
 func (l *Lane) LongestSilence() time.Duration { return l.silence.Silence }
 
-// PlaceAt returns the lane's first place at or after a time, if that lies within the lane.
+// PlaceAt returns the first position at or after a time, if the lane has one.
 func (l *Lane) PlaceAt(at raftdiag.Stamp) (int, bool) {
 	i := l.lo + sort.Search(l.Len(), func(k int) bool { return l.StampNear(l.lo+k) >= at })
 	return i, at != raftdiag.NoStamp && i < l.hi
 }
 
-// Outlasts reports whether the lane goes on for a time after place i.
+// Outlasts reports whether the lane continues for at least d after position i.
 func (l *Lane) Outlasts(i int, d time.Duration) bool { return l.elapsed(i, l.hi) >= d }
 
 // IsAccepted reports whether the leader received an accept from any peer in the tenure.

@@ -2,8 +2,8 @@ package timeline
 
 import "github.com/raftdiag/raftdiag"
 
-// HasOldAnswer reports whether the lane may hold an answer to an append whose term is below
-// the node's own where it arrives or a few rows later.
+// HasOldAnswer reports whether the lane may contain a MsgAppResp whose term is below the node's own, either on arrival or up
+// to rows events later.
 func (l *Lane) HasOldAnswer(rows int) bool {
 	for _, c := range l.Channels(In) {
 		if c.Type != raftdiag.MsgAppResp {

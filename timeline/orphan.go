@@ -6,10 +6,9 @@ import (
 	"github.com/raftdiag/raftdiag"
 )
 
-// Orphans are stalls under leaders whose own logs are missing, as their followers
-// show them: entries arrive, and the leader's later messages say beyond patience that
-// it has not committed them. A stall that lasts counts only if no lane knows its entry
-// to be committed.
+// Orphans returns the stalls of leaders whose logs are missing, as seen by their followers: entries arrive, and the leader's
+// commit index stays below them for longer than the patience. An open stall counts only if no lane shows its entry
+// committed.
 func (t *Timeline) Orphans(p Patience) []Stall {
 	var committed raftdiag.Index
 	for _, l := range t.Lanes {
@@ -32,13 +31,12 @@ type heardStall struct {
 	Stall
 	lanes int // how many lanes show it
 
-	// A heartbeat carries no more than its receiver has matched. Only an append, or
-	// that no lane ever learns of the commit, proves that the other followers waited too.
+	// A heartbeat's commit index is capped at its receiver's match index. The stall is proven for the other followers only
+	// by an append, or if no lane ever sees the commit.
 	isProven bool
 }
 
-// joinHeardStalls returns the stalls of a tenure that one lane proves, or that all lanes
-// show which hear its leader.
+// joinHeardStalls returns the stalls of a tenure that one lane proves, or that all of the leader's followers observe.
 func (t *Timeline) joinHeardStalls(ten *Tenure, p Patience, committed raftdiag.Index) []Stall {
 	var heard []heardStall
 	followers := 0
@@ -107,7 +105,7 @@ func (l *Lane) findHeardStalls(ten *Tenure, p Patience, committed raftdiag.Index
 		lastAppend = i
 		if n := len(waiting); r.has(raftdiag.HasIndex|raftdiag.HasEntries) && lastIndexCarried(r) > commit &&
 			(n == 0 || lastIndexCarried(r) > waiting[n-1].Value) {
-			// Entries that come all at once have waited since they were forwarded.
+			// Entries that arrive in one batch have been waiting since they were forwarded.
 			forwarded := placesBetween(l.sends.placesOf(Channel{l.Node, ten.Leader, raftdiag.MsgProp}), lastRise, i)
 			if n == 0 && min(len(forwarded), int(lastIndexCarried(r)-commit)) >= p.Rounds {
 				place = forwarded[0]

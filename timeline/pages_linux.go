@@ -2,8 +2,7 @@ package timeline
 
 import "syscall"
 
-// preferLargePages asks the system to back the slab with large pages. It need
-// not listen.
+// preferLargePages advises the kernel to back the slab with huge pages. Failure is harmless.
 func preferLargePages(slab []byte) {
 	_ = syscall.Madvise(slab, syscall.MADV_HUGEPAGE)
 }

@@ -2,5 +2,5 @@
 
 package timeline
 
-// preferLargePages is for systems that can be asked.
+// preferLargePages does nothing outside Linux.
 func preferLargePages([]byte) {}

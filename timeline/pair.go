@@ -8,28 +8,25 @@ import (
 	"github.com/raftdiag/raftdiag"
 )
 
-// A Pairing says which send each receive of one channel belongs to.
+// A Pairing matches the receives of one channel to their sends.
 //
-// Messages of one type between two nodes travel in order, with losses: the
-// pairing is a non-crossing matching of equal headers, in which a receive may
-// skip sends. A receive that is left over is looked for among the sends that
-// were skipped (it was overtaken) and among those that were paired (it came
-// twice). The method is that of send-receive correlation (Scheuermann et al.
-// 2009). In place of a full longest common subsequence a bounded window bridges
-// the gaps; where it does not, headers that both sides print equally often are
-// the anchors, of which the longest ascending chain counts.
+// Messages of one type between two nodes normally arrive in order, with losses, so the pairing is a non-crossing matching of
+// equal headers. A leftover receive is matched to a skipped send (it was reordered) or to a paired one (it was duplicated).
+// The method is send-receive correlation (Scheuermann et al. 2009). Instead of computing a longest common subsequence, it
+// bridges gaps within a bounded window. If that fails, it anchors on the longest ascending chain of headers that both sides
+// log equally often.
 type Pairing struct {
 	Channel   Channel
 	From, To  *Lane // nil if that log is missing
 	Sends     []int32
 	Receives  []int32
-	ReceiveOf []int32 // by send: number of its receive, or -1; sends may share one that stands for several equal rows
-	SendOf    []int32 // by receive: number of its send, or -1
+	ReceiveOf []int32 // by send: index of its receive, or -1; several sends may share a deduplicated row
+	SendOf    []int32 // by receive: index of its send, or -1
 	Twice     []bool  // by receive: another receive has its send
 	Overtaken []bool  // by receive: it came after a message that was sent later
-	Blurred   bool    // some header recurs and the two sides print it a different number of times: other pairings are possible
+	Blurred   bool    // the pairing is ambiguous: the two sides log some header a different number of times
 
-	vague     []bool  // by send: its header is such a one
+	vague     []bool  // by send: its header is ambiguous
 	vagueR    []bool  // by receive
 	vagueFrom []int32 // by send, where vague: the first send with the header
 	vagueTo   []int32 // the last
@@ -39,7 +36,8 @@ type Pairing struct {
 // header recurs, and the two logs print it a different number of times.
 func (p *Pairing) Vague(k int) bool { return p.Blurred && p.vague[k] }
 
-// Gaps are bridged within a window; order that is lost is looked for in a block.
+// Gaps of up to pairWindow messages are bridged directly. After a longer one, the next pairBlock messages are searched for
+// anchors.
 const (
 	pairWindow = 256
 	pairBlock  = 2048
@@ -81,7 +79,7 @@ func (t *Timeline) pairChannel(c Channel) *Pairing {
 	if len(p.Sends) == 0 || len(p.Receives) == 0 {
 		return p
 	}
-	// The ordinary case first: all arrived, in order, with the same fields.
+	// Fast path: everything arrived, in order, with the same fields.
 	mask := raftdiag.Field(p.From.rec(int(p.Sends[0])).set&p.To.rec(int(p.Receives[0])).set) & headerFields
 	n := p.inOrder(mask)
 	if n == len(p.Sends) && n == len(p.Receives) {
@@ -106,12 +104,11 @@ func (t *Timeline) pairChannel(c Channel) *Pairing {
 		if i, j = p.pairInOrder(a, b, i, len(a), j, len(b), true); i >= len(a) || j >= len(b) {
 			break
 		}
-		// Here the order is lost: find it again in the next block, or if that
-		// has too little in common in all that is left.
+		// Resynchronize on anchors in the next block or, if it has too few, in all remaining messages.
 		ni, nj := min(i+pairBlock, len(a)), min(j+pairBlock, len(b))
 		list := findAnchors(a[i:ni], b[j:nj])
 		if len(list) >= pairBlock/8 {
-			// Towards its end the block's counts are not to be trusted.
+			// Header counts are unreliable near the end of the block.
 			list = list[:len(list)/2]
 			ni, nj = i+int(list[len(list)-1][0])+1, j+int(list[len(list)-1][1])+1
 		} else {
@@ -138,7 +135,7 @@ func (t *Timeline) pairChannel(c Channel) *Pairing {
 	return p
 }
 
-// A pairMemory is what channels are paired in, one after the other.
+// A pairMemory holds buffers that are reused between channels.
 type pairMemory struct {
 	a, b   []uint64
 	counts map[uint64]tally
@@ -156,8 +153,7 @@ func (m *pairMemory) emptyTallies() map[uint64]tally {
 	return m.counts
 }
 
-// inOrder pairs from the begin on what has the same header, as long as both
-// sides print all of the fields.
+// inOrder pairs the longest prefix of messages that log and agree in the fields f, and returns its length.
 func (p *Pairing) inOrder(f raftdiag.Field) int {
 	n := 0
 	for ; n < len(p.Sends) && n < len(p.Receives); n++ {
@@ -207,7 +203,7 @@ func (p *Pairing) countUnpaired(a, b []uint64, m map[uint64]tally) {
 	if !slices.Contains(p.ReceiveOf, -1) && !slices.Contains(p.SendOf, -1) {
 		return
 	}
-	var bloom [1 << 10]uint64 // most headers are not among them, and need no look into the map
+	var bloom [1 << 10]uint64 // avoids a map lookup for most headers
 	note := func(k uint64) {
 		m[k] = tally{}
 		bloom[k>>6&(1<<10-1)] |= 1 << (k & 63)
@@ -302,9 +298,8 @@ func longestAscendingChain(pairs [][2]int32) [][2]int32 {
 // inStep is how many messages must agree before a gap counts as bridged.
 const inStep = 4
 
-// pairInOrder pairs the sends from i to ni with the receives from j to nj in order. If
-// it is strict it stops where a gap is not bridged within the window, and
-// returns the place.
+// pairInOrder pairs the sends [i, ni) with the receives [j, nj) in order, and returns where it stopped. With strict, it
+// stops at a gap that it cannot bridge within the window.
 func (p *Pairing) pairInOrder(a, b []uint64, i, ni, j, nj int, strict bool) (int, int) {
 	need := 1
 	if strict {
@@ -335,8 +330,8 @@ func (p *Pairing) pairInOrder(a, b []uint64, i, ni, j, nj int, strict bool) (int
 	return i, j
 }
 
-// findResync is the first place in the window from which on need of the keys are
-// those of the other side, or all up to the end of either; -1 if there is none.
+// findResync returns the first offset into in, within the window, that matches the first need keys or all keys up to the end
+// of either list. It returns -1 if there is none.
 func findResync(in, keys []uint64, need int) int {
 	for k := 1; k < len(in) && k < pairWindow; k++ {
 		n := 0
@@ -430,8 +425,8 @@ func (p *Pairing) pairLeftovers(a, b []uint64, counts map[uint64]tally) {
 	}
 }
 
-// pairDeduplicated pairs leftover sends with a receive that stands for several equal rows: messages
-// that arrive within one tick of the receiver's clock look like a repeated line.
+// pairDeduplicated pairs leftover sends with a receive whose repeats were dropped. Equal messages that arrive within one
+// tick of the receiver's clock look like a duplicated line.
 func (p *Pairing) pairDeduplicated(a []uint64) {
 	for j, i := range p.SendOf {
 		if i < 0 || p.Twice[j] {

@@ -2,11 +2,10 @@ package timeline
 
 import "sync"
 
-// A pairRoom is where the pairings of a timeline stand. It cuts them and their lists
-// from blocks, which the next timeline uses again.
+// A pairRoom allocates a timeline's pairings and their slices from pooled blocks.
 type pairRoom struct {
 	blocks   []*roomBlock
-	pairings []Pairing // what is left of the newest block, as are places and marks
+	pairings []Pairing // this and the next two fields are the unused rest of the newest block
 	places   []int32
 	marks    []bool
 }
@@ -19,8 +18,7 @@ type roomBlock struct {
 
 var roomBlocks = sync.Pool{New: func() any { return new(roomBlock) }}
 
-// allocPairing allocates a pairing with the given numbers of places and marks. Places are
-// uninitialised, and marks are false.
+// allocPairing allocates a pairing and two slices of the given lengths. The int32 slice is not zeroed.
 func (r *pairRoom) allocPairing(places, marks int) (*Pairing, []int32, []bool) {
 	if max(places, marks) > len(roomBlock{}.places)/2 {
 		return new(Pairing), make([]int32, places), make([]bool, marks)
@@ -32,7 +30,7 @@ func (r *pairRoom) allocPairing(places, marks int) (*Pairing, []int32, []bool) {
 	return &takeFront(&r.pairings, 1)[0], takeFront(&r.places, places), takeFront(&r.marks, marks)
 }
 
-// giveBack frees the blocks. The pairings must not be used after it.
+// giveBack returns the blocks to the pool, which invalidates the pairings.
 func (r *pairRoom) giveBack() {
 	for _, b := range r.blocks {
 		clear(b.pairings[:])
@@ -42,7 +40,7 @@ func (r *pairRoom) giveBack() {
 	*r = pairRoom{}
 }
 
-// takeFront takes n elements off the beginning of the memory.
+// takeFront removes and returns the first n elements of memory.
 func takeFront[T any](memory *[]T, n int) []T {
 	out := (*memory)[:n:n]
 	*memory = (*memory)[n:]

@@ -7,9 +7,8 @@ import (
 	"github.com/raftdiag/raftdiag"
 )
 
-// Passages yields the messages of the group that f chooses, in the order of
-// Transcript. It makes them one by one, so that millions need no memory; f.Limit
-// does not count.
+// Passages yields the messages that match f, in the order of Transcript. It builds each Passage on demand to save memory,
+// and ignores f.Limit.
 func (t *Timeline) Passages(f Filter) iter.Seq[raftdiag.Passage] {
 	return func(yield func(raftdiag.Passage) bool) {
 		clocks, ticks := t.clocksAndResolutions()
@@ -21,8 +20,8 @@ func (t *Timeline) Passages(f Filter) iter.Seq[raftdiag.Passage] {
 	}
 }
 
-// Around returns a filter for a time around at in which some lane has that many rows on each
-// side. A side on which no lane has so many stays open.
+// Around returns the narrowest time filter around at in which some lane has the given number of rows on each side. A side is
+// unbounded if no lane has enough rows there.
 func (t *Timeline) Around(at raftdiag.Stamp, rows int) (f Filter) {
 	for _, l := range t.Lanes {
 		i := l.lo
@@ -53,8 +52,7 @@ func (t *Timeline) clocksAndResolutions() (map[nodePair]*Clock, map[*Lane]int64)
 	return clocks, ticks
 }
 
-// Proposals yields the proposals of the group that f chooses, in the order of
-// Transcript. It makes them one by one; f.Limit does not count.
+// Proposals yields the proposals that match f, in the order of Transcript. It builds them on demand, and ignores f.Limit.
 func (t *Timeline) Proposals(f Filter) iter.Seq[raftdiag.ProposalPath] {
 	return func(yield func(raftdiag.ProposalPath) bool) {
 		tenures := t.Tenures()

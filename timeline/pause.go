@@ -7,21 +7,20 @@ import (
 	"github.com/raftdiag/raftdiag"
 )
 
-// A Gap is a time in which a lane is silent.
+// A Gap is a period in which a node logs nothing.
 type Gap struct {
-	Last    int // the last place before it
+	Last    int // the last position before the gap
 	Silence time.Duration
 	Witness Proof // a row of a lane that waited meanwhile
 	Deposed bool  // the leader that waited stepped down meanwhile
 }
 
-// Pause finds the longest silence of a lane, without a restart, in which the
-// leader went on for its patience and heard nothing of the node, though it may
-// have stepped down meanwhile for want of answers: the process stood still. The wall clock of each lane measures waits inside that lane
-// only.
+// Pause reports whether the lane's longest silence without a restart was a process pause: a leader kept running beyond the
+// patience and received nothing from the node for about as long. That leader may have stepped down meanwhile. Timestamps are
+// compared only within a lane.
 func (t *Timeline) Pause(l *Lane, p Patience) (Gap, bool) {
 	best := l.silence
-	// A silence stands out: it is many times as long as what is usual.
+	// A pause is far longer than the average interval between lines.
 	n := l.hi - l.lo
 	if n < 16 || best.Silence < 20*l.elapsed(l.lo, l.hi)/time.Duration(n) {
 		return Gap{}, false
@@ -30,7 +29,7 @@ func (t *Timeline) Pause(l *Lane, p Patience) (Gap, bool) {
 	if l.Shows(raftdiag.Sent) > 0 && l.Count(raftdiag.Sent, l.lo, best.Last+1) == 0 {
 		return Gap{}, false
 	}
-	// One that comes again and again is how the node speaks: it hears nobody.
+	// Recurring silences are the normal rhythm of an isolated node.
 	alike := 0
 	for i := l.lo; i+1 < l.hi; i++ {
 		if a, b := l.rec(i).time, l.rec(i+1).time; a != 0 && b != 0 && 2*time.Duration(b-a) > best.Silence {

@@ -6,9 +6,8 @@ import (
 	"github.com/raftdiag/raftdiag"
 )
 
-// A scan is what one pass over a lane leaves: where its numbers moved, whom it
-// wrote to and heard from, how its rounds went by, and which kinds of lines it
-// prints at all.
+// A scan holds the indexes that one pass over a lane builds: changes of Raft state, messages by channel, rounds, and counts
+// by kind of event.
 type scan struct {
 	laneLists
 	sends    traffic
@@ -25,23 +24,23 @@ type scan struct {
 	silence  Gap     // the longest between two rows of one incarnation
 	group    groupLogging
 
-	emptyHandOvers int32    // lines that say that there was nothing to hand over
-	scratch        *scratch // in whose memory the lists stand; nil if they have their own
+	emptyHandOvers int32    // lines that report an empty batch of messages
+	scratch        *scratch // backs the lists; nil once they are detached
 }
 
 // A laneLists holds the lists of a lane that grow with its rows.
 type laneLists struct {
 	roles   []RoleStep
-	commits []Step // rises of what is known to be committed here
-	lasts   []Step // rises of what is known to be in the log here
+	commits []Step // increases of the commit index
+	lasts   []Step // increases of the last index
 	applies []Step
-	samples []int32 // rows that print a commit index as it is
+	samples []int32 // rows that log the current commit index
 	rounds  [numRounds][]int32
-	busy    []int32     // signs of time under load: see Waits
-	byKind  [64][]int32 // places
+	busy    []int32     // rows that indicate elapsed time under load; see Waits
+	byKind  [64][]int32 // positions by event kind
 	voted   []ballot
-	sampled []int32 // rows that print the applied index as it is
-	machine []Step  // rises of what the state machine says that it applied, or got as a snapshot
+	sampled []int32 // rows that log the current applied index
+	machine []Step  // increases of the state machine's index, by applies or snapshots
 }
 
 // reset empties the lists, and keeps their memory.
@@ -61,11 +60,10 @@ func (x *laneLists) reset() {
 type peerRows struct {
 	node raftdiag.NodeID
 	rows []int32
-	list int // during the pass: the list of the scratch, and one
+	list int // during the pass: index in scratch.lists plus one
 }
 
-// A ballot is a place at which a node's own state prints another term or vote
-// than before.
+// A ballot is a change of term or vote in a node's own state lines.
 type ballot struct {
 	at   int32
 	term raftdiag.Term
@@ -82,13 +80,13 @@ func (l *Lane) progressRows(n raftdiag.NodeID) []int32 {
 	return nil
 }
 
-// A Step is a place at which a number rose to a value.
+// A Step records that an index rose to Value at position At.
 type Step struct {
 	At    int32
 	Value raftdiag.Index
 }
 
-// A RoleStep is a place at which role, term or leader of a node changed.
+// A RoleStep records that a node's role, term or leader changed at position At.
 type RoleStep struct {
 	At   int32
 	Role raftdiag.Role
@@ -96,17 +94,17 @@ type RoleStep struct {
 	Lead raftdiag.NodeID // 0 if none is known
 }
 
-// The sorts of rounds in which patience is counted.
+// The kinds of rounds in which patience is measured.
 const (
 	beatRound     = iota // a heartbeat to a peer that had one in this round
 	heardRound           // a heartbeat or an append from the leader
-	resentRound          // the same append once more
-	idleRound            // a Ready of a new moment in which nothing moved
+	resentRound          // a retransmitted append
+	idleRound            // a Ready with a new timestamp and no progress
 	electionRound        // a campaign
 	numRounds
 )
 
-// A Direction tells what a node sends from what it receives.
+// A Direction distinguishes sent from received messages.
 type Direction uint8
 
 // The directions.
@@ -115,20 +113,19 @@ const (
 	In
 )
 
-// A Tenure is the time in which one node's own log shows it as the leader of a
-// term.
+// A Tenure is the period in which a node's own log shows it leading a term.
 type Tenure struct {
 	Leader     raftdiag.NodeID
 	Term       raftdiag.Term
 	Lane       *Lane  // nil if the leader's own log is missing
-	Begin, End int    // places in Lane
-	Ended      string // log end, follower, candidate, term, panic, stop, restart
+	Begin, End int    // positions in Lane
+	Ended      string // "log end", "term", "stepped down", or the Opened of the next Incarnation
 	EndedBy    Proof
 
-	short bool // a row shows the leader's log end below what a peer had acknowledged
+	short bool // a row shows the leader's last index below an index that a peer acknowledged
 }
 
-// Tenures are the times in which the lane's node led, in order.
+// Tenures returns the node's tenures, in order.
 func (l *Lane) Tenures() []*Tenure { return l.tenures }
 
 // Prints reports how many messages of the type the lane shows in a direction.
@@ -146,14 +143,13 @@ func (l *Lane) printsCommit() bool {
 	return k[raftdiag.State]+k[raftdiag.Ready]+k[raftdiag.LogRow]+k[raftdiag.HardStateSaved]+k[raftdiag.Committed]+k[raftdiag.EntryCommitted] > 0
 }
 
-// Sends are the places at which messages of the channel were generated here.
+// Sends returns the positions at which the node created messages of c.
 func (l *Lane) Sends(c Channel) []int32 { return l.sends.placesOf(c) }
 
-// Receives are the places at which messages of the channel arrived here.
+// Receives returns the positions at which the node received messages of c.
 func (l *Lane) Receives(c Channel) []int32 { return l.receives.placesOf(c) }
 
-// Rounds counts the rounds that went by from place i to place j: the most that
-// any one sort shows.
+// Rounds counts the rounds in (i, j), using the kind of round that is most frequent there.
 func (l *Lane) Rounds(i, j int) int {
 	most := 0
 	for _, r := range l.rounds {
@@ -162,11 +158,9 @@ func (l *Lane) Rounds(i, j int) int {
 	return most
 }
 
-// Waits counts as Rounds does. In a log without heartbeats it takes what comes
-// and goes under load for rounds as well: Ready blocks in which the log grows and
-// nothing is heard, and new appends that arrive. Under load it grows fast: several
-// proposals may come before the first answer can, and where heartbeats show no
-// time went by meanwhile.
+// Waits is like Rounds, but in a log without heartbeats it also counts activity under load: new appends that arrive, and
+// Ready blocks in which the log grows without a response. Heartbeats are preferred because this count overstates time:
+// several proposals can arrive within one round trip.
 func (l *Lane) Waits(i, j int) int {
 	if len(l.rounds[beatRound])+len(l.rounds[heardRound]) >= 3 {
 		return l.Rounds(i, j)
@@ -184,17 +178,17 @@ func (l *Lane) HasRounds() bool {
 	return false
 }
 
-// countBetween counts the ascending places that lie after i and before j.
+// countBetween counts the elements of a sorted list that lie in (i, j).
 func countBetween(places []int32, i, j int) int {
 	if len(places) == 0 || j-i < 2 {
 		return 0
 	}
 	lo := sort.Search(len(places), func(k int) bool { return int(places[k]) > i })
-	places = places[lo:min(lo+j-i, len(places))] // more do not lie there
+	places = places[lo:min(lo+j-i, len(places))] // positions are distinct, so at most j-i qualify
 	return sort.Search(len(places), func(k int) bool { return int(places[k]) >= j })
 }
 
-// valueBefore returns the highest value that the steps reached before place i.
+// valueBefore returns the value of the last step before position i.
 func valueBefore(steps []Step, i int) (raftdiag.Index, bool) {
 	k := sort.Search(len(steps), func(k int) bool { return int(steps[k].At) >= i })
 	if k == 0 {
@@ -203,20 +197,16 @@ func valueBefore(steps []Step, i int) (raftdiag.Index, bool) {
 	return steps[k-1].Value, true
 }
 
-// CommitAt is the highest index known to be committed on this node before
-// place i, since its process started.
+// CommitAt returns the highest known commit index before position i, within that incarnation.
 func (l *Lane) CommitAt(i int) (raftdiag.Index, bool) { return l.valueInIncarnation(l.commits, i) }
 
-// LastAt is the highest index known to be in this node's log before place i,
-// since its process started.
+// LastAt returns the highest known log index before position i, within that incarnation.
 func (l *Lane) LastAt(i int) (raftdiag.Index, bool) { return l.valueInIncarnation(l.lasts, i) }
 
-// AppliedAt is the highest index known to be applied before place i, since the
-// process started.
+// AppliedAt returns the highest known applied index before position i, within that incarnation.
 func (l *Lane) AppliedAt(i int) (raftdiag.Index, bool) { return l.valueInIncarnation(l.applies, i) }
 
-// valueInIncarnation returns the value that the steps had before place i, if it was set in the same
-// incarnation.
+// valueInIncarnation is like valueBefore, but ignores steps of earlier incarnations.
 func (l *Lane) valueInIncarnation(steps []Step, i int) (raftdiag.Index, bool) {
 	k := sort.Search(len(steps), func(k int) bool { return int(steps[k].At) >= i })
 	if k == 0 || int(steps[k-1].At) < l.Incarnations[l.incarnationAt(i)].Begin {
@@ -225,7 +215,7 @@ func (l *Lane) valueInIncarnation(steps []Step, i int) (raftdiag.Index, bool) {
 	return steps[k-1].Value, true
 }
 
-// RoleAt is the node's role, term and leader before place i.
+// RoleAt returns the node's role, term and leader before position i.
 func (l *Lane) RoleAt(i int) (RoleStep, bool) {
 	k := sort.Search(len(l.roles), func(k int) bool { return int(l.roles[k].At) >= i })
 	if k == 0 {
@@ -234,8 +224,7 @@ func (l *Lane) RoleAt(i int) (RoleStep, bool) {
 	return l.roles[k-1], true
 }
 
-// FirstRole is the place at which the lane first shows a role, or the one behind
-// its last.
+// FirstRole returns the position of the first known role, or the end of the lane.
 func (l *Lane) FirstRole() int {
 	for k, r := range l.roles {
 		if last := k+1 == len(l.roles) || l.roles[k+1].At > r.At; last && r.Role != raftdiag.UnknownRole {

@@ -7,33 +7,30 @@ import (
 	"github.com/raftdiag/raftdiag"
 )
 
-// The memory in which a pass over a lane collects its lists.
-
 // A channelScan is what a pass over a lane records about one channel.
 type channelScan struct {
 	Channel
-	sends, receives int    // lists of the scratch, and one; 0 if there is none
+	sends, receives int    // indexes in scratch.lists plus one; 0 if there is none
 	newest          resend // the newest append, or request for a pre-vote, or rejection
-	known           bool   // there is one
-	refused         bool   // of appends: a new rejection was heard since the newest one
+	known           bool   // newest is set
+	refused         bool   // for appends: a new rejection arrived since newest
 
 	commit raftdiag.Index // the highest that its appends carried
 }
 
-// A scratch is the memory that a pass collects its lists in. The lane that was
-// passed over has it until it gives it back.
+// A scratch holds the pooled buffers for a pass over a lane. The lane owns it until Lane.giveBack.
 type scratch struct {
 	lane     laneLists
 	lists    [][]int32 // of channels and peers
-	used     int       // of them
+	used     int       // number of lists in use
 	passages []channelScan
 	peers    []peerRows
 	channels []Channel
 	places   [][]int32
 	contacts []int32 // for Vacancies, as is spare
 	spare    []int32
-	numbers  map[Channel]int // of passages
-	nearby   [64]int         // numbers of passages, by a hash, and one
+	numbers  map[Channel]int // indexes in scans
+	nearby   [64]int         // direct-mapped cache of indexes in scans, plus one
 }
 
 var scratches = sync.Pool{New: func() any { return &scratch{numbers: map[Channel]int{}} }}
@@ -61,7 +58,7 @@ func (s *scratch) scanOf(c Channel) *channelScan {
 	return &s.passages[n]
 }
 
-// appendPlace appends a place to a list, which is created if its number is 0.
+// appendPlace appends position i to a list, which it creates if *list is 0.
 func (s *scratch) appendPlace(list *int, i int) {
 	if *list == 0 {
 		if s.used == len(s.lists) {
@@ -75,7 +72,7 @@ func (s *scratch) appendPlace(list *int, i int) {
 	*l = append(*l, int32(i))
 }
 
-// addPeer puts a place behind those of a peer.
+// addPeer records a Progress row for peer n at position i.
 func (s *scratch) addPeer(n raftdiag.NodeID, i int) {
 	for k := range s.peers {
 		if p := &s.peers[k]; p.node == n {
@@ -140,8 +137,7 @@ func (l *Lane) detachFromScratch() {
 	l.giveBack()
 }
 
-// giveBack returns the memory of the lane's lists, which must not be used after
-// it unless they were settled.
+// giveBack returns the scratch to the pool. This invalidates the lane's lists unless they were detached.
 func (l *Lane) giveBack() {
 	scratches.Put(l.scratch)
 	l.scratch = nil

@@ -10,8 +10,8 @@ import (
 	"sync"
 )
 
-// A spill is the temporary file for rows that do not fit into memory. It is gone when
-// its store is collected or the process ends.
+// A spill is the temporary file for rows that do not fit into memory. It is deleted when its store is garbage collected or
+// the process exits.
 type spill struct {
 	file *os.File
 	size int64
@@ -20,8 +20,7 @@ type spill struct {
 	pages [spillPages]page // direct-mapped
 }
 
-// A page is a part of the file that was read. The rows of groups that are judged one
-// after the other stand side by side, so one read serves many small groups.
+// A page is a cached part of the file. Groups are stored in the order of analysis, so one read serves many small groups.
 type page struct {
 	at   int64
 	data []byte
@@ -32,8 +31,8 @@ const (
 	spillPages = 251
 )
 
-// An extent is a range of the file with rows of one strip. It begins with the extent
-// before it, so a strip needs to remember only its newest one.
+// An extent is a range of the file with rows of one strip. Its header links to the previous extent, so a strip needs to
+// remember only the newest.
 type extent struct{ at, size int64 }
 
 const extentHead = 16 // bytes
@@ -82,7 +81,7 @@ func (f *spill) read(newest extent) [][]byte {
 	return parts
 }
 
-// readAt fills b from a place of the file.
+// readAt fills b from offset at. Small reads use the page cache.
 func (f *spill) readAt(b []byte, at int64) error {
 	if len(b) > spillPage/8 {
 		_, err := f.file.ReadAt(b, at)

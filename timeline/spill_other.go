@@ -4,7 +4,7 @@ package timeline
 
 import "os"
 
-// anonymousFile returns a temporary file that is gone when it is closed.
+// anonymousFile returns a temporary file that is deleted on close.
 func anonymousFile() (*os.File, error) {
 	f, err := os.CreateTemp("", "raftdiag-*.rows")
 	if err != nil {

@@ -11,7 +11,7 @@ import (
 	"github.com/raftdiag/raftdiag"
 )
 
-// filled returns the timelines of three sources that filled a store side by side.
+// filled returns the timelines of three sources that were added concurrently.
 func filled(limit int) *Timelines {
 	s := New()
 	s.parts.limit = limit

@@ -6,7 +6,7 @@ import (
 	"path/filepath"
 )
 
-// anonymousFile returns a temporary file that is gone when it is closed.
+// anonymousFile returns a temporary file that is deleted on close.
 func anonymousFile() (*os.File, error) {
 	const deleteOnClose = 0x04000000 // FILE_FLAG_DELETE_ON_CLOSE
 	name := filepath.Join(os.TempDir(), "raftdiag-"+rand.Text()+".rows")

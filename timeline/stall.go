@@ -11,15 +11,15 @@ import (
 // Patience is how long an entry may wait before it counts as stuck.
 type Patience struct {
 	Rounds   int           // see Lane.Rounds
-	Clock    time.Duration // where a lane shows no rounds at all
-	Complete bool          // the end of the input is final: what waits there is stuck
+	Clock    time.Duration // used if a lane has no rounds
+	Complete bool          // the input is final, so an entry still pending at its end is stuck
 
 	Whole       bool // no log is cut short, so a log that ends early shows that its node fell silent
 	OneProcess  bool // all nodes run in one process, as in a Go test
 	InfersTypes bool // a log that shows some message types may be assumed to show all; see Coverage
 }
 
-// DefaultPatience is three rounds, or five seconds where no rounds show.
+// DefaultPatience is three rounds, or five seconds in a log without rounds.
 var DefaultPatience = Patience{Rounds: 3, Clock: 5 * time.Second}
 
 // healedFactor is how many times the patience an entry must have waited to
@@ -27,29 +27,25 @@ var DefaultPatience = Patience{Rounds: 3, Clock: 5 * time.Second}
 // heartbeats is ordinary under load; one of three times that is not.
 const healedFactor = 3
 
-// A Stall is a time in a leader's lane in which entries waited for commit
-// beyond patience.
+// A Stall is a period in which a leader's entries remain uncommitted for longer than the patience.
 type Stall struct {
 	Tenure   *Tenure
 	Index    raftdiag.Index // the first stuck entry
 	Last     raftdiag.Index // the last index known when the stall ended
-	From, To int            // places in the leader's lane; the entry was first seen at From, To is its commit or the end of the tenure
+	From, To int            // positions in the leader's lane: from the entry's first appearance to its commit or the end of the tenure
 	Open     bool           // not committed within the tenure
 	Rounds   int
 	Unlogged bool           // no node logs a commit, so the entry may have committed
-	ByClock  bool           // no rounds show: the finding rests on the clock
+	ByClock  bool           // the wait has no rounds and was measured by timestamps
 	Commit   raftdiag.Index // the commit index while it lasted
 
-	// Without the leader's log: where a follower first shows the entry, and its receipt
-	// of the message that says that it is committed.
+	// Set only without the leader's log: a follower's first sight of the entry, and its receipt of the commit.
 	Receipt, CommitHeard Proof
 }
 
-// Stalls are the stalls of a tenure in its leader's own lane, in order.
+// Stalls returns the stalls in the leader's own lane, in order.
 //
-// The oldest waiting entry decides: entries wait in a queue from the place at
-// which the leader's log first shows them to the place at which commit covers
-// them.
+// Entries are queued from their first appearance until the commit index covers them, and the wait of the oldest is measured.
 func (ten *Tenure) Stalls(p Patience) []Stall {
 	l := ten.Lane
 	if l == nil {
@@ -69,8 +65,8 @@ func (ten *Tenure) Stalls(p Patience) []Stall {
 	if last > commit && commitKnown {
 		queue = append(queue, birth{ten.Begin, last})
 	}
-	// A wait is the oldest waiting entry at a commit, or at the tenure's end. Of
-	// those that a commit ended only the long ones are kept.
+	// A wait is that of the oldest pending entry at a commit or at the end of the tenure. Completed waits are kept only if
+	// they are long.
 	type wait struct {
 		from, to     int
 		commit, last raftdiag.Index
@@ -121,8 +117,7 @@ func (ten *Tenure) Stalls(p Patience) []Stall {
 		if !ok {
 			continue
 		}
-		// Waits that overlap are one stall, by its first entry. One without an
-		// end is another: the first entry did commit.
+		// Overlapping waits form one stall. An open wait stays separate, because the earlier stall's entry did commit.
 		if n := len(stalls); n > 0 && stalls[n-1].To >= s.From && !s.Open {
 			stalls[n-1].To, stalls[n-1].Last = s.To, s.Last
 			stalls[n-1].Rounds = l.Rounds(stalls[n-1].From, s.To)
@@ -146,15 +141,14 @@ func (s Stall) After(index raftdiag.Index, p Patience) (Stall, bool) {
 	return s, s.Rounds >= healedFactor*p.Rounds
 }
 
-// startsEmpty reports whether the lane shows the process from its start to place i, and no
-// commit index: nothing has committed there.
+// startsEmpty reports whether the log covers the process from its start to position i without a commit index, which means
+// that nothing has committed.
 func (l *Lane) startsEmpty(i int) bool {
 	_, isKnown := l.CommitAt(i + 1)
 	return !isKnown && l.incarnationAt(i) == 0 && l.BeginsWithBoot()
 }
 
-// Waiting is the first entry of the tenure that is not committed at its end,
-// however short it waits.
+// Waiting returns the first entry that is uncommitted at the end of the tenure, however briefly it has waited.
 func (ten *Tenure) Waiting() (Stall, bool) {
 	l := ten.Lane
 	commit, ok := l.CommitAt(ten.End)
@@ -191,8 +185,8 @@ func (w *waitHistogram) add(rounds int) {
 	w.count[min(rounds, len(w.count)-1)]++
 }
 
-// upperQuartile returns the number of rounds that entries usually wait (the upper quartile, from at
-// least three entries). A round trip longer than a heartbeat is then no sign of a stall.
+// upperQuartile returns the usual wait in rounds, or 0 for fewer than three entries. Scaling the patience by it keeps a
+// round trip longer than a heartbeat from counting as a stall.
 func (w *waitHistogram) upperQuartile() int {
 	if w.n < 3 {
 		return 0
@@ -206,7 +200,7 @@ func (w *waitHistogram) upperQuartile() int {
 	return 0
 }
 
-// evaluateStall judges the wait of the entry behind commit from place from to place to.
+// evaluateStall decides whether the wait of entry commit+1, between positions from and to, is a stall.
 func (ten *Tenure) evaluateStall(p Patience, usual, from, to int, commit, last raftdiag.Index, open bool) (Stall, bool) {
 	l := ten.Lane
 	s := Stall{Tenure: ten, Index: commit + 1, Last: last, From: from, To: to, Open: open, Commit: commit}
@@ -215,11 +209,10 @@ func (ten *Tenure) evaluateStall(p Patience, usual, from, to int, commit, last r
 	if open {
 		s.Rounds = l.Waits(from, to)
 		if need > p.Rounds && ten.isAcceptedByAll(s.Index, p) {
-			need = p.Rounds // the usual wait is not for the network
+			need = p.Rounds // all accepts have arrived, so network latency does not excuse this wait
 		}
 		if ten.Ended == "stepped down" && s.Rounds >= 2 {
-			// It gave up leading within its term, for lack of a quorum: its own
-			// patience ran out.
+			// Stepping down within a term means that the leader's own quorum check timed out.
 			need = min(need, s.Rounds)
 		}
 	} else {
@@ -233,7 +226,7 @@ func (ten *Tenure) evaluateStall(p Patience, usual, from, to int, commit, last r
 	case s.Rounds >= need:
 		return s, l.saysCommit(from, to, need, commit)
 	case s.Rounds == 0:
-		// No rounds while it waits: the loop stands still, or the log shows none.
+		// Either the loop is blocked or rounds are not logged.
 		wait := l.elapsed(from, to)
 		clock := p.Clock
 		if !open {
@@ -245,8 +238,8 @@ func (ten *Tenure) evaluateStall(p Patience, usual, from, to int, commit, last r
 	return s, false
 }
 
-// isStillCommitting reports whether the commit index rose after place i, and within the patience before place j.
-// Under load, an entry waits behind earlier ones for many Readys.
+// isStillCommitting reports whether the commit index rose in (i, j), within the patience before j. Under load, an entry
+// queues behind earlier ones for many Readys.
 func (l *Lane) isStillCommitting(p Patience, i, j int) bool {
 	rises := stepsBetween(l.commits, i, j)
 	if len(rises) == 0 {
@@ -256,15 +249,14 @@ func (l *Lane) isStillCommitting(p Patience, i, j int) bool {
 	return l.Waits(last, j) < p.Rounds && l.elapsed(last, j) < p.Clock
 }
 
-// isBurst reports whether the rounds between two places passed within one heartbeat interval.
-// A Raft without MsgHeartbeat sends its appends again at every proposal and every rejection.
+// isBurst reports whether the rounds between i and j passed within one heartbeat interval. An implementation without
+// MsgHeartbeat resends its appends on every proposal and rejection.
 func (l *Lane) isBurst(i, j int) bool {
 	return l.Prints(Out, raftdiag.MsgHeartbeat) == 0 && l.kinds[raftdiag.Ready] == 0 && l.atOnce(i, j)
 }
 
-// saysCommit reports whether the lane shows, need rounds after place from and
-// before place to, that commit still is what it was, or prints commits in a way
-// that would have shown it.
+// saysCommit reports whether the lane shows the commit index unchanged at least need rounds into (from, to), or would have
+// logged a change.
 func (l *Lane) saysCommit(from, to, need int, commit raftdiag.Index) bool {
 	for k := sort.Search(len(l.samples), func(k int) bool { return int(l.samples[k]) >= to }) - 1; k >= 0 && int(l.samples[k]) > from; k-- {
 		i := int(l.samples[k])
@@ -278,12 +270,12 @@ func (l *Lane) saysCommit(from, to, need int, commit raftdiag.Index) bool {
 	if l.heartbeatsSay(from, to, need, commit) || l.hearsOnlyOlderAccepts(from, to, commit) {
 		return true
 	}
-	// Lines that are printed at a commit and were shown before.
+	// A node that logs its commits would have logged this one.
 	return l.kinds[raftdiag.Committed] > 0 || l.kinds[raftdiag.EntryCommitted] > 0 || l.kinds[raftdiag.Replied] > 0 || len(l.commits) == 0
 }
 
-// hearsOnlyOlderAccepts reports whether responses keep arriving between two places, and none of
-// them goes beyond the commit index: then nothing more can have committed.
+// hearsOnlyOlderAccepts reports whether responses keep arriving in [from, to) and none exceeds commit, in which case nothing
+// more can have committed.
 func (l *Lane) hearsOnlyOlderAccepts(from, to int, commit raftdiag.Index) bool {
 	n := 0
 	for c, places := range l.receives.all() {
@@ -300,9 +292,9 @@ func (l *Lane) hearsOnlyOlderAccepts(from, to int, commit raftdiag.Index) bool {
 	return n >= blockRows
 }
 
-// heartbeatsSay reports whether the newest heartbeats to all peers still carry the commit
-// index, need rounds after place from. A heartbeat carries no more than its receiver has,
-// so one alone shows nothing: but whatever commits is on one of them at least.
+// heartbeatsSay reports whether the latest heartbeats to all peers, at least need rounds after from, carry no index above
+// commit. Each is capped at its receiver's match index, so one proves nothing, but a commit would appear in at least one of
+// them.
 func (l *Lane) heartbeatsSay(from, to, need int, commit raftdiag.Index) bool {
 	said := false
 	for _, c := range l.Channels(Out) {
@@ -312,7 +304,7 @@ func (l *Lane) heartbeatsSay(from, to, need int, commit raftdiag.Index) bool {
 		places := l.Sends(c)
 		k := lastIndexBefore(places, to)
 		if k < 0 || int(places[k]) <= from {
-			continue // it is no peer at that time
+			continue // not a peer at that time
 		}
 		if l.Waits(from, int(places[k])+1) < need {
 			return false
@@ -325,7 +317,7 @@ func (l *Lane) heartbeatsSay(from, to, need int, commit raftdiag.Index) bool {
 	return said
 }
 
-// elapsed returns the time between the timestamps nearest to two places of the lane.
+// elapsed returns the time between the first and the last timestamp in [i, j), or 0.
 func (l *Lane) elapsed(i, j int) time.Duration {
 	var a, b int64
 	for k := i; k < j && a == 0; k++ {
@@ -340,8 +332,7 @@ func (l *Lane) elapsed(i, j int) time.Duration {
 	return time.Duration(b - a)
 }
 
-// StampNear is the stamp of the row at place i, or of the nearest row of its
-// incarnation that has one.
+// StampNear returns the timestamp of row i or of the nearest row that has one, searching up to 63 rows each way.
 func (l *Lane) StampNear(i int) raftdiag.Stamp {
 	for d := 0; d < 64; d++ {
 		if i-d >= l.lo && i-d < l.hi {

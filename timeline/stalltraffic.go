@@ -6,11 +6,11 @@ import (
 	"github.com/raftdiag/raftdiag"
 )
 
-// Traffic counts the appends and responses between the leader and one follower while the entry of a stall
-// waited. It returns nil for the leader's own place, and without the leader's log.
+// Traffic counts the appends and responses between the leader and one follower during a stall. It returns nil if p describes
+// the leader itself or the leader's log is missing.
 //
-// The stall is an interval of the leader's log. The follower's interval begins where it receives the first of
-// those appends, and ends where it receives a later one, so no clocks are compared.
+// The stall is an interval of the leader's log. The follower's interval begins where it receives the first of those appends,
+// and ends where it receives a later one, so no clocks are compared.
 func (t *Timeline) Traffic(s *Stall, p *Place, pat Patience) *raftdiag.Traffic {
 	l, f, leader := s.Tenure.Lane, p.Lane, s.Tenure.Leader
 	if l == nil || p.Leader {
@@ -65,8 +65,8 @@ func (t *Timeline) Traffic(s *Stall, p *Place, pat Patience) *raftdiag.Traffic {
 	return out
 }
 
-// receivedSpan returns the receiver's places from its first receipt of a message that was sent between two places
-// of the sender, up to its first receipt of a later one. They are equal if none arrived.
+// receivedSpan maps the sender's range [lo, hi) to the receiver's lane: from the first receipt of a message sent in it to
+// the first receipt of a later one. The result is empty if none arrived.
 func (p *Pairing) receivedSpan(lo, hi int) (from, to int) {
 	first, _ := slices.BinarySearch(p.Sends, int32(lo))
 	end, _ := slices.BinarySearch(p.Sends, int32(hi))
@@ -82,7 +82,7 @@ func (p *Pairing) receivedSpan(lo, hi int) (from, to int) {
 	return from, to
 }
 
-// receivesOf returns those of some receipts whose messages were not sent outside two places of the sender.
+// receivesOf returns receipts without those known to be sent outside the sender's range [lo, hi).
 func (p *Pairing) receivesOf(lo, hi int, receipts []int32) []int32 {
 	return slices.DeleteFunc(slices.Clone(receipts), func(place int32) bool {
 		j, _ := slices.BinarySearch(p.Receives, place)

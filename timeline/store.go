@@ -9,24 +9,23 @@ import (
 	"github.com/raftdiag/raftdiag"
 )
 
-// A Store takes events in, lane by lane, and keeps them, coded: in memory, and beyond
-// 128 MiB in a temporary file.
+// A Store collects events by lane in a compact encoding. Beyond 128 MiB it spills them to a temporary file.
 //
-// Each source has a feed of its own, so sources fill the store side by side.
+// Sources may be added concurrently.
 type Store struct {
 	mu      sync.Mutex
 	feeds   []*sourceFeed
-	logs    int // feeds that continue no other
+	logs    int // number of logs, counting a rotated log once
 	nodes   internTable[raftdiag.NodeID, uint16]
 	texts   internTable[string, uint32]
-	names   map[string]string    // of lanes, each once
+	names   map[string]string    // interned writer and group names
 	sites   []*raftdiag.Location // the first is nil
 	siteIDs map[string]uint64
 	wide    wideEvents
-	twins   []uint64 // by wide event: the first one that says the same
+	twins   []uint64 // by wide event: index of the first with the same content
 	parts   *allocator
-	dropped int64         // events whose text or node found no place
-	apart   *remoteGroups // what is known of groups that other stores hold; nil if there are none
+	dropped int64         // texts and node IDs that overflowed the intern tables
+	apart   *remoteGroups // the groups of other shards; nil if the store is not sharded
 }
 
 // New makes an empty store.
@@ -68,7 +67,7 @@ func (in *internTable[T, N]) id(v T) (N, bool) {
 	return n, true
 }
 
-// A laneKey says to whom an event belongs within a source.
+// A laneKey identifies a lane within a source.
 type laneKey struct {
 	writer, group string
 	node          raftdiag.NodeID
@@ -79,17 +78,17 @@ type sourceFeed struct {
 	name   string
 	order  int
 	index  int
-	goesOn bool // it is the next piece of the source before it in order
+	goesOn bool // the source is the next file of the previous source's rotated log
 	store  *Store
 	strips map[laneKey]*strip
-	unused []strip     // made at once, and no lane's yet
-	forms  *shapeTable // none as long as no event has a lane
+	unused []strip     // preallocated
+	forms  *shapeTable // nil until the first lane event
 	cache  []*strip    // direct-mapped; it grows with the number of lanes
 	newest *strip      // the lane of the newest event
 	row    record      // the newest event
 	nodes  map[raftdiag.NodeID]uint16
 	texts  map[string]uint32
-	// The newest answers of the two maps.
+	// A direct-mapped cache of nodes.
 	lastNode  [8]raftdiag.NodeID
 	lastNodeN [8]uint16
 	speech    *speakerSet // shared by the pieces of a rotated log
@@ -118,14 +117,13 @@ const (
 	lastCache  = 1 << 18
 )
 
-// Continue is Open for a source that is the next piece of the log of which the
-// source before it in order is a piece.
+// Continue is like Open for the next file of a rotated log. The previous file is the source at order-1.
 func (s *Store) Continue(name string, order int) func(*raftdiag.Event) {
 	return s.openFeed(name, order, true).add
 }
 
-// Open begins a source. The returned function takes its events in order; the
-// store keeps no pointer to what it is given, but for Config, those of Trace and a group's name.
+// Open begins a source and returns the function that takes its events, in order. The store retains no pointer into an event
+// except Config, the pointers in Trace and the group name.
 func (s *Store) Open(name string, order int) func(*raftdiag.Event) {
 	return s.openFeed(name, order, false).add
 }
@@ -200,9 +198,8 @@ func (f *sourceFeed) internText(t string) uint32 {
 	return id
 }
 
-// stripFor finds the strip of a lane. Lines of a few lanes follow one another, so
-// the cache answers nearly always. It goes by where a group's name stands, since
-// the parser has one copy of each: to read the name would cost more.
+// stripFor returns the strip of e's lane. Consecutive lines belong to few lanes, so the cache nearly always hits. It hashes
+// the addresses of the names, which the parser interns, because that is cheaper than reading them.
 func (f *sourceFeed) stripFor(e *raftdiag.Event) *strip {
 	if f.newest != nil && f.newest.holdsLaneOf(e) {
 		return f.newest

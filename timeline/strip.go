@@ -8,33 +8,29 @@ import (
 	"github.com/raftdiag/raftdiag"
 )
 
-// A strip is one lane's rows of one source, coded: some 20 bytes for each
-// record of 64. What is written once and read once costs as much as the memory
-// that it takes, so the records themselves are made lane by lane, when they are
-// looked at.
+// A strip holds one lane's rows from one source, encoded in about 20 bytes per 64-byte record. The cost of data that is
+// written and read once is proportional to its size, so records are decoded only when their lane is built.
 //
-// A row is a control word, the number of its shape, and behind them as many
-// bytes of each number as it has. Stamp and line are differences to those of
-// the row before.
+// A row consists of a control word, a shape ID and the significant bytes of each number. The timestamp and line number are
+// deltas from the previous row.
 type strip struct {
-	// What each row asks for stands in one line of the processor's cache: where
-	// lanes are many, it is not there yet.
-	group  string // as the parser handed it over
+	// The fields used for every row share one cache line, which is usually cold when there are many lanes.
+	group  string // the parser's interned string
 	node   raftdiag.NodeID
 	part   []byte // being filled
 	time   int64  // of the newest row
 	line   uint32
-	writes uint32 // how long the writer's name is
+	writes uint32 // length of the writer's name
 
 	n    int
 	key  laneKey
 	from *allocator
 
-	// The rows before those of part; while rows come, under the allocator's lock.
+	// The rows that precede part. Guarded by the allocator's lock while rows are added.
 	spilled extent   // the oldest
 	parts   [][]byte // those in memory
 
-	first, peak uint32 // the lowest line, and the highest in front of a lower one
+	first, peak uint32 // the lowest line number, and the highest that a lower one followed
 }
 
 // holdsLaneOf reports whether the event belongs to the lane.
@@ -47,15 +43,14 @@ func (s *strip) holdsLaneOf(e *raftdiag.Event) bool {
 // highestLine returns the highest line number.
 func (s *strip) highestLine() uint32 { return max(s.peak, s.line) }
 
-// A rowShape is what many rows have in common. The source is left out.
+// A rowShape holds the fields that many rows share, excluding the source.
 type rowShape struct {
 	set  uint64
 	what uint64 // kind, message type, flags, sender and receiver
 }
 
-// shapeOf is the shape of a row of an event. Kind and type come from the event:
-// from the row, where they stand side by side and were just written one by one, a
-// processor cannot load them at once without waiting.
+// shapeOf returns the shape of r. kind and mtype are passed separately because loading both from r, just after they were
+// stored individually, would stall on store forwarding.
 func shapeOf(r *record, kind raftdiag.Kind, mtype raftdiag.MessageType) rowShape {
 	return rowShape{r.set, uint64(kind) | uint64(mtype)<<8 | uint64(r.flags)<<16 | uint64(r.from)<<32 | uint64(r.to)<<48}
 }
@@ -64,21 +59,21 @@ func shapeOf(r *record, kind raftdiag.Kind, mtype raftdiag.MessageType) rowShape
 type shapeTable struct {
 	list  []rowShape
 	ids   map[rowShape]uint16
-	cache []numberedShape // by hash; it grows with the list, since most of many sources are short
-	shift uint8           // of the hash, for its place in cache
+	cache []numberedShape // direct-mapped; it starts small because with many sources most are short
+	shift uint8           // reduces a hash to an index in cache
 }
 
 type numberedShape struct {
 	rowShape
-	id uint16 // and one
+	id uint16 // ID plus one; 0 marks an empty slot
 }
 
 const firstNumbered, lastNumbered = 16, 1024
 
-// mostShapes is how many shapes of a source are numbered.
+// mostShapes limits the shape IDs per source.
 const mostShapes = 1 << 15
 
-// id is the number of a shape; false if it has none, and will have none.
+// id returns the ID of x, assigning one if needed. It reports false if the table is full.
 func (s *shapeTable) id(x rowShape) (uint16, bool) {
 	hash := x.set*0x9e3779b97f4a7c15 ^ x.what*0xd6e8feb86659fd93
 	if i := hash >> s.shift; i < uint64(len(s.cache)) {
@@ -106,7 +101,7 @@ func (s *shapeTable) id(x rowShape) (uint16, bool) {
 	return id, true
 }
 
-// The control word: how many bytes each number has.
+// Bit offsets in the control word, which holds the length in bytes of each number.
 const (
 	timeLen = 0  // 4 bits
 	bLen    = 4  // 4 bits
@@ -120,11 +115,10 @@ const (
 	ownForm = 1 << 31 // sixteen bytes of shape follow
 )
 
-// rowSize is more than the longest row takes, with room to read a word behind
-// it.
+// rowSize is the maximum size of a row, plus padding for word-sized access at its end.
 const rowSize = 6 + 8 + 8 + 8 + 5*4 + 4 + 16 + 8
 
-// add codes a row of a shape behind the others.
+// add encodes r and appends it to the strip.
 func (s *strip) add(r *record, what rowShape, forms *shapeTable) {
 	if cap(s.part)-len(s.part) < rowSize {
 		s.from.replacePart(s)
@@ -255,13 +249,13 @@ var longMask, shortMask = func() (long [16]uint64, short [8]uint32) {
 	return long, short
 }()
 
-// A columnPool keeps the memory of columns for the next ones.
+// A columnPool recycles the memory of columns.
 type columnPool struct {
 	mu    sync.Mutex
 	spare [][]record
 }
 
-// mostSpare is how many columns' memory is kept.
+// mostSpare limits the number of pooled columns.
 const mostSpare = 64
 
 // get returns uninitialised room for n records. A nil pool allocates.
@@ -271,14 +265,14 @@ func (p *columnPool) get(n int) []record {
 	}
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	// The newest that is large enough: it is still in the processor's cache.
+	// Prefer the most recently used, which is still in the CPU cache.
 	for k := len(p.spare) - 1; k >= 0; k-- {
 		if rows := p.spare[k]; len(rows) >= n {
 			p.spare = append(p.spare[:k], p.spare[k+1:]...)
 			return rows
 		}
 	}
-	if len(p.spare) > 0 { // the next ones will hardly be smaller
+	if len(p.spare) > 0 { // discard one, since later requests are unlikely to be smaller
 		p.spare = p.spare[:len(p.spare)-1]
 	}
 	const step = 1 << 10

@@ -11,68 +11,66 @@ import (
 	"github.com/raftdiag/raftdiag/internal/errclass"
 )
 
-// A Speaker is one process as a source and its prefix name it, with what its
-// log gives away beside messages, in the order of its lines.
+// A Speaker is one process, identified by its source and line prefix, with its symptoms in log order.
 type Speaker struct {
 	Source  string   // the first of its sources
-	Later   []string // the further pieces of a rotated log
-	Writer  string   // what a collector calls it, or empty
+	Later   []string // the later files of a rotated log
+	Writer  string   // the log collector's name for it, or empty
 	Node    raftdiag.NodeID
 	Seen    []Sighting
 	Hints   []Sighting // see raftdiag.Hint; also the errors of harmless lines
-	Spans   []Span     // when it wrote anything, in order
-	Dropped int        // sightings that were given up: the oldest of more than can be kept
+	Spans   []Span     // the periods in which it logged, in order
+	Dropped int        // number of old sightings discarded to bound memory
 
 	fold raftdiag.Stamp // repeats up to this far apart are one sighting; it grows with the log
-	full int            // how many sightings are kept before repeats are folded again
-	told int            // how many symptoms it wrote, kept or not
+	full int            // the length of Seen that triggers condense
+	told int            // number of symptoms logged, including those not kept
 
 	symptoms bool // it wrote more than starts, stops and configurations
 }
 
-// A Sighting is a symptom, or a run of symptoms that say the same. It stands
-// where the first stands; Until is the newest one.
+// A Sighting is a symptom or a run of identical symptoms. Event is the first occurrence; Until and LastPos describe the
+// last.
 //
-// Of a log with more than manySeen sightings, repeats further apart are folded
-// too, the newest last: see Speaker.condense.
+// The longer the log, the further apart the occurrences in a run may be.
 type Sighting struct {
 	raftdiag.Event
 	Until   raftdiag.Stamp
 	LastPos raftdiag.Position
-	Times   int // how often
+	Times   int // number of occurrences
 
-	// Recurrences is how often the symptom came back after a recovery within the run. It is 0
-	// unless the run stands for flapping in a long log.
+	// Recurrences counts how often the symptom returned after a recovery within the run. It is 0 unless the run aggregates
+	// flapping in a long log.
 	Recurrences int
 }
 
-// A Span is a time in which a log was never silent for longer than pause.
+// A Span is a period in which a log was never silent for more than half a second.
 type Span struct {
 	From, To       raftdiag.Stamp
 	FromPos, ToPos raftdiag.Position
 }
 
 const (
-	pause     = raftdiag.Stamp(5e8) // a shorter silence is none
-	runGap    = raftdiag.Stamp(2e9) // repeats this near are folded first, where a log is long
+	pause     = raftdiag.Stamp(5e8) // the longest silence within a Span
+	runGap    = raftdiag.Stamp(2e9) // the initial interval for aggregating repeats in a long log
 	exactSeen = 1 << 10             // the newest sightings, which keep their terms and indexes
-	someSeen  = 1 << 12             // sightings after which a speaker folds routine symptoms
-	manySeen  = 1 << 14             // sightings after which a speaker folds repeats
-	mostSeen  = 1 << 18             // sightings that a speaker keeps
+	someSeen  = 1 << 12             // sightings after which routine symptoms are aggregated
+	manySeen  = 1 << 14             // sightings after which all repeats are aggregated
+	mostSeen  = 1 << 18             // maximum sightings per process
 
-	fewLogs = 8  // after each so many logs, speakers fold repeats twice as soon,
+	fewLogs = 8  // manySeen is halved for each further fewLogs logs,
 	fewSeen = 64 // down to this many sightings
 
-	// A log with Raft messages may start many groups and never show a symptom. Until it
-	// does, a speaker keeps at most this many sightings, the newest.
+	// A log with Raft messages may start many groups and never show a symptom. Until it does, only this many of the newest
+	// sightings are kept.
 	manyStarts = 1 << 10
 
-	firstLines = 3 // a panic within so many lines is all that a log has to tell
+	firstLines = 3 // a panic this early is treated as the log's whole content
 
-	mostSpan = 1 << 16 // spans that a speaker keeps
+	mostSpan = 1 << 16 // maximum spans per process
 )
 
-// A speakerSet collects the speakers of one log.
+// A speakerSet collects the processes of one log.
 type speakerSet struct {
 	mu     sync.Mutex
 	full   int // see Speaker.full
@@ -81,21 +79,21 @@ type speakerSet struct {
 	newest *openSpeaker
 }
 
-// An openSpeaker is a speaker whose log is being read.
+// An openSpeaker is a process whose log is still being read.
 type openSpeaker struct {
 	*Speaker
 	feed  *sourceFeed
-	names map[nameKey]bool // what harmless lines have told
+	names map[nameKey]bool // the names already recorded from harmless lines
 	runs  openRuns
 
 	folded bool // it was condensed
 }
 
-// A nameKey is what a harmless line tells: who speaks of whom.
+// A nameKey is the only useful content of a harmless line: the names of the node and its peer.
 type nameKey struct{ group, self, peer string }
 
-// speakerOf returns who wrote e. The next piece of a rotated log continues a speaker
-// unless its stamps go back.
+// speakerOf returns the process that logged e. The next file of a rotated log continues a process unless its timestamps jump
+// back.
 func (s *speakerSet) speakerOf(f *sourceFeed, e *raftdiag.Event) *openSpeaker {
 	sp := s.newest
 	if sp == nil || sp.Writer != e.Writer {
@@ -123,7 +121,8 @@ func (sp *Speaker) continuesAt(t raftdiag.Stamp) bool {
 	return sp.isBanner()
 }
 
-// isBanner reports whether a speaker has only started and named itself, which servers do before their logger adds timestamps.
+// isBanner reports whether the process has logged only its start and identity, which servers do before their logger adds
+// timestamps.
 func (sp *Speaker) isBanner() bool {
 	return len(sp.Seen) > 0 && !slices.ContainsFunc(sp.Seen, func(s Sighting) bool {
 		return s.Symptom == nil || !slices.Contains([]raftdiag.Sign{raftdiag.StartedUp, raftdiag.NamesItself, raftdiag.Serving}, s.Symptom.Sign)
@@ -171,7 +170,7 @@ func (s *speakerSet) add(f *sourceFeed, e *raftdiag.Event) {
 	sp.Seen = append(sp.Seen, Sighting{Event: kept, Until: e.Time, LastPos: e.Pos, Times: 1})
 }
 
-// hasLine reports whether the line of a symptom was seen a short way back, with the same stamp.
+// hasLine reports whether e duplicates a recent line with the same timestamp.
 func (sp *Speaker) hasLine(e *raftdiag.Event) bool {
 	if e.Symptom == nil || e.Time == raftdiag.NoStamp {
 		return false
@@ -200,8 +199,7 @@ func (sp *Speaker) startsAnotherLog(t raftdiag.Stamp) bool {
 	return latest-t > 2e9 && t-begin < (latest-begin)/2
 }
 
-// withoutInvalidNames returns the symptom without names that identify nobody: empty ones, and those
-// that start with the byte reserved for internal names.
+// withoutInvalidNames returns the symptom without names that are empty or start with the byte reserved for internal names.
 func withoutInvalidNames(y *raftdiag.Symptom) *raftdiag.Symptom {
 	odd := func(w string) bool { return w == "" || w[0] == 0 }
 	if y == nil || !slices.ContainsFunc(y.Self, odd) && !slices.ContainsFunc(y.Peer, odd) &&
@@ -225,7 +223,7 @@ func (sp *Speaker) noteActivity(e *raftdiag.Event) {
 	if n := len(sp.Spans); n > 0 {
 		last := &sp.Spans[n-1]
 		if e.Time-last.To <= pause && e.Time >= last.From-pause || n >= mostSpan {
-			if e.Time < last.From && n < mostSpan { // threads pass one another
+			if e.Time < last.From && n < mostSpan { // threads can log out of order
 				last.From, last.FromPos = e.Time, e.Pos
 			}
 			if e.Time >= last.To {
@@ -237,8 +235,8 @@ func (sp *Speaker) noteActivity(e *raftdiag.Event) {
 	sp.Spans = append(sp.Spans, Span{e.Time, e.Time, e.Pos, e.Pos})
 }
 
-// isSpeakerEvent reports whether events of kind k also go to the speaker. Those about a node's
-// starts, stops and members go to both.
+// isSpeakerEvent reports whether events of kind k are recorded per process. Starts, stops and membership changes are
+// recorded in the lane as well.
 func isSpeakerEvent(k raftdiag.Kind) bool {
 	switch k {
 	case raftdiag.SymptomSeen, raftdiag.Panicked, raftdiag.Stopped, raftdiag.Booted, raftdiag.ConfigChanged:
@@ -279,7 +277,7 @@ func (t *Timelines) collectSpeakers(feeds []*sourceFeed, node func(source, write
 	}
 }
 
-// SymptomGroups are the groups of which the speakers' symptoms speak, sorted.
+// SymptomGroups returns the sorted names of the groups that symptoms refer to.
 func (t *Timelines) SymptomGroups() []string {
 	names := map[string]bool{}
 	for _, sp := range t.speakers {

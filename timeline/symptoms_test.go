@@ -36,7 +36,7 @@ func (l *longLog) speaker(t *testing.T) *Speaker {
 	return speakers[0]
 }
 
-// times counts the lines in which a log speaks of a peer.
+// times counts the lines that mention peer, and returns the last line number.
 func (sp *Speaker) times(peer string) (times int, last int64) {
 	for _, s := range sp.Seen {
 		if slices.Contains(s.Symptom.Peer, peer) {
@@ -47,8 +47,7 @@ func (sp *Speaker) times(peer string) (times int, last int64) {
 	return times, last
 }
 
-// A log with more sightings than are kept loses none of them where they repeat:
-// their lines are counted, and those after a million others still stand alone.
+// Repeats beyond the limit are counted rather than dropped, and a new symptom after a million others is still kept.
 func TestManySightings(t *testing.T) {
 	const lines, peers = 1 << 20, 1 << 10
 	l := newLongLog()
@@ -108,7 +107,7 @@ func TestFlappingLinkIsAggregated(t *testing.T) {
 	}
 }
 
-// A log that never repeats itself gives up its oldest sightings, never its end.
+// A log without repeats drops its oldest sightings, never its newest.
 func TestManySightingsKeepTheEnd(t *testing.T) {
 	const lines = mostSeen * 5 / 4
 	l := newLongLog()

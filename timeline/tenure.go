@@ -7,8 +7,7 @@ import (
 	"github.com/raftdiag/raftdiag"
 )
 
-// Tenures are all tenures that the leaders' own logs show, by term. The list is
-// the timeline's: it must not be changed.
+// Tenures returns the tenures in the leaders' own logs, sorted by term. The caller must not modify the result.
 func (t *Timeline) Tenures() []*Tenure { return t.tenures }
 
 // collectTenures gathers the tenures of the lanes.
@@ -26,10 +25,8 @@ type Claim struct {
 	By     Proof
 }
 
-// Leaders are the leaders that any lane states, the first claim of each, by
-// term: from the roles of its own, from whom it takes for its leader, and from
-// the appends and heartbeats that it received. The list is the timeline's: it
-// must not be changed.
+// Leaders returns the first claim for each term and leader, sorted by term. Claims come from a node's own role, the leader
+// that it logs, and the appends and heartbeats that it receives. The caller must not modify the result.
 func (t *Timeline) Leaders() []Claim {
 	t.claimed.Do(func() { t.claims = t.collectLeaderClaims() })
 	return t.claims
@@ -74,13 +71,11 @@ func (t *Timeline) collectLeaderClaims() []Claim {
 	return out
 }
 
-// OwnTerm is an index that is known to hold an entry of the tenure's own term,
-// the lowest that shows; 0 if none does.
+// OwnTerm returns the lowest index known to hold an entry of the tenure's own term, or 0.
 //
-// What shows it: term 1, in which every entry is of that term; the last index
-// in the leader's vote requests, behind which its own empty entry follows; its
-// first append after its election; an append whose previous entry is of the
-// term; an entry printed with its term; a proposal that it took.
+// In term 1 every entry qualifies. Otherwise the leader's empty entry follows the last index in its vote requests. Failing
+// that, the evidence is its first append after the election, an append whose previous or last entry has the term, or a
+// proposal that it accepted.
 func (t *Timeline) OwnTerm(ten *Tenure) raftdiag.Index {
 	if ten.Term == 1 {
 		return 1
@@ -169,9 +164,8 @@ func (t *Timeline) EverHeard(n raftdiag.NodeID) bool {
 	return false
 }
 
-// Replaced reports whether a later leader overwrote the stuck entry: a lane
-// shows a later term's own entry at or below its index, or its leader's log
-// shrank to make room.
+// Replaced reports whether a later leader overwrote the stuck entry: its own entries start at or below that index, and it
+// committed the index.
 func (t *Timeline) Replaced(s *Stall) bool {
 	for _, ten := range t.Tenures() {
 		if ten.Term <= s.Tenure.Term {
@@ -186,8 +180,8 @@ func (t *Timeline) Replaced(s *Stall) bool {
 	return false
 }
 
-// CommittedLater finds where a later leader committed the stuck entry itself: its
-// log goes on above it and its commit covers it.
+// CommittedLater finds where a later leader committed the stuck entry itself: its own entries start above that index, and
+// its commit index covers it.
 func (t *Timeline) CommittedLater(s *Stall) (Proof, bool) {
 	for _, ten := range t.Tenures() {
 		if ten.Term <= s.Tenure.Term {
@@ -238,10 +232,10 @@ func (t *Timeline) Continues(s, later *Stall) bool {
 	return after <= before
 }
 
-// SamplesCommit reports whether the lane prints its commit index as it is, and not only entries as they commit.
+// SamplesCommit reports whether the lane logs its current commit index, rather than only entries as they commit.
 func (l *Lane) SamplesCommit() bool { return len(l.samples) > 0 }
 
-// CommitRow is the last row between two places that prints the commit index.
+// CommitRow returns the last state or log row in (from, to) that has a commit index.
 func (l *Lane) CommitRow(from, to int) (Proof, bool) {
 	for k := lastIndexBefore(l.samples, to); k >= 0 && int(l.samples[k]) > from; k-- {
 		if r := l.rec(int(l.samples[k])); r.kind != raftdiag.Sent {
@@ -251,8 +245,7 @@ func (l *Lane) CommitRow(from, to int) (Proof, bool) {
 	return Proof{}, false
 }
 
-// LoopRow is the last row between two places that the Raft loop prints: a state,
-// a Ready, its log, or a message that it made.
+// LoopRow returns the last row in (from, to) that the Raft loop logged: a state, a Ready, a log row or an outgoing message.
 func (l *Lane) LoopRow(from, to int) (Proof, bool) {
 	for i := min(to, l.hi) - 1; i > from; i-- {
 		switch l.rec(i).kind {

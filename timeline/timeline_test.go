@@ -15,7 +15,7 @@ import (
 	"github.com/raftdiag/raftdiag"
 )
 
-// base is the time that the stamps of the cases count from.
+// base is the origin of the timestamps in the test cases.
 var base = time.Date(2025, 10, 20, 10, 0, 0, 0, time.UTC)
 
 // readEvents reads the cases' form of events:
@@ -23,9 +23,9 @@ var base = time.Date(2025, 10, 20, 10, 0, 0, 0, time.UTC)
 //	1 .100 sent 1->2 MsgApp term=1 index=0 entries=1
 //	2@b.log/g - received 1->2 MsgHeartbeat term=1
 //
-// It is the node, with its source (n1.log) and group where they matter; the
-// seconds after the base, or - for no stamp; the kind; and fields as JSON names
-// them. A node of 0 is not known, and ?NAME in its place is a writer.
+// The columns are the node, optionally with its source (n1.log) and group; seconds
+// after base, or - for no timestamp; the kind; and fields by their JSON names.
+// Node 0 is unknown, and ?NAME gives a writer instead of a node.
 func readEvents(t testing.TB, text string) []raftdiag.Event {
 	t.Helper()
 	lines := map[string]int64{}
@@ -351,8 +351,7 @@ func showTranscript(b *strings.Builder, tr raftdiag.Transcript) {
 	}
 }
 
-// The pieces of one log follow one another by their names, though a clock that
-// steps back between them makes their stamps overlap.
+// The files of a rotated log keep their order even if a clock step makes their timestamps overlap.
 func TestPiecesOfOneLog(t *testing.T) {
 	row := func(add func(*raftdiag.Event), second int64, last raftdiag.Index) {
 		add(&raftdiag.Event{Kind: raftdiag.LogRow, Set: raftdiag.HasLast, Time: raftdiag.Stamp(second * 1e9), Node: 1, Group: "g", Last: last})

@@ -28,15 +28,14 @@ func (c *Channel) less(o *Channel) bool {
 	return c.Type < o.Type
 }
 
-// A traffic is the messages of a lane in one direction: where those of each
-// channel stand. Channels are few, so that a search among them is quicker than a
+// A traffic indexes a lane's messages in one direction by channel. There are few channels, so binary search is faster than a
 // map.
 type traffic struct {
-	channels []Channel // in order
-	places   [][]int32 // of each of them
+	channels []Channel // sorted
+	places   [][]int32 // parallel to channels
 }
 
-// placesOf returns the places of a channel's messages.
+// placesOf returns the positions of the messages of c.
 func (x *traffic) placesOf(c Channel) []int32 {
 	lo, hi := 0, len(x.channels)
 	for lo < hi {
@@ -52,7 +51,7 @@ func (x *traffic) placesOf(c Channel) []int32 {
 	return nil
 }
 
-// all are the channels in order, with their places.
+// all yields each channel with its positions, in order.
 func (x *traffic) all() iter.Seq2[Channel, []int32] {
 	return func(yield func(Channel, []int32) bool) {
 		for k, c := range x.channels {

@@ -12,21 +12,20 @@ import (
 	"github.com/raftdiag/raftdiag"
 )
 
-// A Filter chooses what a transcript shows; zero values choose all.
+// A Filter selects the content of a transcript. Zero fields match everything.
 type Filter struct {
 	Index        raftdiag.Index // messages and proposals that concern this entry
 	From, To     raftdiag.NodeID
 	Since, Until raftdiag.Stamp
-	Limit        int // the newest so many messages, and as many proposals; 0 means 50000
+	Limit        int // maximum number of messages, and of proposals, keeping the newest; 0 means 50000
 }
 
 const defaultLimit = 50000
 
-// Transcript are the messages and proposals of the group.
+// Transcript returns the messages and proposals of the group.
 //
-// Messages stand in an order that agrees with the order of every node's own
-// log and in which none is received before it is sent. Stamps choose only among
-// what that leaves open.
+// The order of the messages is consistent with every node's log, and none is received before it is sent. Timestamps only
+// break ties.
 func (t *Timeline) Transcript(f Filter) raftdiag.Transcript {
 	if f.Limit <= 0 {
 		f.Limit = defaultLimit
@@ -72,7 +71,7 @@ func (t *Timeline) Transcript(f Filter) raftdiag.Transcript {
 // A tracedMessage is one message: a send, a receive, or both.
 type tracedMessage struct {
 	sender, receiver *Lane
-	sent, received   int32 // places, or -1
+	sent, received   int32 // positions, or -1
 	verdict          messageFate
 	channel          Channel
 }
@@ -80,7 +79,7 @@ type tracedMessage struct {
 // A messageSequence holds all messages of a timeline in a causally consistent order.
 type messageSequence struct {
 	letters []tracedMessage
-	cycles  int // how often no order was possible
+	cycles  int // number of causality violations
 }
 
 // sequenceMessages collects and orders the messages in the time range of f.
@@ -111,7 +110,7 @@ func (t *Timeline) sequenceMessages(f Filter) *messageSequence {
 				}
 			}
 		}
-		// What arrived at a node that is not its receiver.
+		// Add the messages that were delivered to the wrong node.
 		for n, l := range t.Lanes {
 			if l.Node == w.to {
 				continue
@@ -161,7 +160,7 @@ func (s *messageSequence) sortCausally(lanes []*Lane) {
 		slices.SortStableFunc(ends[n], func(a, b messageEnd) int { return cmp.Compare(a.at, b.at) })
 	}
 	next := make([]int, len(lanes))
-	now := make([]int64, len(lanes)) // the newest stamp of each lane, its next row included
+	now := make([]int64, len(lanes)) // the latest timestamp of each lane, including its next row
 	sent := make([]bool, len(s.letters))
 	listed := make([]bool, len(s.letters))
 	out := make([]tracedMessage, 0, len(s.letters))
@@ -199,7 +198,7 @@ func (s *messageSequence) sortCausally(lanes []*Lane) {
 		switch {
 		case best >= 0:
 		case unsure >= 0:
-			// Its send cannot be this one, which comes later: part them.
+			// The ambiguous pairing is wrong, since this send comes after the receive. Split them.
 			best = unsure
 			e := &ends[best][next[best]]
 			m := &s.letters[e.letter]
@@ -337,8 +336,7 @@ const (
 	fateUnknown   = "unknown"
 )
 
-// traceProposals follows the entries of every leader whose own log is there, and
-// counts those that the limit leaves out.
+// traceProposals follows the entries of every leader whose log is available. left counts those omitted because of f.Limit.
 func (t *Timeline) traceProposals(f Filter) (out []raftdiag.ProposalPath, left int) {
 	out = []raftdiag.ProposalPath{}
 	tenures := t.Tenures()
@@ -366,8 +364,8 @@ func (t *Timeline) traceProposals(f Filter) (out []raftdiag.ProposalPath, left i
 	return out, left
 }
 
-// A tenureProgress records how the entries of one tenure advanced: for each gate, the places at
-// which its index rose, so that an entry is found by binary search.
+// A tenureProgress records how the entries of one tenure advanced. Each gate has a list of index increases, so that an entry
+// can be found by binary search.
 type tenureProgress struct {
 	t           *Timeline
 	ten         *Tenure
@@ -420,7 +418,7 @@ func appendIfHigher(steps []Step, i int32, v raftdiag.Index) []Step {
 	return steps
 }
 
-// placeReaching returns the place at which the steps first cover an index, or -1.
+// placeReaching returns the position of the first step that reaches index i, or -1.
 func placeReaching(steps []Step, i raftdiag.Index) int {
 	k := sort.Search(len(steps), func(k int) bool { return steps[k].Value >= i })
 	if k == len(steps) {
@@ -436,7 +434,7 @@ func (t *Timeline) newTenureProgress(ten *Tenure, later []laterTenure) *tenurePr
 	begin, lastKnown := l.LastAt(ten.Begin + 1)
 	commit, commitKnown := l.CommitAt(ten.Begin + 1)
 	if steps := stepsBetween(l.lasts, ten.Begin, ten.End); !lastKnown {
-		// The log begins within the tenure: what stands in it at first is old.
+		// The log starts mid-tenure, so treat the first entries that it shows as inherited.
 		begin = commit
 		if !commitKnown && len(steps) > 0 {
 			begin = steps[0].Value
@@ -527,7 +525,7 @@ func (c *tenureProgress) tracePeer(n raftdiag.NodeID) peerCourse {
 			matched = append(matched, Step{i, raftdiag.Index(r.a)})
 		}
 	}
-	// An accept is a match that no row has shown yet.
+	// An accept raises the match index before any Progress row shows it.
 	matched = append(matched, p.heard...)
 	slices.SortStableFunc(matched, func(a, b Step) int { return cmp.Compare(a.At, b.At) })
 	for _, s := range matched {
@@ -540,7 +538,7 @@ func (c *tenureProgress) tracePeer(n raftdiag.NodeID) peerCourse {
 	return p
 }
 
-// firstPlaceOf returns the place at which the leader's log first shows an entry.
+// firstPlaceOf returns the position at which the leader's log first shows entry i.
 func (c *tenureProgress) firstPlaceOf(i raftdiag.Index) int {
 	if at, ok := c.proposed[i]; ok {
 		return int(at)
@@ -611,7 +609,7 @@ func (c *tenureProgress) isInherited(i raftdiag.Index) bool {
 	return i <= c.lasts[0].Value
 }
 
-// elapsed returns the time between two places of the leader's log, if both have timestamps.
+// elapsed returns the time between the leader's rows i and j, or nil unless both have timestamps.
 func (c *tenureProgress) elapsed(i, j int) *time.Duration {
 	a, b := c.l.rec(i).time, c.l.rec(j).time
 	if a == 0 || b == 0 || j < i {
@@ -633,7 +631,7 @@ func (c *tenureProgress) entryFate(i raftdiag.Index) string {
 		case o.own <= i && o.term > c.ten.Term:
 			return fateReplaced
 		default:
-			return fateCommitted // the later leader had it when it began
+			return fateCommitted // the later leader inherited it
 		}
 	}
 	for _, s := range c.stuck {
@@ -675,7 +673,7 @@ func (c *tenureProgress) decidingPeer(i raftdiag.Index, birth, committed int) ra
 	return 0
 }
 
-// votersAt are the voters at a place; they change only with configurations.
+// votersAt returns the voters at position i, cached per configuration.
 func (c *tenureProgress) votersAt(i int) *Voters {
 	k := sort.Search(len(c.configs), func(k int) bool { return int(c.configs[k]) >= i })
 	if v := c.voters[k]; v != nil {

@@ -7,19 +7,17 @@ import (
 	"github.com/raftdiag/raftdiag"
 )
 
-// Turns is how long a Raft loop lets work wait, by the node's own clock: the time
-// from the first message or proposal that arrives behind a Ready to the loop's
-// next turn. It tells slow writes from a loop that is slow throughout.
+// Turns measures the queueing delay of a Raft loop by the node's own clock: the time from the first message or proposal
+// after a Ready to the next iteration. It distinguishes slow writes from a loop that is always slow.
 type Turns struct {
-	Slow   []Proof       // Ready rows with entries or a HardState to write, behind which work waited for half a heartbeat and more
+	Slow   []Proof       // Ready rows with entries or a HardState to write that delayed work by at least half a heartbeat
 	Writes int           // Ready rows with something to write, from the first slow one to the last
-	Others int           // Ready rows with nothing to write behind which work waited as long
-	Wait   time.Duration // the median wait behind the slow ones
-	Beat   time.Duration // the usual time from heartbeat to heartbeat
+	Others int           // Ready rows with nothing to write that delayed work as long
+	Wait   time.Duration // the median delay after the slow rows
+	Beat   time.Duration // the usual heartbeat interval
 }
 
-// Turns measures the loop of a lane that prints its Ready rows, heartbeats and
-// stamps; it finds nothing in others.
+// Turns measures the lane's Raft loop. It finds nothing unless the lane has Ready rows, heartbeats and timestamps.
 func (l *Lane) Turns() Turns {
 	if l.kinds[raftdiag.Ready] == 0 {
 		return Turns{}

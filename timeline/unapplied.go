@@ -6,9 +6,8 @@ import (
 	"github.com/raftdiag/raftdiag"
 )
 
-// Unapplied finds the apply stall with which a lane ends where too few commits follow for
-// ApplyStall to count them, or where the lane never logs an apply. A missing line alone is
-// no finding here: the loop must hang, or other lines must show that the apply was due.
+// Unapplied finds an apply stall at the end of a lane that ApplyStall misses, because too few commits follow or the lane
+// never logs an apply. A missing line is not enough: the loop must hang, or other lines must show that the apply was due.
 func (t *Timeline) Unapplied(l *Lane, p Patience) (a ApplyStall, ok bool) {
 	begin := l.Incarnations[len(l.Incarnations)-1].Begin
 	isLogged := l.kinds[raftdiag.Applied] > 0
@@ -59,8 +58,7 @@ func (t *Timeline) Unapplied(l *Lane, p Patience) (a ApplyStall, ok bool) {
 	return a, appliedElsewhere || timeouts > 0 || hasGrown
 }
 
-// TimesOut reports whether most clients that propose after place i give up, the later ones too,
-// and none is known to be served.
+// TimesOut reports whether most proposals after position i time out, including the later half, and none gets a reply.
 func (l *Lane) TimesOut(p Patience, i int) bool {
 	proposals := l.placesOf(raftdiag.Proposing, i, l.hi)
 	if len(proposals) < p.Rounds || l.Count(raftdiag.Replied, i, l.hi) > 0 {
@@ -71,8 +69,8 @@ func (l *Lane) TimesOut(p Patience, i int) bool {
 		l.Count(raftdiag.ProposalTimedOut, int(proposals[half]), l.hi) >= max(p.Rounds-1, half)
 }
 
-// RepeatsReady returns the last of several Ready rows between two places that offer entries
-// again although the log has not grown: the application did not call Advance for the earlier ones.
+// RepeatsReady returns the last of several Ready rows in [lo, hi) that offer entries although the log has not grown, which
+// means that the application did not call Advance.
 func (l *Lane) RepeatsReady(p Patience, lo, hi int) (Proof, bool) {
 	if later := stepsBetween(l.lasts, lo, hi); len(later) > 0 {
 		lo = int(later[len(later)-1].At)

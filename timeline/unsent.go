@@ -6,8 +6,8 @@ import (
 	"github.com/raftdiag/raftdiag"
 )
 
-// An Unsent is a time in which a leader takes proposals, sends heartbeats and sends no
-// append with a new entry. Its log shows its entries only in the appends that it sends:
+// An Unsent is a period in which a leader receives proposals and sends heartbeats, but no
+// append with a new entry. It covers logs in which entries appear only in sent appends:
 //
 //	recv 2->1 MsgProp Term:0 Log:0/0 Entries:[...]
 //	send 1->2 MsgHeartbeat Term:2 Log:0/0 Commit:403
@@ -24,17 +24,17 @@ type Unsent struct {
 	// Appended is whether the proposals became entries, as the appends from Next on show.
 	Appended Answer
 
-	Assumes string // what the program must log for it to hold; empty if the lines prove it
+	Assumes string // the assumption about logging that the finding depends on; empty if the lines prove it
 }
 
-// Unsent returns the times in which the tenure's leader sent no append for its
-// proposals, in order. It returns none for a lane that would not log an append.
+// Unsent returns the periods in which the leader sent no append for its proposals, in order. It returns nil if the lane
+// would not log appends.
 func (ten *Tenure) Unsent(p Patience) []Unsent {
 	l := ten.Lane
 	if l == nil || l.Coverage(Out, raftdiag.MsgApp, p) == NotLogged {
 		return nil
 	}
-	// Stalls follows the entries of such a lane. Left for here are proposals that never become one.
+	// If entries are logged, Stalls covers them. Only proposals that never become entries remain to be checked here.
 	logsEntries := l.kinds[raftdiag.LogRow]+l.kinds[raftdiag.Ready]+l.kinds[raftdiag.Appended] > 0
 	var out []Unsent
 	proposals := ten.listProposals()
@@ -60,8 +60,7 @@ func (ten *Tenure) Unsent(p Patience) []Unsent {
 	return out
 }
 
-// listProposals returns the places at which the leader takes a proposal, from a client
-// or from a follower, in order.
+// listProposals returns the sorted positions at which the leader receives a proposal from a client or a follower.
 func (ten *Tenure) listProposals() []int32 {
 	l := ten.Lane
 	places := slices.Clone(l.placesOf(raftdiag.Proposing, ten.Begin, ten.End))
@@ -74,8 +73,8 @@ func (ten *Tenure) listProposals() []int32 {
 	return places
 }
 
-// checkUnsent reports whether the proposals at some places wait beyond patience until
-// place to, with every earlier entry committed and without lines that refuse most of them.
+// checkUnsent reports whether the proposals wait beyond the patience until position to, although every earlier entry is
+// committed and most of them were not refused.
 func (ten *Tenure) checkUnsent(p Patience, proposals []int32, to int) (Unsent, bool) {
 	l, from := ten.Lane, int(proposals[0])
 	need := p.Rounds

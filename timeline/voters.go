@@ -9,7 +9,7 @@ import (
 	"github.com/raftdiag/raftdiag"
 )
 
-// Voters is who has a vote, and how the log shows it.
+// Voters is a group's voting membership and the evidence for it.
 type Voters struct {
 	Incoming []raftdiag.NodeID
 	Outgoing []raftdiag.NodeID // of a joint configuration
@@ -18,8 +18,7 @@ type Voters struct {
 	At       Proof
 }
 
-// Printed reports whether the log states the voters: a configuration, or the
-// list of nodes that a candidate asks, which are the voters.
+// Printed reports whether the voters are known exactly, from a configuration or from the recipients of vote requests.
 func (v *Voters) Printed() bool { return v.From == "config" || v.From == "campaign" }
 
 // Has reports whether the node has a vote in either half.
@@ -34,8 +33,7 @@ func (v *Voters) All() []raftdiag.NodeID {
 	return slices.Compact(all)
 }
 
-// Vote counts with the arithmetic of etcd raft: won, lost or pending. A voter
-// that is missing from the map has not voted.
+// Vote tallies votes with etcd raft's quorum rules. A voter that is missing from the map has not voted.
 func (v *Voters) Vote(votes map[raftdiag.NodeID]bool) quorum.VoteResult {
 	var c quorum.JointConfig
 	for i, half := range [][]raftdiag.NodeID{v.Incoming, v.Outgoing} {
@@ -54,10 +52,9 @@ func (v *Voters) Vote(votes map[raftdiag.NodeID]bool) quorum.VoteResult {
 	return c.VoteResult(m)
 }
 
-// VotersOf are the voters as the leader's log shows them before place i of its
-// lane; lane may be nil. The ladder: a configuration that is printed, the
-// nodes that a candidate asks if the rows of the leader's Progress name the
-// same, those rows, all nodes that appear.
+// VotersOf returns the voters before position i of the leader's lane, which may be nil. In order of preference, it uses a
+// logged configuration, the recipients of vote requests unless the leader's Progress rows differ, those rows, or all nodes
+// that appear.
 func (t *Timeline) VotersOf(lane *Lane, i int) Voters {
 	if lane != nil {
 		if v, ok := lane.configAt(i); ok {
@@ -72,7 +69,7 @@ func (t *Timeline) VotersOf(lane *Lane, i int) Voters {
 	asked, campaigned := votersByCampaign(t.Lanes)
 	if lane != nil {
 		if v, ok := lane.progressVoters(i); ok && !(campaigned && slices.Equal(v.Incoming, asked.Incoming)) {
-			return v // the leader's rows are newer: members came or went
+			return v // the leader's rows are newer, and the membership may have changed
 		}
 	}
 	if campaigned {
@@ -81,8 +78,8 @@ func (t *Timeline) VotersOf(lane *Lane, i int) Voters {
 	return Voters{Incoming: t.Nodes, From: "seen"}
 }
 
-// newerConfig is a configuration that another lane prints for a later index, which
-// the lane's commit covers before place i: the line of the lane's own is lost.
+// newerConfig returns v, or a later configuration from another lane if lane had committed it before position i. In that case
+// lane's own line was lost.
 func (t *Timeline) newerConfig(v Voters, lane *Lane, i int) Voters {
 	index := func(e raftdiag.Event) raftdiag.Index {
 		switch {
@@ -110,9 +107,8 @@ func (t *Timeline) newerConfig(v Voters, lane *Lane, i int) Voters {
 	return v
 }
 
-// Unprinted is an entry that changes the configuration, that some lane shows
-// committed and the lane's commit covers before place i, and of which no lane
-// prints to what: the voters may be others.
+// Unprinted finds a configuration change after v that lane had committed before position i, but whose result is not logged.
+// If there is one, v may be outdated.
 func (t *Timeline) Unprinted(v Voters, lane *Lane, i int) (Proof, bool) {
 	if !v.At.OK() {
 		return Proof{}, false
@@ -149,8 +145,8 @@ func (l *Lane) configAt(i int) (Voters, bool) {
 	return Voters{}, false
 }
 
-// votersByCampaign finds the widest of the newest campaigns: a candidate asks every
-// other voter, and none but voters.
+// votersByCampaign derives the voters from the campaign with the most recipients, preferring the newest. A candidate sends
+// requests to exactly the other voters.
 func votersByCampaign(lanes []*Lane) (Voters, bool) {
 	type ask struct {
 		term raftdiag.Term
@@ -174,7 +170,7 @@ func votersByCampaign(lanes []*Lane) (Voters, bool) {
 		}
 		slices.SortFunc(asks, func(a, b ask) int { return cmp.Or(cmp.Compare(a.term, b.term), cmp.Compare(a.to, b.to)) })
 		for rest := asks; len(rest) > 0; {
-			term, n, asked, at := rest[0].term, 0, 1, 0 // the node itself is asked
+			term, n, asked, at := rest[0].term, 0, 1, 0 // the candidate counts too
 			for ; n < len(rest) && rest[n].term == term; n++ {
 				if n == 0 || rest[n].to != rest[n-1].to {
 					asked++
@@ -197,13 +193,13 @@ func votersByCampaign(lanes []*Lane) (Voters, bool) {
 	return best, len(best.Incoming) > 0
 }
 
-// progressVoters are the peers of the newest Progress rows before place i, and
-// the node itself. Learners hide among them unless the rows say so.
+// progressVoters returns the node and the peers in its latest Progress rows before position i. Learners are counted as
+// voters unless their rows mark them.
 func (l *Lane) progressVoters(i int) (Voters, bool) {
 	v := Voters{From: "progress"}
 	for _, p := range l.peers {
 		k := lastIndexBefore(p.rows, i)
-		if k < 0 || p.node == 0 || p.node == l.Node { // a row of its own says nothing of others
+		if k < 0 || p.node == 0 || p.node == l.Node { // the node's own row is no evidence of peers
 			continue
 		}
 		row := int(p.rows[k])
@@ -220,7 +216,7 @@ func (l *Lane) progressVoters(i int) (Voters, bool) {
 	if !v.At.OK() {
 		return Voters{}, false
 	}
-	// A row may be missing from the log; whom the leader writes to is a member.
+	// A row may be missing, so add the peers that the leader replicates to.
 	for c, places := range l.sends.all() {
 		if (c.Type == raftdiag.MsgApp || c.Type == raftdiag.MsgHeartbeat) && c.To != 0 && !slices.Contains(v.Learners, c.To) &&
 			len(placesBetween(places, v.At.I-blockRows, i)) > 0 {
@@ -233,7 +229,7 @@ func (l *Lane) progressVoters(i int) (Voters, bool) {
 	return v, true
 }
 
-// lastIndexBefore returns the index of the last of the ascending places that is before i, or -1.
+// lastIndexBefore returns the index of the last element of a sorted list that is less than i, or -1.
 func lastIndexBefore(places []int32, i int) int {
 	k, _ := slices.BinarySearch(places, int32(i))
 	return k - 1

@@ -7,30 +7,30 @@ import (
 	"github.com/raftdiag/raftdiag"
 )
 
-// A walker is the state of the pass.
+// A walker holds the state of one pass over a lane.
 type walker struct {
 	l     *Lane
 	inc   int
 	begin int // of the incarnation
 	role  RoleStep
 	ten   *Tenure
-	acked raftdiag.Index // the most that a peer acknowledged in the tenure
-	then  int64          // the stamp of the row before, in this incarnation
+	acked raftdiag.Index // the highest index that a peer acknowledged in the tenure
+	then  int64          // the timestamp of the previous row in this incarnation
 
-	// The log's end by the newest row, and by the newest request for votes.
+	// The last index according to the latest log row and the latest vote request.
 	rowLast, voteLast raftdiag.Index
 	rowKnown          bool
 	voteTerm          raftdiag.Term
 
 	commit, last, applied raftdiag.Index
-	top                   raftdiag.Index // what the state machine applied
+	top                   raftdiag.Index // the state machine's applied index
 	idleCommit, idleLast  raftdiag.Index
-	stored, idleStored    raftdiag.Index // what storage says that it took
+	stored, idleStored    raftdiag.Index // the last persisted index
 	idleTime              int64
 	idleHeard             bool
-	beatAt                int  // the place of the last heartbeat that began a round
-	heardAt               int  // of the last empty append that counted as a round
-	others                bool // rows of other kinds than sends stand between rounds
+	beatAt                int  // position of the last heartbeat that began a round
+	heardAt               int  // position of the last empty append that counted as a round
+	others                bool // rows other than sends have appeared between rounds
 	beat                  []raftdiag.NodeID
 	ballot                struct { // the newest
 		term uint64
@@ -43,8 +43,8 @@ type walker struct {
 
 type resend struct{ index, entries uint64 }
 
-// walk makes the pass. Incarnations must be known. What it leaves stands in
-// memory that is lent: the lane is to be settled, or to give it back.
+// walk builds the lane's indexes. Incarnations must be set. The indexes use pooled memory, so the caller must eventually
+// call detachFromScratch or giveBack.
 func (l *Lane) walk() {
 	from := scratches.Get().(*scratch)
 	from.reset()
@@ -86,8 +86,7 @@ func (l *Lane) walk() {
 	from.lendTo(l)
 }
 
-// channelOf is the message's channel. A field that was not printed is this node
-// itself where that can only be so.
+// channelOf returns the channel of a message. If the local end is not logged, it is this node.
 func (w *walker) channelOf(r *record) Channel {
 	nodes := w.l.store.nodes.list
 	c := Channel{nodes[r.from], nodes[r.to], r.mtype}
@@ -262,9 +261,9 @@ func (w *walker) visitSend(i int, r *record, c *channelScan) {
 	switch r.mtype {
 	case raftdiag.MsgApp, raftdiag.MsgHeartbeat, raftdiag.MsgSnap:
 		if own && w.role.Term == term && w.role.Role == raftdiag.Follower && w.role.Lead != 0 && w.role.Lead != w.l.Node {
-			return // it follows another leader of the term: the message is another group's, whose header is lost
+			return // the message belongs to another group, whose header line was lost
 		}
-		// A message that waited may be printed after its sender stepped down.
+		// A queued message of an older term may be logged after its sender stepped down.
 		if own && (w.role.Term < term || w.role.Term == term && w.role.Role != raftdiag.Leader) {
 			w.setRole(i, raftdiag.Leader, term, w.l.Node)
 		}
@@ -312,7 +311,7 @@ func (w *walker) visitSend(i int, r *record, c *channelScan) {
 		}
 	case raftdiag.MsgVoteResp, raftdiag.MsgHeartbeatResp:
 		if r.mtype == raftdiag.MsgHeartbeatResp && w.l.printed[In][raftdiag.MsgHeartbeat] == 0 {
-			w.noteRound(heardRound, i) // the heartbeat that it answers is not printed
+			w.noteRound(heardRound, i) // the heartbeat itself is not logged
 		}
 		if own {
 			w.noteTerm(i, term)
@@ -324,7 +323,7 @@ func (w *walker) visitSend(i int, r *record, c *channelScan) {
 func (w *walker) noteHeartbeat(i int, to raftdiag.NodeID) {
 	if slices.Contains(w.beat, to) {
 		w.beat = w.beat[:0]
-		// Several in one Ready waited there, and left together.
+		// Heartbeats that queued up in one Ready are a single round.
 		if w.turnedSince(w.beatAt, i) {
 			w.noteRound(beatRound, i)
 		}
@@ -341,8 +340,8 @@ func (w *walker) isEmptyBeat(d Direction, r *record, c *channelScan) bool {
 	return !isNews && r.has(raftdiag.HasEntries) && uint32(r.d) == 0 && w.l.printed[d][raftdiag.MsgHeartbeat]+w.l.kinds[raftdiag.Ready] == 0
 }
 
-// isNewBeat reports whether an empty append at place i is a later heartbeat than the one at place from.
-// A simulator that never sleeps has no time between them, and waits for no election timeout either.
+// isNewBeat reports whether the empty append at position i belongs to a later round than the one at from. In a simulator
+// that never sleeps no time passes between rounds; it is recognized by an election immediately after boot.
 func (w *walker) isNewBeat(from, i int) bool {
 	const simulated = 16 // heartbeats, more than a burst of resends has
 	switch {
@@ -362,10 +361,10 @@ func (w *walker) isNewBeat(from, i int) bool {
 	return false
 }
 
-// moment is the least time between two heartbeats of a real clock, in nanoseconds.
+// minBeatInterval is the shortest plausible heartbeat interval on a real clock, in nanoseconds.
 const moment = int64(10 * time.Millisecond)
 
-// isNewMoment reports whether time went by between two places of one incarnation.
+// isNewMoment reports whether enough time for a heartbeat elapsed between positions from and i of one incarnation.
 func (w *walker) isNewMoment(from, i int) bool {
 	a, b := w.l.rec(max(from, w.begin)).time, w.l.rec(i).time
 	if isTickCount := 0 < a && a < int64(365*24*time.Hour); isTickCount {
@@ -374,9 +373,8 @@ func (w *walker) isNewMoment(from, i int) bool {
 	return a != 0 && b-a >= moment
 }
 
-// turnedSince reports whether the loop turned between two heartbeats: something
-// else than sends was printed there, as it was between rounds before, or time
-// went by. Ticks that queued while the process stood still run at one moment.
+// turnedSince reports whether the Raft loop iterated between two heartbeats: time passed, or rows other than sends lie
+// between them, or the lane has never had such rows. Ticks that queue up during a process pause all run at once.
 func (w *walker) turnedSince(from, i int) bool {
 	if from >= w.begin && w.isNewMoment(from, i) {
 		return true
@@ -390,7 +388,7 @@ func (w *walker) turnedSince(from, i int) bool {
 	return !w.others
 }
 
-// forgetPreVotes begins a campaign: its requests are no repeats of the last one's.
+// forgetPreVotes starts a campaign, so that its requests do not count as repeats of the previous campaign's.
 func (w *walker) forgetPreVotes() {
 	for k := range w.passages {
 		if p := &w.passages[k]; p.Type == raftdiag.MsgPreVote {
@@ -443,7 +441,7 @@ func (w *walker) visitReceive(i int, r *record, c *channelScan) {
 		if r.has(raftdiag.HasTerm) && term > w.role.Term && c.To == w.l.Node {
 			w.noteTerm(i, term)
 		}
-		// A follower takes a heartbeat's commit index as it is.
+		// A follower adopts a heartbeat's commit index unchanged.
 		if r.mtype == raftdiag.MsgHeartbeat && r.has(raftdiag.HasTerm|raftdiag.HasCommit) && term == w.role.Term && c.To == w.l.Node && !w.l.printsCommit() {
 			w.noteCommit(i, raftdiag.Index(r.c))
 		}
@@ -504,7 +502,7 @@ func (w *walker) visitRow(i int, r *record) {
 		}
 		if n := raftdiag.Index(r.b >> 32); n > 0 && w.l.kinds[raftdiag.LogRow] == 0 && w.l.printed[Out][raftdiag.MsgApp] == 0 &&
 			w.role.Role == raftdiag.Leader {
-			// Entries by count alone: they stand behind what is known.
+			// Only the number of new entries is logged, so add it to the last known index.
 			w.noteLastIndex(i, max(w.last, w.commit)+n)
 		}
 	case raftdiag.LogRow:
@@ -533,7 +531,7 @@ func (w *walker) visitRow(i int, r *record) {
 			w.acked = max(w.acked, raftdiag.Index(r.a))
 		}
 		if w.role.Role == raftdiag.Leader && p != w.l.Node && r.has(raftdiag.HasMatch) {
-			w.noteLastIndex(i, raftdiag.Index(r.a)) // a peer holds what the leader's log held
+			w.noteLastIndex(i, raftdiag.Index(r.a)) // the leader's log reached every index that a peer matched
 		}
 	case raftdiag.HandedOver:
 		if w.l.isPerMessage(r) && r.has(raftdiag.HasType) {
@@ -587,7 +585,7 @@ func (w *walker) visitRow(i int, r *record) {
 // noteIdleReady counts a Ready block with a new timestamp in which nothing advanced.
 func (w *walker) noteIdleReady(i int, r *record) {
 	moved := w.commit != w.idleCommit || w.last != w.idleLast || w.idleHeard
-	writes := w.stored != w.idleStored // beside the loop: neither idle nor growth
+	writes := w.stored != w.idleStored // asynchronous storage writes count as neither idleness nor growth
 	fresh := r.time == 0 || r.time != w.idleTime
 	switch {
 	case !fresh:

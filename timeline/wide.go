@@ -25,8 +25,7 @@ type wideRow struct {
 	commit, applied, first, last raftdiag.Index
 }
 
-// add keeps an event without its position, group and writer, which its record and its
-// lane know, and returns its number.
+// add stores an event and returns its index. It omits the position, group and writer, which the record and the lane hold.
 func (w *wideEvents) add(event *raftdiag.Event) uint64 {
 	e := *event
 	row := wideRow{time: e.Time, term: e.Term, commit: e.Commit, applied: e.Applied, first: e.First, last: e.Last}
@@ -49,7 +48,7 @@ func (w *wideEvents) add(event *raftdiag.Event) uint64 {
 	return uint64(len(w.rows) - 1)
 }
 
-// mostShared bounds the maps of wides, for logs in which no two events are alike.
+// mostShared bounds the interning maps, for logs in which no two events are alike.
 const mostShared = 1 << 15
 
 // internConfig returns the first configuration that was equal to c.
@@ -76,7 +75,7 @@ func (w *wideEvents) internConfig(c *raftdiag.Config) *raftdiag.Config {
 	return c
 }
 
-// at returns the event with a number.
+// at returns event n.
 func (w *wideEvents) at(n uint64) raftdiag.Event {
 	row := &w.rows[n]
 	e := *w.rests[row.rest]
@@ -93,7 +92,7 @@ func (w *wideEvents) contentIDs() []uint64 {
 		time raftdiag.Stamp
 		kind raftdiag.Kind
 	}
-	// Nearly all are alone at their moment, and need not be spelt.
+	// Most events have a unique time and kind, and need not be serialized for comparison.
 	first := make(map[moment]int, len(w.rows))
 	seen := map[string]uint64{}
 	spell := func(i int) {

@@ -7,7 +7,7 @@ import (
 	"github.com/raftdiag/raftdiag"
 )
 
-// Events that share their rest come back as they were, and only equal ones are twins.
+// Events that share storage are restored unchanged, and only equal ones get the same content ID.
 func TestWides(t *testing.T) {
 	boot := func(node raftdiag.NodeID, last raftdiag.Index, c raftdiag.Config) raftdiag.Event {
 		return raftdiag.Event{Kind: raftdiag.Booted, Set: raftdiag.HasConfig | raftdiag.HasLast, Time: 7, Node: node, Last: last, Config: &c}
