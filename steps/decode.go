@@ -67,7 +67,8 @@ func (r *decoder) events(b []byte, each func(*raftdiag.Event)) error {
 		r.time += raftdiag.Stamp(r.signed())
 		r.line += r.signed()
 		l, e := &r.lanes[lane-1], &r.ev
-		*e = raftdiag.Event{Kind: s.kind, Set: s.set, Pos: raftdiag.Position{Source: r.source, Line: r.line}, Time: r.time, Node: l.node, Group: l.group, Writer: l.writer}
+		*e = raftdiag.Event{Kind: s.kind, Set: s.set, Pos: raftdiag.Position{Source: r.source, Line: r.line}, Time: r.time,
+			Node: l.node, Group: l.group, Writer: l.writer}
 		for m := s.what & (1<<isReject - 1); m != 0; m &= m - 1 {
 			r.put(bits.TrailingZeros64(m))
 		}

@@ -30,7 +30,10 @@ type scanned struct {
 
 // has reports whether the log has a file for part.
 func (s *scanned) has(part int) bool {
-	return part == factsFile || part == signsFile && s.Signs || slices.Contains(s.Holds, part)
+	if part == signsFile && s.Signs {
+		return true
+	}
+	return part == factsFile || slices.Contains(s.Holds, part)
 }
 
 // A scanSet combines the logs of several scans.

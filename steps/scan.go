@@ -273,7 +273,8 @@ func (s *scanner) unitName() string {
 	}
 	sum := sha256.Sum256([]byte(strings.Join(inputs, "\x00")))
 	base := strings.Map(func(r rune) rune {
-		if r >= 'a' && r <= 'z' || r >= 'A' && r <= 'Z' || r >= '0' && r <= '9' || r == '.' || r == '-' || r == '_' {
+		switch {
+		case 'a' <= r && r <= 'z', 'A' <= r && r <= 'Z', '0' <= r && r <= '9', r == '.', r == '-':
 			return r
 		}
 		return '_'
@@ -342,6 +343,10 @@ type lane struct {
 	track  *picture.Track
 }
 
+func (l *lane) holds(e *raftdiag.Event) bool {
+	return l.node == e.Node && l.group == e.Group && l.writer == e.Writer
+}
+
 // open begins a source.
 func (s *scanner) open(source string, _ int) func(*raftdiag.Event) {
 	f := &feed{s: s, source: source, drawn: s.recorder.Source(source, 0), lanes: map[laneKey]*lane{}, cache: make([]*lane, 64)}
@@ -352,7 +357,7 @@ func (s *scanner) open(source string, _ int) func(*raftdiag.Event) {
 func (f *feed) add(e *raftdiag.Event) {
 	s := f.s
 	l := f.newest
-	if l == nil || l.node != e.Node || l.group != e.Group || l.writer != e.Writer {
+	if l == nil || !l.holds(e) {
 		l = f.lane(e)
 		f.newest = l
 	}
@@ -369,7 +374,8 @@ func (f *feed) add(e *raftdiag.Event) {
 		if len(signs.buf) >= sectionSize {
 			s.flush(signsFile, signs)
 		}
-		s.symptom = s.symptom || e.Kind == raftdiag.StatusSeen || e.Symptom != nil && e.Symptom.Sign != raftdiag.OtherLine
+		isSymptom := e.Symptom != nil && e.Symptom.Sign != raftdiag.OtherLine
+		s.symptom = s.symptom || e.Kind == raftdiag.StatusSeen || isSymptom
 		if e.Kind == raftdiag.SymptomSeen || e.Kind == raftdiag.StatusSeen {
 			return
 		}
@@ -392,7 +398,7 @@ func (f *feed) lane(e *raftdiag.Event) *lane {
 	at := [2]uintptr{place(e.Writer), place(e.Group)}
 	h := uint64(e.Node)*0x9e3779b97f4a7c15 ^ uint64(at[1])*0xd6e8feb86659fd93 ^ uint64(at[0])*0xa0761d6478bd642f
 	slot := &f.cache[h>>32&uint64(len(f.cache)-1)]
-	if l := *slot; l != nil && l.node == e.Node && l.group == e.Group && l.writer == e.Writer {
+	if l := *slot; l != nil && l.holds(e) {
 		return l
 	}
 	key := laneKey{e.Writer, e.Group, e.Node}

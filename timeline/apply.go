@@ -10,15 +10,7 @@ import (
 
 // All returns the events of kind k in [lo, hi).
 func (l *Lane) All(k raftdiag.Kind, lo, hi int) []Proof {
-	list := l.placesOf(k, lo, hi)
-	if len(list) == 0 {
-		return nil
-	}
-	out := make([]Proof, len(list))
-	for n, i := range list {
-		out[n] = Proof{l, int(i)}
-	}
-	return out
+	return l.proofsBetween(l.byKind[k&63], lo, hi)
 }
 
 // placesOf returns the positions of the events of kind k in [lo, hi).
@@ -96,7 +88,10 @@ func (l *Lane) applyStall(p Patience, commits, applies []Step, rows []int32) (Ap
 	var waits *ApplyStall // fallback: the first stall that slow storage explains
 	for _, c := range commits {
 		inc := l.Incarnations[l.incarnationAt(int(c.At))]
-		for k < len(applies) && (int(applies[k].At) < inc.Begin || applies[k].Value < c.Value && int(applies[k].At) < inc.End) {
+		for k < len(applies) && int(applies[k].At) < inc.Begin {
+			k++
+		}
+		for k < len(applies) && applies[k].Value < c.Value && int(applies[k].At) < inc.End {
 			k++
 		}
 		reached := inc.End
@@ -136,7 +131,8 @@ func (l *Lane) applyStall(p Patience, commits, applies []Step, rows []int32) (Ap
 				break
 			}
 		}
-		hasStopped := open && a.AppliedBy.OK() && !l.Passed(p, 1, int(c.At), a.AppliedBy.I) && l.Passed(p, 1, a.AppliedBy.I, until)
+		lastApplyWasPrompt := open && a.AppliedBy.OK() && !l.Passed(p, 1, int(c.At), a.AppliedBy.I)
+		hasStopped := lastApplyWasPrompt && l.Passed(p, 1, a.AppliedBy.I, until)
 		a.Moving = a.Applied > before && !hasStopped
 		if rows != nil {
 			if n := lastIndexBefore(rows, reached); n >= 0 && int(rows[n]) > int(c.At) {
@@ -146,9 +142,10 @@ func (l *Lane) applyStall(p Patience, commits, applies []Step, rows []int32) (Ap
 		if f, ok := l.First(raftdiag.ApplyFailed, int(c.At), until+1); ok {
 			a.Failed = f
 		}
-		if a.Unstored = l.findUnstoredCommit(p, c, until); a.Unstored.OK() &&
-			(a.Moving || !open || !l.Passed(p, healedFactor, int(c.At), until)) {
-			if waits == nil && l.Passed(p, healedFactor, int(c.At), until) {
+		a.Unstored = l.findUnstoredCommit(p, c, until)
+		isLong := l.Passed(p, healedFactor, int(c.At), until)
+		if isStuck := open && isLong && !a.Moving; a.Unstored.OK() && !isStuck {
+			if waits == nil && isLong {
 				waits = &a
 			}
 			continue // a later stall may be caused by the state machine itself
@@ -171,7 +168,7 @@ func (l *Lane) findUnstoredCommit(p Patience, c Step, until int) Proof {
 		switch r := l.rec(i); {
 		case r.isWide():
 		case r.kind == raftdiag.Appended && max(raftdiag.Index(r.a), raftdiag.Index(r.d)) >= c.Value,
-			r.kind == raftdiag.LogRow && r.has(raftdiag.HasLast) && r.has(raftdiag.HasUnstable) && raftdiag.Index(r.a)-min(raftdiag.Index(r.a), raftdiag.Index(r.d)) >= c.Value:
+			r.shows(raftdiag.LogRow, raftdiag.HasLast|raftdiag.HasUnstable) && raftdiag.Index(r.a-min(r.a, r.d)) >= c.Value:
 			if !late.OK() || l.Passed(p, 1, i, until) {
 				return Proof{}
 			}
@@ -179,7 +176,7 @@ func (l *Lane) findUnstoredCommit(p Patience, c Step, until int) Proof {
 				late = Proof{l, i}
 			}
 			return late
-		case r.kind == raftdiag.LogRow && r.has(raftdiag.HasLast) && r.has(raftdiag.HasUnstable) && r.d > 0, r.kind == raftdiag.Appended:
+		case r.shows(raftdiag.LogRow, raftdiag.HasLast|raftdiag.HasUnstable) && r.d > 0, r.kind == raftdiag.Appended:
 			late = Proof{l, i}
 		}
 	}
@@ -269,7 +266,11 @@ func (l *Lane) ClientsWait(a ApplyStall) bool {
 				return true
 			}
 		case raftdiag.Replied, raftdiag.ProposalTimedOut:
-			if e := l.Event(i); !e.Has(raftdiag.HasIndex) && i <= a.To || e.Has(raftdiag.HasIndex) && e.Index > a.Applied && (e.Index <= a.Commit || i <= a.To) {
+			e, isAffected := l.Event(i), i <= a.To
+			if e.Has(raftdiag.HasIndex) {
+				isAffected = e.Index > a.Applied && (e.Index <= a.Commit || i <= a.To)
+			}
+			if isAffected {
 				return true
 			}
 		}
@@ -360,7 +361,7 @@ func (l *Lane) sameEntry(i raftdiag.Index, before int) bool {
 		at = int(l.lasts[k].At)
 		// An accept carries the term in which the entry arrived.
 		if r := l.rec(at); r.kind == raftdiag.Sent && !r.isWide() && r.has(raftdiag.HasTerm) {
-			proposed = raftdiag.Term(r.a >> 32)
+			proposed = r.term()
 		}
 	}
 	if proposed == 0 {
@@ -389,12 +390,11 @@ func (l *Lane) sameEntry(i raftdiag.Index, before int) bool {
 func (l *Lane) sentIn(i raftdiag.Index, at int) raftdiag.Term {
 	for k := max(l.lo, at-blockRows); k < min(l.hi, at+blockRows); k++ {
 		r := l.rec(k)
-		if r.kind != raftdiag.Sent || r.mtype != raftdiag.MsgApp || r.isWide() ||
-			!r.has(raftdiag.HasTerm|raftdiag.HasIndex|raftdiag.HasEntries) {
+		if r.mtype != raftdiag.MsgApp || !r.shows(raftdiag.Sent, raftdiag.HasTerm|raftdiag.HasIndex|raftdiag.HasEntries) {
 			continue
 		}
-		if from := raftdiag.Index(r.b); from < i && i <= from+raftdiag.Index(uint32(r.d)) {
-			return raftdiag.Term(r.a >> 32)
+		if from := r.index(); from < i && i <= from+raftdiag.Index(uint32(r.d)) {
+			return r.term()
 		}
 	}
 	return 0
@@ -455,7 +455,8 @@ func (t *Timeline) LostSends(c Channel) []Proof {
 	down := t.peerDowntimes(p.From, p.To)
 	for k, i := range p.Sends {
 		vague = vague || p.Vague(k)
-		if int(i) < lo || int(i) > hi || (p.ReceiveOf[k] < 0 || p.Vague(k)) && inGaps(down, i) {
+		isOutsideLog, isUnconfirmed := int(i) < lo || int(i) > hi, p.ReceiveOf[k] < 0 || p.Vague(k)
+		if isOutsideLog || isUnconfirmed && inGaps(down, i) {
 			continue
 		}
 		covered = append(covered, Proof{p.From, int(i)})
@@ -478,10 +479,14 @@ func (t *Timeline) LostSends(c Channel) []Proof {
 	if c.Type == raftdiag.MsgProp {
 		n -= p.To.col.forwards
 	}
-	if n <= 0 || t.isLinkLossy(c, n, len(covered)) || t.lineLossExplains(p.To, n, len(covered)) || t.byChance(c, covered[len(covered)-n:]) {
+	if n <= 0 {
 		return nil
 	}
-	return covered[len(covered)-n:]
+	lost = covered[len(covered)-n:]
+	if t.isLinkLossy(c, n, len(covered)) || t.lineLossExplains(p.To, n, len(covered)) || t.byChance(c, lost) {
+		return nil
+	}
+	return lost
 }
 
 // peerDowntimes returns the ranges of from's lane between the last message that reached the peer's
@@ -591,16 +596,7 @@ func (t *Timeline) LossRuns(from, to raftdiag.NodeID) int {
 // GoesOn reports whether n's log continues for the patience after its last message from node from.
 func (t *Timeline) GoesOn(n, from raftdiag.NodeID, p Patience) bool {
 	l := t.Lane(n)
-	if l == nil {
-		return false
-	}
-	heard := l.lo
-	for c, places := range l.receives.all() {
-		if c.From == from && len(places) > 0 {
-			heard = max(heard, int(places[len(places)-1]))
-		}
-	}
-	return l.Passed(p, 1, heard, l.hi)
+	return l != nil && l.Passed(p, 1, max(l.lo, l.lastReceiptFrom(from)), l.hi)
 }
 
 // UnpairedTail returns the messages of c after the last delivered one, except those sent while the receiver was down.
@@ -685,7 +681,7 @@ func (l *Lane) FirstEntry() (Proof, string, bool) {
 		switch {
 		case r.kind == raftdiag.Proposing, r.kind == raftdiag.Proposed, r.kind == raftdiag.Waiting:
 			return Proof{l, i}, "a proposal", true
-		case (r.kind == raftdiag.Sent || r.kind == raftdiag.Received) && r.mtype == raftdiag.MsgApp && r.has(raftdiag.HasEntries) && uint32(r.d) > 0:
+		case (r.kind == raftdiag.Sent || r.kind == raftdiag.Received) && r.carriesEntries():
 			return Proof{l, i}, "an append with entries", true
 		case r.kind == raftdiag.Ready && r.has(raftdiag.HasEntries) && r.b>>32 > 0:
 			return Proof{l, i}, "entries in a Ready", true
@@ -703,7 +699,8 @@ func (ten *Tenure) Behind(n raftdiag.NodeID, p Patience) (Stall, bool) {
 		return Stall{}, false
 	}
 	match, known := ten.Match(n)
-	if !known && len(l.sends.placesOf(Channel{ten.Leader, n, raftdiag.MsgApp})) == 0 && len(l.failures[n]) == 0 || match >= commit {
+	isPeer := known || len(l.Sends(Channel{ten.Leader, n, raftdiag.MsgApp})) > 0 || len(l.failures[n]) > 0
+	if !isPeer || match >= commit {
 		return Stall{}, false
 	}
 	from := ten.Begin
@@ -735,9 +732,9 @@ func (ten *Tenure) Match(n raftdiag.NodeID) (match raftdiag.Index, known bool) {
 			match, known = raftdiag.Index(r.a), true
 		}
 	}
-	for _, i := range placesBetween(l.receives.placesOf(Channel{n, ten.Leader, raftdiag.MsgAppResp}), ten.Begin, ten.End) {
-		if r := l.rec(int(i)); !r.isReject() && r.has(raftdiag.HasIndex) && (!r.has(raftdiag.HasTerm) || raftdiag.Term(r.a>>32) == ten.Term) {
-			match, known = max(match, raftdiag.Index(r.b)), true
+	for _, i := range placesBetween(l.Receives(Channel{n, ten.Leader, raftdiag.MsgAppResp}), ten.Begin, ten.End) {
+		if r := l.rec(int(i)); r.isAccept() && r.mayHaveTerm(ten.Term) {
+			match, known = max(match, r.index()), true
 		}
 	}
 	return match, known

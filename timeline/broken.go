@@ -12,9 +12,9 @@ func (l *Lane) RestartBetween(i, j int) bool {
 	if l.incarnationAt(i) != l.incarnationAt(j) {
 		return true
 	}
-	a, ok1 := l.RoleAt(i + 1)
-	b, ok2 := l.RoleAt(j + 1)
-	return ok1 && ok2 && a.Role == raftdiag.Leader && b.Role == raftdiag.Follower && a.Term == b.Term
+	a, _ := l.RoleAt(i + 1)
+	b, _ := l.RoleAt(j + 1)
+	return a.Role == raftdiag.Leader && b.Role == raftdiag.Follower && a.Term == b.Term
 }
 
 // CommittedEntries are the rows that name a committed entry.
@@ -44,11 +44,13 @@ func (l *Lane) BrokenRows() []Proof {
 			inc, committed = k, false
 		}
 		last, commit, app := r.a, r.b, r.c
-		if !applied && committed && r.has(raftdiag.HasApplied|raftdiag.HasCommit) && app > commit {
+		appliesUncommitted := committed && r.has(raftdiag.HasApplied|raftdiag.HasCommit) && app > commit
+		if appliesUncommitted && !applied {
 			applied = true
 			out = append(out, Proof{l, i})
 		}
-		if !lost && r.has(raftdiag.HasLast|raftdiag.HasCommit|raftdiag.HasUnstable) && commit > last && app <= commit {
+		lacksCommitted := r.has(raftdiag.HasLast|raftdiag.HasCommit|raftdiag.HasUnstable) && commit > last && app <= commit
+		if lacksCommitted && !lost {
 			lost = true
 			out = append(out, Proof{l, i})
 		}
@@ -77,9 +79,10 @@ func (t *Timeline) BelowMatch(ten *Tenure) (row, match Proof, ok bool) {
 				best, by = raftdiag.Index(r.a), Proof{l, i}
 			}
 		case raftdiag.Received:
-			if r.mtype == raftdiag.MsgAppResp && !r.isReject() && r.has(raftdiag.HasIndex|raftdiag.HasTerm) &&
-				raftdiag.Term(r.a>>32) == ten.Term && raftdiag.Index(r.b) > best && (r.to == 0 || l.store.nodes.list[r.to] == l.Node) {
-				best, by = raftdiag.Index(r.b), Proof{l, i}
+			isAck := r.mtype == raftdiag.MsgAppResp && r.isAccept() && r.hasTerm(ten.Term)
+			isForLeader := r.to == 0 || l.store.nodes.list[r.to] == l.Node
+			if isAck && isForLeader && r.index() > best {
+				best, by = r.index(), Proof{l, i}
 			}
 		case raftdiag.LogRow:
 			if !r.has(raftdiag.HasLast) {
@@ -221,10 +224,11 @@ func (t *Timeline) LostAfterRestart(l *Lane) (ack, row Proof, index, last raftdi
 				continue
 			}
 			for _, i := range placesBetween(places, was.Begin, was.End) {
-				if r := l.rec(int(i)); !r.isReject() && r.has(raftdiag.HasIndex|raftdiag.HasTerm) &&
-					(raftdiag.Term(r.a>>32) > term || raftdiag.Term(r.a>>32) == term && raftdiag.Index(r.b) > index) &&
-					t.responseWasSent(l, int(i), was.End) {
-					ack, index, term = Proof{l, int(i)}, raftdiag.Index(r.b), raftdiag.Term(r.a>>32)
+				r := l.rec(int(i))
+				isAck := r.isAccept() && r.has(raftdiag.HasTerm)
+				isNewer := r.term() > term || r.term() == term && r.index() > index
+				if isAck && isNewer && t.responseWasSent(l, int(i), was.End) {
+					ack, index, term = Proof{l, int(i)}, r.index(), r.term()
 				}
 			}
 		}
@@ -266,9 +270,10 @@ func (t *Timeline) TermLostAfterRestart(l *Lane) (vote, row Proof, was, now raft
 				continue
 			}
 			for _, i := range placesBetween(places, before.Begin, before.End) {
-				if r := l.rec(int(i)); !r.isReject() && r.has(raftdiag.HasTerm) && raftdiag.Term(r.a>>32) > was &&
-					t.responseWasSent(l, int(i), before.End) {
-					vote, was = Proof{l, int(i)}, raftdiag.Term(r.a>>32)
+				r := l.rec(int(i))
+				promisesHigherTerm := !r.isReject() && r.has(raftdiag.HasTerm) && r.term() > was
+				if promisesHigherTerm && t.responseWasSent(l, int(i), before.End) {
+					vote, was = Proof{l, int(i)}, r.term()
 				}
 			}
 		}
@@ -278,7 +283,7 @@ func (t *Timeline) TermLostAfterRestart(l *Lane) (vote, row Proof, was, now raft
 		for i := after.Begin; i < after.End && i < after.Begin+4*blockRows; i++ {
 			e := l.Event(i)
 			if (e.Kind == raftdiag.State || e.Kind == raftdiag.Booted) && e.Has(raftdiag.HasTerm) {
-				if (e.Term > 0 || e.Kind == raftdiag.Booted && e.Last > 1) && e.Term < was {
+				if hasState := e.Term > 0 || e.Kind == raftdiag.Booted && e.Last > 1; hasState && e.Term < was {
 					return vote, Proof{l, i}, was, e.Term, true
 				}
 				break
@@ -294,7 +299,7 @@ func (p Proof) Term() (raftdiag.Term, bool) {
 	if r.isWide() {
 		return 0, false
 	}
-	return raftdiag.Term(r.a >> 32), r.has(raftdiag.HasTerm)
+	return r.term(), r.has(raftdiag.HasTerm)
 }
 
 // Entry returns the index and term of a committed entry, if both are logged.
@@ -332,14 +337,16 @@ func (l *Lane) TakenBack() (ack, reject Proof, ok bool) {
 			if !r.has(raftdiag.HasTerm|raftdiag.HasIndex|raftdiag.HasReject) || r.b == 0 {
 				continue
 			}
-			if t := raftdiag.Term(r.a >> 32); t != term {
+			if t := r.term(); t != term {
 				best, by, term, n = 0, Proof{}, t, 0
 				clear(counted)
 				clear(before)
 			}
-			idx := raftdiag.Index(r.b)
+			idx := r.index()
+			isSendersRejection := r.isReject() && enough == 1
+			deniesAccepted := by.OK() && idx <= best && !r.hintCovers(idx)
 			switch {
-			case r.isReject() && enough == 1 && (idx > best || before[refusal{r.b, r.d}]):
+			case isSendersRejection && (idx > best || before[refusal{r.b, r.d}]):
 				if before == nil {
 					before = map[refusal]bool{}
 				}
@@ -350,7 +357,7 @@ func (l *Lane) TakenBack() (ack, reject Proof, ok bool) {
 					clear(counted)
 				}
 				n = 0
-			case by.OK() && idx <= best && (!r.has(raftdiag.HasHint) || raftdiag.Index(uint32(r.d)) < idx) && answers(by.I, int(i), idx, counted[idx]):
+			case deniesAccepted && answers(by.I, int(i), idx, counted[idx]):
 				counted[idx]++
 				if n++; n >= enough {
 					ack, reject = by, Proof{l, int(i)}
@@ -361,12 +368,14 @@ func (l *Lane) TakenBack() (ack, reject Proof, ok bool) {
 		return false
 	}
 	for c, places := range l.sends.all() {
-		if l.rejected[Out] && c.Type == raftdiag.MsgAppResp && c.From == l.Node && scan(places, 1, func(int, int, raftdiag.Index, int) bool { return true }) {
+		maySendRejections := l.rejected[Out] && c.Type == raftdiag.MsgAppResp && c.From == l.Node
+		if maySendRejections && scan(places, 1, func(int, int, raftdiag.Index, int) bool { return true }) {
 			return ack, reject, true
 		}
 	}
 	for c, places := range l.receives.all() {
-		if l.rejected[In] && c.Type == raftdiag.MsgAppResp && c.To == l.Node && scan(places, 3, l.rejectionMatcher(c.From)) {
+		mayReceiveRejections := l.rejected[In] && c.Type == raftdiag.MsgAppResp && c.To == l.Node
+		if mayReceiveRejections && scan(places, 3, l.rejectionMatcher(c.From)) {
 			return ack, reject, true
 		}
 	}
@@ -377,14 +386,14 @@ func (l *Lane) TakenBack() (ack, reject Proof, ok bool) {
 // with previous index prev, sent after position by. If sends are not logged, it requires the patience to have expired, since
 // no message stays in flight that long.
 func (l *Lane) rejectionMatcher(peer raftdiag.NodeID) func(by, i int, prev raftdiag.Index, already int) bool {
-	sends := l.sends.placesOf(Channel{l.Node, peer, raftdiag.MsgApp})
+	sends := l.Sends(Channel{l.Node, peer, raftdiag.MsgApp})
 	return func(by, i int, prev raftdiag.Index, already int) bool {
 		if len(sends) == 0 {
 			return l.Rounds(by, i) >= DefaultPatience.Rounds
 		}
 		n := 0
 		for _, s := range placesBetween(sends, by, i) {
-			if r := l.rec(int(s)); r.has(raftdiag.HasIndex) && raftdiag.Index(r.b) == prev {
+			if r := l.rec(int(s)); r.has(raftdiag.HasIndex) && r.index() == prev {
 				if n++; n > already {
 					return true
 				}

@@ -539,7 +539,8 @@ func (r *clockRegime) encloses(a, b int32, upper bool) bool {
 	if upper {
 		s, n = &r.high, r.uppers
 	}
-	return n > 0 && s[0].a <= a && a <= s[1].a && s[0].b <= b && b <= s[1].b
+	inFrom, inTo := s[0].a <= a && a <= s[1].a, s[0].b <= b && b <= s[1].b
+	return n > 0 && inFrom && inTo
 }
 
 // reportRow returns the clock as a row of the report.

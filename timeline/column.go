@@ -53,6 +53,11 @@ func (r *record) isMessage() bool {
 	return r.kind == raftdiag.Sent || r.kind == raftdiag.Received || r.kind == raftdiag.HandedOver
 }
 
+// shows reports whether the record is a packed event of kind k with the fields f.
+func (r *record) shows(k raftdiag.Kind, f raftdiag.Field) bool {
+	return r.kind == k && !r.isWide() && r.has(f)
+}
+
 // contentKey returns the record without its position, so that equal keys mean the same content at
 // the same time.
 func (r *record) contentKey(s *Store) record {
@@ -68,9 +73,16 @@ func (r *record) contentKey(s *Store) record {
 
 // hasSameContent reports whether two records have the same content and timestamp.
 func (r *record) hasSameContent(o *record, s *Store) bool {
-	if r.time != o.time || r.kind != o.kind || r.b != o.b || r.c != o.c || r.d != o.d ||
-		r.mtype != o.mtype || r.from != o.from || r.to != o.to || s.textKey(r) != s.textKey(o) ||
-		(r.flags^o.flags)&(1<<againShift-1) != 0 || (r.set^o.set)&(setMask|wideBit) != 0 {
+	if r.time != o.time || r.kind != o.kind {
+		return false
+	}
+	sameNumbers := r.b == o.b && r.c == o.c && r.d == o.d
+	sameChannel := r.mtype == o.mtype && r.from == o.from && r.to == o.to
+	if !sameNumbers || !sameChannel {
+		return false
+	}
+	sameFlags := (r.flags^o.flags)&(1<<againShift-1) == 0 && (r.set^o.set)&(setMask|wideBit) == 0
+	if !sameFlags || s.textKey(r) != s.textKey(o) {
 		return false
 	}
 	return r.a == o.a || r.isWide() && s.twins[r.a] == s.twins[o.a]
@@ -86,8 +98,9 @@ func packUint32s(hi, lo uint64) (uint64, bool) {
 // It normalizes messages in two ways. If the sender is known, the peer becomes the receiver. Entries, hint, snapshot and
 // count share one field, since no message has more than one of them.
 func (f *sourceFeed) pack(r *record, e *raftdiag.Event) bool {
-	if e.Pos.Line < 0 || e.Pos.Line >= 1<<32 || e.Set > setMask || e.Config != nil ||
-		e.Role > 7 || e.OldRole > 7 || e.Progress.State > 3 || e.EntryType > 3 {
+	fitsHeader := uint64(e.Pos.Line) < 1<<32 && e.Set <= setMask
+	fitsFlags := e.Role|e.OldRole <= 7 && e.Progress.State <= 3 && e.EntryType <= 3
+	if !fitsHeader || !fitsFlags || e.Config != nil {
 		return false
 	}
 	// Assign field by field: copying a freshly built record stalls on store forwarding.
@@ -173,7 +186,12 @@ func (f *sourceFeed) pack(r *record, e *raftdiag.Event) bool {
 		raftdiag.Applied, raftdiag.ProposalDropped, raftdiag.ProposalTimedOut, raftdiag.Slow, raftdiag.ApplyFailed:
 		r.to = f.internNode(e.Lead)
 		r.a, r.b, r.c = uint64(e.Index), uint64(e.Term), e.Size|e.Count
-		if e.Size != 0 && e.Count != 0 || e.Size != 0 && e.Has(raftdiag.HasCount) || e.Count != 0 && !e.Has(raftdiag.HasCount) || e.Duration < 0 {
+		// Size and Count share field c, and HasCount selects between them.
+		displaced := e.Count
+		if e.Has(raftdiag.HasCount) {
+			displaced = e.Size
+		}
+		if displaced != 0 || e.Duration < 0 {
 			return false
 		}
 		r.d = uint64(e.Duration)

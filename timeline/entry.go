@@ -23,7 +23,7 @@ func (t *Timeline) traceEntry(index raftdiag.Index, letters []tracedMessage) *ra
 	}
 	for _, m := range (&messageSequence{letters: slices.Clone(letters)}).filter(f) {
 		r := m.rec()
-		if r.has(raftdiag.HasTerm) && raftdiag.Term(r.a>>32) < since || m.channel.From == m.channel.To {
+		if r.has(raftdiag.HasTerm) && r.term() < since || m.channel.From == m.channel.To {
 			continue
 		}
 		if r.mtype == raftdiag.MsgAppResp {

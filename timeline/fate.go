@@ -227,11 +227,12 @@ func (r *directedLink) noteArrivals(p *Pairing) {
 // receiverLogHadStarted reports whether the receiver's log had started by the time of the send at position s: an earlier
 // message was delivered in either direction, or the log starts in a lower term, which this message would have ended.
 func (r *directedLink) receiverLogHadStarted(s int, rec *record) bool {
-	if r.first >= 0 && int(r.first) < s || r.heard >= 0 && r.heard < s {
+	hadDelivered, hadHeard := r.first >= 0 && int(r.first) < s, r.heard >= 0 && r.heard < s
+	if hadDelivered || hadHeard {
 		return true
 	}
-	term := raftdiag.Term(rec.a >> 32)
-	if !rec.has(raftdiag.HasTerm) || !rec.mtype.IsNetwork() || rec.mtype == raftdiag.MsgPreVote || rec.mtype == raftdiag.MsgPreVoteResp {
+	term := rec.term()
+	if !rec.has(raftdiag.HasTerm) || !rec.mtype.IsNetwork() || isPreVote(rec.mtype) {
 		return false
 	}
 	return len(r.to.roles) > 0 && r.to.roles[0].Term > 0 && r.to.roles[0].Term < term
@@ -240,8 +241,11 @@ func (r *directedLink) receiverLogHadStarted(s int, rec *record) bool {
 // isComplete reports whether all sends and receives of the channel are paired, in order.
 func (p *Pairing) isComplete() bool {
 	n := len(p.Sends)
-	return n == len(p.Receives) && (n == 0 || p.ReceiveOf[0] == 0 && p.ReceiveOf[n-1] == int32(n-1)) &&
-		!p.Blurred && !slices.Contains(p.ReceiveOf, -1) && !slices.Contains(p.Overtaken, true)
+	if n != len(p.Receives) || p.Blurred {
+		return false
+	}
+	endsAlign := n == 0 || p.ReceiveOf[0] == 0 && p.ReceiveOf[n-1] == int32(n-1)
+	return endsAlign && !slices.Contains(p.ReceiveOf, -1) && !slices.Contains(p.Overtaken, true)
 }
 
 // decideFates returns the outcome of every send and receive of one channel.
@@ -295,7 +299,7 @@ func (r *directedLink) openFates(p *Pairing, sends []messageFate) {
 		s := int(p.Sends[k])
 		rec := r.from.rec(s)
 		accept := mt == raftdiag.MsgAppResp && !rec.isReject() && rec.has(raftdiag.HasIndex|raftdiag.HasTerm)
-		term, index := raftdiag.Term(rec.a>>32), raftdiag.Index(rec.b)
+		term, index := rec.term(), rec.index()
 		if p.ReceiveOf[k] >= 0 {
 			if accept {
 				if later.ok && later.term == term {
@@ -314,6 +318,7 @@ func (r *directedLink) openFates(p *Pairing, sends []messageFate) {
 			*v = messageFate{fate: lost, reason: byStray, by: other}
 			continue
 		}
+		isCoveredLater := later.ok && later.term == term && later.index >= index
 		switch {
 		case handed && r.from.handOver(s, DefaultPatience) == No:
 			*v = messageFate{fate: notSent, reason: heldBackHere}
@@ -321,11 +326,11 @@ func (r *directedLink) openFates(p *Pairing, sends []messageFate) {
 			*v = messageFate{fate: cannotTell, reason: noReceiver}
 		case r.to == nil:
 			*v = messageFate{fate: cannotTell, reason: noReceiverLog}
-		case accept && later.ok && later.term == term && later.index >= index:
+		case accept && isCoveredLater:
 			*v = messageFate{fate: superseded, reason: coveredLater}
 		case r.to.Prints(In, mt) == 0:
 			*v = messageFate{fate: cannotTell, reason: receiverPrintsNone}
-		case p.Vague(k) && firstSure < k && k < lastSure && r.isBetweenArrivals(p, k, firstSure, lastSure):
+		case p.Vague(k) && r.isBetweenArrivals(p, k, firstSure, lastSure):
 			*v = messageFate{fate: lost, reason: fewerArrived, ambiguous: true}
 		case p.Vague(k):
 			*v = messageFate{fate: cannotTell, reason: whichOneIsOpen, ambiguous: true}
@@ -410,7 +415,7 @@ func (r *directedLink) findTransportError(p *Pairing, k int) int32 {
 func (r *directedLink) findMisdelivered(p *Pairing) map[int]int32 {
 	var out map[int]int32
 	for n, l := range r.t.Lanes {
-		places := l.receives.placesOf(p.Channel)
+		places := l.Receives(p.Channel)
 		if l.Node == p.Channel.To || len(places) == 0 {
 			continue
 		}

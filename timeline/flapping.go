@@ -28,11 +28,14 @@ func (sp *openSpeaker) foldFlapping() {
 	kept, newest := sp.Seen[:0], len(sp.Seen)-exactSeen
 	for i := range sp.Seen {
 		s := &sp.Seen[i]
-		if s.Symptom != nil && s.Symptom.Sign == raftdiag.NoiseLine && s.Symptom.Condition == "" && !isPeriodic[i] {
+		isNoise := s.Symptom != nil && s.Symptom.Sign == raftdiag.NoiseLine && s.Symptom.Condition == ""
+		if isNoise && !isPeriodic[i] {
 			kept = append(kept, *s) // it changes no state
 			continue
 		}
-		if s.Symptom == nil || i >= newest || !isFailure(&s.Event) && !(isRecovery(&s.Event) && isPeriodic[i]) {
+		isPeriodicRecovery := s.Symptom != nil && isPeriodic[i] && isRecovery(&s.Event)
+		mayFlap := isPeriodicRecovery || s.Symptom != nil && isFailure(&s.Event)
+		if !mayFlap || i >= newest {
 			clear(failures)
 			clear(recoveries)
 			kept = append(kept, *s)
@@ -107,11 +110,13 @@ func findPeriodic(seen []Sighting) (symptoms []int, isPeriodic []bool) {
 // isRecovery reports whether a symptom shows that a link works again, or that the node has a leader.
 func isRecovery(e *raftdiag.Event) bool {
 	sign := e.Symptom.Sign
-	return sign == raftdiag.LinkUp || sign == raftdiag.LeaderKnown || sign == raftdiag.RoleTaken && e.Role == raftdiag.Follower
+	becomesFollower := sign == raftdiag.RoleTaken && e.Role == raftdiag.Follower
+	return sign == raftdiag.LinkUp || sign == raftdiag.LeaderKnown || becomesFollower
 }
 
 // isFailure reports whether a symptom is one that a flapping link causes each time it fails, or is routine.
 func isFailure(e *raftdiag.Event) bool {
 	sign := e.Symptom.Sign
-	return isOngoing(e) || routine[sign] || sign == raftdiag.LeaderLost || sign == raftdiag.VoteIgnored
+	isElectionEffect := sign == raftdiag.LeaderLost || sign == raftdiag.VoteIgnored
+	return isOngoing(e) || routine[sign] || isElectionEffect
 }

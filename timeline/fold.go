@@ -53,7 +53,8 @@ func (sp *openSpeaker) foldRepeats(gap raftdiag.Stamp, isCoarse func(*raftdiag.E
 	kept := sp.Seen[:0]
 	for i := range sp.Seen {
 		s := &sp.Seen[i]
-		coarse := s.Symptom != nil && isCoarse != nil && i < len(sp.Seen)-exactSeen && isCoarse(&s.Event)
+		isOldSymptom := s.Symptom != nil && i < len(sp.Seen)-exactSeen
+		coarse := isOldSymptom && isCoarse != nil && isCoarse(&s.Event)
 		if s.Symptom == nil {
 			clear(sp.runs) // a start, stop or membership change
 		} else if run := sp.runs.find(kept, &s.Event, coarse); run != nil && run.near(s, gap) {
@@ -90,8 +91,10 @@ func (r openRuns) find(seen []Sighting, e *raftdiag.Event, coarse bool) *Sightin
 func (r openRuns) begin(seen []Sighting, e *raftdiag.Event, coarse bool) {
 	about := subjectOf(e)
 	open := slices.DeleteFunc(r[about], func(at int) bool {
-		return !isOngoing(e) || !isOngoing(&seen[at].Event) ||
-			seen[at].isSameSentence(e) && (!coarse || seen[at].Symptom.Trouble == e.Symptom.Trouble)
+		if !isOngoing(e) || !isOngoing(&seen[at].Event) {
+			return true
+		}
+		return seen[at].isSameSentence(e) && (!coarse || seen[at].Symptom.Trouble == e.Symptom.Trouble)
 	})
 	if len(open) == mostRuns {
 		open = slices.Delete(open, 0, 1)
@@ -145,13 +148,18 @@ func subjectOf(e *raftdiag.Event) subject {
 // isSameSentence reports whether the symptom of e is that of s, apart from its error and its numbers.
 func (s *Sighting) isSameSentence(e *raftdiag.Event) bool {
 	a, b := s.Symptom, e.Symptom
-	return a.Sign == b.Sign && a.Way == b.Way && a.What == b.What && a.Condition == b.Condition && s.Role == e.Role && s.Group == e.Group &&
-		slices.Equal(a.Peer, b.Peer) && slices.Equal(a.Self, b.Self)
+	if a.Sign != b.Sign || a.What != b.What || a.Condition != b.Condition {
+		return false
+	}
+	sameContext := a.Way == b.Way && s.Role == e.Role && s.Group == e.Group
+	return sameContext && slices.Equal(a.Peer, b.Peer) && slices.Equal(a.Self, b.Self)
 }
 
 // repeats reports whether e has the same symptom as s. With coarse, terms and indexes may differ.
 func (s *Sighting) repeats(e *raftdiag.Event, coarse bool) bool {
-	return s.Symptom.Trouble == e.Symptom.Trouble && (coarse || routine[s.Symptom.Sign] || s.Term == e.Term && s.Index == e.Index) && s.isSameSentence(e)
+	ignoresNumbers := coarse || routine[s.Symptom.Sign]
+	numbersMatch := ignoresNumbers || s.Term == e.Term && s.Index == e.Index
+	return s.Symptom.Trouble == e.Symptom.Trouble && numbersMatch && s.isSameSentence(e)
 }
 
 // near reports whether next is at most gap later.

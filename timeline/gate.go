@@ -182,14 +182,9 @@ type voterView struct {
 	receipts []int32 // those that cover the head, in the voter's lane
 	replies  []int32 // accepts and rejects by the voter in the leader's term
 	heard    []int32 // the voter's responses, in the leader's lane
-	heardAt  int     // place of the first accept that covers the head, -1
 	lo, hi   int     // the relevant range of the leader's lane
 
 	beats map[raftdiag.Index]int // cached by acksHeartbeat
-}
-
-func (v *voterView) channel(from, to raftdiag.NodeID, mt raftdiag.MessageType) Channel {
-	return Channel{from, to, mt}
 }
 
 // placesBetween returns the part of a sorted list that lies in [lo, hi).
@@ -201,10 +196,7 @@ func placesBetween(places []int32, lo, hi int) []int32 {
 
 // ofTerm keeps the messages that have the leader's term or no logged term.
 func (v *voterView) ofTerm(l *Lane, places []int32) []int32 {
-	mine := func(i int32) bool {
-		r := l.rec(int(i))
-		return !r.has(raftdiag.HasTerm) || raftdiag.Term(r.a>>32) == v.term
-	}
+	mine := func(i int32) bool { return l.rec(int(i)).mayHaveTerm(v.term) }
 	n := slices.IndexFunc(places, func(i int32) bool { return !mine(i) })
 	if n < 0 {
 		return slices.Clip(places) // the common case needs no copy
@@ -223,7 +215,7 @@ func lastIndexCarried(r *record) raftdiag.Index {
 	if r.mtype == raftdiag.MsgSnap && r.has(raftdiag.HasSnapshot) {
 		return raftdiag.Index(uint32(r.d))
 	}
-	return raftdiag.Index(r.b) + raftdiag.Index(uint32(r.d))
+	return r.index() + raftdiag.Index(uint32(r.d))
 }
 
 // saysReach reports whether the fields that lastIndexCarried needs are logged.
@@ -235,12 +227,11 @@ func saysReach(r *record) bool {
 func (v *voterView) collectMessages() {
 	p, s := v.p, v.s
 	n := p.Node
-	v.heardAt = -1
 	if v.l != nil {
 		v.lo, v.hi = s.Tenure.Begin, s.To
 		v.findMatchIndex()
 		base := p.Match
-		if answers := v.l.receives.placesOf(v.channel(n, v.leader, raftdiag.MsgAppResp)); !p.MatchBy.OK() &&
+		if answers := v.l.Receives(Channel{n, v.leader, raftdiag.MsgAppResp}); !p.MatchBy.OK() &&
 			(v.l.Prints(In, raftdiag.MsgAppResp) == 0 || len(placesBetween(answers, v.lo, v.hi)) > 0) {
 			base = s.Commit // a voter that never responded keeps base 0, so that the first append is its head
 			if prev, ok := v.catchesUpFrom(); ok && len(answers) == 0 {
@@ -248,7 +239,7 @@ func (v *voterView) collectMessages() {
 			}
 		}
 		for _, mt := range []raftdiag.MessageType{raftdiag.MsgApp, raftdiag.MsgSnap} {
-			sends := v.ofTerm(v.l, placesBetween(v.l.sends.placesOf(v.channel(v.leader, n, mt)), v.lo, v.hi))
+			sends := v.ofTerm(v.l, placesBetween(v.l.Sends(Channel{v.leader, n, mt}), v.lo, v.hi))
 			v.sends = slices.Grow(v.sends, len(sends))
 			for _, i := range sends {
 				if r := v.l.rec(int(i)); !saysReach(r) || lastIndexCarried(r) > base {
@@ -263,7 +254,7 @@ func (v *voterView) collectMessages() {
 			p.HeadLast = lastIndexCarried(v.l.rec(int(v.sends[0])))
 			p.Attempts = len(v.sends)
 		}
-		v.heard = v.ofTerm(v.l, placesBetween(v.l.receives.placesOf(v.channel(n, v.leader, raftdiag.MsgAppResp)), v.lo, v.hi))
+		v.heard = v.ofTerm(v.l, placesBetween(v.l.Receives(Channel{n, v.leader, raftdiag.MsgAppResp}), v.lo, v.hi))
 		for _, i := range placesBetween(v.l.failures[n], v.lo, v.hi) {
 			p.Failures = append(p.Failures, Proof{v.l, int(i)})
 		}
@@ -278,7 +269,7 @@ func (v *voterView) collectMessages() {
 	}
 	if v.f != nil {
 		for _, mt := range []raftdiag.MessageType{raftdiag.MsgApp, raftdiag.MsgSnap} {
-			receipts := v.ofTerm(v.f, v.f.receives.placesOf(v.channel(v.leader, n, mt)))
+			receipts := v.ofTerm(v.f, v.f.Receives(Channel{v.leader, n, mt}))
 			v.receipts = slices.Grow(v.receipts, len(receipts))
 			for _, i := range receipts {
 				if r := v.f.rec(int(i)); saysReach(r) && lastIndexCarried(r) >= p.HeadLast {
@@ -287,7 +278,7 @@ func (v *voterView) collectMessages() {
 			}
 		}
 		slices.Sort(v.receipts)
-		v.replies = v.ofTerm(v.f, v.f.sends.placesOf(v.channel(n, v.leader, raftdiag.MsgAppResp)))
+		v.replies = v.ofTerm(v.f, v.f.Sends(Channel{n, v.leader, raftdiag.MsgAppResp}))
 	}
 	v.skipRejected()
 	for _, other := range v.t.Lanes {
@@ -297,7 +288,7 @@ func (v *voterView) collectMessages() {
 		for _, mt := range []raftdiag.MessageType{raftdiag.MsgApp, raftdiag.MsgHeartbeat,
 			raftdiag.MsgSnap, raftdiag.MsgAppResp, raftdiag.MsgVote} {
 			for _, c := range other.receives.channels {
-				if places := other.receives.placesOf(c); c.To == n && c.Type == mt && len(places) > 0 {
+				if places := other.Receives(c); c.To == n && c.Type == mt && len(places) > 0 {
 					p.Strays = append(p.Strays, Proof{other, int(places[0])})
 				}
 			}
@@ -324,7 +315,7 @@ func (v *voterView) skipRejected() {
 	if v.f == nil {
 		return
 	}
-	pair := v.t.Pair(v.channel(v.leader, p.Node, raftdiag.MsgApp))
+	pair := v.t.Pair(Channel{v.leader, p.Node, raftdiag.MsgApp})
 	v.receipts = slices.DeleteFunc(slices.Clone(v.receipts), func(i int32) bool {
 		j, ok := slices.BinarySearch(pair.Receives, i)
 		return ok && (pair.SendOf[j] < 0 || int(pair.Sends[pair.SendOf[j]]) < at)
@@ -339,14 +330,14 @@ func (v *voterView) skipRejected() {
 // catchesUpFrom returns the previous index of the last append to the voter, if that carries only
 // entries that had committed without it. The leader waits for its response before it sends more.
 func (v *voterView) catchesUpFrom() (raftdiag.Index, bool) {
-	sends := placesBetween(v.l.sends.placesOf(v.channel(v.leader, v.p.Node, raftdiag.MsgApp)), v.lo, v.hi)
+	sends := placesBetween(v.l.Sends(Channel{v.leader, v.p.Node, raftdiag.MsgApp}), v.lo, v.hi)
 	if len(sends) == 0 {
 		return 0, false
 	}
 	i := int(sends[len(sends)-1])
 	r := v.l.rec(i)
 	commit, _ := v.l.CommitAt(i + 1)
-	return raftdiag.Index(r.b), r.has(raftdiag.HasIndex) && uint32(r.d) > 0 && lastIndexCarried(r) <= commit
+	return r.index(), r.has(raftdiag.HasIndex) && uint32(r.d) > 0 && lastIndexCarried(r) <= commit
 }
 
 // snapshotOnly makes the snapshot the head if the voter's progress is in StateSnapshot, in which the leader sends no
@@ -364,7 +355,7 @@ func (v *voterView) snapshotOnly() {
 			snaps = append(snaps, i)
 		}
 	}
-	if len(snaps) > 0 || len(v.l.sends.placesOf(v.channel(v.leader, v.p.Node, raftdiag.MsgSnap))) > 0 {
+	if len(snaps) > 0 || len(v.l.Sends(Channel{v.leader, v.p.Node, raftdiag.MsgSnap})) > 0 {
 		v.sends = snaps
 	}
 }
@@ -394,11 +385,11 @@ func (v *voterView) findMatchIndex() {
 			break
 		}
 	}
-	for _, i := range v.ofTerm(v.l, placesBetween(v.l.receives.placesOf(v.channel(n, v.leader, raftdiag.MsgAppResp)), v.lo, v.hi)) {
+	for _, i := range v.ofTerm(v.l, placesBetween(v.l.Receives(Channel{n, v.leader, raftdiag.MsgAppResp}), v.lo, v.hi)) {
 		r := v.l.rec(int(i))
-		idx := raftdiag.Index(r.b)
-		if r.isReject() || !r.has(raftdiag.HasIndex) || idx <= p.Match && p.MatchBy.OK() {
-			if p.MatchAt < 0 && !r.isReject() && r.has(raftdiag.HasIndex) && idx >= v.s.Index {
+		idx := r.index()
+		if isKnown := idx <= p.Match && p.MatchBy.OK(); !r.isAccept() || isKnown {
+			if p.MatchAt < 0 && r.accepts(v.s.Index) {
 				p.MatchAt = int(i)
 			}
 			continue
@@ -450,7 +441,8 @@ func (v *voterView) markGates() {
 	v.judgeMatched()
 	v.judgeHeard()
 	v.judgeAnswered()
-	if p.Marks[Answered].Answer == Yes && p.Marks[Heard].Answer == No && p.Reply.OK() && !v.answerCovered() {
+	responseSeemsLost := p.Marks[Answered].Answer == Yes && p.Marks[Heard].Answer == No && p.Reply.OK()
+	if responseSeemsLost && !v.answerCovered() {
 		v.setUnknown(Heard, fmt.Sprintf("more of node %s's log", v.leader), "node %s's log may end before the response could arrive", v.leader)
 	}
 	v.judgeReceived()
@@ -470,8 +462,8 @@ func (v *voterView) retractsMatch() bool {
 	n := 0
 	for k := len(v.heard) - 1; k >= 0; k-- {
 		r := v.l.rec(int(v.heard[k]))
-		if !r.isReject() || !r.has(raftdiag.HasIndex) || raftdiag.Index(r.b) > v.p.Match ||
-			r.has(raftdiag.HasHint) && raftdiag.Index(uint32(r.d)) >= v.s.Index {
+		rejectsMatched := r.isReject() && r.has(raftdiag.HasIndex) && r.index() <= v.p.Match
+		if !rejectsMatched || r.hintCovers(v.s.Index) {
 			break
 		}
 		n++
@@ -490,17 +482,17 @@ func (v *voterView) findUncountedAccept() (Proof, bool) {
 	var accepted raftdiag.Index
 	var again []int32
 	answers := placesBetween(v.heard, v.p.MatchAt, v.hi)
-	for _, i := range placesBetween(v.l.sends.placesOf(v.channel(v.leader, n, raftdiag.MsgApp)), v.p.MatchAt, v.hi) {
+	for _, i := range placesBetween(v.l.Sends(Channel{v.leader, n, raftdiag.MsgApp}), v.p.MatchAt, v.hi) {
 		for ; len(answers) > 0 && answers[0] < i; answers = answers[1:] {
 			if r := v.l.rec(int(answers[0])); !r.isReject() {
-				accepted = max(accepted, raftdiag.Index(r.b))
+				accepted = max(accepted, r.index())
 			}
 		}
-		if r := v.l.rec(int(i)); saysReach(r) && (lastIndexCarried(r) <= accepted || raftdiag.Index(r.b) < accepted) {
+		if r := v.l.rec(int(i)); saysReach(r) && (lastIndexCarried(r) <= accepted || r.index() < accepted) {
 			again = append(again, i)
 		}
 	}
-	beats := len(placesBetween(v.l.sends.placesOf(v.channel(v.leader, n, raftdiag.MsgHeartbeat)), v.p.MatchAt, v.hi))
+	beats := len(placesBetween(v.l.Sends(Channel{v.leader, n, raftdiag.MsgHeartbeat}), v.p.MatchAt, v.hi))
 	if beats < v.pat.Rounds || len(again) < max(v.pat.Rounds, beats/2) {
 		return Proof{}, false
 	}
@@ -532,7 +524,7 @@ func (v *voterView) judgeHeard() {
 	for k := len(v.heard) - 1; k >= 0; k-- {
 		i := int(v.heard[k])
 		r := v.l.rec(i)
-		if !r.isReject() && r.has(raftdiag.HasIndex) && raftdiag.Index(r.b) >= p.HeadLast {
+		if r.accepts(p.HeadLast) {
 			v.setMark(Heard, Yes, Proof{v.l, i}, "its acknowledgement of index %d arrived", r.b)
 			return
 		}
@@ -542,8 +534,9 @@ func (v *voterView) judgeHeard() {
 		return
 	}
 	// Responses may keep arriving after the head was sent without acknowledging anything new.
-	if n := v.staleAnswers(); len(n) >= v.pat.Rounds && (!v.answersIt() || v.areAltered(n)) &&
-		v.patienceExpired(v.l, n[0].I, n[len(n)-1].I+1) {
+	n := v.staleAnswers()
+	repeatsStale := len(n) >= v.pat.Rounds && (!v.answersIt() || v.areAltered(n))
+	if repeatsStale && v.patienceExpired(v.l, n[0].I, n[len(n)-1].I+1) {
 		v.setMark(Heard, Yes, n[len(n)-1], "%d responses arrived, none of which covers it", len(n))
 		return
 	}
@@ -576,8 +569,7 @@ func (v *voterView) byChance(g Gate, l *Lane, lo, hi, n int, why string) bool {
 func (v *voterView) countExpectedResponses() int {
 	n := 0
 	for _, i := range v.replies {
-		if r := v.f.rec(int(i)); (len(v.receipts) == 0 || i > v.receipts[0]) &&
-			(r.isReject() || !r.has(raftdiag.HasIndex) || raftdiag.Index(r.b) >= v.p.HeadLast) {
+		if (len(v.receipts) == 0 || i > v.receipts[0]) && v.f.rec(int(i)).mayRespondTo(v.p.HeadLast) {
 			n++
 		}
 	}
@@ -594,8 +586,7 @@ func (v *voterView) answerCovered() bool {
 	n := v.p.Node
 	first := v.p.Reply.I
 	for _, i := range v.replies {
-		r := v.f.rec(int(i))
-		if len(v.receipts) > 0 && i > v.receipts[0] && (r.isReject() || !r.has(raftdiag.HasIndex) || raftdiag.Index(r.b) >= v.p.HeadLast) {
+		if len(v.receipts) > 0 && i > v.receipts[0] && v.f.rec(int(i)).mayRespondTo(v.p.HeadLast) {
 			first = int(i)
 			break
 		}
@@ -614,7 +605,7 @@ func (v *voterView) answerCovered() bool {
 	}
 	for _, c := range v.f.receives.channels {
 		if c.From == v.leader && c.To == n {
-			later += len(placesBetween(v.f.receives.placesOf(c), first+1, v.f.hi))
+			later += len(placesBetween(v.f.Receives(c), first+1, v.f.hi))
 		}
 	}
 	if later >= v.pat.Rounds && v.f.Rounds(first, v.f.hi) >= v.pat.Rounds {
@@ -623,7 +614,7 @@ func (v *voterView) answerCovered() bool {
 	if len(v.receipts) == 0 || v.patienceExpired(v.f, int(v.receipts[0]), first) {
 		return false
 	}
-	p := v.t.Pair(v.channel(v.leader, n, raftdiag.MsgApp))
+	p := v.t.Pair(Channel{v.leader, n, raftdiag.MsgApp})
 	j, ok := slices.BinarySearch(p.Receives, v.receipts[0])
 	if !ok || p.SendOf[j] < 0 {
 		return false
@@ -659,8 +650,7 @@ func (v *voterView) sentLater(place int) bool {
 // receives belong to older appends.
 func (v *voterView) answersIt() bool {
 	for _, i := range v.replies {
-		if r := v.f.rec(int(i)); !r.isReject() && r.has(raftdiag.HasIndex) &&
-			raftdiag.Index(r.b) >= v.p.HeadLast && v.f.handOver(int(i), v.pat) != No {
+		if v.f.rec(int(i)).accepts(v.p.HeadLast) && v.f.handOver(int(i), v.pat) != No {
 			return true
 		}
 	}
@@ -681,9 +671,9 @@ func (v *voterView) acksHeartbeat(index raftdiag.Index) bool {
 	}
 	if v.beats == nil {
 		v.beats = map[raftdiag.Index]int{}
-		for _, i := range placesBetween(v.l.sends.placesOf(v.channel(v.leader, v.p.Node, raftdiag.MsgApp)), int(v.sends[0]), v.hi) {
+		for _, i := range placesBetween(v.l.Sends(Channel{v.leader, v.p.Node, raftdiag.MsgApp}), int(v.sends[0]), v.hi) {
 			if r := v.l.rec(int(i)); r.has(raftdiag.HasEntries) && uint32(r.d) == 0 {
-				v.beats[raftdiag.Index(r.b)]++
+				v.beats[r.index()]++
 			}
 		}
 	}
@@ -698,15 +688,15 @@ func (v *voterView) staleAnswers() []Proof {
 		return nil
 	}
 	var top raftdiag.Index
-	for _, i := range placesBetween(v.l.receives.placesOf(v.channel(v.p.Node, v.leader, raftdiag.MsgAppResp)), int(v.sends[0]), v.hi) {
+	for _, i := range placesBetween(v.l.Receives(Channel{v.p.Node, v.leader, raftdiag.MsgAppResp}), int(v.sends[0]), v.hi) {
 		r := v.l.rec(int(i))
-		if r.isReject() || !r.has(raftdiag.HasIndex) || v.acksHeartbeat(raftdiag.Index(r.b)) {
+		if !r.isAccept() || v.acksHeartbeat(r.index()) {
 			continue
 		}
-		if idx := raftdiag.Index(r.b); idx > top {
+		if idx := r.index(); idx > top {
 			top, out = idx, out[:0]
 		}
-		if raftdiag.Index(r.b) < v.p.HeadLast || r.has(raftdiag.HasTerm) && raftdiag.Term(r.a>>32) < v.term {
+		if r.index() < v.p.HeadLast || r.has(raftdiag.HasTerm) && r.term() < v.term {
 			out = append(out, Proof{v.l, int(i)})
 		}
 	}
@@ -749,37 +739,35 @@ func (v *voterView) aliveMeanwhile() bool {
 	if got := v.firstPlaceWithEntry(); got >= 0 && v.patienceExpired(v.f, got, v.f.hi) {
 		return true
 	}
-	if v.l != nil {
-		for c, places := range v.l.receives.all() {
-			if c.From != n {
-				continue
-			}
-			if late := placesBetween(places, v.s.From, v.hi); len(late) > 0 && v.patienceExpired(v.l, v.s.From, int(late[len(late)-1])) {
-				return true
-			}
+	if v.l == nil {
+		return false
+	}
+	for c, places := range v.l.receives.all() {
+		if c.From != n {
+			continue
 		}
-		if v.f != nil {
-			for _, c := range v.l.sends.channels {
-				if c.To != n || c.Type != raftdiag.MsgHeartbeat && c.Type != raftdiag.MsgApp {
-					continue
-				}
-				p := v.t.Pair(c)
-				// In order, the last of so many receives is of no earlier send, where the
-				// lane has all sends; a few lines may be missing.
-				if n := min(len(p.Receives), len(p.Sends)) - 2*v.pat.Rounds; n > 0 && v.l.BeginsWithBoot() &&
-					!slices.Contains(p.Twice, true) && !slices.Contains(p.SendOf, -1) &&
-					int(p.Sends[n-1]) > v.s.From && v.patienceExpired(v.l, v.s.From, int(p.Sends[n-1])) {
-					return true
-				}
-				for k := len(p.Sends) - 1; k >= 0 && int(p.Sends[k]) > v.s.From; k-- {
-					if p.ReceiveOf[k] >= 0 && !p.Vague(k) {
-						if v.patienceExpired(v.l, v.s.From, int(p.Sends[k])) {
-							return true
-						}
-						break
-					}
-				}
-			}
+		if late := placesBetween(places, v.s.From, v.hi); len(late) > 0 && v.patienceExpired(v.l, v.s.From, int(late[len(late)-1])) {
+			return true
+		}
+	}
+	return v.f != nil && slices.ContainsFunc(v.l.sends.channels, func(c Channel) bool {
+		return c.To == n && isAppendOrHeartbeat(c.Type) && v.receivesLateSend(v.t.Pair(c))
+	})
+}
+
+// receivesLateSend reports whether the voter received a message of p that was sent after the entry had waited for the patience.
+func (v *voterView) receivesLateSend(p *Pairing) bool {
+	isLate := func(send int32) bool { return int(send) > v.s.From && v.patienceExpired(v.l, v.s.From, int(send)) }
+	// If all sends are logged, the nth receive belongs to the nth send or a later one. The margin allows for a few lost lines.
+	if n := min(len(p.Receives), len(p.Sends)) - 2*v.pat.Rounds; n > 0 {
+		logsAllSends := v.l.BeginsWithBoot() && !slices.Contains(p.Twice, true) && !slices.Contains(p.SendOf, -1)
+		if logsAllSends && isLate(p.Sends[n-1]) {
+			return true
+		}
+	}
+	for k := len(p.Sends) - 1; k >= 0 && int(p.Sends[k]) > v.s.From; k-- {
+		if p.isDelivered(k) {
+			return isLate(p.Sends[k])
 		}
 	}
 	return false
@@ -794,7 +782,7 @@ func (v *voterView) firstPlaceWithEntry() int {
 		return int(v.receipts[0])
 	}
 	for _, i := range v.replies {
-		if r := v.f.rec(int(i)); !r.isReject() && r.has(raftdiag.HasIndex) && raftdiag.Index(r.b) >= v.s.Index {
+		if v.f.rec(int(i)).accepts(v.s.Index) {
 			return int(i)
 		}
 	}

@@ -25,8 +25,7 @@ func (v *voterView) judgeAnswered() {
 	for k := len(v.replies) - 1; k >= 0; k-- {
 		i := int(v.replies[k])
 		r := v.f.rec(i)
-		if i > receipt && !r.isReject() && r.has(raftdiag.HasIndex) && raftdiag.Index(r.b) < p.HeadLast &&
-			!v.acksHeartbeat(raftdiag.Index(r.b)) {
+		if i > receipt && r.acceptsBelow(p.HeadLast) && !v.acksHeartbeat(r.index()) {
 			short++
 		}
 		if !r.has(raftdiag.HasIndex) {
@@ -37,7 +36,7 @@ func (v *voterView) judgeAnswered() {
 			}
 			continue
 		}
-		if !r.isReject() && raftdiag.Index(r.b) >= p.HeadLast || r.isReject() && i > receipt {
+		if r.accepts(p.HeadLast) || r.isReject() && i > receipt {
 			switch v.f.handOver(i, v.pat) {
 			case No:
 				held = Proof{v.f, i}
@@ -96,11 +95,12 @@ func (v *voterView) judgeAnswered() {
 		coverage = Logged
 	}
 	defer v.noteAssumption(Answered, coverage, AssumesMessage(Out, raftdiag.MsgAppResp))
+	fellSilent := v.pat.Whole && v.l != nil && v.leaderOutwaited()
 	switch {
 	case coverage == NotLogged:
 		v.setUnknown(Answered, fmt.Sprintf("lines of node %s that show sent MsgAppResp", p.Node),
 			"node %s's log shows no sent MsgAppResp at all", p.Node)
-	case !v.patienceExpired(v.f, receipt, v.f.hi) && !v.pat.Complete && !(v.pat.Whole && v.l != nil && v.leaderOutwaited()):
+	case !v.patienceExpired(v.f, receipt, v.f.hi) && !v.pat.Complete && !fellSilent:
 		v.setUnknown(Answered, fmt.Sprintf("more of node %s's log", p.Node), "node %s's log ends too soon after it received the append", p.Node)
 	case short > 0:
 		v.setUnknown(Answered, fmt.Sprintf("more of node %s's log", p.Node),
@@ -150,7 +150,8 @@ func (v *voterView) findUnstoredRow(receipt int) (row Proof, stays bool) {
 		if r.d == 0 && n == 0 {
 			continue // the row predates the append
 		}
-		if r.d == 0 || r.d > r.a || n > 0 && r.a-r.d != stored || raftdiag.Index(r.a-r.d) >= v.s.Index {
+		hasUnstable, hasMoved := r.d > 0 && r.d <= r.a, n > 0 && r.a-r.d != stored
+		if !hasUnstable || hasMoved || raftdiag.Index(r.a-r.d) >= v.s.Index {
 			return Proof{}, false
 		}
 		if n == 0 {
@@ -177,7 +178,7 @@ func (v *voterView) silentBehind(receipt int) int {
 		if v.f.Prints(Out, way[1]) == 0 {
 			continue
 		}
-		list := v.ofTerm(v.f, placesBetween(v.f.receives.placesOf(v.channel(v.leader, v.p.Node, way[0])), int(v.replies[k]), v.f.hi))
+		list := v.ofTerm(v.f, placesBetween(v.f.Receives(Channel{v.leader, v.p.Node, way[0]}), int(v.replies[k]), v.f.hi))
 		if n += len(list); len(list) > 0 && (first < 0 || int(list[0]) < first) {
 			first = int(list[0])
 		}
@@ -201,13 +202,14 @@ func (v *voterView) isStaleAppend(i int) bool {
 // them arrives. If none does, that explains the missing appends regardless of the fate of the first.
 func (v *voterView) judgePausedProbe() {
 	p, back := v.p, Channel{v.p.Node, v.leader, raftdiag.MsgHeartbeatResp}
-	if v.l == nil || v.f == nil || len(v.sends) != 1 || p.Marks[Received].Answer == Yes || p.Marks[Sent].Answer != Yes {
+	if !v.isSentWithBothLogs() || len(v.sends) != 1 || p.Marks[Received].Answer == Yes {
 		return
 	}
 	responses := v.ofTerm(v.f, v.f.Sends(back))
 	coverage := v.l.Coverage(In, back.Type, v.pat)
-	if !p.Row.OK() || !p.Row.Event().Paused || coverage == NotLogged || len(responses) < healedFactor*v.pat.Rounds ||
-		len(placesBetween(v.l.Receives(back), v.lo, v.hi)) > 0 {
+	isPaused := p.Row.OK() && p.Row.Event().Paused
+	noneArrived := coverage != NotLogged && len(placesBetween(v.l.Receives(back), v.lo, v.hi)) == 0
+	if !isPaused || !noneArrived || len(responses) < healedFactor*v.pat.Rounds {
 		return
 	}
 	v.setMark(Received, Yes, Proof{}, "node %s receives the leader's heartbeats", p.Node)

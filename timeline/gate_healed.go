@@ -17,8 +17,7 @@ func (v *voterView) judgeHealed() {
 	}
 	first := -1
 	for _, i := range v.heard {
-		r := v.l.rec(int(i))
-		if !r.isReject() && r.has(raftdiag.HasIndex) && raftdiag.Index(r.b) >= s.Index {
+		if v.l.rec(int(i)).accepts(s.Index) {
 			first = int(i)
 			break
 		}
@@ -43,14 +42,14 @@ func (v *voterView) judgeHealed() {
 		end = v.hi
 	}
 	var sends []int32
-	for _, i := range v.ofTerm(v.l, placesBetween(v.l.sends.placesOf(v.channel(v.leader, p.Node, raftdiag.MsgApp)), v.lo, end)) {
+	for _, i := range v.ofTerm(v.l, placesBetween(v.l.Sends(Channel{v.leader, p.Node, raftdiag.MsgApp}), v.lo, end)) {
 		if r := v.l.rec(int(i)); r.has(raftdiag.HasIndex) && lastIndexCarried(r) >= s.Index {
 			sends = append(sends, i)
 		}
 	}
 	var rejects []Proof // excludes those whose hint shows that the voter has the entry
 	for _, r := range p.Rejects {
-		if o := v.l.rec(r.I); !o.has(raftdiag.HasHint) || raftdiag.Index(uint32(o.d)) < s.Index {
+		if !v.l.rec(r.I).hintCovers(s.Index) {
 			rejects = append(rejects, r)
 		}
 	}
@@ -58,13 +57,14 @@ func (v *voterView) judgeHealed() {
 		late(Matched, rejects[0], "its responses were rejections")
 		return
 	}
-	gets := len(p.Rejects) >= v.pat.Rounds // who rejects appends over and over gets them: that one is sent late is then no reason
-	if !gets && len(sends) > 0 && v.l.Rounds(s.From, int(sends[0])) >= v.pat.Rounds &&
+	// A voter that keeps rejecting appends is receiving them, so a late send is not the cause.
+	maySendLate := len(p.Rejects) < v.pat.Rounds && len(sends) > 0
+	if maySendLate && v.l.Rounds(s.From, int(sends[0])) >= v.pat.Rounds &&
 		v.unsentBy(int(sends[0])) >= v.t.Chance(v.l, s.From, int(sends[0])) {
 		late(Sent, Proof{v.l, int(sends[0])}, "the leader sent it late")
 		return
 	}
-	if i, over := v.heldBack(sends); !gets && len(sends) > 0 && i >= 0 && v.l.Rounds(s.From, over) >= v.pat.Rounds {
+	if i, over := v.heldBack(sends); maySendLate && i >= 0 && v.l.Rounds(s.From, over) >= v.pat.Rounds {
 		p.Head = Proof{v.l, i}
 		late(Sent, p.Head, "it was created but not handed to the transport for a long time")
 		return
@@ -89,14 +89,13 @@ func (v *voterView) judgeHealed() {
 		return
 	}
 	var receipts, accepts []int32
-	for _, i := range v.ofTerm(v.f, v.f.receives.placesOf(v.channel(v.leader, p.Node, raftdiag.MsgApp))) {
-		if r := v.f.rec(int(i)); r.has(raftdiag.HasIndex) && raftdiag.Index(r.b) < s.Index && lastIndexCarried(r) >= s.Index {
+	for _, i := range v.ofTerm(v.f, v.f.Receives(Channel{v.leader, p.Node, raftdiag.MsgApp})) {
+		if r := v.f.rec(int(i)); r.has(raftdiag.HasIndex) && r.index() < s.Index && lastIndexCarried(r) >= s.Index {
 			receipts = append(receipts, i)
 		}
 	}
 	for _, i := range v.replies {
-		if r := v.f.rec(int(i)); !r.isReject() && r.has(raftdiag.HasIndex) && raftdiag.Index(r.b) >= s.Index &&
-			v.f.handOver(int(i), v.pat) != No {
+		if v.f.rec(int(i)).accepts(s.Index) && v.f.handOver(int(i), v.pat) != No {
 			accepts = append(accepts, i)
 		}
 	}
@@ -117,9 +116,9 @@ func (v *voterView) judgeHealed() {
 		late(Heard, fail, "the transport reported: %s", fail.Event().Text)
 	case v.resumedWithAppend(sends[0], receipts[0]):
 		unknown() // a paused process looks the same as a paused loop that logs its own receipts
-	case first >= 0 && lostThere < v.pat.Rounds && lostBack < v.pat.Rounds && v.onTheWay(sends[0], receipts[0], accepts[0], first):
+	case first >= 0 && max(lostThere, lostBack) < v.pat.Rounds && v.onTheWay(sends[0], receipts[0], accepts[0], first):
 		p.OnWay = true
-		if v.overtakenBack(accepts[0], first) {
+		if v.isOvertaken(Channel{p.Node, v.leader, raftdiag.MsgHeartbeatResp}, accepts[0], int32(first)) {
 			late(Heard, p.Reply, "node %s responded immediately, but its later messages arrived before that response", p.Node)
 		} else {
 			late(Received, Proof{v.l, int(sends[0])},
@@ -133,7 +132,7 @@ func (v *voterView) judgeHealed() {
 		unknown() // delayed messages arrive in a burst
 	case v.askedAgain(receipts, int(accepts[0])):
 		late(Heard, p.Reply, "node %s responded, but the leader kept resending it", p.Node)
-	case v.beatsBefore(sends[0], receipts[0]) && v.missesFirst(sends, int(receipts[0])):
+	case v.isOvertaken(Channel{v.leader, p.Node, raftdiag.MsgHeartbeat}, sends[0], receipts[0]) && v.missesFirst(sends, int(receipts[0])):
 		late(Received, Proof{v.l, int(sends[0])}, "the first append that carries it did not arrive, but the leader's later messages did")
 	case lostBack >= v.pat.Rounds && lostThere < v.pat.Rounds:
 		late(Heard, p.Reply, "%d responses from node %s did not arrive", lostBack, p.Node)
@@ -148,10 +147,10 @@ func (v *voterView) judgeHealed() {
 // have responded within a quarter of that time, and both nodes must have kept logging, since a paused process or loop also
 // logs its receipts late. It needs timestamps, but compares them only within a lane.
 func (v *voterView) onTheWay(send, receipt, reply int32, heard int) bool {
-	there := v.t.Pair(v.channel(v.leader, v.p.Node, raftdiag.MsgApp))
-	back := v.t.Pair(v.channel(v.p.Node, v.leader, raftdiag.MsgAppResp))
-	if !there.isCertainPair(send, receipt) || reply < receipt || !back.isCertainPair(reply, int32(heard)) ||
-		!v.patienceExpired(v.l, int(send), heard) {
+	there := v.t.Pair(Channel{v.leader, v.p.Node, raftdiag.MsgApp})
+	back := v.t.Pair(Channel{v.p.Node, v.leader, raftdiag.MsgAppResp})
+	isRoundTrip := there.isCertainPair(send, receipt) && reply >= receipt && back.isCertainPair(reply, int32(heard))
+	if !isRoundTrip || !v.patienceExpired(v.l, int(send), heard) {
 		return false
 	}
 	wait := v.l.elapsed(int(send), heard+1)
@@ -160,9 +159,9 @@ func (v *voterView) onTheWay(send, receipt, reply int32, heard int) bool {
 	for from > v.f.lo && (v.f.rec(from-1).time == 0 || v.f.rec(from-1).time > since) {
 		from--
 	}
-	return wait >= 4*v.l.Grain(heard) && v.f.rec(int(receipt)).time != 0 &&
-		4*(v.f.elapsed(int(receipt), int(reply)+1)+v.f.Grain(int(receipt))) <= wait &&
-		4*v.f.longestGap(max(from-1, v.f.lo), int(reply)+1) <= 3*wait && 4*v.l.longestGap(int(send), heard+1) <= 3*wait
+	isMeasurable := wait >= 4*v.l.Grain(heard) && v.f.rec(int(receipt)).time != 0
+	isPrompt := isMeasurable && 4*(v.f.elapsed(int(receipt), int(reply)+1)+v.f.Grain(int(receipt))) <= wait
+	return isPrompt && 4*v.f.longestGap(max(from-1, v.f.lo), int(reply)+1) <= 3*wait && 4*v.l.longestGap(int(send), heard+1) <= 3*wait
 }
 
 // Trips counts the fully logged round trips (append and accept) to voter n during a stall, and those that were in transit
@@ -173,18 +172,18 @@ func (t *Timeline) Trips(s *Stall, n raftdiag.NodeID, pat Patience) (slow, all i
 	if v.l == nil || v.f == nil || v.f.Adrift {
 		return 0, 0
 	}
-	there, back := t.Pair(v.channel(v.leader, n, raftdiag.MsgApp)), t.Pair(v.channel(n, v.leader, raftdiag.MsgAppResp))
+	there, back := t.Pair(Channel{v.leader, n, raftdiag.MsgApp}), t.Pair(Channel{n, v.leader, raftdiag.MsgAppResp})
 	for k, i := range placesBetween(back.Receives, s.Tenure.Begin, s.To) {
 		k += sort.Search(len(back.Receives), func(k int) bool { return int(back.Receives[k]) >= s.Tenure.Begin })
 		r := v.l.rec(int(i))
-		if back.SendOf[k] < 0 || int(i) < s.From || r.isReject() || !r.has(raftdiag.HasIndex) {
+		if back.SendOf[k] < 0 || int(i) < s.From || !r.isAccept() {
 			continue
 		}
 		reply := back.Sends[back.SendOf[k]]
 		// The accept responds to the last matching append before it.
 		at := sort.Search(len(there.Receives), func(k int) bool { return there.Receives[k] >= reply }) - 1
 		for ; at >= 0; at-- {
-			if a := v.f.rec(int(there.Receives[at])); a.has(raftdiag.HasIndex) && lastIndexCarried(a) == raftdiag.Index(r.b) {
+			if a := v.f.rec(int(there.Receives[at])); a.has(raftdiag.HasIndex) && lastIndexCarried(a) == r.index() {
 				break
 			}
 		}
@@ -207,7 +206,7 @@ func (p *Pairing) hasGaps(s *Stall) bool {
 	arrived := false
 	for k := len(p.Sends) - 1; k >= 0; k-- {
 		r := p.From.rec(int(p.Sends[k]))
-		if r.has(raftdiag.HasTerm) && raftdiag.Term(r.a>>32) != s.Tenure.Term {
+		if r.has(raftdiag.HasTerm) && r.term() != s.Tenure.Term {
 			continue
 		}
 		if p.ReceiveOf[k] >= 0 {
@@ -222,10 +221,7 @@ func (p *Pairing) hasGaps(s *Stall) bool {
 // isCertainPair reports whether the events at positions send and receive are certainly the same message.
 func (p *Pairing) isCertainPair(send, receive int32) bool {
 	k, ok := slices.BinarySearch(p.Sends, send)
-	if !ok || p.ReceiveOf[k] < 0 || p.Vague(k) {
-		return false
-	}
-	return p.Receives[p.ReceiveOf[k]] == receive
+	return ok && p.isDelivered(k) && p.Receives[p.ReceiveOf[k]] == receive
 }
 
 // Grain estimates the timestamp resolution around position i as the smallest step between consecutive timestamps.
@@ -237,7 +233,8 @@ func (l *Lane) Grain(i int) time.Duration {
 		if t == 0 {
 			continue
 		}
-		if d := time.Duration(t - last); last != 0 && d > 0 && (least == 0 || d < least) {
+		d := time.Duration(t - last)
+		if advances := last != 0 && d > 0; advances && (least == 0 || d < least) {
 			least = d
 		}
 		last = t
@@ -263,11 +260,11 @@ func (l *Lane) longestGap(i, j int) time.Duration {
 
 // isOvertaken reports whether at least Patience.Rounds messages of c were sent after position send but received before
 // position receipt.
-func (v *voterView) overtakenBack(reply int32, heard int) bool {
-	p := v.t.Pair(v.channel(v.p.Node, v.leader, raftdiag.MsgHeartbeatResp))
+func (v *voterView) isOvertaken(c Channel, send, receipt int32) bool {
+	p := v.t.Pair(c)
 	n := 0
 	for k, i := range p.Sends {
-		if j := p.ReceiveOf[k]; i > reply && j >= 0 && int(p.Receives[j]) < heard && !p.Vague(k) {
+		if i > send && p.isDelivered(k) && p.Receives[p.ReceiveOf[k]] < receipt {
 			n++
 		}
 	}
@@ -279,7 +276,7 @@ func (v *voterView) answerFails(reply int) Proof {
 	r := v.f.rec(reply)
 	for _, fail := range v.f.Failures(v.leader, reply, min(reply+blockRows, v.f.hi)) {
 		o := v.f.rec(fail.I)
-		if o.has(raftdiag.HasType) && o.mtype == r.mtype && o.has(raftdiag.HasIndex) && o.b == r.b {
+		if o.has(raftdiag.HasType|raftdiag.HasIndex) && o.mtype == r.mtype && o.b == r.b {
 			return fail
 		}
 	}
@@ -313,8 +310,8 @@ func (v *voterView) findIgnoredAccept(heard int) (Proof, bool) {
 // shows it as soon as it resumes.
 func (v *voterView) resumedWithAppend(send, receipt int32) bool {
 	gap, ok := v.t.Pause(v.f, v.pat)
-	if !ok || int(receipt) <= gap.Last || 4*v.f.elapsed(gap.Last+1, int(receipt)+1) > gap.Silence ||
-		!v.patienceExpired(v.l, int(send), gap.Witness.I) || gap.Witness.Lane != v.l {
+	followsPause := ok && int(receipt) > gap.Last && 4*v.f.elapsed(gap.Last+1, int(receipt)+1) <= gap.Silence
+	if !followsPause || !v.patienceExpired(v.l, int(send), gap.Witness.I) || gap.Witness.Lane != v.l {
 		return false
 	}
 	v.p.Asleep = Proof{v.f, gap.Last}
@@ -333,7 +330,8 @@ func (v *voterView) respondsLate(receipt, reply int) bool {
 	for i := receipt + 1; i < reply; i++ {
 		switch r := v.f.rec(i); r.kind {
 		case raftdiag.State, raftdiag.Ready:
-			if r.kind == raftdiag.Ready && r.has(raftdiag.HasPersisted) && uint32(r.a) > 0 && !v.f.listsAllMessages(i, reply) {
+			announcesResponse := r.kind == raftdiag.Ready && r.has(raftdiag.HasPersisted) && uint32(r.a) > 0
+			if announcesResponse && !v.f.listsAllMessages(i, reply) {
 				return false // a response was created, but its line is missing
 			}
 			if r.kind == raftdiag.Ready || v.f.kinds[raftdiag.Ready] == 0 {
@@ -392,12 +390,12 @@ func (v *voterView) heldBack(sends []int32) (first, over int) {
 func (v *voterView) shortReplies(receipt, accept int) []int {
 	var out []int
 	var top raftdiag.Index
-	for _, i := range v.replies {
+	for _, i := range placesBetween(v.replies, receipt+1, accept) {
 		r := v.f.rec(int(i))
-		if int(i) <= receipt || int(i) >= accept || r.isReject() || !r.has(raftdiag.HasIndex) || v.f.handOver(int(i), v.pat) == No {
+		if !r.isAccept() || v.f.handOver(int(i), v.pat) == No {
 			continue
 		}
-		if idx := raftdiag.Index(r.b); idx > top {
+		if idx := r.index(); idx > top {
 			top, out = idx, out[:0]
 		}
 		out = append(out, int(i))
@@ -408,8 +406,7 @@ func (v *voterView) shortReplies(receipt, accept int) []int {
 // heardShort returns the leader's position of the first accept during the stall that falls short of the entry, or -1.
 func (v *voterView) heardShort() int {
 	for _, i := range v.heard {
-		r := v.l.rec(int(i))
-		if int(i) > v.s.From && !r.isReject() && r.has(raftdiag.HasIndex) && raftdiag.Index(r.b) < v.s.Index {
+		if int(i) > v.s.From && v.l.rec(int(i)).acceptsBelow(v.s.Index) {
 			return int(i)
 		}
 	}
@@ -437,28 +434,15 @@ func (v *voterView) askedAgain(receipts []int32, accept int) bool {
 	return false
 }
 
-// beatsBefore reports whether heartbeats that left after the append arrived
-// before it, as many as patience has rounds.
-func (v *voterView) beatsBefore(send, receipt int32) bool {
-	p := v.t.Pair(v.channel(v.leader, v.p.Node, raftdiag.MsgHeartbeat))
-	n := 0
-	for k, i := range p.Sends {
-		if j := p.ReceiveOf[k]; i > send && j >= 0 && p.Receives[j] < receipt && !p.Vague(k) {
-			n++
-		}
-	}
-	return n >= v.pat.Rounds
-}
-
 // countAppendsReceived counts the appends that the voter received in [receipt, reply). Each should have a response.
 func (v *voterView) countAppendsReceived(receipt, reply int) int {
-	return len(placesBetween(v.f.receives.placesOf(v.channel(v.leader, v.p.Node, raftdiag.MsgApp)), receipt, reply))
+	return len(placesBetween(v.f.Receives(Channel{v.leader, v.p.Node, raftdiag.MsgApp}), receipt, reply))
 }
 
 // missesFirst reports whether more appends with the entry lack a receipt, before the first delivered one, than log loss
 // explains.
 func (v *voterView) missesFirst(sends []int32, receipt int) bool {
-	p := v.t.Pair(v.channel(v.leader, v.p.Node, raftdiag.MsgApp))
+	p := v.t.Pair(Channel{v.leader, v.p.Node, raftdiag.MsgApp})
 	n, end := 0, int(sends[0])
 	for k, i := range p.Sends {
 		if i < sends[0] {
@@ -478,7 +462,7 @@ func (v *voterView) missesFirst(sends []int32, receipt int) bool {
 func (v *voterView) countLost(from, to raftdiag.NodeID, end int) int {
 	n, sent := 0, 0
 	for _, mt := range []raftdiag.MessageType{raftdiag.MsgApp, raftdiag.MsgAppResp, raftdiag.MsgHeartbeat, raftdiag.MsgHeartbeatResp} {
-		p := v.t.Pair(v.channel(from, to, mt))
+		p := v.t.Pair(Channel{from, to, mt})
 		if p.From == nil || p.To == nil || p.To.Prints(In, mt) == 0 {
 			continue
 		}

@@ -47,7 +47,7 @@ func (v *voterView) judgeReceived() {
 			"node %s received appends, but its log does not show their index", p.Node)
 	case !ok:
 		v.setUnknown(Received, fmt.Sprintf("more of node %s's log", p.Node), "%s", why)
-		if k := v.f.rec(v.f.hi - 1).kind; v.l != nil && v.leaderOutwaited() && k != raftdiag.Stopped && k != raftdiag.Panicked {
+		if v.l != nil && v.leaderOutwaited() && !isExit(v.f.rec(v.f.hi-1).kind) {
 			p.Quiet = Proof{v.f, v.f.hi - 1}
 		}
 	case v.receiptByChance():
@@ -63,7 +63,7 @@ func (v *voterView) tooLong() bool {
 	if v.l == nil || len(v.sends) == 0 || !v.isStaleAppend(int(v.receipts[0])) {
 		return false
 	}
-	p := v.t.Pair(v.channel(v.leader, v.p.Node, raftdiag.MsgApp))
+	p := v.t.Pair(Channel{v.leader, v.p.Node, raftdiag.MsgApp})
 	j, ok := slices.BinarySearch(p.Receives, v.receipts[0])
 	if !ok || p.SendOf[j] < 0 || p.Vague(int(p.SendOf[j])) {
 		return false
@@ -82,7 +82,7 @@ func (v *voterView) receiptByChance() bool {
 	head := int(v.sends[0])
 	lo, hi := v.t.expectedReceiveRange(v.leader, v.p.Node, head, head)
 	n := len(v.sends)
-	beats := v.t.Pair(v.channel(v.leader, v.p.Node, raftdiag.MsgHeartbeat))
+	beats := v.t.Pair(Channel{v.leader, v.p.Node, raftdiag.MsgHeartbeat})
 	lost := 0
 	for k, i := range beats.Sends {
 		if int(i) < head || int(i) >= v.hi {
@@ -99,7 +99,7 @@ func (v *voterView) receiptByChance() bool {
 // hasAppendsWithoutIndex reports whether the voter received appends of the term without an
 // index.
 func (v *voterView) hasAppendsWithoutIndex() bool {
-	for _, i := range v.ofTerm(v.f, v.f.receives.placesOf(v.channel(v.leader, v.p.Node, raftdiag.MsgApp))) {
+	for _, i := range v.ofTerm(v.f, v.f.Receives(Channel{v.leader, v.p.Node, raftdiag.MsgApp})) {
 		if !v.f.rec(int(i)).has(raftdiag.HasIndex) {
 			return true
 		}
@@ -157,14 +157,17 @@ func (v *voterView) checkUndeliverable() bool {
 	// A response after the last failure shows that the link has recovered.
 	lastFail := after[len(after)-1].I
 	for _, mt := range []raftdiag.MessageType{raftdiag.MsgAppResp, raftdiag.MsgHeartbeatResp} {
-		if places := v.l.receives.placesOf(v.channel(p.Node, v.leader, mt)); len(placesBetween(places, lastFail, v.hi)) > 0 {
+		if places := v.l.Receives(Channel{p.Node, v.leader, mt}); len(placesBetween(places, lastFail, v.hi)) > 0 {
 			return false
 		}
 	}
 	e := after[0].Event()
 	v.setMark(Received, No, after[0], "the transport reports: %s", e.Text)
-	p.Refused = v.l.endsRefused(placesBetween(v.l.failures[p.Node], head, v.hi)) &&
-		(v.f == nil || !v.t.outlivesPeers(v.f, p.Node, v.pat) && !v.aliveMeanwhile() && !v.t.speaksLater(after[0], p.Node))
+	p.Refused = v.l.endsRefused(placesBetween(v.l.failures[p.Node], head, v.hi))
+	if p.Refused && v.f != nil {
+		isAlive := v.t.outlivesPeers(v.f, p.Node, v.pat) || v.aliveMeanwhile() || v.t.speaksLater(after[0], p.Node)
+		p.Refused = !isAlive
+	}
 	return true
 }
 
@@ -181,7 +184,7 @@ func (v *voterView) lastFrom() Proof {
 func (v *voterView) lastHeard() int {
 	at := -1
 	for _, mt := range []raftdiag.MessageType{raftdiag.MsgApp, raftdiag.MsgHeartbeat, raftdiag.MsgSnap} {
-		places := v.ofTerm(v.f, v.f.receives.placesOf(v.channel(v.leader, v.p.Node, mt)))
+		places := v.ofTerm(v.f, v.f.Receives(Channel{v.leader, v.p.Node, mt}))
 		if len(places) > 0 {
 			at = max(at, int(places[len(places)-1]))
 		}
@@ -202,16 +205,17 @@ func (v *voterView) voterCovers() (string, bool) {
 	if !v.beginsBefore() {
 		return fmt.Sprintf("node %s's log may begin after the append", n), false
 	}
-	if v.pat.Complete || v.pat.Whole || v.f.Term() > v.term && len(v.f.Incarnations) == 1 && v.l.Term() > v.term {
+	bothOutlastTerm := v.f.Term() > v.term && len(v.f.Incarnations) == 1 && v.l.Term() > v.term
+	if v.pat.Complete || v.pat.Whole || bothOutlastTerm {
 		return "", true
 	}
 	// Count the delivered heartbeats that were sent after the head, including empty appends used as heartbeats.
 	later := 0
 	for _, mt := range [...]raftdiag.MessageType{raftdiag.MsgHeartbeat, raftdiag.MsgApp} {
-		pr := v.t.Pair(v.channel(v.leader, n, mt))
+		pr := v.t.Pair(Channel{v.leader, n, mt})
 		for j, k := range pr.SendOf {
-			if k >= 0 && int(pr.Sends[k]) > int(v.sends[0]) && !pr.Twice[j] &&
-				(mt != raftdiag.MsgApp || v.acksHeartbeat(lastIndexCarried(v.l.rec(int(pr.Sends[k]))))) {
+			followsHead := k >= 0 && pr.Sends[k] > v.sends[0] && !pr.Twice[j]
+			if followsHead && (mt != raftdiag.MsgApp || v.acksHeartbeat(lastIndexCarried(v.l.rec(int(pr.Sends[k]))))) {
 				later++
 			}
 		}
@@ -234,7 +238,7 @@ func (v *voterView) voterCovers() (string, bool) {
 
 // voteFor returns the position at which the voter voted for the leader or entered its term, or -1.
 func (v *voterView) voteFor() int {
-	for _, i := range v.ofTerm(v.f, v.f.sends.placesOf(v.channel(v.p.Node, v.leader, raftdiag.MsgVoteResp))) {
+	for _, i := range v.ofTerm(v.f, v.f.Sends(Channel{v.p.Node, v.leader, raftdiag.MsgVoteResp})) {
 		if !v.f.rec(int(i)).isReject() {
 			return int(i)
 		}
@@ -250,7 +254,7 @@ func (v *voterView) voteFor() int {
 // beginsBefore reports whether the voter's log starts before the head was sent: it shows an earlier append, term or
 // heartbeat, its own start, or its vote.
 func (v *voterView) beginsBefore() bool {
-	for _, i := range v.ofTerm(v.f, v.f.receives.placesOf(v.channel(v.leader, v.p.Node, raftdiag.MsgApp))) {
+	for _, i := range v.ofTerm(v.f, v.f.Receives(Channel{v.leader, v.p.Node, raftdiag.MsgApp})) {
 		if r := v.f.rec(int(i)); r.has(raftdiag.HasIndex) && lastIndexCarried(r) < v.p.HeadLast {
 			return true
 		}
@@ -261,24 +265,24 @@ func (v *voterView) beginsBefore() bool {
 	if len(v.f.Incarnations) > 0 && v.f.kinds[raftdiag.Booted] > 0 {
 		return true
 	}
-	for _, i := range v.f.sends.placesOf(v.channel(v.p.Node, v.leader, raftdiag.MsgVoteResp)) {
-		if r := v.f.rec(int(i)); r.has(raftdiag.HasTerm) && raftdiag.Term(r.a>>32) == v.term {
+	for _, i := range v.f.Sends(Channel{v.p.Node, v.leader, raftdiag.MsgVoteResp}) {
+		if v.f.rec(int(i)).hasTerm(v.term) {
 			return true
 		}
 	}
 	// If more heartbeats arrived than were sent after the head, some predate it.
-	c := v.channel(v.leader, v.p.Node, raftdiag.MsgHeartbeat)
-	after := len(placesBetween(v.l.sends.placesOf(c), int(v.sends[0]), v.l.hi))
-	return len(v.ofTerm(v.f, v.f.receives.placesOf(c))) > after
+	c := Channel{v.leader, v.p.Node, raftdiag.MsgHeartbeat}
+	after := len(placesBetween(v.l.Sends(c), int(v.sends[0]), v.l.hi))
+	return len(v.ofTerm(v.f, v.f.Receives(c))) > after
 }
 
 // judgeEmptied fails the Received gate if appends arrive without their entries, as with a transport that does not encode
 // that field.
 func (v *voterView) judgeEmptied() {
-	if v.l == nil || v.f == nil || len(v.sends) == 0 || v.p.Marks[Sent].Answer != Yes {
+	if !v.isSentWithBothLogs() || len(v.sends) == 0 {
 		return
 	}
-	c, head := v.channel(v.leader, v.p.Node, raftdiag.MsgApp), v.l.rec(int(v.sends[0]))
+	c, head := Channel{v.leader, v.p.Node, raftdiag.MsgApp}, v.l.rec(int(v.sends[0]))
 	surplus, at := 0, 0 // empty appends at the head's index that arrive beyond those that were sent
 	for _, i := range v.ofTerm(v.f, v.f.Receives(c)) {
 		r := v.f.rec(int(i))
@@ -301,4 +305,9 @@ func (v *voterView) judgeEmptied() {
 	for g := Received; g <= Matched; g++ {
 		v.setMark(g, No, v.p.Emptied, "the appends arrive without their entries")
 	}
+}
+
+// isSentWithBothLogs reports whether the leader sent the entry, and both logs are available to follow it.
+func (v *voterView) isSentWithBothLogs() bool {
+	return v.l != nil && v.f != nil && v.p.Marks[Sent].Answer == Yes
 }

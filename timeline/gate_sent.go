@@ -53,7 +53,7 @@ func (v *voterView) judgeSent() {
 	switch {
 	case !v.birthSeen():
 		v.setUnknown(Sent, fmt.Sprintf("the earlier part of node %s's log", v.leader), "the leader's log begins after the entry was appended")
-	case v.byChance(Sent, v.l, s.From, v.hi, v.countExpectedAppends(), "that an append may be among them"):
+	case v.byChance(Sent, v.l, s.From, v.hi, v.unsentBy(v.hi), "that an append may be among them"):
 	case coverage != NotLogged:
 		by := Proof{v.l, s.From}
 		if r, ok := v.l.Last(raftdiag.Ready, v.hi); ok && r.I > s.From && v.l.Prints(Out, raftdiag.MsgApp) == 0 {
@@ -67,18 +67,16 @@ func (v *voterView) judgeSent() {
 	}
 }
 
-// countExpectedAppends counts the appends that the leader's log would show had they been created:
-// as many as another voter got while the entry waited, or one per heartbeat response.
-func (v *voterView) countExpectedAppends() int { return v.unsentBy(v.hi) }
-
+// unsentBy counts the appends that the leader should have logged between the start of the stall and position end:
+// as many as another voter got, or one per heartbeat response.
 func (v *voterView) unsentBy(end int) int {
 	most := 1
 	for _, c := range v.l.sends.channels {
 		if c.Type == raftdiag.MsgApp && c.To != v.p.Node {
-			most = max(most, len(placesBetween(v.l.sends.placesOf(c), v.s.From, end)))
+			most = max(most, len(placesBetween(v.l.Sends(c), v.s.From, end)))
 		}
 	}
-	return max(most, len(placesBetween(v.l.receives.placesOf(v.channel(v.p.Node, v.leader, raftdiag.MsgHeartbeatResp)), v.s.From, end)))
+	return max(most, len(placesBetween(v.l.Receives(Channel{v.p.Node, v.leader, raftdiag.MsgHeartbeatResp}), v.s.From, end)))
 }
 
 // birthSeen reports whether the leader's log starts early enough to show the entry being appended.
@@ -96,14 +94,16 @@ func (v *voterView) birthSeen() bool {
 	// The stall's first rows may themselves create the entry.
 	for i := v.s.From; want >= v.s.Index && i < v.hi && i < v.s.From+blockRows; i++ {
 		r := v.l.rec(i)
-		if r.kind == raftdiag.Proposed && r.has(raftdiag.HasIndex) && raftdiag.Index(r.a) >= want ||
-			r.kind == raftdiag.Ready && !r.isWide() && r.b>>32 > 0 {
+		proposesEntry := r.kind == raftdiag.Proposed && r.has(raftdiag.HasIndex) && raftdiag.Index(r.a) >= want
+		offersEntries := r.kind == raftdiag.Ready && !r.isWide() && r.b>>32 > 0
+		if proposesEntry || offersEntries {
 			return true
 		}
 	}
 	// Seeing the start of the tenure is enough, since a new leader probes every peer.
 	for _, r := range v.l.roles {
-		if int(r.At) >= inc.Begin && int(r.At) < v.s.Tenure.Begin && (r.Role != raftdiag.Leader || r.Term < v.term) {
+		precedesTenure := int(r.At) >= inc.Begin && int(r.At) < v.s.Tenure.Begin
+		if precedesTenure && (r.Role != raftdiag.Leader || r.Term < v.term) {
 			return true
 		}
 	}
@@ -124,8 +124,9 @@ func (l *Lane) handOver(i int, pat Patience) Answer {
 	}
 	torn := false
 	hands := func(o *record) bool {
+		isTransport := o.kind == raftdiag.HandedOver || o.kind == raftdiag.SendFailed
 		switch {
-		case o.kind != raftdiag.HandedOver && o.kind != raftdiag.SendFailed || !l.isPerMessage(o) || l.peerOf(o) != l.store.nodes.list[r.to]:
+		case !isTransport || !l.isPerMessage(o) || l.peerOf(o) != l.store.nodes.list[r.to]:
 			return false
 		case o.has(raftdiag.HasType):
 			return o.mtype == r.mtype
@@ -147,10 +148,14 @@ func (l *Lane) handOver(i int, pat Patience) Answer {
 	}
 	// Lines written at the same time may be reordered. Look for an earlier hand-over that no earlier message accounts for.
 	spare, needed := 0, 0
-	for k := i - 1; k >= l.lo && k >= i-64 && r.time != 0 && (spare > 0 || k >= i-16); k-- {
+	for k := i - 1; k >= max(l.lo, i-64) && r.time != 0; k-- {
+		if spare <= 0 && k < i-16 {
+			break
+		}
 		o := l.rec(k)
+		hasOtherIndex := o.has(raftdiag.HasIndex) && r.has(raftdiag.HasIndex) && o.b != r.b
 		switch {
-		case o.has(raftdiag.HasIndex) && r.has(raftdiag.HasIndex) && o.b != r.b && o.kind == raftdiag.HandedOver:
+		case hasOtherIndex && o.kind == raftdiag.HandedOver:
 		case hands(o) && (k < i-16 || o.time < r.time):
 			needed++
 		case hands(o):

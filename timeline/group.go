@@ -573,3 +573,6 @@ const raftKinds uint64 = 1<<raftdiag.State | 1<<raftdiag.Ready | 1<<raftdiag.Pro
 
 // isRaft reports whether rows of the kind come from a running Raft node.
 func isRaft(k raftdiag.Kind) bool { return raftKinds>>k&1 != 0 }
+
+// isExit reports whether rows of the kind show that the process ended.
+func isExit(k raftdiag.Kind) bool { return k == raftdiag.Panicked || k == raftdiag.Stopped }

@@ -77,7 +77,7 @@ func (l *Lane) leaderContacts(list, spare []int32, lo, hi int) (contacts, free [
 		list = slices.Grow(list, len(places))
 		for _, i := range places {
 			r := l.rec(int(i))
-			if role, ok := l.RoleAt(int(i)); !ok || !r.has(raftdiag.HasTerm) || raftdiag.Term(r.a>>32) >= role.Term {
+			if role, ok := l.RoleAt(int(i)); !ok || !r.has(raftdiag.HasTerm) || r.term() >= role.Term {
 				list = append(list, i)
 			}
 		}
@@ -160,9 +160,12 @@ func (t *Timeline) DownProof(n raftdiag.NodeID, p Patience) (by Proof, why strin
 	if f != nil {
 		for i := f.hi - 1; i >= f.lo; i-- {
 			r := f.rec(i)
-			if r.kind == raftdiag.Panicked || r.kind == raftdiag.Stopped {
-				if t.outlivesPeers(f, n, p) || r.kind == raftdiag.Stopped && !t.lastSeenRefusing(n) && !t.isSilent(n, p) {
-					return Proof{}, "" // it was cut off before, or the others stop there too
+			if isExit(r.kind) {
+				if t.outlivesPeers(f, n, p) {
+					return Proof{}, "" // it was partitioned before it exited
+				}
+				if r.kind == raftdiag.Stopped && !t.lastSeenRefusing(n) && !t.isSilent(n, p) {
+					return Proof{}, "" // the others stopped at the same time
 				}
 				return Proof{f, i}, "its log ends with a " + r.kind.String()
 			}
@@ -184,13 +187,8 @@ func (t *Timeline) DownProof(n raftdiag.NodeID, p Patience) (by Proof, why strin
 		if !l.endsRefused(fails) {
 			return Proof{}, ""
 		}
-		first := -1 // of the refusals after which nothing was heard
-		heard := -1
-		for c, places := range l.receives.all() {
-			if c.From == n && len(places) > 0 {
-				heard = max(heard, int(places[len(places)-1]))
-			}
-		}
+		first := -1 // the first refusal after the last message from n
+		heard := l.lastReceiptFrom(n)
 		for _, i := range fails {
 			if int(i) > heard && Refused(l.Event(int(i)).Text) {
 				first = int(i)
@@ -211,7 +209,8 @@ func (t *Timeline) DownProof(n raftdiag.NodeID, p Patience) (by Proof, why strin
 		return Proof{}, ""
 	case f == nil && reporters < 2, !t.lastSeenRefusing(n):
 		return Proof{}, ""
-	case f != nil && (t.outlivesPeers(f, n, p) || t.cutShort(failed, n) || t.speaksLater(by, n)):
+	case f == nil: // no log can contradict the refusals
+	case t.outlivesPeers(f, n, p), t.cutShort(failed, n), t.speaksLater(by, n):
 		return Proof{}, ""
 	}
 	return by, "its address refuses connections, and its own log has ended"
@@ -233,14 +232,7 @@ func (t *Timeline) Refusal(n raftdiag.NodeID) (still bool, over Proof) {
 			continue
 		}
 		newest := int(fails[len(fails)-1])
-		if !l.endsRefused(fails) {
-			continue
-		}
-		heard := false
-		for c, places := range l.receives.all() {
-			heard = heard || c.From == n && len(places) > 0 && int(places[len(places)-1]) > newest
-		}
-		if heard {
+		if !l.endsRefused(fails) || l.lastReceiptFrom(n) > newest {
 			continue
 		}
 		if f := t.Lane(n); f != nil && len(f.Incarnations) > 1 {
@@ -286,7 +278,7 @@ func (l *Lane) endedIdle(from int) bool {
 	}
 	for i := l.hi - 1; i >= l.lo; i-- {
 		k := l.rec(i).kind
-		if k == raftdiag.Panicked || k == raftdiag.Stopped {
+		if isExit(k) {
 			return true
 		}
 		if isRaft(k) {
@@ -305,7 +297,8 @@ func (t *Timeline) speaksLater(refusal Proof, n raftdiag.NodeID) bool {
 	}
 	for _, l := range t.Lanes {
 		for c, places := range l.receives.all() {
-			if c.From != n || l.Node == n || !c.Type.IsNetwork() || len(places) == 0 {
+			isFromPeer := c.From == n && l.Node != n && c.Type.IsNetwork()
+			if !isFromPeer || len(places) == 0 {
 				continue
 			}
 			if term, ok := (Proof{l, int(places[len(places)-1])}).Term(); ok && term > role.Term {
@@ -348,13 +341,7 @@ func (t *Timeline) isSilent(n raftdiag.NodeID, p Patience) bool {
 		if l.Node == n || !ok {
 			continue
 		}
-		heard := -1
-		for c, places := range l.receives.all() {
-			if c.From == n && len(places) > 0 {
-				heard = max(heard, int(places[len(places)-1]))
-			}
-		}
-		heard = max(heard, t.lastDeliveredSend(l, n))
+		heard := max(l.lastReceiptFrom(n), t.lastDeliveredSend(l, n))
 		since, asks := int(role.At), false
 		switch {
 		case role.Role == raftdiag.Leader:
@@ -387,7 +374,8 @@ func (t *Timeline) isSilent(n raftdiag.NodeID, p Patience) bool {
 				continue // n has resumed after an equally long silence before
 			}
 		}
-		if asks && countBetween(l.rounds[electionRound], from, l.hi) >= p.Rounds || !asks && l.Passed(p, 1, from, l.hi) {
+		campaignsInVain := asks && countBetween(l.rounds[electionRound], from, l.hi) >= p.Rounds
+		if campaignsInVain || !asks && l.Passed(p, 1, from, l.hi) {
 			return true
 		}
 	}
@@ -399,7 +387,7 @@ func (l *Lane) usualSilence(n raftdiag.NodeID, since int) int {
 	var heard []int32
 	for _, c := range l.receives.channels {
 		if c.From == n {
-			heard = append(heard, placesBetween(l.receives.placesOf(c), since, l.hi)...)
+			heard = append(heard, placesBetween(l.Receives(c), since, l.hi)...)
 		}
 	}
 	slices.Sort(heard)
@@ -415,13 +403,7 @@ func (l *Lane) usualSilence(n raftdiag.NodeID, since int) int {
 // have sent to it, which proves nothing if the peer's log continues; if that also ends with a stop,
 // the two may have been partitioned long before.
 func (t *Timeline) wasConnectedUntilEnd(l, f *Lane, p Patience, leads bool) bool {
-	at := -1
-	for c, places := range f.receives.all() {
-		if c.From == l.Node && len(places) > 0 {
-			at = max(at, int(places[len(places)-1]))
-		}
-	}
-	both := l.endsWithStop()
+	at, both := f.lastReceiptFrom(l.Node), l.endsWithStop()
 	switch {
 	case !leads && !both:
 		return true
@@ -478,7 +460,7 @@ func (t *Timeline) Transferred(term raftdiag.Term) bool {
 					continue
 				}
 				for _, i := range places {
-					if r := l.rec(int(i)); !r.has(raftdiag.HasTerm) || raftdiag.Term(r.a>>32)+1 == term {
+					if r := l.rec(int(i)); !r.has(raftdiag.HasTerm) || r.term()+1 == term {
 						return true
 					}
 				}
@@ -506,7 +488,7 @@ func (l *Lane) Tally(lo, hi int) Tally {
 		}
 	}
 	for c, places := range l.sends.all() {
-		if c.Type != raftdiag.MsgVote && c.Type != raftdiag.MsgPreVote {
+		if !isVoteRequest(c.Type) {
 			continue
 		}
 		if own := placesBetween(places, lo, hi); len(own) > 0 {
@@ -522,7 +504,7 @@ func (l *Lane) Tally(lo, hi int) Tally {
 		}
 		for _, i := range placesBetween(places, lo, hi) {
 			r := l.rec(int(i))
-			if role, ok := l.RoleAt(int(i)); ok && r.has(raftdiag.HasTerm) && c.Type == raftdiag.MsgVoteResp && raftdiag.Term(r.a>>32) < role.Term {
+			if role, _ := l.RoleAt(int(i)); c.Type == raftdiag.MsgVoteResp && r.has(raftdiag.HasTerm) && r.term() < role.Term {
 				t.Late = append(t.Late, Proof{l, int(i)})
 			}
 			if c.From == 0 {
@@ -552,7 +534,7 @@ func (v Vacancy) Unanswered() Vacancy {
 		if own := placesBetween(places, v.From, v.To); answers && len(own) > 0 {
 			first = min(first, int(own[0]))
 		}
-		shown = shown || answers || c.Type == raftdiag.MsgVote || c.Type == raftdiag.MsgPreVote
+		shown = shown || answers || isVoteRequest(c.Type)
 	}
 	campaigns := placesBetween(l.rounds[electionRound], v.From-1, first)
 	if n := len(campaigns); first < v.To && n > 0 {
@@ -574,14 +556,7 @@ func (l *Lane) FailuresTo(peer raftdiag.NodeID, lo, hi int) (Proof, bool) {
 }
 
 // ShowsIn reports whether the lane logs received messages of any type. If so, a message that it does not log did not arrive.
-func (l *Lane) ShowsIn() bool {
-	for mt := range l.printed[In] {
-		if l.printed[In][mt] > 0 {
-			return true
-		}
-	}
-	return false
-}
+func (l *Lane) ShowsIn() bool { return l.messageTypes(In) != 0 }
 
 // Heard reports whether the lane received a message of one of the types from a
 // node.
@@ -606,10 +581,10 @@ func (ten *Tenure) Deposer() (raftdiag.NodeID, Proof, bool) {
 	}
 	for i := min(ten.End, l.hi-1); i >= ten.Begin && i > ten.End-512; i-- {
 		r := l.rec(i)
-		if r.kind != raftdiag.Received || r.isWide() || r.mtype == raftdiag.MsgPreVote || r.mtype == raftdiag.MsgPreVoteResp {
+		if r.kind != raftdiag.Received || r.isWide() || isPreVote(r.mtype) {
 			continue
 		}
-		if t := raftdiag.Term(r.a >> 32); r.has(raftdiag.HasTerm|raftdiag.HasFrom) && t > ten.Term && t <= after.Term {
+		if t := r.term(); r.has(raftdiag.HasTerm|raftdiag.HasFrom) && t > ten.Term && t <= after.Term {
 			return l.store.nodes.list[r.from], Proof{l, i}, true
 		}
 	}
@@ -636,7 +611,7 @@ func (t *Timeline) Candidates() map[raftdiag.Term][]raftdiag.NodeID {
 			}
 			for _, i := range places {
 				if r := l.rec(int(i)); r.has(raftdiag.HasTerm) {
-					put(raftdiag.Term(r.a>>32), c.From)
+					put(r.term(), c.From)
 				}
 			}
 		}
@@ -722,11 +697,8 @@ func (t *Timeline) stoodStill(f *Freeze, p Patience) bool {
 	if f.Next.OK() {
 		end = f.Next.I
 	}
-	for end > f.First.I+1 {
-		if k := l.rec(end - 1).kind; k == raftdiag.Proposing || k == raftdiag.Proposed || k == raftdiag.Waiting ||
-			k == raftdiag.Received || k == raftdiag.ProposalTimedOut {
-			break
-		}
+	inputs := [...]raftdiag.Kind{raftdiag.Proposing, raftdiag.Proposed, raftdiag.Waiting, raftdiag.Received, raftdiag.ProposalTimedOut}
+	for end > f.First.I+1 && !slices.Contains(inputs[:], l.rec(end-1).kind) {
 		end--
 	}
 	wait := l.elapsed(f.First.I, end)
@@ -742,8 +714,10 @@ func (t *Timeline) stoodStill(f *Freeze, p Patience) bool {
 			later = later || c.Term > f.Tenure.Term && c.By.Lane != l
 		}
 	}
-	stamped := l.StampNear(f.First.I) != raftdiag.NoStamp
-	return later && (f.Received >= p.Rounds || wait >= p.Clock/2) || !stamped && !f.Next.OK() && f.Received >= p.Rounds
+	if later {
+		return f.Received >= p.Rounds || wait >= p.Clock/2
+	}
+	return l.StampNear(f.First.I) == raftdiag.NoStamp && !f.Next.OK() && f.Received >= p.Rounds
 }
 
 // handsOver reports whether the node sends MsgTimeoutNow in (i, j), which makes the next election a planned transfer.
@@ -761,8 +735,8 @@ func (l *Lane) handsOver(i, j int) bool {
 func (l *Lane) hearsTerm(term raftdiag.Term, i, j int) bool {
 	for k := i + 1; k < j; k++ {
 		r := l.rec(k)
-		if r.kind == raftdiag.Received && (r.mtype == raftdiag.MsgApp || r.mtype == raftdiag.MsgHeartbeat) &&
-			r.has(raftdiag.HasTerm) && raftdiag.Term(r.a>>32) >= term {
+		isFromLeader := r.kind == raftdiag.Received && isAppendOrHeartbeat(r.mtype)
+		if isFromLeader && r.has(raftdiag.HasTerm) && r.term() >= term {
 			return true
 		}
 	}

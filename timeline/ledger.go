@@ -180,11 +180,11 @@ func (l *Lane) firstFrom(claim Claim) Proof {
 		return best
 	}
 	for _, mt := range []raftdiag.MessageType{raftdiag.MsgApp, raftdiag.MsgHeartbeat, raftdiag.MsgSnap} {
-		for _, i := range l.receives.placesOf(Channel{claim.Leader, l.Node, mt}) {
+		for _, i := range l.Receives(Channel{claim.Leader, l.Node, mt}) {
 			if int(i) >= best.I {
 				break
 			}
-			if r := l.rec(int(i)); r.has(raftdiag.HasTerm) && raftdiag.Term(r.a>>32) == claim.Term {
+			if l.rec(int(i)).hasTerm(claim.Term) {
 				best = Proof{l, int(i)}
 				break
 			}
@@ -200,7 +200,7 @@ func (l *Lane) recordVoteMessages(c Channel, places []int32, book func(raftdiag.
 		if !r.has(raftdiag.HasTerm) {
 			continue
 		}
-		b := book(raftdiag.Term(r.a>>32), Proof{l, int(i)})
+		b := book(r.term(), Proof{l, int(i)})
 		switch {
 		case c.Type == raftdiag.MsgVote:
 			appendUnlessLast(&b.candidates, c.From)
@@ -324,8 +324,7 @@ func (l *Lane) handedTo(ten *Tenure) raftdiag.NodeID {
 // raisedBy returns the sender of the last message of term received at or shortly before position i, or 0.
 func (l *Lane) raisedBy(i int, term raftdiag.Term) raftdiag.NodeID {
 	for k := min(i, l.hi-1); k >= l.lo && k > i-4*blockRows; k-- {
-		if r := l.rec(k); r.kind == raftdiag.Received && !r.isWide() && r.has(raftdiag.HasTerm) &&
-			raftdiag.Term(r.a>>32) == term && r.mtype.IsNetwork() {
+		if r := l.rec(k); r.shows(raftdiag.Received, raftdiag.HasTerm) && r.term() == term && r.mtype.IsNetwork() {
 			return l.store.nodes.list[r.from]
 		}
 	}
@@ -361,7 +360,7 @@ func (t *Timeline) memberRows() []raftdiag.MemberRow {
 func (l *Lane) lastVoteRequest() Proof {
 	p := Proof{}
 	for c, places := range l.sends.all() {
-		if (c.Type == raftdiag.MsgVote || c.Type == raftdiag.MsgPreVote) && c.From == l.Node {
+		if isVoteRequest(c.Type) && c.From == l.Node {
 			if i := int(places[len(places)-1]); !p.OK() || i > p.I {
 				p = Proof{l, i}
 			}

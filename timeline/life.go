@@ -17,7 +17,8 @@ func (l *Lane) findResets() []int {
 		}
 		oldTerm, oldLast := l.highestTermAndIndex(before)
 		newTerm, newLast, ok := l.initialTermAndIndex(after)
-		if ok && newTerm <= 1 && newLast <= 1 && (oldTerm > newTerm || oldLast > newLast+1) {
+		startsEmpty := ok && newTerm <= 1 && newLast <= 1
+		if startsEmpty && (oldTerm > newTerm || oldLast > newLast+1) {
 			at = append(at, k)
 		}
 	}
@@ -51,7 +52,7 @@ func (l *Lane) highestTermAndIndex(inc Incarnation) (term, last uint64) {
 // initialTermAndIndex returns the first term and last log index that an incarnation logs.
 func (l *Lane) initialTermAndIndex(inc Incarnation) (term, last uint64, ok bool) {
 	logged := false
-	for i := inc.Begin; i < inc.End && i < inc.Begin+4*blockRows && !(ok && logged); i++ {
+	for i := inc.Begin; i < min(inc.End, inc.Begin+4*blockRows) && !(ok && logged); i++ {
 		r := l.rec(i)
 		if r.isWide() {
 			if e := l.store.wide.at(r.a); e.Kind == raftdiag.Booted && e.Has(raftdiag.HasTerm) {

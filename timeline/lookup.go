@@ -84,6 +84,17 @@ func (l *Lane) Last(k raftdiag.Kind, i int) (Proof, bool) {
 	return Proof{}, false
 }
 
+// lastReceiptFrom returns the position of the last message received from n, or -1.
+func (l *Lane) lastReceiptFrom(n raftdiag.NodeID) int {
+	last := -1
+	for c, places := range l.receives.all() {
+		if c.From == n && len(places) > 0 {
+			last = max(last, int(places[len(places)-1]))
+		}
+	}
+	return last
+}
+
 // Stray returns the first message between from and to that was misdelivered to this node.
 func (l *Lane) Stray(from, to raftdiag.NodeID) (Proof, bool) {
 	if l.Node == to {
@@ -91,7 +102,8 @@ func (l *Lane) Stray(from, to raftdiag.NodeID) (Proof, bool) {
 	}
 	best := Proof{}
 	for c, places := range l.receives.all() {
-		if c.From == from && c.To == to && len(places) > 0 && (!best.OK() || int(places[0]) < best.I) {
+		isStray := c.From == from && c.To == to && len(places) > 0
+		if isStray && (!best.OK() || int(places[0]) < best.I) {
 			best = Proof{l, int(places[0])}
 		}
 	}
@@ -146,7 +158,7 @@ func (l *Lane) StaysUnstable(lo, hi int) (Proof, bool) {
 // LastRow returns the last log row in [lo, hi) that has a last index, and that index.
 func (l *Lane) LastRow(lo, hi int) (Proof, raftdiag.Index, bool) {
 	for i := min(hi, l.hi) - 1; i >= lo; i-- {
-		if r := l.rec(i); r.kind == raftdiag.LogRow && !r.isWide() && r.has(raftdiag.HasLast) {
+		if r := l.rec(i); r.shows(raftdiag.LogRow, raftdiag.HasLast) {
 			return Proof{l, i}, raftdiag.Index(r.a), true
 		}
 	}
@@ -156,7 +168,7 @@ func (l *Lane) LastRow(lo, hi int) (Proof, raftdiag.Index, bool) {
 // ShortRow returns the last log row in [lo, hi) whose last index is below index.
 func (l *Lane) ShortRow(lo, hi int, index raftdiag.Index) (Proof, raftdiag.Index, bool) {
 	for i := min(hi, l.hi) - 1; i >= lo; i-- {
-		if r := l.rec(i); r.kind == raftdiag.LogRow && !r.isWide() && r.has(raftdiag.HasLast) && raftdiag.Index(r.a) < index {
+		if r := l.rec(i); r.shows(raftdiag.LogRow, raftdiag.HasLast) && raftdiag.Index(r.a) < index {
 			return Proof{l, i}, raftdiag.Index(r.a), true
 		}
 	}
@@ -173,7 +185,7 @@ func (l *Lane) CommitFellBack(lo, hi int, i raftdiag.Index) (Proof, bool) {
 		case r.isWide():
 		case r.kind == raftdiag.Ready && r.has(raftdiag.HasCommit) && raftdiag.Index(r.d) >= i:
 			at = Proof{l, k}
-		case r.kind == raftdiag.State && r.has(raftdiag.HasCommit) && raftdiag.Index(r.b) < i && at.OK():
+		case r.shows(raftdiag.State, raftdiag.HasCommit) && raftdiag.Index(r.b) < i && at.OK():
 			return at, true
 		}
 	}

@@ -165,7 +165,7 @@ func (t *Timeline) lineLossExplains(l *Lane, n, all int) bool {
 // the number of missing receipts.
 func (t *Timeline) mayReach(l, to *Lane) bool {
 	for _, c := range l.sends.channels {
-		if c.To != to.Node || c.Type != raftdiag.MsgHeartbeat && c.Type != raftdiag.MsgApp {
+		if c.To != to.Node || !isAppendOrHeartbeat(c.Type) {
 			continue
 		}
 		p := t.Pair(c)

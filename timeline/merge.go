@@ -60,8 +60,9 @@ func (s *Store) mergeSegments(segments []segment, from *columnPool) *column {
 		// Concatenate the files of a rotated log even if their timestamps overlap. A file is out of order only if it starts
 		// before both ends of its predecessor: if the clock was set back there, the predecessor ends early too.
 		next := source{feed: segments[i].feed, col: col, time: col.firstStamp()}
-		if n := len(sources); n > 0 && next.feed.goesOn && next.feed.order == sources[n-1].feed.order+1 &&
-			next.time >= min(sources[n-1].last, sources[n-1].col.lastStamp()) {
+		n := len(sources)
+		isNextFile := n > 0 && next.feed.goesOn && next.feed.order == sources[n-1].feed.order+1
+		if isNextFile && next.time >= min(sources[n-1].last, sources[n-1].col.lastStamp()) {
 			into := &sources[n-1]
 			into.col.mergeAfter(col)
 			into.col.tick = 0
@@ -394,7 +395,10 @@ func (s *Store) dedupe(col *column) (forwards int) {
 				continue
 			}
 		}
-		if r.time != 0 && n > 0 && (col.at(n-1).time == r.time || fine && r.time < newest) && !(rough && r.isMessage()) {
+		isComparable := r.time != 0 && !(rough && r.isMessage())
+		repeatsTime := n > 0 && col.at(n-1).time == r.time
+		goesBack := n > 0 && fine && r.time < newest
+		if isComparable && (repeatsTime || goesBack) {
 			if k := s.findDuplicate(col, n, r, fine, newest); k >= 0 {
 				if o := col.at(k); o.repeatCount() < 3 {
 					o.flags += 1 << againShift

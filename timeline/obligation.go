@@ -168,7 +168,9 @@ func (t *Timeline) Hang(l *Lane, p Patience) (Hang, bool) {
 		return Hang{}, false
 	}
 	for _, k := range [...]raftdiag.Kind{raftdiag.Proposing, raftdiag.ProposalTimedOut, raftdiag.Received} {
-		if later, ok := l.Last(k, l.hi); ok && later.I > at && l.Count(raftdiag.Stopped, at, later.I) == 0 && l.Overdue(p, at, later.I) {
+		later, ok := l.Last(k, l.hi)
+		keptRunning := ok && later.I > at && l.Count(raftdiag.Stopped, at, later.I) == 0
+		if keptRunning && l.Overdue(p, at, later.I) {
 			return Hang{Proof{l, at}, later}, true
 		}
 	}
@@ -180,7 +182,8 @@ func (t *Timeline) Hang(l *Lane, p Patience) (Hang, bool) {
 	for _, other := range t.Lanes {
 		for _, mt := range [...]raftdiag.MessageType{raftdiag.MsgVote, raftdiag.MsgApp} {
 			tail := t.UnpairedTail(Channel{other.Node, l.Node, mt})
-			if len(tail) > 0 && other.StampNear(tail[0].I) > l.StampNear(at) && other.Count(raftdiag.Sent, tail[0].I, other.nextFailure(l.Node, tail[0].I)) > p.Rounds {
+			followsHang := len(tail) > 0 && other.StampNear(tail[0].I) > l.StampNear(at)
+			if followsHang && other.Count(raftdiag.Sent, tail[0].I, other.nextFailure(l.Node, tail[0].I)) > p.Rounds {
 				return Hang{Proof{l, at}, tail[0]}, true
 			}
 		}
@@ -206,7 +209,10 @@ type CommitLag struct {
 // CommitLag finds whether a follower's lane ends with such a lag in a tenure.
 func (t *Timeline) CommitLag(ten *Tenure, f *Lane, p Patience) (lag CommitLag, ok bool) {
 	l := ten.Lane
-	if f.Adrift || f.Term() != ten.Term || !f.printsCommit() && (!p.InfersTypes || !f.group.commits || !f.BeginsWithBoot()) {
+	if f.Adrift || f.Term() != ten.Term {
+		return lag, false
+	}
+	if wouldLogCommits := p.InfersTypes && f.group.commits && f.BeginsWithBoot(); !f.printsCommit() && !wouldLogCommits {
 		return lag, false
 	}
 	var has raftdiag.Index // in any of its runs: after a restart, a node need not log its old entries again
@@ -249,7 +255,7 @@ func (t *Timeline) CommitLag(ten *Tenure, f *Lane, p Patience) (lag CommitLag, o
 func (ten *Tenure) firstAccept(n raftdiag.NodeID, index raftdiag.Index) int {
 	l := ten.Lane
 	for _, i := range placesBetween(l.Receives(Channel{n, l.Node, raftdiag.MsgAppResp}), ten.Begin, ten.End) {
-		if r := l.rec(int(i)); !r.isReject() && raftdiag.Index(r.b) >= index {
+		if r := l.rec(int(i)); !r.isReject() && r.index() >= index {
 			return int(i)
 		}
 	}
@@ -284,7 +290,8 @@ func (ten *Tenure) Duration() time.Duration { return ten.Lane.elapsed(ten.Begin,
 // StillAddresses reports whether the leader sends a peer messages up to the end of the tenure.
 func (ten *Tenure) StillAddresses(n raftdiag.NodeID, p Patience) bool {
 	l := ten.Lane
-	last, _ := neighbours([][]int32{l.Sends(Channel{l.Node, n, raftdiag.MsgApp}), l.Sends(Channel{l.Node, n, raftdiag.MsgHeartbeat})}, ten.End, ten.Begin, 0)
+	requests := [][]int32{l.Sends(Channel{l.Node, n, raftdiag.MsgApp}), l.Sends(Channel{l.Node, n, raftdiag.MsgHeartbeat})}
+	last, _ := neighbours(requests, ten.End, ten.Begin, 0)
 	return !l.Passed(p, 1, last, ten.End)
 }
 
@@ -296,7 +303,8 @@ func (ten *Tenure) Heartbeats() int {
 // FirstResponse returns the leader's first receipt of a peer's response in the tenure.
 func (ten *Tenure) FirstResponse(n raftdiag.NodeID) (Proof, bool) {
 	l := ten.Lane
-	_, first := neighbours([][]int32{l.Receives(Channel{n, l.Node, raftdiag.MsgAppResp}), l.Receives(Channel{n, l.Node, raftdiag.MsgHeartbeatResp})}, ten.Begin, 0, l.hi)
+	responses := [][]int32{l.Receives(Channel{n, l.Node, raftdiag.MsgAppResp}), l.Receives(Channel{n, l.Node, raftdiag.MsgHeartbeatResp})}
+	_, first := neighbours(responses, ten.Begin, 0, l.hi)
 	return Proof{l, first}, first < ten.End
 }
 
@@ -305,11 +313,13 @@ func (ten *Tenure) FirstResponse(n raftdiag.NodeID) (Proof, bool) {
 func (l *Lane) IdleSinceBoot() (Proof, bool) {
 	boot, ok := l.Last(raftdiag.Booted, l.hi)
 	follows := func(k raftdiag.Kind) bool { return l.Count(k, boot.I, l.hi) > 0 }
-	if !ok || slices.ContainsFunc([]raftdiag.Kind{raftdiag.Sent, raftdiag.SendFailed, raftdiag.Received, raftdiag.Proposed, raftdiag.Panicked}, follows) {
+	activity := []raftdiag.Kind{raftdiag.Sent, raftdiag.SendFailed, raftdiag.Received, raftdiag.Proposed, raftdiag.Panicked}
+	if !ok || slices.ContainsFunc(activity, follows) {
 		return boot, false
 	}
 	isActive := func(r RoleStep) bool {
-		return int(r.At) > boot.I && (r.Lead != 0 || r.Role != raftdiag.Follower && r.Role != raftdiag.UnknownRole)
+		campaignsOrLeads := r.Role != raftdiag.Follower && r.Role != raftdiag.UnknownRole
+		return int(r.At) > boot.I && (r.Lead != 0 || campaignsOrLeads)
 	}
 	settled := boot.I // a Ready loop commits its bootstrap entries in its first turn
 	if readies := l.placesOf(raftdiag.Ready, boot.I, l.hi); len(readies) > 0 {

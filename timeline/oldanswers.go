@@ -14,7 +14,7 @@ func (l *Lane) HasOldAnswer(rows int) bool {
 			for ; k < len(l.roles) && int(l.roles[k].At) <= int(i)+rows; k++ {
 				term = max(term, l.roles[k].Term)
 			}
-			if r := l.rec(int(i)); r.isWide() || raftdiag.Term(r.a>>32) < term {
+			if r := l.rec(int(i)); r.isWide() || r.term() < term {
 				return true
 			}
 		}

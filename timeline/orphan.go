@@ -68,8 +68,8 @@ func (t *Timeline) joinHeardStalls(ten *Tenure, p Patience, committed raftdiag.I
 // findHeardStalls returns the stalls that the appends and heartbeats of a tenure show in
 // a follower's lane. The entries up to committed are known to have committed in the end.
 func (l *Lane) findHeardStalls(ten *Tenure, p Patience, committed raftdiag.Index) []heardStall {
-	places := slices.Concat(l.receives.placesOf(Channel{ten.Leader, l.Node, raftdiag.MsgApp}),
-		l.receives.placesOf(Channel{ten.Leader, l.Node, raftdiag.MsgHeartbeat}))
+	places := slices.Concat(l.Receives(Channel{ten.Leader, l.Node, raftdiag.MsgApp}),
+		l.Receives(Channel{ten.Leader, l.Node, raftdiag.MsgHeartbeat}))
 	slices.Sort(places)
 	var out []heardStall
 	var waiting []Step // the appends whose entries the leader has not committed
@@ -77,12 +77,13 @@ func (l *Lane) findHeardStalls(ten *Tenure, p Patience, committed raftdiag.Index
 	lastAppend, lastMessage, lastRise := 0, 0, 0
 	newStall := func() heardStall {
 		from := int(waiting[0].At)
-		s := Stall{Tenure: ten, Index: commit + 1, Last: waiting[len(waiting)-1].Value, Commit: commit, Rounds: l.Rounds(from, lastMessage+1), Receipt: Proof{l, from}}
+		s := Stall{Tenure: ten, Index: commit + 1, Last: waiting[len(waiting)-1].Value, Commit: commit,
+			Rounds: l.Rounds(from, lastMessage+1), Receipt: Proof{l, from}}
 		return heardStall{Stall: s, lanes: 1, isProven: l.Rounds(from, lastAppend+1) >= healedFactor*p.Rounds}
 	}
 	for _, place := range places {
 		i, r := int(place), l.rec(int(place))
-		if !r.has(raftdiag.HasTerm|raftdiag.HasCommit) || raftdiag.Term(r.a>>32) != ten.Term {
+		if !r.has(raftdiag.HasTerm|raftdiag.HasCommit) || r.term() != ten.Term {
 			continue
 		}
 		if now := raftdiag.Index(r.c); now > commit {
@@ -103,10 +104,10 @@ func (l *Lane) findHeardStalls(ten *Tenure, p Patience, committed raftdiag.Index
 			continue
 		}
 		lastAppend = i
-		if n := len(waiting); r.has(raftdiag.HasIndex|raftdiag.HasEntries) && lastIndexCarried(r) > commit &&
-			(n == 0 || lastIndexCarried(r) > waiting[n-1].Value) {
+		carriesUncommitted := r.has(raftdiag.HasIndex|raftdiag.HasEntries) && lastIndexCarried(r) > commit
+		if n := len(waiting); carriesUncommitted && (n == 0 || lastIndexCarried(r) > waiting[n-1].Value) {
 			// Entries that arrive in one batch have been waiting since they were forwarded.
-			forwarded := placesBetween(l.sends.placesOf(Channel{l.Node, ten.Leader, raftdiag.MsgProp}), lastRise, i)
+			forwarded := placesBetween(l.Sends(Channel{l.Node, ten.Leader, raftdiag.MsgProp}), lastRise, i)
 			if n == 0 && min(len(forwarded), int(lastIndexCarried(r)-commit)) >= p.Rounds {
 				place = forwarded[0]
 			}

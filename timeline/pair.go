@@ -36,6 +36,9 @@ type Pairing struct {
 // header recurs, and the two logs print it a different number of times.
 func (p *Pairing) Vague(k int) bool { return p.Blurred && p.vague[k] }
 
+// isDelivered reports whether send k certainly arrived.
+func (p *Pairing) isDelivered(k int) bool { return p.ReceiveOf[k] >= 0 && !p.Vague(k) }
+
 // Gaps of up to pairWindow messages are bridged directly. After a longer one, the next pairBlock messages are searched for
 // anchors.
 const (
@@ -58,18 +61,18 @@ func (t *Timeline) pairChannel(c Channel) *Pairing {
 	sends, receives := 0, 0
 	from, to := t.Lane(c.From), t.Lane(c.To)
 	if from != nil {
-		sends = len(from.sends.placesOf(c))
+		sends = len(from.Sends(c))
 	}
 	if to != nil {
-		receives = len(to.receives.placesOf(c))
+		receives = len(to.Receives(c))
 	}
 	p, none, marks := t.room.allocPairing(sends+receives, 2*receives)
 	*p = Pairing{Channel: c, From: from, To: to}
 	if p.From != nil {
-		p.Sends = p.From.sends.placesOf(c)
+		p.Sends = p.From.Sends(c)
 	}
 	if p.To != nil {
-		p.Receives = p.To.receives.placesOf(c)
+		p.Receives = p.To.Receives(c)
 	}
 	for i := range none {
 		none[i] = -1
@@ -183,10 +186,17 @@ func (p *Pairing) commonFields() raftdiag.Field {
 
 // sameHeader reports whether two messages of a channel agree in the fields.
 func sameHeader(s, r *record, f raftdiag.Field) bool {
-	return (f&raftdiag.HasIndex == 0 || s.b == r.b) && (f&raftdiag.HasCommit == 0 || s.c == r.c) &&
-		(f&raftdiag.HasTerm == 0 || s.a>>32 == r.a>>32) && (f&raftdiag.HasLogTerm == 0 || uint32(s.a) == uint32(r.a)) &&
-		(f&(raftdiag.HasEntries|raftdiag.HasHint|raftdiag.HasSnapshot) == 0 || uint32(s.d) == uint32(r.d)) &&
-		(f&raftdiag.HasEntryTerm == 0 || s.d>>32 == r.d>>32) && (f&raftdiag.HasReject == 0 || s.isReject() == r.isReject())
+	switch {
+	case f&raftdiag.HasIndex != 0 && s.b != r.b,
+		f&raftdiag.HasCommit != 0 && s.c != r.c,
+		f&raftdiag.HasTerm != 0 && s.a>>32 != r.a>>32,
+		f&raftdiag.HasLogTerm != 0 && uint32(s.a) != uint32(r.a),
+		f&(raftdiag.HasEntries|raftdiag.HasHint|raftdiag.HasSnapshot) != 0 && uint32(s.d) != uint32(r.d),
+		f&raftdiag.HasEntryTerm != 0 && s.d>>32 != r.d>>32,
+		f&raftdiag.HasReject != 0 && s.isReject() != r.isReject():
+		return false
+	}
+	return true
 }
 
 // A tally is how often each side prints one header.
@@ -334,11 +344,7 @@ func (p *Pairing) pairInOrder(a, b []uint64, i, ni, j, nj int, strict bool) (int
 // of either list. It returns -1 if there is none.
 func findResync(in, keys []uint64, need int) int {
 	for k := 1; k < len(in) && k < pairWindow; k++ {
-		n := 0
-		for n < need && k+n < len(in) && n < len(keys) && in[k+n] == keys[n] {
-			n++
-		}
-		if n > 0 && (n == need || k+n == len(in) || n == len(keys)) {
+		if n := min(need, len(in)-k, len(keys)); n > 0 && slices.Equal(in[k:k+n], keys[:n]) {
 			return k
 		}
 	}

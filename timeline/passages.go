@@ -65,8 +65,7 @@ func (t *Timeline) Proposals(f Filter) iter.Seq[raftdiag.ProposalPath] {
 		for _, c := range courses {
 			for i := max(c.first, 1); i <= c.last; i++ {
 				at := c.firstPlaceOf(i)
-				x := c.l.StampNear(at)
-				if f.Index > 0 && i != f.Index || f.Since != raftdiag.NoStamp && x < f.Since || f.Until != raftdiag.NoStamp && x > f.Until {
+				if f.Index > 0 && i != f.Index || !f.includesTime(c.l.StampNear(at)) {
 					continue
 				}
 				if !yield(c.proposalPath(i, at)) {

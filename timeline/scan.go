@@ -140,7 +140,8 @@ func (l *Lane) Shows(k raftdiag.Kind) int { return int(l.kinds[k&63]) }
 // beside the messages that carry it.
 func (l *Lane) printsCommit() bool {
 	k := &l.kinds
-	return k[raftdiag.State]+k[raftdiag.Ready]+k[raftdiag.LogRow]+k[raftdiag.HardStateSaved]+k[raftdiag.Committed]+k[raftdiag.EntryCommitted] > 0
+	return k[raftdiag.State]+k[raftdiag.Ready]+k[raftdiag.LogRow]+k[raftdiag.HardStateSaved]+
+		k[raftdiag.Committed]+k[raftdiag.EntryCommitted] > 0
 }
 
 // Sends returns the positions at which the node created messages of c.

@@ -271,7 +271,8 @@ func (l *Lane) saysCommit(from, to, need int, commit raftdiag.Index) bool {
 		return true
 	}
 	// A node that logs its commits would have logged this one.
-	return l.kinds[raftdiag.Committed] > 0 || l.kinds[raftdiag.EntryCommitted] > 0 || l.kinds[raftdiag.Replied] > 0 || len(l.commits) == 0
+	logsCommits := l.kinds[raftdiag.Committed] > 0 || l.kinds[raftdiag.EntryCommitted] > 0 || l.kinds[raftdiag.Replied] > 0
+	return logsCommits || len(l.commits) == 0
 }
 
 // hearsOnlyOlderAccepts reports whether responses keep arriving in [from, to) and none exceeds commit, in which case nothing
@@ -283,7 +284,7 @@ func (l *Lane) hearsOnlyOlderAccepts(from, to int, commit raftdiag.Index) bool {
 			continue
 		}
 		for _, i := range placesBetween(places, from, to) {
-			if r := l.rec(int(i)); !r.has(raftdiag.HasIndex) || !r.isReject() && raftdiag.Index(r.b) > commit {
+			if r := l.rec(int(i)); !r.has(raftdiag.HasIndex) || !r.isReject() && r.index() > commit {
 				return false
 			}
 			n++

@@ -35,9 +35,11 @@ type strip struct {
 
 // holdsLaneOf reports whether the event belongs to the lane.
 func (s *strip) holdsLaneOf(e *raftdiag.Event) bool {
-	return s.node == e.Node && len(s.group) == len(e.Group) &&
-		(stringAddress(s.group) == stringAddress(e.Group) || s.group == e.Group) && int(s.writes) == len(e.Writer) &&
-		(e.Writer == "" || s.key.writer == e.Writer)
+	if s.node != e.Node || len(s.group) != len(e.Group) || int(s.writes) != len(e.Writer) {
+		return false
+	}
+	sameGroup := stringAddress(s.group) == stringAddress(e.Group) || s.group == e.Group
+	return sameGroup && (e.Writer == "" || s.key.writer == e.Writer)
 }
 
 // highestLine returns the highest line number.

@@ -106,7 +106,8 @@ func (s *speakerSet) speakerOf(f *sourceFeed, e *raftdiag.Event) *openSpeaker {
 		if s.by == nil {
 			s.by = map[string]*openSpeaker{}
 		}
-		sp = &openSpeaker{&Speaker{Source: f.name, Writer: strings.Clone(e.Writer), fold: runGap, full: s.full}, f, map[nameKey]bool{}, openRuns{}, false}
+		process := &Speaker{Source: f.name, Writer: strings.Clone(e.Writer), fold: runGap, full: s.full}
+		sp = &openSpeaker{Speaker: process, feed: f, names: map[nameKey]bool{}, runs: openRuns{}}
 		s.by[sp.Writer] = sp
 		s.list = append(s.list, sp.Speaker)
 	}
@@ -137,8 +138,10 @@ func (s *speakerSet) add(f *sourceFeed, e *raftdiag.Event) {
 	if e.Kind == raftdiag.SymptomSeen && e.Symptom.Sign == raftdiag.OtherLine {
 		return
 	}
-	if y := e.Symptom; y != nil && (y.What == raftdiag.Hint || y.Sign == raftdiag.NoiseLine && y.Trouble != raftdiag.NoTrouble) {
-		if sp.addHint(e); y.What == raftdiag.Hint {
+	y := e.Symptom
+	isHint, isNoise := y != nil && y.What == raftdiag.Hint, y != nil && y.Sign == raftdiag.NoiseLine
+	if isHint || isNoise && y.Trouble != raftdiag.NoTrouble {
+		if sp.addHint(e); isHint {
 			return
 		}
 	}
@@ -152,7 +155,7 @@ func (s *speakerSet) add(f *sourceFeed, e *raftdiag.Event) {
 		sp.condense()
 		clear(sp.names)
 	}
-	if y := e.Symptom; y != nil && y.Sign == raftdiag.NoiseLine && y.Condition == "" && len(y.Members) == 0 && e.Node == 0 {
+	if hasOnlyNames := isNoise && y.Condition == "" && len(y.Members) == 0; hasOnlyNames && e.Node == 0 {
 		key := nameKey{e.Group, strings.Join(y.Self, "\x00"), strings.Join(y.Peer, "\x00")}
 		if key == (nameKey{}) && known || sp.names[key] {
 			return
@@ -181,7 +184,8 @@ func (sp *Speaker) hasLine(e *raftdiag.Event) bool {
 		if s.Until < e.Time && !late {
 			break
 		}
-		if s.Until == e.Time && s.Symptom != nil && s.Text == e.Text && s.Duration == e.Duration && s.repeats(e, false) {
+		looksSame := s.Until == e.Time && s.Text == e.Text && s.Duration == e.Duration
+		if looksSame && s.Symptom != nil && s.repeats(e, false) {
 			return true
 		}
 	}
@@ -202,7 +206,10 @@ func (sp *Speaker) startsAnotherLog(t raftdiag.Stamp) bool {
 // withoutInvalidNames returns the symptom without names that are empty or start with the byte reserved for internal names.
 func withoutInvalidNames(y *raftdiag.Symptom) *raftdiag.Symptom {
 	odd := func(w string) bool { return w == "" || w[0] == 0 }
-	if y == nil || !slices.ContainsFunc(y.Self, odd) && !slices.ContainsFunc(y.Peer, odd) &&
+	if y == nil {
+		return nil
+	}
+	if !slices.ContainsFunc(y.Self, odd) && !slices.ContainsFunc(y.Peer, odd) &&
 		!slices.ContainsFunc(y.Members, func(m raftdiag.Member) bool { return slices.ContainsFunc(m.Words, odd) }) {
 		return y
 	}
@@ -245,7 +252,25 @@ func isSpeakerEvent(k raftdiag.Kind) bool {
 	return false
 }
 
-// collectSpeakers gathers what the sources' symptoms came to.
+// isRaftEvidence reports whether a sighting alone makes its log worth analyzing. Any program can crash, so a crash
+// line counts only if it identifies the node, the step that failed or the state of the Raft log.
+func isRaftEvidence(s Sighting) bool {
+	switch y := s.Symptom; {
+	case s.Kind == raftdiag.Panicked:
+		return s.Pos.Line <= firstLines && (s.Has(raftdiag.HasLast) || errclass.OfPanic(s.Text) != raftdiag.NoTrouble)
+	case s.Kind != raftdiag.SymptomSeen:
+		return false
+	case y.Condition != "":
+		return true
+	case y.Sign == raftdiag.Died, y.Sign == raftdiag.StorageBroken:
+		describesLog := y.Trouble == raftdiag.Corrupted || s.Has(raftdiag.HasCommit) || s.Has(raftdiag.HasLast)
+		return describesLog || y.What != "" || len(y.Self) > 0
+	default:
+		return y.Sign != raftdiag.UnknownError
+	}
+}
+
+// collectSpeakers gathers the processes of all sources in input order.
 func (t *Timelines) collectSpeakers(feeds []*sourceFeed, node func(source, writer, group string) raftdiag.NodeID) {
 	feeds = slices.Clone(feeds)
 	slices.SortStableFunc(feeds, func(a, b *sourceFeed) int { return cmp.Compare(a.order, b.order) })
@@ -257,13 +282,7 @@ func (t *Timelines) collectSpeakers(feeds []*sourceFeed, node func(source, write
 			sp.endRuns()
 		}
 		for _, sp := range f.speech.list {
-			// A crash line of any program counts only beside lines about Raft. That of a
-			// known system names the node, the step that failed, or what became of its log.
-			if !slices.ContainsFunc(sp.Seen, func(s Sighting) bool {
-				isAlone := s.Kind == raftdiag.Panicked && s.Pos.Line <= firstLines && (s.Has(raftdiag.HasLast) || errclass.OfPanic(s.Text) != raftdiag.NoTrouble)
-				return isAlone || s.Kind == raftdiag.SymptomSeen && (s.Symptom.Sign != raftdiag.UnknownError || s.Symptom.Condition != "") && (s.Symptom.Sign != raftdiag.Died && s.Symptom.Sign != raftdiag.StorageBroken ||
-					s.Symptom.Trouble == raftdiag.Corrupted || s.Symptom.What != "" || s.Symptom.Condition != "" || len(s.Symptom.Self) > 0 || s.Has(raftdiag.HasCommit) || s.Has(raftdiag.HasLast))
-			}) {
+			if !slices.ContainsFunc(sp.Seen, isRaftEvidence) {
 				if only := sp.hintSpeaker(); only != nil {
 					t.hinting = append(t.hinting, only)
 				}

@@ -55,13 +55,13 @@ func (t *Timeline) collectLeaderClaims() []Claim {
 			claim(r.Term, r.Lead, Proof{l, int(r.At)})
 		}
 		for c, places := range l.receives.all() {
-			if c.Type != raftdiag.MsgApp && c.Type != raftdiag.MsgHeartbeat && c.Type != raftdiag.MsgSnap {
+			if !isLeaderMessage(c.Type) {
 				continue
 			}
 			var newest raftdiag.Term
 			for _, i := range places {
-				if r := l.rec(int(i)); r.has(raftdiag.HasTerm) && raftdiag.Term(r.a>>32) > newest {
-					newest = raftdiag.Term(r.a >> 32)
+				if r := l.rec(int(i)); r.has(raftdiag.HasTerm) && r.term() > newest {
+					newest = r.term()
 					claim(newest, c.From, Proof{l, int(i)})
 				}
 			}
@@ -88,8 +88,8 @@ func (t *Timeline) OwnTerm(ten *Tenure) raftdiag.Index {
 	}
 	votes := func(l *Lane, places []int32) {
 		for _, i := range places {
-			if r := l.rec(int(i)); r.has(raftdiag.HasTerm|raftdiag.HasIndex) && raftdiag.Term(r.a>>32) == ten.Term {
-				found(raftdiag.Index(r.b) + 1)
+			if r := l.rec(int(i)); r.has(raftdiag.HasTerm|raftdiag.HasIndex) && r.term() == ten.Term {
+				found(r.index() + 1)
 			}
 		}
 	}
@@ -125,15 +125,15 @@ func (t *Timeline) OwnTerm(ten *Tenure) raftdiag.Index {
 		first := true
 		for _, i := range placesBetween(places, ten.Begin, ten.End) {
 			r := l.rec(int(i))
-			if !r.has(raftdiag.HasTerm|raftdiag.HasIndex) || raftdiag.Term(r.a>>32) != ten.Term {
+			if !r.has(raftdiag.HasTerm|raftdiag.HasIndex) || r.term() != ten.Term {
 				continue
 			}
-			if first && elected && r.has(raftdiag.HasEntries) && uint32(r.d) == 1 {
-				found(raftdiag.Index(r.b) + 1)
+			if hasOneEntry := r.has(raftdiag.HasEntries) && uint32(r.d) == 1; first && elected && hasOneEntry {
+				found(r.index() + 1)
 			}
 			first = false
 			if r.has(raftdiag.HasLogTerm) && raftdiag.Term(uint32(r.a)) == ten.Term {
-				found(raftdiag.Index(r.b))
+				found(r.index())
 			}
 			if r.has(raftdiag.HasEntryTerm) && raftdiag.Term(r.d>>32) == ten.Term {
 				found(lastIndexCarried(r))

@@ -22,6 +22,11 @@ type Filter struct {
 
 const defaultLimit = 50000
 
+func (f Filter) includesTime(at raftdiag.Stamp) bool {
+	isEarly, isLate := f.Since != raftdiag.NoStamp && at < f.Since, f.Until != raftdiag.NoStamp && at > f.Until
+	return !isEarly && !isLate
+}
+
 // Transcript returns the messages and proposals of the group.
 //
 // The order of the messages is consistent with every node's log, and none is received before it is sent. Timestamps only
@@ -120,7 +125,7 @@ func (t *Timeline) sequenceMessages(f Filter) *messageSequence {
 					continue
 				}
 				v := messageFate{fate: unseenSend, reason: strayed, by: int32(n)}
-				for _, i := range l.receives.placesOf(c) {
+				for _, i := range l.Receives(c) {
 					add(tracedMessage{nil, l, -1, i, v, c})
 				}
 			}
@@ -182,7 +187,8 @@ func (s *messageSequence) sortCausally(lanes []*Lane) {
 			}
 			e := ends[n][next[n]]
 			m := &s.letters[e.letter]
-			if e.receive && m.sent >= 0 && m.verdict.fate != duplicated && !sent[e.letter] {
+			hasOwnSend := m.sent >= 0 && m.verdict.fate != duplicated
+			if e.receive && hasOwnSend && !sent[e.letter] {
 				if waiting < 0 || now[n] < now[waiting] {
 					waiting = n
 				}
@@ -234,7 +240,8 @@ func (s *messageSequence) filter(f Filter) []tracedMessage {
 	}
 	out := s.letters[:0]
 	for _, m := range s.letters {
-		if f.From != 0 && m.channel.From != f.From || f.To != 0 && m.channel.To != f.To || !m.isInTimeRange(f.Since, f.Until) {
+		fromMatches, toMatches := f.From == 0 || m.channel.From == f.From, f.To == 0 || m.channel.To == f.To
+		if !fromMatches || !toMatches || !m.isInTimeRange(f.Since, f.Until) {
 			continue
 		}
 		if f.Index > 0 && !m.concernsEntry(f.Index, carry, acked) {
@@ -262,7 +269,8 @@ func (m *tracedMessage) isInTimeRange(since, until raftdiag.Stamp) bool {
 			return false
 		}
 		x := l.StampNear(int(i))
-		return x != raftdiag.NoStamp && x >= since && (until == raftdiag.NoStamp || x <= until)
+		isLate := until != raftdiag.NoStamp && x > until
+		return x != raftdiag.NoStamp && x >= since && !isLate
 	}
 	return within(m.sender, m.sent) || within(m.receiver, m.received)
 }
@@ -277,7 +285,7 @@ func (m *tracedMessage) concernsEntry(i raftdiag.Index, carry map[Channel]map[ui
 	}
 	switch r.mtype {
 	case raftdiag.MsgApp:
-		if raftdiag.Index(r.b) >= i || lastIndexCarried(r) < i {
+		if r.index() >= i || lastIndexCarried(r) < i {
 			return false
 		}
 		back := Channel{m.channel.To, m.channel.From, raftdiag.MsgAppResp}
@@ -292,8 +300,8 @@ func (m *tracedMessage) concernsEntry(i raftdiag.Index, carry map[Channel]map[ui
 		if r.isReject() {
 			return carry[m.channel][r.b]
 		}
-		term := raftdiag.Term(r.a >> 32)
-		if was, ok := acked[m.channel]; raftdiag.Index(r.b) < i || ok && was >= term {
+		term := r.term()
+		if was, ok := acked[m.channel]; r.index() < i || ok && was >= term {
 			return false
 		}
 		if m.received >= 0 {
@@ -315,7 +323,8 @@ func (m *tracedMessage) toPassage(lanes []*Lane, clocks map[nodePair]*Clock, tic
 		e := m.receiver.Event(int(m.received))
 		p.Received = &e
 	}
-	if p.Sent == nil || p.Received == nil || p.Sent.Time == raftdiag.NoStamp || p.Received.Time == raftdiag.NoStamp || p.Ambiguous {
+	isPaired := p.Sent != nil && p.Received != nil && !p.Ambiguous
+	if !isPaired || p.Sent.Time == raftdiag.NoStamp || p.Received.Time == raftdiag.NoStamp {
 		return p
 	}
 	ticked := max(ticks[m.sender], ticks[m.receiver])
@@ -349,7 +358,7 @@ func (t *Timeline) traceProposals(f Filter) (out []raftdiag.ProposalPath, left i
 		}
 		for i := hi; i >= lo && i > 0; i-- {
 			at := c.firstPlaceOf(i)
-			if x := c.l.StampNear(at); f.Since != raftdiag.NoStamp && x < f.Since || f.Until != raftdiag.NoStamp && x > f.Until {
+			if !f.includesTime(c.l.StampNear(at)) {
 				continue
 			}
 			if len(out) == f.Limit {
@@ -448,7 +457,7 @@ func (t *Timeline) newTenureProgress(ten *Tenure, later []laterTenure) *tenurePr
 	}
 	for i := ten.Begin; i < ten.End; i++ {
 		r := l.rec(i)
-		if r.isWide() || r.kind != raftdiag.Proposed && r.kind != raftdiag.Replied || !r.has(raftdiag.HasIndex) {
+		if !r.shows(raftdiag.Proposed, raftdiag.HasIndex) && !r.shows(raftdiag.Replied, raftdiag.HasIndex) {
 			continue
 		}
 		m := c.proposed
@@ -463,8 +472,9 @@ func (t *Timeline) newTenureProgress(ten *Tenure, later []laterTenure) *tenurePr
 	if commitKnown {
 		c.first = min(c.first, commit+1)
 	}
-	if r := l.rec(ten.Begin); ten.Begin > l.lo && c.own > 0 && r.kind == raftdiag.Sent && r.mtype == raftdiag.MsgApp {
-		c.first = min(c.first, max(c.own, raftdiag.Index(r.b)+1)) // the append that shows the leadership carries its first entries
+	r := l.rec(ten.Begin)
+	if startsWithAppend := r.kind == raftdiag.Sent && r.mtype == raftdiag.MsgApp; startsWithAppend && ten.Begin > l.lo && c.own > 0 {
+		c.first = min(c.first, max(c.own, r.index()+1)) // the append that shows the leadership carries its first entries
 	}
 	c.last, c.commitEnd = c.lasts[len(c.lasts)-1].Value, c.commits[len(c.commits)-1].Value
 	for _, i := range l.configs {
@@ -490,15 +500,12 @@ func (t *Timeline) newTenureProgress(ten *Tenure, later []laterTenure) *tenurePr
 func (c *tenureProgress) tracePeer(n raftdiag.NodeID) peerCourse {
 	p := peerCourse{node: n, lane: c.t.Lane(n)}
 	leader, term := c.ten.Leader, c.ten.Term
-	mine := func(r *record) bool {
-		return !r.has(raftdiag.HasTerm) || raftdiag.Term(r.a>>32) == term
-	}
 	appends := func(l *Lane, x *traffic, lo, hi int) (steps []Step) {
 		places := slices.Concat(placesBetween(x.placesOf(Channel{leader, n, raftdiag.MsgApp}), lo, hi),
 			placesBetween(x.placesOf(Channel{leader, n, raftdiag.MsgSnap}), lo, hi))
 		slices.Sort(places)
 		for _, i := range places {
-			if r := l.rec(int(i)); mine(r) && (r.has(raftdiag.HasIndex) || r.has(raftdiag.HasSnapshot)) {
+			if r := l.rec(int(i)); r.mayHaveTerm(term) && (r.has(raftdiag.HasIndex) || r.has(raftdiag.HasSnapshot)) {
 				steps = appendIfHigher(steps, i, lastIndexCarried(r))
 			}
 		}
@@ -507,18 +514,18 @@ func (c *tenureProgress) tracePeer(n raftdiag.NodeID) peerCourse {
 	accepts := func(l *Lane, places []int32) (steps []Step) {
 		for _, i := range places {
 			r := l.rec(int(i))
-			if n := len(steps); n > 0 && raftdiag.Index(r.b) <= steps[n-1].Value {
+			if n := len(steps); n > 0 && r.index() <= steps[n-1].Value {
 				continue
 			}
-			if mine(r) && !r.isReject() && r.has(raftdiag.HasIndex) && (r.kind != raftdiag.Sent || c.t.isHandedOver(l, int(i))) {
-				steps = appendIfHigher(steps, i, raftdiag.Index(r.b))
+			if isAck := r.mayHaveTerm(term) && r.isAccept(); isAck && (r.kind != raftdiag.Sent || c.t.isHandedOver(l, int(i))) {
+				steps = appendIfHigher(steps, i, r.index())
 			}
 		}
 		return steps
 	}
 	back := Channel{n, leader, raftdiag.MsgAppResp}
 	p.sent = appends(c.l, &c.l.sends, c.ten.Begin, c.ten.End)
-	p.heard = accepts(c.l, placesBetween(c.l.receives.placesOf(back), c.ten.Begin, c.ten.End))
+	p.heard = accepts(c.l, placesBetween(c.l.Receives(back), c.ten.Begin, c.ten.End))
 	var matched []Step
 	for _, i := range placesBetween(c.l.progressRows(n), c.ten.Begin, c.ten.End) {
 		if r := c.l.rec(int(i)); r.has(raftdiag.HasMatch) {
@@ -533,7 +540,7 @@ func (c *tenureProgress) tracePeer(n raftdiag.NodeID) peerCourse {
 	}
 	if p.lane != nil {
 		p.received = appends(p.lane, &p.lane.receives, p.lane.lo, p.lane.hi)
-		p.answered = accepts(p.lane, p.lane.sends.placesOf(back))
+		p.answered = accepts(p.lane, p.lane.Sends(back))
 	}
 	return p
 }
@@ -589,7 +596,7 @@ func (c *tenureProgress) proposalPath(i raftdiag.Index, at int) raftdiag.Proposa
 	}
 	p.Fate = c.entryFate(i)
 	if committed >= 0 {
-		p.Decider = c.decidingPeer(i, at, committed)
+		p.Decider = c.decidingPeer(i, committed)
 	}
 	if committed >= 0 && !inherited {
 		p.ToCommit = c.elapsed(at, committed)
@@ -644,7 +651,7 @@ func (c *tenureProgress) entryFate(i raftdiag.Index) string {
 
 // decidingPeer returns the peer whose match completed the quorum, in the order of the leader's log.
 // It returns 0 if that is not logged, or if the leader's own append came last.
-func (c *tenureProgress) decidingPeer(i raftdiag.Index, birth, committed int) raftdiag.NodeID {
+func (c *tenureProgress) decidingPeer(i raftdiag.Index, committed int) raftdiag.NodeID {
 	v := c.votersAt(committed)
 	if v == nil || !v.Printed() && v.From != "progress" {
 		return 0

@@ -11,7 +11,7 @@ import (
 func (t *Timeline) Unapplied(l *Lane, p Patience) (a ApplyStall, ok bool) {
 	begin := l.Incarnations[len(l.Incarnations)-1].Begin
 	isLogged := l.kinds[raftdiag.Applied] > 0
-	if !isLogged && !l.IsRaftlog() && !(p.InfersTypes && l.BeginsWithBoot()) {
+	if isAssumed := p.InfersTypes && l.BeginsWithBoot(); !isLogged && !l.IsRaftlog() && !isAssumed {
 		return a, false
 	}
 	a = ApplyStall{Open: true, To: l.hi - 1}
@@ -42,7 +42,8 @@ func (t *Timeline) Unapplied(l *Lane, p Patience) (a ApplyStall, ok bool) {
 		a.Hang = hang
 		return a, isLogged || len(due) == 1
 	}
-	if !l.Passed(p, healedFactor, at, l.hi) && !(p.Whole && l.Passed(p, 1, at, l.hi)) || l.atOnce(at, l.hi) {
+	isOverdue := l.Passed(p, healedFactor, at, l.hi) || p.Whole && l.Passed(p, 1, at, l.hi)
+	if !isOverdue || l.atOnce(at, l.hi) {
 		return a, false
 	}
 	if applied, _ := l.AppliedAt(l.hi); isLogged && len(due) == 1 && applied >= a.Commit {
@@ -53,7 +54,8 @@ func (t *Timeline) Unapplied(l *Lane, p Patience) (a ApplyStall, ok bool) {
 	})
 	timeouts, hasGrown := l.Count(raftdiag.ProposalTimedOut, at, l.hi), len(stepsBetween(l.lasts, at, l.hi)) >= p.Rounds
 	if !isLogged {
-		return a, appliedElsewhere && (p.Whole || hasGrown) || l.TimesOut(p, at)
+		lagsPeers := appliedElsewhere && (p.Whole || hasGrown)
+		return a, lagsPeers || l.TimesOut(p, at)
 	}
 	return a, appliedElsewhere || timeouts > 0 || hasGrown
 }

@@ -95,8 +95,9 @@ func (ten *Tenure) checkUnsent(p Patience, proposals []int32, to int) (Unsent, b
 	u := Unsent{Tenure: ten, Proposals: taken, First: Proof{l, from}, Last: Proof{l, int(proposals[len(proposals)-1])}, Commit: commit}
 	u.Assumes = l.Coverage(Out, raftdiag.MsgApp, p).Assumption(AssumesMessage(Out, raftdiag.MsgApp))
 	for c, places := range l.sends.all() {
-		if k := lastIndexBefore(places, to); c.Type == raftdiag.MsgHeartbeat && k >= 0 && int(places[k]) > max(from, u.Heartbeat.I) &&
-			raftdiag.Index(l.rec(int(places[k])).c) == commit {
+		k := lastIndexBefore(places, to)
+		isLaterHeartbeat := c.Type == raftdiag.MsgHeartbeat && k >= 0 && int(places[k]) > max(from, u.Heartbeat.I)
+		if isLaterHeartbeat && raftdiag.Index(l.rec(int(places[k])).c) == commit {
 			u.Heartbeat = Proof{l, int(places[k])}
 		}
 	}

@@ -98,7 +98,8 @@ func (t *Timeline) newerConfig(v Voters, lane *Lane, i int) Voters {
 	for _, l := range t.Lanes {
 		for _, k := range l.configs {
 			e := l.Event(int(k))
-			if at := index(e); l != lane && e.Kind == raftdiag.ConfigChanged && at > newest && at <= commit {
+			isPeersChange := l != lane && e.Kind == raftdiag.ConfigChanged
+			if at := index(e); isPeersChange && at > newest && at <= commit {
 				v, _ = l.configAt(int(k) + 1)
 				newest = at
 			}
@@ -121,7 +122,9 @@ func (t *Timeline) Unprinted(v Voters, lane *Lane, i int) (Proof, bool) {
 	commit, _ := lane.CommitAt(i)
 	for _, l := range t.Lanes {
 		for _, p := range l.All(raftdiag.EntryCommitted, l.lo, l.hi) {
-			if e := p.Event(); e.Has(raftdiag.HasEntryType|raftdiag.HasIndex) && e.EntryType != raftdiag.EntryNormal && e.Index > known && e.Index <= commit {
+			e := p.Event()
+			isConfChange := e.Has(raftdiag.HasEntryType|raftdiag.HasIndex) && e.EntryType != raftdiag.EntryNormal
+			if isConfChange && e.Index > known && e.Index <= commit {
 				return p, true
 			}
 		}
@@ -159,12 +162,12 @@ func votersByCampaign(lanes []*Lane) (Voters, bool) {
 	for _, l := range lanes {
 		asks = asks[:0]
 		for _, c := range l.sends.channels {
-			if c.Type != raftdiag.MsgVote && c.Type != raftdiag.MsgPreVote || c.From != l.Node || c.To == l.Node {
+			if !isVoteRequest(c.Type) || c.From != l.Node || c.To == l.Node {
 				continue
 			}
-			for _, i := range l.sends.placesOf(c) {
+			for _, i := range l.Sends(c) {
 				if r := l.rec(int(i)); r.has(raftdiag.HasTerm) {
-					asks = append(asks, ask{raftdiag.Term(r.a >> 32), c.To, int(i)})
+					asks = append(asks, ask{r.term(), c.To, int(i)})
 				}
 			}
 		}
@@ -218,8 +221,8 @@ func (l *Lane) progressVoters(i int) (Voters, bool) {
 	}
 	// A row may be missing, so add the peers that the leader replicates to.
 	for c, places := range l.sends.all() {
-		if (c.Type == raftdiag.MsgApp || c.Type == raftdiag.MsgHeartbeat) && c.To != 0 && !slices.Contains(v.Learners, c.To) &&
-			len(placesBetween(places, v.At.I-blockRows, i)) > 0 {
+		replicatesToVoter := isAppendOrHeartbeat(c.Type) && c.To != 0 && !slices.Contains(v.Learners, c.To)
+		if replicatesToVoter && len(placesBetween(places, v.At.I-blockRows, i)) > 0 {
 			v.Incoming = append(v.Incoming, c.To)
 		}
 	}

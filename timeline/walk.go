@@ -178,7 +178,8 @@ func (w *walker) noteStateMachineIndex(i int, v raftdiag.Index) {
 
 func appendRise(steps *[]Step, now *raftdiag.Index, begin, i int, v raftdiag.Index) {
 	n := len(*steps)
-	if v > *now || v == 0 && (n == 0 || int((*steps)[n-1].At) < begin) {
+	isInitialZero := v == 0 && (n == 0 || int((*steps)[n-1].At) < begin)
+	if v > *now || isInitialZero {
 		*now = v
 		*steps = append(*steps, Step{int32(i), v})
 	}
@@ -198,7 +199,8 @@ func (w *walker) noteTerm(i int, t raftdiag.Term) {
 
 // noteVote records the vote in a state line.
 func (w *walker) noteVote(i int, r *record, term uint64) {
-	if r.from == 0 || !r.has(raftdiag.HasVote|raftdiag.HasTerm) || term == w.ballot.term && r.from == w.ballot.vote {
+	isUnchanged := term == w.ballot.term && r.from == w.ballot.vote
+	if r.from == 0 || !r.has(raftdiag.HasVote|raftdiag.HasTerm) || isUnchanged {
 		return
 	}
 	w.ballot.term, w.ballot.vote = term, r.from
@@ -209,8 +211,9 @@ func (w *walker) setRole(i int, role raftdiag.Role, t raftdiag.Term, lead raftdi
 	if role == w.role.Role && t == w.role.Term && lead == w.role.Lead {
 		return
 	}
-	if (role == raftdiag.Candidate && (w.role.Role != role || t > w.role.Term)) ||
-		(role == raftdiag.PreCandidate && w.role.Role != role) {
+	startsElection := role == raftdiag.Candidate && (w.role.Role != role || t > w.role.Term)
+	startsPreVote := role == raftdiag.PreCandidate && w.role.Role != role
+	if startsElection || startsPreVote {
 		w.noteRound(electionRound, i)
 		w.forgetPreVotes()
 	}
@@ -226,7 +229,8 @@ func (w *walker) setRole(i int, role raftdiag.Role, t raftdiag.Term, lead raftdi
 		w.l.tenures = append(w.l.tenures, w.ten)
 		w.acked = 0
 		w.forgetSends()
-	case role != raftdiag.Leader && w.ten != nil && (role != raftdiag.UnknownRole || t > w.ten.Term):
+	case role == raftdiag.Leader, w.ten == nil: // no tenure to end
+	case role != raftdiag.UnknownRole || t > w.ten.Term:
 		how := "term"
 		if t == was.Term {
 			how = "stepped down"
@@ -256,15 +260,17 @@ func (w *walker) endTenure(i int, how string, by Proof) {
 }
 
 func (w *walker) visitSend(i int, r *record, c *channelScan) {
-	term := raftdiag.Term(r.a >> 32)
+	term := r.term()
 	own := c.From == w.l.Node && r.has(raftdiag.HasTerm) && term > 0
 	switch r.mtype {
 	case raftdiag.MsgApp, raftdiag.MsgHeartbeat, raftdiag.MsgSnap:
-		if own && w.role.Term == term && w.role.Role == raftdiag.Follower && w.role.Lead != 0 && w.role.Lead != w.l.Node {
+		followsAnother := w.role.Role == raftdiag.Follower && w.role.Lead != 0 && w.role.Lead != w.l.Node
+		if own && w.role.Term == term && followsAnother {
 			return // the message belongs to another group, whose header line was lost
 		}
 		// A queued message of an older term may be logged after its sender stepped down.
-		if own && (w.role.Term < term || w.role.Term == term && w.role.Role != raftdiag.Leader) {
+		isNewLeadership := w.role.Term < term || w.role.Term == term && w.role.Role != raftdiag.Leader
+		if own && isNewLeadership {
 			w.setRole(i, raftdiag.Leader, term, w.l.Node)
 		}
 		if r.has(raftdiag.HasCommit) {
@@ -286,7 +292,8 @@ func (w *walker) visitSend(i int, r *record, c *channelScan) {
 			w.noteHeartbeat(i, c.To)
 		}
 	case raftdiag.MsgVote:
-		if own && (term > w.role.Term || term == w.role.Term && w.role.Role != raftdiag.Candidate && w.role.Role != raftdiag.Leader) {
+		hasCampaigned := term == w.role.Term && (w.role.Role == raftdiag.Candidate || w.role.Role == raftdiag.Leader)
+		if own && term >= w.role.Term && !hasCampaigned {
 			w.setRole(i, raftdiag.Candidate, term, 0)
 		}
 		if own && r.has(raftdiag.HasIndex) {
@@ -337,7 +344,8 @@ func (w *walker) noteHeartbeat(i int, to raftdiag.NodeID) {
 func (w *walker) isEmptyBeat(d Direction, r *record, c *channelScan) bool {
 	isNews := raftdiag.Index(r.c) > c.commit
 	c.commit = max(c.commit, raftdiag.Index(r.c))
-	return !isNews && r.has(raftdiag.HasEntries) && uint32(r.d) == 0 && w.l.printed[d][raftdiag.MsgHeartbeat]+w.l.kinds[raftdiag.Ready] == 0
+	isEmpty := !isNews && r.has(raftdiag.HasEntries) && uint32(r.d) == 0
+	return isEmpty && w.l.printed[d][raftdiag.MsgHeartbeat]+w.l.kinds[raftdiag.Ready] == 0
 }
 
 // isNewBeat reports whether the empty append at position i belongs to a later round than the one at from. In a simulator
@@ -401,7 +409,7 @@ func (w *walker) forgetPreVotes() {
 // Those come at network speed, one for each reordered append.
 func (w *walker) noteResend(i int, r *record, c *channelScan) {
 	now := resend{r.b, uint64(uint32(r.d))}
-	if c.known && c.newest == now && now.entries > 0 && !c.refused {
+	if isResend := c.known && c.newest == now && now.entries > 0; isResend && !c.refused {
 		w.noteRound(resentRound, i)
 	}
 	c.newest, c.known, c.refused = now, true, false
@@ -419,7 +427,7 @@ func (w *walker) noteRejection(r *record, c *channelScan) {
 }
 
 func (w *walker) visitReceive(i int, r *record, c *channelScan) {
-	term := raftdiag.Term(r.a >> 32)
+	term := r.term()
 	switch r.mtype {
 	case raftdiag.MsgApp, raftdiag.MsgHeartbeat, raftdiag.MsgSnap:
 		switch r.mtype {
@@ -442,7 +450,8 @@ func (w *walker) visitReceive(i int, r *record, c *channelScan) {
 			w.noteTerm(i, term)
 		}
 		// A follower adopts a heartbeat's commit index unchanged.
-		if r.mtype == raftdiag.MsgHeartbeat && r.has(raftdiag.HasTerm|raftdiag.HasCommit) && term == w.role.Term && c.To == w.l.Node && !w.l.printsCommit() {
+		isCurrentHeartbeat := r.mtype == raftdiag.MsgHeartbeat && r.hasTerm(w.role.Term) && c.To == w.l.Node
+		if isCurrentHeartbeat && r.has(raftdiag.HasCommit) && !w.l.printsCommit() {
 			w.noteCommit(i, raftdiag.Index(r.c))
 		}
 	case raftdiag.MsgAppResp:
@@ -452,7 +461,8 @@ func (w *walker) visitReceive(i int, r *record, c *channelScan) {
 			return
 		}
 		w.idleHeard = true
-		if w.ten != nil && r.has(raftdiag.HasIndex|raftdiag.HasTerm) && term == w.ten.Term && (r.to == 0 || c.To == w.l.Node) {
+		acksTenure := w.ten != nil && r.has(raftdiag.HasIndex) && r.hasTerm(w.ten.Term)
+		if acksTenure && (r.to == 0 || c.To == w.l.Node) {
 			w.acked = max(w.acked, raftdiag.Index(r.b))
 		}
 	}
@@ -500,8 +510,8 @@ func (w *walker) visitRow(i int, r *record) {
 		if r.has(raftdiag.HasTerm) && r.c > 0 {
 			w.noteTerm(i, raftdiag.Term(r.c))
 		}
-		if n := raftdiag.Index(r.b >> 32); n > 0 && w.l.kinds[raftdiag.LogRow] == 0 && w.l.printed[Out][raftdiag.MsgApp] == 0 &&
-			w.role.Role == raftdiag.Leader {
+		logsIndexes := w.l.kinds[raftdiag.LogRow] != 0 || w.l.printed[Out][raftdiag.MsgApp] != 0
+		if n := raftdiag.Index(r.b >> 32); n > 0 && !logsIndexes && w.role.Role == raftdiag.Leader {
 			// Only the number of new entries is logged, so add it to the last known index.
 			w.noteLastIndex(i, max(w.last, w.commit)+n)
 		}

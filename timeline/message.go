@@ -1,0 +1,42 @@
+package timeline
+
+import "github.com/raftdiag/raftdiag"
+
+// Accessors for records that hold a message. See pack for the layout.
+
+func (r *record) term() raftdiag.Term   { return raftdiag.Term(r.a >> 32) }
+func (r *record) index() raftdiag.Index { return raftdiag.Index(r.b) }
+
+func (r *record) hasTerm(t raftdiag.Term) bool     { return r.has(raftdiag.HasTerm) && r.term() == t }
+func (r *record) mayHaveTerm(t raftdiag.Term) bool { return !r.has(raftdiag.HasTerm) || r.term() == t }
+
+// isAccept reports whether a MsgAppResp is successful and its index is logged.
+func (r *record) isAccept() bool { return !r.isReject() && r.has(raftdiag.HasIndex) }
+
+func (r *record) accepts(i raftdiag.Index) bool      { return r.isAccept() && r.index() >= i }
+func (r *record) acceptsBelow(i raftdiag.Index) bool { return r.isAccept() && r.index() < i }
+
+// mayRespondTo reports whether a MsgAppResp may belong to an append that ends at index i.
+func (r *record) mayRespondTo(i raftdiag.Index) bool { return !r.acceptsBelow(i) }
+
+// hintCovers reports whether a rejection's hint shows that the follower's log reaches index i.
+func (r *record) hintCovers(i raftdiag.Index) bool {
+	return r.has(raftdiag.HasHint) && raftdiag.Index(uint32(r.d)) >= i
+}
+
+func (r *record) carriesEntries() bool {
+	return r.mtype == raftdiag.MsgApp && r.has(raftdiag.HasEntries) && uint32(r.d) > 0
+}
+
+func isAppendOrHeartbeat(mt raftdiag.MessageType) bool {
+	return mt == raftdiag.MsgApp || mt == raftdiag.MsgHeartbeat
+}
+
+func isVoteRequest(mt raftdiag.MessageType) bool {
+	return mt == raftdiag.MsgVote || mt == raftdiag.MsgPreVote
+}
+
+// isPreVote reports whether mt is part of a pre-vote, whose term need not be the sender's current one.
+func isPreVote(mt raftdiag.MessageType) bool {
+	return mt == raftdiag.MsgPreVote || mt == raftdiag.MsgPreVoteResp
+}
