@@ -263,7 +263,7 @@ func (r *decoder) text() string {
 	id := r.number()
 	if id == 0 {
 		s := r.string()
-		if len(r.texts) < mostTexts {
+		if len(r.texts) < maxTexts {
 			r.texts = append(r.texts, s)
 		}
 		return s

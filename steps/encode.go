@@ -83,17 +83,17 @@ type encoder struct {
 		shape
 		id uint32
 	}
-	texts  map[string]uint32
-	lanes  uint32
-	lane   uint32 // of the newest event
-	time   raftdiag.Stamp
-	line   int64
-	source string
-	room   []byte
+	texts   map[string]uint32
+	lanes   uint32
+	lane    uint32 // of the newest event
+	time    raftdiag.Stamp
+	line    int64
+	source  string
+	scratch []byte
 }
 
-// mostTexts limits the interned texts per file. Further texts are written in full each time.
-const mostTexts = 1 << 16
+// maxTexts limits the interned texts per file. Further texts are written in full each time.
+const maxTexts = 1 << 16
 
 func newEncoder() *encoder {
 	return &encoder{shapes: map[shape]uint32{}, texts: map[string]uint32{}}
@@ -111,7 +111,7 @@ func (w *encoder) add(e *raftdiag.Event, lane *laneID) {
 		w.time, w.line = 0, 0
 	}
 	s := shape{kind: e.Kind, set: e.Set}
-	b := w.room[:0]
+	b := w.scratch[:0]
 	num := func(bit int, v uint64) {
 		if v != 0 {
 			s.what |= 1 << bit
@@ -163,7 +163,7 @@ func (w *encoder) add(e *raftdiag.Event, lane *laneID) {
 	flag(hasSymptom, e.Symptom != nil)
 	flag(hasStatus, e.Status != nil)
 	flag(hasTrace, e.Trace != raftdiag.EventTrace{})
-	w.room = b
+	w.scratch = b
 
 	id, known := w.shape(s)
 	out := binary.AppendUvarint(w.buf, uint64(id))
@@ -298,7 +298,7 @@ func (w *encoder) text(s string) {
 	}
 	w.buf = append(w.buf, 0)
 	w.buf = appendString(w.buf, s)
-	if len(w.texts) < mostTexts {
+	if len(w.texts) < maxTexts {
 		w.texts[strings.Clone(s)] = uint32(len(w.texts) + 1)
 	}
 }

@@ -34,13 +34,13 @@ func (m *Merged) worst() (*diagnose.Logs, *picture.Recorder, error) {
 	if g == nil || m.drawn != nil {
 		return m.drawn, m.recorder, nil
 	}
-	l, rec := m.loading, &picture.Recorder{}
+	l, rec := m.scanSet, &picture.Recorder{}
 	files := []int{factsFile}
 	if part := m.DrawnPart(); part != NoPart {
 		files = append(files, part)
 	}
 	store := timeline.New()
-	l.apart(store, g.Group == "")
+	l.shard(store, g.Group == "")
 	if err := l.replay(m.ctx, store, files, &g.Group, m.options.Workers); err != nil {
 		return nil, nil, err
 	}
@@ -82,7 +82,7 @@ func (m *Merged) worst() (*diagnose.Logs, *picture.Recorder, error) {
 // DrawnPart returns the part whose files Lanes and Picture read, or NoPart.
 func (m *Merged) DrawnPart() int {
 	if g := picture.Worst(m.Report); g != nil && g.Group != "" {
-		return partOf(g.Group, m.loading.parts)
+		return partOf(g.Group, m.scanSet.parts)
 	}
 	return NoPart
 }

@@ -94,25 +94,25 @@ func (m *Files) Each(each func(name string, data []byte)) {
 }
 
 // Create implements Out.
-func (m *Files) Create(name string) (File, error) { return &heldFile{to: m, name: name}, nil }
+func (m *Files) Create(name string) (File, error) { return &memFile{to: m, name: name}, nil }
 
-type heldFile struct {
+type memFile struct {
 	bytes.Buffer
 	to   *Files
 	name string
 }
 
-func (f *heldFile) Commit() error { f.to.Put(f.name, f.Bytes()); return nil }
-func (f *heldFile) Close() error  { return nil }
+func (f *memFile) Commit() error { f.to.Put(f.name, f.Bytes()); return nil }
+func (f *memFile) Close() error  { return nil }
 
 // Open implements fs.FS.
 func (m *Files) Open(name string) (fs.File, error) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	if name == "." {
-		d := &heldDir{}
+		d := &memDir{}
 		for n, data := range m.data {
-			d.list = append(d.list, heldInfo{n, int64(len(data))})
+			d.list = append(d.list, memInfo{n, int64(len(data))})
 		}
 		return d, nil
 	}
@@ -120,38 +120,38 @@ func (m *Files) Open(name string) (fs.File, error) {
 	if !ok {
 		return nil, &fs.PathError{Op: "open", Path: name, Err: fs.ErrNotExist}
 	}
-	return &openFile{bytes.NewReader(data), heldInfo{name, int64(len(data))}}, nil
+	return &openFile{bytes.NewReader(data), memInfo{name, int64(len(data))}}, nil
 }
 
 type openFile struct {
 	*bytes.Reader
-	info heldInfo
+	info memInfo
 }
 
 func (f *openFile) Stat() (fs.FileInfo, error) { return f.info, nil }
 func (f *openFile) Close() error               { return nil }
 
-type heldInfo struct {
+type memInfo struct {
 	name string
 	size int64
 }
 
-func (i heldInfo) Name() string               { return i.name }
-func (i heldInfo) Size() int64                { return i.size }
-func (i heldInfo) Mode() fs.FileMode          { return 0o444 }
-func (i heldInfo) ModTime() time.Time         { return time.Time{} }
-func (i heldInfo) IsDir() bool                { return false }
-func (i heldInfo) Sys() any                   { return nil }
-func (i heldInfo) Type() fs.FileMode          { return 0 }
-func (i heldInfo) Info() (fs.FileInfo, error) { return i, nil }
+func (i memInfo) Name() string               { return i.name }
+func (i memInfo) Size() int64                { return i.size }
+func (i memInfo) Mode() fs.FileMode          { return 0o444 }
+func (i memInfo) ModTime() time.Time         { return time.Time{} }
+func (i memInfo) IsDir() bool                { return false }
+func (i memInfo) Sys() any                   { return nil }
+func (i memInfo) Type() fs.FileMode          { return 0 }
+func (i memInfo) Info() (fs.FileInfo, error) { return i, nil }
 
-// heldDir lists the files.
-type heldDir struct{ list []fs.DirEntry }
+// memDir lists the files.
+type memDir struct{ list []fs.DirEntry }
 
-func (d *heldDir) Stat() (fs.FileInfo, error) { return dirInfo{}, nil }
-func (d *heldDir) Read([]byte) (int, error)   { return 0, errors.New("is a directory") }
-func (d *heldDir) Close() error               { return nil }
-func (d *heldDir) ReadDir(n int) ([]fs.DirEntry, error) {
+func (d *memDir) Stat() (fs.FileInfo, error) { return dirInfo{}, nil }
+func (d *memDir) Read([]byte) (int, error)   { return 0, errors.New("is a directory") }
+func (d *memDir) Close() error               { return nil }
+func (d *memDir) ReadDir(n int) ([]fs.DirEntry, error) {
 	if n > 0 && len(d.list) == 0 {
 		return nil, io.EOF
 	}
@@ -163,7 +163,7 @@ func (d *heldDir) ReadDir(n int) ([]fs.DirEntry, error) {
 	return out, nil
 }
 
-type dirInfo struct{ heldInfo }
+type dirInfo struct{ memInfo }
 
 func (dirInfo) Name() string      { return "." }
 func (dirInfo) Mode() fs.FileMode { return fs.ModeDir | 0o555 }
@@ -249,7 +249,7 @@ func sections(fsys fs.FS, name string, want string, each func(tag byte, b []byte
 }
 
 func readSections(f io.Reader, name, want string, each func(tag byte, b []byte) error) error {
-	in := &summed{r: bufio.NewReaderSize(f, 1<<16)}
+	in := &checksumReader{r: bufio.NewReaderSize(f, 1<<16)}
 	short := func(err error) error {
 		if errors.Is(err, io.EOF) || errors.Is(err, io.ErrUnexpectedEOF) {
 			return fmt.Errorf("read %s: the file is truncated (hint: copy it again, or repeat the step that wrote it)", name)
@@ -309,19 +309,19 @@ func readSections(f io.Reader, name, want string, each func(tag byte, b []byte) 
 }
 
 // A checksumReader computes the checksum of the bytes read.
-type summed struct {
+type checksumReader struct {
 	r   *bufio.Reader
 	sum uint32
 	one [1]byte
 }
 
-func (s *summed) Read(b []byte) (int, error) {
+func (s *checksumReader) Read(b []byte) (int, error) {
 	n, err := s.r.Read(b)
 	s.sum = crc32.Update(s.sum, castagnoli, b[:n])
 	return n, err
 }
 
-func (s *summed) ReadByte() (byte, error) {
+func (s *checksumReader) ReadByte() (byte, error) {
 	c, err := s.r.ReadByte()
 	if err == nil {
 		s.one[0] = c

@@ -46,7 +46,7 @@ type partial struct {
 }
 
 // sum returns a hash that identifies the set of logs.
-func (l *loading) sum() string {
+func (l *scanSet) sum() string {
 	h := sha256.New()
 	for _, s := range slices.SortedFunc(slices.Values(l.logs), func(a, b *scanned) int { return strings.Compare(a.name, b.name) }) {
 		fmt.Fprintf(h, "%s %d\n", s.name, len(s.head))
@@ -79,7 +79,7 @@ func Judge(ctx context.Context, scans []fs.FS, part int, out io.Writer, o JudgeO
 		return fmt.Errorf("part %d does not exist (hint: the logs were scanned in %d parts, numbered from 0)", part, l.parts)
 	}
 	store := timeline.New()
-	l.apart(store, part == 0)
+	l.shard(store, part == 0)
 	if err := l.replay(ctx, store, []int{factsFile, part}, nil, o.Workers); err != nil {
 		return err
 	}
@@ -98,7 +98,7 @@ func Judge(ctx context.Context, scans []fs.FS, part int, out io.Writer, o JudgeO
 	if err != nil {
 		return err
 	}
-	if err := errors.Join(ctx.Err(), l.quoted()); err != nil {
+	if err := errors.Join(ctx.Err(), l.quoteError()); err != nil {
 		return err
 	}
 	head := partial{Part: part, Parts: l.parts, Patience: o.Patience, Complete: o.Complete, Logs: l.sum(), Scans: o.Scans,
@@ -162,7 +162,7 @@ type MergeOptions struct {
 type Merged struct {
 	Report  *raftdiag.Report
 	ctx     context.Context
-	loading *loading
+	scanSet *scanSet
 	logs    *diagnose.Logs
 	options diagnose.Options
 
@@ -187,7 +187,7 @@ func Merge(ctx context.Context, scans []fs.FS, partials []*Partial, o MergeOptio
 }
 
 // indexPartials indexes the partial reports by part. It fails if one is missing or was made from other logs or options.
-func (l *loading) whole(partials []*Partial) (map[int]*Partial, error) {
+func (l *scanSet) indexPartials(partials []*Partial) (map[int]*Partial, error) {
 	sum := l.sum()
 	by := map[int]*Partial{}
 	for _, p := range partials {
@@ -216,8 +216,8 @@ func (l *loading) whole(partials []*Partial) (map[int]*Partial, error) {
 	return by, nil
 }
 
-func (l *loading) merge(ctx context.Context, partials []*Partial, o MergeOptions) (*Merged, error) {
-	by, err := l.whole(partials)
+func (l *scanSet) merge(ctx context.Context, partials []*Partial, o MergeOptions) (*Merged, error) {
+	by, err := l.indexPartials(partials)
 	if err != nil {
 		return nil, err
 	}
@@ -240,10 +240,10 @@ func (l *loading) merge(ctx context.Context, partials []*Partial, o MergeOptions
 	}
 	slices.SortFunc(groups, func(a, b raftdiag.Group) int { return strings.Compare(a.Group, b.Group) })
 	first := by[0]
-	m := &Merged{ctx: ctx, loading: l, logs: &diagnose.Logs{Result: l.result, Timelines: t},
+	m := &Merged{ctx: ctx, scanSet: l, logs: &diagnose.Logs{Result: l.result, Timelines: t},
 		options: JudgeOptions{Patience: first.Patience, Complete: first.Complete, Workers: o.Workers, Formats: o.Formats}.options()}
 	m.Report, err = m.logs.Conclude(groups, m.options)
-	if lost := l.quoted(); lost != nil {
+	if lost := l.quoteError(); lost != nil {
 		return nil, lost
 	}
 	if err != nil && !errors.Is(err, diagnose.ErrNothingRead) {
@@ -253,4 +253,4 @@ func (l *loading) merge(ctx context.Context, partials []*Partial, o MergeOptions
 }
 
 // Close closes the logs that were opened for quoting.
-func (m *Merged) Close() error { return m.loading.result.Close() }
+func (m *Merged) Close() error { return m.scanSet.result.Close() }

@@ -73,7 +73,7 @@ func (s *scanner) keepLines(r *parser.Result) error {
 	for _, f := range s.feeds {
 		f.writeLines(r, pack)
 	}
-	return s.broken
+	return s.firstErr
 }
 
 // writeLines rereads the source sequentially and writes the kept lines.
@@ -85,7 +85,7 @@ func (f *feed) writeLines(r *parser.Result, pack *zstd.Encoder) {
 	open := map[int]*block{}
 	end := func(file int) {
 		b, to := open[file], f.s.files[file]
-		if f.s.flush(file, to); f.s.broken != nil {
+		if f.s.flush(file, to); f.s.firstErr != nil {
 			return
 		}
 		head := appendString(nil, f.source)

@@ -96,11 +96,11 @@ func TestKilled(t *testing.T) {
 		t.Fatal(err)
 	}
 	want := contents(t, whole)
-	dice := rand.New(rand.NewPCG(2, 17))
+	rng := rand.New(rand.NewPCG(2, 17))
 	for range 6 {
 		dir := t.TempDir()
 		for died := 0; ; died++ {
-			err := steps.Scan(t.Context(), logs, &dying{steps.Dir(dir), dice.IntN(20) + 30*died}, o)
+			err := steps.Scan(t.Context(), logs, &dying{steps.Dir(dir), rng.IntN(20) + 30*died}, o)
 			if err == nil {
 				break
 			}
@@ -141,8 +141,8 @@ func TestCancelled(t *testing.T) {
 // A report with many groups is abbreviated exactly as in a single process.
 func TestManyGroups(t *testing.T) {
 	logs := generated(t, loggen.Config{Seed: 5, Groups: 1100, Size: 3 << 20})
-	dice := rand.New(rand.NewPCG(3, 17))
-	if got, want := inJSON(t, divided(t, logs, dice)), inJSON(t, whole(t, logs)); got != want {
+	rng := rand.New(rand.NewPCG(3, 17))
+	if got, want := inJSON(t, divided(t, logs, rng)), inJSON(t, whole(t, logs)); got != want {
 		t.Error(difference(got, want))
 	}
 }
@@ -165,20 +165,20 @@ func TestDamaged(t *testing.T) {
 	if err := judge(func(_ string, b []byte) []byte { return b }); err != nil {
 		t.Fatal(err)
 	}
-	dice := rand.New(rand.NewPCG(4, 17))
+	rng := rand.New(rand.NewPCG(4, 17))
 	for range 60 {
 		of := steps.AllParts
-		if dice.IntN(2) == 0 {
+		if rng.IntN(2) == 0 {
 			of = 0
 		}
 		if err := judge(func(name string, b []byte) []byte {
 			if steps.Part(name) != of {
 				return b
 			}
-			if at := dice.IntN(len(b)); dice.IntN(2) == 0 {
+			if at := rng.IntN(len(b)); rng.IntN(2) == 0 {
 				return b[:at]
 			} else {
-				b[at] ^= byte(1 + dice.IntN(255))
+				b[at] ^= byte(1 + rng.IntN(255))
 			}
 			return b
 		}); err == nil {

@@ -10,12 +10,12 @@ import (
 
 // lines holds the compressed log lines that were stored with the events.
 type lines struct {
-	mu     sync.Mutex
-	blocks map[string][]lineBlock // by source
-	unpack *zstd.Decoder
-	open   map[int64]string // lines of the block that was read last
-	newest *byte            // that block
-	broken error
+	mu       sync.Mutex
+	blocks   map[string][]lineBlock // by source
+	unpack   *zstd.Decoder
+	open     map[int64]string // lines of the block that was read last
+	newest   *byte            // that block
+	firstErr error
 }
 
 type lineBlock struct {
@@ -47,7 +47,7 @@ func (l *lines) text(source string, line int64) (string, bool) {
 		}
 		if l.newest != &b.packed[0] {
 			if err := l.read(b); err != nil {
-				l.broken = cmp.Or(l.broken, fmt.Errorf("read the stored lines of %s: %w", source, err))
+				l.firstErr = cmp.Or(l.firstErr, fmt.Errorf("read the stored lines of %s: %w", source, err))
 				return "", false
 			}
 		}
@@ -85,5 +85,5 @@ func (l *lines) read(b lineBlock) error {
 func (l *lines) err() error {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	return l.broken
+	return l.firstErr
 }

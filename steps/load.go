@@ -37,7 +37,7 @@ func (s *scanned) has(part int) bool {
 }
 
 // A scanSet combines the logs of several scans.
-type loading struct {
+type scanSet struct {
 	logs   []*scanned
 	parts  int
 	result *parser.Result
@@ -47,8 +47,8 @@ type loading struct {
 }
 
 // load reads the facts of all logs of the scans.
-func load(ctx context.Context, scans []fs.FS, formats *parser.Described) (*loading, error) {
-	l := &loading{}
+func load(ctx context.Context, scans []fs.FS, formats *parser.Described) (*scanSet, error) {
+	l := &scanSet{}
 	byName := map[string]*scanned{}
 	for _, from := range scans {
 		names, err := fs.Glob(from, "*"+factsEnd)
@@ -103,7 +103,7 @@ func load(ctx context.Context, scans []fs.FS, formats *parser.Described) (*loadi
 }
 
 // replay adds the events in the given files of every log to store. If only is not nil, it skips all other named groups.
-func (l *loading) replay(ctx context.Context, store *timeline.Store, files []int, only *string, workers int) error {
+func (l *scanSet) replay(ctx context.Context, store *timeline.Store, files []int, only *string, workers int) error {
 	add := map[string]func(*raftdiag.Event){}
 	for _, t := range l.result.Turns() {
 		open := store.Open
@@ -150,7 +150,7 @@ func (l *loading) replay(ctx context.Context, store *timeline.Store, files []int
 	return errors.Join(errs...)
 }
 
-func (l *loading) replayFile(s *scanned, part int, add map[string]func(*raftdiag.Event), only *string) error {
+func (l *scanSet) replayFile(s *scanned, part int, add map[string]func(*raftdiag.Event), only *string) error {
 	name := fileName(s.name, part)
 	d := &decoder{}
 	source := ""
@@ -182,7 +182,7 @@ func (l *loading) replayFile(s *scanned, part int, add map[string]func(*raftdiag
 }
 
 // follow reads a traces section, which identifies the nodes of lanes whose lines name none.
-func (l *loading) follow(d *decoder, b []byte) error {
+func (l *scanSet) follow(d *decoder, b []byte) error {
 	l.following.Lock()
 	defer l.following.Unlock()
 	for len(b) > 0 {
@@ -204,7 +204,7 @@ func (l *loading) follow(d *decoder, b []byte) error {
 }
 
 // shard configures store as one shard, with samples of the groups in the others.
-func (l *loading) apart(store *timeline.Store, first bool) {
+func (l *scanSet) shard(store *timeline.Store, first bool) {
 	samples := map[string][]timeline.Sample{}
 	for _, s := range l.logs {
 		for _, x := range s.Samples {
@@ -215,7 +215,7 @@ func (l *loading) apart(store *timeline.Store, first bool) {
 }
 
 // quoteError returns an error if a line could not be quoted, since that would change the report.
-func (l *loading) quoted() error {
+func (l *scanSet) quoteError() error {
 	if err := l.lines.err(); err != nil {
 		return err
 	}

@@ -101,19 +101,19 @@ func Scan(ctx context.Context, logs []string, out Out, o ScanOptions) error {
 		o.Workers = runtime.GOMAXPROCS(0)
 	}
 	units := parser.Units(logs)
-	side := min(o.Workers, len(units))
+	workers := min(o.Workers, len(units))
 	next := make(chan parser.Unit)
-	errs := make([]error, side)
+	errs := make([]error, workers)
 	ctx, stop := context.WithCancel(ctx)
 	defer stop()
 	progress := sumProgress(o.Progress, units)
 	var wg sync.WaitGroup
-	for i := range side {
+	for i := range workers {
 		wg.Go(func() {
 			defer abort.ExitOnPanic()
 			for u := range next {
 				s := &scanner{unit: u, out: out, o: o}
-				if s.o.Workers = max(o.Workers/side, 1); !u.Alone {
+				if s.o.Workers = max(o.Workers/workers, 1); !u.Alone {
 					s.o.Workers = 1
 				}
 				s.o.Progress = progress()
@@ -141,8 +141,8 @@ func Scan(ctx context.Context, logs []string, out Out, o ScanOptions) error {
 const MostParts = 4096
 
 // sumProgress returns a function that gives each unit a function for its own progress.
-func sumProgress(tell func(done, total int64), units []parser.Unit) func() func(done, total int64) {
-	if tell == nil {
+func sumProgress(report func(done, total int64), units []parser.Unit) func() func(done, total int64) {
+	if report == nil {
 		return func() func(int64, int64) { return nil }
 	}
 	var mu sync.Mutex
@@ -158,7 +158,7 @@ func sumProgress(tell func(done, total int64), units []parser.Unit) func() func(
 			mu.Lock()
 			defer mu.Unlock()
 			done, before = done+now-before, now
-			tell(done, total)
+			report(done, total)
 		}
 	}
 }
@@ -175,7 +175,7 @@ type scanner struct {
 	feeds    []*feed
 	recorder picture.Recorder
 	symptom  bool // a status output or symptom was seen, other than lines that only show liveness
-	broken   error
+	firstErr error
 }
 
 // Pseudo part numbers for a log's other files.
@@ -259,7 +259,7 @@ func (s *scanner) scan(ctx context.Context) (err error) {
 		return err
 	}
 	defer func() { err = errors.Join(err, result.Close()) }()
-	if err := errors.Join(ctx.Err(), s.broken); err != nil {
+	if err := errors.Join(ctx.Err(), s.firstErr); err != nil {
 		return err
 	}
 	return s.finish(result)
@@ -295,15 +295,15 @@ func (s *scanner) stream(part int) *stream {
 
 // flush writes the buffered events.
 func (s *scanner) flush(part int, f *stream) {
-	if f.file == nil && s.broken == nil {
+	if f.file == nil && s.firstErr == nil {
 		file, err := s.out.Create(fileName(s.name, part))
 		if err != nil {
-			s.broken = fmt.Errorf("write the scan of %s: %w", s.unit.Inputs[0], err)
+			s.firstErr = fmt.Errorf("write the scan of %s: %w", s.unit.Inputs[0], err)
 			return
 		}
 		f.file, f.to = file, newSectionWriter(file)
 	}
-	if s.broken != nil {
+	if s.firstErr != nil {
 		f.buf = f.buf[:0]
 		return
 	}
@@ -311,7 +311,7 @@ func (s *scanner) flush(part int, f *stream) {
 		f.to.section(tagEvents, f.buf)
 		f.buf = f.buf[:0]
 		if f.to.err != nil {
-			s.broken = fmt.Errorf("write %s: %w", fileName(s.name, part), f.to.err)
+			s.firstErr = fmt.Errorf("write %s: %w", fileName(s.name, part), f.to.err)
 		}
 	}
 }
@@ -391,11 +391,11 @@ func (f *feed) add(e *raftdiag.Event) {
 	}
 }
 
-func place(s string) uintptr { return uintptr(unsafe.Pointer(unsafe.StringData(s))) }
+func stringAddress(s string) uintptr { return uintptr(unsafe.Pointer(unsafe.StringData(s))) }
 
 // lane returns the lane of e. The parser interns names, so a cache keyed by their addresses nearly always hits.
 func (f *feed) lane(e *raftdiag.Event) *lane {
-	at := [2]uintptr{place(e.Writer), place(e.Group)}
+	at := [2]uintptr{stringAddress(e.Writer), stringAddress(e.Group)}
 	h := uint64(e.Node)*0x9e3779b97f4a7c15 ^ uint64(at[1])*0xd6e8feb86659fd93 ^ uint64(at[0])*0xa0761d6478bd642f
 	slot := &f.cache[h>>32&uint64(len(f.cache)-1)]
 	if l := *slot; l != nil && l.holds(e) {
@@ -466,8 +466,8 @@ func (s *scanner) finish(r *parser.Result) error {
 func (s *scanner) commit(part int, head []byte) error {
 	f := s.files[part]
 	s.flush(part, f)
-	if s.broken != nil {
-		return s.broken
+	if s.firstErr != nil {
+		return s.firstErr
 	}
 	if len(f.traces) > 0 {
 		f.to.section(tagTraces, f.traces)
@@ -490,18 +490,18 @@ func (s *scanner) commit(part int, head []byte) error {
 // trace writes the traces that identify the nodes of unattributed lanes, and adds samples to head. It returns the number of
 // groups whose node the source identifies, capped just above raftdiag.MostWhole.
 func (f *feed) trace(r *parser.Result, head *facts) int {
-	type voice struct {
+	type sampleKey struct {
 		writer string
 		node   raftdiag.NodeID
 		trace  parser.Trace
 	}
-	sampled := map[voice]int{}
+	sampled := map[sampleKey]int{}
 	sure := map[string]bool{}
 	for _, l := range f.order {
 		if l.group == "" || l.home == nil {
 			continue
 		}
-		v := voice{writer: l.writer, node: l.node}
+		v := sampleKey{writer: l.writer, node: l.node}
 		x := sampleOf{Source: f.source, Writer: l.writer, Group: l.group, Node: uint64(l.node)}
 		if l.node == 0 {
 			if t, ok := r.Trace(f.source, l.writer, l.group); ok {

@@ -42,14 +42,14 @@ func recordings(t *testing.T) [][]string {
 }
 
 // divided is the report of logs that went through the steps, divided at random.
-func divided(t *testing.T, logs []string, dice *rand.Rand) *raftdiag.Report {
+func divided(t *testing.T, logs []string, rng *rand.Rand) *raftdiag.Report {
 	t.Helper()
-	parts, keep := 1+dice.IntN(4), dice.IntN(2) == 0
+	parts, keep := 1+rng.IntN(4), rng.IntN(2) == 0
 	scans := []*steps.Files{{}, {}, {}}
 	logs = slices.Clone(logs)
-	dice.Shuffle(len(logs), func(i, j int) { logs[i], logs[j] = logs[j], logs[i] })
+	rng.Shuffle(len(logs), func(i, j int) { logs[i], logs[j] = logs[j], logs[i] })
 	for _, log := range logs {
-		if err := steps.Scan(t.Context(), []string{log}, scans[dice.IntN(len(scans))], steps.ScanOptions{Parts: parts, Workers: 1 + dice.IntN(2), KeepLines: keep}); err != nil {
+		if err := steps.Scan(t.Context(), []string{log}, scans[rng.IntN(len(scans))], steps.ScanOptions{Parts: parts, Workers: 1 + rng.IntN(2), KeepLines: keep}); err != nil {
 			t.Fatal(err)
 		}
 	}
@@ -106,11 +106,11 @@ func inJSON(t *testing.T, r *raftdiag.Report) string {
 
 // However the work is divided, the report is the same, byte for byte.
 func TestDivided(t *testing.T) {
-	dice := rand.New(rand.NewPCG(1, 17))
+	rng := rand.New(rand.NewPCG(1, 17))
 	all := recordings(t)
-	dice.Shuffle(len(all), func(i, j int) { all[i], all[j] = all[j], all[i] })
+	rng.Shuffle(len(all), func(i, j int) { all[i], all[j] = all[j], all[i] })
 	for _, logs := range all[:min(tried, len(all))] {
-		if got, want := inJSON(t, divided(t, logs, dice)), inJSON(t, whole(t, logs)); got != want {
+		if got, want := inJSON(t, divided(t, logs, rng)), inJSON(t, whole(t, logs)); got != want {
 			t.Errorf("%s: %s", filepath.Dir(logs[0]), difference(got, want))
 		}
 	}

@@ -13,8 +13,8 @@ import (
 
 // A remoteGroups is what a store knows about the groups that other stores hold.
 type remoteGroups struct {
-	first  bool // this store owns the lines without a group
-	voices map[string][]laneKey
+	first   bool // this store owns the lines without a group
+	samples map[string][]laneKey
 }
 
 // MostSampled is the number of Samples that suffices for one writer and node.
@@ -29,10 +29,10 @@ type Sample struct {
 // Apart makes the store one of several shards. samples lists groups of all shards by source, up to MostSampled for each
 // writer and node. first must be true for exactly one shard, which owns the unnamed group if no line names a group.
 func (s *Store) Apart(first bool, samples map[string][]Sample) {
-	s.apart = &remoteGroups{first: first, voices: map[string][]laneKey{}}
+	s.apart = &remoteGroups{first: first, samples: map[string][]laneKey{}}
 	for source, list := range samples {
 		for _, x := range list {
-			s.apart.voices[source] = append(s.apart.voices[source], laneKey{writer: x.Writer, group: x.Group, node: x.Node})
+			s.apart.samples[source] = append(s.apart.samples[source], laneKey{writer: x.Writer, group: x.Group, node: x.Node})
 		}
 	}
 }
@@ -45,7 +45,7 @@ func (a *remoteGroups) hasNamedGroup() bool {
 	if a == nil {
 		return false
 	}
-	for _, list := range a.voices {
+	for _, list := range a.samples {
 		if slices.ContainsFunc(list, func(k laneKey) bool { return k.group != "" }) {
 			return true
 		}
@@ -58,7 +58,7 @@ func (a *remoteGroups) hasKnownNode(node func(source, writer, group string) raft
 	if a == nil {
 		return false
 	}
-	for source, list := range a.voices {
+	for source, list := range a.samples {
 		if slices.ContainsFunc(list, func(k laneKey) bool { return nodeOfLane(source, k, node) != 0 }) {
 			return true
 		}
@@ -82,7 +82,7 @@ func (a *remoteGroups) countGroups(own []string, node func(source, writer, group
 	for _, g := range own {
 		all[g] = true
 	}
-	for source, list := range a.voices {
+	for source, list := range a.samples {
 		for _, k := range list {
 			if !all[k.group] && k.group != "" && nodeOfLane(source, k, node) != 0 {
 				all[k.group] = true
@@ -103,7 +103,7 @@ func (f *sourceFeed) laneKeys() iter.Seq[laneKey] {
 		if f.store.apart == nil {
 			return
 		}
-		for _, key := range f.store.apart.voices[f.name] {
+		for _, key := range f.store.apart.samples[f.name] {
 			if !yield(key) {
 				return
 			}
@@ -116,15 +116,15 @@ func (f *sourceFeed) laneKeys() iter.Seq[laneKey] {
 func (s *Store) Signs(node func(source, writer, group string) raftdiag.NodeID) *Timelines {
 	t := &Timelines{store: s, groups: map[string]map[raftdiag.NodeID]*nodeRows{}, common: map[raftdiag.NodeID][]segment{},
 		Unattributed: map[string]int64{}}
-	t.collectSpeakers(s.feeds, node)
-	t.collectAnswers(s.feeds)
+	t.collectProcesses(s.feeds, node)
+	t.collectStatuses(s.feeds)
 	return t
 }
 
 // Hear adopts the Speakers, HintSpeakers and Answers of from.
 func (t *Timelines) Hear(from *Timelines) {
-	t.speakers, t.hinting, t.answers = from.speakers, from.hinting, from.answers
+	t.processes, t.hintProcesses, t.answers = from.processes, from.hintProcesses, from.answers
 }
 
 // Speaks reports whether events of kind k contribute to [Timelines.Speakers] or [Timelines.Answers].
-func Speaks(k raftdiag.Kind) bool { return isSpeakerEvent(k) || k == raftdiag.StatusSeen }
+func Speaks(k raftdiag.Kind) bool { return isProcessEvent(k) || k == raftdiag.StatusSeen }

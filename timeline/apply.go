@@ -13,9 +13,9 @@ func (l *Lane) All(k raftdiag.Kind, lo, hi int) []Proof {
 	return l.proofsBetween(l.byKind[k&63], lo, hi)
 }
 
-// placesOf returns the positions of the events of kind k in [lo, hi).
-func (l *Lane) placesOf(k raftdiag.Kind, lo, hi int) []int32 {
-	return placesBetween(l.byKind[k&63], lo, hi)
+// positionsOf returns the positions of the events of kind k in [lo, hi).
+func (l *Lane) positionsOf(k raftdiag.Kind, lo, hi int) []int32 {
+	return positionsIn(l.byKind[k&63], lo, hi)
 }
 
 // Passed reports whether factor times the patience expired between positions i and j. It counts rounds, or uses timestamps
@@ -213,19 +213,19 @@ func (l *Lane) isApplyMissing(c Step, end, enough int) bool {
 // beyondChance returns how many consecutive apply lines (at least enough) must be missing to rule out log loss. It estimates
 // the loss rate from the gaps between the logged indexes.
 func (l *Lane) beyondChance(enough int) int {
-	said, gaps := 0, 0
+	logged, gaps := 0, 0
 	var before raftdiag.Index
 	for _, i := range l.byKind[raftdiag.Applied] {
 		if l.rec(int(i)).isWide() {
 			continue
 		}
 		e := l.Event(int(i))
-		if n := raftdiag.Index(max(e.Count, 1)); said > 0 && e.Index > before+n && e.Index-before < 64 {
+		if n := raftdiag.Index(max(e.Count, 1)); logged > 0 && e.Index > before+n && e.Index-before < 64 {
 			gaps += int(e.Index - before - n)
 		}
-		said, before = said+1, max(before, e.Index)
+		logged, before = logged+1, max(before, e.Index)
 	}
-	return max(enough, runBeyondChance(gaps, said+gaps, 1e-6)) // any commit may be the first of such a run
+	return max(enough, runBeyondChance(gaps, logged+gaps, 1e-6)) // any commit may be the first of such a run
 }
 
 // runBeyondChance returns the length of the shortest run of missing lines whose probability is at most chance, given a loss
@@ -287,10 +287,10 @@ func (l *Lane) Untold(p Patience) (wait, applied Proof, ok bool) {
 	if len(l.Incarnations) > 1 {
 		return // a restart resets the applied index and disconnects waiting clients
 	}
-	told := map[raftdiag.Index]bool{}
+	replied := map[raftdiag.Index]bool{}
 	for _, r := range l.byKind[raftdiag.Replied] {
 		if x, ok := l.indexOf(r); ok {
-			told[x] = true
+			replied[x] = true
 		}
 	}
 	covers := func(i raftdiag.Index, before int) (Proof, bool) {
@@ -302,7 +302,7 @@ func (l *Lane) Untold(p Patience) (wait, applied Proof, ok bool) {
 	}
 	for _, w := range l.byKind[raftdiag.ProposalTimedOut] {
 		x, ok := l.indexOf(w)
-		if !ok || told[x] {
+		if !ok || replied[x] {
 			continue
 		}
 		if a, ok := covers(x, int(w)); ok && l.Passed(p, 1, a.I, int(w)) {
@@ -314,7 +314,7 @@ func (l *Lane) Untold(p Patience) (wait, applied Proof, ok bool) {
 	}
 	for _, w := range l.byKind[raftdiag.Waiting] {
 		x, ok := l.indexOf(w)
-		if !ok || told[x] {
+		if !ok || replied[x] {
 			continue
 		}
 		if a, ok := covers(x, l.hi); ok && l.Passed(p, 1, max(a.I, int(w)), l.hi) {
@@ -341,7 +341,7 @@ func (l *Lane) indexOf(i int32) (raftdiag.Index, bool) {
 func (l *Lane) sameEntry(i raftdiag.Index, before int) bool {
 	at, n := -1, 0
 	var proposed raftdiag.Term
-	for _, p := range l.placesOf(raftdiag.Proposed, l.lo, before) {
+	for _, p := range l.positionsOf(raftdiag.Proposed, l.lo, before) {
 		if x, ok := l.indexOf(p); !ok || x != i {
 			continue
 		}
@@ -415,13 +415,13 @@ func (l *Lane) Transferring(i int) bool {
 			begin = t.Begin
 		}
 	}
-	for c, places := range l.sends.all() {
-		if c.Type == raftdiag.MsgTimeoutNow && len(placesBetween(places, begin, i)) > 0 {
+	for c, positions := range l.sends.all() {
+		if c.Type == raftdiag.MsgTimeoutNow && len(positionsIn(positions, begin, i)) > 0 {
 			return true
 		}
 	}
-	for c, places := range l.receives.all() {
-		if c.Type == raftdiag.MsgTransferLeader && len(placesBetween(places, begin, i)) > 0 {
+	for c, positions := range l.receives.all() {
+		if c.Type == raftdiag.MsgTransferLeader && len(positionsIn(positions, begin, i)) > 0 {
 			return true
 		}
 	}
@@ -467,7 +467,7 @@ func (t *Timeline) LostSends(c Channel) []Proof {
 		}
 	}
 	if !vague {
-		if len(lost) > 0 && (t.isLinkLossy(c, len(lost), len(covered)) || t.byChance(c, lost)) {
+		if len(lost) > 0 && (t.isLinkLossy(c, len(lost), len(covered)) || t.mayBeLogLoss(c, lost)) {
 			return nil
 		}
 		return lost
@@ -483,7 +483,7 @@ func (t *Timeline) LostSends(c Channel) []Proof {
 		return nil
 	}
 	lost = covered[len(covered)-n:]
-	if t.isLinkLossy(c, n, len(covered)) || t.lineLossExplains(p.To, n, len(covered)) || t.byChance(c, lost) {
+	if t.isLinkLossy(c, n, len(covered)) || t.lineLossExplains(p.To, n, len(covered)) || t.mayBeLogLoss(c, lost) {
 		return nil
 	}
 	return lost
@@ -532,7 +532,7 @@ func inGaps(list []gap, i int32) bool {
 }
 
 // mayBeLogLoss reports whether the receiver's log drops enough lines around sends to explain their missing receipts.
-func (t *Timeline) byChance(c Channel, sends []Proof) bool {
+func (t *Timeline) mayBeLogLoss(c Channel, sends []Proof) bool {
 	lo, hi := t.expectedReceiveRange(c.From, c.To, sends[0].I, sends[len(sends)-1].I)
 	return len(sends) < t.Chance(t.Lane(c.To), lo, hi)
 }
@@ -732,7 +732,7 @@ func (ten *Tenure) Match(n raftdiag.NodeID) (match raftdiag.Index, known bool) {
 			match, known = raftdiag.Index(r.a), true
 		}
 	}
-	for _, i := range placesBetween(l.Receives(Channel{n, ten.Leader, raftdiag.MsgAppResp}), ten.Begin, ten.End) {
+	for _, i := range positionsIn(l.Receives(Channel{n, ten.Leader, raftdiag.MsgAppResp}), ten.Begin, ten.End) {
 		if r := l.rec(int(i)); r.isAccept() && r.mayHaveTerm(ten.Term) {
 			match, known = max(match, r.index()), true
 		}

@@ -102,7 +102,7 @@ func (t *Timeline) BelowMatch(ten *Tenure) (row, match Proof, ok bool) {
 
 // OwnMatchBehind finds a leader whose own match index stays below its last stored index for longer than the patience.
 func (l *Lane) OwnMatchBehind(ten *Tenure, p Patience) (row, stored Proof, match, reach raftdiag.Index, ok bool) {
-	rows := placesBetween(l.progressRows(l.Node), ten.Begin, ten.End)
+	rows := positionsIn(l.progressRows(l.Node), ten.Begin, ten.End)
 	if len(rows) == 0 {
 		return
 	}
@@ -219,11 +219,11 @@ func (t *Timeline) LostAfterRestart(l *Lane) (ack, row Proof, index, last raftdi
 		}
 		ack, index = Proof{}, 0
 		var term raftdiag.Term
-		for c, places := range l.sends.all() {
+		for c, positions := range l.sends.all() {
 			if c.Type != raftdiag.MsgAppResp || c.From != l.Node {
 				continue
 			}
-			for _, i := range placesBetween(places, was.Begin, was.End) {
+			for _, i := range positionsIn(positions, was.Begin, was.End) {
 				r := l.rec(int(i))
 				isAck := r.isAccept() && r.has(raftdiag.HasTerm)
 				isNewer := r.term() > term || r.term() == term && r.index() > index
@@ -265,11 +265,11 @@ func (t *Timeline) TermLostAfterRestart(l *Lane) (vote, row Proof, was, now raft
 			continue
 		}
 		vote, was = Proof{}, 0
-		for c, places := range l.sends.all() {
+		for c, positions := range l.sends.all() {
 			if c.Type != raftdiag.MsgVoteResp && c.Type != raftdiag.MsgAppResp || c.From != l.Node {
 				continue
 			}
-			for _, i := range placesBetween(places, before.Begin, before.End) {
+			for _, i := range positionsIn(positions, before.Begin, before.End) {
 				r := l.rec(int(i))
 				promisesHigherTerm := !r.isReject() && r.has(raftdiag.HasTerm) && r.term() > was
 				if promisesHigherTerm && t.responseWasSent(l, int(i), before.End) {
@@ -318,8 +318,8 @@ func (p Proof) Entry() (raftdiag.Index, raftdiag.Term, bool) {
 // may be a duplicate. A leader can receive many stale rejections that the accept overtook. It therefore takes three in a
 // row, each for an append that was sent after the accept arrived.
 func (l *Lane) TakenBack() (ack, reject Proof, ok bool) {
-	seams := slices.ContainsFunc(l.Incarnations, func(inc Incarnation) bool { return inc.Opened == "file" })
-	scan := func(places []int32, enough int, answers func(by, i int, prev raftdiag.Index, already int) bool) bool {
+	hasUnorderedFiles := slices.ContainsFunc(l.Incarnations, func(inc Incarnation) bool { return inc.Opened == "file" })
+	scan := func(positions []int32, enough int, answers func(by, i int, prev raftdiag.Index, already int) bool) bool {
 		type refusal struct{ at, hint uint64 }
 		var best raftdiag.Index
 		var by Proof
@@ -327,9 +327,9 @@ func (l *Lane) TakenBack() (ack, reject Proof, ok bool) {
 		var before map[refusal]bool
 		n, part := 0, 0 // part numbers the files whose order is unknown
 		counted := map[raftdiag.Index]int{}
-		for _, i := range places {
+		for _, i := range positions {
 			r := l.rec(int(i))
-			if seams {
+			if hasUnorderedFiles {
 				if k := l.countUnorderedFiles(int(i)); k != part {
 					part, term = k, 0
 				}
@@ -367,15 +367,15 @@ func (l *Lane) TakenBack() (ack, reject Proof, ok bool) {
 		}
 		return false
 	}
-	for c, places := range l.sends.all() {
+	for c, positions := range l.sends.all() {
 		maySendRejections := l.rejected[Out] && c.Type == raftdiag.MsgAppResp && c.From == l.Node
-		if maySendRejections && scan(places, 1, func(int, int, raftdiag.Index, int) bool { return true }) {
+		if maySendRejections && scan(positions, 1, func(int, int, raftdiag.Index, int) bool { return true }) {
 			return ack, reject, true
 		}
 	}
-	for c, places := range l.receives.all() {
+	for c, positions := range l.receives.all() {
 		mayReceiveRejections := l.rejected[In] && c.Type == raftdiag.MsgAppResp && c.To == l.Node
-		if mayReceiveRejections && scan(places, 3, l.rejectionMatcher(c.From)) {
+		if mayReceiveRejections && scan(positions, 3, l.rejectionMatcher(c.From)) {
 			return ack, reject, true
 		}
 	}
@@ -392,7 +392,7 @@ func (l *Lane) rejectionMatcher(peer raftdiag.NodeID) func(by, i int, prev raftd
 			return l.Rounds(by, i) >= DefaultPatience.Rounds
 		}
 		n := 0
-		for _, s := range placesBetween(sends, by, i) {
+		for _, s := range positionsIn(sends, by, i) {
 			if r := l.rec(int(s)); r.has(raftdiag.HasIndex) && r.index() == prev {
 				if n++; n > already {
 					return true

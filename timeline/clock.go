@@ -147,15 +147,15 @@ func (t *Timeline) offsetBounds(a, b *Lane, mem *clockMemory) (uppers, lowers []
 			if i < 0 || p.Twice[j] || p.Vague(int(i)) {
 				continue
 			}
-			sp, rp := p.Sends[i], p.Receives[j]
-			s, r := sender.rec(int(sp)).time, receiver.rec(int(rp)).time
+			sendAt, receiveAt := p.Sends[i], p.Receives[j]
+			s, r := sender.rec(int(sendAt)).time, receiver.rec(int(receiveAt)).time
 			if s == 0 || r == 0 {
 				continue
 			}
 			if upper {
-				out = append(out, offsetBound{x: s, d: r + tb - s, upper: true, a: sp, b: rp})
+				out = append(out, offsetBound{x: s, d: r + tb - s, upper: true, a: sendAt, b: receiveAt})
 			} else {
-				out = append(out, offsetBound{x: r, d: s - r - ta, a: rp, b: sp})
+				out = append(out, offsetBound{x: r, d: s - r - ta, a: receiveAt, b: sendAt})
 			}
 		}
 		return out

@@ -32,7 +32,7 @@ const (
 	oldRoleShift = 7  // 3 bits
 	stateShift   = 10 // 2 bits: progress state
 	entryShift   = 12 // 2 bits: entry type
-	againShift   = 14 // 2 bits: how many repeats of the row were dropped, at most three
+	repeatShift  = 14 // 2 bits: how many repeats of the row were dropped, at most three
 
 	extendedBit = 1 << 46
 	wideBit     = 1 << 47
@@ -45,7 +45,7 @@ func (r *record) has(f raftdiag.Field) bool { return raftdiag.Field(r.set&setMas
 func (r *record) isWide() bool              { return r.set&wideBit != 0 }
 func (r *record) isExtended() bool          { return r.set&extendedBit != 0 }
 func (r *record) role() raftdiag.Role       { return raftdiag.Role(r.flags >> roleShift & 7) }
-func (r *record) repeatCount() int          { return int(r.flags >> againShift) }
+func (r *record) repeatCount() int          { return int(r.flags >> repeatShift) }
 func (r *record) isReject() bool            { return r.flags&flagReject != 0 }
 
 // isMessage reports whether the record is a sent or received message.
@@ -63,10 +63,10 @@ func (r *record) shows(k raftdiag.Kind, f raftdiag.Field) bool {
 func (r *record) contentKey(s *Store) record {
 	x := *r
 	x.line, x.text = 0, s.textKey(r)
-	x.flags &= 1<<againShift - 1
+	x.flags &= 1<<repeatShift - 1
 	x.set &= setMask | wideBit
 	if r.isWide() {
-		x.a = s.twins[r.a]
+		x.a = s.contentIDs[r.a]
 	}
 	return x
 }
@@ -81,11 +81,11 @@ func (r *record) hasSameContent(o *record, s *Store) bool {
 	if !sameNumbers || !sameChannel {
 		return false
 	}
-	sameFlags := (r.flags^o.flags)&(1<<againShift-1) == 0 && (r.set^o.set)&(setMask|wideBit) == 0
+	sameFlags := (r.flags^o.flags)&(1<<repeatShift-1) == 0 && (r.set^o.set)&(setMask|wideBit) == 0
 	if !sameFlags || s.textKey(r) != s.textKey(o) {
 		return false
 	}
-	return r.a == o.a || r.isWide() && s.twins[r.a] == s.twins[o.a]
+	return r.a == o.a || r.isWide() && s.contentIDs[r.a] == s.contentIDs[o.a]
 }
 
 func packUint32s(hi, lo uint64) (uint64, bool) {
@@ -286,8 +286,8 @@ func unpack(r *record, e *raftdiag.Event, nodes []raftdiag.NodeID, texts []strin
 	}
 }
 
-// setWhat unpacks the header of a rowShape into r.
-func (r *record) setWhat(x uint64) {
+// setHeader unpacks the header of a rowShape into r.
+func (r *record) setHeader(x uint64) {
 	r.kind, r.mtype, r.flags = raftdiag.Kind(x), raftdiag.MessageType(x>>8), uint16(x>>16)
 	r.from, r.to = uint16(x>>32), uint16(x>>48)
 }

@@ -136,8 +136,8 @@ func (l *Lane) omitsType(d Direction, mt raftdiag.MessageType) bool {
 func (l *Lane) Replicated() (asLeader, asFollower bool) {
 	first := l.hi
 	for _, k := range [...]raftdiag.Kind{raftdiag.Sent, raftdiag.Received} {
-		if places := l.byKind[k]; len(places) > 0 {
-			first = min(first, int(places[0]))
+		if positions := l.byKind[k]; len(positions) > 0 {
+			first = min(first, int(positions[0]))
 		}
 	}
 	rises := func(lo, hi int) bool {
@@ -183,7 +183,7 @@ func (l *Lane) HandOverCoverage(mt raftdiag.MessageType, p Patience) Coverage {
 // HeldBack returns the messages of c in [lo, hi) that were created but never handed to the transport. It returns nil if any
 // of them was handed over.
 func (l *Lane) HeldBack(c Channel, lo, hi int, p Patience) (held []Proof) {
-	for _, i := range placesBetween(l.Sends(c), lo, hi) {
+	for _, i := range positionsIn(l.Sends(c), lo, hi) {
 		switch l.handOver(int(i), p) {
 		case Yes:
 			return nil

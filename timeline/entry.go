@@ -7,7 +7,7 @@ import (
 )
 
 // traceEntry follows the entry at index to each node, given all messages of the group.
-func (t *Timeline) traceEntry(index raftdiag.Index, letters []tracedMessage) *raftdiag.EntryPath {
+func (t *Timeline) traceEntry(index raftdiag.Index, messages []tracedMessage) *raftdiag.EntryPath {
 	f := Filter{Index: index, Limit: defaultLimit}
 	paths, _ := t.traceProposals(f)
 	out := &raftdiag.EntryPath{Index: index, Leaders: paths, Nodes: make([]raftdiag.EntryProgress, len(t.Nodes))}
@@ -21,7 +21,7 @@ func (t *Timeline) traceEntry(index raftdiag.Index, letters []tracedMessage) *ra
 		}
 		return new(raftdiag.EntryProgress)
 	}
-	for _, m := range (&messageSequence{letters: slices.Clone(letters)}).filter(f) {
+	for _, m := range (&messageSequence{messages: slices.Clone(messages)}).filter(f) {
 		r := m.rec()
 		if r.has(raftdiag.HasTerm) && r.term() < since || m.channel.From == m.channel.To {
 			continue

@@ -76,7 +76,7 @@ func (f *sourceFeed) internSite(site *raftdiag.Location) uint64 {
 		id = uint64(len(s.sites))
 		s.siteIDs[key], s.sites = id, append(s.sites, site)
 	}
-	if f.sites == nil || len(f.sites) == mostShared {
+	if f.sites == nil || len(f.sites) == maxShared {
 		f.sites = map[*raftdiag.Location]uint64{}
 	}
 	f.sites[site] = id

@@ -27,7 +27,7 @@ const (
 	superseded
 	notSent
 	unseenSend
-	cannotTell
+	undetermined
 )
 
 var fateNames = [...]raftdiag.Fate{raftdiag.Delivered, raftdiag.LostOnWay, raftdiag.Duplicated, raftdiag.Reordered, raftdiag.InFlight,
@@ -48,13 +48,13 @@ const (
 	noReceiverLog
 	receiverPrintsNone
 	fewerArrived
-	whichOneIsOpen
+	ambiguousHeader
 	mayBeginLater
 	laterOnesShow
 	laterOthersShow
 	senderEnds
 	logsEnd
-	receiverGoesOn
+	receiverContinues
 	receiverEnds
 	cameBefore
 	cameLate
@@ -90,7 +90,7 @@ func (v messageFate) explain(c Channel, l *Lane, lanes []*Lane) string {
 		return b + "'s log shows no received " + c.Type.String()
 	case fewerArrived:
 		return "fewer messages with this header arrived than were sent"
-	case whichOneIsOpen:
+	case ambiguousHeader:
 		return "several messages have this header, and the logs do not show which of them arrived"
 	case mayBeginLater:
 		return b + "'s log may begin after it"
@@ -102,7 +102,7 @@ func (v messageFate) explain(c Channel, l *Lane, lanes []*Lane) string {
 		return a + "'s log ends with it"
 	case logsEnd:
 		return "the logs end before it could have arrived"
-	case receiverGoesOn:
+	case receiverContinues:
 		return b + "'s log continues without showing it"
 	case receiverEnds:
 		return b + "'s log ends too soon"
@@ -126,15 +126,15 @@ func (v messageFate) explain(c Channel, l *Lane, lanes []*Lane) string {
 
 // A directedLink holds all messages from one node to another.
 type directedLink struct {
-	t        *Timeline
-	from, to *Lane // nil if that log is missing
-	a, b     raftdiag.NodeID
-	pairings []*Pairing // by message type
-	first    int32      // position in from of the first delivered send, or -1
-	newest   [3]int32   // positions of the last three delivered sends, newest first, or -1
-	memory   [8]*Pairing
-	heard    int  // position in from of the first paired message from b, or -1
-	goesOn   bool // to continues for the patience after its last message from a
+	t         *Timeline
+	from, to  *Lane // nil if that log is missing
+	a, b      raftdiag.NodeID
+	pairings  []*Pairing // by message type
+	first     int32      // position in from of the first delivered send, or -1
+	newest    [3]int32   // positions of the last three delivered sends, newest first, or -1
+	memory    [8]*Pairing
+	heard     int  // position in from of the first paired message from b, or -1
+	continues bool // to continues for the patience after its last message from a
 }
 
 // pairLink pairs all messages from a to b.
@@ -195,7 +195,7 @@ func (t *Timeline) pairLink(a, b raftdiag.NodeID) *directedLink {
 	if lastHeard < 0 {
 		lastHeard = r.to.lo
 	}
-	r.goesOn = r.to.Rounds(lastHeard, r.to.hi) >= DefaultPatience.Rounds
+	r.continues = r.to.Rounds(lastHeard, r.to.hi) >= DefaultPatience.Rounds
 	return r
 }
 
@@ -273,13 +273,13 @@ func (r *directedLink) decideFates(p *Pairing) (sends, receives []messageFate) {
 		}
 	}
 	if open {
-		r.openFates(p, sends)
+		r.decideUnpairedFates(p, sends)
 	}
 	return sends, receives
 }
 
-// openFates sets the fates of the sends that have no receive.
-func (r *directedLink) openFates(p *Pairing, sends []messageFate) {
+// decideUnpairedFates sets the fates of the sends that have no receive.
+func (r *directedLink) decideUnpairedFates(p *Pairing, sends []messageFate) {
 	mt := p.Channel.Type
 	strays := r.findMisdelivered(p)
 	// Track the first and last sends that were certainly delivered, and the highest accept delivered later in the same term.
@@ -323,31 +323,31 @@ func (r *directedLink) openFates(p *Pairing, sends []messageFate) {
 		case handed && r.from.handOver(s, DefaultPatience) == No:
 			*v = messageFate{fate: notSent, reason: heldBackHere}
 		case r.b == 0:
-			*v = messageFate{fate: cannotTell, reason: noReceiver}
+			*v = messageFate{fate: undetermined, reason: noReceiver}
 		case r.to == nil:
-			*v = messageFate{fate: cannotTell, reason: noReceiverLog}
+			*v = messageFate{fate: undetermined, reason: noReceiverLog}
 		case accept && isCoveredLater:
 			*v = messageFate{fate: superseded, reason: coveredLater}
 		case r.to.Prints(In, mt) == 0:
-			*v = messageFate{fate: cannotTell, reason: receiverPrintsNone}
+			*v = messageFate{fate: undetermined, reason: receiverPrintsNone}
 		case p.Vague(k) && r.isBetweenArrivals(p, k, firstSure, lastSure):
 			*v = messageFate{fate: lost, reason: fewerArrived, ambiguous: true}
 		case p.Vague(k):
-			*v = messageFate{fate: cannotTell, reason: whichOneIsOpen, ambiguous: true}
+			*v = messageFate{fate: undetermined, reason: ambiguousHeader, ambiguous: true}
 		case !r.receiverLogHadStarted(s, rec):
-			*v = messageFate{fate: cannotTell, reason: mayBeginLater}
+			*v = messageFate{fate: undetermined, reason: mayBeginLater}
 		case k < lastSure:
 			*v = messageFate{fate: lost, reason: laterOnesShow}
 		case int(r.newest[2]) > s:
 			*v = messageFate{fate: lost, reason: laterOthersShow}
-		case r.from.Rounds(s, r.from.hi) < DefaultPatience.Rounds && r.goesOn:
-			*v = messageFate{fate: cannotTell, reason: senderEnds}
+		case r.from.Rounds(s, r.from.hi) < DefaultPatience.Rounds && r.continues:
+			*v = messageFate{fate: undetermined, reason: senderEnds}
 		case r.from.Rounds(s, r.from.hi) < DefaultPatience.Rounds:
 			*v = messageFate{fate: inFlight, reason: logsEnd}
-		case r.goesOn:
-			*v = messageFate{fate: lost, reason: receiverGoesOn}
+		case r.continues:
+			*v = messageFate{fate: lost, reason: receiverContinues}
 		default:
-			*v = messageFate{fate: cannotTell, reason: receiverEnds}
+			*v = messageFate{fate: undetermined, reason: receiverEnds}
 		}
 	}
 }
@@ -387,7 +387,7 @@ func (r *directedLink) findTransportError(p *Pairing, k int) int32 {
 		return -1
 	}
 	s := p.Sends[k]
-	near := placesBetween(fails, int(s)+1, int(s)+failureReach)
+	near := positionsIn(fails, int(s)+1, int(s)+failureReach)
 	if len(near) == 0 {
 		return -1
 	}
@@ -415,14 +415,14 @@ func (r *directedLink) findTransportError(p *Pairing, k int) int32 {
 func (r *directedLink) findMisdelivered(p *Pairing) map[int]int32 {
 	var out map[int]int32
 	for n, l := range r.t.Lanes {
-		places := l.Receives(p.Channel)
-		if l.Node == p.Channel.To || len(places) == 0 {
+		positions := l.Receives(p.Channel)
+		if l.Node == p.Channel.To || len(positions) == 0 {
 			continue
 		}
-		stray := &Pairing{From: r.from, To: l, Sends: p.Sends, Receives: places}
+		stray := &Pairing{From: r.from, To: l, Sends: p.Sends, Receives: positions}
 		mask := stray.commonFields()
 		have := map[uint64]bool{}
-		for _, key := range appendHeaderKeys(nil, l, places, mask) {
+		for _, key := range appendHeaderKeys(nil, l, positions, mask) {
 			have[key] = true
 		}
 		for k, key := range appendHeaderKeys(nil, r.from, p.Sends, mask) {
@@ -454,9 +454,9 @@ type nodePair struct{ from, to raftdiag.NodeID }
 
 // nodePairs returns the sorted pairs of nodes between which any lane shows messages or failed
 // sends.
-func (t *Timeline) nodePairs() []nodePair { return t.waysOf(t.channels()) }
+func (t *Timeline) nodePairs() []nodePair { return t.nodePairsOf(t.channels()) }
 
-func (t *Timeline) waysOf(channels []Channel) []nodePair {
+func (t *Timeline) nodePairsOf(channels []Channel) []nodePair {
 	out := make([]nodePair, 0, 16)
 	for _, c := range channels {
 		if w := (nodePair{c.From, c.To}); len(out) == 0 || out[len(out)-1] != w {

@@ -20,14 +20,14 @@ const exactCycles = 16
 // A run is listed at its start, and the analysis replays the list in order. Keeping a failure therefore closes all recovery
 // runs, and keeping any other sighting closes all runs. This ensures that replaying the runs never ends in a failure that
 // was already resolved.
-func (sp *openSpeaker) foldFlapping() {
-	symptoms, isPeriodic := findPeriodic(sp.Seen)
+func (proc *openProcess) foldFlapping() {
+	symptoms, isPeriodic := findPeriodic(proc.Seen)
 	type run struct{ at, recoveries int }
 	failures, recoveries := map[int]run{}, map[int]run{} // by symptom
 	recovered := map[subject]int{}                       // how many recoveries were seen
-	kept, newest := sp.Seen[:0], len(sp.Seen)-exactSeen
-	for i := range sp.Seen {
-		s := &sp.Seen[i]
+	kept, newest := proc.Seen[:0], len(proc.Seen)-exactSeen
+	for i := range proc.Seen {
+		s := &proc.Seen[i]
 		isNoise := s.Symptom != nil && s.Symptom.Sign == raftdiag.NoiseLine && s.Symptom.Condition == ""
 		if isNoise && !isPeriodic[i] {
 			kept = append(kept, *s) // it changes no state
@@ -64,9 +64,9 @@ func (sp *openSpeaker) foldFlapping() {
 		}
 		kept = append(kept, *s)
 	}
-	clear(sp.Seen[len(kept):])
-	sp.Seen = kept
-	clear(sp.runs)
+	clear(proc.Seen[len(kept):])
+	proc.Seen = kept
+	clear(proc.runs)
 }
 
 // findPeriodic numbers the distinct symptoms of seen, ignoring their indexes, and marks the
@@ -75,7 +75,7 @@ func findPeriodic(seen []Sighting) (symptoms []int, isPeriodic []bool) {
 	type key struct {
 		subject
 		sign         raftdiag.Sign
-		trouble      raftdiag.Trouble
+		errorClass   raftdiag.Trouble
 		term         raftdiag.Term
 		what, others string
 	}
@@ -92,9 +92,9 @@ func findPeriodic(seen []Sighting) (symptoms []int, isPeriodic []bool) {
 		}
 		k := key{subjectOf(&s.Event), s.Symptom.Sign, s.Symptom.Trouble, s.Term, s.Symptom.What, strings.Join(s.Symptom.Peer, " ")}
 		list := latest[k]
-		n := slices.IndexFunc(list, func(o occurrence) bool { return seen[o.at].isSameSentence(&s.Event) })
+		n := slices.IndexFunc(list, func(o occurrence) bool { return seen[o.at].isSameMessage(&s.Event) })
 		if n < 0 {
-			latest[k] = append(list[max(len(list)-mostRuns, 0):], occurrence{i, i, 0})
+			latest[k] = append(list[max(len(list)-maxRuns, 0):], occurrence{i, i, 0})
 			continue
 		}
 		before := list[n]

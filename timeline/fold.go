@@ -13,68 +13,68 @@ import (
 //  1. Aggregate repeats over growing intervals. A run ends when the state of its subject changes.
 //  2. Aggregate failed campaigns regardless of their terms, and errors that alternate.
 //  3. Aggregate failures that alternate with recoveries (see foldFlapping).
-//  4. Keep more sightings, up to mostSeen.
+//  4. Keep more sightings, up to maxSeen.
 //  5. Ignore all terms and indexes, and finally drop the oldest quarter.
-func (sp *openSpeaker) condense() {
+func (proc *openProcess) condense() {
 	const day = raftdiag.Stamp(24 * 3600e9)
-	sp.folded = true
-	sp.foldRepeats(sp.fold, nil)
-	for len(sp.Seen) > sp.full/2 && sp.fold < day {
-		if sp.fold > runGap && sp.full >= manySeen {
-			sp.foldRepeats(sp.fold, isOngoing)
+	proc.folded = true
+	proc.foldRepeats(proc.fold, nil)
+	for len(proc.Seen) > proc.full/2 && proc.fold < day {
+		if proc.fold > runGap && proc.full >= manySeen {
+			proc.foldRepeats(proc.fold, isOngoing)
 		}
-		if len(sp.Seen) > sp.full/2 {
-			sp.fold *= 16
-			sp.foldRepeats(sp.fold, nil)
+		if len(proc.Seen) > proc.full/2 {
+			proc.fold *= 16
+			proc.foldRepeats(proc.fold, nil)
 		}
 	}
-	if len(sp.Seen) > sp.full/2 && sp.full >= manySeen {
-		sp.foldFlapping()
+	if len(proc.Seen) > proc.full/2 && proc.full >= manySeen {
+		proc.foldFlapping()
 	}
-	if len(sp.Seen) <= sp.full*3/4 {
+	if len(proc.Seen) <= proc.full*3/4 {
 		return
 	}
-	if sp.full < mostSeen {
-		sp.full *= 2
+	if proc.full < maxSeen {
+		proc.full *= 2
 		return
 	}
-	sp.foldRepeats(day, func(*raftdiag.Event) bool { return true })
-	if n := len(sp.Seen); n > mostSeen*3/4 {
-		sp.Dropped += n / 4
-		sp.Seen = slices.Delete(sp.Seen, 0, n/4)
-		clear(sp.runs)
+	proc.foldRepeats(day, func(*raftdiag.Event) bool { return true })
+	if n := len(proc.Seen); n > maxSeen*3/4 {
+		proc.Dropped += n / 4
+		proc.Seen = slices.Delete(proc.Seen, 0, n/4)
+		clear(proc.runs)
 	}
 }
 
 // foldRepeats merges equal sightings that are at most gap apart. It ignores the terms and indexes of those that isCoarse
 // selects, except in the newest sightings. isCoarse may be nil.
-func (sp *openSpeaker) foldRepeats(gap raftdiag.Stamp, isCoarse func(*raftdiag.Event) bool) {
-	clear(sp.runs)
-	kept := sp.Seen[:0]
-	for i := range sp.Seen {
-		s := &sp.Seen[i]
-		isOldSymptom := s.Symptom != nil && i < len(sp.Seen)-exactSeen
+func (proc *openProcess) foldRepeats(gap raftdiag.Stamp, isCoarse func(*raftdiag.Event) bool) {
+	clear(proc.runs)
+	kept := proc.Seen[:0]
+	for i := range proc.Seen {
+		s := &proc.Seen[i]
+		isOldSymptom := s.Symptom != nil && i < len(proc.Seen)-exactSeen
 		coarse := isOldSymptom && isCoarse != nil && isCoarse(&s.Event)
 		if s.Symptom == nil {
-			clear(sp.runs) // a start, stop or membership change
-		} else if run := sp.runs.find(kept, &s.Event, coarse); run != nil && run.near(s, gap) {
+			clear(proc.runs) // a start, stop or membership change
+		} else if run := proc.runs.find(kept, &s.Event, coarse); run != nil && run.near(s, gap) {
 			run.extend(s)
 			continue
 		} else {
-			sp.runs.begin(kept, &s.Event, coarse)
+			proc.runs.begin(kept, &s.Event, coarse)
 		}
 		kept = append(kept, *s)
 	}
-	clear(sp.Seen[len(kept):])
-	sp.Seen = kept
+	clear(proc.Seen[len(kept):])
+	proc.Seen = kept
 }
 
 // openRuns holds, by subject, the indexes of the sightings that a repeat may extend. A persistent fault has several, since a
 // server cycles through a few different messages about a dead peer.
 type openRuns map[subject][]int
 
-// mostRuns limits the open runs per subject.
-const mostRuns = 32
+// maxRuns limits the open runs per subject.
+const maxRuns = 32
 
 // find returns the open run among seen that e repeats, or nil.
 func (r openRuns) find(seen []Sighting, e *raftdiag.Event, coarse bool) *Sighting {
@@ -94,9 +94,9 @@ func (r openRuns) begin(seen []Sighting, e *raftdiag.Event, coarse bool) {
 		if !isOngoing(e) || !isOngoing(&seen[at].Event) {
 			return true
 		}
-		return seen[at].isSameSentence(e) && (!coarse || seen[at].Symptom.Trouble == e.Symptom.Trouble)
+		return seen[at].isSameMessage(e) && (!coarse || seen[at].Symptom.Trouble == e.Symptom.Trouble)
 	})
-	if len(open) == mostRuns {
+	if len(open) == maxRuns {
 		open = slices.Delete(open, 0, 1)
 	}
 	r[about] = append(open, len(seen))
@@ -145,8 +145,8 @@ func subjectOf(e *raftdiag.Event) subject {
 	}
 }
 
-// isSameSentence reports whether the symptom of e is that of s, apart from its error and its numbers.
-func (s *Sighting) isSameSentence(e *raftdiag.Event) bool {
+// isSameMessage reports whether the symptom of e is that of s, apart from its error and its numbers.
+func (s *Sighting) isSameMessage(e *raftdiag.Event) bool {
 	a, b := s.Symptom, e.Symptom
 	if a.Sign != b.Sign || a.What != b.What || a.Condition != b.Condition {
 		return false
@@ -159,7 +159,7 @@ func (s *Sighting) isSameSentence(e *raftdiag.Event) bool {
 func (s *Sighting) repeats(e *raftdiag.Event, coarse bool) bool {
 	ignoresNumbers := coarse || routine[s.Symptom.Sign]
 	numbersMatch := ignoresNumbers || s.Term == e.Term && s.Index == e.Index
-	return s.Symptom.Trouble == e.Symptom.Trouble && numbersMatch && s.isSameSentence(e)
+	return s.Symptom.Trouble == e.Symptom.Trouble && numbersMatch && s.isSameMessage(e)
 }
 
 // near reports whether next is at most gap later.
@@ -175,26 +175,26 @@ var routine = [256]bool{raftdiag.RequestSlow: true, raftdiag.ReadSlow: true, raf
 
 // extendsRun tries to add e to an open run, and reports whether it did. Routine symptoms qualify after someSeen sightings,
 // and all others once the log has been condensed.
-func (sp *openSpeaker) extendsRun(e *raftdiag.Event) bool {
+func (proc *openProcess) extendsRun(e *raftdiag.Event) bool {
 	if e.Symptom == nil {
-		clear(sp.runs) // a start, stop or membership change
+		clear(proc.runs) // a start, stop or membership change
 		return false
 	}
-	if !sp.folded && (len(sp.Seen) < someSeen || !routine[e.Symptom.Sign]) {
+	if !proc.folded && (len(proc.Seen) < someSeen || !routine[e.Symptom.Sign]) {
 		return false
 	}
-	if s := sp.runs.find(sp.Seen, e, false); s != nil && e.Time != raftdiag.NoStamp {
+	if s := proc.runs.find(proc.Seen, e, false); s != nil && e.Time != raftdiag.NoStamp {
 		since := s.Time
-		if sp.folded {
+		if proc.folded {
 			since = s.Until
 		}
-		if e.Time >= s.Until && e.Time-since <= sp.fold {
+		if e.Time >= s.Until && e.Time-since <= proc.fold {
 			s.Until, s.LastPos, s.Duration = e.Time, e.Pos, max(s.Duration, e.Duration)
 			s.Times++
 			return true
 		}
 	}
-	sp.runs.begin(sp.Seen, e, false)
+	proc.runs.begin(proc.Seen, e, false)
 	return false
 }
 
@@ -207,29 +207,29 @@ func (s *Sighting) extend(next *Sighting) {
 
 // endRuns splits the last line off each open run of a condensed log. A run is listed at its start, but the analysis needs to
 // see which symptoms the log ends with.
-func (sp *openSpeaker) endRuns() {
-	if !sp.folded {
+func (proc *openProcess) endRuns() {
+	if !proc.folded {
 		return
 	}
 	var last []Sighting
-	for _, at := range slices.Sorted(slices.Values(slices.Concat(slices.Collect(maps.Values(sp.runs))...))) {
-		if run := &sp.Seen[at]; run.Times > 1 && run.Until != raftdiag.NoStamp {
+	for _, at := range slices.Sorted(slices.Values(slices.Concat(slices.Collect(maps.Values(proc.runs))...))) {
+		if run := &proc.Seen[at]; run.Times > 1 && run.Until != raftdiag.NoStamp {
 			line := *run
 			line.Time, line.Pos, line.Times, line.Recurrences = run.Until, run.LastPos, 1, 0
 			last = append(last, line)
 			run.Times--
 		}
 	}
-	clear(sp.runs)
+	clear(proc.runs)
 	slices.SortStableFunc(last, func(a, b Sighting) int { return cmp.Compare(a.Time, b.Time) })
 	// Both lists are merged from their ends, in place.
-	old := len(sp.Seen)
-	sp.Seen = append(sp.Seen, last...)
+	old := len(proc.Seen)
+	proc.Seen = append(proc.Seen, last...)
 	for n := len(last); n > 0; {
-		if old > 0 && sp.Seen[old-1].Time > last[n-1].Time {
-			sp.Seen[old+n-1], old = sp.Seen[old-1], old-1
+		if old > 0 && proc.Seen[old-1].Time > last[n-1].Time {
+			proc.Seen[old+n-1], old = proc.Seen[old-1], old-1
 		} else {
-			sp.Seen[old+n-1], n = last[n-1], n-1
+			proc.Seen[old+n-1], n = last[n-1], n-1
 		}
 	}
 }

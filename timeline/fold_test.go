@@ -8,22 +8,22 @@ import (
 
 // Endlessly alternating kinds of slow requests are all counted, and do not evict the earlier election.
 func TestRoutineSymptomsDisplaceNothing(t *testing.T) {
-	const lines = 2 * mostSeen
+	const lines = 2 * maxSeen
 	s := New()
 	add := s.Open("etcd.log", 0)
-	say := func(i int, sign raftdiag.Sign) {
+	emit := func(i int, sign raftdiag.Sign) {
 		add(&raftdiag.Event{Kind: raftdiag.SymptomSeen, Time: raftdiag.Stamp(i+1) * 1e9, Symptom: &raftdiag.Symptom{Sign: sign}})
 	}
-	say(0, raftdiag.CampaignBegun)
+	emit(0, raftdiag.CampaignBegun)
 	for i := range lines {
-		say(1+i, []raftdiag.Sign{raftdiag.ReadSlow, raftdiag.RequestSlow}[i%2])
+		emit(1+i, []raftdiag.Sign{raftdiag.ReadSlow, raftdiag.RequestSlow}[i%2])
 	}
-	sp, n := s.Finish(nil).Speakers()[0], 0
-	for _, seen := range sp.Seen[1:] {
+	proc, n := s.Finish(nil).Speakers()[0], 0
+	for _, seen := range proc.Seen[1:] {
 		n += seen.Times
 	}
-	if sp.Seen[0].Symptom.Sign != raftdiag.CampaignBegun || n != lines {
-		t.Errorf("first %v, %d of %d lines counted", sp.Seen[0].Symptom.Sign, n, lines)
+	if proc.Seen[0].Symptom.Sign != raftdiag.CampaignBegun || n != lines {
+		t.Errorf("first %v, %d of %d lines counted", proc.Seen[0].Symptom.Sign, n, lines)
 	}
 }
 
@@ -32,15 +32,15 @@ func TestRoutineSymptomsDisplaceNothing(t *testing.T) {
 func TestLongLogKeepsChanges(t *testing.T) {
 	s := New()
 	add, at := s.Open("etcd.log", 0), raftdiag.Stamp(0)
-	say := func(sign raftdiag.Sign, times int) {
+	emit := func(sign raftdiag.Sign, times int) {
 		for range times {
 			at += 4e9
 			add(&raftdiag.Event{Kind: raftdiag.SymptomSeen, Time: at, Symptom: &raftdiag.Symptom{Sign: sign, Peer: []string{"m3"}}})
 		}
 	}
-	say(raftdiag.LinkDown, 3*manySeen)
-	say(raftdiag.LinkUp, 1)
-	say(raftdiag.LinkDown, 7)
+	emit(raftdiag.LinkDown, 3*manySeen)
+	emit(raftdiag.LinkUp, 1)
+	emit(raftdiag.LinkDown, 7)
 	seen := s.Finish(nil).Speakers()[0].Seen
 	if len(seen) != 4 || seen[0].Times != 3*manySeen || seen[1].Symptom.Sign != raftdiag.LinkUp || seen[2].Times != 6 || seen[3].Times != 1 || seen[3].Time != at {
 		t.Errorf("%d runs, the first ones: %+v", len(seen), seen[:min(len(seen), 3)])
@@ -63,17 +63,17 @@ func TestLastingFaultStaysSmall(t *testing.T) {
 				l.write(float64(i)*1.5, e)
 			}
 		}
-		sp, campaigns, newest := l.speaker(t), 0, raftdiag.Term(0)
-		for _, s := range sp.Seen {
+		proc, campaigns, newest := l.process(t), 0, raftdiag.Term(0)
+		for _, s := range proc.Seen {
 			if s.Symptom.Sign == raftdiag.CampaignBegun {
 				campaigns, newest = campaigns+s.Times, s.Term
 			}
 		}
-		if end := sp.Seen[len(sp.Seen)-1]; end.Times != 1 || end.Pos.Line <= 4*(rounds-1) {
+		if end := proc.Seen[len(proc.Seen)-1]; end.Times != 1 || end.Pos.Line <= 4*(rounds-1) {
 			t.Errorf("terms rise by %d: the last sighting is %d lines from line %d on", step, end.Times, end.Pos.Line)
 		}
-		if n, last := sp.times("b"); len(sp.Seen) > manySeen || n != 2*rounds || last != 4*rounds || campaigns != rounds || int(newest) != 2+(rounds-1)*step {
-			t.Errorf("terms rise by %d: %d sightings, %d lines about b up to line %d, %d campaigns up to term %d", step, len(sp.Seen), n, last, campaigns, newest)
+		if n, last := proc.times("b"); len(proc.Seen) > manySeen || n != 2*rounds || last != 4*rounds || campaigns != rounds || int(newest) != 2+(rounds-1)*step {
+			t.Errorf("terms rise by %d: %d sightings, %d lines about b up to line %d, %d campaigns up to term %d", step, len(proc.Seen), n, last, campaigns, newest)
 		}
 	}
 }

@@ -187,22 +187,22 @@ type voterView struct {
 	beats map[raftdiag.Index]int // cached by acksHeartbeat
 }
 
-// placesBetween returns the part of a sorted list that lies in [lo, hi).
-func placesBetween(places []int32, lo, hi int) []int32 {
-	a := sort.Search(len(places), func(k int) bool { return int(places[k]) >= lo })
-	b := sort.Search(len(places), func(k int) bool { return int(places[k]) >= hi })
-	return places[a:max(a, b)]
+// positionsIn returns the part of a sorted list that lies in [lo, hi).
+func positionsIn(positions []int32, lo, hi int) []int32 {
+	a := sort.Search(len(positions), func(k int) bool { return int(positions[k]) >= lo })
+	b := sort.Search(len(positions), func(k int) bool { return int(positions[k]) >= hi })
+	return positions[a:max(a, b)]
 }
 
 // ofTerm keeps the messages that have the leader's term or no logged term.
-func (v *voterView) ofTerm(l *Lane, places []int32) []int32 {
+func (v *voterView) ofTerm(l *Lane, positions []int32) []int32 {
 	mine := func(i int32) bool { return l.rec(int(i)).mayHaveTerm(v.term) }
-	n := slices.IndexFunc(places, func(i int32) bool { return !mine(i) })
+	n := slices.IndexFunc(positions, func(i int32) bool { return !mine(i) })
 	if n < 0 {
-		return slices.Clip(places) // the common case needs no copy
+		return slices.Clip(positions) // the common case needs no copy
 	}
-	out := append(make([]int32, 0, len(places)), places[:n]...)
-	for _, i := range places[n:] {
+	out := append(make([]int32, 0, len(positions)), positions[:n]...)
+	for _, i := range positions[n:] {
 		if mine(i) {
 			out = append(out, i)
 		}
@@ -218,8 +218,8 @@ func lastIndexCarried(r *record) raftdiag.Index {
 	return r.index() + raftdiag.Index(uint32(r.d))
 }
 
-// saysReach reports whether the fields that lastIndexCarried needs are logged.
-func saysReach(r *record) bool {
+// hasLastIndex reports whether the fields that lastIndexCarried needs are logged.
+func hasLastIndex(r *record) bool {
 	return r.has(raftdiag.HasIndex) || r.mtype == raftdiag.MsgSnap && r.has(raftdiag.HasSnapshot)
 }
 
@@ -232,17 +232,17 @@ func (v *voterView) collectMessages() {
 		v.findMatchIndex()
 		base := p.Match
 		if answers := v.l.Receives(Channel{n, v.leader, raftdiag.MsgAppResp}); !p.MatchBy.OK() &&
-			(v.l.Prints(In, raftdiag.MsgAppResp) == 0 || len(placesBetween(answers, v.lo, v.hi)) > 0) {
+			(v.l.Prints(In, raftdiag.MsgAppResp) == 0 || len(positionsIn(answers, v.lo, v.hi)) > 0) {
 			base = s.Commit // a voter that never responded keeps base 0, so that the first append is its head
 			if prev, ok := v.catchesUpFrom(); ok && len(answers) == 0 {
 				base = prev
 			}
 		}
 		for _, mt := range []raftdiag.MessageType{raftdiag.MsgApp, raftdiag.MsgSnap} {
-			sends := v.ofTerm(v.l, placesBetween(v.l.Sends(Channel{v.leader, n, mt}), v.lo, v.hi))
+			sends := v.ofTerm(v.l, positionsIn(v.l.Sends(Channel{v.leader, n, mt}), v.lo, v.hi))
 			v.sends = slices.Grow(v.sends, len(sends))
 			for _, i := range sends {
-				if r := v.l.rec(int(i)); !saysReach(r) || lastIndexCarried(r) > base {
+				if r := v.l.rec(int(i)); !hasLastIndex(r) || lastIndexCarried(r) > base {
 					v.sends = append(v.sends, i)
 				}
 			}
@@ -254,8 +254,8 @@ func (v *voterView) collectMessages() {
 			p.HeadLast = lastIndexCarried(v.l.rec(int(v.sends[0])))
 			p.Attempts = len(v.sends)
 		}
-		v.heard = v.ofTerm(v.l, placesBetween(v.l.Receives(Channel{n, v.leader, raftdiag.MsgAppResp}), v.lo, v.hi))
-		for _, i := range placesBetween(v.l.failures[n], v.lo, v.hi) {
+		v.heard = v.ofTerm(v.l, positionsIn(v.l.Receives(Channel{n, v.leader, raftdiag.MsgAppResp}), v.lo, v.hi))
+		for _, i := range positionsIn(v.l.failures[n], v.lo, v.hi) {
 			p.Failures = append(p.Failures, Proof{v.l, int(i)})
 		}
 		for _, i := range v.heard {
@@ -272,7 +272,7 @@ func (v *voterView) collectMessages() {
 			receipts := v.ofTerm(v.f, v.f.Receives(Channel{v.leader, n, mt}))
 			v.receipts = slices.Grow(v.receipts, len(receipts))
 			for _, i := range receipts {
-				if r := v.f.rec(int(i)); saysReach(r) && lastIndexCarried(r) >= p.HeadLast {
+				if r := v.f.rec(int(i)); hasLastIndex(r) && lastIndexCarried(r) >= p.HeadLast {
 					v.receipts = append(v.receipts, i)
 				}
 			}
@@ -288,8 +288,8 @@ func (v *voterView) collectMessages() {
 		for _, mt := range []raftdiag.MessageType{raftdiag.MsgApp, raftdiag.MsgHeartbeat,
 			raftdiag.MsgSnap, raftdiag.MsgAppResp, raftdiag.MsgVote} {
 			for _, c := range other.receives.channels {
-				if places := other.Receives(c); c.To == n && c.Type == mt && len(places) > 0 {
-					p.Strays = append(p.Strays, Proof{other, int(places[0])})
+				if positions := other.Receives(c); c.To == n && c.Type == mt && len(positions) > 0 {
+					p.Strays = append(p.Strays, Proof{other, int(positions[0])})
 				}
 			}
 		}
@@ -308,7 +308,7 @@ func (v *voterView) skipRejected() {
 	if countBetween(v.l.rounds[beatRound], at, v.hi) < timeoutFactor*v.pat.Rounds {
 		return
 	}
-	v.sends, p.Rejects, p.Head = placesBetween(v.sends, at, v.hi), nil, Proof{}
+	v.sends, p.Rejects, p.Head = positionsIn(v.sends, at, v.hi), nil, Proof{}
 	if p.Attempts = len(v.sends); len(v.sends) > 0 {
 		p.Head = Proof{v.l, int(v.sends[0])}
 	}
@@ -324,13 +324,13 @@ func (v *voterView) skipRejected() {
 	if len(v.receipts) > 0 {
 		from = int(v.receipts[0])
 	}
-	v.replies = placesBetween(v.replies, from, v.f.hi)
+	v.replies = positionsIn(v.replies, from, v.f.hi)
 }
 
 // catchesUpFrom returns the previous index of the last append to the voter, if that carries only
 // entries that had committed without it. The leader waits for its response before it sends more.
 func (v *voterView) catchesUpFrom() (raftdiag.Index, bool) {
-	sends := placesBetween(v.l.Sends(Channel{v.leader, v.p.Node, raftdiag.MsgApp}), v.lo, v.hi)
+	sends := positionsIn(v.l.Sends(Channel{v.leader, v.p.Node, raftdiag.MsgApp}), v.lo, v.hi)
 	if len(sends) == 0 {
 		return 0, false
 	}
@@ -365,7 +365,7 @@ func (v *voterView) snapshotOnly() {
 // does not count, nor do those after it: the leader receives them but does not act on them.
 func (v *voterView) findMatchIndex() {
 	p, n := v.p, v.p.Node
-	rows := placesBetween(v.l.progressRows(n), v.lo, v.hi)
+	rows := positionsIn(v.l.progressRows(n), v.lo, v.hi)
 	matches := make([]int32, 0, len(rows)) // rows that print the match
 	for _, i := range rows {
 		if v.l.rec(int(i)).has(raftdiag.HasMatch) {
@@ -385,7 +385,7 @@ func (v *voterView) findMatchIndex() {
 			break
 		}
 	}
-	for _, i := range v.ofTerm(v.l, placesBetween(v.l.Receives(Channel{n, v.leader, raftdiag.MsgAppResp}), v.lo, v.hi)) {
+	for _, i := range v.ofTerm(v.l, positionsIn(v.l.Receives(Channel{n, v.leader, raftdiag.MsgAppResp}), v.lo, v.hi)) {
 		r := v.l.rec(int(i))
 		idx := r.index()
 		if isKnown := idx <= p.Match && p.MatchBy.OK(); !r.isAccept() || isKnown {
@@ -435,20 +435,20 @@ func (v *voterView) markGates() {
 		}
 	}
 	if !s.Open && v.l != nil {
-		v.judgeHealed()
+		v.markDelayedGate()
 		return
 	}
-	v.judgeMatched()
-	v.judgeHeard()
-	v.judgeAnswered()
+	v.markMatched()
+	v.markHeard()
+	v.markAnswered()
 	responseSeemsLost := p.Marks[Answered].Answer == Yes && p.Marks[Heard].Answer == No && p.Reply.OK()
-	if responseSeemsLost && !v.answerCovered() {
+	if responseSeemsLost && !v.leaderLogCoversResponse() {
 		v.setUnknown(Heard, fmt.Sprintf("more of node %s's log", v.leader), "node %s's log may end before the response could arrive", v.leader)
 	}
-	v.judgeReceived()
-	v.judgeSent()
-	v.judgePausedProbe()
-	v.judgeEmptied()
+	v.markReceived()
+	v.markSent()
+	v.markPausedProbe()
+	v.markStrippedEntries()
 	for g := Matched; g > Sent; g-- {
 		if m := p.Marks[g]; m.Answer == Yes && p.Marks[g-1].Answer != Yes {
 			p.Marks[g-1] = Mark{Answer: Yes, Proof: m.Proof, Why: "implied by a later stage: " + m.Why}
@@ -481,25 +481,25 @@ func (v *voterView) findUncountedAccept() (Proof, bool) {
 	}
 	var accepted raftdiag.Index
 	var again []int32
-	answers := placesBetween(v.heard, v.p.MatchAt, v.hi)
-	for _, i := range placesBetween(v.l.Sends(Channel{v.leader, n, raftdiag.MsgApp}), v.p.MatchAt, v.hi) {
+	answers := positionsIn(v.heard, v.p.MatchAt, v.hi)
+	for _, i := range positionsIn(v.l.Sends(Channel{v.leader, n, raftdiag.MsgApp}), v.p.MatchAt, v.hi) {
 		for ; len(answers) > 0 && answers[0] < i; answers = answers[1:] {
 			if r := v.l.rec(int(answers[0])); !r.isReject() {
 				accepted = max(accepted, r.index())
 			}
 		}
-		if r := v.l.rec(int(i)); saysReach(r) && (lastIndexCarried(r) <= accepted || r.index() < accepted) {
+		if r := v.l.rec(int(i)); hasLastIndex(r) && (lastIndexCarried(r) <= accepted || r.index() < accepted) {
 			again = append(again, i)
 		}
 	}
-	beats := len(placesBetween(v.l.Sends(Channel{v.leader, n, raftdiag.MsgHeartbeat}), v.p.MatchAt, v.hi))
+	beats := len(positionsIn(v.l.Sends(Channel{v.leader, n, raftdiag.MsgHeartbeat}), v.p.MatchAt, v.hi))
 	if beats < v.pat.Rounds || len(again) < max(v.pat.Rounds, beats/2) {
 		return Proof{}, false
 	}
 	return Proof{v.l, int(again[len(again)-1])}, true
 }
 
-func (v *voterView) judgeMatched() {
+func (v *voterView) markMatched() {
 	p, s := v.p, v.s
 	switch again, isUncounted := v.findUncountedAccept(); {
 	case isUncounted:
@@ -514,8 +514,8 @@ func (v *voterView) judgeMatched() {
 	}
 }
 
-// judgeHeard looks for the voter's response in the leader's lane.
-func (v *voterView) judgeHeard() {
+// markHeard looks for the voter's response in the leader's lane.
+func (v *voterView) markHeard() {
 	p := v.p
 	if v.l == nil {
 		v.setUnknown(Heard, fmt.Sprintf("node %s's log", v.leader), "the leader's log was not provided")
@@ -534,8 +534,8 @@ func (v *voterView) judgeHeard() {
 		return
 	}
 	// Responses may keep arriving after the head was sent without acknowledging anything new.
-	n := v.staleAnswers()
-	repeatsStale := len(n) >= v.pat.Rounds && (!v.answersIt() || v.areAltered(n))
+	n := v.staleResponses()
+	repeatsStale := len(n) >= v.pat.Rounds && (!v.acceptsHead() || v.areAltered(n))
 	if repeatsStale && v.patienceExpired(v.l, n[0].I, n[len(n)-1].I+1) {
 		v.setMark(Heard, Yes, n[len(n)-1], "%d responses arrived, none of which covers it", len(n))
 		return
@@ -545,9 +545,9 @@ func (v *voterView) judgeHeard() {
 	case coverage == NotLogged:
 		v.setUnknown(Heard, fmt.Sprintf("lines of node %s that show received MsgAppResp", v.leader),
 			"node %s's log shows no received MsgAppResp at all", v.leader)
-	case !v.leaderOutwaited():
+	case !v.leaderPatienceExpired():
 		v.setUnknown(Heard, fmt.Sprintf("more of node %s's log", v.leader), "the leader's log ends too soon after the append")
-	case v.byChance(Heard, v.l, v.s.From, v.hi, v.countExpectedResponses(), "that the response may be among them"):
+	case v.markIfLogLoss(Heard, v.l, v.s.From, v.hi, v.countExpectedResponses(), "that the response may be among them"):
 	default:
 		v.setMark(Heard, No, Proof{}, "no response to it from node %s arrived", p.Node)
 		v.noteAssumption(Heard, coverage, AssumesMessage(In, raftdiag.MsgAppResp))
@@ -555,7 +555,7 @@ func (v *voterView) judgeHeard() {
 }
 
 // markIfLogLoss reports whether log loss between lo and hi could explain n missing lines. If so, it marks g as unknown.
-func (v *voterView) byChance(g Gate, l *Lane, lo, hi, n int, why string) bool {
+func (v *voterView) markIfLogLoss(g Gate, l *Lane, lo, hi, n int, why string) bool {
 	if n >= v.t.Chance(l, lo, hi) {
 		return false
 	}
@@ -576,10 +576,10 @@ func (v *voterView) countExpectedResponses() int {
 	return max(n, len(v.sends), 1)
 }
 
-// answerCovered reports whether the leader's log lasts long enough to show the voter's first response. It does if a later
+// leaderLogCoversResponse reports whether the leader's log lasts long enough to show the voter's first response. It does if a later
 // message from the voter arrived, if the voter kept receiving the leader's logged messages for the patience, or if the
 // response promptly followed an append sent at least that long ago.
-func (v *voterView) answerCovered() bool {
+func (v *voterView) leaderLogCoversResponse() bool {
 	if v.pat.Complete || v.pat.Whole {
 		return true
 	}
@@ -605,7 +605,7 @@ func (v *voterView) answerCovered() bool {
 	}
 	for _, c := range v.f.receives.channels {
 		if c.From == v.leader && c.To == n {
-			later += len(placesBetween(v.f.Receives(c), first+1, v.f.hi))
+			later += len(positionsIn(v.f.Receives(c), first+1, v.f.hi))
 		}
 	}
 	if later >= v.pat.Rounds && v.f.Rounds(first, v.f.hi) >= v.pat.Rounds {
@@ -630,7 +630,7 @@ func (v *voterView) answerCovered() bool {
 
 // sentLater reports whether the voter received at least Patience.Rounds of the leader's logged messages after the given
 // position.
-func (v *voterView) sentLater(place int) bool {
+func (v *voterView) sentLater(position int) bool {
 	found := 0
 	for _, c := range v.l.sends.channels {
 		if c.From != v.leader || c.To != v.p.Node {
@@ -638,7 +638,7 @@ func (v *voterView) sentLater(place int) bool {
 		}
 		p := v.t.Pair(c)
 		for k := len(p.Sends) - 1; k >= 0; k-- {
-			if j := p.ReceiveOf[k]; j >= 0 && int(p.Receives[j]) > place {
+			if j := p.ReceiveOf[k]; j >= 0 && int(p.Receives[j]) > position {
 				found++
 			}
 		}
@@ -646,9 +646,9 @@ func (v *voterView) sentLater(place int) bool {
 	return found >= v.pat.Rounds
 }
 
-// answersIt reports whether the voter logged an accept that covers the head. If so, the lower accepts that the leader
+// acceptsHead reports whether the voter logged an accept that covers the head. If so, the lower accepts that the leader
 // receives belong to older appends.
-func (v *voterView) answersIt() bool {
+func (v *voterView) acceptsHead() bool {
 	for _, i := range v.replies {
 		if v.f.rec(int(i)).accepts(v.p.HeadLast) && v.f.handOver(int(i), v.pat) != No {
 			return true
@@ -671,7 +671,7 @@ func (v *voterView) acksHeartbeat(index raftdiag.Index) bool {
 	}
 	if v.beats == nil {
 		v.beats = map[raftdiag.Index]int{}
-		for _, i := range placesBetween(v.l.Sends(Channel{v.leader, v.p.Node, raftdiag.MsgApp}), int(v.sends[0]), v.hi) {
+		for _, i := range positionsIn(v.l.Sends(Channel{v.leader, v.p.Node, raftdiag.MsgApp}), int(v.sends[0]), v.hi) {
 			if r := v.l.rec(int(i)); r.has(raftdiag.HasEntries) && uint32(r.d) == 0 {
 				v.beats[r.index()]++
 			}
@@ -680,15 +680,15 @@ func (v *voterView) acksHeartbeat(index raftdiag.Index) bool {
 	return v.beats[index] > 0
 }
 
-// staleAnswers returns the accepts, received after the head was sent, that fall short of it or have an older term. It
+// staleResponses returns the accepts, received after the head was sent, that fall short of it or have an older term. It
 // restarts whenever their index rises, since in-flight responses to older appends have rising indexes.
-func (v *voterView) staleAnswers() []Proof {
+func (v *voterView) staleResponses() []Proof {
 	var out []Proof
 	if len(v.sends) == 0 {
 		return nil
 	}
 	var top raftdiag.Index
-	for _, i := range placesBetween(v.l.Receives(Channel{v.p.Node, v.leader, raftdiag.MsgAppResp}), int(v.sends[0]), v.hi) {
+	for _, i := range positionsIn(v.l.Receives(Channel{v.p.Node, v.leader, raftdiag.MsgAppResp}), int(v.sends[0]), v.hi) {
 		r := v.l.rec(int(i))
 		if !r.isAccept() || v.acksHeartbeat(r.index()) {
 			continue
@@ -703,9 +703,9 @@ func (v *voterView) staleAnswers() []Proof {
 	return out
 }
 
-// leaderOutwaited reports whether the leader's lane continues for its patience after the head was
+// leaderPatienceExpired reports whether the leader's lane continues for its patience after the head was
 // sent.
-func (v *voterView) leaderOutwaited() bool {
+func (v *voterView) leaderPatienceExpired() bool {
 	if v.pat.Complete && v.hi == v.l.hi {
 		return true
 	}
@@ -736,17 +736,17 @@ func (v *voterView) checkVoterDown() {
 // that long after receiving the entry, or a message between it and the leader was delivered that late.
 func (v *voterView) aliveMeanwhile() bool {
 	n := v.p.Node
-	if got := v.firstPlaceWithEntry(); got >= 0 && v.patienceExpired(v.f, got, v.f.hi) {
+	if got := v.firstSightOfEntry(); got >= 0 && v.patienceExpired(v.f, got, v.f.hi) {
 		return true
 	}
 	if v.l == nil {
 		return false
 	}
-	for c, places := range v.l.receives.all() {
+	for c, positions := range v.l.receives.all() {
 		if c.From != n {
 			continue
 		}
-		if late := placesBetween(places, v.s.From, v.hi); len(late) > 0 && v.patienceExpired(v.l, v.s.From, int(late[len(late)-1])) {
+		if late := positionsIn(positions, v.s.From, v.hi); len(late) > 0 && v.patienceExpired(v.l, v.s.From, int(late[len(late)-1])) {
 			return true
 		}
 	}
@@ -773,8 +773,8 @@ func (v *voterView) receivesLateSend(p *Pairing) bool {
 	return false
 }
 
-// firstPlaceWithEntry returns the position at which the voter first receives or accepts the entry, or -1.
-func (v *voterView) firstPlaceWithEntry() int {
+// firstSightOfEntry returns the position at which the voter first receives or accepts the entry, or -1.
+func (v *voterView) firstSightOfEntry() int {
 	if v.f == nil {
 		return -1
 	}

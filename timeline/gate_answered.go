@@ -7,8 +7,8 @@ import (
 	"github.com/raftdiag/raftdiag"
 )
 
-// judgeAnswered looks for the response in the voter's lane.
-func (v *voterView) judgeAnswered() {
+// markAnswered looks for the response in the voter's lane.
+func (v *voterView) markAnswered() {
 	p := v.p
 	if v.f == nil {
 		v.setUnknown(Answered, fmt.Sprintf("node %s's log", p.Node), "node %s's log was not provided", p.Node)
@@ -56,7 +56,7 @@ func (v *voterView) judgeAnswered() {
 				p.Reply = Proof{v.f, i}
 				return
 			}
-			if !v.f.handed.has(r.mtype) && v.keptBack(i, receipt) {
+			if !v.f.handed.has(r.mtype) && v.markIfBlocked(i, receipt) {
 				return
 			}
 			p.Reply = Proof{v.f, i}
@@ -69,7 +69,7 @@ func (v *voterView) judgeAnswered() {
 		}
 	}
 	switch {
-	case held.OK() && v.byChance(Answered, v.f, receipt, v.f.hi, helds, "that the send of its response may be among them"):
+	case held.OK() && v.markIfLogLoss(Answered, v.f, receipt, v.f.hi, helds, "that the send of its response may be among them"):
 		return
 	case held.OK():
 		v.setMark(Answered, No, held, "its response was created but never handed to the transport")
@@ -95,7 +95,7 @@ func (v *voterView) judgeAnswered() {
 		coverage = Logged
 	}
 	defer v.noteAssumption(Answered, coverage, AssumesMessage(Out, raftdiag.MsgAppResp))
-	fellSilent := v.pat.Whole && v.l != nil && v.leaderOutwaited()
+	fellSilent := v.pat.Whole && v.l != nil && v.leaderPatienceExpired()
 	switch {
 	case coverage == NotLogged:
 		v.setUnknown(Answered, fmt.Sprintf("lines of node %s that show sent MsgAppResp", p.Node),
@@ -105,7 +105,7 @@ func (v *voterView) judgeAnswered() {
 	case short > 0:
 		v.setUnknown(Answered, fmt.Sprintf("more of node %s's log", p.Node),
 			"node %s's later responses have a lower index and may belong to earlier appends", p.Node)
-	case v.byChance(Answered, v.f, receipt, v.f.hi, len(v.receipts), "that a response may be among them"):
+	case v.markIfLogLoss(Answered, v.f, receipt, v.f.hi, len(v.receipts), "that a response may be among them"):
 	case v.isStaleAppend(receipt):
 		v.setMark(Answered, No, by, "node %s is in a later term and does not respond to an append of term %d", p.Node, v.term)
 	default:
@@ -113,9 +113,9 @@ func (v *voterView) judgeAnswered() {
 	}
 }
 
-// keptBack reports whether storage or a stalled Raft loop blocks the response at position reply, and marks the gate if so. A
+// markIfBlocked reports whether storage or a stalled Raft loop blocks the response at position reply, and marks the gate if so. A
 // response is logged when it is created, so without hand-over lines only later activity shows whether it was sent.
-func (v *voterView) keptBack(reply, receipt int) bool {
+func (v *voterView) markIfBlocked(reply, receipt int) bool {
 	if row, stays := v.findUnstoredRow(receipt); row.OK() && !v.f.rec(reply).isReject() {
 		if stays {
 			v.setMark(Answered, No, row, "node %s's storage does not persist the entry, which blocks its response", v.p.Node)
@@ -125,11 +125,11 @@ func (v *voterView) keptBack(reply, receipt int) bool {
 		}
 		return true
 	}
-	n := v.silentBehind(receipt)
+	n := v.countUnprocessed(receipt)
 	if n == 0 {
 		return false
 	}
-	if !v.byChance(Answered, v.f, receipt, v.f.hi, n, "that its Raft loop's later activity may be among them") {
+	if !v.markIfLogLoss(Answered, v.f, receipt, v.f.hi, n, "that its Raft loop's later activity may be among them") {
 		v.setMark(Answered, No, Proof{v.f, reply},
 			"its Raft loop logs nothing after creating the response, while %d more messages from the leader arrive", n)
 	}
@@ -142,7 +142,7 @@ func (v *voterView) keptBack(reply, receipt int) bool {
 func (v *voterView) findUnstoredRow(receipt int) (row Proof, stays bool) {
 	var stored uint64
 	n, first, at := 0, -1, -1
-	for _, i := range v.f.placesOf(raftdiag.LogRow, receipt, v.f.hi) {
+	for _, i := range v.f.positionsOf(raftdiag.LogRow, receipt, v.f.hi) {
 		r := v.f.rec(int(i))
 		if r.isWide() || !r.has(raftdiag.HasLast|raftdiag.HasUnstable) {
 			continue
@@ -166,9 +166,9 @@ func (v *voterView) findUnstoredRow(receipt int) (row Proof, stays bool) {
 	return Proof{v.f, at}, n >= v.pat.Rounds && v.patienceExpired(v.f, first, at)
 }
 
-// silentBehind counts the leader's messages that arrive after the voter's first response to receipt. It returns 0 if there
+// countUnprocessed counts the leader's messages that arrive after the voter's first response to receipt. It returns 0 if there
 // are fewer than Patience.Rounds, or if the Raft loop logs anything after the first of them.
-func (v *voterView) silentBehind(receipt int) int {
+func (v *voterView) countUnprocessed(receipt int) int {
 	k := sort.Search(len(v.replies), func(k int) bool { return int(v.replies[k]) > receipt })
 	if k == len(v.replies) {
 		return 0
@@ -178,7 +178,7 @@ func (v *voterView) silentBehind(receipt int) int {
 		if v.f.Prints(Out, way[1]) == 0 {
 			continue
 		}
-		list := v.ofTerm(v.f, placesBetween(v.f.Receives(Channel{v.leader, v.p.Node, way[0]}), int(v.replies[k]), v.f.hi))
+		list := v.ofTerm(v.f, positionsIn(v.f.Receives(Channel{v.leader, v.p.Node, way[0]}), int(v.replies[k]), v.f.hi))
 		if n += len(list); len(list) > 0 && (first < 0 || int(list[0]) < first) {
 			first = int(list[0])
 		}
@@ -198,9 +198,9 @@ func (v *voterView) isStaleAppend(i int) bool {
 	return ok && role.Term > v.term
 }
 
-// judgePausedProbe evaluates the heartbeat responses of a voter whose probe is paused. Raft repeats a probe only when one of
+// markPausedProbe evaluates the heartbeat responses of a voter whose probe is paused. Raft repeats a probe only when one of
 // them arrives. If none does, that explains the missing appends regardless of the fate of the first.
-func (v *voterView) judgePausedProbe() {
+func (v *voterView) markPausedProbe() {
 	p, back := v.p, Channel{v.p.Node, v.leader, raftdiag.MsgHeartbeatResp}
 	if !v.isSentWithBothLogs() || len(v.sends) != 1 || p.Marks[Received].Answer == Yes {
 		return
@@ -208,7 +208,7 @@ func (v *voterView) judgePausedProbe() {
 	responses := v.ofTerm(v.f, v.f.Sends(back))
 	coverage := v.l.Coverage(In, back.Type, v.pat)
 	isPaused := p.Row.OK() && p.Row.Event().Paused
-	noneArrived := coverage != NotLogged && len(placesBetween(v.l.Receives(back), v.lo, v.hi)) == 0
+	noneArrived := coverage != NotLogged && len(positionsIn(v.l.Receives(back), v.lo, v.hi)) == 0
 	if !isPaused || !noneArrived || len(responses) < healedFactor*v.pat.Rounds {
 		return
 	}

@@ -9,8 +9,8 @@ import (
 	"github.com/raftdiag/raftdiag"
 )
 
-// judgeHealed finds the gate that delayed an entry which eventually committed.
-func (v *voterView) judgeHealed() {
+// markDelayedGate finds the gate that delayed an entry which eventually committed.
+func (v *voterView) markDelayedGate() {
 	p, s := v.p, v.s
 	for g := Sent; g <= Matched; g++ {
 		p.Marks[g] = Mark{Answer: Yes, Proof: p.MatchBy, Why: "passed eventually"}
@@ -42,7 +42,7 @@ func (v *voterView) judgeHealed() {
 		end = v.hi
 	}
 	var sends []int32
-	for _, i := range v.ofTerm(v.l, placesBetween(v.l.Sends(Channel{v.leader, p.Node, raftdiag.MsgApp}), v.lo, end)) {
+	for _, i := range v.ofTerm(v.l, positionsIn(v.l.Sends(Channel{v.leader, p.Node, raftdiag.MsgApp}), v.lo, end)) {
 		if r := v.l.rec(int(i)); r.has(raftdiag.HasIndex) && lastIndexCarried(r) >= s.Index {
 			sends = append(sends, i)
 		}
@@ -60,7 +60,7 @@ func (v *voterView) judgeHealed() {
 	// A voter that keeps rejecting appends is receiving them, so a late send is not the cause.
 	maySendLate := len(p.Rejects) < v.pat.Rounds && len(sends) > 0
 	if maySendLate && v.l.Rounds(s.From, int(sends[0])) >= v.pat.Rounds &&
-		v.unsentBy(int(sends[0])) >= v.t.Chance(v.l, s.From, int(sends[0])) {
+		v.countExpectedAppends(int(sends[0])) >= v.t.Chance(v.l, s.From, int(sends[0])) {
 		late(Sent, Proof{v.l, int(sends[0])}, "the leader sent it late")
 		return
 	}
@@ -108,15 +108,15 @@ func (v *voterView) judgeHealed() {
 	switch short := v.shortReplies(int(receipts[0]), int(accepts[0])); {
 	case len(short) >= v.pat.Rounds && v.patienceExpired(v.f, int(receipts[0]), int(accepts[0])):
 		late(Matched, Proof{v.f, short[0]}, "%d responses from node %s do not cover it", len(short), p.Node)
-		if i := v.heardShort(); i >= 0 {
+		if i := v.firstShortAccept(); i >= 0 {
 			p.Marks[Heard].Proof = Proof{v.l, i}
 		}
-	case v.answerFails(int(accepts[0])).OK() && !v.patienceExpired(v.f, int(receipts[0]), int(accepts[0])):
-		fail := v.answerFails(int(accepts[0]))
+	case v.responseFailure(int(accepts[0])).OK() && !v.patienceExpired(v.f, int(receipts[0]), int(accepts[0])):
+		fail := v.responseFailure(int(accepts[0]))
 		late(Heard, fail, "the transport reported: %s", fail.Event().Text)
 	case v.resumedWithAppend(sends[0], receipts[0]):
 		unknown() // a paused process looks the same as a paused loop that logs its own receipts
-	case first >= 0 && max(lostThere, lostBack) < v.pat.Rounds && v.onTheWay(sends[0], receipts[0], accepts[0], first):
+	case first >= 0 && max(lostThere, lostBack) < v.pat.Rounds && v.isDelayedInTransit(sends[0], receipts[0], accepts[0], first):
 		p.OnWay = true
 		if v.isOvertaken(Channel{p.Node, v.leader, raftdiag.MsgHeartbeatResp}, accepts[0], int32(first)) {
 			late(Heard, p.Reply, "node %s responded immediately, but its later messages arrived before that response", p.Node)
@@ -130,7 +130,7 @@ func (v *voterView) judgeHealed() {
 		late(Answered, p.Receipt, "node %s received it but responded late", p.Node)
 	case accepts[0] > receipts[0] && v.patienceExpired(v.f, int(receipts[0]), v.firstReply(int(receipts[0]), int(accepts[0]))):
 		unknown() // delayed messages arrive in a burst
-	case v.askedAgain(receipts, int(accepts[0])):
+	case v.isResentAfter(receipts, int(accepts[0])):
 		late(Heard, p.Reply, "node %s responded, but the leader kept resending it", p.Node)
 	case v.isOvertaken(Channel{v.leader, p.Node, raftdiag.MsgHeartbeat}, sends[0], receipts[0]) && v.missesFirst(sends, int(receipts[0])):
 		late(Received, Proof{v.l, int(sends[0])}, "the first append that carries it did not arrive, but the leader's later messages did")
@@ -143,10 +143,10 @@ func (v *voterView) judgeHealed() {
 	}
 }
 
-// onTheWay reports whether a delivered append and its response were in transit for longer than the patience. The voter must
+// isDelayedInTransit reports whether a delivered append and its response were in transit for longer than the patience. The voter must
 // have responded within a quarter of that time, and both nodes must have kept logging, since a paused process or loop also
 // logs its receipts late. It needs timestamps, but compares them only within a lane.
-func (v *voterView) onTheWay(send, receipt, reply int32, heard int) bool {
+func (v *voterView) isDelayedInTransit(send, receipt, reply int32, heard int) bool {
 	there := v.t.Pair(Channel{v.leader, v.p.Node, raftdiag.MsgApp})
 	back := v.t.Pair(Channel{v.p.Node, v.leader, raftdiag.MsgAppResp})
 	isRoundTrip := there.isCertainPair(send, receipt) && reply >= receipt && back.isCertainPair(reply, int32(heard))
@@ -173,7 +173,7 @@ func (t *Timeline) Trips(s *Stall, n raftdiag.NodeID, pat Patience) (slow, all i
 		return 0, 0
 	}
 	there, back := t.Pair(Channel{v.leader, n, raftdiag.MsgApp}), t.Pair(Channel{n, v.leader, raftdiag.MsgAppResp})
-	for k, i := range placesBetween(back.Receives, s.Tenure.Begin, s.To) {
+	for k, i := range positionsIn(back.Receives, s.Tenure.Begin, s.To) {
 		k += sort.Search(len(back.Receives), func(k int) bool { return int(back.Receives[k]) >= s.Tenure.Begin })
 		r := v.l.rec(int(i))
 		if back.SendOf[k] < 0 || int(i) < s.From || !r.isAccept() {
@@ -191,7 +191,7 @@ func (t *Timeline) Trips(s *Stall, n raftdiag.NodeID, pat Patience) (slow, all i
 			continue
 		}
 		all++
-		if v.onTheWay(there.Sends[there.SendOf[at]], there.Receives[at], reply, int(i)) {
+		if v.isDelayedInTransit(there.Sends[there.SendOf[at]], there.Receives[at], reply, int(i)) {
 			slow++
 		}
 	}
@@ -271,8 +271,8 @@ func (v *voterView) isOvertaken(c Channel, send, receipt int32) bool {
 	return n >= v.pat.Rounds
 }
 
-// answerFails returns the voter's transport error for the response at position reply, if any.
-func (v *voterView) answerFails(reply int) Proof {
+// responseFailure returns the voter's transport error for the response at position reply, if any.
+func (v *voterView) responseFailure(reply int) Proof {
 	r := v.f.rec(reply)
 	for _, fail := range v.f.Failures(v.leader, reply, min(reply+blockRows, v.f.hi)) {
 		o := v.f.rec(fail.I)
@@ -289,7 +289,7 @@ func (v *voterView) answerFails(reply int) Proof {
 func (v *voterView) findIgnoredAccept(heard int) (Proof, bool) {
 	row := -1
 	turns := 0
-	for _, i := range placesBetween(v.l.progressRows(v.p.Node), heard, v.hi) {
+	for _, i := range positionsIn(v.l.progressRows(v.p.Node), heard, v.hi) {
 		r := v.l.rec(int(i))
 		if !r.has(raftdiag.HasMatch) {
 			continue
@@ -323,7 +323,7 @@ func (v *voterView) resumedWithAppend(send, receipt int32) bool {
 // that out takes elapsed time or, without timestamps, many more rounds or a loop iteration without
 // a response.
 func (v *voterView) respondsLate(receipt, reply int) bool {
-	if !v.patienceExpired(v.f, receipt, reply) || v.atOnce(receipt, reply) {
+	if !v.patienceExpired(v.f, receipt, reply) || v.isBacklog(receipt, reply) {
 		return false
 	}
 	turns := 0
@@ -344,7 +344,7 @@ func (v *voterView) respondsLate(receipt, reply int) bool {
 
 // isBacklog reports whether the rounds between the voter's positions i and j passed far faster than usual, as when messages
 // queued in the network or the leader arrive together. The test is relative because clocks may run at any rate.
-func (v *voterView) atOnce(i, j int) bool {
+func (v *voterView) isBacklog(i, j int) bool {
 	rounds := v.f.Waits(v.f.lo, v.f.hi)
 	usual := v.f.elapsed(v.f.lo, v.f.hi) / time.Duration(max(rounds, 1))
 	return v.f.elapsed(i, j)*8 < usual*time.Duration(v.pat.Rounds)
@@ -390,7 +390,7 @@ func (v *voterView) heldBack(sends []int32) (first, over int) {
 func (v *voterView) shortReplies(receipt, accept int) []int {
 	var out []int
 	var top raftdiag.Index
-	for _, i := range placesBetween(v.replies, receipt+1, accept) {
+	for _, i := range positionsIn(v.replies, receipt+1, accept) {
 		r := v.f.rec(int(i))
 		if !r.isAccept() || v.f.handOver(int(i), v.pat) == No {
 			continue
@@ -403,8 +403,8 @@ func (v *voterView) shortReplies(receipt, accept int) []int {
 	return out
 }
 
-// heardShort returns the leader's position of the first accept during the stall that falls short of the entry, or -1.
-func (v *voterView) heardShort() int {
+// firstShortAccept returns the leader's position of the first accept during the stall that falls short of the entry, or -1.
+func (v *voterView) firstShortAccept() int {
 	for _, i := range v.heard {
 		if int(i) > v.s.From && v.l.rec(int(i)).acceptsBelow(v.s.Index) {
 			return int(i)
@@ -424,8 +424,8 @@ func (v *voterView) firstReply(receipt, accept int) int {
 	return accept
 }
 
-// askedAgain reports whether the append arrived again at least the patience after the voter accepted it.
-func (v *voterView) askedAgain(receipts []int32, accept int) bool {
+// isResentAfter reports whether the append arrived again at least the patience after the voter accepted it.
+func (v *voterView) isResentAfter(receipts []int32, accept int) bool {
 	for _, i := range receipts {
 		if int(i) > accept && v.patienceExpired(v.f, accept, int(i)) {
 			return true
@@ -436,7 +436,7 @@ func (v *voterView) askedAgain(receipts []int32, accept int) bool {
 
 // countAppendsReceived counts the appends that the voter received in [receipt, reply). Each should have a response.
 func (v *voterView) countAppendsReceived(receipt, reply int) int {
-	return len(placesBetween(v.f.Receives(Channel{v.leader, v.p.Node, raftdiag.MsgApp}), receipt, reply))
+	return len(positionsIn(v.f.Receives(Channel{v.leader, v.p.Node, raftdiag.MsgApp}), receipt, reply))
 }
 
 // missesFirst reports whether more appends with the entry lack a receipt, before the first delivered one, than log loss

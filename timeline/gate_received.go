@@ -7,8 +7,8 @@ import (
 	"github.com/raftdiag/raftdiag"
 )
 
-// judgeReceived looks for the append in the voter's lane.
-func (v *voterView) judgeReceived() {
+// markReceived looks for the append in the voter's lane.
+func (v *voterView) markReceived() {
 	p := v.p
 	if v.f == nil {
 		if !v.checkUndeliverable() {
@@ -18,7 +18,7 @@ func (v *voterView) judgeReceived() {
 	}
 	if len(v.receipts) > 0 {
 		p.Receipt = Proof{v.f, int(v.receipts[0])}
-		if v.tooLong() {
+		if v.isDeliveredTooLate() {
 			v.setMark(Received, No, p.Head,
 				"the leader's messages did not arrive for long enough to count as a stall; when delivery resumes, node %s is in a later term", p.Node)
 			return
@@ -47,19 +47,19 @@ func (v *voterView) judgeReceived() {
 			"node %s received appends, but its log does not show their index", p.Node)
 	case !ok:
 		v.setUnknown(Received, fmt.Sprintf("more of node %s's log", p.Node), "%s", why)
-		if v.l != nil && v.leaderOutwaited() && !isExit(v.f.rec(v.f.hi-1).kind) {
+		if v.l != nil && v.leaderPatienceExpired() && !isExit(v.f.rec(v.f.hi-1).kind) {
 			p.Quiet = Proof{v.f, v.f.hi - 1}
 		}
-	case v.receiptByChance():
+	case v.markIfReceiptLost():
 	default:
 		v.setMark(Received, No, v.lastFrom(), "node %s's log continues without showing the append", p.Node)
 		v.noteAssumption(Received, coverage, AssumesMessage(In, raftdiag.MsgApp))
 	}
 }
 
-// tooLong reports whether the first delivered append was sent after the patience expired and reached a voter in a later
+// isDeliveredTooLate reports whether the first delivered append was sent after the patience expired and reached a voter in a later
 // term. The cause is then the lost messages, and the voter's silence is only a consequence.
-func (v *voterView) tooLong() bool {
+func (v *voterView) isDeliveredTooLate() bool {
 	if v.l == nil || len(v.sends) == 0 || !v.isStaleAppend(int(v.receipts[0])) {
 		return false
 	}
@@ -73,9 +73,9 @@ func (v *voterView) tooLong() bool {
 		v.countLost(v.leader, v.p.Node, int(p.Sends[p.SendOf[j]])) >= v.pat.Rounds
 }
 
-// receiptByChance reports whether log loss on the voter could explain the missing receipts, and marks the gate if so.
+// markIfReceiptLost reports whether log loss on the voter could explain the missing receipts, and marks the gate if so.
 // Undelivered heartbeats that follow the head count as missing receipts too.
-func (v *voterView) receiptByChance() bool {
+func (v *voterView) markIfReceiptLost() bool {
 	if v.l == nil || len(v.sends) == 0 {
 		return false
 	}
@@ -93,7 +93,7 @@ func (v *voterView) receiptByChance() bool {
 		}
 		lost++
 	}
-	return v.byChance(Received, v.f, lo, hi, n+lost, "that its arrival may be among them")
+	return v.markIfLogLoss(Received, v.f, lo, hi, n+lost, "that its arrival may be among them")
 }
 
 // hasAppendsWithoutIndex reports whether the voter received appends of the term without an
@@ -157,15 +157,15 @@ func (v *voterView) checkUndeliverable() bool {
 	// A response after the last failure shows that the link has recovered.
 	lastFail := after[len(after)-1].I
 	for _, mt := range []raftdiag.MessageType{raftdiag.MsgAppResp, raftdiag.MsgHeartbeatResp} {
-		if places := v.l.Receives(Channel{p.Node, v.leader, mt}); len(placesBetween(places, lastFail, v.hi)) > 0 {
+		if positions := v.l.Receives(Channel{p.Node, v.leader, mt}); len(positionsIn(positions, lastFail, v.hi)) > 0 {
 			return false
 		}
 	}
 	e := after[0].Event()
 	v.setMark(Received, No, after[0], "the transport reports: %s", e.Text)
-	p.Refused = v.l.endsRefused(placesBetween(v.l.failures[p.Node], head, v.hi))
+	p.Refused = v.l.endsRefused(positionsIn(v.l.failures[p.Node], head, v.hi))
 	if p.Refused && v.f != nil {
-		isAlive := v.t.outlivesPeers(v.f, p.Node, v.pat) || v.aliveMeanwhile() || v.t.speaksLater(after[0], p.Node)
+		isAlive := v.t.outlivesPeers(v.f, p.Node, v.pat) || v.aliveMeanwhile() || v.t.reachesLaterTerm(after[0], p.Node)
 		p.Refused = !isAlive
 	}
 	return true
@@ -184,9 +184,9 @@ func (v *voterView) lastFrom() Proof {
 func (v *voterView) lastHeard() int {
 	at := -1
 	for _, mt := range []raftdiag.MessageType{raftdiag.MsgApp, raftdiag.MsgHeartbeat, raftdiag.MsgSnap} {
-		places := v.ofTerm(v.f, v.f.Receives(Channel{v.leader, v.p.Node, mt}))
-		if len(places) > 0 {
-			at = max(at, int(places[len(places)-1]))
+		positions := v.ofTerm(v.f, v.f.Receives(Channel{v.leader, v.p.Node, mt}))
+		if len(positions) > 0 {
+			at = max(at, int(positions[len(positions)-1]))
 		}
 	}
 	return at
@@ -199,7 +199,7 @@ func (v *voterView) voterCovers() (string, bool) {
 	if v.l == nil {
 		return fmt.Sprintf("node %s's log was not provided", v.leader), false
 	}
-	if !v.leaderOutwaited() {
+	if !v.leaderPatienceExpired() {
 		return "the leader's log ends too soon after the append", false
 	}
 	if !v.beginsBefore() {
@@ -272,13 +272,13 @@ func (v *voterView) beginsBefore() bool {
 	}
 	// If more heartbeats arrived than were sent after the head, some predate it.
 	c := Channel{v.leader, v.p.Node, raftdiag.MsgHeartbeat}
-	after := len(placesBetween(v.l.Sends(c), int(v.sends[0]), v.l.hi))
+	after := len(positionsIn(v.l.Sends(c), int(v.sends[0]), v.l.hi))
 	return len(v.ofTerm(v.f, v.f.Receives(c))) > after
 }
 
-// judgeEmptied fails the Received gate if appends arrive without their entries, as with a transport that does not encode
+// markStrippedEntries fails the Received gate if appends arrive without their entries, as with a transport that does not encode
 // that field.
-func (v *voterView) judgeEmptied() {
+func (v *voterView) markStrippedEntries() {
 	if !v.isSentWithBothLogs() || len(v.sends) == 0 {
 		return
 	}

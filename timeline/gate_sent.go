@@ -6,8 +6,8 @@ import (
 	"github.com/raftdiag/raftdiag"
 )
 
-// judgeSent looks for the head in the leader's lane.
-func (v *voterView) judgeSent() {
+// markSent looks for the head in the leader's lane.
+func (v *voterView) markSent() {
 	p, s := v.p, v.s
 	if v.l == nil {
 		v.setUnknown(Sent, fmt.Sprintf("node %s's log", v.leader), "the leader's log was not provided")
@@ -35,7 +35,7 @@ func (v *voterView) judgeSent() {
 					"no line shows it being handed to the transport, which reports errors for node %s", p.Node)
 				return
 			}
-			if v.byChance(Sent, v.l, p.Head.I, v.hi, held, "that its send may be among them") {
+			if v.markIfLogLoss(Sent, v.l, p.Head.I, v.hi, held, "that its send may be among them") {
 				return
 			}
 			v.setMark(Sent, No, p.Head, "it was created but never handed to the transport")
@@ -51,9 +51,9 @@ func (v *voterView) judgeSent() {
 		coverage = Logged
 	}
 	switch {
-	case !v.birthSeen():
+	case !v.showsEntryCreation():
 		v.setUnknown(Sent, fmt.Sprintf("the earlier part of node %s's log", v.leader), "the leader's log begins after the entry was appended")
-	case v.byChance(Sent, v.l, s.From, v.hi, v.unsentBy(v.hi), "that an append may be among them"):
+	case v.markIfLogLoss(Sent, v.l, s.From, v.hi, v.countExpectedAppends(v.hi), "that an append may be among them"):
 	case coverage != NotLogged:
 		by := Proof{v.l, s.From}
 		if r, ok := v.l.Last(raftdiag.Ready, v.hi); ok && r.I > s.From && v.l.Prints(Out, raftdiag.MsgApp) == 0 {
@@ -67,20 +67,20 @@ func (v *voterView) judgeSent() {
 	}
 }
 
-// unsentBy counts the appends that the leader should have logged between the start of the stall and position end:
+// countExpectedAppends counts the appends that the leader should have logged between the start of the stall and position end:
 // as many as another voter got, or one per heartbeat response.
-func (v *voterView) unsentBy(end int) int {
+func (v *voterView) countExpectedAppends(end int) int {
 	most := 1
 	for _, c := range v.l.sends.channels {
 		if c.Type == raftdiag.MsgApp && c.To != v.p.Node {
-			most = max(most, len(placesBetween(v.l.Sends(c), v.s.From, end)))
+			most = max(most, len(positionsIn(v.l.Sends(c), v.s.From, end)))
 		}
 	}
-	return max(most, len(placesBetween(v.l.Receives(Channel{v.p.Node, v.leader, raftdiag.MsgHeartbeatResp}), v.s.From, end)))
+	return max(most, len(positionsIn(v.l.Receives(Channel{v.p.Node, v.leader, raftdiag.MsgHeartbeatResp}), v.s.From, end)))
 }
 
-// birthSeen reports whether the leader's log starts early enough to show the entry being appended.
-func (v *voterView) birthSeen() bool {
+// showsEntryCreation reports whether the leader's log starts early enough to show the entry being appended.
+func (v *voterView) showsEntryCreation() bool {
 	inc := v.l.Incarnations[v.l.incarnationAt(v.s.From)]
 	want := min(v.s.Index, v.p.Match+1)
 	if !v.p.MatchBy.OK() {
@@ -134,11 +134,11 @@ func (l *Lane) handOver(i int, pat Patience) Answer {
 		torn = torn || o.kind == raftdiag.HandedOver // this log normally includes the type, so the line is incomplete
 		return o.kind == raftdiag.SendFailed
 	}
-	goesOn := false
+	continues := false
 	end := l.Incarnations[l.incarnationAt(i)].End // pending messages do not survive a restart
 	for k := i + 1; k < end && k < i+256; k++ {
 		o := l.rec(k)
-		goesOn = goesOn || o.kind == raftdiag.State || o.kind == raftdiag.Ready
+		continues = continues || o.kind == raftdiag.State || o.kind == raftdiag.Ready
 		if o.kind == raftdiag.State && k > i+64 {
 			break
 		}
@@ -170,7 +170,7 @@ func (l *Lane) handOver(i int, pat Patience) Answer {
 	if spare > 0 {
 		return Yes
 	}
-	if (goesOn || l.Passed(pat, 1, i, l.hi)) && !torn {
+	if (continues || l.Passed(pat, 1, i, l.hi)) && !torn {
 		return No
 	}
 	return CannotSay

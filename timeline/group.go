@@ -24,11 +24,11 @@ type Timelines struct {
 	// Thinned counts the lines without a group that were left out, see keepFirstAndLast.
 	Thinned int64
 	// Dropped counts the node IDs and texts that overflowed the intern tables. Their events are kept without those fields.
-	Dropped  int64
-	speakers []*Speaker
-	hinting  []*Speaker
-	answers  []*raftdiag.Event
-	pool     columnPool
+	Dropped       int64
+	processes     []*Speaker
+	hintProcesses []*Speaker
+	answers       []*raftdiag.Event
+	pool          columnPool
 }
 
 // A nodeRows holds one node's rows of one group: as segments and, from the first Build on, as one
@@ -49,9 +49,9 @@ func (s *Store) Finish(node func(source, writer, group string) raftdiag.NodeID) 
 		Unattributed: map[string]int64{}, Dropped: s.dropped, Names: s.collectNames(),
 	}
 	s.parts.finish(s.feeds)
-	s.twins = s.wide.contentIDs()
-	t.collectSpeakers(s.feeds, node)
-	t.collectAnswers(s.feeds)
+	s.contentIDs = s.wide.contentIDs()
+	t.collectProcesses(s.feeds, node)
+	t.collectStatuses(s.feeds)
 	named := false
 	var nameless []segment // columns whose node is not known
 	var orphans []laneKey
@@ -94,10 +94,10 @@ func (s *Store) Finish(node func(source, writer, group string) raftdiag.NodeID) 
 			into[id].segments = append(into[id].segments, segment{feed: f, strip: strip})
 		}
 		f.strips, f.cache, f.newest, f.nodes, f.texts = nil, nil, nil, nil, nil
-		if f.forms != nil {
-			f.forms.ids, f.forms.cache = nil, nil
+		if f.shapes != nil {
+			f.shapes.ids, f.shapes.cache = nil, nil
 		}
-		f.speech = &speakerSet{}
+		f.processes = &processSet{}
 	}
 	if len(t.groups) == 0 && len(t.common) == 0 && !s.apart.hasKnownNode(node) {
 		t.addAnonymousLog(nameless, orphans)
@@ -140,7 +140,7 @@ func (t *Timelines) addAnonymousLog(segments []segment, keys []laneKey) {
 			t.Mixed = true
 			return
 		}
-		if col.severalVoices() {
+		if col.mixesNodes() {
 			t.Mixed = true
 			return
 		}
@@ -149,9 +149,9 @@ func (t *Timelines) addAnonymousLog(segments []segment, keys []laneKey) {
 	t.groups = groups
 }
 
-// severalVoices reports whether the rows cannot come from a single node: two different nodes report themselves as leader, or
+// mixesNodes reports whether the rows cannot come from a single node: two different nodes report themselves as leader, or
 // the term or last index decreases more than once.
-func (c *column) severalVoices() bool {
+func (c *column) mixesNodes() bool {
 	var term uint64
 	var leader uint16
 	var last uint64
@@ -234,7 +234,7 @@ type Timeline struct {
 
 	mu    sync.Mutex // guards the fields below and Lane.losses
 	pairs []*Pairing // cached by Pair, sorted by channel
-	room  pairRoom
+	arena pairArena
 }
 
 // Lane is a node's lane, or nil.
@@ -265,9 +265,9 @@ func (t *Timelines) Visit(group string, see func([]*Timeline)) {
 	lives := t.buildGroup(group, &t.pool)
 	see(lives)
 	for _, tl := range lives {
-		tl.room.giveBack()
+		tl.arena.release()
 		for _, l := range tl.Lanes {
-			l.giveBack()
+			l.release()
 			*l = Lane{}
 			spareLanes.Put(l)
 		}
@@ -478,7 +478,7 @@ func (l *Lane) findIncarnations() {
 // has timestamps, and they are not parts of one rotated log.
 func (l *Lane) isUnorderedFileStart(i int) bool {
 	r, before := l.rec(i), l.rec(i-1)
-	return r.time == 0 && before.time == 0 && !l.store.feeds[r.source()].goesOn
+	return r.time == 0 && before.time == 0 && !l.store.feeds[r.source()].continues
 }
 
 func (w *restartFinder) openIncarnation(at int, how string) {

@@ -105,8 +105,8 @@ func dump(t interface{ Fatal(...any) }, tls *Timelines) string {
 			for _, l := range tl.Lanes {
 				showLane(&b, l)
 			}
-			for _, m := range tl.sequenceMessages(Filter{}).letters {
-				showLetter(&b, tl, &m)
+			for _, m := range tl.sequenceMessages(Filter{}).messages {
+				showMessage(&b, tl, &m)
 			}
 			raw, err := json.Marshal(tl.Ledgers())
 			if err != nil {
@@ -213,8 +213,8 @@ func TestPartition(t *testing.T) {
 				for _, l := range tl.Lanes {
 					showLane(&b, l)
 				}
-				for _, m := range tl.sequenceMessages(Filter{}).letters {
-					showLetter(&b, tl, &m)
+				for _, m := range tl.sequenceMessages(Filter{}).messages {
+					showMessage(&b, tl, &m)
 				}
 			}
 			return b.String()
@@ -276,7 +276,7 @@ func TestPairsAreTrue(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		w := drawWire(t, 60)
 		for _, tl := range load(w.events).Build("") {
-			for _, m := range tl.sequenceMessages(Filter{}).letters {
+			for _, m := range tl.sequenceMessages(Filter{}).messages {
 				if m.sent < 0 || m.received < 0 || m.verdict.ambiguous || m.channel.Type == raftdiag.MsgHeartbeat {
 					continue
 				}
@@ -290,7 +290,7 @@ func TestPairsAreTrue(t *testing.T) {
 }
 
 // Truncating the receiver's log never makes a delivered message count as lost.
-func TestCutting(t *testing.T) {
+func TestTruncatedLog(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		w := drawWire(t, 60)
 		arrived := map[raftdiag.Position]bool{}
@@ -304,7 +304,7 @@ func TestCutting(t *testing.T) {
 			return e.Node == node && (e.Pos.Line <= head || e.Pos.Line > tail)
 		})
 		for _, tl := range load(events).Build("") {
-			for _, m := range tl.sequenceMessages(Filter{}).letters {
+			for _, m := range tl.sequenceMessages(Filter{}).messages {
 				if m.verdict.fate != lost || m.verdict.ambiguous {
 					continue
 				}
@@ -318,7 +318,7 @@ func TestCutting(t *testing.T) {
 }
 
 // The transcript preserves the order of every lane and causality, regardless of the clocks.
-func TestScriptOrder(t *testing.T) {
+func TestTranscriptOrder(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		w := drawWire(t, 40)
 		events := skewed(w, map[raftdiag.NodeID]skew{1: drawSkew(t, "1"), 2: drawSkew(t, "2"), 3: drawSkew(t, "3")})
@@ -334,25 +334,25 @@ func TestScriptOrder(t *testing.T) {
 			if s.cycles != 0 {
 				t.Fatalf("%d contradictions in a history that happened", s.cycles)
 			}
-			type place struct {
+			type position struct {
 				lane *Lane
 				at   int32
 			}
-			listed := map[place]int{}
-			sends := map[place]bool{}
-			for k, m := range s.letters {
+			listed := map[position]int{}
+			sends := map[position]bool{}
+			for k, m := range s.messages {
 				if m.sent >= 0 && m.verdict.fate != duplicated {
-					listed[place{m.sender, m.sent}] = k
-					sends[place{m.sender, m.sent}] = true
+					listed[position{m.sender, m.sent}] = k
+					sends[position{m.sender, m.sent}] = true
 				}
 				if m.received >= 0 {
-					listed[place{m.receiver, m.received}] = k
+					listed[position{m.receiver, m.received}] = k
 				}
 			}
 			for _, l := range tl.Lanes {
 				newest := -1
 				for i := range l.Len() {
-					p := place{l, int32(i)}
+					p := position{l, int32(i)}
 					k, ok := listed[p]
 					if sends[p] && k < newest {
 						t.Fatalf("node %d's message at place %d stands before one that it had sent or received earlier", l.Node, i)
@@ -367,7 +367,7 @@ func TestScriptOrder(t *testing.T) {
 }
 
 // A receiver's log that starts a thousand lines late is still paired correctly.
-func TestPairFarOff(t *testing.T) {
+func TestPairLateStart(t *testing.T) {
 	w := makeWire(rand.New(rand.NewSource(2)), 2000, 0.05)
 	events := slices.DeleteFunc(slices.Clone(w.events), func(e raftdiag.Event) bool { return e.Node == 2 && e.Pos.Line < 1200 })
 	p := load(events).Build("")[0].Pair(Channel{1, 2, raftdiag.MsgApp})
@@ -383,7 +383,7 @@ func TestPairFarOff(t *testing.T) {
 }
 
 // Sources can be added, and groups built, concurrently.
-func TestSideBySide(t *testing.T) {
+func TestConcurrentUse(t *testing.T) {
 	w := makeWire(rand.New(rand.NewSource(3)), 300, 0.05)
 	var events []raftdiag.Event
 	for _, e := range w.events {
@@ -478,7 +478,7 @@ func drawEvent(t *rapid.T) raftdiag.Event {
 }
 
 // normalize applies the normalizations of pack to e.
-func fold(e raftdiag.Event) raftdiag.Event {
+func normalize(e raftdiag.Event) raftdiag.Event {
 	switch e.Kind {
 	case raftdiag.Sent, raftdiag.Received, raftdiag.HandedOver, raftdiag.SendFailed, raftdiag.StepFailed:
 	default:
@@ -518,7 +518,7 @@ func TestPackIsReversible(t *testing.T) {
 		if lanes[0].rec(0).isWide() {
 			got.Node = 1
 		} else {
-			e = fold(e)
+			e = normalize(e)
 		}
 		if want, got := e.AppendJSON(nil), got.AppendJSON(nil); !bytes.Equal(want, got) {
 			t.Fatalf("in  %s\nout %s", want, got)
@@ -537,25 +537,25 @@ func TestStrip(t *testing.T) {
 			r.set, r.kind = rapid.Uint64Range(0, 3).Draw(t, "set"), raftdiag.Sent
 			r.text = uint32(rapid.OneOf(rapid.Just(uint64(0)), number).Draw(t, "text"))
 			if !few {
-				r.setWhat(rapid.Uint64().Draw(t, "shape"))
+				r.setHeader(rapid.Uint64().Draw(t, "shape"))
 				r.set = rapid.Uint64Range(0, 1<<48-1).Draw(t, "set")
 			}
 			return r
 		}
 		s := &strip{from: &allocator{limit: rapid.SampledFrom([]int{0, 1000}).Draw(t, "limit")}}
-		forms := &shapeTable{}
+		shapes := &shapeTable{}
 		if !few && rapid.Bool().Draw(t, "full") {
-			forms.list = make([]rowShape, mostShapes)
+			shapes.list = make([]rowShape, maxShapes)
 		}
 		var want []record
 		for range rapid.IntRange(0, 300).Draw(t, "rows") {
 			r := draw()
-			s.add(&r, shapeOf(&r, r.kind, r.mtype), forms)
+			s.add(&r, shapeOf(&r, r.kind, r.mtype), shapes)
 			r.set |= 7 << srcShift
 			want = append(want, r)
 		}
 		got := make([]record, len(want))
-		s.decodeRows(got, forms.list, 7)
+		s.decodeRows(got, shapes.list, 7)
 		if s.n != len(want) || !slices.Equal(got, want) {
 			t.Fatalf("got %v, want %v", got, want)
 		}

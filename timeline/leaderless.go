@@ -69,13 +69,13 @@ func (l *Lane) findVacancies() []Vacancy {
 // later term. The result reuses the memory of list or spare; free is the other.
 func (l *Lane) leaderContacts(list, spare []int32, lo, hi int) (contacts, free []int32) {
 	list = list[:0]
-	for c, places := range l.receives.all() {
+	for c, positions := range l.receives.all() {
 		if !isLeaderMessage(c.Type) || c.From == l.Node {
 			continue
 		}
-		places = placesBetween(places, lo, hi)
-		list = slices.Grow(list, len(places))
-		for _, i := range places {
+		positions = positionsIn(positions, lo, hi)
+		list = slices.Grow(list, len(positions))
+		for _, i := range positions {
 			r := l.rec(int(i))
 			if role, ok := l.RoleAt(int(i)); !ok || !r.has(raftdiag.HasTerm) || r.term() >= role.Term {
 				list = append(list, i)
@@ -108,22 +108,22 @@ func (l *Lane) newVacancy(from, to int, open bool) (Vacancy, bool) {
 	}
 	if v.Campaigns == 0 {
 		// A node that does not campaign must print that it has no leader.
-		said := 0
-		for _, i := range l.placesOf(raftdiag.State, from, to) {
+		logged := 0
+		for _, i := range l.positionsOf(raftdiag.State, from, to) {
 			if r := l.rec(int(i)); !r.isWide() && r.has(raftdiag.HasLead) && r.to == 0 {
-				said++
+				logged++
 			}
 		}
-		if said == 0 && v.Terms < 2 {
+		if logged == 0 && v.Terms < 2 {
 			return v, false
 		}
-		if said > 0 {
-			v.Rounds = max(v.Rounds, min(said, countBetween(l.rounds[idleRound], from, to)))
+		if logged > 0 {
+			v.Rounds = max(v.Rounds, min(logged, countBetween(l.rounds[idleRound], from, to)))
 		}
 	}
-	for c, places := range l.receives.all() {
+	for c, positions := range l.receives.all() {
 		if (c.Type == raftdiag.MsgApp || c.Type == raftdiag.MsgHeartbeat) && c.From != l.Node {
-			v.Ignored += len(placesBetween(places, from+1, to))
+			v.Ignored += len(positionsIn(positions, from+1, to))
 		}
 	}
 	return v, true
@@ -201,7 +201,7 @@ func (t *Timeline) DownProof(n raftdiag.NodeID, p Patience) (by Proof, why strin
 		reporters++
 		if !by.OK() {
 			by = Proof{l, first}
-			failed = Proof{l, int(placesBetween(fails, heard, first+1)[0])}
+			failed = Proof{l, int(positionsIn(fails, heard, first+1)[0])}
 		}
 	}
 	switch {
@@ -210,7 +210,7 @@ func (t *Timeline) DownProof(n raftdiag.NodeID, p Patience) (by Proof, why strin
 	case f == nil && reporters < 2, !t.lastSeenRefusing(n):
 		return Proof{}, ""
 	case f == nil: // no log can contradict the refusals
-	case t.outlivesPeers(f, n, p), t.cutShort(failed, n), t.speaksLater(by, n):
+	case t.outlivesPeers(f, n, p), t.isLogTruncated(failed, n), t.reachesLaterTerm(by, n):
 		return Proof{}, ""
 	}
 	return by, "its address refuses connections, and its own log has ended"
@@ -253,14 +253,14 @@ func (t *Timeline) Refusal(n raftdiag.NodeID) (still bool, over Proof) {
 // silence, so only its campaigns count.
 func (t *Timeline) outlivesPeers(f *Lane, n raftdiag.NodeID, p Patience) bool {
 	last := f.lo
-	for c, places := range f.receives.all() {
-		if c.From != n && len(places) > 0 {
-			last = max(last, int(places[len(places)-1]))
+	for c, positions := range f.receives.all() {
+		if c.From != n && len(positions) > 0 {
+			last = max(last, int(positions[len(positions)-1]))
 		}
 	}
-	for c, places := range f.sends.all() { // a response implies a received request
-		if c.Type.IsResponse() && len(places) > 0 {
-			last = max(last, int(places[len(places)-1]))
+	for c, positions := range f.sends.all() { // a response implies a received request
+		if c.Type.IsResponse() && len(positions) > 0 {
+			last = max(last, int(positions[len(positions)-1]))
 		}
 	}
 	if f.Prints(In, raftdiag.MsgHeartbeat) == 0 {
@@ -288,20 +288,20 @@ func (l *Lane) endedIdle(from int) bool {
 	return false
 }
 
-// speaksLater reports whether n was running after the refusal: its own log, or a message from it, has a later term than the
+// reachesLaterTerm reports whether n was running after the refusal: its own log, or a message from it, has a later term than the
 // refused sender had.
-func (t *Timeline) speaksLater(refusal Proof, n raftdiag.NodeID) bool {
+func (t *Timeline) reachesLaterTerm(refusal Proof, n raftdiag.NodeID) bool {
 	role, _ := refusal.Lane.RoleAt(refusal.I)
 	if f := t.Lane(n); f != nil && f.Term() > role.Term {
 		return true
 	}
 	for _, l := range t.Lanes {
-		for c, places := range l.receives.all() {
+		for c, positions := range l.receives.all() {
 			isFromPeer := c.From == n && l.Node != n && c.Type.IsNetwork()
-			if !isFromPeer || len(places) == 0 {
+			if !isFromPeer || len(positions) == 0 {
 				continue
 			}
-			if term, ok := (Proof{l, int(places[len(places)-1])}).Term(); ok && term > role.Term {
+			if term, ok := (Proof{l, int(positions[len(positions)-1])}).Term(); ok && term > role.Term {
 				return true
 			}
 		}
@@ -309,9 +309,9 @@ func (t *Timeline) speaksLater(refusal Proof, n raftdiag.NodeID) bool {
 	return false
 }
 
-// cutShort reports whether n's log lacks the last messages sent to it before the first transport error. The log is then
+// isLogTruncated reports whether n's log lacks the last messages sent to it before the first transport error. The log is then
 // truncated, and does not show when the process ended.
-func (t *Timeline) cutShort(refusal Proof, n raftdiag.NodeID) bool {
+func (t *Timeline) isLogTruncated(refusal Proof, n raftdiag.NodeID) bool {
 	l := refusal.Lane
 	for _, mt := range []raftdiag.MessageType{raftdiag.MsgHeartbeat, raftdiag.MsgApp} {
 		p := t.Pair(Channel{l.Node, n, mt})
@@ -387,7 +387,7 @@ func (l *Lane) usualSilence(n raftdiag.NodeID, since int) int {
 	var heard []int32
 	for _, c := range l.receives.channels {
 		if c.From == n {
-			heard = append(heard, placesBetween(l.Receives(c), since, l.hi)...)
+			heard = append(heard, positionsIn(l.Receives(c), since, l.hi)...)
 		}
 	}
 	slices.Sort(heard)
@@ -442,8 +442,8 @@ func (t *Timeline) lastDeliveredSend(l *Lane, n raftdiag.NodeID) int {
 
 // sendsToSince reports whether the lane sends anything to n after position since.
 func (l *Lane) sendsToSince(n raftdiag.NodeID, since int) bool {
-	for c, places := range l.sends.all() {
-		if c.To == n && len(places) > 0 && int(places[len(places)-1]) > since {
+	for c, positions := range l.sends.all() {
+		if c.To == n && len(positions) > 0 && int(positions[len(positions)-1]) > since {
 			return true
 		}
 	}
@@ -455,11 +455,11 @@ func (l *Lane) sendsToSince(n raftdiag.NodeID, since int) bool {
 func (t *Timeline) Transferred(term raftdiag.Term) bool {
 	for _, l := range t.Lanes {
 		for _, x := range [...]*traffic{&l.sends, &l.receives} {
-			for c, places := range x.all() {
+			for c, positions := range x.all() {
 				if c.Type != raftdiag.MsgTimeoutNow {
 					continue
 				}
-				for _, i := range places {
+				for _, i := range positions {
 					if r := l.rec(int(i)); !r.has(raftdiag.HasTerm) || r.term()+1 == term {
 						return true
 					}
@@ -487,22 +487,22 @@ func (l *Lane) Tally(lo, hi int) Tally {
 			*list = append(*list, n)
 		}
 	}
-	for c, places := range l.sends.all() {
+	for c, positions := range l.sends.all() {
 		if !isVoteRequest(c.Type) {
 			continue
 		}
-		if own := placesBetween(places, lo, hi); len(own) > 0 {
+		if own := positionsIn(positions, lo, hi); len(own) > 0 {
 			put(&t.Asked, c.To)
 			if i := int(own[len(own)-1]); !t.Ask.OK() || i > t.Ask.I {
 				t.Ask = Proof{l, i}
 			}
 		}
 	}
-	for c, places := range l.receives.all() {
+	for c, positions := range l.receives.all() {
 		if c.Type != raftdiag.MsgVoteResp && c.Type != raftdiag.MsgPreVoteResp {
 			continue
 		}
-		for _, i := range placesBetween(places, lo, hi) {
+		for _, i := range positionsIn(positions, lo, hi) {
 			r := l.rec(int(i))
 			if role, _ := l.RoleAt(int(i)); c.Type == raftdiag.MsgVoteResp && r.has(raftdiag.HasTerm) && r.term() < role.Term {
 				t.Late = append(t.Late, Proof{l, int(i)})
@@ -529,14 +529,14 @@ func (l *Lane) Tally(lo, hi int) Tally {
 // no received vote messages.
 func (v Vacancy) Unanswered() Vacancy {
 	l, first, shown := v.Lane, v.To, false
-	for c, places := range l.receives.all() {
+	for c, positions := range l.receives.all() {
 		answers := (c.Type == raftdiag.MsgVoteResp || c.Type == raftdiag.MsgPreVoteResp) && c.From != l.Node
-		if own := placesBetween(places, v.From, v.To); answers && len(own) > 0 {
+		if own := positionsIn(positions, v.From, v.To); answers && len(own) > 0 {
 			first = min(first, int(own[0]))
 		}
 		shown = shown || answers || isVoteRequest(c.Type)
 	}
-	campaigns := placesBetween(l.rounds[electionRound], v.From-1, first)
+	campaigns := positionsIn(l.rounds[electionRound], v.From-1, first)
 	if n := len(campaigns); first < v.To && n > 0 {
 		campaigns, v.To = campaigns[:n-1], int(campaigns[n-1])
 	}
@@ -548,7 +548,7 @@ func (v Vacancy) Unanswered() Vacancy {
 
 // FailuresTo returns the last transport error for peer in [lo, hi).
 func (l *Lane) FailuresTo(peer raftdiag.NodeID, lo, hi int) (Proof, bool) {
-	list := placesBetween(l.failures[peer], lo, hi)
+	list := positionsIn(l.failures[peer], lo, hi)
 	if len(list) == 0 {
 		return Proof{}, false
 	}
@@ -561,8 +561,8 @@ func (l *Lane) ShowsIn() bool { return l.messageTypes(In) != 0 }
 // Heard reports whether the lane received a message of one of the types from a
 // node.
 func (l *Lane) Heard(from raftdiag.NodeID, types ...raftdiag.MessageType) bool {
-	for c, places := range l.receives.all() {
-		if c.From == from && len(places) > 0 && slices.Contains(types, c.Type) {
+	for c, positions := range l.receives.all() {
+		if c.From == from && len(positions) > 0 && slices.Contains(types, c.Type) {
 			return true
 		}
 	}
@@ -605,11 +605,11 @@ func (t *Timeline) Candidates() map[raftdiag.Term][]raftdiag.NodeID {
 				put(r.Term, l.Node)
 			}
 		}
-		for c, places := range l.receives.all() {
+		for c, positions := range l.receives.all() {
 			if c.Type != raftdiag.MsgVote {
 				continue
 			}
-			for _, i := range places {
+			for _, i := range positions {
 				if r := l.rec(int(i)); r.has(raftdiag.HasTerm) {
 					put(r.term(), c.From)
 				}
@@ -673,7 +673,7 @@ func (t *Timeline) Freezes(p Patience) []Freeze {
 			if role, _ := l.RoleAt(f.Last.I + 1); f.Tenure == nil || role.Role != raftdiag.Leader {
 				return
 			}
-			if f.States > 1 || t.stoodStill(&f, p) { // the last of the states belongs to the Ready that follows
+			if f.States > 1 || t.isFrozen(&f, p) { // the last of the states belongs to the Ready that follows
 				found = append(found, f)
 			}
 		})
@@ -690,8 +690,8 @@ func (t *Timeline) Freezes(p Patience) []Freeze {
 	return out
 }
 
-// stoodStill reports whether a leader's loop was silent for long enough that its clients or peers gave up.
-func (t *Timeline) stoodStill(f *Freeze, p Patience) bool {
+// isFrozen reports whether a leader's loop was silent for long enough that its clients or peers gave up.
+func (t *Timeline) isFrozen(f *Freeze, p Patience) bool {
 	l := f.Last.Lane
 	end := l.hi
 	if f.Next.OK() {
@@ -708,7 +708,7 @@ func (t *Timeline) stoodStill(f *Freeze, p Patience) bool {
 	later := false // the peers timed out and elected another leader
 	if f.Next.OK() {
 		role, _ := l.RoleAt(f.Next.I + blockRows)
-		later = !l.handsOver(f.Last.I, f.Next.I+blockRows) && (role.Term > f.Tenure.Term || l.hearsTerm(f.Tenure.Term+1, f.Last.I, f.Next.I))
+		later = !l.transfersLeadership(f.Last.I, f.Next.I+blockRows) && (role.Term > f.Tenure.Term || l.hearsTerm(f.Tenure.Term+1, f.Last.I, f.Next.I))
 	} else {
 		for _, c := range t.Leaders() {
 			later = later || c.Term > f.Tenure.Term && c.By.Lane != l
@@ -720,8 +720,8 @@ func (t *Timeline) stoodStill(f *Freeze, p Patience) bool {
 	return l.StampNear(f.First.I) == raftdiag.NoStamp && !f.Next.OK() && f.Received >= p.Rounds
 }
 
-// handsOver reports whether the node sends MsgTimeoutNow in (i, j), which makes the next election a planned transfer.
-func (l *Lane) handsOver(i, j int) bool {
+// transfersLeadership reports whether the node sends MsgTimeoutNow in (i, j), which makes the next election a planned transfer.
+func (l *Lane) transfersLeadership(i, j int) bool {
 	for k := i + 1; k < min(j, l.hi); k++ {
 		if r := l.rec(k); r.kind == raftdiag.Sent && r.mtype == raftdiag.MsgTimeoutNow {
 			return true

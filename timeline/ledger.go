@@ -30,10 +30,10 @@ func (t *Timeline) pairRows() []raftdiag.PairRow {
 	out := make([]raftdiag.PairRow, 0, len(channels))
 	ends := make([]raftdiag.Where, 0, 2*len(channels)) // one allocation for all First and Last pointers
 	fromTo := func(a *Lane, i int32, b *Lane, j int32) (from, to *raftdiag.Where) {
-		ends = append(ends, a.positionAt(i), b.positionAt(j))
+		ends = append(ends, a.sourcePosition(i), b.sourcePosition(j))
 		return &ends[len(ends)-2], &ends[len(ends)-1]
 	}
-	for _, w := range t.waysOf(channels) {
+	for _, w := range t.nodePairsOf(channels) {
 		r := t.pairLink(w.from, w.to)
 		refused := int64(0)
 		from, to := w.from.String(), w.to.String()
@@ -91,17 +91,17 @@ func (r *directedLink) countFates(p *Pairing, row *raftdiag.PairRow) {
 }
 
 func wherePtr(l *Lane, i int32) *raftdiag.Where {
-	at := l.positionAt(i)
+	at := l.sourcePosition(i)
 	return &at
 }
 
-// positionAt returns the source and line number of event i.
-func (l *Lane) positionAt(i int32) raftdiag.Where {
+// sourcePosition returns the source and line number of event i.
+func (l *Lane) sourcePosition(i int32) raftdiag.Where {
 	return raftdiag.Where(l.Position(int(i)))
 }
 
-// A termBook collects the election and leadership events of one term.
-type termBook struct {
+// A termSummary collects the election and leadership events of one term.
+type termSummary struct {
 	leader     raftdiag.NodeID
 	candidates []raftdiag.NodeID
 	grants     []nodePair // voter, candidate
@@ -112,43 +112,43 @@ type termBook struct {
 
 // termRows returns a row for each term with a campaign, a vote or a leader.
 func (t *Timeline) termRows() []raftdiag.TermRow {
-	books := map[raftdiag.Term]*termBook{}
-	book := func(term raftdiag.Term, by Proof) *termBook {
-		b := books[term]
+	summaries := map[raftdiag.Term]*termSummary{}
+	summaryOf := func(term raftdiag.Term, by Proof) *termSummary {
+		b := summaries[term]
 		if b == nil {
-			b = &termBook{at: by}
-			books[term] = b
+			b = &termSummary{at: by}
+			summaries[term] = b
 		}
 		return b
 	}
 	for _, l := range t.Lanes {
 		for _, ten := range l.tenures {
-			b := book(ten.Term, Proof{l, ten.Begin})
+			b := summaryOf(ten.Term, Proof{l, ten.Begin})
 			b.leader = ten.Leader
 			b.tenures = append(b.tenures, ten)
 		}
 		for _, r := range l.roles {
 			if r.Role == raftdiag.Candidate {
-				appendUnlessLast(&book(r.Term, Proof{l, int(r.At)}).candidates, l.Node)
+				appendUnlessLast(&summaryOf(r.Term, Proof{l, int(r.At)}).candidates, l.Node)
 			}
 		}
 		for _, x := range [...]*traffic{&l.sends, &l.receives} {
-			for c, places := range x.all() {
+			for c, positions := range x.all() {
 				if c.Type == raftdiag.MsgVote || c.Type == raftdiag.MsgVoteResp {
-					l.recordVoteMessages(c, places, book)
+					l.recordVoteMessages(c, positions, summaryOf)
 				}
 			}
 		}
-		l.recordOwnVotes(book)
+		l.recordOwnVotes(summaryOf)
 	}
 	for _, claim := range t.Leaders() {
 		by := claim.By.Lane.firstFrom(claim)
-		if b := book(claim.Term, by); b.leader == 0 {
+		if b := summaryOf(claim.Term, by); b.leader == 0 {
 			b.leader, b.at = claim.Leader, by
 		}
 	}
 	var terms []raftdiag.Term
-	for term := range books {
+	for term := range summaries {
 		if term > 0 {
 			terms = append(terms, term)
 		}
@@ -156,7 +156,7 @@ func (t *Timeline) termRows() []raftdiag.TermRow {
 	slices.Sort(terms)
 	out := []raftdiag.TermRow{}
 	for _, term := range terms {
-		b := books[term]
+		b := summaries[term]
 		row := raftdiag.TermRow{Term: uint64(term), Candidates: sortedNodeNames(b.candidates), Grants: votesOf(b.grants),
 			Refusals: votesOf(b.refusals)}
 		if b.leader != 0 {
@@ -194,13 +194,13 @@ func (l *Lane) firstFrom(claim Claim) Proof {
 }
 
 // recordVoteMessages adds the vote messages of one channel to the summaries of their terms.
-func (l *Lane) recordVoteMessages(c Channel, places []int32, book func(raftdiag.Term, Proof) *termBook) {
-	for _, i := range places {
+func (l *Lane) recordVoteMessages(c Channel, positions []int32, summaryOf func(raftdiag.Term, Proof) *termSummary) {
+	for _, i := range positions {
 		r := l.rec(int(i))
 		if !r.has(raftdiag.HasTerm) {
 			continue
 		}
-		b := book(r.term(), Proof{l, int(i)})
+		b := summaryOf(r.term(), Proof{l, int(i)})
 		switch {
 		case c.Type == raftdiag.MsgVote:
 			appendUnlessLast(&b.candidates, c.From)
@@ -214,10 +214,10 @@ func (l *Lane) recordVoteMessages(c Channel, places []int32, book func(raftdiag.
 }
 
 // recordOwnVotes records the votes in the node's own state lines.
-func (l *Lane) recordOwnVotes(book func(raftdiag.Term, Proof) *termBook) {
+func (l *Lane) recordOwnVotes(summaryOf func(raftdiag.Term, Proof) *termSummary) {
 	for _, b := range l.voted {
 		if b.vote != l.Node {
-			appendUnlessLast(&book(b.term, Proof{l, int(b.at)}).grants, nodePair{l.Node, b.vote})
+			appendUnlessLast(&summaryOf(b.term, Proof{l, int(b.at)}).grants, nodePair{l.Node, b.vote})
 		}
 	}
 }
@@ -258,7 +258,7 @@ func votesOf(ways []nodePair) []string {
 }
 
 // describeEnd describes how the term's leadership ended, according to the leader's own log.
-func (b *termBook) describeEnd(t *Timeline) string {
+func (b *termSummary) describeEnd(t *Timeline) string {
 	if len(b.tenures) == 0 {
 		if t.Lane(b.leader) == nil {
 			return fmt.Sprintf("unknown: node %s's log was not provided", b.leader)
@@ -270,7 +270,7 @@ func (b *termBook) describeEnd(t *Timeline) string {
 	}
 	ten := b.tenures[len(b.tenures)-1]
 	l := ten.Lane
-	if to := l.handedTo(ten); to != 0 && ten.Ended != "log end" {
+	if to := l.transferee(ten); to != 0 && ten.Ended != "log end" {
 		return "transfer to " + to.String()
 	}
 	switch ten.Ended {
@@ -303,15 +303,15 @@ func (b *termBook) describeEnd(t *Timeline) string {
 	return ten.Ended
 }
 
-// handedTo returns the recipient of a MsgTimeoutNow sent shortly before the end of the tenure, or 0.
-func (l *Lane) handedTo(ten *Tenure) raftdiag.NodeID {
+// transferee returns the recipient of a MsgTimeoutNow sent shortly before the end of the tenure, or 0.
+func (l *Lane) transferee(ten *Tenure) raftdiag.NodeID {
 	var to raftdiag.NodeID
 	at := -1
-	for c, places := range l.sends.all() {
+	for c, positions := range l.sends.all() {
 		if c.Type != raftdiag.MsgTimeoutNow {
 			continue
 		}
-		if in := placesBetween(places, ten.Begin, ten.End); len(in) > 0 && int(in[len(in)-1]) > at {
+		if in := positionsIn(positions, ten.Begin, ten.End); len(in) > 0 && int(in[len(in)-1]) > at {
 			at, to = int(in[len(in)-1]), c.To
 		}
 	}
@@ -359,9 +359,9 @@ func (t *Timeline) memberRows() []raftdiag.MemberRow {
 // lastVoteRequest returns the last vote request that the lane's node sent.
 func (l *Lane) lastVoteRequest() Proof {
 	p := Proof{}
-	for c, places := range l.sends.all() {
+	for c, positions := range l.sends.all() {
 		if isVoteRequest(c.Type) && c.From == l.Node {
-			if i := int(places[len(places)-1]); !p.OK() || i > p.I {
+			if i := int(positions[len(positions)-1]); !p.OK() || i > p.I {
 				p = Proof{l, i}
 			}
 		}

@@ -37,7 +37,7 @@ func (l *Lane) Rows(peer raftdiag.NodeID, lo, hi int) []Proof {
 
 // NextBehind returns the first Progress row for peer in [lo, hi) with next <= match.
 func (l *Lane) NextBehind(peer raftdiag.NodeID, lo, hi int) (Proof, bool) {
-	for _, i := range placesBetween(l.progressRows(peer), lo, hi) {
+	for _, i := range positionsIn(l.progressRows(peer), lo, hi) {
 		if r := l.rec(int(i)); r.has(raftdiag.HasMatch|raftdiag.HasNext) && r.b <= r.a {
 			return Proof{l, int(i)}, true
 		}
@@ -50,8 +50,8 @@ func (l *Lane) Failures(peer raftdiag.NodeID, lo, hi int) []Proof {
 	return l.proofsBetween(l.failures[peer], lo, hi)
 }
 
-func (l *Lane) proofsBetween(places []int32, lo, hi int) []Proof {
-	found := placesBetween(places, lo, hi)
+func (l *Lane) proofsBetween(positions []int32, lo, hi int) []Proof {
+	found := positionsIn(positions, lo, hi)
 	if len(found) == 0 {
 		return nil
 	}
@@ -64,12 +64,12 @@ func (l *Lane) proofsBetween(places []int32, lo, hi int) []Proof {
 
 // Count returns the number of events of kind k in [lo, hi).
 func (l *Lane) Count(k raftdiag.Kind, lo, hi int) int {
-	return len(l.placesOf(k, lo, hi))
+	return len(l.positionsOf(k, lo, hi))
 }
 
 // First returns the first event of kind k in [lo, hi).
 func (l *Lane) First(k raftdiag.Kind, lo, hi int) (Proof, bool) {
-	if list := l.placesOf(k, lo, hi); len(list) > 0 {
+	if list := l.positionsOf(k, lo, hi); len(list) > 0 {
 		return Proof{l, int(list[0])}, true
 	}
 	return Proof{}, false
@@ -87,9 +87,9 @@ func (l *Lane) Last(k raftdiag.Kind, i int) (Proof, bool) {
 // lastReceiptFrom returns the position of the last message received from n, or -1.
 func (l *Lane) lastReceiptFrom(n raftdiag.NodeID) int {
 	last := -1
-	for c, places := range l.receives.all() {
-		if c.From == n && len(places) > 0 {
-			last = max(last, int(places[len(places)-1]))
+	for c, positions := range l.receives.all() {
+		if c.From == n && len(positions) > 0 {
+			last = max(last, int(positions[len(positions)-1]))
 		}
 	}
 	return last
@@ -101,10 +101,10 @@ func (l *Lane) Stray(from, to raftdiag.NodeID) (Proof, bool) {
 		return Proof{}, false
 	}
 	best := Proof{}
-	for c, places := range l.receives.all() {
-		isStray := c.From == from && c.To == to && len(places) > 0
-		if isStray && (!best.OK() || int(places[0]) < best.I) {
-			best = Proof{l, int(places[0])}
+	for c, positions := range l.receives.all() {
+		isStray := c.From == from && c.To == to && len(positions) > 0
+		if isStray && (!best.OK() || int(positions[0]) < best.I) {
+			best = Proof{l, int(positions[0])}
 		}
 	}
 	return best, best.OK()
@@ -251,7 +251,7 @@ func (p Proof) Time() raftdiag.Stamp { return p.Lane.StampNear(p.I) }
 
 // Next returns the first later event of a kind for which fits is true, or no proof. A nil fits accepts any.
 func (p Proof) Next(k raftdiag.Kind, fits func(raftdiag.Event) bool) Proof {
-	for _, i := range p.Lane.placesOf(k, p.I+1, p.Lane.hi) {
+	for _, i := range p.Lane.positionsOf(k, p.I+1, p.Lane.hi) {
 		if fits == nil || fits(p.Lane.Event(int(i))) {
 			return Proof{p.Lane, int(i)}
 		}
@@ -260,7 +260,7 @@ func (p Proof) Next(k raftdiag.Kind, fits func(raftdiag.Event) bool) Proof {
 }
 
 // Reaches returns the first event of the last incarnation after which a number such as CommitAt is at least i, or no proof.
-func (l *Lane) Reaches(valueAt func(place int) (raftdiag.Index, bool), i raftdiag.Index) Proof {
+func (l *Lane) Reaches(valueAt func(position int) (raftdiag.Index, bool), i raftdiag.Index) Proof {
 	start := l.Incarnations[len(l.Incarnations)-1].Begin
 	at := start + sort.Search(l.hi-start, func(k int) bool {
 		value, ok := valueAt(start + k + 1)

@@ -32,7 +32,7 @@ func (f *sourceFeed) decodeStrip(s *strip) *column {
 
 // appendStrip appends the records of a strip to the column, which must have room.
 func (c *column) appendStrip(f *sourceFeed, s *strip) {
-	s.decodeRows(c.rows[c.n:c.n+s.n], f.forms.list, f.index)
+	s.decodeRows(c.rows[c.n:c.n+s.n], f.shapes.list, f.index)
 	c.n += s.n
 }
 
@@ -59,10 +59,10 @@ func (s *Store) mergeSegments(segments []segment, from *columnPool) *column {
 		forwards += s.dedupe(col)
 		// Concatenate the files of a rotated log even if their timestamps overlap. A file is out of order only if it starts
 		// before both ends of its predecessor: if the clock was set back there, the predecessor ends early too.
-		next := source{feed: segments[i].feed, col: col, time: col.firstStamp()}
+		next := source{feed: segments[i].feed, col: col, time: col.firstTime()}
 		n := len(sources)
-		isNextFile := n > 0 && next.feed.goesOn && next.feed.order == sources[n-1].feed.order+1
-		if isNextFile && next.time >= min(sources[n-1].last, sources[n-1].col.lastStamp()) {
+		isNextFile := n > 0 && next.feed.continues && next.feed.order == sources[n-1].feed.order+1
+		if isNextFile && next.time >= min(sources[n-1].last, sources[n-1].col.lastTime()) {
 			into := &sources[n-1]
 			into.col.mergeAfter(col)
 			into.col.tick = 0
@@ -167,8 +167,8 @@ func (c *column) isSortedByTime() bool {
 	return true
 }
 
-// firstStamp returns the first nonzero timestamp, or 0.
-func (c *column) firstStamp() int64 {
+// firstTime returns the first nonzero timestamp, or 0.
+func (c *column) firstTime() int64 {
 	for i := range c.n {
 		if t := c.at(i).time; t != 0 {
 			return t
@@ -177,7 +177,7 @@ func (c *column) firstStamp() int64 {
 	return 0
 }
 
-func (c *column) lastStamp() int64 {
+func (c *column) lastTime() int64 {
 	for i := c.n - 1; i >= 0; i-- {
 		if t := c.at(i).time; t != 0 {
 			return t
@@ -239,7 +239,7 @@ func (s *Store) mergeByTime(a, b *column, ascends bool, from *columnPool) *colum
 		}
 		return a
 	}
-	if b.firstStamp() == 0 && a.firstStamp() == 0 {
+	if b.firstTime() == 0 && a.firstTime() == 0 {
 		switch {
 		case s.containsRows(a, b):
 			return a
@@ -249,7 +249,7 @@ func (s *Store) mergeByTime(a, b *column, ascends bool, from *columnPool) *colum
 		a.mergeAfter(b)
 		return a
 	}
-	if first := b.firstStamp(); ascends && a.firstStamp() != 0 && a.firstStamp() < first {
+	if first := b.firstTime(); ascends && a.firstTime() != 0 && a.firstTime() < first {
 		n := a.n
 		for k := n; k > 0; k-- {
 			t := a.at(k - 1).time
@@ -271,7 +271,7 @@ func (s *Store) mergeByTime(a, b *column, ascends bool, from *columnPool) *colum
 	}
 	out := &column{rows: from.get(a.n + b.n)}
 	copyRun := func(c *column, r timeRun) { out.n += copy(out.rows[out.n:], c.rows[r.lo:r.hi]) }
-	x, y := a.timeRunAt(0, a.firstStamp()), b.timeRunAt(0, b.firstStamp())
+	x, y := a.timeRunAt(0, a.firstTime()), b.timeRunAt(0, b.firstTime())
 	for x.lo < a.n || y.lo < b.n {
 		switch {
 		case y.lo >= b.n || x.lo < a.n && x.time < y.time:
@@ -338,7 +338,7 @@ func (s *Store) mergeRuns(out, a *column, x timeRun, b *column, y timeRun) {
 
 // containsRows reports whether b's rows occur consecutively in a.
 func (s *Store) containsRows(a, b *column) bool {
-	for at, effort := 0, mostCompared; at+b.n <= a.n && effort > 0; at++ {
+	for at, effort := 0, maxCompared; at+b.n <= a.n && effort > 0; at++ {
 		n := s.commonPrefixAt(a, b, at)
 		if n == b.n {
 			return true
@@ -375,7 +375,7 @@ func (s *Store) dedupe(col *column) (forwards int) {
 	for i := 0; i < col.n && i < manyBounds && g.tick > 1; i++ {
 		g.add(col.at(i).time)
 	}
-	if col.n > 4*blockRows && col.at(0).time != 0 && col.at(0).time == col.lastStamp() {
+	if col.n > 4*blockRows && col.at(0).time != 0 && col.at(0).time == col.lastTime() {
 		g.tick = int64(time.Second) // a frozen simulated clock cannot distinguish a resend from a duplicate line
 	}
 	if col.n < manyBounds {
@@ -385,7 +385,7 @@ func (s *Store) dedupe(col *column) (forwards int) {
 	n := 0
 	var newest int64
 	var marks monotonicValues
-	effort := mostCompared
+	effort := maxCompared
 	for i := 0; i < col.n; i++ {
 		r := col.at(i)
 		if marks.update(r) && !fine {
@@ -401,7 +401,7 @@ func (s *Store) dedupe(col *column) (forwards int) {
 		if isComparable && (repeatsTime || goesBack) {
 			if k := s.findDuplicate(col, n, r, fine, newest); k >= 0 {
 				if o := col.at(k); o.repeatCount() < 3 {
-					o.flags += 1 << againShift
+					o.flags += 1 << repeatShift
 				}
 				if !fine && r.kind == raftdiag.Received && r.mtype == raftdiag.MsgProp {
 					forwards++
@@ -447,8 +447,8 @@ func (m *monotonicValues) update(r *record) (fell bool) {
 	return fell
 }
 
-// mostCompared limits the row comparisons per source in the search for duplicated ranges.
-const mostCompared = 1 << 23
+// maxCompared limits the row comparisons per source in the search for duplicated ranges.
+const maxCompared = 1 << 23
 
 // findDuplicatedRange looks for a range that is logged twice, given that a value decreased at row i and that n rows were
 // kept so far. It returns how many of those rows (back), and how many from i onwards (on), belong to the copy. The first
@@ -506,7 +506,7 @@ func (s *Store) findDuplicate(col *column, n int, r *record, fine bool, newest i
 		return -1
 	}
 	// An older timestamp may belong to a copy of an earlier section.
-	lo := col.searchStamp(n, r.time)
+	lo := col.searchTime(n, r.time)
 	for k := lo; k < n && k < lo+window; k++ {
 		switch o := col.at(k); {
 		case o.time == 0:
@@ -519,9 +519,9 @@ func (s *Store) findDuplicate(col *column, n int, r *record, fine bool, newest i
 	return -1
 }
 
-// searchStamp returns the first of n time-sorted rows whose timestamp is at least t. A row without a timestamp inherits that
+// searchTime returns the first of n time-sorted rows whose timestamp is at least t. A row without a timestamp inherits that
 // of the previous row.
-func (c *column) searchStamp(n int, t int64) int {
+func (c *column) searchTime(n int, t int64) int {
 	lo, hi := 0, n
 	for lo < hi {
 		mid := (lo + hi) / 2

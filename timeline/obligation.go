@@ -59,13 +59,13 @@ func (ten *Tenure) Absences(n raftdiag.NodeID, p Patience) (out []Absence) {
 			requests = append(requests, l.Sends(Channel{l.Node, n, mt}))
 		}
 	}
-	for c, places := range l.receives.all() {
+	for c, positions := range l.receives.all() {
 		if c.From == n && c.Type.IsResponse() {
-			heard = append(heard, places)
+			heard = append(heard, positions)
 		}
 	}
 	// Iterate over heartbeat rounds, which under load are far fewer than messages.
-	beats := placesBetween(l.rounds[beatRound], ten.Begin, ten.End)
+	beats := positionsIn(l.rounds[beatRound], ten.Begin, ten.End)
 	for k := 0; k < len(beats); k += need / 2 {
 		from, to := neighbours(heard, int(beats[k]), l.lo-1, l.hi)
 		a := Absence{Tenure: ten, Node: n, IsFirst: from < l.lo}
@@ -73,12 +73,12 @@ func (ten *Tenure) Absences(n raftdiag.NodeID, p Patience) (out []Absence) {
 			a.Back = Proof{l, to}
 		}
 		from = max(from, ten.Begin-1)
-		silent := len(placesBetween(beats, from, a.End()))
+		silent := len(positionsIn(beats, from, a.End()))
 		if silent < need {
 			continue
 		}
-		for _, places := range requests {
-			a.Requests += len(placesBetween(places, from, a.End()))
+		for _, positions := range requests {
+			a.Requests += len(positionsIn(positions, from, a.End()))
 		}
 		if _, first := neighbours(requests, from, 0, l.hi); a.Requests >= need/2 && countBetween(beats, first, a.End()) >= need-1 {
 			a.First = Proof{l, first}
@@ -109,13 +109,13 @@ func (ten *Tenure) RespondsSince(n raftdiag.NodeID, p Patience) (int, bool) {
 
 // neighbours returns the nearest positions in the sorted lists at or before i and after i, bounded by lo and hi.
 func neighbours(lists [][]int32, i, lo, hi int) (before, after int) {
-	for _, places := range lists {
-		k := lastIndexBefore(places, i+1)
+	for _, positions := range lists {
+		k := lastIndexBefore(positions, i+1)
 		if k >= 0 {
-			lo = max(lo, int(places[k]))
+			lo = max(lo, int(positions[k]))
 		}
-		if k+1 < len(places) {
-			hi = min(hi, int(places[k+1]))
+		if k+1 < len(positions) {
+			hi = min(hi, int(positions[k+1]))
 		}
 	}
 	return lo, hi
@@ -160,8 +160,8 @@ var loopKinds = [...]raftdiag.Kind{raftdiag.State, raftdiag.Ready, raftdiag.LogR
 func (t *Timeline) Hang(l *Lane, p Patience) (Hang, bool) {
 	at := -1
 	for _, k := range loopKinds {
-		if places := l.byKind[k]; len(places) > 0 {
-			at = max(at, int(places[len(places)-1]))
+		if positions := l.byKind[k]; len(positions) > 0 {
+			at = max(at, int(positions[len(positions)-1]))
 		}
 	}
 	if l.kinds[raftdiag.Sent] == 0 || l.Count(raftdiag.Panicked, at, l.hi) > 0 {
@@ -254,7 +254,7 @@ func (t *Timeline) CommitLag(ten *Tenure, f *Lane, p Patience) (lag CommitLag, o
 // firstAccept returns the position of n's first accept in the tenure that covers index, or the end of the lane.
 func (ten *Tenure) firstAccept(n raftdiag.NodeID, index raftdiag.Index) int {
 	l := ten.Lane
-	for _, i := range placesBetween(l.Receives(Channel{n, l.Node, raftdiag.MsgAppResp}), ten.Begin, ten.End) {
+	for _, i := range positionsIn(l.Receives(Channel{n, l.Node, raftdiag.MsgAppResp}), ten.Begin, ten.End) {
 		if r := l.rec(int(i)); !r.isReject() && r.index() >= index {
 			return int(i)
 		}
@@ -276,8 +276,8 @@ func (ten *Tenure) isAcceptedByAll(index raftdiag.Index, p Patience) bool {
 
 // SentNothing reports whether the leader sent no append, heartbeat or snapshot in the whole tenure.
 func (ten *Tenure) SentNothing() bool {
-	for c, places := range ten.Lane.sends.all() {
-		if isLeaderMessage(c.Type) && len(placesBetween(places, ten.Begin, ten.End)) > 0 {
+	for c, positions := range ten.Lane.sends.all() {
+		if isLeaderMessage(c.Type) && len(positionsIn(positions, ten.Begin, ten.End)) > 0 {
 			return false
 		}
 	}
@@ -322,7 +322,7 @@ func (l *Lane) IdleSinceBoot() (Proof, bool) {
 		return int(r.At) > boot.I && (r.Lead != 0 || campaignsOrLeads)
 	}
 	settled := boot.I // a Ready loop commits its bootstrap entries in its first turn
-	if readies := l.placesOf(raftdiag.Ready, boot.I, l.hi); len(readies) > 0 {
+	if readies := l.positionsOf(raftdiag.Ready, boot.I, l.hi); len(readies) > 0 {
 		settled = int(readies[0])
 	}
 	return boot, !slices.ContainsFunc(l.roles, isActive) && len(stepsBetween(l.commits, settled, l.hi)) == 0
@@ -352,9 +352,9 @@ func (ten *Tenure) IsAccepted() bool {
 
 // IsProposedTo reports whether a client proposes on the lane's node between two times.
 func (l *Lane) IsProposedTo(from, to raftdiag.Stamp) bool {
-	places := l.byKind[raftdiag.Proposing]
-	k := sort.Search(len(places), func(k int) bool { return l.StampNear(int(places[k])) >= from })
-	return from != raftdiag.NoStamp && k < len(places) && l.StampNear(int(places[k])) <= to
+	positions := l.byKind[raftdiag.Proposing]
+	k := sort.Search(len(positions), func(k int) bool { return l.StampNear(int(positions[k])) >= from })
+	return from != raftdiag.NoStamp && k < len(positions) && l.StampNear(int(positions[k])) <= to
 }
 
 // IsHeardAfter reports whether a node's log shows the receipt of a message that was sent after a line.

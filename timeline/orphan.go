@@ -68,9 +68,9 @@ func (t *Timeline) joinHeardStalls(ten *Tenure, p Patience, committed raftdiag.I
 // findHeardStalls returns the stalls that the appends and heartbeats of a tenure show in
 // a follower's lane. The entries up to committed are known to have committed in the end.
 func (l *Lane) findHeardStalls(ten *Tenure, p Patience, committed raftdiag.Index) []heardStall {
-	places := slices.Concat(l.Receives(Channel{ten.Leader, l.Node, raftdiag.MsgApp}),
+	positions := slices.Concat(l.Receives(Channel{ten.Leader, l.Node, raftdiag.MsgApp}),
 		l.Receives(Channel{ten.Leader, l.Node, raftdiag.MsgHeartbeat}))
-	slices.Sort(places)
+	slices.Sort(positions)
 	var out []heardStall
 	var waiting []Step // the appends whose entries the leader has not committed
 	var commit raftdiag.Index
@@ -81,8 +81,8 @@ func (l *Lane) findHeardStalls(ten *Tenure, p Patience, committed raftdiag.Index
 			Rounds: l.Rounds(from, lastMessage+1), Receipt: Proof{l, from}}
 		return heardStall{Stall: s, lanes: 1, isProven: l.Rounds(from, lastAppend+1) >= healedFactor*p.Rounds}
 	}
-	for _, place := range places {
-		i, r := int(place), l.rec(int(place))
+	for _, position := range positions {
+		i, r := int(position), l.rec(int(position))
 		if !r.has(raftdiag.HasTerm|raftdiag.HasCommit) || r.term() != ten.Term {
 			continue
 		}
@@ -107,11 +107,11 @@ func (l *Lane) findHeardStalls(ten *Tenure, p Patience, committed raftdiag.Index
 		carriesUncommitted := r.has(raftdiag.HasIndex|raftdiag.HasEntries) && lastIndexCarried(r) > commit
 		if n := len(waiting); carriesUncommitted && (n == 0 || lastIndexCarried(r) > waiting[n-1].Value) {
 			// Entries that arrive in one batch have been waiting since they were forwarded.
-			forwarded := placesBetween(l.Sends(Channel{l.Node, ten.Leader, raftdiag.MsgProp}), lastRise, i)
+			forwarded := positionsIn(l.Sends(Channel{l.Node, ten.Leader, raftdiag.MsgProp}), lastRise, i)
 			if n == 0 && min(len(forwarded), int(lastIndexCarried(r)-commit)) >= p.Rounds {
-				place = forwarded[0]
+				position = forwarded[0]
 			}
-			waiting = append(waiting, Step{place, lastIndexCarried(r)})
+			waiting = append(waiting, Step{position, lastIndexCarried(r)})
 		}
 	}
 	if waiting = slices.DeleteFunc(waiting, func(s Step) bool { return s.Value <= committed }); len(waiting) > 0 {

@@ -66,7 +66,7 @@ func (t *Timeline) pairChannel(c Channel) *Pairing {
 	if to != nil {
 		receives = len(to.Receives(c))
 	}
-	p, none, marks := t.room.allocPairing(sends+receives, 2*receives)
+	p, none, marks := t.arena.allocPairing(sends+receives, 2*receives)
 	*p = Pairing{Channel: c, From: from, To: to}
 	if p.From != nil {
 		p.Sends = p.From.Sends(c)
@@ -262,17 +262,17 @@ func findAnchors(a, b []uint64) [][2]int32 {
 		t.received++
 		counts[k] = t
 	}
-	places := make(map[uint64][]int32)
+	positions := make(map[uint64][]int32)
 	for j, k := range b {
 		if t := counts[k]; t.sent == t.received {
-			places[k] = append(places[k], int32(j))
+			positions[k] = append(positions[k], int32(j))
 		}
 	}
 	var pairs [][2]int32
 	for i, k := range a {
-		if list := places[k]; len(list) > 0 {
+		if list := positions[k]; len(list) > 0 {
 			pairs = append(pairs, [2]int32{int32(i), list[0]})
-			places[k] = list[1:]
+			positions[k] = list[1:]
 		}
 	}
 	return longestAscendingChain(pairs)
@@ -352,9 +352,9 @@ func findResync(in, keys []uint64, need int) int {
 }
 
 // appendHeaderKeys appends a key for each message, made of the header fields f.
-func appendHeaderKeys(out []uint64, l *Lane, places []int32, f raftdiag.Field) []uint64 {
-	out = slices.Grow(out, len(places))
-	for _, i := range places {
+func appendHeaderKeys(out []uint64, l *Lane, positions []int32, f raftdiag.Field) []uint64 {
+	out = slices.Grow(out, len(positions))
+	for _, i := range positions {
 		r := l.rec(int(i))
 		h := uint64(14695981039346656037)
 		add := func(v uint64) { h = (h ^ v) * 1099511628211; h ^= h >> 29 }
@@ -391,18 +391,18 @@ func (p *Pairing) pairLeftovers(a, b []uint64, counts map[uint64]tally) {
 	if !slices.Contains(p.SendOf, -1) {
 		return
 	}
-	type place struct {
+	type candidates struct {
 		free        []int32
 		first, last int32 // of the paired sends
 	}
-	byKey := make(map[uint64]*place)
+	byKey := make(map[uint64]*candidates)
 	for i, key := range a {
 		if t, ok := counts[key]; !ok || t.received == 0 {
 			continue // none of its receives is left over
 		}
 		pl := byKey[key]
 		if pl == nil {
-			pl = &place{first: -1}
+			pl = &candidates{first: -1}
 			byKey[key] = pl
 		}
 		if p.ReceiveOf[i] < 0 {
@@ -472,21 +472,21 @@ func (p *Pairing) markAmbiguous(a, b []uint64, counts map[uint64]tally) {
 	if !p.Blurred {
 		return
 	}
-	marks, places := make([]bool, len(a)+len(b)), make([]int32, 2*len(a))
+	marks, positions := make([]bool, len(a)+len(b)), make([]int32, 2*len(a))
 	p.vague, p.vagueR = marks[:len(a)], marks[len(a):]
-	p.vagueFrom, p.vagueTo = places[:len(a)], places[len(a):]
+	p.vagueFrom, p.vagueTo = positions[:len(a)], positions[len(a):]
 	type span struct{ from, to int32 }
 	spans := map[uint64]span{}
 	for i, k := range a {
 		if p.vague[i] = counts[k].isAmbiguous(); !p.vague[i] {
 			continue
 		}
-		sp, ok := spans[k]
+		s, ok := spans[k]
 		if !ok {
-			sp.from = int32(i)
+			s.from = int32(i)
 		}
-		sp.to = int32(i)
-		spans[k] = sp
+		s.to = int32(i)
+		spans[k] = s
 	}
 	for i, k := range a {
 		if p.vague[i] {

@@ -56,15 +56,15 @@ func (t *Timeline) clocksAndResolutions() (map[nodePair]*Clock, map[*Lane]int64)
 func (t *Timeline) Proposals(f Filter) iter.Seq[raftdiag.ProposalPath] {
 	return func(yield func(raftdiag.ProposalPath) bool) {
 		tenures := t.Tenures()
-		courses := make([]*tenureProgress, len(tenures))
+		progress := make([]*tenureProgress, len(tenures))
 		var later []laterTenure
 		for k := len(tenures) - 1; k >= 0; k-- {
-			courses[k] = t.newTenureProgress(tenures[k], later)
-			later = courses[k].prependTo(slices.Clone(later))
+			progress[k] = t.newTenureProgress(tenures[k], later)
+			later = progress[k].prependTo(slices.Clone(later))
 		}
-		for _, c := range courses {
+		for _, c := range progress {
 			for i := max(c.first, 1); i <= c.last; i++ {
-				at := c.firstPlaceOf(i)
+				at := c.firstPositionOf(i)
 				if f.Index > 0 && i != f.Index || !f.includesTime(c.l.StampNear(at)) {
 					continue
 				}

@@ -45,9 +45,9 @@ func (t *Timeline) Pause(l *Lane, p Patience) (Gap, bool) {
 			continue
 		}
 		var heard []int32
-		for c, places := range o.receives.all() {
+		for c, positions := range o.receives.all() {
 			if c.From == l.Node {
-				heard = append(heard, placesBetween(places, ten.Begin, o.hi)...)
+				heard = append(heard, positionsIn(positions, ten.Begin, o.hi)...)
 			}
 		}
 		if len(heard) == 0 {

@@ -145,10 +145,10 @@ func (l *Lane) printsCommit() bool {
 }
 
 // Sends returns the positions at which the node created messages of c.
-func (l *Lane) Sends(c Channel) []int32 { return l.sends.placesOf(c) }
+func (l *Lane) Sends(c Channel) []int32 { return l.sends.positionsOf(c) }
 
 // Receives returns the positions at which the node received messages of c.
-func (l *Lane) Receives(c Channel) []int32 { return l.receives.placesOf(c) }
+func (l *Lane) Receives(c Channel) []int32 { return l.receives.positionsOf(c) }
 
 // Rounds counts the rounds in (i, j), using the kind of round that is most frequent there.
 func (l *Lane) Rounds(i, j int) int {
@@ -180,13 +180,13 @@ func (l *Lane) HasRounds() bool {
 }
 
 // countBetween counts the elements of a sorted list that lie in (i, j).
-func countBetween(places []int32, i, j int) int {
-	if len(places) == 0 || j-i < 2 {
+func countBetween(positions []int32, i, j int) int {
+	if len(positions) == 0 || j-i < 2 {
 		return 0
 	}
-	lo := sort.Search(len(places), func(k int) bool { return int(places[k]) > i })
-	places = places[lo:min(lo+j-i, len(places))] // positions are distinct, so at most j-i qualify
-	return sort.Search(len(places), func(k int) bool { return int(places[k]) >= j })
+	lo := sort.Search(len(positions), func(k int) bool { return int(positions[k]) > i })
+	positions = positions[lo:min(lo+j-i, len(positions))] // positions are distinct, so at most j-i qualify
+	return sort.Search(len(positions), func(k int) bool { return int(positions[k]) >= j })
 }
 
 // valueBefore returns the value of the last step before position i.

@@ -18,19 +18,19 @@ type channelScan struct {
 	commit raftdiag.Index // the highest that its appends carried
 }
 
-// A scratch holds the pooled buffers for a pass over a lane. The lane owns it until Lane.giveBack.
+// A scratch holds the pooled buffers for a pass over a lane. The lane owns it until Lane.release.
 type scratch struct {
-	lane     laneLists
-	lists    [][]int32 // of channels and peers
-	used     int       // number of lists in use
-	passages []channelScan
-	peers    []peerRows
-	channels []Channel
-	places   [][]int32
-	contacts []int32 // for Vacancies, as is spare
-	spare    []int32
-	numbers  map[Channel]int // indexes in scans
-	nearby   [64]int         // direct-mapped cache of indexes in scans, plus one
+	lane      laneLists
+	lists     [][]int32 // of channels and peers
+	used      int       // number of lists in use
+	scans     []channelScan
+	peers     []peerRows
+	channels  []Channel
+	positions [][]int32
+	contacts  []int32 // for Vacancies, as is spare
+	spare     []int32
+	numbers   map[Channel]int // indexes in scans
+	nearby    [64]int         // direct-mapped cache of indexes in scans, plus one
 }
 
 var scratches = sync.Pool{New: func() any { return &scratch{numbers: map[Channel]int{}} }}
@@ -39,27 +39,27 @@ var scratches = sync.Pool{New: func() any { return &scratch{numbers: map[Channel
 func (s *scratch) reset() {
 	clear(s.numbers)
 	s.lane.reset()
-	s.used, s.passages, s.peers, s.nearby = 0, s.passages[:0], s.peers[:0], [64]int{}
+	s.used, s.scans, s.peers, s.nearby = 0, s.scans[:0], s.peers[:0], [64]int{}
 }
 
 // scanOf returns the record of a channel. It is valid until the next new channel is added.
 func (s *scratch) scanOf(c Channel) *channelScan {
 	slot := &s.nearby[(uint(c.From)*7+uint(c.To)*17+uint(c.Type))%64]
-	if *slot > 0 && s.passages[*slot-1].Channel == c {
-		return &s.passages[*slot-1]
+	if *slot > 0 && s.scans[*slot-1].Channel == c {
+		return &s.scans[*slot-1]
 	}
 	n, ok := s.numbers[c]
 	if !ok {
-		n = len(s.passages)
+		n = len(s.scans)
 		s.numbers[c] = n
-		s.passages = append(s.passages, channelScan{Channel: c})
+		s.scans = append(s.scans, channelScan{Channel: c})
 	}
 	*slot = n + 1
-	return &s.passages[n]
+	return &s.scans[n]
 }
 
-// appendPlace appends position i to a list, which it creates if *list is 0.
-func (s *scratch) appendPlace(list *int, i int) {
+// appendPosition appends position i to a list, which it creates if *list is 0.
+func (s *scratch) appendPosition(list *int, i int) {
 	if *list == 0 {
 		if s.used == len(s.lists) {
 			s.lists = append(s.lists, nil)
@@ -76,30 +76,30 @@ func (s *scratch) appendPlace(list *int, i int) {
 func (s *scratch) addPeer(n raftdiag.NodeID, i int) {
 	for k := range s.peers {
 		if p := &s.peers[k]; p.node == n {
-			s.appendPlace(&p.list, i)
+			s.appendPosition(&p.list, i)
 			return
 		}
 	}
 	s.peers = append(s.peers, peerRows{node: n})
-	s.appendPlace(&s.peers[len(s.peers)-1].list, i)
+	s.appendPosition(&s.peers[len(s.peers)-1].list, i)
 }
 
 // lendTo gives the lane its lists in the scratch's memory, until the lane releases it.
 func (s *scratch) lendTo(l *Lane) {
-	slices.SortFunc(s.passages, func(a, b channelScan) int { return compareChannels(a.Channel, b.Channel) })
-	s.channels, s.places = s.channels[:0], s.places[:0]
-	for k := range s.passages {
-		if p := &s.passages[k]; p.sends > 0 {
-			s.channels, s.places = append(s.channels, p.Channel), append(s.places, s.lists[p.sends-1])
+	slices.SortFunc(s.scans, func(a, b channelScan) int { return compareChannels(a.Channel, b.Channel) })
+	s.channels, s.positions = s.channels[:0], s.positions[:0]
+	for k := range s.scans {
+		if p := &s.scans[k]; p.sends > 0 {
+			s.channels, s.positions = append(s.channels, p.Channel), append(s.positions, s.lists[p.sends-1])
 		}
 	}
 	n := len(s.channels)
-	for k := range s.passages {
-		if p := &s.passages[k]; p.receives > 0 {
-			s.channels, s.places = append(s.channels, p.Channel), append(s.places, s.lists[p.receives-1])
+	for k := range s.scans {
+		if p := &s.scans[k]; p.receives > 0 {
+			s.channels, s.positions = append(s.channels, p.Channel), append(s.positions, s.lists[p.receives-1])
 		}
 	}
-	l.sends, l.receives = traffic{s.channels[:n:n], s.places[:n:n]}, traffic{s.channels[n:], s.places[n:]}
+	l.sends, l.receives = traffic{s.channels[:n:n], s.positions[:n:n]}, traffic{s.channels[n:], s.positions[n:]}
 	for k := range s.peers {
 		p := &s.peers[k]
 		p.rows = s.lists[p.list-1]
@@ -112,33 +112,33 @@ func (s *scratch) lendTo(l *Lane) {
 // detachFromScratch copies the lane's lists to their own memory, with one allocation per element
 // type.
 func (l *Lane) detachFromScratch() {
-	var places []*[]int32
+	var positions []*[]int32
 	for _, x := range [...]*traffic{&l.sends, &l.receives} {
-		x.channels, x.places = slices.Clone(x.channels), slices.Clone(x.places)
-		for k := range x.places {
-			places = append(places, &x.places[k])
+		x.channels, x.positions = slices.Clone(x.channels), slices.Clone(x.positions)
+		for k := range x.positions {
+			positions = append(positions, &x.positions[k])
 		}
 	}
 	l.peers = slices.Clone(l.peers)
 	for k := range l.peers {
-		places = append(places, &l.peers[k].rows)
+		positions = append(positions, &l.peers[k].rows)
 	}
-	places = append(places, &l.samples, &l.busy, &l.sampled)
+	positions = append(positions, &l.samples, &l.busy, &l.sampled)
 	for k := range l.rounds {
-		places = append(places, &l.rounds[k])
+		positions = append(positions, &l.rounds[k])
 	}
 	for k := range l.byKind {
-		places = append(places, &l.byKind[k])
+		positions = append(positions, &l.byKind[k])
 	}
-	copyToSharedArray(places...)
+	copyToSharedArray(positions...)
 	copyToSharedArray(&l.commits, &l.lasts, &l.applies, &l.machine)
 	copyToSharedArray(&l.roles)
 	copyToSharedArray(&l.voted)
-	l.giveBack()
+	l.release()
 }
 
-// giveBack returns the scratch to the pool. This invalidates the lane's lists unless they were detached.
-func (l *Lane) giveBack() {
+// release returns the scratch to the pool. This invalidates the lane's lists unless they were detached.
+func (l *Lane) release() {
 	scratches.Put(l.scratch)
 	l.scratch = nil
 }

@@ -55,15 +55,15 @@ func (ten *Tenure) Stalls(p Patience) []Stall {
 	commit, commitKnown := l.CommitAt(ten.Begin + 1)
 	commitKnown = commitKnown || p.InfersTypes && l.startsEmpty(ten.Begin)
 	last, _ := l.LastAt(ten.Begin + 1)
-	type birth struct {
+	type pendingEntry struct {
 		at   int
 		last raftdiag.Index
 	}
-	var queue []birth
+	var queue []pendingEntry
 	head := 0 // of the queue
 	var stalls []Stall
 	if last > commit && commitKnown {
-		queue = append(queue, birth{ten.Begin, last})
+		queue = append(queue, pendingEntry{ten.Begin, last})
 	}
 	// A wait is that of the oldest pending entry at a commit or at the end of the tenure. Completed waits are kept only if
 	// they are long.
@@ -85,7 +85,7 @@ func (ten *Tenure) Stalls(p Patience) []Stall {
 				if commitKnown && last <= commit {
 					continue
 				}
-				queue = append(queue, birth{int(lasts[next].At), last})
+				queue = append(queue, pendingEntry{int(lasts[next].At), last})
 			}
 		}
 		open := int(c.At) == ten.End
@@ -111,7 +111,7 @@ func (ten *Tenure) Stalls(p Patience) []Stall {
 			queue, head = queue[:0], 0
 		}
 	}
-	usual := pace.upperQuartile()
+	usual := pace.lowerQuartile()
 	for _, w := range all {
 		s, ok := ten.evaluateStall(p, usual, w.from, w.to, w.commit, w.last, w.open)
 		if !ok {
@@ -185,9 +185,9 @@ func (w *waitHistogram) add(rounds int) {
 	w.count[min(rounds, len(w.count)-1)]++
 }
 
-// upperQuartile returns the usual wait in rounds, or 0 for fewer than three entries. Scaling the patience by it keeps a
+// lowerQuartile returns the usual wait in rounds, or 0 for fewer than three entries. Scaling the patience by it keeps a
 // round trip longer than a heartbeat from counting as a stall.
-func (w *waitHistogram) upperQuartile() int {
+func (w *waitHistogram) lowerQuartile() int {
 	if w.n < 3 {
 		return 0
 	}
@@ -224,7 +224,7 @@ func (ten *Tenure) evaluateStall(p Patience, usual, from, to int, commit, last r
 	case s.Rounds >= need && open && l.isBurst(from, to):
 	case open && countBetween(l.rounds[beatRound], from, to) < need && l.isStillCommitting(p, from, to):
 	case s.Rounds >= need:
-		return s, l.saysCommit(from, to, need, commit)
+		return s, l.confirmsCommit(from, to, need, commit)
 	case s.Rounds == 0:
 		// Either the loop is blocked or rounds are not logged.
 		wait := l.elapsed(from, to)
@@ -233,7 +233,7 @@ func (ten *Tenure) evaluateStall(p Patience, usual, from, to int, commit, last r
 			clock *= healedFactor
 		}
 		s.ByClock = true
-		return s, wait >= clock && l.saysCommit(from, to, 0, commit)
+		return s, wait >= clock && l.confirmsCommit(from, to, 0, commit)
 	}
 	return s, false
 }
@@ -255,9 +255,9 @@ func (l *Lane) isBurst(i, j int) bool {
 	return l.Prints(Out, raftdiag.MsgHeartbeat) == 0 && l.kinds[raftdiag.Ready] == 0 && l.atOnce(i, j)
 }
 
-// saysCommit reports whether the lane shows the commit index unchanged at least need rounds into (from, to), or would have
+// confirmsCommit reports whether the lane shows the commit index unchanged at least need rounds into (from, to), or would have
 // logged a change.
-func (l *Lane) saysCommit(from, to, need int, commit raftdiag.Index) bool {
+func (l *Lane) confirmsCommit(from, to, need int, commit raftdiag.Index) bool {
 	for k := sort.Search(len(l.samples), func(k int) bool { return int(l.samples[k]) >= to }) - 1; k >= 0 && int(l.samples[k]) > from; k-- {
 		i := int(l.samples[k])
 		if l.Waits(from, i+1) < need {
@@ -267,7 +267,7 @@ func (l *Lane) saysCommit(from, to, need int, commit raftdiag.Index) bool {
 			return true
 		}
 	}
-	if l.heartbeatsSay(from, to, need, commit) || l.hearsOnlyOlderAccepts(from, to, commit) {
+	if l.heartbeatsConfirm(from, to, need, commit) || l.hearsOnlyOlderAccepts(from, to, commit) {
 		return true
 	}
 	// A node that logs its commits would have logged this one.
@@ -279,11 +279,11 @@ func (l *Lane) saysCommit(from, to, need int, commit raftdiag.Index) bool {
 // more can have committed.
 func (l *Lane) hearsOnlyOlderAccepts(from, to int, commit raftdiag.Index) bool {
 	n := 0
-	for c, places := range l.receives.all() {
+	for c, positions := range l.receives.all() {
 		if c.Type != raftdiag.MsgAppResp {
 			continue
 		}
-		for _, i := range placesBetween(places, from, to) {
+		for _, i := range positionsIn(positions, from, to) {
 			if r := l.rec(int(i)); !r.has(raftdiag.HasIndex) || !r.isReject() && r.index() > commit {
 				return false
 			}
@@ -293,29 +293,29 @@ func (l *Lane) hearsOnlyOlderAccepts(from, to int, commit raftdiag.Index) bool {
 	return n >= blockRows
 }
 
-// heartbeatsSay reports whether the latest heartbeats to all peers, at least need rounds after from, carry no index above
+// heartbeatsConfirm reports whether the latest heartbeats to all peers, at least need rounds after from, carry no index above
 // commit. Each is capped at its receiver's match index, so one proves nothing, but a commit would appear in at least one of
 // them.
-func (l *Lane) heartbeatsSay(from, to, need int, commit raftdiag.Index) bool {
-	said := false
+func (l *Lane) heartbeatsConfirm(from, to, need int, commit raftdiag.Index) bool {
+	confirmed := false
 	for _, c := range l.Channels(Out) {
 		if c.Type != raftdiag.MsgHeartbeat {
 			continue
 		}
-		places := l.Sends(c)
-		k := lastIndexBefore(places, to)
-		if k < 0 || int(places[k]) <= from {
+		positions := l.Sends(c)
+		k := lastIndexBefore(positions, to)
+		if k < 0 || int(positions[k]) <= from {
 			continue // not a peer at that time
 		}
-		if l.Waits(from, int(places[k])+1) < need {
+		if l.Waits(from, int(positions[k])+1) < need {
 			return false
 		}
-		if r := l.rec(int(places[k])); !r.has(raftdiag.HasCommit) || raftdiag.Index(r.c) > commit {
+		if r := l.rec(int(positions[k])); !r.has(raftdiag.HasCommit) || raftdiag.Index(r.c) > commit {
 			return false
 		}
-		said = true
+		confirmed = true
 	}
-	return said
+	return confirmed
 }
 
 // elapsed returns the time between the first and the last timestamp in [i, j), or 0.

@@ -29,15 +29,15 @@ func (t *Timeline) Traffic(s *Stall, p *Place, pat Patience) *raftdiag.Traffic {
 	v := voterView{term: s.Tenure.Term}
 	appends, responses := Channel{leader, p.Node, raftdiag.MsgApp}, Channel{p.Node, leader, raftdiag.MsgAppResp}
 	out := &raftdiag.Traffic{
-		AppendsSent:        count(l, Out, raftdiag.MsgApp, len(placesBetween(l.Sends(appends), lo, hi))),
+		AppendsSent:        count(l, Out, raftdiag.MsgApp, len(positionsIn(l.Sends(appends), lo, hi))),
 		AppendsHeld:        len(l.HeldBack(appends, lo, hi, pat)),
-		SnapshotsSent:      len(placesBetween(l.Sends(Channel{leader, p.Node, raftdiag.MsgSnap}), lo, hi)),
-		HeartbeatResponses: len(placesBetween(l.Receives(Channel{p.Node, leader, raftdiag.MsgHeartbeatResp}), lo, hi)),
+		SnapshotsSent:      len(positionsIn(l.Sends(Channel{leader, p.Node, raftdiag.MsgSnap}), lo, hi)),
+		HeartbeatResponses: len(positionsIn(l.Receives(Channel{p.Node, leader, raftdiag.MsgHeartbeatResp}), lo, hi)),
 	}
 	if p.MatchBy.OK() {
 		out.Match = new(uint64(p.Match))
 	}
-	heard := placesBetween(l.Receives(responses), lo, hi)
+	heard := positionsIn(l.Receives(responses), lo, hi)
 	if f != nil {
 		from, to := t.Pair(appends).receivedSpan(lo, hi)
 		if from == to && p.Receipt.OK() {
@@ -47,9 +47,9 @@ func (t *Timeline) Traffic(s *Stall, p *Place, pat Patience) *raftdiag.Traffic {
 				to = f.hi
 			}
 		}
-		out.AppendsReceived = count(f, In, raftdiag.MsgApp, len(v.ofTerm(f, placesBetween(f.Receives(appends), from, to))))
+		out.AppendsReceived = count(f, In, raftdiag.MsgApp, len(v.ofTerm(f, positionsIn(f.Receives(appends), from, to))))
 		if from < to {
-			sent := placesBetween(f.Sends(responses), from, to)
+			sent := positionsIn(f.Sends(responses), from, to)
 			out.ResponsesSent, out.ResponsesHeld = count(f, Out, raftdiag.MsgAppResp, len(sent)), len(f.HeldBack(responses, from, to, pat))
 			if len(sent) > 0 {
 				heard = t.Pair(responses).receivesOf(from, to, heard)
@@ -84,8 +84,8 @@ func (p *Pairing) receivedSpan(lo, hi int) (from, to int) {
 
 // receivesOf returns receipts without those known to be sent outside the sender's range [lo, hi).
 func (p *Pairing) receivesOf(lo, hi int, receipts []int32) []int32 {
-	return slices.DeleteFunc(slices.Clone(receipts), func(place int32) bool {
-		j, _ := slices.BinarySearch(p.Receives, place)
+	return slices.DeleteFunc(slices.Clone(receipts), func(position int32) bool {
+		j, _ := slices.BinarySearch(p.Receives, position)
 		k := p.SendOf[j]
 		return k >= 0 && (int(p.Sends[k]) < lo || int(p.Sends[k]) >= hi)
 	})

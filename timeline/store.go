@@ -13,19 +13,19 @@ import (
 //
 // Sources may be added concurrently.
 type Store struct {
-	mu      sync.Mutex
-	feeds   []*sourceFeed
-	logs    int // number of logs, counting a rotated log once
-	nodes   internTable[raftdiag.NodeID, uint16]
-	texts   internTable[string, uint32]
-	names   map[string]string    // interned writer and group names
-	sites   []*raftdiag.Location // the first is nil
-	siteIDs map[string]uint64
-	wide    wideEvents
-	twins   []uint64 // by wide event: index of the first with the same content
-	parts   *allocator
-	dropped int64         // texts and node IDs that overflowed the intern tables
-	apart   *remoteGroups // the groups of other shards; nil if the store is not sharded
+	mu         sync.Mutex
+	feeds      []*sourceFeed
+	logs       int // number of logs, counting a rotated log once
+	nodes      internTable[raftdiag.NodeID, uint16]
+	texts      internTable[string, uint32]
+	names      map[string]string    // interned writer and group names
+	sites      []*raftdiag.Location // the first is nil
+	siteIDs    map[string]uint64
+	wide       wideEvents
+	contentIDs []uint64 // by wide event: index of the first with the same content
+	parts      *allocator
+	dropped    int64         // texts and node IDs that overflowed the intern tables
+	apart      *remoteGroups // the groups of other shards; nil if the store is not sharded
 }
 
 // New makes an empty store.
@@ -75,23 +75,23 @@ type laneKey struct {
 
 // A sourceFeed collects the events of one source.
 type sourceFeed struct {
-	name   string
-	order  int
-	index  int
-	goesOn bool // the source is the next file of the previous source's rotated log
-	store  *Store
-	strips map[laneKey]*strip
-	unused []strip     // preallocated
-	forms  *shapeTable // nil until the first lane event
-	cache  []*strip    // direct-mapped; it grows with the number of lanes
-	newest *strip      // the lane of the newest event
-	row    record      // the newest event
-	nodes  map[raftdiag.NodeID]uint16
-	texts  map[string]uint32
+	name      string
+	order     int
+	index     int
+	continues bool // the source is the next file of the previous source's rotated log
+	store     *Store
+	strips    map[laneKey]*strip
+	unused    []strip     // preallocated
+	shapes    *shapeTable // nil until the first lane event
+	cache     []*strip    // direct-mapped; it grows with the number of lanes
+	newest    *strip      // the lane of the newest event
+	row       record      // the newest event
+	nodes     map[raftdiag.NodeID]uint16
+	texts     map[string]uint32
 	// A direct-mapped cache of nodes.
 	lastNode  [8]raftdiag.NodeID
 	lastNodeN [8]uint16
-	speech    *speakerSet // shared by the pieces of a rotated log
+	processes *processSet // shared by the pieces of a rotated log
 	answers   []*raftdiag.Event
 	nodeNames map[string]bool                       // see noteNames
 	members   map[raftdiag.NodeID][]raftdiag.NodeID // see noteMembers
@@ -128,17 +128,17 @@ func (s *Store) Open(name string, order int) func(*raftdiag.Event) {
 	return s.openFeed(name, order, false).add
 }
 
-func (s *Store) openFeed(name string, order int, goesOn bool) *sourceFeed {
+func (s *Store) openFeed(name string, order int, continues bool) *sourceFeed {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	f := &sourceFeed{
-		name: name, order: order, index: len(s.feeds), goesOn: goesOn, store: s, strips: map[laneKey]*strip{},
+		name: name, order: order, index: len(s.feeds), continues: continues, store: s, strips: map[laneKey]*strip{},
 		nodes: map[raftdiag.NodeID]uint16{}, texts: map[string]uint32{}, cache: make([]*strip, firstCache),
 	}
-	if n := len(s.feeds); goesOn && n > 0 && s.feeds[n-1].order == order-1 {
-		f.speech = s.feeds[n-1].speech
+	if n := len(s.feeds); continues && n > 0 && s.feeds[n-1].order == order-1 {
+		f.processes = s.feeds[n-1].processes
 	} else {
-		f.speech = &speakerSet{full: max(manySeen>>(s.logs/fewLogs), fewSeen)}
+		f.processes = &processSet{full: max(manySeen>>(s.logs/fewLogs), fewSeen)}
 		s.logs++
 	}
 	s.feeds = append(s.feeds, f)
@@ -150,7 +150,7 @@ func (s *Store) Discard(unwanted func(source string) bool) {
 	for _, f := range s.feeds {
 		if unwanted(f.name) {
 			clear(f.strips)
-			f.speech = &speakerSet{}
+			f.processes = &processSet{}
 		}
 	}
 }
@@ -158,7 +158,7 @@ func (s *Store) Discard(unwanted func(source string) bool) {
 // DiscardSpeakers drops the symptoms of the unwanted writers. Call it before Finish.
 func (s *Store) DiscardSpeakers(unwanted func(source, writer string) bool) {
 	for _, f := range s.feeds {
-		f.speech.list = slices.DeleteFunc(f.speech.list, func(sp *Speaker) bool { return unwanted(sp.Source, sp.Writer) })
+		f.processes.list = slices.DeleteFunc(f.processes.list, func(proc *Speaker) bool { return unwanted(proc.Source, proc.Writer) })
 	}
 }
 
@@ -216,7 +216,7 @@ func (f *sourceFeed) stripFor(e *raftdiag.Event) *strip {
 				f.unused = make([]strip, min(len(f.strips)+1, 64))
 			}
 			s, f.unused = &f.unused[0], f.unused[1:]
-			*s = strip{from: f.store.parts, key: key, group: e.Group, node: e.Node, writes: uint32(len(e.Writer))}
+			*s = strip{from: f.store.parts, key: key, group: e.Group, node: e.Node, writerLen: uint32(len(e.Writer))}
 			f.strips[key] = s
 			if n := len(f.cache); len(f.strips) > n/4 && n < lastCache {
 				f.cache = make([]*strip, 4*n)
@@ -238,8 +238,8 @@ func (f *sourceFeed) add(e *raftdiag.Event) {
 		f.addStatus(e)
 		return
 	}
-	if isSpeakerEvent(e.Kind) {
-		f.speech.add(f, e)
+	if isProcessEvent(e.Kind) {
+		f.processes.add(f, e)
 		if e.Kind == raftdiag.SymptomSeen {
 			return
 		}
@@ -257,8 +257,8 @@ func (f *sourceFeed) add(e *raftdiag.Event) {
 			set: uint64(e.Set)&setMask | wideBit, a: f.store.wide.add(e)}
 		f.store.mu.Unlock()
 	}
-	if f.forms == nil {
-		f.forms = new(shapeTable)
+	if f.shapes == nil {
+		f.shapes = new(shapeTable)
 	}
-	f.stripFor(e).add(r, shapeOf(r, e.Kind, e.Type), f.forms)
+	f.stripFor(e).add(r, shapeOf(r, e.Kind, e.Type), f.shapes)
 }

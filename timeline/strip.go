@@ -15,12 +15,12 @@ import (
 // deltas from the previous row.
 type strip struct {
 	// The fields used for every row share one cache line, which is usually cold when there are many lanes.
-	group  string // the parser's interned string
-	node   raftdiag.NodeID
-	part   []byte // being filled
-	time   int64  // of the newest row
-	line   uint32
-	writes uint32 // length of the writer's name
+	group     string // the parser's interned string
+	node      raftdiag.NodeID
+	part      []byte // being filled
+	time      int64  // of the newest row
+	line      uint32
+	writerLen uint32 // length of the writer's name
 
 	n    int
 	key  laneKey
@@ -35,7 +35,7 @@ type strip struct {
 
 // holdsLaneOf reports whether the event belongs to the lane.
 func (s *strip) holdsLaneOf(e *raftdiag.Event) bool {
-	if s.node != e.Node || len(s.group) != len(e.Group) || int(s.writes) != len(e.Writer) {
+	if s.node != e.Node || len(s.group) != len(e.Group) || int(s.writerLen) != len(e.Writer) {
 		return false
 	}
 	sameGroup := stringAddress(s.group) == stringAddress(e.Group) || s.group == e.Group
@@ -47,8 +47,8 @@ func (s *strip) highestLine() uint32 { return max(s.peak, s.line) }
 
 // A rowShape holds the fields that many rows share, excluding the source.
 type rowShape struct {
-	set  uint64
-	what uint64 // kind, message type, flags, sender and receiver
+	set    uint64
+	header uint64 // kind, message type, flags, sender and receiver
 }
 
 // shapeOf returns the shape of r. kind and mtype are passed separately because loading both from r, just after they were
@@ -72,12 +72,12 @@ type numberedShape struct {
 
 const firstNumbered, lastNumbered = 16, 1024
 
-// mostShapes limits the shape IDs per source.
-const mostShapes = 1 << 15
+// maxShapes limits the shape IDs per source.
+const maxShapes = 1 << 15
 
 // id returns the ID of x, assigning one if needed. It reports false if the table is full.
 func (s *shapeTable) id(x rowShape) (uint16, bool) {
-	hash := x.set*0x9e3779b97f4a7c15 ^ x.what*0xd6e8feb86659fd93
+	hash := x.set*0x9e3779b97f4a7c15 ^ x.header*0xd6e8feb86659fd93
 	if i := hash >> s.shift; i < uint64(len(s.cache)) {
 		if at := &s.cache[i]; at.id != 0 && at.rowShape == x {
 			return at.id - 1, true
@@ -85,7 +85,7 @@ func (s *shapeTable) id(x rowShape) (uint16, bool) {
 	}
 	id, ok := s.ids[x]
 	if !ok {
-		if len(s.list) == mostShapes {
+		if len(s.list) == maxShapes {
 			return 0, false
 		}
 		if s.ids == nil {
@@ -105,29 +105,29 @@ func (s *shapeTable) id(x rowShape) (uint16, bool) {
 
 // Bit offsets in the control word, which holds the length in bytes of each number.
 const (
-	timeLen = 0  // 4 bits
-	bLen    = 4  // 4 bits
-	cLen    = 8  // 4 bits
-	lineLen = 12 // 3 bits, as those that follow
-	aHigh   = 15
-	aLow    = 18
-	dHigh   = 21
-	dLow    = 24
-	hasText = 1 << 30 // four bytes of text follow
-	ownForm = 1 << 31 // sixteen bytes of shape follow
+	timeLen     = 0  // 4 bits
+	bLen        = 4  // 4 bits
+	cLen        = 8  // 4 bits
+	lineLen     = 12 // 3 bits, as those that follow
+	aHigh       = 15
+	aLow        = 18
+	dHigh       = 21
+	dLow        = 24
+	hasText     = 1 << 30 // four bytes of text follow
+	inlineShape = 1 << 31 // sixteen bytes of shape follow
 )
 
 // rowSize is the maximum size of a row, plus padding for word-sized access at its end.
 const rowSize = 6 + 8 + 8 + 8 + 5*4 + 4 + 16 + 8
 
 // add encodes r and appends it to the strip.
-func (s *strip) add(r *record, what rowShape, forms *shapeTable) {
+func (s *strip) add(r *record, header rowShape, shapes *shapeTable) {
 	if cap(s.part)-len(s.part) < rowSize {
 		s.from.replacePart(s)
 	}
 	n := len(s.part)
 	p := (*[rowSize]byte)(s.part[n : n+rowSize])
-	form, ok := forms.id(what)
+	form, ok := shapes.id(header)
 	i := 6
 	word := uint32(0)
 	long := func(v uint64, shift int) {
@@ -157,9 +157,9 @@ func (s *strip) add(r *record, what rowShape, forms *shapeTable) {
 		i += 4
 	}
 	if !ok {
-		word |= ownForm
-		binary.LittleEndian.PutUint64(p[i:], what.set)
-		binary.LittleEndian.PutUint64(p[i+8:], what.what)
+		word |= inlineShape
+		binary.LittleEndian.PutUint64(p[i:], header.set)
+		binary.LittleEndian.PutUint64(p[i+8:], header.header)
 		i += 16
 	}
 	binary.LittleEndian.PutUint32(p[:], word)
@@ -176,7 +176,7 @@ func (s *strip) add(r *record, what rowShape, forms *shapeTable) {
 }
 
 // decodeRows decodes the strip's records into out, which must be large enough.
-func (s *strip) decodeRows(out []record, forms []rowShape, source int) {
+func (s *strip) decodeRows(out []record, shapes []rowShape, source int) {
 	var last int64
 	var line uint32
 	src := uint64(source) << srcShift
@@ -221,21 +221,21 @@ func (s *strip) decodeRows(out []record, forms []rowShape, source int) {
 			r.d = uint64(high)<<32 | uint64(low)
 			r.text = 0
 			var x rowShape
-			if word&(hasText|ownForm) != 0 {
+			if word&(hasText|inlineShape) != 0 {
 				if word&hasText != 0 {
 					r.text = binary.LittleEndian.Uint32(p[n:])
 					n += 4
 				}
-				if word&ownForm != 0 {
+				if word&inlineShape != 0 {
 					x = rowShape{binary.LittleEndian.Uint64(p[n:]), binary.LittleEndian.Uint64(p[n+8:])}
 					n += 16
 				}
 			}
-			if word&ownForm == 0 {
-				x = forms[form]
+			if word&inlineShape == 0 {
+				x = shapes[form]
 			}
 			r.set = x.set | src
-			r.setWhat(x.what)
+			r.setHeader(x.header)
 			i += n
 		}
 	}
@@ -257,8 +257,8 @@ type columnPool struct {
 	spare [][]record
 }
 
-// mostSpare limits the number of pooled columns.
-const mostSpare = 64
+// maxSpare limits the number of pooled columns.
+const maxSpare = 64
 
 // get returns uninitialised room for n records. A nil pool allocates.
 func (p *columnPool) get(n int) []record {
@@ -288,7 +288,7 @@ func (p *columnPool) put(rows []record) {
 	}
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	if len(p.spare) < mostSpare {
+	if len(p.spare) < maxSpare {
 		p.spare = append(p.spare, rows)
 	}
 }

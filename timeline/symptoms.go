@@ -22,9 +22,9 @@ type Speaker struct {
 	Spans   []Span     // the periods in which it logged, in order
 	Dropped int        // number of old sightings discarded to bound memory
 
-	fold raftdiag.Stamp // repeats up to this far apart are one sighting; it grows with the log
-	full int            // the length of Seen that triggers condense
-	told int            // number of symptoms logged, including those not kept
+	fold  raftdiag.Stamp // repeats up to this far apart are one sighting; it grows with the log
+	full  int            // the length of Seen that triggers condense
+	total int            // number of symptoms logged, including those not kept
 
 	symptoms bool // it wrote more than starts, stops and configurations
 }
@@ -56,7 +56,7 @@ const (
 	exactSeen = 1 << 10             // the newest sightings, which keep their terms and indexes
 	someSeen  = 1 << 12             // sightings after which routine symptoms are aggregated
 	manySeen  = 1 << 14             // sightings after which all repeats are aggregated
-	mostSeen  = 1 << 18             // maximum sightings per process
+	maxSeen   = 1 << 18             // maximum sightings per process
 
 	fewLogs = 8  // manySeen is halved for each further fewLogs logs,
 	fewSeen = 64 // down to this many sightings
@@ -67,20 +67,20 @@ const (
 
 	firstLines = 3 // a panic this early is treated as the log's whole content
 
-	mostSpan = 1 << 16 // maximum spans per process
+	maxSpans = 1 << 16 // maximum spans per process
 )
 
-// A speakerSet collects the processes of one log.
-type speakerSet struct {
+// A processSet collects the processes of one log.
+type processSet struct {
 	mu     sync.Mutex
 	full   int // see Speaker.full
 	list   []*Speaker
-	by     map[string]*openSpeaker
-	newest *openSpeaker
+	by     map[string]*openProcess
+	newest *openProcess
 }
 
-// An openSpeaker is a process whose log is still being read.
-type openSpeaker struct {
+// An openProcess is a process whose log is still being read.
+type openProcess struct {
 	*Speaker
 	feed  *sourceFeed
 	names map[nameKey]bool // the names already recorded from harmless lines
@@ -92,95 +92,95 @@ type openSpeaker struct {
 // A nameKey is the only useful content of a harmless line: the names of the node and its peer.
 type nameKey struct{ group, self, peer string }
 
-// speakerOf returns the process that logged e. The next file of a rotated log continues a process unless its timestamps jump
+// processOf returns the process that logged e. The next file of a rotated log continues a process unless its timestamps jump
 // back.
-func (s *speakerSet) speakerOf(f *sourceFeed, e *raftdiag.Event) *openSpeaker {
-	sp := s.newest
-	if sp == nil || sp.Writer != e.Writer {
-		sp = s.by[e.Writer]
+func (s *processSet) processOf(f *sourceFeed, e *raftdiag.Event) *openProcess {
+	proc := s.newest
+	if proc == nil || proc.Writer != e.Writer {
+		proc = s.by[e.Writer]
 	}
-	if sp != nil && sp.feed != f && sp.continuesAt(e.Time) {
-		sp.feed, sp.Later = f, append(sp.Later, f.name)
+	if proc != nil && proc.feed != f && proc.continuesAt(e.Time) {
+		proc.feed, proc.Later = f, append(proc.Later, f.name)
 	}
-	if sp == nil || sp.feed != f || sp.startsAnotherLog(e.Time) {
+	if proc == nil || proc.feed != f || proc.startsAnotherLog(e.Time) {
 		if s.by == nil {
-			s.by = map[string]*openSpeaker{}
+			s.by = map[string]*openProcess{}
 		}
 		process := &Speaker{Source: f.name, Writer: strings.Clone(e.Writer), fold: runGap, full: s.full}
-		sp = &openSpeaker{Speaker: process, feed: f, names: map[nameKey]bool{}, runs: openRuns{}}
-		s.by[sp.Writer] = sp
-		s.list = append(s.list, sp.Speaker)
+		proc = &openProcess{Speaker: process, feed: f, names: map[nameKey]bool{}, runs: openRuns{}}
+		s.by[proc.Writer] = proc
+		s.list = append(s.list, proc.Speaker)
 	}
-	s.newest = sp
-	return sp
+	s.newest = proc
+	return proc
 }
 
-func (sp *Speaker) continuesAt(t raftdiag.Stamp) bool {
-	if n := len(sp.Spans); n > 0 {
-		return t == raftdiag.NoStamp || t >= sp.Spans[n-1].To-pause
+func (proc *Speaker) continuesAt(t raftdiag.Stamp) bool {
+	if n := len(proc.Spans); n > 0 {
+		return t == raftdiag.NoStamp || t >= proc.Spans[n-1].To-pause
 	}
-	return sp.isBanner()
+	return proc.isBanner()
 }
 
 // isBanner reports whether the process has logged only its start and identity, which servers do before their logger adds
 // timestamps.
-func (sp *Speaker) isBanner() bool {
-	return len(sp.Seen) > 0 && !slices.ContainsFunc(sp.Seen, func(s Sighting) bool {
+func (proc *Speaker) isBanner() bool {
+	return len(proc.Seen) > 0 && !slices.ContainsFunc(proc.Seen, func(s Sighting) bool {
 		return s.Symptom == nil || !slices.Contains([]raftdiag.Sign{raftdiag.StartedUp, raftdiag.NamesItself, raftdiag.Serving}, s.Symptom.Sign)
 	})
 }
 
-func (s *speakerSet) add(f *sourceFeed, e *raftdiag.Event) {
+func (s *processSet) add(f *sourceFeed, e *raftdiag.Event) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	sp := s.speakerOf(f, e)
-	sp.noteActivity(e)
+	proc := s.processOf(f, e)
+	proc.noteActivity(e)
 	if e.Kind == raftdiag.SymptomSeen && e.Symptom.Sign == raftdiag.OtherLine {
 		return
 	}
 	y := e.Symptom
 	isHint, isNoise := y != nil && y.What == raftdiag.Hint, y != nil && y.Sign == raftdiag.NoiseLine
 	if isHint || isNoise && y.Trouble != raftdiag.NoTrouble {
-		if sp.addHint(e); isHint {
+		if proc.addHint(e); isHint {
 			return
 		}
 	}
-	sp.told++
-	known := sp.symptoms
-	if sp.symptoms = sp.symptoms || e.Symptom != nil; !sp.symptoms && len(sp.Seen) >= manyStarts {
-		sp.Seen = slices.Delete(sp.Seen, 0, manyStarts/2)
-		clear(sp.runs)
+	proc.total++
+	known := proc.symptoms
+	if proc.symptoms = proc.symptoms || e.Symptom != nil; !proc.symptoms && len(proc.Seen) >= manyStarts {
+		proc.Seen = slices.Delete(proc.Seen, 0, manyStarts/2)
+		clear(proc.runs)
 	}
-	if len(sp.Seen) >= sp.full {
-		sp.condense()
-		clear(sp.names)
+	if len(proc.Seen) >= proc.full {
+		proc.condense()
+		clear(proc.names)
 	}
 	if hasOnlyNames := isNoise && y.Condition == "" && len(y.Members) == 0; hasOnlyNames && e.Node == 0 {
 		key := nameKey{e.Group, strings.Join(y.Self, "\x00"), strings.Join(y.Peer, "\x00")}
-		if key == (nameKey{}) && known || sp.names[key] {
+		if key == (nameKey{}) && known || proc.names[key] {
 			return
 		}
-		sp.names[key] = true
-	} else if sp.hasLine(e) || sp.extendsRun(e) {
+		proc.names[key] = true
+	} else if proc.hasLine(e) || proc.extendsRun(e) {
 		return
 	}
 	kept := *e
 	kept.Text, kept.Group = strings.Clone(e.Text), strings.Clone(e.Group)
 	kept.Symptom = withoutInvalidNames(e.Symptom)
-	if n := len(sp.Seen); n == cap(sp.Seen) && e.Symptom != nil {
-		sp.Seen = slices.Grow(sp.Seen, max(min(n, sp.full-n), 1)) // append would copy a long list every few thousand lines
+	if n := len(proc.Seen); n == cap(proc.Seen) && e.Symptom != nil {
+		proc.Seen = slices.Grow(proc.Seen, max(min(n, proc.full-n), 1)) // append would copy a long list every few thousand lines
 	}
-	sp.Seen = append(sp.Seen, Sighting{Event: kept, Until: e.Time, LastPos: e.Pos, Times: 1})
+	proc.Seen = append(proc.Seen, Sighting{Event: kept, Until: e.Time, LastPos: e.Pos, Times: 1})
 }
 
 // hasLine reports whether e duplicates a recent line with the same timestamp.
-func (sp *Speaker) hasLine(e *raftdiag.Event) bool {
+func (proc *Speaker) hasLine(e *raftdiag.Event) bool {
 	if e.Symptom == nil || e.Time == raftdiag.NoStamp {
 		return false
 	}
-	late := e.Time < sp.Spans[len(sp.Spans)-1].To || len(sp.Seen) > 0 && e.Time < sp.Seen[len(sp.Seen)-1].Until
-	for i := len(sp.Seen) - 1; i >= max(len(sp.Seen)-fewSeen, 0); i-- {
-		s := &sp.Seen[i]
+	late := e.Time < proc.Spans[len(proc.Spans)-1].To || len(proc.Seen) > 0 && e.Time < proc.Seen[len(proc.Seen)-1].Until
+	for i := len(proc.Seen) - 1; i >= max(len(proc.Seen)-fewSeen, 0); i-- {
+		s := &proc.Seen[i]
 		if s.Until < e.Time && !late {
 			break
 		}
@@ -194,12 +194,12 @@ func (sp *Speaker) hasLine(e *raftdiag.Event) bool {
 
 // startsAnotherLog reports whether t is so far in the past that another log must start here, as in
 // concatenated files.
-func (sp *Speaker) startsAnotherLog(t raftdiag.Stamp) bool {
-	n := len(sp.Spans)
-	if t == raftdiag.NoStamp || n == 0 || sp.told < 8 {
+func (proc *Speaker) startsAnotherLog(t raftdiag.Stamp) bool {
+	n := len(proc.Spans)
+	if t == raftdiag.NoStamp || n == 0 || proc.total < 8 {
 		return false
 	}
-	begin, latest := sp.Spans[0].From, sp.Spans[n-1].To
+	begin, latest := proc.Spans[0].From, proc.Spans[n-1].To
 	return latest-t > 2e9 && t-begin < (latest-begin)/2
 }
 
@@ -223,14 +223,14 @@ func withoutInvalidNames(y *raftdiag.Symptom) *raftdiag.Symptom {
 }
 
 // noteActivity records that the process logged a line.
-func (sp *Speaker) noteActivity(e *raftdiag.Event) {
+func (proc *Speaker) noteActivity(e *raftdiag.Event) {
 	if e.Time == raftdiag.NoStamp {
 		return
 	}
-	if n := len(sp.Spans); n > 0 {
-		last := &sp.Spans[n-1]
-		if e.Time-last.To <= pause && e.Time >= last.From-pause || n >= mostSpan {
-			if e.Time < last.From && n < mostSpan { // threads can log out of order
+	if n := len(proc.Spans); n > 0 {
+		last := &proc.Spans[n-1]
+		if e.Time-last.To <= pause && e.Time >= last.From-pause || n >= maxSpans {
+			if e.Time < last.From && n < maxSpans { // threads can log out of order
 				last.From, last.FromPos = e.Time, e.Pos
 			}
 			if e.Time >= last.To {
@@ -239,12 +239,12 @@ func (sp *Speaker) noteActivity(e *raftdiag.Event) {
 			return
 		}
 	}
-	sp.Spans = append(sp.Spans, Span{e.Time, e.Time, e.Pos, e.Pos})
+	proc.Spans = append(proc.Spans, Span{e.Time, e.Time, e.Pos, e.Pos})
 }
 
-// isSpeakerEvent reports whether events of kind k are recorded per process. Starts, stops and membership changes are
+// isProcessEvent reports whether events of kind k are recorded per process. Starts, stops and membership changes are
 // recorded in the lane as well.
-func isSpeakerEvent(k raftdiag.Kind) bool {
+func isProcessEvent(k raftdiag.Kind) bool {
 	switch k {
 	case raftdiag.SymptomSeen, raftdiag.Panicked, raftdiag.Stopped, raftdiag.Booted, raftdiag.ConfigChanged:
 		return true
@@ -270,28 +270,28 @@ func isRaftEvidence(s Sighting) bool {
 	}
 }
 
-// collectSpeakers gathers the processes of all sources in input order.
-func (t *Timelines) collectSpeakers(feeds []*sourceFeed, node func(source, writer, group string) raftdiag.NodeID) {
+// collectProcesses gathers the processes of all sources in input order.
+func (t *Timelines) collectProcesses(feeds []*sourceFeed, node func(source, writer, group string) raftdiag.NodeID) {
 	feeds = slices.Clone(feeds)
 	slices.SortStableFunc(feeds, func(a, b *sourceFeed) int { return cmp.Compare(a.order, b.order) })
 	for i, f := range feeds {
-		if i > 0 && f.speech == feeds[i-1].speech {
+		if i > 0 && f.processes == feeds[i-1].processes {
 			continue
 		}
-		for _, sp := range f.speech.by {
-			sp.endRuns()
+		for _, proc := range f.processes.by {
+			proc.endRuns()
 		}
-		for _, sp := range f.speech.list {
-			if !slices.ContainsFunc(sp.Seen, isRaftEvidence) {
-				if only := sp.hintSpeaker(); only != nil {
-					t.hinting = append(t.hinting, only)
+		for _, proc := range f.processes.list {
+			if !slices.ContainsFunc(proc.Seen, isRaftEvidence) {
+				if only := proc.hintsOnly(); only != nil {
+					t.hintProcesses = append(t.hintProcesses, only)
 				}
 				continue
 			}
 			if node != nil {
-				sp.Node = node(sp.Source, sp.Writer, "")
+				proc.Node = node(proc.Source, proc.Writer, "")
 			}
-			t.speakers = append(t.speakers, sp)
+			t.processes = append(t.processes, proc)
 		}
 	}
 }
@@ -299,9 +299,9 @@ func (t *Timelines) collectSpeakers(feeds []*sourceFeed, node func(source, write
 // SymptomGroups returns the sorted names of the groups that symptoms refer to.
 func (t *Timelines) SymptomGroups() []string {
 	names := map[string]bool{}
-	for _, sp := range t.speakers {
-		for i := range sp.Seen {
-			if g := sp.Seen[i].Group; g != "" {
+	for _, proc := range t.processes {
+		for i := range proc.Seen {
+			if g := proc.Seen[i].Group; g != "" {
 				names[g] = true
 			}
 		}
@@ -311,4 +311,4 @@ func (t *Timelines) SymptomGroups() []string {
 
 // Speakers are the processes whose logs show symptoms, in the order of the
 // inputs.
-func (t *Timelines) Speakers() []*Speaker { return t.speakers }
+func (t *Timelines) Speakers() []*Speaker { return t.processes }

@@ -27,18 +27,18 @@ func (l *longLog) write(at float64, e raftdiag.Event) {
 	l.add(&e)
 }
 
-func (l *longLog) speaker(t *testing.T) *Speaker {
+func (l *longLog) process(t *testing.T) *Speaker {
 	t.Helper()
-	speakers := l.store.Finish(nil).Speakers()
-	if len(speakers) != 1 {
-		t.Fatalf("%d speakers, want one", len(speakers))
+	processes := l.store.Finish(nil).Speakers()
+	if len(processes) != 1 {
+		t.Fatalf("%d speakers, want one", len(processes))
 	}
-	return speakers[0]
+	return processes[0]
 }
 
 // times counts the lines that mention peer, and returns the last line number.
-func (sp *Speaker) times(peer string) (times int, last int64) {
-	for _, s := range sp.Seen {
+func (proc *Speaker) times(peer string) (times int, last int64) {
+	for _, s := range proc.Seen {
 		if slices.Contains(s.Symptom.Peer, peer) {
 			times += s.Times
 			last = max(last, s.LastPos.Line)
@@ -59,14 +59,14 @@ func TestManySightings(t *testing.T) {
 	}
 	down(lines/100+1, "late")
 	down(lines/100+2, "late")
-	sp := l.speaker(t)
-	if len(sp.Seen) > mostSeen || sp.Dropped != 0 {
-		t.Errorf("%d sightings are kept and %d dropped", len(sp.Seen), sp.Dropped)
+	proc := l.process(t)
+	if len(proc.Seen) > maxSeen || proc.Dropped != 0 {
+		t.Errorf("%d sightings are kept and %d dropped", len(proc.Seen), proc.Dropped)
 	}
-	if n, last := sp.times("a7"); n != lines/peers || last != lines-peers+8 {
+	if n, last := proc.times("a7"); n != lines/peers || last != lines-peers+8 {
 		t.Errorf("peer a7 has %d lines, the last is %d", n, last)
 	}
-	if n, last := sp.times("late"); n != 2 || last != lines+2 {
+	if n, last := proc.times("late"); n != 2 || last != lines+2 {
 		t.Errorf("the last peer has %d lines, the last is %d; want 2 and %d", n, last, lines+2)
 	}
 }
@@ -84,13 +84,13 @@ func TestFlappingLinkIsAggregated(t *testing.T) {
 		l.write(at+5, raftdiag.Event{Symptom: &raftdiag.Symptom{Sign: raftdiag.LinkUp, Peer: []string{"b"}}})
 		at += 10
 	}
-	sp, failures, outages := l.speaker(t), 0, 0
-	for i, s := range sp.Seen {
+	proc, failures, outages := l.process(t), 0, 0
+	for i, s := range proc.Seen {
 		if s.Symptom.Sign == raftdiag.LinkUp {
 			continue
 		}
 		failures += 1 + s.Recurrences
-		next := sp.Seen[i+1]
+		next := proc.Seen[i+1]
 		if next.Symptom.Sign != raftdiag.LinkUp {
 			t.Errorf("no recovery follows the failure at line %d", s.Pos.Line)
 		} else if next.Time-s.Time > flapPeriod {
@@ -99,8 +99,8 @@ func TestFlappingLinkIsAggregated(t *testing.T) {
 			}
 		}
 	}
-	if n, last := sp.times("b"); len(sp.Seen) > manySeen || sp.Dropped != 0 || n != 2*rounds || last != 2*rounds {
-		t.Errorf("%d sightings stand for %d lines up to line %d, and %d were dropped", len(sp.Seen), n, last, sp.Dropped)
+	if n, last := proc.times("b"); len(proc.Seen) > manySeen || proc.Dropped != 0 || n != 2*rounds || last != 2*rounds {
+		t.Errorf("%d sightings stand for %d lines up to line %d, and %d were dropped", len(proc.Seen), n, last, proc.Dropped)
 	}
 	if failures != rounds || outages != 1 {
 		t.Errorf("%d failures and %d long outages, want %d and 1", failures, outages, rounds)
@@ -109,13 +109,13 @@ func TestFlappingLinkIsAggregated(t *testing.T) {
 
 // A log without repeats drops its oldest sightings, never its newest.
 func TestManySightingsKeepTheEnd(t *testing.T) {
-	const lines = mostSeen * 5 / 4
+	const lines = maxSeen * 5 / 4
 	l := newLongLog()
 	for i := range lines {
 		l.write(float64(i), raftdiag.Event{Symptom: &raftdiag.Symptom{Sign: raftdiag.LinkDown, Peer: []string{fmt.Sprint("p", i)}}})
 	}
-	sp := l.speaker(t)
-	if last := sp.Seen[len(sp.Seen)-1]; last.Pos.Line != lines || len(sp.Seen)+sp.Dropped != lines || len(sp.Seen) > mostSeen {
-		t.Errorf("%d sightings up to line %d are kept and %d dropped, want all of %d up to the last", len(sp.Seen), last.Pos.Line, sp.Dropped, lines)
+	proc := l.process(t)
+	if last := proc.Seen[len(proc.Seen)-1]; last.Pos.Line != lines || len(proc.Seen)+proc.Dropped != lines || len(proc.Seen) > maxSeen {
+		t.Errorf("%d sightings up to line %d are kept and %d dropped, want all of %d up to the last", len(proc.Seen), last.Pos.Line, proc.Dropped, lines)
 	}
 }

@@ -54,12 +54,12 @@ func (t *Timeline) collectLeaderClaims() []Claim {
 		for _, r := range l.roles {
 			claim(r.Term, r.Lead, Proof{l, int(r.At)})
 		}
-		for c, places := range l.receives.all() {
+		for c, positions := range l.receives.all() {
 			if !isLeaderMessage(c.Type) {
 				continue
 			}
 			var newest raftdiag.Term
-			for _, i := range places {
+			for _, i := range positions {
 				if r := l.rec(int(i)); r.has(raftdiag.HasTerm) && r.term() > newest {
 					newest = r.term()
 					claim(newest, c.From, Proof{l, int(i)})
@@ -86,17 +86,17 @@ func (t *Timeline) OwnTerm(ten *Tenure) raftdiag.Index {
 			best = i
 		}
 	}
-	votes := func(l *Lane, places []int32) {
-		for _, i := range places {
+	votes := func(l *Lane, positions []int32) {
+		for _, i := range positions {
 			if r := l.rec(int(i)); r.has(raftdiag.HasTerm|raftdiag.HasIndex) && r.term() == ten.Term {
 				found(r.index() + 1)
 			}
 		}
 	}
 	for _, l := range t.Lanes {
-		for c, places := range l.receives.all() {
+		for c, positions := range l.receives.all() {
 			if c.From == ten.Leader && c.Type == raftdiag.MsgVote {
-				votes(l, places)
+				votes(l, positions)
 			}
 		}
 	}
@@ -104,9 +104,9 @@ func (t *Timeline) OwnTerm(ten *Tenure) raftdiag.Index {
 	if l == nil {
 		return best
 	}
-	for c, places := range l.sends.all() {
+	for c, positions := range l.sends.all() {
 		if c.Type == raftdiag.MsgVote {
-			votes(l, places)
+			votes(l, positions)
 		}
 	}
 	if best > 0 {
@@ -118,12 +118,12 @@ func (t *Timeline) OwnTerm(ten *Tenure) raftdiag.Index {
 			elected = true
 		}
 	}
-	for c, places := range l.sends.all() {
+	for c, positions := range l.sends.all() {
 		if c.Type != raftdiag.MsgApp {
 			continue
 		}
 		first := true
-		for _, i := range placesBetween(places, ten.Begin, ten.End) {
+		for _, i := range positionsIn(positions, ten.Begin, ten.End) {
 			r := l.rec(int(i))
 			if !r.has(raftdiag.HasTerm|raftdiag.HasIndex) || r.term() != ten.Term {
 				continue

@@ -166,8 +166,8 @@ func show(t *testing.T, b *strings.Builder, tl *Timeline, d *datadriven.TestData
 			showLane(b, l)
 		}
 	case "fates":
-		for _, m := range tl.sequenceMessages(Filter{}).letters {
-			showLetter(b, tl, &m)
+		for _, m := range tl.sequenceMessages(Filter{}).messages {
+			showMessage(b, tl, &m)
 		}
 	case "pairs":
 		for _, w := range tl.nodePairs() {
@@ -266,7 +266,7 @@ func showLane(b *strings.Builder, l *Lane) {
 	}
 }
 
-func showLetter(b *strings.Builder, tl *Timeline, m *tracedMessage) {
+func showMessage(b *strings.Builder, tl *Timeline, m *tracedMessage) {
 	end := func(l *Lane, i int32) string {
 		if i < 0 {
 			return "?"
@@ -352,7 +352,7 @@ func showTranscript(b *strings.Builder, tr raftdiag.Transcript) {
 }
 
 // The files of a rotated log keep their order even if a clock step makes their timestamps overlap.
-func TestPiecesOfOneLog(t *testing.T) {
+func TestRotatedLog(t *testing.T) {
 	row := func(add func(*raftdiag.Event), second int64, last raftdiag.Index) {
 		add(&raftdiag.Event{Kind: raftdiag.LogRow, Set: raftdiag.HasLast, Time: raftdiag.Stamp(second * 1e9), Node: 1, Group: "g", Last: last})
 	}

@@ -31,12 +31,12 @@ func (c *Channel) less(o *Channel) bool {
 // A traffic indexes a lane's messages in one direction by channel. There are few channels, so binary search is faster than a
 // map.
 type traffic struct {
-	channels []Channel // sorted
-	places   [][]int32 // parallel to channels
+	channels  []Channel // sorted
+	positions [][]int32 // parallel to channels
 }
 
-// placesOf returns the positions of the messages of c.
-func (x *traffic) placesOf(c Channel) []int32 {
+// positionsOf returns the positions of the messages of c.
+func (x *traffic) positionsOf(c Channel) []int32 {
 	lo, hi := 0, len(x.channels)
 	for lo < hi {
 		if mid := int(uint(lo+hi) >> 1); x.channels[mid].less(&c) {
@@ -46,7 +46,7 @@ func (x *traffic) placesOf(c Channel) []int32 {
 		}
 	}
 	if lo < len(x.channels) && x.channels[lo] == c {
-		return x.places[lo]
+		return x.positions[lo]
 	}
 	return nil
 }
@@ -55,7 +55,7 @@ func (x *traffic) placesOf(c Channel) []int32 {
 func (x *traffic) all() iter.Seq2[Channel, []int32] {
 	return func(yield func(Channel, []int32) bool) {
 		for k, c := range x.channels {
-			if !yield(c, x.places[k]) {
+			if !yield(c, x.positions[k]) {
 				return
 			}
 		}

@@ -47,7 +47,7 @@ func (t *Timeline) Transcript(f Filter) raftdiag.Transcript {
 		note("the logs disagree on the order of events %d times (hint: is a log labelled with the wrong node, or sorted by time?)", s.cycles)
 	}
 	if f.Index > 0 {
-		out.Entry = t.traceEntry(f.Index, s.letters)
+		out.Entry = t.traceEntry(f.Index, s.messages)
 	}
 	kept := s.filter(f)
 	if n := len(kept) - f.Limit; n > 0 {
@@ -83,8 +83,8 @@ type tracedMessage struct {
 
 // A messageSequence holds all messages of a timeline in a causally consistent order.
 type messageSequence struct {
-	letters []tracedMessage
-	cycles  int // number of causality violations
+	messages []tracedMessage
+	cycles   int // number of causality violations
 }
 
 // sequenceMessages collects and orders the messages in the time range of f.
@@ -92,7 +92,7 @@ func (t *Timeline) sequenceMessages(f Filter) *messageSequence {
 	s := &messageSequence{}
 	add := func(m tracedMessage) {
 		if m.isInTimeRange(f.Since, f.Until) {
-			s.letters = append(s.letters, m)
+			s.messages = append(s.messages, m)
 		}
 	}
 	for _, w := range t.nodePairs() {
@@ -138,7 +138,7 @@ func (t *Timeline) sequenceMessages(f Filter) *messageSequence {
 // A messageEnd is the send or the receive of a message in its lane.
 type messageEnd struct {
 	at      int32
-	letter  int32
+	message int32
 	receive bool
 }
 
@@ -150,8 +150,8 @@ func (s *messageSequence) sortCausally(lanes []*Lane) {
 	for n, l := range lanes {
 		number[l] = n
 	}
-	for k := range s.letters {
-		m := &s.letters[k]
+	for k := range s.messages {
+		m := &s.messages[k]
 		if m.sent >= 0 && m.verdict.fate != duplicated {
 			n := number[m.sender]
 			ends[n] = append(ends[n], messageEnd{m.sent, int32(k), false})
@@ -166,9 +166,9 @@ func (s *messageSequence) sortCausally(lanes []*Lane) {
 	}
 	next := make([]int, len(lanes))
 	now := make([]int64, len(lanes)) // the latest timestamp of each lane, including its next row
-	sent := make([]bool, len(s.letters))
-	listed := make([]bool, len(s.letters))
-	out := make([]tracedMessage, 0, len(s.letters))
+	sent := make([]bool, len(s.messages))
+	listed := make([]bool, len(s.messages))
+	out := make([]tracedMessage, 0, len(s.messages))
 	look := func(n int) {
 		if next[n] < len(ends[n]) {
 			if x := lanes[n].rec(int(ends[n][next[n]].at)).time; x != 0 {
@@ -186,9 +186,9 @@ func (s *messageSequence) sortCausally(lanes []*Lane) {
 				continue
 			}
 			e := ends[n][next[n]]
-			m := &s.letters[e.letter]
+			m := &s.messages[e.message]
 			hasOwnSend := m.sent >= 0 && m.verdict.fate != duplicated
-			if e.receive && hasOwnSend && !sent[e.letter] {
+			if e.receive && hasOwnSend && !sent[e.message] {
 				if waiting < 0 || now[n] < now[waiting] {
 					waiting = n
 				}
@@ -207,24 +207,24 @@ func (s *messageSequence) sortCausally(lanes []*Lane) {
 			// The ambiguous pairing is wrong, since this send comes after the receive. Split them.
 			best = unsure
 			e := &ends[best][next[best]]
-			m := &s.letters[e.letter]
+			m := &s.messages[e.message]
 			alone := *m
-			alone.sent, alone.verdict = -1, messageFate{fate: unseenSend, reason: whichOneIsOpen, ambiguous: true}
-			m.received, m.verdict = -1, messageFate{fate: cannotTell, reason: whichOneIsOpen, ambiguous: true}
-			e.letter = int32(len(s.letters))
-			s.letters, sent, listed = append(s.letters, alone), append(sent, false), append(listed, false)
+			alone.sent, alone.verdict = -1, messageFate{fate: unseenSend, reason: ambiguousHeader, ambiguous: true}
+			m.received, m.verdict = -1, messageFate{fate: undetermined, reason: ambiguousHeader, ambiguous: true}
+			e.message = int32(len(s.messages))
+			s.messages, sent, listed = append(s.messages, alone), append(sent, false), append(listed, false)
 		case waiting >= 0:
 			best = waiting
 			s.cycles++
 		default:
-			s.letters = out
+			s.messages = out
 			return
 		}
 		e := ends[best][next[best]]
-		sent[e.letter] = sent[e.letter] || !e.receive
-		if !listed[e.letter] {
-			listed[e.letter] = true
-			out = append(out, s.letters[e.letter])
+		sent[e.message] = sent[e.message] || !e.receive
+		if !listed[e.message] {
+			listed[e.message] = true
+			out = append(out, s.messages[e.message])
 		}
 		next[best]++
 		look(best)
@@ -238,8 +238,8 @@ func (s *messageSequence) filter(f Filter) []tracedMessage {
 	if f.Index > 0 {
 		carry = map[Channel]map[uint64]bool{}
 	}
-	out := s.letters[:0]
-	for _, m := range s.letters {
+	out := s.messages[:0]
+	for _, m := range s.messages {
 		fromMatches, toMatches := f.From == 0 || m.channel.From == f.From, f.To == 0 || m.channel.To == f.To
 		if !fromMatches || !toMatches || !m.isInTimeRange(f.Since, f.Until) {
 			continue
@@ -357,7 +357,7 @@ func (t *Timeline) traceProposals(f Filter) (out []raftdiag.ProposalPath, left i
 			lo, hi = max(lo, f.Index), min(hi, f.Index)
 		}
 		for i := hi; i >= lo && i > 0; i-- {
-			at := c.firstPlaceOf(i)
+			at := c.firstPositionOf(i)
 			if !f.includesTime(c.l.StampNear(at)) {
 				continue
 			}
@@ -386,7 +386,7 @@ type tenureProgress struct {
 	applies     []Step
 	proposed    map[raftdiag.Index]int32
 	replied     map[raftdiag.Index]int32
-	peers       []peerCourse
+	peers       []peerProgress
 	configs     []int32
 	voters      map[int]*Voters
 	stuck       []Stall
@@ -394,7 +394,7 @@ type tenureProgress struct {
 	commitEnd   raftdiag.Index
 }
 
-type peerCourse struct {
+type peerProgress struct {
 	node                                     raftdiag.NodeID
 	lane                                     *Lane
 	sent, received, answered, heard, matched []Step
@@ -427,8 +427,8 @@ func appendIfHigher(steps []Step, i int32, v raftdiag.Index) []Step {
 	return steps
 }
 
-// placeReaching returns the position of the first step that reaches index i, or -1.
-func placeReaching(steps []Step, i raftdiag.Index) int {
+// positionReaching returns the position of the first step that reaches index i, or -1.
+func positionReaching(steps []Step, i raftdiag.Index) int {
 	k := sort.Search(len(steps), func(k int) bool { return steps[k].Value >= i })
 	if k == len(steps) {
 		return -1
@@ -497,22 +497,22 @@ func (t *Timeline) newTenureProgress(ten *Tenure, later []laterTenure) *tenurePr
 	return c
 }
 
-func (c *tenureProgress) tracePeer(n raftdiag.NodeID) peerCourse {
-	p := peerCourse{node: n, lane: c.t.Lane(n)}
+func (c *tenureProgress) tracePeer(n raftdiag.NodeID) peerProgress {
+	p := peerProgress{node: n, lane: c.t.Lane(n)}
 	leader, term := c.ten.Leader, c.ten.Term
 	appends := func(l *Lane, x *traffic, lo, hi int) (steps []Step) {
-		places := slices.Concat(placesBetween(x.placesOf(Channel{leader, n, raftdiag.MsgApp}), lo, hi),
-			placesBetween(x.placesOf(Channel{leader, n, raftdiag.MsgSnap}), lo, hi))
-		slices.Sort(places)
-		for _, i := range places {
+		positions := slices.Concat(positionsIn(x.positionsOf(Channel{leader, n, raftdiag.MsgApp}), lo, hi),
+			positionsIn(x.positionsOf(Channel{leader, n, raftdiag.MsgSnap}), lo, hi))
+		slices.Sort(positions)
+		for _, i := range positions {
 			if r := l.rec(int(i)); r.mayHaveTerm(term) && (r.has(raftdiag.HasIndex) || r.has(raftdiag.HasSnapshot)) {
 				steps = appendIfHigher(steps, i, lastIndexCarried(r))
 			}
 		}
 		return steps
 	}
-	accepts := func(l *Lane, places []int32) (steps []Step) {
-		for _, i := range places {
+	accepts := func(l *Lane, positions []int32) (steps []Step) {
+		for _, i := range positions {
 			r := l.rec(int(i))
 			if n := len(steps); n > 0 && r.index() <= steps[n-1].Value {
 				continue
@@ -525,9 +525,9 @@ func (c *tenureProgress) tracePeer(n raftdiag.NodeID) peerCourse {
 	}
 	back := Channel{n, leader, raftdiag.MsgAppResp}
 	p.sent = appends(c.l, &c.l.sends, c.ten.Begin, c.ten.End)
-	p.heard = accepts(c.l, placesBetween(c.l.Receives(back), c.ten.Begin, c.ten.End))
+	p.heard = accepts(c.l, positionsIn(c.l.Receives(back), c.ten.Begin, c.ten.End))
 	var matched []Step
-	for _, i := range placesBetween(c.l.progressRows(n), c.ten.Begin, c.ten.End) {
+	for _, i := range positionsIn(c.l.progressRows(n), c.ten.Begin, c.ten.End) {
 		if r := c.l.rec(int(i)); r.has(raftdiag.HasMatch) {
 			matched = append(matched, Step{i, raftdiag.Index(r.a)})
 		}
@@ -545,12 +545,12 @@ func (c *tenureProgress) tracePeer(n raftdiag.NodeID) peerCourse {
 	return p
 }
 
-// firstPlaceOf returns the position at which the leader's log first shows entry i.
-func (c *tenureProgress) firstPlaceOf(i raftdiag.Index) int {
+// firstPositionOf returns the position at which the leader's log first shows entry i.
+func (c *tenureProgress) firstPositionOf(i raftdiag.Index) int {
 	if at, ok := c.proposed[i]; ok {
 		return int(at)
 	}
-	if at := placeReaching(c.lasts, i); at >= 0 {
+	if at := positionReaching(c.lasts, i); at >= 0 {
 		return at
 	}
 	return c.ten.Begin
@@ -574,8 +574,8 @@ func (c *tenureProgress) proposalPath(i raftdiag.Index, at int) raftdiag.Proposa
 	if !inherited {
 		p.Steps = step(p.Steps, Proposed, l, at)
 	}
-	committed := placeReaching(c.commits, i)
-	applied := placeReaching(c.applies, i)
+	committed := positionReaching(c.commits, i)
+	applied := positionReaching(c.applies, i)
 	p.Steps = step(p.Steps, Committed, l, committed)
 	p.Steps = step(p.Steps, Applied, l, applied)
 	if r, ok := c.replied[i]; ok {
@@ -585,13 +585,13 @@ func (c *tenureProgress) proposalPath(i raftdiag.Index, at int) raftdiag.Proposa
 	for k := range c.peers {
 		q := &c.peers[k]
 		path := raftdiag.PeerPath{Node: q.node, Steps: []raftdiag.Step{}}
-		path.Steps = step(path.Steps, Sent, l, placeReaching(q.sent, i))
+		path.Steps = step(path.Steps, Sent, l, positionReaching(q.sent, i))
 		if q.lane != nil {
-			path.Steps = step(path.Steps, Received, q.lane, placeReaching(q.received, i))
-			path.Steps = step(path.Steps, Answered, q.lane, placeReaching(q.answered, i))
+			path.Steps = step(path.Steps, Received, q.lane, positionReaching(q.received, i))
+			path.Steps = step(path.Steps, Answered, q.lane, positionReaching(q.answered, i))
 		}
-		path.Steps = step(path.Steps, Heard, l, placeReaching(q.heard, i))
-		path.Steps = step(path.Steps, Matched, l, placeReaching(q.matched, i))
+		path.Steps = step(path.Steps, Heard, l, positionReaching(q.heard, i))
+		path.Steps = step(path.Steps, Matched, l, positionReaching(q.matched, i))
 		p.Peers = append(p.Peers, path)
 	}
 	p.Fate = c.entryFate(i)
@@ -642,7 +642,7 @@ func (c *tenureProgress) entryFate(i raftdiag.Index) string {
 		}
 	}
 	for _, s := range c.stuck {
-		if s.Index <= i && c.firstPlaceOf(i) <= s.To {
+		if s.Index <= i && c.firstPositionOf(i) <= s.To {
 			return fateStuck
 		}
 	}
@@ -662,7 +662,7 @@ func (c *tenureProgress) decidingPeer(i raftdiag.Index, committed int) raftdiag.
 	}
 	var list []match
 	for k := range c.peers {
-		if at := placeReaching(c.peers[k].matched, i); at >= 0 {
+		if at := positionReaching(c.peers[k].matched, i); at >= 0 {
 			list = append(list, match{c.peers[k].node, at})
 		}
 	}

@@ -19,7 +19,7 @@ func (t *Timeline) Unapplied(l *Lane, p Patience) (a ApplyStall, ok bool) {
 		a.Applied, a.AppliedBy = l.machine[k].Value, Proof{l, int(l.machine[k].At)}
 	}
 	var due []int32 // lines of committed entries that are not applied
-	for _, i := range slices.Backward(l.placesOf(raftdiag.EntryCommitted, begin, l.hi)) {
+	for _, i := range slices.Backward(l.positionsOf(raftdiag.EntryCommitted, begin, l.hi)) {
 		index, _ := l.indexOf(i)
 		if index <= a.Applied {
 			break
@@ -62,7 +62,7 @@ func (t *Timeline) Unapplied(l *Lane, p Patience) (a ApplyStall, ok bool) {
 
 // TimesOut reports whether most proposals after position i time out, including the later half, and none gets a reply.
 func (l *Lane) TimesOut(p Patience, i int) bool {
-	proposals := l.placesOf(raftdiag.Proposing, i, l.hi)
+	proposals := l.positionsOf(raftdiag.Proposing, i, l.hi)
 	if len(proposals) < p.Rounds || l.Count(raftdiag.Replied, i, l.hi) > 0 {
 		return false
 	}
@@ -78,7 +78,7 @@ func (l *Lane) RepeatsReady(p Patience, lo, hi int) (Proof, bool) {
 		lo = int(later[len(later)-1].At)
 	}
 	n, at := 0, 0
-	for _, i := range l.placesOf(raftdiag.Ready, lo, hi) {
+	for _, i := range l.positionsOf(raftdiag.Ready, lo, hi) {
 		if r := l.rec(int(i)); !r.isWide() && r.b>>32 > 0 {
 			n, at = n+1, int(i)
 		}

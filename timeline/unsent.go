@@ -43,7 +43,7 @@ func (ten *Tenure) Unsent(p Patience) []Unsent {
 		if later := stepsBetween(l.lasts, from, ten.End); len(later) > 0 {
 			to = int(later[0].At)
 		}
-		waiting := placesBetween(proposals, from, to)
+		waiting := positionsIn(proposals, from, to)
 		proposals = proposals[len(waiting):]
 		if logsEntries && (to < ten.End || !l.Passed(p, healedFactor, from, to)) {
 			continue
@@ -63,14 +63,14 @@ func (ten *Tenure) Unsent(p Patience) []Unsent {
 // listProposals returns the sorted positions at which the leader receives a proposal from a client or a follower.
 func (ten *Tenure) listProposals() []int32 {
 	l := ten.Lane
-	places := slices.Clone(l.placesOf(raftdiag.Proposing, ten.Begin, ten.End))
+	positions := slices.Clone(l.positionsOf(raftdiag.Proposing, ten.Begin, ten.End))
 	for c, received := range l.receives.all() {
 		if c.Type == raftdiag.MsgProp {
-			places = append(places, placesBetween(received, ten.Begin, ten.End)...)
+			positions = append(positions, positionsIn(received, ten.Begin, ten.End)...)
 		}
 	}
-	slices.Sort(places)
-	return places
+	slices.Sort(positions)
+	return positions
 }
 
 // checkUnsent reports whether the proposals wait beyond the patience until position to, although every earlier entry is
@@ -85,7 +85,7 @@ func (ten *Tenure) checkUnsent(p Patience, proposals []int32, to int) (Unsent, b
 		return Unsent{}, false
 	}
 	commit, isKnown := l.CommitAt(to)
-	if last, _ := l.LastAt(to); !isKnown || commit < last || !l.heartbeatsSay(from, to, need, commit) {
+	if last, _ := l.LastAt(to); !isKnown || commit < last || !l.heartbeatsConfirm(from, to, need, commit) {
 		return Unsent{}, false
 	}
 	taken := len(proposals) - l.Count(raftdiag.ProposalDropped, from, to) - l.Count(raftdiag.StepFailed, from, to)
@@ -94,11 +94,11 @@ func (ten *Tenure) checkUnsent(p Patience, proposals []int32, to int) (Unsent, b
 	}
 	u := Unsent{Tenure: ten, Proposals: taken, First: Proof{l, from}, Last: Proof{l, int(proposals[len(proposals)-1])}, Commit: commit}
 	u.Assumes = l.Coverage(Out, raftdiag.MsgApp, p).Assumption(AssumesMessage(Out, raftdiag.MsgApp))
-	for c, places := range l.sends.all() {
-		k := lastIndexBefore(places, to)
-		isLaterHeartbeat := c.Type == raftdiag.MsgHeartbeat && k >= 0 && int(places[k]) > max(from, u.Heartbeat.I)
-		if isLaterHeartbeat && raftdiag.Index(l.rec(int(places[k])).c) == commit {
-			u.Heartbeat = Proof{l, int(places[k])}
+	for c, positions := range l.sends.all() {
+		k := lastIndexBefore(positions, to)
+		isLaterHeartbeat := c.Type == raftdiag.MsgHeartbeat && k >= 0 && int(positions[k]) > max(from, u.Heartbeat.I)
+		if isLaterHeartbeat && raftdiag.Index(l.rec(int(positions[k])).c) == commit {
+			u.Heartbeat = Proof{l, int(positions[k])}
 		}
 	}
 	if to < ten.End {
@@ -111,12 +111,12 @@ func (ten *Tenure) checkUnsent(p Patience, proposals []int32, to int) (Unsent, b
 // sends within its patience after them, less those of later proposals.
 func (ten *Tenure) checkAppended(p Patience, u *Unsent, later []int32) Answer {
 	l, end := ten.Lane, ten.End
-	beats := placesBetween(l.rounds[beatRound], u.Next.I, ten.End)
+	beats := positionsIn(l.rounds[beatRound], u.Next.I, ten.End)
 	if len(beats) > p.Rounds {
 		end = int(beats[p.Rounds])
 	}
 	last, _ := l.LastAt(end)
-	entries := int(last-u.Commit) - len(placesBetween(later, u.Next.I, end))
+	entries := int(last-u.Commit) - len(positionsIn(later, u.Next.I, end))
 	commit, _ := l.CommitAt(end)
 	switch {
 	case 2*entries > u.Proposals:

@@ -220,9 +220,9 @@ func (l *Lane) progressVoters(i int) (Voters, bool) {
 		return Voters{}, false
 	}
 	// A row may be missing, so add the peers that the leader replicates to.
-	for c, places := range l.sends.all() {
+	for c, positions := range l.sends.all() {
 		replicatesToVoter := isAppendOrHeartbeat(c.Type) && c.To != 0 && !slices.Contains(v.Learners, c.To)
-		if replicatesToVoter && len(placesBetween(places, v.At.I-blockRows, i)) > 0 {
+		if replicatesToVoter && len(positionsIn(positions, v.At.I-blockRows, i)) > 0 {
 			v.Incoming = append(v.Incoming, c.To)
 		}
 	}
@@ -233,7 +233,7 @@ func (l *Lane) progressVoters(i int) (Voters, bool) {
 }
 
 // lastIndexBefore returns the index of the last element of a sorted list that is less than i, or -1.
-func lastIndexBefore(places []int32, i int) int {
-	k, _ := slices.BinarySearch(places, int32(i))
+func lastIndexBefore(positions []int32, i int) int {
+	k, _ := slices.BinarySearch(positions, int32(i))
 	return k - 1
 }

@@ -44,7 +44,7 @@ type walker struct {
 type resend struct{ index, entries uint64 }
 
 // walk builds the lane's indexes. Incarnations must be set. The indexes use pooled memory, so the caller must eventually
-// call detachFromScratch or giveBack.
+// call detachFromScratch or release.
 func (l *Lane) walk() {
 	from := scratches.Get().(*scratch)
 	from.reset()
@@ -71,12 +71,12 @@ func (l *Lane) walk() {
 		case raftdiag.Sent:
 			p := w.scanOf(w.channelOf(r))
 			l.printed[Out][r.mtype&31]++
-			w.appendPlace(&p.sends, i)
+			w.appendPosition(&p.sends, i)
 			w.visitSend(i, r, p)
 		case raftdiag.Received:
 			p := w.scanOf(w.channelOf(r))
 			l.printed[In][r.mtype&31]++
-			w.appendPlace(&p.receives, i)
+			w.appendPosition(&p.receives, i)
 			w.visitReceive(i, r, p)
 		default:
 			w.visitRow(i, r)
@@ -143,8 +143,8 @@ func (w *walker) noteSendFailure(to raftdiag.NodeID, i int) {
 // forgetSends forgets which heartbeats and appends were sent before.
 func (w *walker) forgetSends() {
 	w.beat = w.beat[:0]
-	for k := range w.passages {
-		w.passages[k].known = false
+	for k := range w.scans {
+		w.scans[k].known = false
 	}
 }
 
@@ -362,7 +362,7 @@ func (w *walker) isNewBeat(from, i int) bool {
 	if sent := w.l.byKind[raftdiag.Sent]; len(sent) > 0 && w.l.rec(w.l.lo).kind == raftdiag.Booted {
 		first := w.l.rec(int(sent[0]))
 		isElection := first.mtype == raftdiag.MsgVote || first.mtype == raftdiag.MsgVoteResp
-		if isElection && first.time-w.l.rec(w.l.lo).time < moment {
+		if isElection && first.time-w.l.rec(w.l.lo).time < minBeatInterval {
 			w.instantBeats++
 		}
 	}
@@ -370,7 +370,7 @@ func (w *walker) isNewBeat(from, i int) bool {
 }
 
 // minBeatInterval is the shortest plausible heartbeat interval on a real clock, in nanoseconds.
-const moment = int64(10 * time.Millisecond)
+const minBeatInterval = int64(10 * time.Millisecond)
 
 // isNewMoment reports whether enough time for a heartbeat elapsed between positions from and i of one incarnation.
 func (w *walker) isNewMoment(from, i int) bool {
@@ -378,7 +378,7 @@ func (w *walker) isNewMoment(from, i int) bool {
 	if isTickCount := 0 < a && a < int64(365*24*time.Hour); isTickCount {
 		return b-a >= int64(time.Millisecond)
 	}
-	return a != 0 && b-a >= moment
+	return a != 0 && b-a >= minBeatInterval
 }
 
 // turnedSince reports whether the Raft loop iterated between two heartbeats: time passed, or rows other than sends lie
@@ -398,8 +398,8 @@ func (w *walker) turnedSince(from, i int) bool {
 
 // forgetPreVotes starts a campaign, so that its requests do not count as repeats of the previous campaign's.
 func (w *walker) forgetPreVotes() {
-	for k := range w.passages {
-		if p := &w.passages[k]; p.Type == raftdiag.MsgPreVote {
+	for k := range w.scans {
+		if p := &w.scans[k]; p.Type == raftdiag.MsgPreVote {
 			p.known = false
 		}
 	}

@@ -40,7 +40,7 @@ func (w *wideEvents) add(event *raftdiag.Event) uint64 {
 		rest := e
 		rest.Text = strings.Clone(e.Text) // it may be part of a large buffer
 		row.rest, w.rests = uint32(len(w.rests)), append(w.rests, &rest)
-		if e.Config != nil && len(w.shared) < mostShared {
+		if e.Config != nil && len(w.shared) < maxShared {
 			w.shared[rest] = row.rest
 		}
 	}
@@ -48,8 +48,8 @@ func (w *wideEvents) add(event *raftdiag.Event) uint64 {
 	return uint64(len(w.rows) - 1)
 }
 
-// mostShared bounds the interning maps, for logs in which no two events are alike.
-const mostShared = 1 << 15
+// maxShared bounds the interning maps, for logs in which no two events are alike.
+const maxShared = 1 << 15
 
 // internConfig returns the first configuration that was equal to c.
 func (w *wideEvents) internConfig(c *raftdiag.Config) *raftdiag.Config {
@@ -69,7 +69,7 @@ func (w *wideEvents) internConfig(c *raftdiag.Config) *raftdiag.Config {
 	if first := w.configs[string(w.key)]; first != nil {
 		return first
 	}
-	if len(w.configs) < mostShared {
+	if len(w.configs) < maxShared {
 		w.configs[string(w.key)] = c
 	}
 	return c
@@ -87,7 +87,7 @@ func (w *wideEvents) at(n uint64) raftdiag.Event {
 // No event may be added afterwards.
 func (w *wideEvents) contentIDs() []uint64 {
 	w.shared, w.configs = nil, nil
-	twins := make([]uint64, len(w.rows))
+	contentIDs := make([]uint64, len(w.rows))
 	type moment struct {
 		time raftdiag.Stamp
 		kind raftdiag.Kind
@@ -95,26 +95,26 @@ func (w *wideEvents) contentIDs() []uint64 {
 	// Most events have a unique time and kind, and need not be serialized for comparison.
 	first := make(map[moment]int, len(w.rows))
 	seen := map[string]uint64{}
-	spell := func(i int) {
+	identify := func(i int) {
 		e := w.at(uint64(i))
 		key := string(e.AppendJSON(nil))
 		if _, ok := seen[key]; !ok {
 			seen[key] = uint64(i)
 		}
-		twins[i] = seen[key]
+		contentIDs[i] = seen[key]
 	}
 	for i, row := range w.rows {
 		at := moment{row.time, w.rests[row.rest].Kind}
 		switch other, ok := first[at]; {
 		case !ok:
 			first[at] = i
-			twins[i] = uint64(i)
+			contentIDs[i] = uint64(i)
 			continue
 		case other >= 0:
-			spell(other)
+			identify(other)
 			first[at] = -1
 		}
-		spell(i)
+		identify(i)
 	}
-	return twins
+	return contentIDs
 }

@@ -8,7 +8,7 @@ import (
 )
 
 // Events that share storage are restored unchanged, and only equal ones get the same content ID.
-func TestWides(t *testing.T) {
+func TestWideEvents(t *testing.T) {
 	boot := func(node raftdiag.NodeID, last raftdiag.Index, c raftdiag.Config) raftdiag.Event {
 		return raftdiag.Event{Kind: raftdiag.Booted, Set: raftdiag.HasConfig | raftdiag.HasLast, Time: 7, Node: node, Last: last, Config: &c}
 	}
