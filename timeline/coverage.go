@@ -27,7 +27,8 @@ func (s typeSet) has(mt raftdiag.MessageType) bool { return s&setOf(mt) != 0 }
 func (s typeSet) len() int { return bits.OnesCount32(uint32(s)) }
 
 var (
-	responseTypes    = setOf(raftdiag.MsgAppResp) | setOf(raftdiag.MsgHeartbeatResp) | setOf(raftdiag.MsgVoteResp) | setOf(raftdiag.MsgPreVoteResp)
+	responseTypes = setOf(raftdiag.MsgAppResp) | setOf(raftdiag.MsgHeartbeatResp) |
+		setOf(raftdiag.MsgVoteResp) | setOf(raftdiag.MsgPreVoteResp)
 	replicationTypes = setOf(raftdiag.MsgApp) | setOf(raftdiag.MsgAppResp) | setOf(raftdiag.MsgHeartbeat) | setOf(raftdiag.MsgHeartbeatResp)
 )
 

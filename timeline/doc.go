@@ -1,83 +1,77 @@
-// Package timeline remembers what the nodes said and lays it side by side.
+// Package timeline stores the events of Raft nodes, pairs their messages across logs,
+// and measures where replication stalls.
 //
-// Events come in, one source after another or many at once; timelines come out,
-// one for each group and life of the cluster:
+// A [Store] takes events from any number of sources and builds one [Timeline] for each
+// group and life of the cluster. A life lasts from one bootstrap to the next.
 //
 //	s := timeline.New()
-//	add := s.Open("node1.log", 0) // one for each source, in its own goroutine
-//	add(&event)                   // in the order of its lines
+//	add := s.Open("node1.log", 0) // one per source; each may have its own goroutine
+//	add(&event)                   // in line order
 //	...
-//	all := s.Finish(identity) // identity names the node of events that carry none
+//	all := s.Finish(identity) // identity supplies the node of events that have none
 //	for _, group := range all.Groups() {
 //		for _, t := range all.Build(group) { ... }
 //	}
 //
 // # Lanes
 //
-// A [Lane] is what one node's log says about one group, in the order of that
-// log. Events stand in it at places, as records of 64 bytes in a column; an
-// event is unpacked when somebody asks for it ([Lane.Event]), and a [Proof] is
-// a lane and a place. A lane changes only through events of its own node, so
-// lanes fold apart, side by side, and join in any order:
+// A [Lane] holds one node's events for one group, in log order, as 64-byte rows that are
+// unpacked on demand ([Lane.Event]). A position is the index of a row, and a [Proof] is a
+// lane and a position. Lanes are independent, so they are filled concurrently.
 //
-//	store.go   sources write into strips: one for each writer, group and node
-//	strip.go   how rows are coded while they wait for their group to be looked at
-//	spill.go   the temporary file for rows beyond the memory limit of allocator.go
-//	column.go  the record, and how an event is packed into it
-//	wide.go    events that do not fit into a record
-//	merge.go   the strips of one node become one lane: files in the order of
-//	           their stamps, repeats dropped, lines without a group added
-//	group.go   the lanes of one group; runs of a process (incarnations), falls
-//	life.go    where the whole cluster began anew
-//	walk.go    one pass over a lane, in the memory of scratch.go
-//	scan.go    what the pass leaves: roles, commits, what it sends and receives,
-//	           and the rounds in which patience is counted
-//	traffic.go the messages of a lane in one direction, by channel
+//	store.go        sources write to strips, one per writer, group and node
+//	strip.go        the compact encoding of rows until their group is built
+//	spill.go        the temporary file for rows beyond the limit in allocator.go
+//	column.go       the layout of a row; wide.go and extension.go hold what does not fit
+//	merge.go        merges a node's strips into a lane and drops duplicates
+//	group.go        builds the lanes of a group
+//	incarnation.go  finds process restarts; life.go finds repeated bootstraps
+//	walk.go         indexes a lane in one pass; scan.go and lookup.go query the result
 //
 // # Timelines
 //
-// A [Timeline] is the lanes of one group side by side. Terms and indexes come
-// before clocks: they are Raft's own time, and they pair what two nodes say.
-// What a timeline answers:
+// A Timeline correlates the lanes of a group by terms and indexes. Timestamps measure
+// durations within one log. A [Clock] bounds the offset between two logs, for display.
 //
-//	pair.go        which receive belongs to which send ([Timeline.Pair])
-//	fate.go        what became of each message, and how that is known
-//	tenure.go      who led in which term, by whose word
-//	voters.go      who has a vote, by configuration, campaign, progress or sight
-//	stall.go       when entries waited for commit beyond patience
-//	gate.go        how far a stuck entry came with each voter ([Timeline.Place])
-//	leaderless.go  when nobody led
-//	pause.go       when a whole process stood still
-//	apply.go       when entries were committed and not applied
-//	broken.go      states that Raft forbids
-//	clock.go       how far the clocks are apart, with bounds ([Timeline.Clock])
-//	ledger.go      the group's books ([Timeline.Ledgers])
-//	transcript.go  messages and proposals in order ([Timeline.Transcript])
+//	pair.go        matches receives to sends ([Timeline.Pair])
+//	tenure.go      the leader of each term
+//	voters.go      the voting membership
+//	clock.go       clock offsets ([Timeline.Clock])
+//	ledger.go      summary tables ([Timeline.Ledgers])
+//	transcript.go  messages in causal order; proposals.go follows each entry
 //
-// # Speakers
+// Symptoms from servers' own logs belong to no lane, because they refer to nodes by IDs,
+// names and addresses that are resolved later. They are kept per process, in a [Speaker]
+// (symptoms.go). Repeats in long logs are aggregated (fold.go, flapping.go).
 //
-// Symptoms stand in no lane: they name nodes by ids, names and addresses at
-// will, and who is who is found later, from all logs. Each process is a
-// [Speaker] with its sightings in the order of its log, equal ones near one
-// another as one (symptoms.go). Long logs are aggregated further (fold.go, flapping.go).
+// # Evaluation
 //
-// # Absence
+// Package hypotheses chooses causes and verdicts, and new checks belong there. The
+// evaluations below also draw conclusions, most of them by comparing a wait with a
+// [Patience]. They are in this package because their names are released API.
 //
-// A line that is missing proves something only where it would have been
-// printed: the lane prints lines of that kind, and it covers the moment.
-// Everything here that says no, or lost, has looked for both; else the answer
-// is that the log cannot tell, and what would.
+//   - The gate at which an entry stopped, with a sentence for each [Mark]:
+//     [Timeline.Place], [Timeline.Trips] (gate*.go).
+//   - Entries that do not commit: [Tenure.Stalls], [Stall.After], [Tenure.Behind],
+//     [Tenure.Unsent], [Timeline.Orphans], [Timeline.Replaced], [Timeline.CommittedLater],
+//     [Timeline.CommitLag], [Lane.Unanswered], [Lane.TimesOut].
+//   - Entries that are not applied, or whose clients get no reply: [Lane.ApplyStall],
+//     [Lane.ClientsWait], [Timeline.Unapplied], [Lane.Untold].
+//   - Nodes that are down, paused, slow or leaderless: [Timeline.DownProof],
+//     [Timeline.Refusal], [Timeline.Pause], [Timeline.Freezes], [Timeline.Hang],
+//     [Tenure.Absences], [Lane.Turns], [Lane.RepeatsReady], [Lane.Vacancies].
+//   - Violated invariants: [Lane.BrokenRows], [Lane.TakenBack], [Lane.OwnMatchBehind],
+//     [Timeline.BelowMatch], [Timeline.LostAfterRestart], [Timeline.TermLostAfterRestart].
+//   - Messages that were lost or never sent: [Timeline.LostSends], [Timeline.LossRuns],
+//     [Timeline.HasLeft], [Lane.HeldBack], and the fates in [Timeline.Transcript] and
+//     [Timeline.Ledgers].
+//
+// A missing line is evidence only if it would have been logged: the lane logs lines of
+// that kind ([Lane.Coverage]), spans that time, and does not lose too many lines
+// ([Timeline.Chance]). Otherwise the result is unknown.
 //
 //	node1.log   sent 1->2 MsgApp Log:1/1 Entries:1
 //	node1.log   sent 1->2 MsgApp Log:1/2 Entries:1
 //	node2.log   received 1->2 MsgApp Log:1/2 Entries:1   the first one is lost
 //	node2.log   (no received MsgApp at all)              nothing is known
-//
-// # Clocks
-//
-// A wall clock measures waits inside one node's log. Between nodes it serves
-// drawing alone: a [Clock] bounds the offset of two of them, and nothing is put
-// in order by it.
-//
-// The package judges nothing; package hypotheses does.
 package timeline

@@ -106,7 +106,8 @@ func (r openRuns) begin(seen []Sighting, e *raftdiag.Event, coarse bool) {
 var ongoingSigns = [256]bool{
 	raftdiag.NamesPeer: true, raftdiag.NamesItself: true, raftdiag.UnknownError: true, raftdiag.RequestFailed: true,
 	raftdiag.LinkDown: true, raftdiag.ContactLost: true, raftdiag.SendDropped: true, raftdiag.PeerRefuses: true, raftdiag.PeerRefused: true,
-	raftdiag.LinkSlow: true, raftdiag.ClockSkew: true, raftdiag.HeartbeatLate: true, raftdiag.SnapshotSendFailed: true, raftdiag.AppendRefused: true,
+	raftdiag.LinkSlow: true, raftdiag.ClockSkew: true, raftdiag.HeartbeatLate: true,
+	raftdiag.SnapshotSendFailed: true, raftdiag.AppendRefused: true,
 	raftdiag.DiskSlow: true, raftdiag.LoopSlow: true, raftdiag.Overload: true, raftdiag.StorageBroken: true, raftdiag.QuotaExceeded: true,
 	raftdiag.ApplyBehind: true, raftdiag.CommitStuck: true, raftdiag.JoinFailed: true, raftdiag.MembershipRefused: true,
 	raftdiag.CampaignBegun: true, raftdiag.CampaignBarred: true, raftdiag.NoLeaderKnown: true, raftdiag.VoteAsked: true,
@@ -171,7 +172,9 @@ func (s *Sighting) near(next *Sighting, gap raftdiag.Stamp) bool {
 }
 
 // routine holds the signs that a busy server logs continually for individual requests and snapshots.
-var routine = [256]bool{raftdiag.RequestSlow: true, raftdiag.ReadSlow: true, raftdiag.ApplySlow: true, raftdiag.AppendSlow: true, raftdiag.SnapshotMade: true}
+var routine = [256]bool{
+	raftdiag.RequestSlow: true, raftdiag.ReadSlow: true, raftdiag.ApplySlow: true, raftdiag.AppendSlow: true, raftdiag.SnapshotMade: true,
+}
 
 // extendsRun tries to add e to an open run, and reports whether it did. Routine symptoms qualify after someSeen sightings,
 // and all others once the log has been condensed.

@@ -3,10 +3,8 @@ package timeline
 import (
 	"fmt"
 	"slices"
-	"sort"
 
 	"github.com/raftdiag/raftdiag"
-	"github.com/raftdiag/raftdiag/internal/errclass"
 )
 
 // A Gate is a step that an entry passes on its way to commit.
@@ -187,13 +185,6 @@ type voterView struct {
 	beats map[raftdiag.Index]int // cached by acksHeartbeat
 }
 
-// positionsIn returns the part of a sorted list that lies in [lo, hi).
-func positionsIn(positions []int32, lo, hi int) []int32 {
-	a := sort.Search(len(positions), func(k int) bool { return int(positions[k]) >= lo })
-	b := sort.Search(len(positions), func(k int) bool { return int(positions[k]) >= hi })
-	return positions[a:max(a, b)]
-}
-
 // ofTerm keeps the messages that have the leader's term or no logged term.
 func (v *voterView) ofTerm(l *Lane, positions []int32) []int32 {
 	mine := func(i int32) bool { return l.rec(int(i)).mayHaveTerm(v.term) }
@@ -208,19 +199,6 @@ func (v *voterView) ofTerm(l *Lane, positions []int32) []int32 {
 		}
 	}
 	return out
-}
-
-// lastIndexCarried returns the last index that an append or a snapshot carries.
-func lastIndexCarried(r *record) raftdiag.Index {
-	if r.mtype == raftdiag.MsgSnap && r.has(raftdiag.HasSnapshot) {
-		return raftdiag.Index(uint32(r.d))
-	}
-	return r.index() + raftdiag.Index(uint32(r.d))
-}
-
-// hasLastIndex reports whether the fields that lastIndexCarried needs are logged.
-func hasLastIndex(r *record) bool {
-	return r.has(raftdiag.HasIndex) || r.mtype == raftdiag.MsgSnap && r.has(raftdiag.HasSnapshot)
 }
 
 // collectMessages gathers the messages about the entry from both lanes.
@@ -514,46 +492,6 @@ func (v *voterView) markMatched() {
 	}
 }
 
-// markHeard looks for the voter's response in the leader's lane.
-func (v *voterView) markHeard() {
-	p := v.p
-	if v.l == nil {
-		v.setUnknown(Heard, fmt.Sprintf("node %s's log", v.leader), "the leader's log was not provided")
-		return
-	}
-	for k := len(v.heard) - 1; k >= 0; k-- {
-		i := int(v.heard[k])
-		r := v.l.rec(i)
-		if r.accepts(p.HeadLast) {
-			v.setMark(Heard, Yes, Proof{v.l, i}, "its acknowledgement of index %d arrived", r.b)
-			return
-		}
-	}
-	if k := len(p.Rejects); k > 0 && (len(v.sends) == 0 || p.Rejects[k-1].I > int(v.sends[0])) {
-		v.setMark(Heard, Yes, p.Rejects[k-1], "its rejection arrived")
-		return
-	}
-	// Responses may keep arriving after the head was sent without acknowledging anything new.
-	n := v.staleResponses()
-	repeatsStale := len(n) >= v.pat.Rounds && (!v.acceptsHead() || v.areAltered(n))
-	if repeatsStale && v.patienceExpired(v.l, n[0].I, n[len(n)-1].I+1) {
-		v.setMark(Heard, Yes, n[len(n)-1], "%d responses arrived, none of which covers it", len(n))
-		return
-	}
-	coverage := v.l.Coverage(In, raftdiag.MsgAppResp, v.pat)
-	switch {
-	case coverage == NotLogged:
-		v.setUnknown(Heard, fmt.Sprintf("lines of node %s that show received MsgAppResp", v.leader),
-			"node %s's log shows no received MsgAppResp at all", v.leader)
-	case !v.leaderPatienceExpired():
-		v.setUnknown(Heard, fmt.Sprintf("more of node %s's log", v.leader), "the leader's log ends too soon after the append")
-	case v.markIfLogLoss(Heard, v.l, v.s.From, v.hi, v.countExpectedResponses(), "that the response may be among them"):
-	default:
-		v.setMark(Heard, No, Proof{}, "no response to it from node %s arrived", p.Node)
-		v.noteAssumption(Heard, coverage, AssumesMessage(In, raftdiag.MsgAppResp))
-	}
-}
-
 // markIfLogLoss reports whether log loss between lo and hi could explain n missing lines. If so, it marks g as unknown.
 func (v *voterView) markIfLogLoss(g Gate, l *Lane, lo, hi, n int, why string) bool {
 	if n >= v.t.Chance(l, lo, hi) {
@@ -562,145 +500,6 @@ func (v *voterView) markIfLogLoss(g Gate, l *Lane, lo, hi, n int, why string) bo
 	v.setUnknown(g, fmt.Sprintf("the lines missing from node %s's log", l.Node),
 		"so many lines are known to be missing from node %s's log %s", l.Node, why)
 	return true
-}
-
-// countExpectedResponses counts the voter's responses that the leader's log should show: those for
-// the head in the voter's log or, without them, the appends.
-func (v *voterView) countExpectedResponses() int {
-	n := 0
-	for _, i := range v.replies {
-		if (len(v.receipts) == 0 || i > v.receipts[0]) && v.f.rec(int(i)).mayRespondTo(v.p.HeadLast) {
-			n++
-		}
-	}
-	return max(n, len(v.sends), 1)
-}
-
-// leaderLogCoversResponse reports whether the leader's log lasts long enough to show the voter's first response. It does if a later
-// message from the voter arrived, if the voter kept receiving the leader's logged messages for the patience, or if the
-// response promptly followed an append sent at least that long ago.
-func (v *voterView) leaderLogCoversResponse() bool {
-	if v.pat.Complete || v.pat.Whole {
-		return true
-	}
-	n := v.p.Node
-	first := v.p.Reply.I
-	for _, i := range v.replies {
-		if len(v.receipts) > 0 && i > v.receipts[0] && v.f.rec(int(i)).mayRespondTo(v.p.HeadLast) {
-			first = int(i)
-			break
-		}
-	}
-	later := 0 // messages that the voter received after its response
-	for _, c := range v.f.sends.channels {
-		if c.From != n || c.To != v.leader {
-			continue
-		}
-		p := v.t.Pair(c)
-		for k := len(p.Sends) - 1; k >= 0 && int(p.Sends[k]) > first; k-- {
-			if p.ReceiveOf[k] >= 0 {
-				return true
-			}
-		}
-	}
-	for _, c := range v.f.receives.channels {
-		if c.From == v.leader && c.To == n {
-			later += len(positionsIn(v.f.Receives(c), first+1, v.f.hi))
-		}
-	}
-	if later >= v.pat.Rounds && v.f.Rounds(first, v.f.hi) >= v.pat.Rounds {
-		return v.sentLater(first)
-	}
-	if len(v.receipts) == 0 || v.patienceExpired(v.f, int(v.receipts[0]), first) {
-		return false
-	}
-	p := v.t.Pair(Channel{v.leader, n, raftdiag.MsgApp})
-	j, ok := slices.BinarySearch(p.Receives, v.receipts[0])
-	if !ok || p.SendOf[j] < 0 {
-		return false
-	}
-	send := int(p.Sends[p.SendOf[j]])
-	if p.Vague(int(p.SendOf[j])) {
-		// The send is one of several identical ones. Assume the latest that leaves a send for each later receipt.
-		k := len(p.Sends) - (len(p.Receives) - j)
-		send = int(p.Sends[max(k, 0)])
-	}
-	return v.patienceExpired(v.l, send, v.hi)
-}
-
-// sentLater reports whether the voter received at least Patience.Rounds of the leader's logged messages after the given
-// position.
-func (v *voterView) sentLater(position int) bool {
-	found := 0
-	for _, c := range v.l.sends.channels {
-		if c.From != v.leader || c.To != v.p.Node {
-			continue
-		}
-		p := v.t.Pair(c)
-		for k := len(p.Sends) - 1; k >= 0; k-- {
-			if j := p.ReceiveOf[k]; j >= 0 && int(p.Receives[j]) > position {
-				found++
-			}
-		}
-	}
-	return found >= v.pat.Rounds
-}
-
-// acceptsHead reports whether the voter logged an accept that covers the head. If so, the lower accepts that the leader
-// receives belong to older appends.
-func (v *voterView) acceptsHead() bool {
-	for _, i := range v.replies {
-		if v.f.rec(int(i)).accepts(v.p.HeadLast) && v.f.handOver(int(i), v.pat) != No {
-			return true
-		}
-	}
-	return false
-}
-
-// areAltered reports whether the repeated responses that the leader received have an index that the voter never sent.
-func (v *voterView) areAltered(received []Proof) bool {
-	index := v.l.rec(received[0].I).b
-	return v.f.BeginsWithBoot() && !slices.ContainsFunc(v.replies, func(i int32) bool { return v.f.rec(int(i)).b == index })
-}
-
-// acksHeartbeat reports whether an accept of index responds to the empty appends that an implementation without MsgHeartbeat
-// uses as heartbeats.
-func (v *voterView) acksHeartbeat(index raftdiag.Index) bool {
-	if v.l == nil || len(v.sends) == 0 || v.l.Prints(Out, raftdiag.MsgHeartbeat) > 0 {
-		return false
-	}
-	if v.beats == nil {
-		v.beats = map[raftdiag.Index]int{}
-		for _, i := range positionsIn(v.l.Sends(Channel{v.leader, v.p.Node, raftdiag.MsgApp}), int(v.sends[0]), v.hi) {
-			if r := v.l.rec(int(i)); r.has(raftdiag.HasEntries) && uint32(r.d) == 0 {
-				v.beats[r.index()]++
-			}
-		}
-	}
-	return v.beats[index] > 0
-}
-
-// staleResponses returns the accepts, received after the head was sent, that fall short of it or have an older term. It
-// restarts whenever their index rises, since in-flight responses to older appends have rising indexes.
-func (v *voterView) staleResponses() []Proof {
-	var out []Proof
-	if len(v.sends) == 0 {
-		return nil
-	}
-	var top raftdiag.Index
-	for _, i := range positionsIn(v.l.Receives(Channel{v.p.Node, v.leader, raftdiag.MsgAppResp}), int(v.sends[0]), v.hi) {
-		r := v.l.rec(int(i))
-		if !r.isAccept() || v.acksHeartbeat(r.index()) {
-			continue
-		}
-		if idx := r.index(); idx > top {
-			top, out = idx, out[:0]
-		}
-		if r.index() < v.p.HeadLast || r.has(raftdiag.HasTerm) && r.term() < v.term {
-			out = append(out, Proof{v.l, int(i)})
-		}
-	}
-	return out
 }
 
 // leaderPatienceExpired reports whether the leader's lane continues for its patience after the head was
@@ -787,21 +586,4 @@ func (v *voterView) firstSightOfEntry() int {
 		}
 	}
 	return -1
-}
-
-// Refused reports whether a transport error means that the connection was refused.
-func Refused(text string) bool {
-	return errclass.Trouble(text) == raftdiag.Refused
-}
-
-// endsRefused reports whether the newest of some transport errors that gives a reason
-// is a refusal. A program often logs the reason once for each attempt to connect, and
-// "failed to connect: transport error" for each message.
-func (l *Lane) endsRefused(failures []int32) bool {
-	for _, i := range slices.Backward(failures) {
-		if text := l.Event(int(i)).Text; errclass.Of(text).InTransport != "" {
-			return Refused(text)
-		}
-	}
-	return false
 }

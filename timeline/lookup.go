@@ -281,3 +281,93 @@ func (l *Lane) RowsWithNextZero() (rows []Proof) {
 	}
 	return rows
 }
+
+// All returns the events of kind k in [lo, hi).
+func (l *Lane) All(k raftdiag.Kind, lo, hi int) []Proof {
+	return l.proofsBetween(l.byKind[k&63], lo, hi)
+}
+
+// positionsOf returns the positions of the events of kind k in [lo, hi).
+func (l *Lane) positionsOf(k raftdiag.Kind, lo, hi int) []int32 {
+	return positionsIn(l.byKind[k&63], lo, hi)
+}
+
+// indexOf returns the entry index of the event at position i. It is valid only for the kinds whose index pack stores in
+// field a.
+func (l *Lane) indexOf(i int32) (raftdiag.Index, bool) {
+	r := l.rec(int(i))
+	if r.isWide() {
+		e := l.store.wide.at(r.a)
+		return e.Index, e.Has(raftdiag.HasIndex)
+	}
+	return raftdiag.Index(r.a), r.has(raftdiag.HasIndex)
+}
+
+// Uncommitted reports whether the node is known to have uncommitted entries before position i.
+func (l *Lane) Uncommitted(i int) bool {
+	commit, ok := l.CommitAt(i)
+	last, known := l.LastAt(i)
+	return ok && known && last > commit
+}
+
+// CommitRange is the first and the last commit index that the lane shows.
+func (l *Lane) CommitRange() []raftdiag.Index {
+	if len(l.commits) == 0 {
+		return nil
+	}
+	top := raftdiag.Index(0)
+	for _, s := range l.commits {
+		top = max(top, s.Value)
+	}
+	return []raftdiag.Index{l.commits[0].Value, top}
+}
+
+// Committed reports whether the lane shows any commit above 0.
+func (l *Lane) Committed() bool {
+	for _, s := range l.commits {
+		if s.Value > 0 {
+			return true
+		}
+	}
+	return false
+}
+
+// FirstEntry returns the first event that shows an entry awaiting commit, such as a proposal or an append, and a description
+// of it.
+func (l *Lane) FirstEntry() (Proof, string, bool) {
+	for i := l.lo; i < l.hi; i++ {
+		r := l.rec(i)
+		if r.isWide() {
+			continue
+		}
+		switch {
+		case r.kind == raftdiag.Proposing, r.kind == raftdiag.Proposed, r.kind == raftdiag.Waiting:
+			return Proof{l, i}, "a proposal", true
+		case (r.kind == raftdiag.Sent || r.kind == raftdiag.Received) && r.carriesEntries():
+			return Proof{l, i}, "an append with entries", true
+		case r.kind == raftdiag.Ready && r.has(raftdiag.HasEntries) && r.b>>32 > 0:
+			return Proof{l, i}, "entries in a Ready", true
+		}
+	}
+	return Proof{}, "", false
+}
+
+// HasOldAnswer reports whether the lane may contain a MsgAppResp whose term is below the node's own, either on arrival or up
+// to rows events later.
+func (l *Lane) HasOldAnswer(rows int) bool {
+	for _, c := range l.Channels(In) {
+		if c.Type != raftdiag.MsgAppResp {
+			continue
+		}
+		k, term := 0, raftdiag.Term(0) // the highest so far
+		for _, i := range l.Receives(c) {
+			for ; k < len(l.roles) && int(l.roles[k].At) <= int(i)+rows; k++ {
+				term = max(term, l.roles[k].Term)
+			}
+			if r := l.rec(int(i)); r.isWide() || r.term() < term {
+				return true
+			}
+		}
+	}
+	return false
+}

@@ -231,3 +231,16 @@ func (t *Timeline) expectedReceiveRange(from, to raftdiag.NodeID, i, k int) (lo,
 	}
 	return lo, max(lo, hi)
 }
+
+// runBeyondChance returns the length of the shortest run of missing lines whose probability is at most chance, given a loss
+// rate of lost/all.
+func runBeyondChance(lost, all int, chance float64) int {
+	if lost == 0 || all == 0 {
+		return 1
+	}
+	share, n := float64(lost)/float64(all), 1
+	for p := share; p > chance && n < 64; p *= share {
+		n++
+	}
+	return n
+}

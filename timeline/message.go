@@ -40,3 +40,21 @@ func isVoteRequest(mt raftdiag.MessageType) bool {
 func isPreVote(mt raftdiag.MessageType) bool {
 	return mt == raftdiag.MsgPreVote || mt == raftdiag.MsgPreVoteResp
 }
+
+// isLeaderMessage reports whether messages of the type come from leaders.
+func isLeaderMessage(mt raftdiag.MessageType) bool {
+	return mt == raftdiag.MsgApp || mt == raftdiag.MsgHeartbeat || mt == raftdiag.MsgSnap
+}
+
+// lastIndexCarried returns the last index that an append or a snapshot carries.
+func lastIndexCarried(r *record) raftdiag.Index {
+	if r.mtype == raftdiag.MsgSnap && r.has(raftdiag.HasSnapshot) {
+		return raftdiag.Index(uint32(r.d))
+	}
+	return r.index() + raftdiag.Index(uint32(r.d))
+}
+
+// hasLastIndex reports whether the fields that lastIndexCarried needs are logged.
+func hasLastIndex(r *record) bool {
+	return r.has(raftdiag.HasIndex) || r.mtype == raftdiag.MsgSnap && r.has(raftdiag.HasSnapshot)
+}

@@ -1,6 +1,7 @@
 package timeline
 
 import (
+	"slices"
 	"sort"
 
 	"github.com/raftdiag/raftdiag"
@@ -233,4 +234,17 @@ func (l *Lane) FirstRole() int {
 		}
 	}
 	return l.hi
+}
+
+// positionsIn returns the part of a sorted list that lies in [lo, hi).
+func positionsIn(positions []int32, lo, hi int) []int32 {
+	a := sort.Search(len(positions), func(k int) bool { return int(positions[k]) >= lo })
+	b := sort.Search(len(positions), func(k int) bool { return int(positions[k]) >= hi })
+	return positions[a:max(a, b)]
+}
+
+// lastIndexBefore returns the index of the last element of a sorted list that is less than i, or -1.
+func lastIndexBefore(positions []int32, i int) int {
+	k, _ := slices.BinarySearch(positions, int32(i))
+	return k - 1
 }

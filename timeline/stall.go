@@ -349,3 +349,53 @@ func (l *Lane) StampNear(i int) raftdiag.Stamp {
 	}
 	return raftdiag.NoStamp
 }
+
+// Passed reports whether factor times the patience expired between positions i and j. It counts rounds, or uses timestamps
+// if the lane has no rounds.
+func (l *Lane) Passed(p Patience, factor, i, j int) bool {
+	if l.HasRounds() {
+		return j-i > factor*p.Rounds && l.Rounds(i, j) >= factor*p.Rounds // a round has a row of its own
+	}
+	return l.elapsed(i, j) >= time.Duration(factor)*p.Clock
+}
+
+// atOnce reports whether less than one heartbeat interval elapsed between positions i and j, regardless of the number of
+// rounds.
+func (l *Lane) atOnce(i, j int) bool {
+	d := l.elapsed(i, j)
+	return d > 0 && d < l.heartbeatInterval()
+}
+
+// Behind returns a stall of voter n alone, if its match index stays below the leader's commit index for longer than the
+// patience and until the end of the tenure.
+func (ten *Tenure) Behind(n raftdiag.NodeID, p Patience) (Stall, bool) {
+	l := ten.Lane
+	commit, ok := l.CommitAt(ten.End)
+	if !ok {
+		return Stall{}, false
+	}
+	match, known := ten.Match(n)
+	isPeer := known || len(l.Sends(Channel{ten.Leader, n, raftdiag.MsgApp})) > 0 || len(l.failures[n]) > 0
+	if !isPeer || match >= commit {
+		return Stall{}, false
+	}
+	from := ten.Begin
+	for _, s := range l.lasts {
+		if int(s.At) >= ten.Begin && s.Value > match {
+			from = int(s.At)
+			break
+		}
+	}
+	// Appends sent while the voter was unreachable do not explain why it fails to catch up now.
+	if list := ten.Absences(n, p); len(list) > 0 && list[len(list)-1].Back.OK() && list[len(list)-1].Back.I > from {
+		since := *ten
+		since.Begin = list[len(list)-1].Back.I
+		ten, from = &since, since.Begin
+		if !l.Passed(p, healedFactor, from, ten.End) {
+			return Stall{}, false
+		}
+	}
+	s := Stall{Tenure: ten, Index: match + 1, Last: commit, From: from, To: ten.End, Open: true, Commit: match}
+	s.Rounds = l.Rounds(from, ten.End)
+	return s, l.Passed(p, 1, from, ten.End) && !l.isBurst(from, ten.End)
+}

@@ -255,3 +255,40 @@ func (l *Lane) LoopRow(from, to int) (Proof, bool) {
 	}
 	return Proof{}, false
 }
+
+// Match returns the highest index that a peer has acknowledged in the tenure.
+func (ten *Tenure) Match(n raftdiag.NodeID) (match raftdiag.Index, known bool) {
+	l := ten.Lane
+	if k := lastIndexBefore(l.progressRows(n), ten.End); k >= 0 && int(l.progressRows(n)[k]) >= ten.Begin {
+		if r := l.rec(int(l.progressRows(n)[k])); r.has(raftdiag.HasMatch) {
+			match, known = raftdiag.Index(r.a), true
+		}
+	}
+	for _, i := range positionsIn(l.Receives(Channel{n, ten.Leader, raftdiag.MsgAppResp}), ten.Begin, ten.End) {
+		if r := l.rec(int(i)); r.isAccept() && r.mayHaveTerm(ten.Term) {
+			match, known = max(match, r.index()), true
+		}
+	}
+	return match, known
+}
+
+// Transferring reports whether the current tenure shows a leadership transfer before position i.
+func (l *Lane) Transferring(i int) bool {
+	begin := l.lo
+	for _, t := range l.tenures {
+		if t.Begin <= i {
+			begin = t.Begin
+		}
+	}
+	for c, positions := range l.sends.all() {
+		if c.Type == raftdiag.MsgTimeoutNow && len(positionsIn(positions, begin, i)) > 0 {
+			return true
+		}
+	}
+	for c, positions := range l.receives.all() {
+		if c.Type == raftdiag.MsgTransferLeader && len(positionsIn(positions, begin, i)) > 0 {
+			return true
+		}
+	}
+	return false
+}

@@ -231,9 +231,3 @@ func (l *Lane) progressVoters(i int) (Voters, bool) {
 	v.Incoming = slices.Compact(v.Incoming)
 	return v, true
 }
-
-// lastIndexBefore returns the index of the last element of a sorted list that is less than i, or -1.
-func lastIndexBefore(positions []int32, i int) int {
-	k, _ := slices.BinarySearch(positions, int32(i))
-	return k - 1
-}

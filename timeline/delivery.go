@@ -1,0 +1,197 @@
+package timeline
+
+import (
+	"slices"
+
+	"github.com/raftdiag/raftdiag"
+)
+
+// LostSends returns the messages of c that are proven lost: the receiver logs their type, and logs both an earlier and a
+// later message from the sender. Messages sent while the receiver was down do not count.
+//
+// If headers repeat, the lost messages cannot be identified, so it returns as many as the receiver lacks. Otherwise it
+// returns only those after the last delivery, since the link recovered from any earlier loss.
+func (t *Timeline) LostSends(c Channel) []Proof {
+	p := t.Pair(c)
+	if p.From == nil || p.To == nil || p.To.Prints(In, c.Type) == 0 {
+		return nil
+	}
+	lo, hi := p.From.hi, p.From.lo
+	for _, other := range p.From.sends.channels {
+		if other.From != c.From || other.To != c.To {
+			continue
+		}
+		o := t.Pair(other)
+		for k, i := range o.Sends {
+			if o.ReceiveOf[k] >= 0 && !o.Vague(k) {
+				lo, hi = min(lo, int(i)), max(hi, int(i))
+			}
+		}
+	}
+	var covered, lost []Proof
+	vague := false
+	down := t.peerDowntimes(p.From, p.To)
+	for k, i := range p.Sends {
+		vague = vague || p.Vague(k)
+		isOutsideLog, isUnconfirmed := int(i) < lo || int(i) > hi, p.ReceiveOf[k] < 0 || p.Vague(k)
+		if isOutsideLog || isUnconfirmed && inGaps(down, i) {
+			continue
+		}
+		covered = append(covered, Proof{p.From, int(i)})
+		if p.ReceiveOf[k] >= 0 {
+			lost = nil
+		} else {
+			lost = append(lost, Proof{p.From, int(i)})
+		}
+	}
+	if !vague {
+		if len(lost) > 0 && (t.isLinkLossy(c, len(lost), len(covered)) || t.mayBeLogLoss(c, lost)) {
+			return nil
+		}
+		return lost
+	}
+	if x := t.lossesOf(p.To); len(x.holes) > 0 {
+		covered = slices.DeleteFunc(covered, func(s Proof) bool { return x.overlapsHole(t.expectedReceiveRange(c.From, c.To, s.I, s.I)) })
+	}
+	n := len(covered) - len(p.Receives)
+	if c.Type == raftdiag.MsgProp {
+		n -= p.To.col.forwards
+	}
+	if n <= 0 {
+		return nil
+	}
+	lost = covered[len(covered)-n:]
+	if t.isLinkLossy(c, n, len(covered)) || t.lineLossExplains(p.To, n, len(covered)) || t.mayBeLogLoss(c, lost) {
+		return nil
+	}
+	return lost
+}
+
+// peerDowntimes returns the ranges of from's lane between the last message that reached the peer's
+// process and the first one after its restart, or the next term, by which time others no longer
+// wait for it.
+func (t *Timeline) peerDowntimes(from, to *Lane) []gap {
+	var out []gap
+	for k := 1; k < len(to.Incarnations); k++ {
+		begin := int32(to.Incarnations[k].Begin)
+		if to.Incarnations[k].Opened == "file" {
+			continue
+		}
+		g := gap{int32(from.lo - 1), int32(from.hi)}
+		for _, c := range from.sends.channels {
+			if c.From != from.Node || c.To != to.Node {
+				continue
+			}
+			p := t.Pair(c)
+			for n, i := range p.Sends {
+				switch j := p.ReceiveOf[n]; {
+				case j < 0 || p.Vague(n):
+				case p.Receives[j] < begin:
+					g.after = max(g.after, i)
+				default:
+					g.before = min(g.before, i)
+				}
+			}
+		}
+		was, _ := from.RoleAt(int(g.after) + 1)
+		for _, r := range from.roles {
+			if r.At > g.after && r.Term > was.Term {
+				g.before = min(g.before, r.At)
+				break
+			}
+		}
+		out = append(out, g)
+	}
+	return out
+}
+
+func inGaps(list []gap, i int32) bool {
+	return slices.ContainsFunc(list, func(g gap) bool { return i > g.after && i < g.before })
+}
+
+// mayBeLogLoss reports whether the receiver's log drops enough lines around sends to explain their missing receipts.
+func (t *Timeline) mayBeLogLoss(c Channel, sends []Proof) bool {
+	lo, hi := t.expectedReceiveRange(c.From, c.To, sends[0].I, sends[len(sends)-1].I)
+	return len(sends) < t.Chance(t.Lane(c.To), lo, hi)
+}
+
+// isLinkLossy reports whether other message types between the two nodes are missing at the same
+// rate as n out of all. Then the link or the logs are lossy, and the loss is not specific to this
+// type.
+func (t *Timeline) isLinkLossy(c Channel, n, all int) bool {
+	sent, missing := 0, 0
+	for _, mt := range []raftdiag.MessageType{raftdiag.MsgApp, raftdiag.MsgAppResp, raftdiag.MsgHeartbeat, raftdiag.MsgHeartbeatResp} {
+		if mt == c.Type {
+			continue
+		}
+		p := t.Pair(Channel{c.From, c.To, mt})
+		if p.From == nil || p.To == nil || len(p.Receives) == 0 {
+			continue
+		}
+		sent += len(p.Sends)
+		for _, r := range p.ReceiveOf {
+			if r < 0 {
+				missing++
+			}
+		}
+		for _, s := range p.SendOf {
+			if s < 0 {
+				missing++ // here the line of the send is missing
+			}
+		}
+	}
+	return sent >= 8 && missing*all*2 >= n*sent
+}
+
+// LossRuns counts how often messages between two nodes stopped arriving: runs of at least three lost messages after a
+// delivered one. It returns the highest count among heartbeats, appends and their responses.
+func (t *Timeline) LossRuns(from, to raftdiag.NodeID) int {
+	most := 0
+	for _, mt := range []raftdiag.MessageType{raftdiag.MsgHeartbeat, raftdiag.MsgHeartbeatResp, raftdiag.MsgApp, raftdiag.MsgAppResp} {
+		p := t.Pair(Channel{from, to, mt})
+		if len(p.Receives) == 0 {
+			continue
+		}
+		runs, run, arrived := 0, 0, false
+		for k := range p.Sends {
+			if p.ReceiveOf[k] < 0 {
+				run++
+				continue
+			}
+			if run >= 3 && arrived {
+				runs++
+			}
+			run, arrived = 0, true
+		}
+		if run >= 3 && arrived {
+			runs++
+		}
+		most = max(most, runs)
+	}
+	return most
+}
+
+// GoesOn reports whether n's log continues for the patience after its last message from node from.
+func (t *Timeline) GoesOn(n, from raftdiag.NodeID, p Patience) bool {
+	l := t.Lane(n)
+	return l != nil && l.Passed(p, 1, max(l.lo, l.lastReceiptFrom(from)), l.hi)
+}
+
+// UnpairedTail returns the messages of c after the last delivered one, except those sent while the receiver was down.
+// Without the receiver's log it returns all of them.
+func (t *Timeline) UnpairedTail(c Channel) []Proof {
+	p := t.Pair(c)
+	var out []Proof
+	var down []gap
+	if p.From != nil && p.To != nil {
+		down = t.peerDowntimes(p.From, p.To)
+	}
+	for k, i := range p.Sends {
+		if p.ReceiveOf[k] >= 0 {
+			out = nil
+		} else if !inGaps(down, i) {
+			out = append(out, Proof{p.From, int(i)})
+		}
+	}
+	return out
+}

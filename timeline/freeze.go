@@ -1,0 +1,175 @@
+package timeline
+
+import (
+	"slices"
+
+	"github.com/raftdiag/raftdiag"
+)
+
+// A Freeze is a period in which a leader keeps logging proposals while its Raft loop handles no Ready and sends no message.
+type Freeze struct {
+	Tenure   *Tenure
+	Last     Proof // the loop's last activity
+	Next     Proof // the row at which the loop resumes, if it does
+	First    Proof // the first proposal in between
+	Waiting  int   // proposals in between
+	Received int   // messages that arrived in between
+	States   int   // state rows after the first proposal, which show a pending Ready that is not handled
+}
+
+// Covers reports whether the freeze delayed the leader's event at position i: it lies within the freeze or in the first
+// block after it.
+func (f *Freeze) Covers(i int) bool {
+	return i >= f.Last.I && (!f.Next.OK() || i <= f.Next.I+4*blockRows)
+}
+
+// Freezes returns the freezes of all leaders.
+//
+// A silent loop counts once Patience.Clock expires or another leader is elected or, without timestamps, after
+// Patience.Rounds proposals and receipts. A loop that keeps logging its state without handling the Ready counts if it does
+// so many times, and far more often than elsewhere in the lane.
+func (t *Timeline) Freezes(p Patience) []Freeze {
+	var out []Freeze
+	for _, l := range t.Lanes {
+		if len(l.tenures) == 0 {
+			continue
+		}
+		var found []Freeze
+		most, next := 0, 0 // the highest and second highest Freeze.States
+		l.idleLoops(func(f Freeze) {
+			most, next = max(most, f.States), max(next, min(most, f.States))
+			if !f.First.OK() {
+				return
+			}
+			for _, ten := range l.tenures {
+				if f.Last.I >= ten.Begin && f.Last.I < ten.End {
+					f.Tenure = ten
+				}
+			}
+			if role, _ := l.RoleAt(f.Last.I + 1); f.Tenure == nil || role.Role != raftdiag.Leader {
+				return
+			}
+			if f.States > 1 || t.isFrozen(&f, p) { // the last of the states belongs to the Ready that follows
+				found = append(found, f)
+			}
+		})
+		for _, f := range found {
+			usual := most
+			if f.States == most {
+				usual = next
+			}
+			if f.States <= 1 || f.States >= 4*p.Rounds && f.States >= 4*usual {
+				out = append(out, f)
+			}
+		}
+	}
+	return out
+}
+
+// isFrozen reports whether a leader's loop was silent for long enough that its clients or peers gave up.
+func (t *Timeline) isFrozen(f *Freeze, p Patience) bool {
+	l := f.Last.Lane
+	end := l.hi
+	if f.Next.OK() {
+		end = f.Next.I
+	}
+	inputs := [...]raftdiag.Kind{raftdiag.Proposing, raftdiag.Proposed, raftdiag.Waiting, raftdiag.Received, raftdiag.ProposalTimedOut}
+	for end > f.First.I+1 && !slices.Contains(inputs[:], l.rec(end-1).kind) {
+		end--
+	}
+	wait := l.elapsed(f.First.I, end)
+	if wait >= p.Clock || f.Waiting < p.Rounds {
+		return wait >= p.Clock
+	}
+	later := false // the peers timed out and elected another leader
+	if f.Next.OK() {
+		role, _ := l.RoleAt(f.Next.I + blockRows)
+		later = !l.transfersLeadership(f.Last.I, f.Next.I+blockRows) &&
+			(role.Term > f.Tenure.Term || l.hearsTerm(f.Tenure.Term+1, f.Last.I, f.Next.I))
+	} else {
+		for _, c := range t.Leaders() {
+			later = later || c.Term > f.Tenure.Term && c.By.Lane != l
+		}
+	}
+	if later {
+		return f.Received >= p.Rounds || wait >= p.Clock/2
+	}
+	return l.StampNear(f.First.I) == raftdiag.NoStamp && !f.Next.OK() && f.Received >= p.Rounds
+}
+
+// transfersLeadership reports whether the node sends MsgTimeoutNow in (i, j), which makes the next election a planned transfer.
+func (l *Lane) transfersLeadership(i, j int) bool {
+	for k := i + 1; k < min(j, l.hi); k++ {
+		if r := l.rec(k); r.kind == raftdiag.Sent && r.mtype == raftdiag.MsgTimeoutNow {
+			return true
+		}
+	}
+	return false
+}
+
+// hearsTerm reports whether an append or heartbeat of at least term arrives in (i, j), which shows that a leader was
+// elected.
+func (l *Lane) hearsTerm(term raftdiag.Term, i, j int) bool {
+	for k := i + 1; k < j; k++ {
+		r := l.rec(k)
+		isFromLeader := r.kind == raftdiag.Received && isAppendOrHeartbeat(r.mtype)
+		if isFromLeader && r.has(raftdiag.HasTerm) && r.term() >= term {
+			return true
+		}
+	}
+	return false
+}
+
+// idleLoops calls see, in order, for each range in which the loop does no work despite a proposal or a pending Ready.
+func (l *Lane) idleLoops(see func(Freeze)) {
+	const takes = 1<<raftdiag.Ready | 1<<raftdiag.Sent | 1<<raftdiag.HardStateSaved | 1<<raftdiag.Appended |
+		1<<raftdiag.RoleChanged | 1<<raftdiag.Committed | 1<<raftdiag.EntryCommitted
+	taken := uint64(takes)
+	if l.kinds[raftdiag.Ready]+l.kinds[raftdiag.Sent] == 0 { // the loop logs only its state
+		taken |= 1<<raftdiag.State | 1<<raftdiag.LogRow
+	}
+	last := -1 // the loop's last activity since the node started
+	f := Freeze{}
+	done := func() {
+		if last >= 0 && (f.First.OK() || f.States > 0) {
+			f.Last = Proof{l, last}
+			see(f)
+		}
+		f = Freeze{}
+	}
+	for i := l.lo; i < l.hi; i++ {
+		r := l.rec(i)
+		if taken>>(r.kind&63)&1 != 0 {
+			if last != i-1 {
+				f.Next = Proof{l, i}
+				done()
+			}
+			last = i
+			continue
+		}
+		switch r.kind {
+		case raftdiag.Proposing, raftdiag.Proposed, raftdiag.Waiting:
+			if !f.First.OK() {
+				f.First = Proof{l, i}
+				f.States = 0
+			}
+			if r.kind == raftdiag.Proposing || l.kinds[raftdiag.Proposing] == 0 && r.kind == raftdiag.Proposed {
+				f.Waiting++
+			}
+		case raftdiag.Received:
+			f.Received++
+			if r.mtype == raftdiag.MsgProp && !f.First.OK() {
+				f.First = Proof{l, i}
+				f.States = 0
+			}
+		case raftdiag.State, raftdiag.LogRow:
+			if r.kind == raftdiag.State || l.kinds[raftdiag.State] == 0 {
+				f.States++
+			}
+		case raftdiag.Booted:
+			done()
+			last = -1
+		}
+	}
+	done()
+}

@@ -1,0 +1,194 @@
+package timeline
+
+import (
+	"slices"
+
+	"github.com/raftdiag/raftdiag"
+)
+
+// blockRows is the number of rows assumed for one Ready block. Values that decrease within this distance belong to the same
+// restart.
+const blockRows = 16
+
+// The numbers that should not fall within an incarnation.
+const (
+	termNumber = iota
+	commitNumber
+	lastNumber
+	appliedNumber
+	numNumbers
+)
+
+var numberNames = [numNumbers]string{"term", "commit", "last", "applied"}
+
+// A restartFinder finds the incarnations of a lane and the values that decrease in it.
+type restartFinder struct {
+	l     *Lane
+	begin int  // of the incarnation
+	live  bool // the incarnation has a row from a running Raft node
+	now   [numNumbers]sample
+	falls []Fall
+	role  raftdiag.Role // from the latest State row, as is term
+	term  uint64
+	led   uint64 // the term of the State row before that if the node was leader, or 0
+}
+
+type sample struct {
+	value uint64
+	at    int
+	ok    bool
+}
+
+// findIncarnations sets l.Incarnations and l.Falls. An incarnation starts at a boot line, at the first Raft row after a
+// panic or stop, or when two of term, commit, last and applied decrease within one block. A single decrease is only recorded
+// as a Fall. A node that leads the same term before and after did not restart, since it would have come back as a follower.
+func (l *Lane) findIncarnations() {
+	w := restartFinder{l: l, begin: l.lo}
+	l.only[0] = Incarnation{Begin: l.lo, Opened: "start"}
+	l.Incarnations = l.only[:]
+	dead := ""
+	source := -1
+	for i := l.lo; i < l.hi; i++ {
+		r := l.rec(i)
+		if s := r.source(); s != source {
+			if i > l.lo && l.isUnorderedFileStart(i) {
+				w.openIncarnation(i, "file")
+				dead = ""
+			}
+			source = s
+		}
+		switch r.kind {
+		case raftdiag.Booted:
+			// A process and each of its groups may log a boot line for the same start.
+			if w.live || dead != "" || l.Incarnations[len(l.Incarnations)-1].Opened != "boot" {
+				w.openIncarnation(i, "boot")
+			}
+			dead = ""
+			continue
+		case raftdiag.Panicked, raftdiag.Stopped:
+			dead = r.kind.String()
+			continue
+		}
+		if isRaft(r.kind) {
+			if dead != "" {
+				w.openIncarnation(i, dead)
+				dead = ""
+			}
+			w.live = true
+		}
+		if (r.kind == raftdiag.State || r.kind == raftdiag.LogRow) && !r.isWide() {
+			w.visitRow(i, r)
+		}
+	}
+	for k := range l.Incarnations {
+		end := l.hi
+		if k+1 < len(l.Incarnations) {
+			end = l.Incarnations[k+1].Begin
+		}
+		l.Incarnations[k].End = end
+	}
+	l.Falls = w.falls
+}
+
+// isUnorderedFileStart reports whether the file that starts at position i is not known to follow the previous one: neither
+// has timestamps, and they are not parts of one rotated log.
+func (l *Lane) isUnorderedFileStart(i int) bool {
+	r, before := l.rec(i), l.rec(i-1)
+	return r.time == 0 && before.time == 0 && !l.store.feeds[r.source()].continues
+}
+
+func (w *restartFinder) openIncarnation(at int, how string) {
+	w.live, w.role, w.term, w.led = false, raftdiag.UnknownRole, 0, 0
+	switch incs := w.l.Incarnations; {
+	case at > w.begin:
+		w.l.Incarnations = append(incs, Incarnation{Begin: at, Opened: how})
+	case how == "boot":
+		incs[len(incs)-1].Opened = how
+	}
+	w.begin = at
+	// Values from before the restart are not comparable with later ones.
+	for n := range w.now {
+		if w.now[n].at < at {
+			w.now[n] = sample{}
+		}
+	}
+}
+
+func (w *restartFinder) visitRow(i int, r *record) {
+	put := func(f raftdiag.Field, n int, v uint64) {
+		if !r.has(f) {
+			return
+		}
+		if now := &w.now[n]; now.ok && v < now.value {
+			w.noteFall(n, i, v)
+		} else if len(w.falls) > 0 {
+			w.undoFalls(n, i, v)
+		}
+		w.now[n] = sample{v, i, true}
+	}
+	switch r.kind {
+	case raftdiag.State:
+		if r.has(raftdiag.HasRole | raftdiag.HasTerm) {
+			w.led = 0
+			if w.role == raftdiag.Leader {
+				w.led = w.term
+			}
+			w.role, w.term = r.role(), r.a
+		}
+		put(raftdiag.HasTerm, termNumber, r.a)
+		put(raftdiag.HasCommit, commitNumber, r.b)
+		put(raftdiag.HasApplied, appliedNumber, r.c)
+		put(raftdiag.HasLast, lastNumber, r.d)
+	case raftdiag.LogRow:
+		put(raftdiag.HasLast, lastNumber, r.a)
+		put(raftdiag.HasCommit, commitNumber, r.b)
+		put(raftdiag.HasApplied, appliedNumber, r.c)
+	}
+}
+
+// undoFalls retracts the falls that a row of the same block undoes: a row that lags behind its
+// neighbours was logged late by another thread.
+func (w *restartFinder) undoFalls(n, i int, to uint64) {
+	for k := len(w.falls) - 1; k >= 0 && w.falls[k].At >= w.begin && i-w.falls[k].At < blockRows; k-- {
+		if f := &w.falls[k]; f.What == numberNames[n] && !f.Restart && to >= f.From {
+			w.falls = slices.Delete(w.falls, k, k+1)
+		}
+	}
+}
+
+// noteFall notes a fall and opens an incarnation if another number fell in the same
+// block.
+func (w *restartFinder) noteFall(n, i int, to uint64) {
+	f := Fall{What: numberNames[n], At: i, Before: w.now[n].at, From: w.now[n].value, To: to}
+	k := len(w.falls)
+	joint, toStart := false, to <= 1
+	for k > 0 && w.falls[k-1].At >= w.begin && i-w.falls[k-1].At < blockRows {
+		k--
+		joint = joint || w.falls[k].What != f.What
+		toStart = toStart && w.falls[k].To <= 1
+	}
+	leads := w.role == raftdiag.Leader && w.led == w.term
+	if joint && (!leads || toStart) {
+		f.Restart = true
+		at := i
+		for j := k; j < len(w.falls); j++ {
+			w.falls[j].Restart = true
+			at = min(at, w.falls[j].At)
+		}
+		role, term := w.role, w.term
+		w.openIncarnation(at, "fall")
+		w.live, w.role, w.term = true, role, term
+	}
+	w.falls = append(w.falls, f)
+}
+
+// raftKinds are the kinds of rows that come from a running Raft node.
+const raftKinds uint64 = 1<<raftdiag.State | 1<<raftdiag.Ready | 1<<raftdiag.ProgressRow | 1<<raftdiag.LogRow |
+	1<<raftdiag.Sent | 1<<raftdiag.Received | 1<<raftdiag.Appended | 1<<raftdiag.HardStateSaved | 1<<raftdiag.Proposed |
+	1<<raftdiag.Committed | 1<<raftdiag.EntryCommitted | 1<<raftdiag.RoleChanged
+
+// isRaft reports whether rows of the kind come from a running Raft node.
+func isRaft(k raftdiag.Kind) bool { return raftKinds>>k&1 != 0 }
+
+// isExit reports whether rows of the kind show that the process ended.
+func isExit(k raftdiag.Kind) bool { return k == raftdiag.Panicked || k == raftdiag.Stopped }
