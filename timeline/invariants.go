@@ -181,12 +181,6 @@ func (t *Timeline) HasLeft(p Proof) bool {
 	return t.responseWasSent(p.Lane, p.I, p.Lane.Incarnations[p.Lane.incarnationAt(p.I)].End)
 }
 
-// IsLostInCrash reports whether a Ready loop created a response, and its node restarted before anything shows that it was sent.
-func (t *Timeline) IsLostInCrash(p Proof) bool {
-	l := p.Lane
-	return l.kinds[raftdiag.Ready] > 0 && l.incarnationAt(p.I) < len(l.Incarnations)-1 && !t.HasLeft(p)
-}
-
 // isReceived reports whether the receiver logged the message that l sends at position i.
 func (t *Timeline) isReceived(l *Lane, i int) bool {
 	r := l.rec(i)

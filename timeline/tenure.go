@@ -215,23 +215,6 @@ func (t *Timeline) CommitUnderLaterLeader(s *Stall) Proof {
 	return Proof{}
 }
 
-// Continues reports whether nothing commits from the start of one stall to the start of a later leader's.
-func (t *Timeline) Continues(s, later *Stall) bool {
-	if !s.Open || later.Tenure.Term == s.Tenure.Term {
-		return false
-	}
-	before, after := s.Commit, later.Commit // a new leader may only learn what an earlier one has committed
-	for _, ten := range t.tenures {
-		switch commit, _ := ten.Lane.CommitAt(ten.End - 1); {
-		case ten.Term <= s.Tenure.Term:
-			before = max(before, commit)
-		case ten.Term < later.Tenure.Term:
-			after = max(after, commit)
-		}
-	}
-	return after <= before
-}
-
 // SamplesCommit reports whether the lane logs its current commit index, rather than only entries as they commit.
 func (l *Lane) SamplesCommit() bool { return len(l.samples) > 0 }
 

@@ -87,7 +87,7 @@ func (in *Input) findDoubleVotes() (results []*Result) {
 					if e.Reject || !e.Has(raftdiag.HasTerm) || !e.Has(raftdiag.HasReject) {
 						continue
 					}
-					if d == timeline.Out && in.t.IsLostInCrash(p) || mayAnswerLaterTerm(p) {
+					if d == timeline.Out && isLostInCrash(in.t, p) || mayAnswerLaterTerm(p) {
 						continue
 					}
 					k := key{c.From, e.Term}
