@@ -7,38 +7,39 @@ import (
 	"github.com/raftdiag/raftdiag/parser/internal/item"
 )
 
-// A census counts the lines in the window of a stream. It decides whether the stream is read by its words.
+// A census classifies the lines in a stream's window, to decide whether the stream is parsed heuristically.
 type census struct {
-	total     int64 // lines; those after a final panic are its stack, and do not count
-	lines     int   // that can be read by their words
-	fields    int   // that continue such a line with the fields of its message
-	raftTerms int   // with terms that only Raft has
-	raft      int   // that name Raft
-	commits   int   // with a commit index and nothing else
-	elections int   // in which a node becomes the leader of a term
-	messages  int   // with a message and its term
-	exact     int   // that a dialect knows
+	total     int64 // all lines, except the stack trace after a final panic
+	lines     int   // lines that can be parsed heuristically
+	fields    int   // continuation lines with the fields of such a line's message
+	raftTerms int   // lines with Raft-specific vocabulary
+	raft      int   // lines that mention Raft by name
+	commits   int   // lines with only a commit index
+	elections int   // lines in which a node becomes the leader of a term
+	messages  int   // lines with a message and its term
+	exact     int   // lines in a known dialect
 
 	endsInPanic  bool
-	hasExactLine bool // a dialect knows a line, a process ends, or a test harness states a violation
+	hasExactLine bool // a line matched a dialect, a process exited, or a test harness reported a violation
 	hasExactRaft bool // a dialect shows a role, a leader, an election or a message
 }
 
-// linesPerRaftLine is the most lines that a log may have for each one that is understood by its words.
+// At least one line in linesPerRaftLine must parse heuristically for a log to count as a Raft log.
 const linesPerRaftLine = 10
 
-// isRaftLog reports whether the log is a Raft log in words of its own: some line can only be about Raft,
-// a clear share of the lines is understood, and no dialect knows most of them. A log that shows an election and
-// messages with terms is one however many other lines it has.
+// isRaftLog reports whether the log is a Raft log in an unknown format: some line can only be about Raft, enough lines parse
+// heuristically, and few match a dialect. A log with an election and messages with terms qualifies however many unrelated
+// lines it has.
 func (c *census) isRaftLog() bool {
 	if c.elections > 0 && c.messages > 1 && c.exact == 0 {
 		return true
 	}
-	isAboutRaft := c.raftTerms > 0 || c.commits > 2 || c.raft > 0 && 2*c.raft >= c.lines
+	oftenNamesRaft := c.raft > 0 && 2*c.raft >= c.lines
+	isAboutRaft := c.raftTerms > 0 || c.commits > 2 || oftenNamesRaft
 	return isAboutRaft && int64(c.lines+c.fields)*linesPerRaftLine >= c.total && 3*c.exact < c.lines
 }
 
-// addItem takes an item at a line of the window.
+// addItem counts an item found at the given line of the window.
 func (c *census) addItem(it *item.Item, line int64) {
 	e := &it.Event
 	if it.Dialect == dialect.None && e.Time == raftdiag.NoStamp {
@@ -64,7 +65,7 @@ func (c *census) addItem(it *item.Item, line int64) {
 	}
 }
 
-// addTerm takes an event that was parsed heuristically.
+// addTerm counts the elections and messages among heuristically parsed events.
 func (c *census) addTerm(e *raftdiag.Event) {
 	switch {
 	case !e.Has(raftdiag.HasTerm):
@@ -75,7 +76,7 @@ func (c *census) addTerm(e *raftdiag.Event) {
 	}
 }
 
-// end takes the number of lines in the window, after all its items.
+// end records the number of lines in the window. Call it after the last addItem.
 func (c *census) end(lines int64) {
 	if !c.endsInPanic {
 		c.total = lines
@@ -83,19 +84,28 @@ func (c *census) end(lines int64) {
 }
 
 func showsRaft(kind raftdiag.Kind, sign raftdiag.Sign) bool {
-	return kind == raftdiag.Sent || kind == raftdiag.Received || kind == raftdiag.State ||
-		sign == raftdiag.RoleTaken || sign == raftdiag.LeaderKnown || sign == raftdiag.LeaderLost || sign == raftdiag.CampaignBegun
+	switch sign {
+	case raftdiag.RoleTaken, raftdiag.LeaderKnown, raftdiag.LeaderLost, raftdiag.CampaignBegun:
+		return true
+	}
+	return kind == raftdiag.Sent || kind == raftdiag.Received || kind == raftdiag.State
 }
 
-// ByWords reports whether a source was read by its words: no dialect knows it.
+// isHeuristicOnly reports whether everything known about a Raft log comes from heuristic parsing.
+func (c *census) isHeuristicOnly() bool { return c.isRaftLog() && !c.hasExactLine }
+
+// ByWords reports whether a source was parsed heuristically because it matches no dialect.
 func (r *Result) ByWords(source string) bool {
 	s := r.sources[source]
 	return s != nil && s.freeformLines > 0
 }
 
-// IsLeftOut reports whether a source must not be judged: it is another program's in a bundle, or all that is known of it comes from its words,
-// and exact rules read the Raft lines of another source. Pass it to timeline's Store.Discard.
+// IsLeftOut reports whether a source must be excluded from the diagnosis: it belongs to another program in a bundle, or it
+// was only parsed heuristically while another source has Raft lines in a known format. Pass it to timeline's Store.Discard.
 func (r *Result) IsLeftOut(source string) bool {
 	res := r.streams[r.sources[source]]
-	return res != nil && (res.hasOnlyBystanders() || r.hasExactLog && res.freeform.isRaftLog() && !res.freeform.hasExactLine)
+	if res == nil {
+		return false
+	}
+	return res.hasOnlyBystanders() || r.hasExactLog && res.freeform.isHeuristicOnly()
 }

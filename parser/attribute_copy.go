@@ -7,13 +7,13 @@ import (
 	"github.com/raftdiag/raftdiag/parser/internal/item"
 )
 
-// privateCopy is the What of the start and the stop of a server that a member's process runs on
-// a copy of its data, as k3s does at each start.
+// privateCopy is the Symptom.What that marks the start and stop of a temporary server running on a copy of the member's
+// data. k3s runs one at every start.
 const privateCopy = "private copy"
 
-// skipPrivateCopy turns a line of a server that runs on a private copy of a member's data into one about other matters.
-// Such a server removes its peers and elects itself, which says nothing about the cluster. Its failures stay, since
-// they are those of the member's data and end the member's process. It runs until its last line or the next start.
+// skipPrivateCopy reclassifies the lines of such a temporary server as unrelated, until it stops or the next server starts.
+// It removes its peers and elects itself, which means nothing for the cluster. Its failures are kept, because they come from
+// the member's data and terminate the member's process.
 func (w *writer) skipPrivateCopy(it *item.Item) {
 	e := &it.Event
 	y := e.Symptom

@@ -8,27 +8,26 @@ import (
 	"github.com/raftdiag/raftdiag/parser/internal/item"
 )
 
-// A describerState is what is open of the texts of etcd raft's describers in one
-// writer's lines: the Ready or the transcript's step that the lines belong to,
-// and a message whose entries are still to come.
+// A describerState tracks the multi-line output of etcd raft's Describe functions in one writer's lines: the current Ready
+// or transcript step, and a message whose entries are still to come.
 type describerState struct {
-	node    raftdiag.NodeID // that the lines below are of, 0 if nothing says so
-	headed  bool            // a transcript's head holds until the next one
-	section item.Section
-	command item.Section // of the newest command, until its answer begins
-	asked   raftdiag.NodeID
-	time    raftdiag.Stamp
-	group   string
-	touched int64 // the line of the newest part, over all sources
-	lines   int   // of the writer, by then
+	node        raftdiag.NodeID // owner of the following lines, 0 if unknown
+	headed      bool            // under a transcript header, which applies until the next one
+	section     item.Section
+	command     item.Section // section of the latest command, until its output begins
+	commandNode raftdiag.NodeID
+	time        raftdiag.Stamp
+	group       string
+	touched     int64 // line of the latest part, counted over all sources
+	lines       int   // the writer's line count at that point
 
 	soft    item.Item // a SoftState that waits for the HardState below it
 	hasSoft bool
 	msg     item.Item // a message that waits for its entries or its snapshot
 	hasMsg  bool
-	entries bool // within its list of entries
-	nested  bool // within its list of answers
-	waited  int  // lines
+	entries bool // inside msg's list of entries
+	nested  bool // inside msg's list of responses
+	waited  int  // lines that msg has been pending
 
 	recent  [64]printedMessage
 	nrecent int
@@ -36,8 +35,8 @@ type describerState struct {
 	states map[describerKey]*describerNode
 }
 
-// A printedMessage message is one that may be printed once more, in other words, when
-// it is handed on: in a Ready's list and then as it is sent.
+// A printedMessage is a recent message that may be logged again with different wording: first in a Ready's list, then when
+// it is sent.
 type printedMessage struct {
 	raftdiag.Message
 	kind    raftdiag.Kind
@@ -45,10 +44,14 @@ type printedMessage struct {
 	again   bool
 }
 
-// isRepeat reports whether the message was printed before in other words.
+// isRepeat reports whether the message was already logged with different wording. If not, it remembers the message.
 func (sc *describerState) isRepeat(e *raftdiag.Event, wording int64) bool {
 	for i := range min(sc.nrecent, len(sc.recent)) {
-		if p := &sc.recent[i]; !p.again && p.kind == e.Kind && p.wording != wording && p.Message == e.Message {
+		p := &sc.recent[i]
+		if p.again || p.wording == wording {
+			continue
+		}
+		if p.kind == e.Kind && p.Message == e.Message {
 			p.again = true
 			return true
 		}
@@ -63,13 +66,13 @@ type describerKey struct {
 	group string
 }
 
-// A describerNode is what is known of one node in one group.
+// A describerNode is the known state of one node in one group.
 type describerNode struct {
-	leads  bool
-	acked  raftdiag.Index // the highest accept that it sent
-	state  raftdiag.Event // the newest state that a trace printed
-	config *raftdiag.Config
-	told   bool
+	leads    bool
+	acked    raftdiag.Index // the highest index that it acknowledged
+	state    raftdiag.Event // the newest state that a trace printed
+	config   *raftdiag.Config
+	hasState bool
 }
 
 // maxWaitingLines is how many lines a message waits for the rest of its list.
@@ -92,7 +95,7 @@ func (sc *describerState) stateOf(e *raftdiag.Event) *describerNode {
 	return st
 }
 
-// addDescriberPart takes a line of a describer's text, in the order of the lines.
+// addDescriberPart processes one line of Describe output. Lines must arrive in order.
 func (r *resolver) addDescriberPart(w *writer, it *item.Item) {
 	sc := w.openDescriber()
 	if it.Part == item.TracePart {
@@ -104,14 +107,15 @@ func (r *resolver) addDescriberPart(w *writer, it *item.Item) {
 		return
 	}
 	e := &it.Event
-	below := sc.headed || r.at <= sc.touched+1 || w.name != "" && w.lines <= sc.lines+1
+	isNextOfWriter := w.name != "" && w.lines <= sc.lines+1
+	below := sc.headed || r.at <= sc.touched+1 || isNextOfWriter
 	if !below {
 		r.close(w, sc)
 		sc.section, sc.node, sc.command = item.NoSection, 0, item.NoSection
 	}
 	sc.touched, sc.lines = r.at, w.lines
 	if e.Time == raftdiag.NoStamp && below {
-		e.Time = sc.time // the head's: the logger stamps the first line
+		e.Time = sc.time // the logger timestamps only the first line
 	} else {
 		sc.time = e.Time
 	}
@@ -126,14 +130,14 @@ func (r *resolver) addDescriberPart(w *writer, it *item.Item) {
 		sc.headed, sc.section, sc.node = true, item.Section(it.Row), e.Node
 	case item.CommandPart:
 		r.close(w, sc)
-		sc.command, sc.asked = item.Section(it.Row), e.Node
+		sc.command, sc.commandNode = item.Section(it.Row), e.Node
 		sc.section, sc.node, sc.headed = item.NoSection, 0, false
 	case item.AnswerRule:
 		r.close(w, sc)
-		sc.section, sc.node, sc.headed = sc.command, sc.asked, sc.command != item.NoSection
-		sc.command, sc.asked = item.NoSection, 0
+		sc.section, sc.node, sc.headed = sc.command, sc.commandNode, sc.command != item.NoSection
+		sc.command, sc.commandNode = item.NoSection, 0
 		if sc.section == item.ReceivingSection {
-			sc.node = 0 // of several nodes: each message says whose
+			sc.node = 0 // the section covers several nodes; each message names its own
 		}
 	case item.ReadyHead:
 		r.close(w, sc)
@@ -198,14 +202,14 @@ func (r *resolver) addDescriberPart(w *writer, it *item.Item) {
 	}
 }
 
-// setSectionNode gives an event the node that its section is known to be of.
+// setSectionNode attributes an event without a node to the node of the current section.
 func (r *resolver) setSectionNode(w *writer, sc *describerState, it *item.Item) {
 	if it.Event.Node == 0 {
 		it.Event.Node = sc.node
 	}
 }
 
-// emitPart notes whether the node of a part leads, and passes the event on.
+// emitPart tracks whether the part's node is the leader, and emits the event.
 func (r *resolver) emitPart(w *writer, sc *describerState, it *item.Item) {
 	r.setSectionNode(w, sc, it)
 	e := &it.Event
@@ -231,13 +235,13 @@ func (r *resolver) emitPart(w *writer, sc *describerState, it *item.Item) {
 	r.attribute(w, nil, it)
 }
 
-// close ends what is open above a head.
+// close finishes the previous section when a new header begins.
 func (r *resolver) close(w *writer, sc *describerState) {
 	r.flush(w)
 	sc.nested = false
 }
 
-// flush passes on what waits.
+// flush emits the pending SoftState and message, if any.
 func (r *resolver) flush(w *writer) {
 	sc := w.describer
 	if sc == nil {
@@ -251,7 +255,8 @@ func (r *resolver) flush(w *writer) {
 	if sc.hasMsg {
 		sc.hasMsg = false
 		it := sc.msg
-		if sc.entries && sc.msg.Row&item.EntriesOpen != 0 && !sc.nested && it.Event.Entries == 0 {
+		isListOpen := sc.entries && sc.msg.Row&item.EntriesOpen != 0 && !sc.nested
+		if isListOpen && it.Event.Entries == 0 {
 			it.Event.Set &^= raftdiag.HasEntries
 		}
 		sc.entries, sc.nested, sc.waited = false, false, 0
@@ -259,7 +264,7 @@ func (r *resolver) flush(w *writer) {
 	}
 }
 
-// addEntry takes an entry: of the message that waits, or of a list of the Ready.
+// addEntry adds an entry to the pending message, or else to the current list of the Ready.
 func (r *resolver) addEntry(w *writer, sc *describerState, it *item.Item) {
 	e := &it.Event
 	if sc.hasMsg {
@@ -271,7 +276,7 @@ func (r *resolver) addEntry(w *writer, sc *describerState, it *item.Item) {
 			m.Index = max(e.Index, 1) - 1
 		}
 		if e.Index != m.Index+raftdiag.Index(m.Entries)+1 {
-			return // another's
+			return // not contiguous, so it belongs to something else
 		}
 		m.Entries++
 		m.EntryTerm, m.Set = e.Term, m.Set|raftdiag.HasEntryTerm
@@ -289,8 +294,7 @@ func (r *resolver) addEntry(w *writer, sc *describerState, it *item.Item) {
 			e.Kind, e.Set, e.EntryType = raftdiag.Proposed, raftdiag.HasTerm|raftdiag.HasIndex, 0
 			r.emitPart(w, sc, it)
 		case !st.leads && e.Index >= st.acked:
-			// The log's end, where no truncation may have moved it below
-			// what the node has promised.
+			// Record the last index, unless a truncation may have moved it below what the node has acknowledged.
 			last := e.Index
 			e.Kind, e.Set, e.EntryType, e.Term, e.Index = raftdiag.LogRow, raftdiag.HasLast, 0, 0, 0
 			e.Last = last
@@ -299,10 +303,10 @@ func (r *resolver) addEntry(w *writer, sc *describerState, it *item.Item) {
 	}
 }
 
-// addMessage takes a message, and keeps it until its lists are complete.
+// addMessage processes a message, holding it back until its lists are complete.
 func (r *resolver) addMessage(w *writer, sc *describerState, it *item.Item) {
 	if sc.nested {
-		return // an answer that leaves when its append is stored
+		return // a response that is sent only once its append is stored
 	}
 	r.flush(w)
 	e := &it.Event
@@ -317,7 +321,7 @@ func (r *resolver) addMessage(w *writer, sc *describerState, it *item.Item) {
 	r.resolveDirection(w, sc, it)
 }
 
-// resolveDirection tells a message's direction and passes it on.
+// resolveDirection decides whether a message was sent or received, and emits it.
 func (r *resolver) resolveDirection(w *writer, sc *describerState, it *item.Item) {
 	e := &it.Event
 	if e.Kind == raftdiag.NoKind {
@@ -325,7 +329,7 @@ func (r *resolver) resolveDirection(w *writer, sc *describerState, it *item.Item
 		case item.MessagesSection, item.ResponsesSection:
 			e.Kind = raftdiag.Sent
 			if self := r.knownNode(w, sc, e); self != 0 && it.Row&(item.FromThread|item.ToThread) == 0 && e.From != self {
-				// Not of this list: a line that follows it.
+				// Another node's message: the list has ended.
 				e.Kind = raftdiag.NoKind
 			}
 		case item.ReceivingSection:
@@ -369,7 +373,7 @@ func (r *resolver) resolveDirection(w *writer, sc *describerState, it *item.Item
 		r.addSelfMessage(w, sc, it)
 		return
 	case e.Kind == raftdiag.SendFailed:
-		// Raft made it, even if only its failure is printed.
+		// Raft created the message, even if only its failure is logged.
 		made := *it
 		made.Event.Kind, made.Event.Text, made.Event.Set = raftdiag.Sent, "", e.Set&^raftdiag.HasText
 		if !sc.isRepeat(&made.Event, it.Row&item.WordingBits) {
@@ -377,20 +381,21 @@ func (r *resolver) resolveDirection(w *writer, sc *describerState, it *item.Item
 		}
 		e.Peer, e.Set = e.To, e.Set|raftdiag.HasPeer
 	}
-	if (e.Kind == raftdiag.Sent || e.Kind == raftdiag.Received) && it.Dialect == dialect.Describe && sc.isRepeat(e, it.Row&item.WordingBits) {
+	hasDirection := e.Kind == raftdiag.Sent || e.Kind == raftdiag.Received
+	if hasDirection && it.Dialect == dialect.Describe && sc.isRepeat(e, it.Row&item.WordingBits) {
 		if e.Kind == raftdiag.Received {
 			return
 		}
 		e.Kind = raftdiag.HandedOver
 	}
-	if sc.section == item.MessagesSection && sc.node == 0 && e.Kind == raftdiag.Sent && e.Type.IsNetwork() {
+	isSenderUnknown := sc.section == item.MessagesSection && sc.node == 0
+	if isSenderUnknown && e.Kind == raftdiag.Sent && e.Type.IsNetwork() {
 		sc.node = e.From
 	}
 	r.emitPart(w, sc, it)
 }
 
-// addSelfMessage takes a message that a node has sent itself: its storage says how far
-// the log is stored.
+// addSelfMessage converts a node's message to itself, which reports how far the log is stored or applied.
 func (r *resolver) addSelfMessage(w *writer, sc *describerState, it *item.Item) {
 	e := &it.Event
 	if e.Kind != raftdiag.Received {
@@ -414,7 +419,7 @@ func (r *resolver) addSelfMessage(w *writer, sc *describerState, it *item.Item) 
 	e.Message = raftdiag.Message{Term: e.Term, Index: e.Index}
 	r.emitPart(w, sc, it)
 	if acked && sc.stateOf(e).leads {
-		// A leader takes its own answer as it takes its peers'.
+		// A leader tracks its own acknowledgement like those of its peers.
 		x := *it
 		x.Event = raftdiag.Event{Kind: raftdiag.ProgressRow, Set: raftdiag.HasPeer | raftdiag.HasMatch, Pos: e.Pos, Time: e.Time, Writer: e.Writer, Group: e.Group, Node: e.Node}
 		x.Event.Peer, x.Event.Match = e.Node, e.Index
@@ -422,7 +427,7 @@ func (r *resolver) addSelfMessage(w *writer, sc *describerState, it *item.Item) 
 	}
 }
 
-// addStorageWork takes a storage thread's work.
+// addStorageWork extracts the saved HardState from an append that the storage thread processes.
 func (r *resolver) addStorageWork(w *writer, sc *describerState, it *item.Item) {
 	e := &it.Event
 	if e.Type != raftdiag.MsgStorageAppend || it.Row&item.ToThread == 0 || e.Term == 0 {
@@ -434,7 +439,7 @@ func (r *resolver) addStorageWork(w *writer, sc *describerState, it *item.Item) 
 	r.emitPart(w, sc, it)
 }
 
-// knownNode is the node that the lines are surely of, or 0.
+// knownNode returns the node that certainly logged e, or 0.
 func (r *resolver) knownNode(w *writer, sc *describerState, e *raftdiag.Event) raftdiag.NodeID {
 	switch {
 	case e.Node != 0:
@@ -459,7 +464,7 @@ func (r *resolver) knownNode(w *writer, sc *describerState, e *raftdiag.Event) r
 	return w.all.nodeByEnds()
 }
 
-// noteEnds notes who a message that says no direction is between.
+// noteEnds narrows p.ends to the sender and receiver of a message.
 func (p *writerParts) noteEnds(from, to raftdiag.NodeID) {
 	if from == 0 || to == 0 || from == to {
 		return
@@ -471,9 +476,8 @@ func (p *writerParts) noteEnds(from, to raftdiag.NodeID) {
 	p.ends = slices.DeleteFunc(p.ends, func(n raftdiag.NodeID) bool { return n != from && n != to })
 }
 
-// nodeByEnds is the node that the name of the log calls, if every message is from
-// it or to it. Names may count from 0: then the log is the next node's, unless
-// that has messages that are none of its own.
+// nodeByEnds returns the node that the log is named after, if it sends or receives every message. Names may count from 0, so
+// it returns 0 if the next higher node would fit too.
 func (p *writerParts) nodeByEnds() raftdiag.NodeID {
 	if p.namedNode != 0 && slices.Contains(p.ends, p.namedNode) && !slices.Contains(p.ends, p.namedNode+1) {
 		return p.namedNode
@@ -481,17 +485,17 @@ func (p *writerParts) nodeByEnds() raftdiag.NodeID {
 	return 0
 }
 
-// addTraceState passes on the state of a state trace's line where it differs from the
-// newest one of its node: every line prints it.
+// addTraceState emits the state in a state trace line only if it has changed, since every line repeats it.
 func (r *resolver) addTraceState(w *writer, sc *describerState, it *item.Item) {
 	e := &it.Event
 	config := e.Config
 	st := sc.stateOf(e)
 	boot := e.Kind == raftdiag.Booted
 	if boot {
-		st.told = false
+		st.hasState = false
 	}
-	if config != nil && (boot || st.config == nil || !sameConfig(st.config, config)) {
+	hasNoBaseline := boot || st.config == nil
+	if config != nil && (hasNoBaseline || !sameConfig(st.config, config)) {
 		st.config = config
 		if boot {
 			e.Set |= raftdiag.HasConfig
@@ -504,10 +508,10 @@ func (r *resolver) addTraceState(w *writer, sc *describerState, it *item.Item) {
 	if !boot {
 		e.Config = nil
 		now := raftdiag.Event{Role: e.Role, Vote: e.Vote, Last: e.Last, Message: raftdiag.Message{Term: e.Term, Commit: e.Commit}}
-		if st.told && st.state == now {
+		if st.hasState && st.state == now {
 			return
 		}
-		st.state, st.told = now, true
+		st.state, st.hasState = now, true
 		st.leads = e.Role == raftdiag.Leader
 	}
 	r.attribute(w, nil, it)

@@ -15,19 +15,18 @@ import (
 	"github.com/raftdiag/raftdiag/parser/internal/stamp"
 )
 
-// A freeformLog is the state of a stream whose lines are of unknown wording. The lines of the
-// window decide whether it is a Raft log.
+// A freeformLog is the heuristic parser's state for one stream. The lines in the window decide whether it is a Raft log.
 type freeformLog struct {
 	census
-	countsFromZero      bool // nodes count from 0
-	printedResponses    map[raftdiag.MessageType]bool
-	leader              raftdiag.NodeID // the newest one that a line names as its writer
-	ups, downs          int             // how often counters rise and fall
-	count               time.Duration   // the newest counter
-	mentioned, speakers map[raftdiag.NodeID]bool
-	unnamed             []unnamedLog
-	nodes               map[freeformKey]*freeformNode
-	open                map[*writer]*openMessage
+	countsFromZero          bool // nodes count from 0
+	printedResponses        map[raftdiag.MessageType]bool
+	leader                  raftdiag.NodeID // the node that most recently logged a line as leader
+	ups, downs              int             // how often counters rise and fall
+	count                   time.Duration   // the newest counter
+	mentioned, loggingNodes map[raftdiag.NodeID]bool
+	unnamed                 []unnamedLog
+	nodes                   map[freeformKey]*freeformNode
+	open                    map[*writer]*openMessage
 }
 
 type freeformKey struct {
@@ -39,8 +38,8 @@ type freeformKey struct {
 // A freeformNode is the state that the lines of a node have shown so far.
 type freeformNode struct {
 	raftdiag.Event
-	rises   int                                         // how often lines showed that its commit index rose
-	pending map[raftdiag.MessageType][]raftdiag.Message // requests of each type that it has not answered, the oldest first
+	rises   int                                         // how often its commit index advanced
+	pending map[raftdiag.MessageType][]raftdiag.Message // unanswered requests by type, oldest first
 }
 
 // An openMessage is a message whose fields follow on the next lines.
@@ -55,16 +54,15 @@ type openMessage struct {
 // that catches a follower up lists many entries.
 const maxOpenMessage = 256 << 10
 
-// applyCounter gives a line the time that its counter stands for, if counters rise in
-// this log as time does.
-func (o *freeformLog) applyCounter(it *item.Item, rehears bool) {
+// applyCounter derives a line's time from its counter, if the first pass found that the log's counters rise like a clock.
+func (o *freeformLog) applyCounter(it *item.Item, isFirstPass bool) {
 	if it.Row&freeform.HasCounter == 0 || it.Dialect != dialect.Freeform {
 		return
 	}
 	now := it.Event.Duration
 	it.Event.Duration = 0
 	switch {
-	case !rehears:
+	case !isFirstPass:
 		if o.downs*50 < o.ups && it.Event.Time == raftdiag.NoStamp {
 			it.Event.Time = raftdiag.Stamp(time.Date(stamp.UnknownYear, 1, 1, 0, 0, 0, 0, time.UTC).UnixNano() + int64(now))
 		}
@@ -76,7 +74,7 @@ func (o *freeformLog) applyCounter(it *item.Item, rehears bool) {
 	o.count = now
 }
 
-// addFreeformLine takes a line that was read by its words, in the order of the lines.
+// addFreeformLine processes a heuristically parsed line. Lines must arrive in order.
 func (r *resolver) addFreeformLine(w *writer, it *item.Item) {
 	open := r.freeform.open[w]
 	if it.Row&freeform.FieldLine != 0 {
@@ -101,7 +99,7 @@ func (r *resolver) addFreeformLine(w *writer, it *item.Item) {
 	r.resolveFreeform(w, it)
 }
 
-// addFieldLine takes the next line of a message's fields.
+// addFieldLine appends a continuation line to an open message.
 func (r *resolver) addFieldLine(w *writer, o *openMessage, text string) {
 	o.text = append(append(o.text, ' '), text...)
 	o.depth += bracketBalance([]byte(text))
@@ -151,8 +149,7 @@ func (r *resolver) closeMessage(w *writer, o *openMessage) {
 	}
 }
 
-// resolveFreeform completes the event of a line from the earlier lines of its node, and passes it
-// on.
+// resolveFreeform completes an event from its node's earlier lines, and emits it.
 func (r *resolver) resolveFreeform(w *writer, it *item.Item) {
 	e, o := &it.Event, &r.freeform
 	if r.firstPass {
@@ -171,7 +168,7 @@ func (r *resolver) resolveFreeform(w *writer, it *item.Item) {
 		if it.Row&freeform.Implied == 0 && e.Kind == raftdiag.Sent && freeform.IsResponse(e.Type) {
 			o.printedResponses[e.Type] = true
 		}
-		o.countsFromZero = o.countsFromZero || e.Node == raftdiag.NodeZero || e.From == raftdiag.NodeZero || e.To == raftdiag.NodeZero || e.Peer == raftdiag.NodeZero
+		o.countsFromZero = o.countsFromZero || mentionsNodeZero(e)
 	} else if !o.isRaftLog() && it.Row&(freeform.FromKnownSystem|freeform.FromHarness) == 0 {
 		if e.Time != raftdiag.NoStamp && it.Row&freeform.Additional == 0 {
 			*e = raftdiag.Event{Kind: raftdiag.SymptomSeen, Set: raftdiag.HasSymptom, Time: e.Time, Writer: e.Writer, Pos: e.Pos, Symptom: &item.OtherLine}
@@ -180,7 +177,7 @@ func (r *resolver) resolveFreeform(w *writer, it *item.Item) {
 		}
 		return
 	} else if it.Row&freeform.Implied != 0 && o.printedResponses[e.Type] {
-		return // the answer itself is printed too
+		return // the response has a line of its own
 	}
 	if e.Kind == raftdiag.SymptomSeen {
 		if !r.firstPass {
@@ -198,10 +195,11 @@ func (r *resolver) resolveFreeform(w *writer, it *item.Item) {
 		}
 	}
 	if it.Row&freeform.UncertainNode != 0 && writerNumber(e.Writer).ok {
-		r.clearNode(e) // the prefix tells who writes
+		r.clearNode(e) // the prefix identifies the node more reliably
 	}
-	if e.Kind == raftdiag.ProgressRow && e.Peer == e.Node && o.leader != 0 && !e.Has(raftdiag.HasMatch) {
-		e.Node = o.leader // "S4 not accepted, nextIndex[4]: 3": of S4, and not by it
+	isOwnProgress := e.Kind == raftdiag.ProgressRow && e.Peer == e.Node
+	if isOwnProgress && o.leader != 0 && !e.Has(raftdiag.HasMatch) {
+		e.Node = o.leader // "S4 not accepted, nextIndex[4]: 3" is the leader's line about S4
 	}
 	if e.Node != 0 {
 		w.noteNamedNode(e.Node)
@@ -211,11 +209,8 @@ func (r *resolver) resolveFreeform(w *writer, it *item.Item) {
 	}
 	if it.Row&freeform.RepeatedRole != 0 {
 		n := o.nodes[freeformKey{w, e.Node, e.Group}]
-		if r.firstPass || n != nil && n.Role == e.Role && (!e.Has(raftdiag.HasTerm) || n.Term == e.Term) {
+		if r.firstPass || n != nil && n.isRoleRedundant(e) {
 			return
-		}
-		if n != nil && e.Role == raftdiag.Leader && n.Role == raftdiag.Follower && (!e.Has(raftdiag.HasTerm) || n.Term >= e.Term) {
-			return // nobody follows and then leads in one term: the role in this line is out of date
 		}
 	}
 	commits := false
@@ -223,11 +218,12 @@ func (r *resolver) resolveFreeform(w *writer, it *item.Item) {
 		commits = r.completeFromHistory(w, it)
 		r.src.countFreeform(e)
 	}
-	if e.Node != 0 && (e.Role == raftdiag.Leader || e.Kind == raftdiag.Sent && (e.Type == raftdiag.MsgApp || e.Type == raftdiag.MsgHeartbeat)) {
+	actsAsLeader := e.Role == raftdiag.Leader || e.Kind == raftdiag.Sent && isAppendOrHeartbeat(e.Type)
+	if e.Node != 0 && actsAsLeader {
 		o.leader = e.Node
 	}
 	if e.Node != 0 {
-		o.speakers[e.Node] = true
+		o.loggingNodes[e.Node] = true
 	}
 	for _, n := range [...]raftdiag.NodeID{e.Node, e.From, e.To, e.Peer, e.Lead, e.Vote} {
 		if n != 0 {
@@ -243,8 +239,16 @@ func (r *resolver) resolveFreeform(w *writer, it *item.Item) {
 	}
 }
 
-// identifiesRaft reports whether an event says enough to speak of Raft: a message without a term
-// and without its ends, or a commit without a node, may be any program's.
+// isRoleRedundant reports whether the role in e is already known or stale. No follower becomes leader within the same term.
+func (n *freeformNode) isRoleRedundant(e *raftdiag.Event) bool {
+	if n.Role == raftdiag.Follower && e.Role == raftdiag.Leader {
+		return !e.Has(raftdiag.HasTerm) || n.Term >= e.Term
+	}
+	return n.Role == e.Role && (!e.Has(raftdiag.HasTerm) || n.Term == e.Term)
+}
+
+// identifiesRaft reports whether an event is specific to Raft. Any program may log a message without a term or endpoints, or
+// a commit without a node.
 func identifiesRaft(e *raftdiag.Event) bool {
 	switch e.Kind {
 	case raftdiag.Sent, raftdiag.Received:
@@ -267,9 +271,8 @@ func (r *resolver) clearNode(e *raftdiag.Event) {
 	}
 }
 
-// completeFromHistory fills in what the line leaves out, and learns from it. It reports
-// whether the line shows that the node's commit index rose, in a log that says so
-// each time.
+// completeFromHistory fills in the fields that a line omits, and updates the node's state. It reports whether the line
+// advances the node's commit index, in a log that has shown such an advance before.
 func (r *resolver) completeFromHistory(w *writer, it *item.Item) (commits bool) {
 	e := &it.Event
 	key := freeformKey{w, e.Node, e.Group}
@@ -291,12 +294,13 @@ func (r *resolver) completeFromHistory(w *writer, it *item.Item) (commits bool) 
 		if e.Type == raftdiag.MsgProp {
 			break
 		}
-		vote := e.Type == raftdiag.MsgPreVote || e.Type == raftdiag.MsgPreVoteResp
+		hasNodeTerm := e.Kind == raftdiag.Sent || freeform.IsResponse(e.Type)
 		switch {
-		case !e.Has(raftdiag.HasTerm) && n.Has(raftdiag.HasTerm) && !vote && (e.Kind == raftdiag.Sent || freeform.IsResponse(e.Type)):
-			e.Term, e.Set = n.Term, e.Set|raftdiag.HasTerm|raftdiag.InferredTerm
-		case e.Has(raftdiag.HasTerm) && !vote:
+		case isPreVote(e.Type):
+		case e.Has(raftdiag.HasTerm):
 			learn(e.Term)
+		case hasNodeTerm && n.Has(raftdiag.HasTerm):
+			e.Term, e.Set = n.Term, e.Set|raftdiag.HasTerm|raftdiag.InferredTerm
 		}
 		if freeform.IsResponse(e.Type) {
 			if e.Kind == raftdiag.Sent {
@@ -306,14 +310,14 @@ func (r *resolver) completeFromHistory(w *writer, it *item.Item) (commits bool) 
 		}
 		if e.Kind == raftdiag.Received {
 			list := append(n.pending[e.Type], e.Message)
-			if len(list) > maxPendingRequests { // they are not answered one by one
+			if len(list) > maxPendingRequests { // the log does not show a response for each request
 				list = list[len(list)-1:]
 			}
 			n.pending[e.Type] = list
-			if e.From != 0 && (e.Type == raftdiag.MsgApp || e.Type == raftdiag.MsgHeartbeat) && e.Term == n.Term {
+			if e.From != 0 && isAppendOrHeartbeat(e.Type) && e.Term == n.Term {
 				n.Lead = e.From
 			}
-		} else if e.Type == raftdiag.MsgApp || e.Type == raftdiag.MsgHeartbeat {
+		} else if isAppendOrHeartbeat(e.Type) {
 			n.Role, n.Lead, n.Set = raftdiag.Leader, e.From, n.Set|raftdiag.HasRole
 			if unnamed := r.freeform.nodes[freeformKey{w, 0, e.Group}]; unnamed != nil && unnamed != n {
 				unnamed.Set &^= raftdiag.HasRole // lines without a node may be this leader's, so their last role is stale
@@ -362,43 +366,43 @@ func (r *resolver) completeFromHistory(w *writer, it *item.Item) (commits bool) 
 	return commits
 }
 
-// maxPendingRequests is how many requests wait for their answers.
+// maxPendingRequests limits the unanswered requests kept per node and message type.
 const maxPendingRequests = 32
 
-// completeResponse fills in whom an answer is for and how far it goes, by the request
-// that it answers: several may arrive before the first answer is printed.
+// completeResponse infers a response's receiver and index from the matching request. Several requests may arrive before the
+// first response is logged.
 func (n *freeformNode) completeResponse(e *raftdiag.Event) {
 	for _, t := range [...]raftdiag.MessageType{raftdiag.MsgApp, raftdiag.MsgSnap, raftdiag.MsgVote, raftdiag.MsgPreVote, raftdiag.MsgHeartbeat} {
 		list := n.pending[t]
 		if freeform.ResponseTypes[t] != e.Type || len(list) == 0 {
 			continue
 		}
-		if e.Has(raftdiag.HasTerm) && t != raftdiag.MsgPreVote { // older requests get no answer any more
+		if e.Has(raftdiag.HasTerm) && t != raftdiag.MsgPreVote { // requests from older terms will not be answered
 			if now := slices.IndexFunc(list, func(m raftdiag.Message) bool { return m.Term >= e.Term }); now > 0 {
 				list = list[now:]
 			}
 		}
 		if !e.Has(raftdiag.HasTo) && slices.ContainsFunc(list, func(m raftdiag.Message) bool { return m.From != list[0].From }) {
 			n.pending[t] = list[1:]
-			return // several asked: whom it answers is not known
+			return // several nodes are waiting, so the receiver is ambiguous
 		}
-		at := slices.IndexFunc(list, func(m raftdiag.Message) bool {
-			return !(e.Has(raftdiag.HasTo) && e.To != m.From) && !(t == raftdiag.MsgApp && e.Has(raftdiag.HasIndex) && !e.Reject && e.Index != m.LastIndex())
-		})
-		if at < 0 {
-			at = 0
-		}
-		asked := list[at]
+		acksIndex := t == raftdiag.MsgApp && e.Has(raftdiag.HasIndex) && !e.Reject
+		at := max(0, slices.IndexFunc(list, func(m raftdiag.Message) bool {
+			matchesReceiver := !e.Has(raftdiag.HasTo) || e.To == m.From
+			return matchesReceiver && (!acksIndex || e.Index == m.LastIndex())
+		}))
+		request := list[at]
 		n.pending[t] = list[at+1:]
-		if e.Has(raftdiag.HasTo) && e.To != asked.From {
+		if e.Has(raftdiag.HasTo) && e.To != request.From {
 			return
 		}
-		if !e.Has(raftdiag.HasTo) && asked.From != 0 {
-			e.To, e.Set = asked.From, e.Set|raftdiag.HasTo|raftdiag.InferredTo
+		if !e.Has(raftdiag.HasTo) && request.From != 0 {
+			e.To, e.Set = request.From, e.Set|raftdiag.HasTo|raftdiag.InferredTo
 		}
-		if t == raftdiag.MsgApp && !e.Has(raftdiag.HasIndex) && e.Has(raftdiag.HasReject) && len(list) == 1 {
-			if e.Index = asked.Index; !e.Reject {
-				e.Index = asked.LastIndex()
+		answersOnlyAppend := t == raftdiag.MsgApp && len(list) == 1
+		if answersOnlyAppend && !e.Has(raftdiag.HasIndex) && e.Has(raftdiag.HasReject) {
+			if e.Index = request.Index; !e.Reject {
+				e.Index = request.LastIndex()
 			}
 			e.Set |= raftdiag.HasIndex | raftdiag.InferredIndex
 		}
@@ -406,7 +410,7 @@ func (n *freeformNode) completeResponse(e *raftdiag.Event) {
 	}
 }
 
-// attributeFreeform gives the event its node, as far as its writer shows it.
+// attributeFreeform sets the event's node, if its writer's node is known, and emits it.
 func (r *resolver) attributeFreeform(w *writer, it *item.Item) {
 	e := &it.Event
 	id := w.ident(e.Group)
@@ -424,17 +428,18 @@ func (r *resolver) attributeFreeform(w *writer, it *item.Item) {
 		e.Node = r.node
 	}
 	r.countRuns(it, id)
-	if !w.all.merged && e.Node == 0 && id.other == 0 && !(e.Kind == raftdiag.Received && e.From == id.self) {
+	isOneNode := !w.all.merged && id.other == 0
+	wouldReceiveOwnMessage := e.Kind == raftdiag.Received && e.From == id.self
+	if e.Node == 0 && isOneNode && !wouldReceiveOwnMessage {
 		e.Node = id.self
 	}
 	r.emitInOrder(it, id, nil)
 }
 
-// maxFreeformExamples is how many lines of a log are shown with what was understood.
+// maxFreeformExamples limits the examples in freeformNote.
 const maxFreeformExamples = 3
 
-// countFreeform keeps count of the lines that were read by their words, and a few of
-// different sorts.
+// countFreeform counts heuristically parsed lines, and keeps a few of different kinds as examples.
 func (s *source) countFreeform(e *raftdiag.Event) {
 	if e.Pos.Line != s.lastFreeformLine {
 		s.freeformLines++
@@ -443,23 +448,23 @@ func (s *source) countFreeform(e *raftdiag.Event) {
 	if len(s.examples) >= maxFreeformExamples {
 		return
 	}
-	sort := fmt.Sprint(e.Kind, e.Type)
+	kind := fmt.Sprint(e.Kind, e.Type)
 	for _, o := range s.examples {
-		if o.sort == sort {
+		if o.kind == kind {
 			return
 		}
 	}
-	s.examples = append(s.examples, freeformExample{e.Pos.Line, sort, e.String()})
+	s.examples = append(s.examples, freeformExample{e.Pos.Line, kind, e.String()})
 }
 
-// A freeformExample is a line that was read by its words, and what was understood.
+// A freeformExample is a heuristically parsed line and its interpretation.
 type freeformExample struct {
-	line int64
-	sort string
-	says string
+	line    int64
+	kind    string
+	meaning string
 }
 
-// freeformNote tells how much of a log was read by its words.
+// freeformNote describes how much of a log was parsed heuristically.
 func (s *source) freeformNote() string {
 	if s.restored != nil {
 		return s.restored.freeformNote
@@ -472,7 +477,7 @@ func (s *source) freeformNote() string {
 		} else {
 			b.WriteString(", ")
 		}
-		fmt.Fprintf(&b, "line %d as %q", o.line, o.says)
+		fmt.Fprintf(&b, "line %d as %q", o.line, o.meaning)
 	}
 	b.WriteString(" (hint: raftdiag explain logging shows how to log exact events)")
 	return b.String()

@@ -14,25 +14,31 @@ func (r *resolver) acceptsFailures(w *writer) bool {
 		return false
 	}
 	system := r.src.system()
-	if system == raftdiag.Etcd { // also the answer for a program that logs as etcd does
-		return r.src.formats[dialect.EtcdServer] == [envelope.Count]int64{}
+	if system == raftdiag.Etcd { // also detected for an application that merely logs like etcd
+		return !r.src.hasDialect(dialect.EtcdServer)
 	}
 	return system == raftdiag.UnknownSystem || system == raftdiag.Fabric || system.IsLibrary()
 }
 
-// acceptsHint reports whether a hint of the current source is passed on. Beside lines that
-// rules know, it must speak of Raft and suggest a cause, or be of the Raft module; logs that show messages need none.
+// acceptsHint reports whether a hint from the current source is emitted. In a log with recognised lines, a hint must mention
+// Raft and suggest a cause, or come from the Raft module. Logs that show messages need no hints.
 func (r *resolver) acceptsHint(it *item.Item) bool {
 	y := it.Event.Symptom
 	if r.freeform.isRaftLog() {
 		return y.Sign == raftdiag.Died
 	}
 	if r.freeform.exact == 0 && r.src.events == 0 {
-		return r.src.ofServer || it.Envelope == envelope.CockroachDB || y.Sign == raftdiag.Died && len(r.src.markers) > 0
+		isKnownSystemExit := y.Sign == raftdiag.Died && len(r.src.markers) > 0
+		return r.src.hasServerText || it.Envelope == envelope.CockroachDB || isKnownSystemExit
 	}
-	return it.Role != item.Hint && r.src.formats[dialect.ReadyLoop] == [envelope.Count]int64{} && r.src.formats[dialect.Events] == [envelope.Count]int64{} &&
-		(it.Role == item.ModuleHint || y.Sign != raftdiag.UnknownError || y.Trouble != raftdiag.UnclearTrouble && y.Trouble != raftdiag.NoTrouble)
+	if it.Role == item.Hint || r.src.hasDialect(dialect.ReadyLoop) || r.src.hasDialect(dialect.Events) {
+		return false
+	}
+	hasErrorClass := y.Trouble != raftdiag.UnclearTrouble && y.Trouble != raftdiag.NoTrouble
+	return it.Role == item.ModuleHint || y.Sign != raftdiag.UnknownError || hasErrorClass
 }
+
+func (s *source) hasDialect(d dialect.ID) bool { return s.formats[d] != [envelope.Count]int64{} }
 
 // printsMessages reports whether a writer has logged a message with DescribeMessage.
 func (w *writer) printsMessages() bool { return w.describer != nil && w.describer.nrecent > 0 }

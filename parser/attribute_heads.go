@@ -13,32 +13,32 @@ type threadHeads struct {
 	rings  [3]ring // progress, messages, entries
 }
 
-// A ring holds the newest heads of one sort.
+// A ring holds the most recent heads of one kind.
 type ring struct {
 	heads [4]head
-	n     int // ever opened
+	n     int // total opened so far
 }
 
-// A head is a line that rows belong to.
+// A head is the header line of a list, such as "Outgoing messages from G:". Its rows do not repeat the group.
 type head struct {
 	group   string
 	id      *identity
 	time    raftdiag.Stamp
 	touched int64 // the line of the head or of its newest row, counted over all sources
 	next    int64 // number of the next row
-	total   int64 // rows, or -1
+	total   int64 // announced number of rows, or -1
 	first   raftdiag.Index
 	seen    [8]raftdiag.NodeID
 	nseen   int
-	node    raftdiag.NodeID // that the head names
-	over    bool            // another line of its group's loop came after its list
+	node    raftdiag.NodeID // the node named in the header, or 0
+	over    bool            // the group's Ready loop has moved past this list
 	block   *readyBlock
 }
 
 // headLife is how many lines a head waits for its next row.
 const headLife = 200
 
-// open is a new head, in place of the oldest.
+// open returns a new head, evicting the oldest.
 func (r *ring) open() *head {
 	p := &r.heads[r.n%len(r.heads)]
 	*p = head{}
@@ -46,22 +46,22 @@ func (r *ring) open() *head {
 	return p
 }
 
-// fit finds the newest head that the row fits: first one that waits for just
-// this row, then one that it may belong to although rows are missing. Where alone
-// says that one node writes, rows of progress do not go to a list that is over.
+// fit finds the head of a row. It prefers the newest head that expects exactly this row, then one that fits if rows were
+// lost. If the writer is a single node (alone), a finished progress list accepts no more rows.
 func (r *ring) fit(it *item.Item, at int64, alone bool) *head {
 	n := min(r.n, len(r.heads))
 	var best, loose *head
 	score := 0
 	for k := range n {
 		h := &r.heads[(r.n-1-k)%len(r.heads)]
-		if at-h.touched > headLife || h.over && alone && it.Role == item.ProgressRow {
+		isFinished := h.over && alone && it.Role == item.ProgressRow
+		if at-h.touched > headLife || isFinished {
 			continue
 		}
 		exact, may := h.fits(it)
-		// A row whose own head is late or lost must not go to another group's,
-		// which may wait for just this number.
-		if may && (!exact || at-h.touched > 1 || h.isLate(it)) && h.contradicts(it) {
+		// A row whose own head is late or lost must not join another group's head that happens to expect its number.
+		followsDirectly := exact && at-h.touched <= 1 && !h.isLate(it)
+		if may && !followsDirectly && h.contradicts(it) {
 			continue
 		}
 		switch {
@@ -71,8 +71,8 @@ func (r *ring) fit(it *item.Item, at int64, alone bool) *head {
 			}
 		case best == nil:
 			best = h
-		case h.group != best.group && (h.next == 0 && h.nseen == 0 || at-h.touched <= 4):
-			// Lists of two groups are being printed at a time.
+		case h.group != best.group && (h.isEmpty() || at-h.touched <= 4):
+			// The lists of two groups are interleaved.
 			if score == 0 {
 				score = best.score(it)
 			}
@@ -87,25 +87,32 @@ func (r *ring) fit(it *item.Item, at int64, alone bool) *head {
 	return best
 }
 
-// contradicts reports whether the head's group is in a role in which its node does
-// not send such a message, or in another term.
+func (h *head) isEmpty() bool { return h.next == 0 && h.nseen == 0 }
+
+// contradicts reports whether the node's role or term in the head's group rules out the message in the row.
 func (h *head) contradicts(it *item.Item) bool {
 	e, id := &it.Event, h.id
-	return it.Role == item.MessageRow && id.states && e.Has(raftdiag.HasType) && e.Type.IsNetwork() && (!canSend(id.role, e.Type) || isOtherTerm(id, e))
+	if it.Role != item.MessageRow || !id.canCheck(e) {
+		return false
+	}
+	return !canSend(id.role, e.Type) || isOtherTerm(id, e)
 }
 
-// isLate reports whether the row was printed well after the head, which other rows
-// are not.
+// canCheck reports whether message e can be checked against the node's role and term.
+func (id *identity) canCheck(e *raftdiag.Event) bool {
+	return id.states && e.Has(raftdiag.HasType) && e.Type.IsNetwork()
+}
+
+// isLate reports whether the row was logged unusually long after the head.
 func (h *head) isLate(it *item.Item) bool {
 	return it.Event.Time != raftdiag.NoStamp && h.time != raftdiag.NoStamp && it.Event.Time-h.time > raftdiag.Stamp(10*time.Millisecond)
 }
 
 func isOtherTerm(id *identity, e *raftdiag.Event) bool {
-	return e.Has(raftdiag.HasTerm) && uint64(e.Term) != id.now[0] && e.Type != raftdiag.MsgPreVote && e.Type != raftdiag.MsgPreVoteResp
+	return e.Has(raftdiag.HasTerm) && uint64(e.Term) != id.now[0] && !isPreVote(e.Type)
 }
 
-// score grades, above 0, how well a row goes with what its head's group is
-// known to be.
+// score rates how well a row matches the known state of the head's group. Higher is better.
 func (h *head) score(it *item.Item) int {
 	const plausible = 100
 	e, id := &it.Event, h.id
@@ -118,7 +125,7 @@ func (h *head) score(it *item.Item) int {
 	}
 	switch it.Role {
 	case item.MessageRow:
-		if id.states && e.Has(raftdiag.HasType) && e.Type.IsNetwork() {
+		if id.canCheck(e) {
 			if !canSend(id.role, e.Type) {
 				grade -= 50
 			}
@@ -171,7 +178,8 @@ func (h *head) fits(it *item.Item) (exact, may bool) {
 	if h.total >= 0 && it.Row >= h.total {
 		return false, false
 	}
-	if it.Role == item.EntryRow && h.first > 0 && it.Event.Has(raftdiag.HasIndex) && it.Event.Index != h.first+raftdiag.Index(it.Row) {
+	canCheckIndex := it.Role == item.EntryRow && h.first > 0 && it.Event.Has(raftdiag.HasIndex)
+	if canCheckIndex && it.Event.Index != h.first+raftdiag.Index(it.Row) {
 		return false, false
 	}
 	return it.Row == h.next, it.Row >= h.next

@@ -2,16 +2,14 @@ package parser
 
 import (
 	"slices"
-	"strings"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 	"github.com/raftdiag/raftdiag/parser/internal/item"
 )
 
-// A merged stream is the lines of several nodes without a prefix that tells
-// them apart. Its lines are attributed by what they print themselves; the
-// other lines of a Ready by the messages that it sends. What remains open
-// keeps node 0.
+// A merged stream interleaves the lines of several nodes with no distinguishing prefix. A line is attributed by its own
+// content, or else by the sender of the messages in its Ready. Ambiguous lines keep node 0.
 
 type blockKey struct {
 	thread uint32
@@ -26,19 +24,19 @@ type readyBlock struct {
 	role     raftdiag.Role
 	term     raftdiag.Term
 	hasTerm  bool
-	doubtful bool // lines of several nodes mix
+	doubtful bool // lines of several nodes are interleaved
 	closed   bool
 	extracts int
 	rows     int
-	// Lines of this group that name their node, since the newest line of this
-	// Ready, and before it. If one of the latter is another's, lines mix.
+	// The nodes named by this group's other lines, after and before the latest line of this Ready. A different node in
+	// within means that lines are interleaved.
 	after, within []raftdiag.NodeID
 	announced     [2]int64 // messages before and after the append, as EXTRACTING counts them, or -1
 	sent          int64
-	to            []raftdiag.NodeID // whom it sends to
+	to            []raftdiag.NodeID // receivers of its messages
 }
 
-// A heldItem waits for its block to say who wrote it.
+// A heldItem waits until the node of its Ready is known.
 type heldItem struct {
 	it    item.Item
 	id    *identity
@@ -54,10 +52,10 @@ func (r *resolver) attributeMerged(w *writer, h *head, it *item.Item) {
 	id := w.ident(e.Group)
 	key := blockKey{it.Thread, e.Group}
 	var b, rowOf *readyBlock
-	// A line that is there twice is its first copy's.
-	said := *e
-	said.Pos, said.Config = raftdiag.Position{}, nil
-	if c := &r.claimed; e.Time != raftdiag.NoStamp && r.at == c.line+1 && said == c.ev {
+	// A duplicated line gets the same node as its first copy.
+	content := *e
+	content.Pos, content.Config = raftdiag.Position{}, nil
+	if c := &r.claimed; e.Time != raftdiag.NoStamp && r.at == c.line+1 && content == c.ev {
 		c.line = r.at
 		w.newestLine++
 		if e.Node = c.node; e.Node == 0 && c.block != nil && c.block.closed {
@@ -72,8 +70,8 @@ func (r *resolver) attributeMerged(w *writer, h *head, it *item.Item) {
 		b = &readyBlock{begin: r.at, announced: [2]int64{-1, -1}, role: e.Role, term: e.Term, hasTerm: e.Has(raftdiag.HasTerm)}
 		if prev != nil {
 			prev.closed = true
-			// Two heads in a row, where Readys print more than a head, are
-			// those of two nodes: whose are the lines that follow?
+			// This log has more than a header per Ready, so two headers in a row come from two nodes, and the following
+			// lines could belong to either.
 			b.doubtful = w.seenExtracting && prev.extracts == 0 && r.at-prev.begin < blockLife
 		}
 		if e.Role == raftdiag.Leader && e.Has(raftdiag.HasLead) && e.Lead != 0 {
@@ -90,7 +88,7 @@ func (r *resolver) attributeMerged(w *writer, h *head, it *item.Item) {
 		}
 	case it.Role == item.MessageRow || e.Kind == raftdiag.Sent || e.Kind == raftdiag.HandedOver:
 		b = r.openBlock(w, key)
-		if e.Has(raftdiag.HasFrom) && (!e.Has(raftdiag.HasType) || e.Type.IsNetwork()) {
+		if hasNetworkSender(e) {
 			e.Node = e.From
 			if h != nil && h.block != nil {
 				h.block.addMessage(e, it.Role == item.MessageRow)
@@ -103,7 +101,7 @@ func (r *resolver) attributeMerged(w *writer, h *head, it *item.Item) {
 			b = h.block
 		}
 	case it.Role == item.MessageHead:
-		// The head of a list is the node's that its rows come from.
+		// A list's header belongs to the sender of its rows.
 		b = &readyBlock{begin: r.at, announced: [2]int64{-1, -1}}
 		if open := r.openBlock(w, key); open != nil && !open.doubtful {
 			b.id = open.id
@@ -139,22 +137,22 @@ func (r *resolver) attributeMerged(w *writer, h *head, it *item.Item) {
 		}
 	case e.Kind == raftdiag.Committed:
 		if b = r.openBlock(w, key); b != nil && w.seenExtracting && b.extracts == 0 {
-			b = nil // entries come after EXTRACTING: these are another's
+			b = nil // entries follow EXTRACTING, so these belong to another node
 		}
 		if h != nil {
 			h.block = b
 		}
-	case it.Role == item.Groupless && e.Kind == raftdiag.SendFailed && e.Has(raftdiag.HasPeer) && failsLocally(e.Text):
-		// The Ready whose lines end right above it, if that sent to this peer.
-		if n := w.newest; n != nil && !n.closed && !n.doubtful && w.newestLine == r.at-1 {
-			for _, to := range n.to {
-				if to == e.Peer {
-					b = n
-				}
-			}
+	case isLocalSendFailure(it):
+		// It belongs to the Ready directly above, if that sent to this peer.
+		n := w.newest
+		if n == nil || n.closed || n.doubtful {
+			break
+		}
+		if w.newestLine == r.at-1 && slices.Contains(n.to, e.Peer) {
+			b = n
 		}
 	}
-	if n := w.newest; n != nil && (b == n || rowOf != nil && rowOf == n) {
+	if n := w.newest; n != nil && (b == n || rowOf == n) {
 		w.newestLine = r.at
 	}
 	if open := w.blocks[key]; open != nil && open != b && !open.closed {
@@ -171,12 +169,11 @@ func (r *resolver) attributeMerged(w *writer, h *head, it *item.Item) {
 			e.Node = b.writer()
 		}
 	}
-	r.claimed.ev, r.claimed.line, r.claimed.node, r.claimed.block = said, r.at, e.Node, b
+	r.claimed.ev, r.claimed.line, r.claimed.node, r.claimed.block = content, r.at, e.Node, b
 	r.emitInOrder(it, id, b)
 }
 
-// emitInOrder passes an event on once its Ready, if it has one, is complete, and not
-// before those of earlier lines. A symptom has no ident.
+// emitInOrder emits an event after those of earlier lines, once its Ready (if any) is complete. id is nil for a symptom.
 func (r *resolver) emitInOrder(it *item.Item, id *identity, b *readyBlock) {
 	if it.Event.Node != 0 {
 		b = nil
@@ -197,15 +194,14 @@ func (r *resolver) emitItem(it *item.Item, id *identity) {
 	r.emitOrHoldPanic(it, id)
 }
 
-// failsLocally reports whether a send fails in this way without asking the network.
-// All other failures come late, when another node's lines may stand above.
-func failsLocally(text string) bool {
-	for _, s := range [...]string{"o address", "onfiguration error", "nknown peer", "unknown node"} {
-		if strings.Contains(text, s) {
-			return true
-		}
+// isLocalSendFailure reports whether a send to a peer failed before reaching the network. Other failures are
+// logged later, when the preceding lines may be another node's.
+func isLocalSendFailure(it *item.Item) bool {
+	e := &it.Event
+	if it.Role != item.Groupless || e.Kind != raftdiag.SendFailed || !e.Has(raftdiag.HasPeer) {
+		return false
 	}
-	return false
+	return containsOneOf(ascii.Bytes(e.Text), "o address", "onfiguration error", "nknown peer", "unknown node")
 }
 
 // addLine notes that a line belongs to the Ready.
@@ -216,14 +212,16 @@ func (b *readyBlock) addLine() {
 	b.after = b.after[:0]
 }
 
-// writer is the node that wrote the lines of a Ready, or 0 if they do not fit
-// together.
+// writer returns the node that logged the Ready, or 0 if its lines are inconsistent.
 func (b *readyBlock) writer() raftdiag.NodeID {
 	if b.doubtful {
 		return 0
 	}
 	// Applications list the messages before the append, after it, or both.
-	if a := b.announced; a[0] >= 0 && b.sent > 0 && b.sent != a[0] && (a[1] < 0 || b.sent != a[1] && b.sent != a[0]+a[1]) {
+	before, after := b.announced[0], b.announced[1]
+	canCheckCount := before >= 0 && b.sent > 0
+	listsLaterMessages := after >= 0 && (b.sent == after || b.sent == before+after)
+	if canCheckCount && b.sent != before && !listsLaterMessages {
 		return 0
 	}
 	for _, n := range b.within {
@@ -241,7 +239,7 @@ func appendNode(list []raftdiag.NodeID, n raftdiag.NodeID) []raftdiag.NodeID {
 	return append(list, n)
 }
 
-// openBlock is the Ready of the group that is being printed, or nil.
+// openBlock returns the group's Ready in progress, or nil.
 func (r *resolver) openBlock(w *writer, key blockKey) *readyBlock {
 	b := w.blocks[key]
 	if b == nil || b.closed || r.at-b.begin >= blockLife {
@@ -259,11 +257,12 @@ func (b *readyBlock) addMessage(e *raftdiag.Event, row bool) {
 	if e.Has(raftdiag.HasTo) && len(b.to) < 16 {
 		b.to = append(b.to, e.To)
 	}
+	carriesOwnTerm := e.Has(raftdiag.HasTerm) && !isPreVote(e.Type) && !e.Reject
 	switch {
 	case b.id != 0 && b.id != e.From:
 		b.doubtful = true
 	case b.role != raftdiag.UnknownRole && e.Has(raftdiag.HasType) && !canSend(b.role, e.Type),
-		b.hasTerm && e.Has(raftdiag.HasTerm) && e.Term != b.term && e.Type != raftdiag.MsgPreVote && e.Type != raftdiag.MsgPreVoteResp && !e.Reject:
+		b.hasTerm && carriesOwnTerm && e.Term != b.term:
 		b.doubtful = true
 	}
 	if b.id == 0 {
@@ -284,7 +283,7 @@ func canSend(r raftdiag.Role, t raftdiag.MessageType) bool {
 	return true
 }
 
-// release passes on the events at the front whose Ready is complete.
+// release emits held events up to the first whose Ready is incomplete.
 func (r *resolver) release() {
 	n := 0
 	for ; n < len(r.held); n++ {

@@ -91,8 +91,8 @@ func TestMergedBlocks(t *testing.T) {
 	}
 }
 
-// TestMergedLines lets the lines of the nodes mix at random, without a thread
-// or a stamp that tells them apart: hardly a line is given to a wrong node.
+// TestMergedLines interleaves the nodes' lines at random, with no thread or timestamp to distinguish them. Hardly any line
+// may be attributed to the wrong node.
 func TestMergedLines(t *testing.T) {
 	total, bad := 0, 0
 	defer func() { t.Logf("%d of %d events of a wrong node", bad, total) }()

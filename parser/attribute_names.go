@@ -2,6 +2,7 @@ package parser
 
 import (
 	"path/filepath"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -12,7 +13,7 @@ import (
 	"github.com/raftdiag/raftdiag/parser/internal/envelope"
 )
 
-// numberIn is the number that a name ends with: 2 of node2, n2, raft-2 and 2.
+// numberIn returns the number at the end of a name: 2 for node2, n2, raft-2 and 2.
 func numberIn(name string) raftdiag.NodeID {
 	i := len(name)
 	for i > 0 && ascii.IsDigit(name[i-1]) {
@@ -28,16 +29,15 @@ func numberIn(name string) raftdiag.NodeID {
 	return raftdiag.NodeID(n)
 }
 
-// A nameNumber is the number that a name calls its node by. Stem is the name
-// without it. Numbers of a stem that begin with 0 are ordinals, no ids.
+// A nameNumber is the node number in a name; stem is the rest of the name. If the numbers of a stem start at 0, they are
+// ordinals and not node IDs.
 type nameNumber struct {
 	n    uint64
 	stem string
 	ok   bool
 }
 
-// numberOf finds a node's number in a name: after a word for a node, or, if
-// loose, at the end of the name. Dates are no numbers.
+// numberOf finds a node's number in a name: after a word such as "node" or, if loose, at the end. It ignores dates.
 func numberOf(name string, loose bool) nameNumber {
 	if from, to := dateIn("." + name); from > 0 {
 		name = name[:from-1] + name[to-1:]
@@ -60,14 +60,11 @@ func numberOf(name string, loose bool) nameNumber {
 			w--
 		}
 		word := before[w:]
-		known := false
-		for _, k := range envelope.NodeWords {
-			if word == k || len(k) > 2 && strings.HasSuffix(word, k) {
-				known = true
-			}
-		}
-		end := j == len(lower) || !(lower[j] >= 'a' && lower[j] <= 'z')
-		if end && j-i <= 19 && (known || loose && j == len(lower) && (i == 0 || word != "v" && word != "run" && word != "test")) {
+		known := slices.ContainsFunc(envelope.NodeWords, func(k string) bool { return word == k || len(k) > 2 && strings.HasSuffix(word, k) })
+		isNumber := j-i <= 19 && (j == len(lower) || !ascii.IsLower(lower[j]))
+		isVersionOrRun := word == "v" || word == "run" || word == "test"
+		isNodeSuffix := loose && j == len(lower) && !isVersionOrRun
+		if isNumber && (known || isNodeSuffix) {
 			if n, err := strconv.ParseUint(lower[i:j], 10, 64); err == nil {
 				found = nameNumber{n, lower[:i] + "#" + lower[j:], true}
 				if known {
@@ -80,12 +77,12 @@ func numberOf(name string, loose bool) nameNumber {
 	return found
 }
 
-// genericNames are what files and directories of logs are called on every node.
+// genericNames are file and directory names that are the same on every node.
 var genericNames = map[string]bool{"current": true, "previous": true, "previous.insecure": true, "stdout": true, "stderr": true, "output": true, "log": true, "logs": true,
 	"messages": true, "syslog": true, "journal": true, "ovsdb-server": true, "ovsdb-server-nb": true, "ovsdb-server-sb": true, "container": true, "containers": true, "pods": true, "var": true, "tmp": true}
 
-// folderName is the name of the process that a directory tells, where the file's own
-// name is the same on every node. It is empty where that name counts:
+// folderName derives the process name from a directory when the file name is generic, as in the paths below. Otherwise it
+// returns "".
 //
 //	/var/log/pods/NAMESPACE_POD_UID/CONTAINER/3.log
 //	must-gather/.../pods/POD/CONTAINER/CONTAINER/logs/current.log
@@ -124,7 +121,7 @@ func fileNumber(path string) nameNumber {
 		return numberOf(name, true)
 	}
 	path = filepath.ToSlash(path)
-	if writer := intake.Writer(path); writer != "" { // 12.log is the run of a container, no node
+	if writer := intake.Writer(path); writer != "" { // in 12.log, the number counts container restarts
 		return numberOf(writer, true)
 	}
 	dir, base := "", path
@@ -157,7 +154,7 @@ func fileNumber(path string) nameNumber {
 	return nameNumber{}
 }
 
-// writerNumber finds a node's number in what a prefix calls the writer.
+// writerNumber finds a node's number in the writer name from a line prefix.
 func writerNumber(writer string) nameNumber {
 	if writer == "" {
 		return nameNumber{}

@@ -2,7 +2,7 @@ package parser
 
 import "testing"
 
-// Where files are called alike on every node, a directory names the process.
+// If the file name is the same on every node, a directory names the process.
 func TestFolderName(t *testing.T) {
 	for path, want := range map[string]string{
 		"/var/log/pods/kube-system_etcd-alpha-0_5d0f/etcd/12.log": "etcd-alpha-0",

@@ -7,11 +7,10 @@ import (
 	"github.com/raftdiag/raftdiag/parser/internal/freeform"
 )
 
-// Node returns the node that wrote the lines of a source, a writer and a group, for events that
-// carry none, or 0 if that is unknown. It uses the first of: a label (2=app.log); what the log
-// sends (from=, and leader= where it leads); lines of the same writer that name their node; the
-// prefix; the file name; what the other groups of the writer send; the receiver of all that
-// arrives. Sent messages come before the names of files, which only show how a log was collected.
+// Node returns the node for the events of a source, writer and group that carry none, or 0 if it is unknown. The evidence,
+// in order of precedence: a label (2=app.log); the sender of its messages (from=, or leader= while it leads); lines of the
+// same writer that name their node; the prefix; the file name; the sender in the writer's other groups; the common receiver
+// of all incoming messages. Sent messages outrank file names, which only show how a log was collected.
 func (r *Result) Node(source, writer, group string) raftdiag.NodeID {
 	s := r.sources[source]
 	if s == nil {
@@ -101,7 +100,7 @@ func (p *writerParts) firstSender() *writer {
 	return w
 }
 
-// nodes are the nodes that the parts of a writer send as.
+// nodes returns the distinct sender IDs of a writer's parts.
 func (p *writerParts) nodes() []raftdiag.NodeID {
 	var out []raftdiag.NodeID
 	for _, w := range p.list {
@@ -112,7 +111,7 @@ func (p *writerParts) nodes() []raftdiag.NodeID {
 	return out
 }
 
-// self is the one node that the writer's groups send as, or 0.
+// self returns the sender ID that all the writer's groups share, or 0.
 func (w *writer) self() raftdiag.NodeID {
 	if !w.isComplete {
 		return w.findSelf()
@@ -134,7 +133,7 @@ func (w *writer) findSelf() raftdiag.NodeID {
 	return all
 }
 
-// nodeByName is the node by the prefix, else by the file's name.
+// nodeByName derives the node from the prefix, or else from the file name.
 func (r *Result) nodeByName(s *source, writer string) (raftdiag.NodeID, string) {
 	zeros := r.streams[s] != nil && r.streams[s].freeform.countsFromZero // its program counts nodes from 0
 	if n := writerNumber(writer); n.ok {

@@ -7,8 +7,8 @@ import (
 	"github.com/raftdiag/raftdiag/parser/internal/item"
 )
 
-// ovnDatabase is the database of OVN that a file, a container or a process is named
-// after. Each is a cluster of its own, on the same machines: its lines never say which.
+// ovnDatabase returns the OVN database that a file, container or process is named after. Each database is a separate cluster
+// on the same machines, and its log lines do not identify it.
 func ovnDatabase(name string) string {
 	for word := range strings.FieldsFuncSeq(strings.ToLower(name), func(r rune) bool { return r < 'a' || r > 'z' }) {
 		switch word {
@@ -21,7 +21,7 @@ func ovnDatabase(name string) string {
 	return ""
 }
 
-// setOVNGroup gives a line of ovsdb-server the group of its database, as far as names tell.
+// setOVNGroup sets the group of an ovsdb-server line to its database, if a name identifies it.
 func (r *resolver) setOVNGroup(it *item.Item) {
 	if e := &it.Event; it.Envelope == envelope.OVS && e.Group == "" {
 		if e.Group = ovnDatabase(e.Writer); e.Group == "" {

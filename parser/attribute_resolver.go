@@ -15,28 +15,28 @@ import (
 	"github.com/raftdiag/raftdiag/parser/internal/stamp"
 )
 
-// defaultWindow is how many lines of a stream are seen before the first of its events
-// is passed on. What they show decides whether several nodes write in it.
+// defaultWindow is how many lines of a stream are inspected in a first pass before any event is emitted. They decide, for
+// example, whether the stream mixes several nodes.
 const defaultWindow = 1 << 14
 
-// A resolver sees the items of one stream in the order of their lines.
+// A resolver attributes the items of one stream, in line order.
 type resolver struct {
 	leaders lastLeaders
 
 	st            *stream
 	window        int64
-	line          int64 // before the current block, in its source
+	line          int64 // lines of the source before the current block
 	src           *source
 	srcNo         int
-	tail          string // what the newest heading names
+	tail          string // the writer named by the latest heading
 	isBelowPrompt bool   // that heading is a prompt
-	folder        string // what a directory calls the process, see folderName
-	db            string // of OVN, which the source is named after
+	folder        string // the process name from the path; see folderName
+	db            string // the OVN database that the source is named after
 	writers       map[string]*writerParts
 	recent        *writer
-	firstPass     bool      // only collect what is known of the writers
-	firstPassItem item.Item // in the first pass
-	before        int64     // lines of the sources before
+	firstPass     bool      // collect facts about the writers, and emit nothing
+	firstPassItem item.Item // scratch copy, so that the first pass leaves the items unchanged
+	before        int64     // lines in the earlier sources
 	at            int64
 	held          []heldItem
 	calendar      stamp.Calendar
@@ -49,36 +49,36 @@ type resolver struct {
 		node  raftdiag.NodeID
 		block *readyBlock
 	}
-	panic     *item.Item // a panic whose next line may say more
+	panic     *item.Item // held back because its next lines may add detail
 	panicAt   int64
-	kafka     map[string]item.KafkaMode // by writer; what the first pass found stays
+	kafka     map[string]item.KafkaMode // by writer; kept after the first pass
 	failure   heldFailure
-	node      raftdiag.NodeID // the label's
-	named     map[string]bool // groups
-	only      string          // the group, if there is one
+	node      raftdiag.NodeID // from the label
+	named     map[string]bool // groups seen
+	only      string          // the group, if named has exactly one
 	freeform  freeformLog
-	multiline *freeform.Line // made when a message over several lines comes
+	multiline *freeform.Line // created for the first multi-line message
 }
 
-// writerParts are the writers of one name. There is one, unless logs were put one
-// behind the other: then the clock falls back where the next one begins.
+// writerParts are the writers that share a name. There is one, unless logs were concatenated: then a new part begins
+// wherever the clock jumps back.
 type writerParts struct {
 	list        []*writer
-	merged      bool              // lines of several nodes mix
-	namedNode   raftdiag.NodeID   // what prefix, file name or label calls it, or 0
-	selves      []raftdiag.NodeID // what each part sends as, as far as the window shows
-	symptoms    bool              // a rule has read a symptom of it
+	merged      bool              // lines of several nodes are interleaved
+	namedNode   raftdiag.NodeID   // from the prefix, file name or label, or 0
+	selves      []raftdiag.NodeID // the sender ID of each part in the window
+	symptoms    bool              // a rule matched one of its lines as a symptom
 	isServer    bool              // see provesServer
 	isDated     bool              // some event has a time
 	isBystander bool              // it is another program in a bundle
 	hasEnds     bool
-	ends        []raftdiag.NodeID // the nodes that every message of a describer is from or to, as far as the window shows
+	ends        []raftdiag.NodeID // the nodes that send or receive every described message in the window
 }
 
-// maxParts is how many logs may follow one another in a source.
+// maxParts limits the concatenated logs in a source.
 const maxParts = 256
 
-// A writer is one process as the lines name it.
+// A writer is one process, as identified by its lines.
 type writer struct {
 	name           string
 	all            *writerParts
@@ -86,8 +86,8 @@ type writer struct {
 	begin, latest  raftdiag.Stamp
 	lines          int
 	idents         map[string]*identity
-	unused         []identity  // made, and nobody's yet
-	cache          []*identity // by the place of a group's name in memory; it grows with the number of groups
+	unused         []identity  // preallocated; see newIdent
+	cache          []*identity // keyed by the address of the group's name; grows with the number of groups
 	latestID       *identity
 	heads          []threadHeads
 	evicted        int
@@ -97,18 +97,18 @@ type writer struct {
 	newest         *readyBlock
 	panics         int
 	openRun        bool
-	newestLine     int64           // the last line of it so far
-	named          map[string]bool // groups
-	only           string          // the group, if there is one
+	newestLine     int64           // the latest line of newest
+	named          map[string]bool // groups seen
+	only           string          // the group, if named has exactly one
 	namedNode      raftdiag.NodeID // node_id=, 0 if none
-	isComplete     bool            // all was read
-	sends          raftdiag.NodeID // self, once all was read
+	isComplete     bool            // the stream has been read to its end
+	sends          raftdiag.NodeID // caches self once isComplete
 	terms          map[termKey]raftdiag.Term
-	assignedNode   raftdiag.NodeID // the number that it goes by where nothing says whose log it is
-	describer      *describerState // nil if no describer's text was seen
+	assignedNode   raftdiag.NodeID // see numberUnnamedLogs
+	describer      *describerState // nil until Describe output is seen
 }
 
-// A lastRow is the newest row, to know a line that is there twice.
+// A lastRow is the latest row, kept to detect duplicated lines.
 type lastRow struct {
 	by   *writer
 	line int64
@@ -121,28 +121,30 @@ type lastRow struct {
 
 func (l *lastRow) isRepeatedBy(w *writer, it *item.Item, at int64) bool {
 	e := &it.Event
-	return l.by == w && l.line == at-1 && l.role == it.Role && l.time == e.Time && l.Message == e.Message && l.Progress == e.Progress
+	isNextRow := l.by == w && l.line == at-1 && l.role == it.Role
+	if !isNextRow {
+		return false
+	}
+	return l.time == e.Time && l.Message == e.Message && l.Progress == e.Progress
 }
 
-// maxThreads is how many threads of a writer are told apart.
+// maxThreads limits the threads tracked per writer.
 const maxThreads = 128
 
-// An identity is what a stream shows of the node behind one writer and
-// group.
+// An identity collects the evidence about which node is behind one writer and group.
 //
-// What most events ask for is first: where groups are many, each line of the
-// processor's cache is one to wait for.
+// The most used fields come first: with many groups, every cache line touched is a miss.
 type identity struct {
 	group string
 	w     *writer
-	self  raftdiag.NodeID // from= of what it sends, leader= where it leads
-	other raftdiag.NodeID // a second one
-	to    raftdiag.NodeID // to= of what it receives
-	last  raftdiag.Index  // of its newest log row
-	noted bool            // its group is among the writer's and the stream's
-	toAll bool            // to is of all that it receives
+	self  raftdiag.NodeID // from= of its messages, or leader= while it leads
+	other raftdiag.NodeID // a conflicting value for self
+	to    raftdiag.NodeID // to= of the messages that it receives
+	last  raftdiag.Index  // last index in its latest log row
+	noted bool            // noteGroup has been called
+	toAll bool            // all received messages agree on to
 
-	// What its newest lines say: state lines (states), log rows (rows).
+	// states means that role and now are valid, rows that last is.
 	states, rows bool
 	role         raftdiag.Role
 	sampled      bool
@@ -150,8 +152,8 @@ type identity struct {
 
 	now          [2]uint64      // term and commit
 	term, commit uint64         // of this run
-	sent         []messageEnds  // who sent what arrived, and to whom
-	few          [2]messageEnds // room for the first of them
+	sent         []messageEnds  // distinct endpoints of the received messages
+	few          [2]messageEnds // initial backing array of sent
 	runs         int
 	zero         []int64 // events without a node, by source
 }
@@ -161,7 +163,7 @@ type messageEnds struct{ from, to raftdiag.NodeID }
 
 func newResolver(st *stream, window int64) *resolver {
 	r := &resolver{st: st, window: window, kafka: map[string]item.KafkaMode{}, named: map[string]bool{}}
-	r.freeform.printedResponses, r.freeform.mentioned, r.freeform.speakers = map[raftdiag.MessageType]bool{}, map[raftdiag.NodeID]bool{}, map[raftdiag.NodeID]bool{}
+	r.freeform.printedResponses, r.freeform.mentioned, r.freeform.loggingNodes = map[raftdiag.MessageType]bool{}, map[raftdiag.NodeID]bool{}, map[raftdiag.NodeID]bool{}
 	r.reset()
 	for _, s := range st.sources {
 		if s.node != 0 {
@@ -211,7 +213,7 @@ func (r *resolver) writer(name string) *writer {
 	return r.recent
 }
 
-// nodeByName is the node that a writer is called by.
+// nodeByName derives a writer's node from the label, the prefix or the file name.
 func (r *resolver) nodeByName(name string) raftdiag.NodeID {
 	if r.node != 0 {
 		return r.node
@@ -225,14 +227,15 @@ func (r *resolver) nodeByName(name string) raftdiag.NodeID {
 	return 0
 }
 
-// advanceWriter takes a line's stamp, and begins the next part if the clock falls back
-// so far that another log must begin.
+// advanceWriter records a line's timestamp. It starts a new part if the clock jumps back far enough to indicate a
+// concatenated log.
 func (r *resolver) advanceWriter(w *writer, t raftdiag.Stamp) *writer {
-	const least = raftdiag.Stamp(2e9)
+	const minJump = raftdiag.Stamp(2e9)
 	w.lines++
+	isRewound := w.latest-t > minJump && w.lines > 20 && t-w.begin < (w.latest-w.begin)/2
 	switch {
 	case t == raftdiag.NoStamp:
-	case w.latest-t > least && w.lines > 20 && t-w.begin < (w.latest-w.begin)/2 && !w.all.merged && len(w.all.list) < maxParts:
+	case isRewound && !w.all.merged && len(w.all.list) < maxParts:
 		w = newWriter(w.name, w.all)
 		w.lines, w.begin, w.latest = 1, t, t
 		r.recent = w
@@ -251,9 +254,9 @@ func (w *writer) ident(group string) *identity {
 	if len(w.cache) == 0 {
 		w.cache = make([]*identity, 64)
 	}
-	// A group has one name in memory for each reader of lines.
-	place := uint64(uintptr(unsafe.Pointer(unsafe.StringData(group)))) * 0x9e3779b97f4a7c15
-	slot := &w.cache[place>>32&uint64(len(w.cache)-1)]
+	// Readers intern group names, so hashing the address is enough.
+	hash := uint64(uintptr(unsafe.Pointer(unsafe.StringData(group)))) * 0x9e3779b97f4a7c15
+	slot := &w.cache[hash>>32&uint64(len(w.cache)-1)]
 	if *slot == nil || !identical((*slot).group, group) && (*slot).group != group {
 		id := w.idents[group]
 		if id == nil {
@@ -277,8 +280,7 @@ func identical(a, b string) bool {
 	return len(a) == len(b) && unsafe.StringData(a) == unsafe.StringData(b)
 }
 
-// newIdent is an ident of those that were made at once, as many as there are so
-// far.
+// newIdent allocates identities in batches that grow with the number of groups.
 func (w *writer) newIdent() *identity {
 	if len(w.unused) == 0 {
 		w.unused = make([]identity, min(len(w.idents)+1, 64))
@@ -307,8 +309,7 @@ func (w *writer) ring(thread uint32, which int) *ring {
 	return &old.rings[which]
 }
 
-// endProgressList notes that a thread has come to the next line of a group's loop: the list
-// of the group's progress before it is over.
+// endProgressList closes a group's progress lists when the thread logs the next line of its Ready loop.
 func (w *writer) endProgressList(thread uint32, group string) {
 	for i := range w.heads {
 		if w.heads[i].thread != thread {
@@ -324,7 +325,7 @@ func (w *writer) endProgressList(thread uint32, group string) {
 	}
 }
 
-// beginSource begins a source of the stream.
+// beginSource finishes the previous source and switches to s, unless s is current.
 func (r *resolver) beginSource(s *source) {
 	if r.src == s {
 		return
@@ -344,8 +345,7 @@ func (r *resolver) beginSource(s *source) {
 	}
 }
 
-// addBlock takes the items of one block. In the first pass it stops at the end of
-// the window and passes nothing on.
+// addBlock processes the items of one block. The first pass stops at the end of the window and emits nothing.
 func (r *resolver) addBlock(b *block, total int64) {
 	r.beginSource(b.src)
 	for i := range b.items {
@@ -363,7 +363,7 @@ func (r *resolver) addBlock(b *block, total int64) {
 	r.line += b.lines
 }
 
-// addItem gives an item its position, its group and its node, and passes it on.
+// addItem sets an item's position, group and node, and emits it.
 func (r *resolver) addItem(it *item.Item, at int64) {
 	e := &it.Event
 	r.at = r.before + at
@@ -373,7 +373,8 @@ func (r *resolver) addItem(it *item.Item, at int64) {
 		}
 		return
 	}
-	if r.tail != "" && e.Writer == "" && !(r.isBelowPrompt && e.Kind == raftdiag.StatusSeen) { // a status command may ask any node
+	isStatusCommand := r.isBelowPrompt && e.Kind == raftdiag.StatusSeen // it may query any node
+	if r.tail != "" && e.Writer == "" && !isStatusCommand {
 		e.Writer = r.tail
 	}
 	if r.src.label != "" && r.src.node == 0 && e.Writer == "" {
@@ -396,7 +397,8 @@ func (r *resolver) addItem(it *item.Item, at int64) {
 	if r.folder != "" && e.Writer == "" {
 		e.Writer = r.folder
 	}
-	if (it.Role == item.Hint || it.Role == item.RaftHint || it.Role == item.ModuleHint) && (r.firstPass || !r.acceptsHint(it)) {
+	isHint := it.Role == item.Hint || it.Role == item.RaftHint || it.Role == item.ModuleHint
+	if isHint && (r.firstPass || !r.acceptsHint(it)) {
 		return
 	}
 	if it.Role == item.PeerFailure && (r.writers[e.Writer] == nil || !r.writer(e.Writer).printsMessages()) {
@@ -411,13 +413,15 @@ func (r *resolver) addItem(it *item.Item, at int64) {
 	}
 	w = r.advanceWriter(w, e.Time)
 	w.all.isServer, w.all.isDated = w.all.isServer || provesServer(it), w.all.isDated || e.Time != raftdiag.NoStamp && e.Symptom != &item.OtherLine
-	// Some loggers print whole seconds among the lines of others that print more:
-	// such a line is no older than the one before it.
+	// Some loggers print whole seconds between the finer timestamps of others. Such a line is no older than the previous
+	// one.
 	const whole = raftdiag.Stamp(1e9)
-	if (it.Envelope == envelope.GoLog || e.Kind == raftdiag.SymptomSeen) && e.Time != raftdiag.NoStamp && e.Time%whole == 0 && w.latest > e.Time && w.latest < e.Time+whole {
+	mayBeCoarse := it.Envelope == envelope.GoLog || e.Kind == raftdiag.SymptomSeen
+	isCoarse := mayBeCoarse && e.Time != raftdiag.NoStamp && e.Time%whole == 0
+	if isCoarse && w.latest > e.Time && w.latest < e.Time+whole {
 		e.Time = w.latest
 	}
-	e.Pos = raftdiag.Position{Source: r.src.name, Line: r.src.place(at)}
+	e.Pos = raftdiag.Position{Source: r.src.name, Line: r.src.originalLine(at)}
 	if it.Part != item.NoPart {
 		r.addDescriberPart(w, it)
 		return
@@ -429,7 +433,7 @@ func (r *resolver) addItem(it *item.Item, at int64) {
 		r.addFreeformLine(w, it)
 		return
 	}
-	if w.describer != nil && (w.describer.hasMsg || w.describer.hasSoft) && e.Kind != raftdiag.SymptomSeen {
+	if w.describer != nil && e.Kind != raftdiag.SymptomSeen {
 		r.flush(w)
 	}
 	if e.Kind == raftdiag.SymptomSeen {
@@ -503,8 +507,7 @@ func (r *resolver) addItem(it *item.Item, at int64) {
 	r.attribute(w, h, it)
 }
 
-// attribute gives an event its node, as far as its writer shows it, and hands it
-// over.
+// attribute sets the event's node, if its writer's node is known, and emits it.
 func (r *resolver) attribute(w *writer, h *head, it *item.Item) {
 	e := &it.Event
 	var id *identity
@@ -542,15 +545,14 @@ func (r *resolver) attribute(w *writer, h *head, it *item.Item) {
 		if selves := w.all.selves; e.Node == 0 && len(selves) > 1 && w.part < len(selves) {
 			e.Node = selves[w.part]
 		}
-		if len(r.held) == 0 && r.panic == nil && it.Role != item.PanicPart { // as nearly always
+		if len(r.held) == 0 && r.panic == nil && it.Role != item.PanicPart { // the common case
 			r.emit(it, id)
 			return
 		}
-		r.emitInOrder(it, id, nil) // after the lines of others that wait
+		r.emitInOrder(it, id, nil) // behind the held lines of other writers
 	}
 }
 
-// A termKey is whose term it is.
 type termKey struct {
 	group string
 	node  raftdiag.NodeID
@@ -560,7 +562,8 @@ type termKey struct {
 // that it changes.
 func (w *writer) rememberTerm(it *item.Item) {
 	e := &it.Event
-	if it.Dialect != dialect.RaftRs || e.Symptom.Sign != raftdiag.RoleTaken || !e.Has(raftdiag.HasTerm) || len(e.Symptom.Self) == 0 {
+	isRoleChange := it.Dialect == dialect.RaftRs && e.Symptom.Sign == raftdiag.RoleTaken
+	if !isRoleChange || !e.Has(raftdiag.HasTerm) || len(e.Symptom.Self) == 0 {
 		return
 	}
 	if n, ok := ascii.ParseUint([]byte(strings.TrimPrefix(e.Symptom.Self[0], "tikv-peer-"))); ok {
@@ -575,7 +578,8 @@ func (w *writer) rememberTerm(it *item.Item) {
 // carry their own.
 func (w *writer) addTerm(it *item.Item) {
 	e := &it.Event
-	if e.Kind != raftdiag.Sent || e.Has(raftdiag.HasTerm) || !e.Type.IsNetwork() || e.Type == raftdiag.MsgVote || e.Type == raftdiag.MsgPreVote {
+	lacksTerm := e.Kind == raftdiag.Sent && !e.Has(raftdiag.HasTerm) && e.Type.IsNetwork()
+	if !lacksTerm || e.Type == raftdiag.MsgVote || e.Type == raftdiag.MsgPreVote {
 		return
 	}
 	if t := w.terms[termKey{e.Group, e.Node}]; t > 0 {
@@ -583,9 +587,8 @@ func (w *writer) addTerm(it *item.Item) {
 	}
 }
 
-// emitSymptom passes a symptom on as it is: who logged it, and of which group, is
-// told apart where symptoms are judged. A line that says nothing of Raft shows
-// only that its process lives; it is no event that was read.
+// emitSymptom emits a symptom without attributing it; its node and group are resolved during the diagnosis. A line unrelated
+// to Raft only shows that its process is alive, and is not counted as an event.
 func (r *resolver) emitSymptom(it *item.Item) {
 	s, e := r.src, &it.Event
 	if it.Harmless != 0 {
@@ -595,8 +598,8 @@ func (r *resolver) emitSymptom(it *item.Item) {
 		s.events++
 		s.formats[it.Dialect][it.Envelope]++
 		s.countStamp(e.Time)
-		if y := e.Symptom; y != nil && y.Sign == raftdiag.UnknownError && y.Condition == "" && it.Dialect != dialect.Freeform {
-			y.Condition = "unknown-error" // a rule knows whose line it is, so it is judged even alone
+		if isUnexplainedError(e.Symptom) && it.Dialect != dialect.Freeform {
+			e.Symptom.Condition = "unknown-error" // a rule identified the system, so the error counts without other evidence
 		}
 	} else if e.Time != raftdiag.NoStamp {
 		s.lastOther = max(s.lastOther, e.Time)
@@ -618,9 +621,8 @@ func (r *resolver) noteGroup(w *writer, group string) {
 	}
 }
 
-// setOnlyGroup gives an event that names no group the only one of its writer, or of
-// the stream if its writer names none. It reports false, and counts, if there
-// are several: then nothing tells whose it is.
+// setOnlyGroup assigns an event without a group to the only group of its writer, or of the stream if the writer has none. If
+// there are several, it counts the event as an orphan and reports false.
 func (r *resolver) setOnlyGroup(w *writer, e *raftdiag.Event) bool {
 	named, only := w.named, w.only
 	if len(named) == 0 {
@@ -649,12 +651,12 @@ func (w *writer) noteNamedNode(n raftdiag.NodeID) {
 	}
 }
 
-// learn notes what an event shows of its node.
+// learn updates the identity from one of its events.
 func (id *identity) learn(e *raftdiag.Event) {
 	var self raftdiag.NodeID
 	switch e.Kind {
 	case raftdiag.Sent, raftdiag.HandedOver:
-		if e.Has(raftdiag.HasFrom) && (!e.Has(raftdiag.HasType) || e.Type.IsNetwork()) {
+		if hasNetworkSender(e) {
 			self = e.From
 		}
 	case raftdiag.LogRow:
@@ -677,7 +679,7 @@ func (id *identity) learn(e *raftdiag.Event) {
 			} else if id.to != e.To {
 				id.toAll = false
 			}
-			if e.Has(raftdiag.HasFrom) && (!e.Has(raftdiag.HasType) || e.Type.IsNetwork()) && len(id.sent) < 16 {
+			if hasNetworkSender(e) && len(id.sent) < 16 {
 				if x := (messageEnds{e.From, e.To}); !slices.Contains(id.sent, x) {
 					if id.sent == nil {
 						id.sent = id.few[:0]
@@ -720,8 +722,7 @@ func (id *identity) detectMerged() {
 	}
 }
 
-// countRuns notes runs of the process: a boot, a panic, or a fall of term and
-// commit together.
+// countRuns counts process restarts, shown by a boot, a panic, or term and commit both going backwards.
 func (r *resolver) countRuns(it *item.Item, id *identity) {
 	e := &it.Event
 	switch e.Kind {
@@ -739,7 +740,8 @@ func (r *resolver) countRuns(it *item.Item, id *identity) {
 		}
 		return
 	case raftdiag.State:
-		if id.w.all.merged || !e.Has(raftdiag.HasTerm|raftdiag.HasCommit) || e.Node != 0 && it.Dialect != dialect.ReadyLoop {
+		isAttributedElsewhere := e.Node != 0 && it.Dialect != dialect.ReadyLoop
+		if id.w.all.merged || !e.Has(raftdiag.HasTerm|raftdiag.HasCommit) || isAttributedElsewhere {
 			break
 		}
 		term, commit := uint64(e.Term), uint64(e.Commit)
@@ -751,10 +753,10 @@ func (r *resolver) countRuns(it *item.Item, id *identity) {
 	id.openRun, id.w.openRun = true, true
 }
 
-// emitOrHoldPanic passes an event on, but keeps a panic until its next lines are seen.
+// emitOrHoldPanic emits an event, but holds back a panic to merge its following lines into it.
 func (r *resolver) emitOrHoldPanic(it *item.Item, id *identity) {
 	if it.Role == item.PanicPart {
-		if p := r.panic; p != nil && p.Event.Writer == it.Event.Writer && p.Event.Pos.Source == it.Event.Pos.Source && it.Event.Pos.Line-r.panicAt <= 3 {
+		if p := r.panic; p != nil && isSameWriter(&p.Event, &it.Event) && it.Event.Pos.Line-r.panicAt <= 3 {
 			r.panicAt = it.Event.Pos.Line
 			e := &p.Event
 			if !e.Has(raftdiag.HasCommit) && it.Event.Has(raftdiag.HasCommit) {
@@ -775,7 +777,7 @@ func (r *resolver) emitOrHoldPanic(it *item.Item, id *identity) {
 	r.emit(it, id)
 }
 
-// flushPanic passes the kept panic on.
+// flushPanic emits the held panic, if any.
 func (r *resolver) flushPanic() {
 	if p := r.panic; p != nil {
 		r.panic = nil
@@ -817,7 +819,7 @@ func (r *resolver) emit(it *item.Item, id *identity) {
 	}
 }
 
-// finish passes on what was kept.
+// finish emits everything that is still held back.
 func (r *resolver) finish() {
 	r.releaseItems(true)
 	for _, all := range r.writers {

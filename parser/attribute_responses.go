@@ -19,7 +19,9 @@ func (m *lastLeaders) completeResponse(e *raftdiag.Event) {
 			*m = lastLeaders{}
 		}
 		(*m)[key] = e.From
-	case e.Kind == raftdiag.Sent && e.Type == raftdiag.MsgAppResp && !e.Has(raftdiag.HasTo) && (*m)[key] != 0:
-		e.To, e.Set = (*m)[key], e.Set|raftdiag.HasTo|raftdiag.InferredTo
+	case e.Kind == raftdiag.Sent && e.Type == raftdiag.MsgAppResp && !e.Has(raftdiag.HasTo):
+		if leader := (*m)[key]; leader != 0 {
+			e.To, e.Set = leader, e.Set|raftdiag.HasTo|raftdiag.InferredTo
+		}
 	}
 }

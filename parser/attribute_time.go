@@ -24,7 +24,7 @@ func fillStampLine(l *stamp.Line, it *item.Item) {
 	l.IsNoise = e.Symptom != nil && e.Symptom.Sign == raftdiag.NoiseLine
 }
 
-// dateItem gives an item its time and passes it on, in the order of the lines.
+// dateItem resolves an item's time and passes it to addItem, preserving line order.
 func (r *resolver) dateItem(it *item.Item, at int64) {
 	if it.Role == item.FileHead || it.Event.Kind == raftdiag.StatusSeen { // neither continues the lines above
 		r.releaseItems(true)
@@ -41,7 +41,7 @@ func (r *resolver) dateItem(it *item.Item, at int64) {
 	r.releaseItems(it.Event.Kind == raftdiag.StatusSeen)
 }
 
-// releaseItems passes on the waiting items whose time is decided; at the end of a log, all.
+// releaseItems processes the waiting items whose time is now known, or all of them if isEnd.
 func (r *resolver) releaseItems(isEnd bool) {
 	n := 0
 	for t, ok := r.calendar.Release(isEnd); ok; t, ok = r.calendar.Release(isEnd) {

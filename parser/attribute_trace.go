@@ -21,9 +21,9 @@ import (
 //	Caused by: java.io.IOException: No space left on device
 //		... 4 more
 //
-// The reader marks each such line as a item.TraceLine. The resolver holds a failure back until its
-// trace has ended, and gives it the reason. Trace lines are not passed on: where a collector has
-// stamped them, they would show a process that goes on after its fatal line.
+// The reader marks each such line as an item.TraceLine. The resolver holds a failure back until its
+// trace has ended, and attaches the reason. Trace lines are not emitted: if a collector has
+// timestamped them, the process would appear to outlive its fatal line.
 
 // isStackFrame reports whether a message is a line of a trace that gives no reason.
 func isStackFrame(msg []byte) bool {
@@ -31,8 +31,8 @@ func isStackFrame(msg []byte) bool {
 		method, _, ok := bytes.Cut(call, []byte("("))
 		return ok && bytes.IndexByte(method, '.') > 0 && bytes.IndexByte(method, ' ') < 0
 	}
-	return ascii.HasPrefix(msg, "... ") && (ascii.HasSuffix(msg, " more") || ascii.HasSuffix(msg, " frames omitted")) ||
-		ascii.HasPrefix(msg, "Suppressed: ")
+	isElision := ascii.HasPrefix(msg, "... ") && (ascii.HasSuffix(msg, " more") || ascii.HasSuffix(msg, " frames omitted"))
+	return isElision || ascii.HasPrefix(msg, "Suppressed: ")
 }
 
 // findException returns the exception that a record consists of, without its package, or nil.
@@ -42,18 +42,21 @@ func findException(rec *envelope.Record) []byte {
 	}
 	s := bytes.TrimPrefix(rec.Msg, []byte("Caused by: "))
 	end, name := 0, 0
-	for ; end < len(s) && (ascii.InIdentifier[s[end]] || s[end] == '.' || s[end] == '$'); end++ {
+	for ; end < len(s); end++ {
 		if s[end] == '.' {
 			name = end + 1
+		} else if !ascii.InIdentifier[s[end]] && s[end] != '$' {
+			break
 		}
 	}
-	if name == 0 || end < len(s) && s[end] != ':' || !ascii.HasSuffix(s[:end], "Exception") && !ascii.HasSuffix(s[:end], "Error") {
+	isClassName := name > 0 && (end == len(s) || s[end] == ':')
+	if !isClassName || !ascii.HasSuffix(s[:end], "Exception") && !ascii.HasSuffix(s[:end], "Error") {
 		return nil
 	}
 	return s[name:]
 }
 
-// setTraceLine makes an item of a trace's line that no rule reads. A frame has no exception.
+// setTraceLine fills in the item for a trace line that matches no rule. exception is nil for a stack frame.
 func (p *reader) setTraceLine(rec *envelope.Record, it *item.Item, exception []byte) item.Outcome {
 	it.Event = raftdiag.Event{Writer: rec.Writer}
 	it.SetOtherLine(rec.Time, rec.Envelope)
@@ -65,10 +68,10 @@ func (p *reader) setTraceLine(rec *envelope.Record, it *item.Item, exception []b
 // A heldFailure is an event whose trace may follow.
 type heldFailure struct {
 	item.Item
-	isHeld  bool
-	end     int64 // the last line of its trace so far
-	reason  string
-	trouble raftdiag.Trouble // of the reason
+	isHeld     bool
+	end        int64 // the last line of its trace so far
+	reason     string
+	errorClass raftdiag.Trouble // of the reason
 }
 
 // maxTraceGap is how far apart the lines of one trace can be. Nacos prints empty lines
@@ -78,18 +81,24 @@ const maxTraceGap = 6
 // canHaveTrace reports whether an item is a failure that a Java or Erlang program may have logged.
 func canHaveTrace(it *item.Item) bool {
 	s := it.Event.Symptom
-	return s != nil && s.Sign != raftdiag.OtherLine && (s.Level >= raftdiag.Warn || it.Role == item.TraceLine) &&
-		(it.Dialect == dialect.KRaft || it.Dialect == dialect.RabbitMQ || it.Dialect == dialect.OtherRaft || it.Dialect == dialect.Custom || it.Dialect == dialect.None)
+	if s == nil || s.Sign == raftdiag.OtherLine {
+		return false
+	}
+	switch it.Dialect {
+	case dialect.KRaft, dialect.RabbitMQ, dialect.OtherRaft, dialect.Custom, dialect.None:
+		return s.Level >= raftdiag.Warn || it.Role == item.TraceLine
+	}
+	return false
 }
 
-// emitOrHoldFailure passes a symptom on, but keeps a failure until its trace is seen.
+// emitOrHoldFailure emits a symptom, but holds back a failure until its trace has ended.
 func (r *resolver) emitOrHoldFailure(it *item.Item) {
 	f, e := &r.failure, &it.Event
-	if f.isHeld && e.Writer == f.Event.Writer && e.Pos.Source == f.Event.Pos.Source && e.Pos.Line-f.end <= maxTraceGap {
+	if f.isHeld && isSameWriter(e, &f.Event) && e.Pos.Line-f.end <= maxTraceGap {
 		if it.Role == item.TraceLine {
 			f.addTraceLine(e)
 		} else if e.Pos.Line == f.end && f.end != f.Event.Pos.Line {
-			return // a guess at the words of the trace
+			return // an extra item guessed from a line of the trace
 		}
 	}
 	if it.Role == item.TraceLine && e.Symptom == &item.OtherLine {
@@ -109,16 +118,16 @@ func (f *heldFailure) addTraceLine(e *raftdiag.Event) {
 	if !e.Has(raftdiag.HasText) {
 		return
 	}
-	trouble := e.Symptom.Trouble
-	if trouble == raftdiag.NoTrouble {
-		trouble = scan.Trouble(ascii.Bytes(e.Text))
+	errorClass := e.Symptom.Trouble
+	if errorClass == raftdiag.NoTrouble {
+		errorClass = scan.Trouble(ascii.Bytes(e.Text))
 	}
-	if scan.IsSpecific(trouble) || !scan.IsSpecific(f.trouble) {
-		f.reason, f.trouble = e.Text, trouble
+	if scan.IsSpecific(errorClass) || !scan.IsSpecific(f.errorClass) {
+		f.reason, f.errorClass = e.Text, errorClass
 	}
 }
 
-// flushFailure passes the held failure on, with its reason. A class that its own line states stands.
+// flushFailure emits the held failure with its reason. A specific error class in its own line takes precedence.
 func (r *resolver) flushFailure() {
 	f := &r.failure
 	if !f.isHeld {
@@ -126,12 +135,12 @@ func (r *resolver) flushFailure() {
 	}
 	f.isHeld = false
 	e, s := &f.Event, *f.Event.Symptom
-	if s.Sign == raftdiag.NoiseLine && rules.RevokeNoise(&s, f.trouble) {
-		f.trouble, s.Trouble, f.Harmless = s.Trouble, raftdiag.NoTrouble, 0 // the reason is added below
+	if s.Sign == raftdiag.NoiseLine && rules.RevokeNoise(&s, f.errorClass) {
+		f.errorClass, s.Trouble, f.Harmless = s.Trouble, raftdiag.NoTrouble, 0 // the reason is added below
 	}
 	if f.reason != "" && s.Sign != raftdiag.NoiseLine && !scan.IsSpecific(s.Trouble) {
-		if s.Trouble == raftdiag.NoTrouble || scan.IsSpecific(f.trouble) {
-			s.Trouble = f.trouble
+		if s.Trouble == raftdiag.NoTrouble || scan.IsSpecific(f.errorClass) {
+			s.Trouble = f.errorClass
 		}
 		if head := strings.TrimRight(e.Text, ".: "); head != "" {
 			f.reason = head + ": " + f.reason

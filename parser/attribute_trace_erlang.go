@@ -20,27 +20,30 @@ import (
 //	[error] <0.240.0>                      [{ra_log_wal,validate_checksum,4,[]}]}
 //	[error] <0.240.0>     messages: [{timeout,flush}]
 //
-// A rule reads the line that says what failed. The others are read as the lines of a trace
+// A rule matches the line that reports the failure. The others are treated as trace lines
 // (attribute_trace.go), so that the names in a stack, a mailbox or a state are not taken for errors.
 
 // erlangReasonHeads begin the reason in the report of a process, of its supervisor, of a
 // server that terminates, and of a failed boot.
 var erlangReasonHeads = []string{"exception exit: ", "exception error: ", "exception throw: ", "reason: ", "** {", "error:", "exit:", "throw:"}
 
-// isErlangDetail reports whether a record is a further line of an Erlang report.
+// isErlangDetail reports whether a record is a continuation line of an Erlang report.
 func isErlangDetail(rec *envelope.Record) bool {
-	return rec.Envelope == envelope.Erlang && rec.Level >= raftdiag.Warn && (rec.IsIndented || hasErlangReasonHead(rec.Msg) || isErlangTerm(rec.Msg))
+	if rec.Envelope != envelope.Erlang || rec.Level < raftdiag.Warn {
+		return false
+	}
+	return rec.IsIndented || hasErlangReasonHead(rec.Msg) || isErlangTerm(rec.Msg)
 }
 
-// isErlangTerm reports whether a line is a tuple or a list of them, such as a stack, and no sentence.
+// isErlangTerm reports whether a line is a tuple or a list of tuples, such as a stack.
 func isErlangTerm(msg []byte) bool { return ascii.HasPrefix(msg, "{") || ascii.HasPrefix(msg, "[{") }
 
 func hasErlangReasonHead(msg []byte) bool {
 	return slices.ContainsFunc(erlangReasonHeads, func(head string) bool { return ascii.HasPrefix(msg, head) })
 }
 
-// findErlangReason returns the reason in a line of a report, or nil. A long reason is wrapped,
-// and of its further lines only an error of the operating system counts.
+// findErlangReason returns the reason in a line of a report, or nil. A long reason is wrapped; its continuation lines count
+// only if they contain an operating system error.
 func findErlangReason(msg []byte) []byte {
 	if hasErlangReasonHead(msg) {
 		return msg
@@ -55,14 +58,14 @@ func findErlangReason(msg []byte) []byte {
 	return nil
 }
 
-// readErlangDetail makes an item of a report's line that no rule reads. A full or broken
-// disk counts whichever process has met it.
+// readErlangDetail fills in the item for a report line that matches no rule. A full or broken disk counts whichever Erlang
+// process reports it.
 func (p *reader) readErlangDetail(rec *envelope.Record, it *item.Item) item.Outcome {
 	reason := findErlangReason(rec.Msg)
 	if t := scan.Trouble(reason); (t == raftdiag.DiskFull || t == raftdiag.DiskBroken) && p.guess.ReadError(rec, it) {
 		it.Role = item.TraceLine
 		return item.Raft
 	}
-	rec.Msg = nil // its words are not guessed at
+	rec.Msg = nil // disables the heuristics
 	return p.setTraceLine(rec, it, reason)
 }

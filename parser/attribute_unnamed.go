@@ -8,15 +8,15 @@ import (
 	"github.com/raftdiag/raftdiag"
 )
 
-// An unnamedLog is a writer whose log, read by its words, never says which node it is.
+// An unnamedLog is a heuristically parsed writer that never identifies its node.
 type unnamedLog struct {
 	name            string // of its first source and its prefix
 	node            raftdiag.NodeID
 	isOnlyCandidate bool // it is the only node that is left
 }
 
-// numberUnnamedLogs gives a node number to each log that never says whose it is: the one node that
-// others mention and that has no log, or else an unused number.
+// numberUnnamedLogs assigns a node to each log that does not identify one: the only node that others mention and that has no
+// log, or else an unused number.
 func (r *Result) numberUnnamedLogs(all []*source) {
 	type unnamed struct {
 		res  *resolver
@@ -37,7 +37,7 @@ func (r *Result) numberUnnamedLogs(all []*source) {
 		}
 		for _, w := range sortedWriters(res) {
 			if w.all.merged {
-				for n := range res.freeform.speakers {
+				for n := range res.freeform.loggingNodes {
 					claimed[n] = true
 				}
 				continue
@@ -76,7 +76,7 @@ func (r *Result) numberUnnamedLogs(all []*source) {
 	}
 }
 
-// unnamedLogNotes returns the notes that say which numbers the unnamed logs were given.
+// unnamedLogNotes explains the numbers that numberUnnamedLogs assigned.
 func (r *Result) unnamedLogNotes(res *resolver, s *source) (notes []string) {
 	for _, g := range res.freeform.unnamed {
 		why := "an ID that appears in no line"

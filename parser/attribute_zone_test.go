@@ -10,8 +10,8 @@ import (
 	"github.com/raftdiag/raftdiag"
 )
 
-// Lines with syslog's stamp alone stand beside those that have their own, whatever the
-// year of the file and the zone of the machine.
+// Lines with only a syslog timestamp are aligned with lines that have their own, whatever the file's year and the host's
+// time zone.
 func TestLinesWithAndWithoutOwnStamp(t *testing.T) {
 	const log = `May  6 18:11:11 alpha-1 etcd[825]: raft: 3b5c7d9e1f20a4b6 became candidate at term 7
 May  6 18:11:12 alpha-1 etcd[825]: 2021-05-06 10:11:12.500000 I | raft: 3b5c7d9e1f20a4b6 became leader at term 7

@@ -68,7 +68,7 @@ func jsonRecords(size int) []byte {
 	return b.Bytes()
 }
 
-// eventsLog is the same as raftdiag's own events.
+// eventsLog returns the same log in raftdiag's event format.
 func eventsLog(b testing.TB, size int) []byte {
 	dir := b.TempDir()
 	name := filepath.Join(dir, "node2.log")
@@ -90,7 +90,7 @@ func eventsLog(b testing.TB, size int) []byte {
 	return out
 }
 
-// served is what one node of a healthy system prints.
+// served returns the log of one node of a healthy system.
 func served(b testing.TB, form loggen.Form, size int64) []byte {
 	var out [loggen.Nodes + 1]bytes.Buffer
 	if _, err := loggen.Write(loggen.Config{Form: form, Size: size * loggen.Nodes}, func(id int) io.Writer { return &out[id] }); err != nil {
@@ -99,7 +99,7 @@ func served(b testing.TB, form loggen.Form, size int64) []byte {
 	return out[1].Bytes()
 }
 
-// BenchmarkLines parses lines, without reading and without order.
+// BenchmarkLines measures parsing alone, without I/O or attribution.
 func BenchmarkLines(b *testing.B) {
 	for _, c := range []struct {
 		name string
@@ -166,7 +166,7 @@ func BenchmarkRead(b *testing.B) {
 	}
 }
 
-// TestAllocations holds the reader to no allocation for a line.
+// TestAllocations checks that the reader does not allocate per line.
 func TestAllocations(t *testing.T) {
 	log := readyloopLog(1 << 18)
 	lines := float64(bytes.Count(log, []byte("\n")))

@@ -17,11 +17,10 @@ type Format struct {
 	Samples []string
 }
 
-// Formats lists the formats that are built in: dialects, those of systems with
-// logs of their own among them, and envelopes.
+// Formats lists the built-in formats: first the dialects, including those of packs, then the envelopes.
 func Formats() []Format {
 	var dialects, envelopes []Format
-	for _, f := range written() {
+	for _, f := range codedFormats() {
 		if f.Class == "dialect" {
 			dialects = append(dialects, f)
 		} else {
@@ -43,8 +42,8 @@ func Formats() []Format {
 	return append(dialects, envelopes...)
 }
 
-// written are the formats that are read by code of their own.
-func written() []Format {
+// codedFormats lists the formats that are parsed by Go code instead of rules.
+func codedFormats() []Format {
 	return []Format{
 		{"readyloop", "dialect",
 			"the lines that applications on raft-rs or go.etcd.io/raft log from their Ready loop: the state of each Ready, " +

@@ -17,23 +17,23 @@ import (
 	"github.com/raftdiag/raftdiag/systems"
 )
 
-// A Coverage is how much of a source is read, by format.
+// A Coverage shows how much of a source is recognised, by format.
 type Coverage struct {
 	Source  string
 	Lines   int64
 	Formats []Share          // most lines first
 	Garbled int64            // lines that begin like a Raft line and cannot be read
-	Other   int64            // lines of other matters
-	Leases  int64            // of these, lines about a lease of Kubernetes, by which one of several controllers is chosen without Raft
-	Missed  int64            // lines that speak of Raft by their words, and are not recognised
+	Other   int64            // lines unrelated to Raft
+	Leases  int64            // those of Other that are about Kubernetes leases, which elect a controller without Raft
+	Missed  int64            // unrecognised lines that appear to be about Raft
 	Shapes  []Shape          // of the missed lines, the most frequent first
-	Program *systems.Program `json:",omitempty"` // that wrote it, if it is one without Raft and nothing was read
+	Program *systems.Program `json:",omitempty"` // set if nothing was recognised and the log is from a known program without Raft
 	Err     error
 
 	// LastError is the number of the last line, if nothing was read and that line reports a failure.
 	LastError int64 `json:",omitempty"`
 
-	calm int64 // of the missed lines, those below the level of a warning, indented ones that go on with another, and banners
+	routine int64 // missed lines that are below warning level, continuation lines or banners
 }
 
 // A Share is how many lines one format read.
@@ -42,21 +42,18 @@ type Share struct {
 	Lines int64
 }
 
-// A Shape is a sort of line: its text with # for numbers.
+// A Shape is a line pattern: the text with # in place of numbers.
 type Shape struct {
 	Text  string
 	Lines int64
 	First raftdiag.Position
 }
 
-// maxShapes is how many shapes of a source are told apart; lines of further
-// ones count as missed, without a shape.
+// maxShapes limits the shapes tracked per source. Lines with further shapes still count as missed.
 const maxShapes = 1 << 14
 
-// Cover reads the inputs line by line and counts which format reads how many
-// of them, and which lines about Raft none reads. It judges lines one at a
-// time: a row counts although its head is missing. most limits the shapes of
-// each source.
+// Cover counts the lines that each format recognises, and the lines about Raft that none does. Each line is parsed on its
+// own, so a row counts even if its header is missing. most limits the shapes of each source.
 func Cover(ctx context.Context, inputs []string, o Options, most int) []Coverage {
 	res := &Result{cursors: map[string]*cursor{}}
 	all := res.openArchives(ctx, expand(inputs), &o)
@@ -134,15 +131,16 @@ func (c *coverageCounter) line(p *reader, line []byte) {
 	it := item.Item{}
 	p.hit = nil
 	got := p.readLine(line, &it)
-	e := &it.Event
+	isFrame := it.Role == item.TraceLine && it.Event.Text == "" && item.IsUnrecognised(&it)
+	isRecognised := got == item.Raft && !item.IsUnrecognised(&it)
 	switch {
 	case got == item.Unreadable:
 		c.c.Garbled++
 		return
-	case got == item.Raft && (it.Role == item.FileHead || it.Role == item.TraceLine && e.Text == "" && item.IsUnrecognised(&it)):
+	case got == item.Raft && (it.Role == item.FileHead || isFrame):
 		c.c.Other++
 		return
-	case got == item.Raft && !item.IsUnrecognised(&it) && (it.Dialect != dialect.None || !guess.IsAboutLease(p.openRecord(line))):
+	case isRecognised && (it.Dialect != dialect.None || !guess.IsAboutLease(p.openRecord(line))):
 		name := cmp.Or(dialect.Names[it.Dialect], "fatal and storage errors")
 		if (it.Dialect == dialect.Custom || it.Dialect == dialect.OtherRaft) && p.hit != nil {
 			name = p.hit.Dialect().Name
@@ -164,8 +162,8 @@ func (c *coverageCounter) line(p *reader, line []byte) {
 		return
 	}
 	c.c.Missed++
-	if rec.Level != raftdiag.UnknownLevel && rec.Level < raftdiag.Warn || rec.Level == raftdiag.UnknownLevel && isRoutine(line, rec) {
-		c.c.calm++
+	if isRoutine(line, rec) {
+		c.c.routine++
 	}
 	c.buf = appendShape(c.buf[:0], rec.Msg)
 	s := c.shapes[string(c.buf)]
@@ -179,10 +177,14 @@ func (c *coverageCounter) line(p *reader, line []byte) {
 	s.Lines++
 }
 
-// isRoutine reports whether a line without a level continues another, or is a script's or a banner's and names no failure.
+// isRoutine reports whether a line is below warning level. A line without a level is routine if it continues another, or is
+// script or banner output that mentions no failure.
 func isRoutine(line []byte, rec *envelope.Record) bool {
-	return bytes.HasPrefix(line, []byte("\t")) || bytes.Contains(line, []byte(" \t")) ||
-		findTimeOfDay(line) < 0 && guess.IsUneventful(rec.Msg)
+	if rec.Level != raftdiag.UnknownLevel {
+		return rec.Level < raftdiag.Warn
+	}
+	isIndented := bytes.HasPrefix(line, []byte("\t")) || bytes.Contains(line, []byte(" \t"))
+	return isIndented || findTimeOfDay(line) < 0 && guess.IsUneventful(rec.Msg)
 }
 
 func (c *coverageCounter) result(most int) Coverage {
@@ -205,7 +207,7 @@ func (c *coverageCounter) result(most int) Coverage {
 	return c.c
 }
 
-// openRecord is a line with all envelopes off.
+// openRecord strips all envelopes from a line.
 func (p *reader) openRecord(s []byte) *envelope.Record {
 	rec := &p.rec
 	*rec = envelope.Record{Msg: s, Fields: rec.Fields[:0], IsCut: p.IsCut}
@@ -221,7 +223,7 @@ func (p *reader) openRecord(s []byte) *envelope.Record {
 	return rec
 }
 
-// maxShapeBytes is the length of a shape.
+// maxShapeBytes limits the length of a shape.
 const maxShapeBytes = 160
 
 // appendShape appends the line with # for each number, and for each word of
@@ -230,7 +232,7 @@ func appendShape(b, s []byte) []byte {
 	s = s[:min(len(s), 4*maxShapeBytes)]
 	for i := 0; i < len(s) && len(b) < maxShapeBytes; {
 		c := s[i]
-		word := i == 0 || !ascii.IsWordByte(s[i-1]) || s[i-1] == '-' || s[i-1] == '/' || s[i-1] == '.'
+		word := i == 0 || !ascii.IsWordByte(s[i-1]) || isOneOf(s[i-1], "-/.")
 		if word && template.Hex.Takes(c) {
 			j, digits := i, 0
 			for j < len(s) && template.Hex.Takes(s[j]) {
@@ -239,20 +241,27 @@ func appendShape(b, s []byte) []byte {
 				}
 				j++
 			}
-			if j-i >= 8 && digits > 0 && (j == len(s) || !ascii.IsWordByte(s[j]) || s[j] == '-') {
+			endsWord := j == len(s) || !ascii.IsWordByte(s[j]) || s[j] == '-'
+			if j-i >= 8 && digits > 0 && endsWord {
 				b, i = append(b, '#'), j
 				continue
 			}
 		}
 		if ascii.IsDigit(c) {
-			for i < len(s) && (ascii.IsDigit(s[i]) || s[i] == '.' && i+1 < len(s) && ascii.IsDigit(s[i+1])) {
-				i++
-			}
-			b = append(b, '#')
+			b, i = append(b, '#'), skipDigits(s, i, ".")
 			continue
 		}
 		b = append(b, c)
 		i++
 	}
 	return bytes.ToValidUTF8(b, []byte("?"))
+}
+
+// skipDigits returns the end of the run of digits at s[i:], which may include separators that are followed by a digit.
+func skipDigits(s []byte, i int, separators string) int {
+	isDigitAt := func(i int) bool { return i < len(s) && ascii.IsDigit(s[i]) }
+	for isDigitAt(i) || isDigitAt(i+1) && isOneOf(s[i], separators) {
+		i++
+	}
+	return i
 }

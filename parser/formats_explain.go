@@ -14,20 +14,19 @@ import (
 	"github.com/raftdiag/raftdiag/systems"
 )
 
-// A Reading is what the packs make of one line by itself.
+// A Reading is the result of parsing one line in isolation.
 type Reading struct {
 	Event raftdiag.Event
-	// Pack and Rule are the rule that read the line. Rule is nil where code did.
+	// Pack and Rule identify the matching rule. Rule is nil if Go code parsed the line.
 	Pack    raftdiag.System
 	Dialect string // of the rule, or the format that the code reads
 	Rule    *systems.Rule
 }
 
-// ReadLine reads one line without the lines around it. It reports false for a line that is
-// only guessed at by its words, or not read at all.
+// ReadLine parses one line in isolation. It reports false if the line is unrecognised or only parsed heuristically.
 func (f *Described) ReadLine(line string) (Reading, bool) {
 	p, it := f.reader(), item.Item{}
-	if p.readLine([]byte(line), &it) != item.Raft || it.Dialect == dialect.None || it.Dialect == dialect.Freeform {
+	if p.readLine([]byte(line), &it) != item.Raft || !isExact(it.Dialect) {
 		return Reading{}, false
 	}
 	if p.hit != nil && p.hit.Family() == it.Dialect {
@@ -36,9 +35,9 @@ func (f *Described) ReadLine(line string) (Reading, bool) {
 	return Reading{Event: it.Event, Dialect: dialect.Names[it.Dialect]}, it.Dialect != dialect.OtherRaft
 }
 
-// ReadMessage returns a line's message without its envelopes, and the error in its fields behind it.
+// ReadMessage returns a line's message without its envelopes, followed by its error field, if any.
 func (f *Described) ReadMessage(line string) string {
-	if cut, isCut := strings.CutSuffix(line, "…"); isCut && strings.Contains(cut, `{"`) { // a quote that ends within its JSON
+	if cut, isCut := strings.CutSuffix(line, "…"); isCut && strings.Contains(cut, `{"`) { // a quoted line, truncated inside its JSON
 		for _, end := range []string{`…"}`, `":""}`, `""}`, `}`} {
 			if whole := strings.TrimRight(cut, `\,`) + end; gjson.Valid(whole[strings.Index(whole, `{"`):]) {
 				line = whole

@@ -25,7 +25,7 @@ import (
 	"github.com/raftdiag/raftdiag/parser/internal/scan"
 )
 
-// A draftRule is a sort of line from which a rule of a format file can be made.
+// A draftRule is a line pattern that can become a rule in a format file.
 type draftRule struct {
 	text  string // the template
 	kind  raftdiag.Kind
@@ -36,18 +36,17 @@ type draftRule struct {
 	means string
 }
 
-// maxDraftRules is how many rules a draft has.
+// maxDraftRules limits the rules in a draft.
 const maxDraftRules = 60
 
-// Learn drafts a format file from logs that no dialect knows: a rule for each sort
-// of line that is understood by its words, with a sample, and as comments the
-// sorts that speak of Raft and are not understood.
+// Learn drafts a format file from logs in an unknown format. Each line pattern that parses heuristically becomes a rule with
+// a sample. Other patterns that appear to be about Raft are listed in comments.
 func Learn(ctx context.Context, name string, inputs []string, o Options) (string, error) {
 	all := expand(inputs)
 	res := &Result{cursors: map[string]*cursor{}}
 	defer res.Close()
 	p := newReader()
-	lessons, missed := map[string]*draftRule{}, map[string]int{}
+	drafts, missed := map[string]*draftRule{}, map[string]int{}
 	lines, known, zero := 0, 0, false // zero: nodes count from 0
 	for _, st := range streams(all) {
 		f := &blockReader{ctx: ctx, st: st, o: &o, total: &progress{}, size: defaultBlock, res: res}
@@ -60,14 +59,13 @@ func Learn(ctx context.Context, name string, inputs []string, o Options) (string
 				it := item.Item{}
 				got := p.readLine(line, &it)
 				p.Extra = p.Extra[:0]
+				isFreeformEvent := got == item.Raft && it.Dialect == dialect.Freeform && it.Event.Kind != raftdiag.SymptomSeen
 				switch {
-				case got == item.Raft && it.Dialect == dialect.Freeform && it.Row&freeform.FieldLine == 0 &&
-					it.Row&freeform.Continues == 0 && it.Event.Kind != raftdiag.SymptomSeen:
+				case isFreeformEvent && it.Row&(freeform.FieldLine|freeform.Continues) == 0:
 					known++
-					e := &it.Event
-					zero = zero || e.Node == raftdiag.NodeZero || e.From == raftdiag.NodeZero || e.To == raftdiag.NodeZero || e.Peer == raftdiag.NodeZero
-					p.learnFrom(string(bytes.TrimRight(line, "\r ")), zero, lessons)
-				case got == item.Raft && it.Dialect != dialect.None && it.Dialect != dialect.Freeform:
+					zero = zero || mentionsNodeZero(&it.Event)
+					p.learnFrom(string(bytes.TrimRight(line, "\r ")), zero, drafts)
+				case got == item.Raft && isExact(it.Dialect):
 				default:
 					if rec := p.openRecord(line); len(rec.Msg) > 8 && guess.IsAboutRaft(rec) {
 						missed[string(appendShape(nil, rec.Msg))]++
@@ -84,15 +82,12 @@ func Learn(ctx context.Context, name string, inputs []string, o Options) (string
 			return "", s.err
 		}
 	}
-	if len(lessons) == 0 {
+	if len(drafts) == 0 {
 		return "",
 			fmt.Errorf("none of %s is recognisable as a Raft log line, or a known format already covers them all (hint: "+
 				"raftdiag formats LOG shows which; docs/FORMATS.md describes a format file)", count(int64(lines), "line"))
 	}
-	list := make([]*draftRule, 0, len(lessons))
-	for _, l := range lessons {
-		list = append(list, l)
-	}
+	list := slices.Collect(maps.Values(drafts))
 	slices.SortFunc(list, func(a, b *draftRule) int { return cmp.Or(cmp.Compare(b.count, a.count), cmp.Compare(a.text, b.text)) })
 	list = list[:min(len(list), maxDraftRules)]
 	list, err := keepValidRules(name, list)
@@ -102,9 +97,9 @@ func Learn(ctx context.Context, name string, inputs []string, o Options) (string
 	return draft(name, list, missed, lines, known)
 }
 
-// learnFrom makes a template of a line: each number is replaced by another one,
-// and the field in which that turns up gives the hole its name.
-func (p *reader) learnFrom(line string, zero bool, lessons map[string]*draftRule) {
+// learnFrom derives a template from a line. It replaces each number with a sentinel and parses the line again; the event
+// field that receives the sentinel names the hole.
+func (p *reader) learnFrom(line string, zero bool, drafts map[string]*draftRule) {
 	rec := p.openRecord([]byte(line))
 	msg := string(rec.Msg)
 	fields := slices.Clone(rec.Fields)
@@ -151,7 +146,8 @@ func (p *reader) learnFrom(line string, zero bool, lessons map[string]*draftRule
 		for digits < t.End && !ascii.IsDigit(msg[digits]) {
 			digits++
 		}
-		if !t.HasNumber || digits == t.End || digits > 0 && msg[digits-1] == '.' {
+		isFraction := digits > 0 && msg[digits-1] == '.'
+		if !t.HasNumber || digits == t.End || isFraction {
 			if t.Kind == 'n' {
 				literal(t.Start)
 				b.WriteString("{}")
@@ -164,15 +160,16 @@ func (p *reader) learnFrom(line string, zero bool, lessons map[string]*draftRule
 			end++
 		}
 		// No log has this number.
-		const odd = 987654321
-		e, ok := read(msg[:digits] + strconv.Itoa(odd) + msg[end:])
+		const sentinel = 987654321
+		e, ok := read(msg[:digits] + strconv.Itoa(sentinel) + msg[end:])
 		hole := ""
 		if ok && e.Kind == base.Kind {
-			hole = fieldOf(&e, odd, taken)
+			hole = fieldOf(&e, sentinel, taken)
 		}
-		if hole == "" && t.Kind == 'w' && !strings.ContainsAny(msg[t.Start:digits], "-_") && t.EndSubword > t.FirstSubword &&
-			!freeform.NodeNouns[string(bytes.ToLower([]byte(msg[t.Start:digits])))] {
-			continue // LOG1: a word
+		prefix := msg[t.Start:digits]
+		isOneWord := t.Kind == 'w' && !strings.ContainsAny(prefix, "-_") && t.EndSubword > t.FirstSubword
+		if hole == "" && isOneWord && !freeform.NodeNouns[strings.ToLower(prefix)] {
+			continue // the digit is part of a word, as in LOG1
 		}
 		from := digits
 		if rules.NodeHoles[hole] {
@@ -183,7 +180,7 @@ func (p *reader) learnFrom(line string, zero bool, lessons map[string]*draftRule
 		case hole == "":
 			b.WriteString("{}")
 		case from == digits && rules.NodeHoles[hole] && zero:
-			b.WriteString("{" + hole + "=n:int}") // n0 is a node, 0 is nobody
+			b.WriteString("{" + hole + "=n:int}") // n0 is a node, whereas 0 means none
 		case from == digits:
 			b.WriteString("{" + hole + ":int}")
 		default:
@@ -194,7 +191,7 @@ func (p *reader) learnFrom(line string, zero bool, lessons map[string]*draftRule
 	}
 	literal(len(msg))
 	l.text = b.String()
-	if old := lessons[l.text]; old != nil {
+	if old := drafts[l.text]; old != nil {
 		old.count++
 		return
 	}
@@ -207,7 +204,7 @@ func (p *reader) learnFrom(line string, zero bool, lessons map[string]*draftRule
 	if base.Has(raftdiag.HasRole) {
 		l.set["role"] = base.Role.String()
 	}
-	lessons[l.text] = l
+	drafts[l.text] = l
 }
 
 // fieldOf names the field of an event that holds a number.
@@ -223,14 +220,15 @@ func fieldOf(e *raftdiag.Event, n uint64, taken map[string]bool) string {
 		{"hint", uint64(e.Hint)}, {"snapshot", uint64(e.Snapshot)}, {"match", uint64(e.Match)}, {"next",
 			uint64(e.Next)}, {"last", uint64(e.Last)}, {"applied", uint64(e.Applied)},
 	} {
-		if f.v == n && !taken[f.hole] && (f.hole == "node" || slices.Contains(rules.Holes(e.Kind), f.hole)) {
+		isCandidate := f.v == n && !taken[f.hole]
+		if isCandidate && (f.hole == "node" || slices.Contains(rules.Holes(e.Kind), f.hole)) {
 			return f.hole
 		}
 	}
 	return ""
 }
 
-// keepValidRules keeps the rules that can be read back, with what their samples mean.
+// keepValidRules drops the rules that fail to load, and records how the samples of the others parse.
 func keepValidRules(name string, list []*draftRule) ([]*draftRule, error) {
 	dir, err := abort.MkdirTemp("raftdiag-learn-*")
 	if err != nil {

@@ -7,7 +7,7 @@ import (
 	"testing"
 )
 
-// A draft reads the log that it was made of, and its samples mean what they say.
+// A draft parses the log that it was derived from, and its samples pass.
 func TestLearn(t *testing.T) {
 	dir := t.TempDir()
 	log, file := filepath.Join(dir, "all.log"), filepath.Join(dir, "mine.yaml")

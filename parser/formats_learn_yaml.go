@@ -5,17 +5,18 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 	"go.yaml.in/yaml/v4"
 )
 
-// A yamlMap is a mapping in the order in which it is made.
+// A yamlMap is a mapping that preserves insertion order.
 type yamlMap struct{ content []*yaml.Node }
 
 func (m *yamlMap) add(key string, v *yaml.Node) {
 	m.content = append(m.content, &yaml.Node{Kind: yaml.ScalarNode, Value: key}, v)
 }
 
-// put adds a text, if there is one.
+// put adds a string value unless it is empty.
 func (m *yamlMap) put(key, value string) {
 	if value != "" {
 		m.add(key, scalar(value))
@@ -26,13 +27,13 @@ func (m *yamlMap) node() *yaml.Node {
 	return &yaml.Node{Kind: yaml.MappingNode, Content: m.content}
 }
 
-// scalar quotes what is not a plain word, so that it is read as it is.
+// scalar quotes anything but a plain word, so that YAML reads it back unchanged.
 func scalar(s string) *yaml.Node {
 	n := &yaml.Node{Kind: yaml.ScalarNode, Tag: "!!str", Value: s}
 	if strings.ContainsFunc(s, func(c rune) bool { return c < ' ' || c == '\'' || c > '~' }) {
 		n.Style = yaml.DoubleQuotedStyle
 	} else if s == "" || s[0] <= '9' || strings.ContainsFunc(s, func(c rune) bool {
-		return (c < 'a' || c > 'z') && (c < 'A' || c > 'Z') && (c < '0' || c > '9') && c != '_' && c != '/'
+		return !ascii.InIdentifier[byte(c)] && c != '/' // c is ASCII in this branch
 	}) {
 		n.Style = yaml.SingleQuotedStyle
 	}

@@ -11,9 +11,8 @@ import (
 	"github.com/raftdiag/raftdiag/systems"
 )
 
-// Described are the packs and format files of a user. The envelopes and dialects of a format file
-// are tried before those that are built in; a pack stands among the built-in packs. A nil
-// *Described describes nothing.
+// Described holds the user's packs and format files. The envelopes and dialects of a format file are tried before the
+// built-in ones; a pack is added to the built-in packs. A nil *Described describes nothing.
 type Described struct{ set rules.Formats }
 
 // ReadFormats reads format files and the folders of packs (docs/FORMATS.md).
@@ -72,9 +71,8 @@ func ShowFormat(name string) (string, bool, error) {
 	return string(text), true, nil
 }
 
-// Shown are the names of the dialects that ShowFormat shows.
+// Shown returns the dialect names that ShowFormat accepts.
 func Shown() (names []string) { return rules.BuiltinNames() }
 
-// Holes are the names that the holes of a rule for events of this kind may
-// have.
+// Holes returns the valid hole names in a rule for events of kind k.
 func Holes(k raftdiag.Kind) []string { return slices.Clone(rules.Holes(k)) }

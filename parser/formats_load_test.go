@@ -8,7 +8,7 @@ import (
 	"github.com/raftdiag/raftdiag/parser/internal/item"
 )
 
-// Each mistake in a file of formats is named with its line.
+// Each error in a format file is reported with its line.
 func TestFormatMistakes(t *testing.T) {
 	for _, c := range []struct{ file, want string }{
 		{"", `my.yaml:1: the file describes no format`},
@@ -49,7 +49,7 @@ func TestFormatMistakes(t *testing.T) {
 	}
 }
 
-// described makes formats of a text.
+// describedBy parses text as a format file.
 func describedBy(t testing.TB, text string) *Described {
 	t.Helper()
 	f, err := ParseFormats("my.yaml", []byte(text))
@@ -77,7 +77,7 @@ dialects:
       - {text: "members {voters}", kind: config}
 `
 
-// Lines in described envelopes, of described dialects and of built-in ones.
+// User-defined envelopes can wrap both user-defined and built-in dialects.
 func TestDescribed(t *testing.T) {
 	f := describedBy(t, homeFormats)
 	for _, c := range []struct{ line, want string }{
@@ -104,7 +104,7 @@ func TestDescribed(t *testing.T) {
 	}
 }
 
-// FuzzDescribed reads any line by formats that are described.
+// FuzzDescribed parses arbitrary lines with user-defined formats.
 func FuzzDescribed(f *testing.F) {
 	seed(f)
 	f.Add([]byte(`#warn 2025-10-20 12:00:00.5 ada/db push (whom=bob t=3 from=7 upto=9)`))

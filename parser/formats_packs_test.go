@@ -114,7 +114,7 @@ func TestPackMistakes(t *testing.T) {
 	}
 }
 
-// A sample must reach the rule under which it stands.
+// A sample must match the rule that it is listed under.
 func TestSampleOfShadowedRule(t *testing.T) {
 	f := mustLoadPack(t, ferrySystem, oneRule("text: dock lost\nsign: noise\nsamples: [{line: dock lost its way, means: 'symptom Symptom:noise'}]")+
 		"      - {text: dock lost its, sign: noise}\n")
@@ -167,7 +167,7 @@ func TestUserPackReplacesBuiltin(t *testing.T) {
 	}
 }
 
-// A copy that a released version printed gets the cases and hooks of its model.
+// A dialect exported by an earlier release inherits the cases and hooks of the built-in original.
 func TestReleasedCopyIsRead(t *testing.T) {
 	f := describedBy(t, `
 dialects:

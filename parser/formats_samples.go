@@ -15,19 +15,19 @@ import (
 	"github.com/raftdiag/raftdiag/systems"
 )
 
-// A Trial is a sample line of a described format and what came of it.
+// A Trial is the result of parsing one sample line of a user's format.
 type Trial struct {
-	At       string // where the sample stands: my.yaml:31
+	At       string // position of the sample: my.yaml:31
 	Format   string // the name of its dialect or envelope
 	Line     string
-	Rule     string // where the rule stands that took the line, empty for none
+	Rule     string // position of the matching rule, empty for none
 	Template string // its text
-	Got      string // what the line means: as Event.String says it, or "nothing"
+	Got      string // the result as formatted by Event.String, or "nothing"
 	Problems []string
 	Hints    []string
 }
 
-// Try reads the samples of all formats, with all of them in force.
+// Try parses the samples of all formats, with all formats enabled.
 func (f *Described) Try() (list []Trial) {
 	for _, e := range f.set.Envelopes {
 		for _, s := range e.Samples {
@@ -47,7 +47,7 @@ func (f *Described) Try() (list []Trial) {
 	return list
 }
 
-// rulesOf lists the rules that a dialect states, its otherwise among them.
+// rulesOf lists a dialect's rules, including its "otherwise" rule.
 func rulesOf(d *systems.Dialect) (rules []*systems.Rule) {
 	for i := range d.Rules {
 		rules = append(rules, &d.Rules[i])
@@ -58,16 +58,18 @@ func rulesOf(d *systems.Dialect) (rules []*systems.Rule) {
 	return rules
 }
 
-// tryLine reads a sample of a dialect. r is the rule under which it stands, or nil.
+// tryLine parses a sample of dialect d. r is the rule that the sample belongs to, or nil.
 func (f *Described) tryLine(d *systems.Dialect, r *systems.Rule, s systems.Sample) Trial {
 	t := Trial{At: s.At.String(), Format: d.Name, Line: s.Line, Got: "nothing"}
 	p, it := f.reader(), item.Item{}
-	if p.readLine([]byte(s.Line), &it) != item.Raft || item.IsUnrecognised(&it) && (r == nil || p.hit == nil) { // a rule may give the sign other
+	outcome := p.readLine([]byte(s.Line), &it)
+	matchesRule := r != nil && p.hit != nil // a rule may yield the sign "other", which looks unrecognised
+	if outcome != item.Raft || item.IsUnrecognised(&it) && !matchesRule {
 		p.hit = nil
 	} else {
 		t.Got = it.Event.String()
 		if p.hit != nil && p.hit.Family() != it.Dialect {
-			p.hit = nil // another reader had the last word
+			p.hit = nil // another reader overrode the rule
 		}
 		switch {
 		case p.hit != nil && slices.Contains(f.set.Dialects, p.hit.Dialect()):
@@ -109,7 +111,7 @@ func (f *Described) tryLine(d *systems.Dialect, r *systems.Rule, s systems.Sampl
 	return t
 }
 
-// timeProblem compares a time with the one that a sample says.
+// timeProblem compares a parsed time with the one that a sample expects.
 func timeProblem(want string, got raftdiag.Stamp) []string {
 	if want == "" {
 		return nil
@@ -124,12 +126,7 @@ func timeProblem(want string, got raftdiag.Stamp) []string {
 	return nil
 }
 
-func orNone(s string) string {
-	if s == "" {
-		return "none"
-	}
-	return s
-}
+func orNone(s string) string { return cmp.Or(s, "none") }
 
 func (f *Described) tryEnvelope(e *envelope.Custom, s systems.EnvelopeSample) Trial {
 	t := Trial{At: s.At.String(), Format: e.Name, Line: s.Line, Got: "nothing"}
@@ -186,7 +183,7 @@ func (f *Described) tryEnvelope(e *envelope.Custom, s systems.EnvelopeSample) Tr
 	return t
 }
 
-// Size counts what is described.
+// Size counts the user's envelopes, dialects and rules.
 func (f *Described) Size() (envelopes, dialects, rules int) {
 	for _, d := range f.set.Dialects {
 		rules += len(d.Rules)
@@ -194,8 +191,7 @@ func (f *Described) Size() (envelopes, dialects, rules int) {
 	return len(f.set.Envelopes), len(f.set.Dialects), rules
 }
 
-// Untried lists, with their places, the rules and the envelopes that no
-// sample of the trials tries. Rules that are marked as unverified are left out.
+// Untried lists the rules and envelopes that no sample exercises, with their positions. It omits rules marked as unverified.
 func (f *Described) Untried(trials []Trial) (list []string) {
 	hit := map[string]bool{}
 	for _, t := range trials {

@@ -32,7 +32,7 @@ func loadAllPacks(t testing.TB) *Described {
 	return f
 }
 
-// Each sample reaches its own rule and no earlier one, and means what it says.
+// Each sample matches its own rule, not an earlier one, and yields the expected event.
 func TestPackSamples(t *testing.T) {
 	for _, trial := range loadAllPacks(t).Try() {
 		if len(trial.Problems) > 0 {
@@ -54,8 +54,8 @@ func TestPacksAreGenerated(t *testing.T) {
 	}
 }
 
-// mostUnverified is how many built-in rules have no sample. It may only fall.
-const mostUnverified = 878
+// maxUnverified is how many built-in rules have no sample. It may only fall.
+const maxUnverified = 878
 
 func TestPackRulesHaveSamples(t *testing.T) {
 	rules, unverified := 0, 0
@@ -70,8 +70,8 @@ func TestPackRulesHaveSamples(t *testing.T) {
 		}
 	}
 	t.Logf("%d rules: %d with a sample, %d unverified", rules, rules-unverified, unverified)
-	if unverified > mostUnverified {
-		t.Errorf("%d rules are unverified, and at most %d may be: give each new rule a real line as its sample", unverified, mostUnverified)
+	if unverified > maxUnverified {
+		t.Errorf("%d rules are unverified, and at most %d may be: give each new rule a real line as its sample", unverified, maxUnverified)
 	}
 }
 

@@ -47,12 +47,12 @@ func FuzzLines(f *testing.F) {
 	})
 }
 
-// check holds an event to its kind: only fields that the kind has.
+// check verifies that an event has only the fields that its kind allows.
 func check(t *testing.T, it *item.Item) {
 	t.Helper()
 	e := &it.Event
 	if it.Role == item.ProgressHead || it.Role == item.FileHead || it.Part != item.NoPart && it.Part != item.TracePart {
-		return // what these are is told from the lines around
+		return // their kind depends on the surrounding lines
 	}
 	if e.Kind == raftdiag.NoKind {
 		t.Fatal("an event without a kind")

@@ -54,7 +54,7 @@ func (r *Result) openArchives(ctx context.Context, all []*source, o *Options) []
 		case errors.As(err, &refusal):
 			s.err = fmt.Errorf("read %s: %w", s.name, err)
 			out = append(out, s)
-		case err != nil || found == nil: // plain text; what else is wrong shows when it is read
+		case err != nil || found == nil: // plain text; other errors surface when it is read
 			out = append(out, s)
 		case !found.Archive:
 			s.log = found.Logs[0]
@@ -75,7 +75,7 @@ func (r *Result) openArchives(ctx context.Context, all []*source, o *Options) []
 	return out
 }
 
-// A spooled pipe is one of which the beginning was looked at.
+// spooled is a buffered pipe whose first bytes have been peeked at.
 type spooled struct {
 	*bufio.Reader
 	io.Closer
@@ -98,8 +98,8 @@ func (s *source) open() (io.ReadSeekCloser, error) {
 	return os.Open(s.path)
 }
 
-// place is where a line is in the file that the user has.
-func (s *source) place(line int64) int64 {
+// originalLine maps a line of the converted text to its line number in the user's file.
+func (s *source) originalLine(line int64) int64 {
 	if s.log != nil {
 		line = s.log.Place(line)
 	}
@@ -109,30 +109,30 @@ func (s *source) place(line int64) int64 {
 	return line
 }
 
-// places is how many lines the file that the user has holds, or records where positions
-// count them. An export has other lines than the text that is taken from it.
-func (s *source) places() int64 {
+// originalLines returns the number of lines in the user's file, or of records if positions count records. For an export, it
+// differs from the line count of the extracted text.
+func (s *source) originalLines() int64 {
 	switch {
 	case s.restored != nil:
-		return cmp.Or(s.restored.places, s.lines)
+		return cmp.Or(s.restored.originalLines, s.lines)
 	case s.log != nil:
 		return s.log.Places()
 	}
 	return s.lines
 }
 
-// lineAt is the line that is at a place, or 0.
-func (s *source) lineAt(place int64) int64 {
+// lineAt is the inverse of originalLine. It returns 0 if there is no such line.
+func (s *source) lineAt(position int64) int64 {
 	if s.held != nil {
-		place -= s.held.Before
+		position -= s.held.Before
 	}
 	if s.log == nil {
-		return place
+		return position
 	}
-	return s.log.Line(place)
+	return s.log.Line(position)
 }
 
-// fullFormat is the format of a source with what it was taken for.
+// fullFormat returns the source's format, followed by the form that it was converted from.
 func (s *source) fullFormat() string {
 	if s.restored != nil {
 		return s.restored.format

@@ -21,7 +21,7 @@ import (
 // maxLine is how much of a line is read; the rest is skipped and counted.
 const maxLine = intake.MaxLine
 
-// A block is some whole lines of one source, and the items that they gave.
+// A block is a run of complete lines from one source, and the items parsed from them.
 type block struct {
 	src   *source
 	log   int // the order of the first source of its stream
@@ -29,23 +29,23 @@ type block struct {
 	data  []byte
 	lines int64
 	items []item.Item
-	used  int  // how many items its memory has held; those after hold nothing
+	used  int  // high-water mark of items; the capacity beyond it is still zero
 	cut   bool // the last line has no newline
-	last  bool // nothing of the source comes after it
-	end   bool // nothing of the stream comes after it
+	last  bool // last block of its source
+	end   bool // last block of its stream
 
 	offset    int64 // of its first byte in the source, unpacked
 	capped    int64 // lines longer than maxLine
 	dayOrder  stamp.DayOrder
 	damage    Damage
 	cutWidth  int
-	export    bool  // of a source in journalctl's export form
-	yearless  int64 // stamps without a year
+	export    bool  // the source is in journalctl's export format
+	yearless  int64 // timestamps without a year
 	firstLine int64 // the first line that is not empty, from 1; 0 if there is none
 
-	markers  []int32     // the numbers of the markers of systems that it holds
-	ofServer bool        // it holds one of serverMarks
-	outputs  []lineRange // of status commands
+	markers       []int32     // IDs of the system markers found in it
+	hasServerText bool        // see guess.Reader.IsServerText
+	outputs       []lineRange // of status commands
 
 	versions     rules.Versions
 	errorTallies []errorTally
@@ -59,14 +59,14 @@ type blockReader struct {
 	o     *Options
 	total *progress
 	size  int
-	next  int // source
+	next  int // index of the current source
 	file  io.Closer
 	r     io.Reader
 	carry []byte
 	taken int64 // bytes of the source, unpacked
 	seq   int
 	res   *Result
-	skip  bool // the rest of a line that is too long
+	skip  bool // discarding the rest of an overlong line
 }
 
 // read fills b with the next block and reports whether there was one.
@@ -140,7 +140,7 @@ func (f *blockReader) fill(b *block, src *source) {
 		if nl := bytes.LastIndexByte(data[from:], '\n'); nl >= 0 && !f.skip {
 			end := from + nl + 1
 			if end = lastRecordEnd(data[:end], src.export); end == 0 {
-				continue // all of it goes on
+				continue // no record is complete yet
 			}
 			if whole := status.Whole(data[:end]); !src.export && whole < end {
 				if whole == 0 && len(data) < maxOutputBytes {
@@ -151,7 +151,7 @@ func (f *blockReader) fill(b *block, src *source) {
 			f.carry = append(f.carry, data[end:]...)
 			data = data[:end]
 			if len(data) < f.size && len(data) < 1<<12 && f.size > 1<<12 {
-				// A pipe gives little at a time.
+				// Pipes return short reads; collect more.
 				data = append(data, f.carry...)
 				f.carry = f.carry[:0]
 				continue
@@ -159,7 +159,7 @@ func (f *blockReader) fill(b *block, src *source) {
 			break
 		}
 		if start := bytes.LastIndexByte(data, '\n') + 1; !f.skip && len(data)-start > maxLine {
-			if data[start] == 0 { // a hole before the line
+			if data[start] == 0 { // a sparse region before the line
 				data = append(data[:start], intake.TrimZeros(data[start:])...)
 			}
 			if f.skip = len(data)-start > maxLine; f.skip {
@@ -168,7 +168,7 @@ func (f *blockReader) fill(b *block, src *source) {
 		}
 	}
 	if err != nil && !errors.Is(err, io.EOF) {
-		// The data breaks off: what is after the last newline is no line.
+		// The read failed, so drop the partial last line.
 		data = data[:bytes.LastIndexByte(data, '\n')+1]
 	}
 	b.data, b.export = data, src.export
@@ -189,10 +189,10 @@ func (f *blockReader) fill(b *block, src *source) {
 	}
 }
 
-// inspect counts what no text has in the first bytes of a source.
+// inspect counts the control bytes at the start of a source, to detect binary files.
 func (f *blockReader) inspect(s []byte, src *source) {
 	for _, c := range s[:min(len(s), int(8192-src.sniffed))] {
-		if c < ' ' && c != '\n' && c != '\r' && c != '\t' && c != 0x1b {
+		if c < ' ' && !isOneOf(c, "\n\r\t\x1b") {
 			src.binary++
 		}
 	}
@@ -211,7 +211,7 @@ func readError(src *source, err error) error {
 	return fmt.Errorf("read %s: %w", src.name, err)
 }
 
-// open begins a source.
+// open opens a source, decompressing it if necessary.
 func (f *blockReader) open(src *source) error {
 	f.carry, f.taken, f.skip = f.carry[:0], 0, false
 	if src.log != nil {
@@ -257,7 +257,7 @@ func (f *blockReader) open(src *source) error {
 	return nil
 }
 
-// unwrapPath takes "open NAME:" off an error, since the name is said already.
+// unwrapPath strips "open NAME:" from an error, since callers add the name themselves.
 func unwrapPath(err error) error {
 	var pe *fs.PathError
 	if errors.As(err, &pe) {
@@ -271,7 +271,7 @@ func (f *blockReader) closeSource() {
 	f.r, f.file = nil, nil
 }
 
-// closerPair closes what unpacks, and the file.
+// closerPair closes a decompressor and its file.
 type closerPair [2]io.Closer
 
 func (b closerPair) Close() error { return errors.Join(b[0].Close(), b[1].Close()) }
@@ -287,7 +287,7 @@ func (c *countingReader) Read(b []byte) (int, error) {
 	return n, err
 }
 
-// parse makes items of the block's lines.
+// parse converts the block's lines to items.
 func (b *block) parse(p *reader) {
 	p.Clock.Written, p.Clock.Yearless, p.Clock.DayOrder = b.src.written(), 0, b.dayOrder
 	p.rules.Versions, b.errorTallies = nil, nil
@@ -308,7 +308,7 @@ func (b *block) parse(p *reader) {
 			p.IsCut = b.cut
 		}
 		b.lines++
-		if len(line) > 0 && (line[0] == 0xef || line[0] == 0) { // each of several files may begin with a mark
+		if len(line) > 0 && (line[0] == 0xef || line[0] == 0) { // each of several concatenated files may start with a BOM or zeros
 			line = bytes.TrimPrefix(bytes.TrimLeft(line, "\x00"), []byte("\ufeff"))
 		}
 		if b.firstLine == 0 && len(line) > 0 {
@@ -334,7 +334,7 @@ func (b *block) parse(p *reader) {
 		if len(line) >= 9 && (mayContinue(line) || b.export) {
 			whole, lines, taken := p.joinRecord(line, rest)
 			if taken > 0 && isJavaHead(line) {
-				it.Line++ // the message stands there
+				it.Line++ // the message is on the second line
 			}
 			line, rest = whole, rest[taken:]
 			b.lines += lines
@@ -364,7 +364,7 @@ func (b *block) parse(p *reader) {
 	}
 }
 
-// keepItems keeps what a line gave: its item, which is the nth, and those beside it.
+// keepItems keeps or drops a line's item, b.items[n], according to the outcome, and appends the line's extra items.
 func (b *block) keepItems(p *reader, got item.Outcome, line []byte, it *item.Item, n int) {
 	first := it.Line
 	switch got {
@@ -385,8 +385,7 @@ func (b *block) keepItems(p *reader, got item.Outcome, line []byte, it *item.Ite
 	}
 }
 
-// add is one more item, which holds nothing. Memory that was never written is not
-// cleared: to look at it before it is written costs two page faults.
+// add appends a zero item. It does not clear fresh memory: reading a page before writing it costs two page faults.
 func (b *block) add() *item.Item {
 	n := len(b.items)
 	if cap(b.items) == 0 {

@@ -10,7 +10,7 @@ import (
 	"github.com/raftdiag/raftdiag/intake"
 )
 
-// A cursor reads lines of one source again, forwards while it can.
+// A cursor rereads lines of one source, moving forwards where possible.
 type cursor struct {
 	file  io.ReadSeekCloser
 	r     *bufio.Reader
@@ -31,16 +31,16 @@ func (c *cursor) close() {
 	}
 }
 
-// seek reads a line: from the nearest mark of a plain file, or onwards through
-// a packed one.
+// seek returns a line, starting at the nearest mark in a plain file, or reading sequentially in a compressed one.
 func (c *cursor) seek(s *source, line int64) ([]byte, error) {
 	i := sort.Search(len(s.marks), func(i int) bool { return s.marks[i].line >= line }) - 1
 	at := mark{}
 	if i >= 0 {
 		at = s.marks[i]
 	}
+	canSeek := c.file != nil && c.seekable
 	switch {
-	case c.file != nil && c.seekable && (c.line > line || at.line+1 > c.line):
+	case canSeek && (c.line > line || at.line+1 > c.line):
 		if _, err := c.file.Seek(at.offset, io.SeekStart); err != nil {
 			return nil, err
 		}
@@ -96,8 +96,7 @@ func (c *cursor) seek(s *source, line int64) ([]byte, error) {
 	}
 }
 
-// skipTo passes over pieces of the text that end before a line, without looking at each line.
-// It may stop within an earlier line.
+// skipTo discards whole chunks that end before the given line. It may stop in the middle of an earlier line.
 func (c *cursor) skipTo(line int64) {
 	const piece = 2 << 10
 	for {
@@ -114,9 +113,9 @@ func (c *cursor) skipTo(line int64) {
 // copyLimits bound the seekable copies of compressed files.
 var copyLimits = intake.Limits{Text: math.MaxInt64, Memory: 32 << 20, Disk: 64 << 30}
 
-// makeSeekable gives c a seekable copy of a compressed source once it has unpacked the
-// file twice. Each step back unpacks it from the start, and a report on many groups
-// takes thousands of them. Without room for the copy, c goes on as before.
+// makeSeekable gives c a seekable copy of a compressed source once it has decompressed the file twice. Each backward seek
+// decompresses from the start, and a report on many groups needs thousands. If there is no space for the copy, c is
+// unchanged.
 func (r *Result) makeSeekable(c *cursor, s *source) {
 	if c.copied || c.unpacked < 2*s.lines {
 		return

@@ -11,19 +11,19 @@ import (
 	"github.com/raftdiag/raftdiag/parser/internal/scan"
 )
 
-// A Damage is what copying took from many lines of a log, and repair cannot bring back.
+// A Damage is an irreparable truncation of many lines of a log, caused by copying.
 type Damage uint8
 
-// The damages.
+// The kinds of damage.
 const (
 	NoDamage  Damage = iota
-	CutEnds          // by a pager or a narrow window; the text of an error stands there
-	CutStarts        // by a selection of columns; the time and the level stand there
+	CutEnds          // by a pager or a narrow window; loses the error text
+	CutStarts        // by a column selection; loses the time and level
 )
 
 const wholeLinesHint = "redirect the log into a file instead of copying it from a screen"
 
-// Damage returns what the lines of a source have lost.
+// Damage reports how the lines of a source were truncated.
 func (r *Result) Damage(source string) Damage {
 	if s := r.sources[source]; s != nil && s.events > 0 {
 		return s.damage
@@ -34,9 +34,9 @@ func (r *Result) Damage(source string) Damage {
 // restOfHead matches a line that begins with the end of a timestamp or of a bracketed field.
 var restOfHead = regexp.MustCompile(`^(?:\d{1,6}Z? \[[A-Z]{3,5}\] |[\w-]{0,12}\] |(?:\d{0,3}-)?\d?\d?-?\d\dT\d\d:|(?:T\d\d|):\d\d[:.]|\.\d{3,9}Z? )`)
 
-// findDamage looks at the first lines of a source. Damage is that of three lines and a tenth of
-// all: who shortens a line by hand keeps what matters. cutWidth is the number of columns at which
-// the lines were truncated, or 0 if there is no fixed one.
+// findDamage inspects the first lines of a source. At least three lines and a tenth of all must be affected, since someone
+// who shortens a single line by hand keeps what matters. cutWidth is the column at which lines were truncated, or 0 if it
+// varies.
 func findDamage(data []byte) (d Damage, cutWidth int) {
 	const least, maxLines, maxWidth = 3, 400, 1000
 	var lines, openEnds, openStarts, width int
@@ -68,9 +68,10 @@ func findDamage(data []byte) (d Damage, cutWidth int) {
 		switch object := bytes.IndexByte(line, '{'); {
 		case object < 0 && ascii.HasSuffix(line, `"}`) && bytes.Contains(line, []byte(`","`)):
 			openStarts++
-		case object >= 0 && ascii.HasPrefix(line[object:], `{"`) && bytes.Contains(line, []byte(`","`)) &&
-			!ascii.HasSuffix(bytes.TrimRight(line, " ,"), "}") && scan.ObjectLength(line[object:]) == 0:
-			openEnds++
+		case object >= 0 && ascii.HasPrefix(line[object:], `{"`) && bytes.Contains(line, []byte(`","`)):
+			if !ascii.HasSuffix(bytes.TrimRight(line, " ,"), "}") && scan.ObjectLength(line[object:]) == 0 {
+				openEnds++
+			}
 		}
 	}
 	isMany := func(n int) bool { return n >= least && n*10 >= lines }
@@ -87,9 +88,9 @@ func findDamage(data []byte) (d Damage, cutWidth int) {
 	return NoDamage, 0
 }
 
-// startWithinWords reports whether a quarter of the lines start with the end of a word, in at least
-// three ways. Such a fragment is nowhere a word of its own, and some word in the lines ends with it.
-// A cut between two fields shows as one space before nearly all of many lines.
+// startWithinWords reports whether a quarter of the lines start with a word fragment, and there are at least three distinct
+// ones. A fragment is the suffix of some word in the lines that never occurs as a whole word. It also detects a cut between
+// two fields, which leaves one space before nearly every line.
 func startWithinWords(lines [][]byte) bool {
 	isSeparator := func(r rune) bool { return !unicode.IsLetter(r) }
 	starts, words, indented := map[string]int{}, map[string]bool{}, 0
@@ -117,7 +118,8 @@ func startWithinWords(lines [][]byte) bool {
 			}
 		}
 	}
-	return fragments >= 3 && count*4 >= len(lines) || len(lines) >= 20 && indented*10 >= len(lines)*9
+	isCutBetweenFields := len(lines) >= 20 && indented*10 >= len(lines)*9
+	return fragments >= 3 && count*4 >= len(lines) || isCutBetweenFields
 }
 
 // dropFragments removes the partial words at the truncated ends of a line. The rest of a name or
@@ -131,8 +133,8 @@ func dropFragments(line []byte, d Damage, cutWidth int) []byte {
 	if last < 0 {
 		return line
 	}
-	isName := bytes.ContainsAny(text[last:], ascii.Digits)
-	if cutWidth > 0 && utf8.RuneCount(text) == cutWidth || isName && ascii.HasSuffix(text, "…") {
+	endsInCutName := bytes.ContainsAny(text[last:], ascii.Digits) && ascii.HasSuffix(text, "…")
+	if cutWidth > 0 && utf8.RuneCount(text) == cutWidth || endsInCutName {
 		line = text[:last]
 	}
 	if d == CutStarts && first < len(line) && findTimeOfDay(line) < 0 {

@@ -48,7 +48,7 @@ func TestCutBetweenFields(t *testing.T) {
 	}
 }
 
-// The remains of an address name no node.
+// A truncated address is not taken for a node.
 func TestCutAddress(t *testing.T) {
 	for _, marker := range []string{"", ">", "…"} {
 		_, events := collect(t, []string{write(t, "n1.log", cutLines(func(s string) string { return s[:77] + marker }))}, Options{})

@@ -8,14 +8,14 @@ import (
 	"github.com/raftdiag/raftdiag/parser/internal/stamp"
 )
 
-// Who copies lines with the mouse often misses the first letters of the first one. Its
-// stamp then lacks the year or more, and would be of another time than its neighbours'.
+// A mouse selection often misses the first characters of the first line. Its timestamp then lacks the year or more, and
+// would be parsed as far from those of its neighbours.
 
 // maxComparedLines is how many lines are compared with the first one.
 const maxComparedLines = 5
 
-// findLostHead is what the first line of a text has lost at its beginning, as the lines
-// after it have it; nil if it has lost nothing, or no line after it is of its form.
+// findLostHead reconstructs the missing start of the first line from the following lines. It returns nil if nothing is
+// missing or no following line has the same layout.
 func findLostHead(first, rest []byte) []byte {
 	at := findTimeOfDay(first)
 	if at < 0 {
@@ -30,7 +30,7 @@ func findLostHead(first, rest []byte) []byte {
 		if lost > 0 && isWithinField(line[lost-1]) && hasSameForm(first[:at], line[lost:]) {
 			head := bytes.Clone(line[:lost])
 			if lost == 1 && bytes.IndexByte([]byte(envelope.KlogLevels), head[0]) >= 0 && ascii.IsDigit(first[0]) {
-				head[0] = 'I' // the level was of that line only
+				head[0] = 'I' // the other line's level does not apply
 			}
 			return head
 		}
@@ -41,7 +41,7 @@ func findLostHead(first, rest []byte) []byte {
 	return nil
 }
 
-// findTimeOfDay is where the first time of day stands near the beginning of a line, or -1.
+// findTimeOfDay returns the offset of the first time of day near the start of a line, or -1.
 func findTimeOfDay(s []byte) int {
 	s = s[:min(len(s), 64)]
 	for i := 0; i+8 <= len(s); i++ {
@@ -54,16 +54,17 @@ func findTimeOfDay(s []byte) int {
 	return -1
 }
 
-// isWithinField reports whether a field can go on after the byte: else what is missing
-// is a field of its own, such as a prefix that only some lines have.
+// isWithinField reports whether a field can continue after c. If not, the missing text is a separate field, such as a prefix
+// that only some lines have.
 func isWithinField(c byte) bool {
-	return ascii.IsDigit(c) || ascii.IsLetter(c) || c == '-' || c == '/' || c == '.' || c == '['
+	return ascii.IsDigit(c) || ascii.IsLetter(c) || isOneOf(c, "-/.[")
 }
 
 // hasSameForm reports whether s and the beginning of t differ only in their digits and letters.
 func hasSameForm(s, t []byte) bool {
 	for i, c := range s {
-		if c != t[i] && !(ascii.IsDigit(c) && ascii.IsDigit(t[i])) && !(ascii.IsLetter(c) && ascii.IsLetter(t[i])) {
+		areDigits, areLetters := ascii.IsDigit(c) && ascii.IsDigit(t[i]), ascii.IsLetter(c) && ascii.IsLetter(t[i])
+		if c != t[i] && !areDigits && !areLetters {
 			return false
 		}
 	}

@@ -17,7 +17,7 @@ func TestLostHead(t *testing.T) {
 		{"2024-06-03T11:13:51Z a", "2024-06-03T11:13:52Z b", ""},
 		{"0506 10:11:12.100000       1 a.go:1] a", "E0506 10:11:13.100000       1 a.go:1] b", "I"},
 		{"de1  | 10:11:12 a", "node2  | 10:11:13 b", "no"},
-		{"10:11:12 a", "2024-06-03 10:11:13 b", ""},                     // a form of its own
+		{"10:11:12 a", "2024-06-03 10:11:13 b", ""},                     // a different layout
 		{"2024-06-03 10:11:12 a", "node2  | 2024-06-03 10:11:13 b", ""}, // a prefix that it never had
 		{"a title", "2024-06-03 10:11:13 b", ""},
 		{"024/06/03 10:11:12 a", "goes on\n\t here\n2024/06/03 10:11:13 b", "2"},
@@ -28,7 +28,7 @@ func TestLostHead(t *testing.T) {
 	}
 }
 
-// A line whose stamp lacks its day, too, is of the day of the lines around it.
+// A first line that has lost its whole date gets the date of the following lines.
 func TestFirstLineWithoutItsDay(t *testing.T) {
 	const log = `9:05:17.648120 1341 server/server_engine_health.go:78  [n2] disk stall detected: unable to write to /data within 10s
 W241103 09:06:03.265061 1341 storage/replica_write.go:199  [n2,s2,r2/4:/System/NodeLiveness{-Max}] have been waiting 60.00s for proposing command RequestLease

@@ -12,9 +12,8 @@ var frameEnds = [256]bool{'`': true, ',': true, 'M': true, 0x82: true}
 
 const border = "│" // ends with 0x82
 
-// trimFrame returns a line without what a copy put around it: the borders of a panel as
-// in k9s, the backticks or the quote mark of Markdown, the quotes of an element of a JSON
-// list, or a carriage return that an editor shows as ^M.
+// trimFrame strips the decoration that copying adds around a line: panel borders as in k9s, Markdown backticks or quote
+// marks, the quotes of a JSON array element, or a carriage return that an editor shows as ^M.
 func trimFrame(s []byte) []byte {
 	inner := bytes.TrimLeft(s, " ")
 	between := func(open, shut string) bool {

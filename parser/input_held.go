@@ -8,18 +8,17 @@ import (
 	"github.com/raftdiag/raftdiag/intake"
 )
 
-// A File is a log that inputs name.
+// A File is a log file found among the inputs.
 type File struct {
 	Name, Label string
-	Log         string      // equal for a log and its rotated elders, which come in order of age, oldest first
-	Place       int         // in the order of the inputs
+	Log         string      // the same for all rotated files of a log, which are listed oldest first
+	Place       int         // index in input order
 	Info        fs.FileInfo // nil for standard input
 	Pipe        bool        // standard input, a named pipe or a device: it can be read once
 	Err         error       // why there is nothing to read
 }
 
-// Find lists the files that inputs name, as Read would read them, each once. It
-// does not look into them.
+// Find lists the files that Read would read for the inputs, each once, without opening them.
 func Find(inputs []string) []File {
 	list := newSources()
 	list.unopened = true
@@ -27,33 +26,31 @@ func Find(inputs []string) []File {
 		expandOne(in, "", list.add)
 	}
 	var out []File
-	places := map[*source]int{}
+	indexes := map[*source]int{}
 	for i, s := range list.all {
-		places[s] = i
+		indexes[s] = i
 		if s.err != nil {
 			out = append(out, File{Name: s.name, Label: s.label, Err: s.err})
 		}
 	}
 	for _, st := range streams(list.all) {
 		for _, s := range st.sources {
-			out = append(out, File{Name: s.name, Label: s.label, Log: s.label + "\x00" + st.name, Place: places[s], Info: s.info, Pipe: s.pipe})
+			out = append(out, File{Name: s.name, Label: s.label, Log: s.label + "\x00" + st.name, Place: indexes[s], Info: s.info, Pipe: s.pipe})
 		}
 	}
 	return out
 }
 
-// A Held log is one of which a program holds the text, or its newest part. It is
-// read as the file that it came from would be.
+// A Held is a log whose text, or most recent part, is supplied by the caller. It is read like the file that it came from.
 type Held struct {
 	Name, Label string
 	Pipe        bool      // it came through a pipe
 	Written     time.Time // when the file was last written
 	Size        int64     // bytes that Open gives
-	Before      int64     // lines of the file that are before the text
+	Before      int64     // lines of the file that precede the text
 	Open        func() io.ReadSeekCloser
 }
 
-// source is the input that the log stands for.
 func (h *Held) source() *source {
 	s := &source{name: h.Name, label: h.Label, node: numberIn(h.Label), pipe: h.Pipe, held: h}
 	if !h.Pipe {

@@ -15,8 +15,7 @@ type closing struct{ *bytes.Reader }
 
 func (closing) Close() error { return nil }
 
-// A log that the caller holds gives the events of the file that it came from. Of one
-// without its beginning, lines keep their numbers.
+// A Held log yields the same events as its file. Line numbers are preserved if its start is missing.
 func TestHeld(t *testing.T) {
 	name := filepath.Join("testdata", "node2.log")
 	all, err := os.ReadFile(filepath.Join("..", "cmd", "raftdiag", "testdata", "logs", "stuck", "node2.log"))
@@ -67,7 +66,7 @@ func TestHeld(t *testing.T) {
 	}
 }
 
-// Find lists each file once, and a log's rotated elders before it.
+// Find lists each file once, with rotated files before the current one.
 func TestFind(t *testing.T) {
 	dir := t.TempDir()
 	for _, name := range []string{"a.log", "a.log.1", "a.log.2.gz", "b.log", "notes.md"} {

@@ -23,16 +23,19 @@ import (
 //	_HOSTNAME=n1
 //	MESSAGE=the line
 //
-// Such lines are put together before they are read. A block never ends within
-// them, so they join whatever the reads.
+// Such lines are joined before parsing. A block never ends inside a record, so the
+// result does not depend on the size of reads.
 
-// criTag finds the tag of a line of CRI, and the place of its text after it.
+// criTag returns the tag of a CRI line, or 0, and the offsets of its stream name and its text.
 func criTag(line []byte) (tag byte, stream, text int) {
 	if len(line) < 30 || !ascii.IsDigit(line[0]) || line[10] != 'T' {
 		return 0, 0, 0
 	}
-	i := ascii.IndexSpace(line, 19) // its stamp holds no space
-	if i < 0 || line[i+1] != 's' || !ascii.HasPrefix(line[i:], " stdout ") && !ascii.HasPrefix(line[i:], " stderr ") || len(line) < i+10 {
+	i := ascii.IndexSpace(line, 19) // the end of the timestamp
+	if i < 0 || line[i+1] != 's' || len(line) < i+10 {
+		return 0, 0, 0
+	}
+	if !ascii.HasPrefix(line[i:], " stdout ") && !ascii.HasPrefix(line[i:], " stderr ") {
 		return 0, 0, 0
 	}
 	switch line[i+9] {
@@ -46,11 +49,10 @@ func criTag(line []byte) (tag byte, stream, text int) {
 	return 0, 0, 0
 }
 
-// criTagAt is where the tag is after the start of the stream's name.
+// criTagAt is the offset of the tag from the stream name.
 const criTagAt = len("stdout ")
 
-// mayContinue reports whether a line may be a part of CRI's or docker's. It says no at
-// once to nearly all others.
+// mayContinue is a cheap prefilter for lines that may start a multi-line CRI, Docker or Java record.
 func mayContinue(line []byte) bool {
 	if line[0] == '{' {
 		return len(line) >= dockerSplitSize
@@ -58,8 +60,7 @@ func mayContinue(line []byte) bool {
 	if len(line) < 37 || !ascii.IsDigit(line[0]) {
 		return ascii.IsDigit(line[0]) || isJavaHead(line)
 	}
-	// After the first space, in most lines one of these sixteen bytes, there must
-	// be the stream's name.
+	// The stream name must follow the first space, which is usually within these sixteen bytes.
 	const ones, tops = 0x0101010101010101, 0x8080808080808080
 	x, y := binary.LittleEndian.Uint64(line[19:])^' '*ones, binary.LittleEndian.Uint64(line[27:])^' '*ones
 	x, y = (x-ones)&^x&tops, (y-ones)&^y&tops
@@ -70,11 +71,11 @@ func mayContinue(line []byte) bool {
 	return line[i+1] == 's' || x|y == 0
 }
 
-// dockerSplitSize is where docker begins to cut.
+// dockerSplitSize is a lower bound on the length at which Docker splits a line.
 const dockerSplitSize = 16000
 
-// dockerPart finds the text of a record of docker that does not end with a
-// newline though it is long: the next record goes on with it.
+// dockerPart returns the bounds of the text in a partial Docker record: a long one without a final newline, which the next
+// record continues.
 func dockerPart(line []byte) (from, to int) {
 	const opening, closing = `{"log":"`, `","stream":"`
 	if len(line) < dockerSplitSize || !ascii.HasPrefix(line, opening) {
@@ -98,8 +99,8 @@ func isContinued(line []byte) bool {
 	return to > 0
 }
 
-// partBefore is where a line of CRI begins whose last part does not come before
-// end, though lines of the other stream do. It is end if there is none.
+// partBefore returns the offset of a partial CRI line that is still unfinished at end, followed only by lines of the other
+// stream. It returns end if there is none.
 func partBefore(data []byte, end int) int {
 	var seen [2]bool // stdout, stderr
 	for at, n := end, 0; at > 0 && n <= maxStrayLines; n++ {
@@ -125,8 +126,8 @@ func partBefore(data []byte, end int) int {
 
 const exportHead = "__CURSOR="
 
-// lastRecordEnd is how much of data, which ends with a line's end, ends with a whole
-// record too. What is longer than a line may be is not waited for.
+// lastRecordEnd returns the end of the last complete record in data, which must end with a newline. An unfinished record
+// longer than maxLine counts as complete.
 func lastRecordEnd(data []byte, export bool) int {
 	end := len(data)
 	if export {
@@ -151,8 +152,7 @@ func lastRecordEnd(data []byte, export bool) int {
 	return end
 }
 
-// joinRecord returns the line with what follows it of the same record, and how many
-// lines and bytes of rest that took. line is answered as it is if nothing does.
+// joinRecord joins line with its continuation lines, if any, and returns how many lines and bytes of rest it consumed.
 func (p *reader) joinRecord(line, rest []byte) (whole []byte, lines int64, taken int) {
 	if tag, stream, _ := criTag(line); tag == 'P' {
 		out := append(p.joined[:0], line...)
@@ -211,16 +211,16 @@ func (p *reader) joinRecord(line, rest []byte) (whole []byte, lines int64, taken
 			return whole, 1, n
 		}
 	}
-	if ascii.HasPrefix(line, exportHead) { // of a source that begins so
+	if ascii.HasPrefix(line, exportHead) { // only in a source that starts with exportHead
 		return p.readJournalExport(line, rest)
 	}
 	return line, 0, 0
 }
 
-// A strayLine is a line of the other stream that is between the parts of a line.
+// A strayLine is a line of the other stream (stdout or stderr) between the parts of a split line.
 type strayLine struct {
 	text []byte
-	line int64 // how far after the line's first part
+	line int64 // distance from the first part of the split line
 	open bool  // it has more parts itself
 }
 
@@ -246,8 +246,8 @@ func lineAt(s []byte) (line []byte, n int) {
 	return s, len(s)
 }
 
-// readJournalExport makes one JSON record of an export's fields, up to the empty line.
-// Values that are no plain text come with their length in front.
+// readJournalExport converts the fields of an export record, up to the empty line, to one JSON object. Binary values are
+// length-prefixed.
 func (p *reader) readJournalExport(line, rest []byte) (whole []byte, lines int64, taken int) {
 	fields := map[string]string{}
 	for taken < len(rest) {

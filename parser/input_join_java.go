@@ -7,19 +7,23 @@ import (
 	"github.com/raftdiag/raftdiag"
 )
 
-// Java's own logger writes a record over two lines, unless it is told otherwise:
+// By default, java.util.logging writes each record on two lines:
 //
 //	Apr 22, 2019 3:16:23 PM org.example.raft.Server$Leader sendHeartbeats
 //	WARNING: no answer from server 2
 //
-// They are read as one line in the layout that other loggers of Java have.
+// They are joined into one line in the layout of other Java loggers.
 
-// isJavaHead reports whether a line may be the first of such two.
+// isJavaHead reports whether a line may be the first of such a pair.
 func isJavaHead(line []byte) bool {
-	return len(line) > 24 && line[3] == ' ' && (line[5] == ',' || line[6] == ',') && line[0] >= 'A' && line[0] <= 'S'
+	if len(line) <= 24 || line[3] != ' ' {
+		return false
+	}
+	mayBeMonth := line[0] >= 'A' && line[0] <= 'S' // Apr to Sep, alphabetically
+	return mayBeMonth && (line[5] == ',' || line[6] == ',')
 }
 
-// javaRecord is the record that two lines hold; nil if they hold none.
+// javaRecord joins the two lines of a record, or returns nil if they do not form one.
 func javaRecord(head, line []byte) []byte {
 	colon := bytes.Index(line, []byte(": "))
 	if colon < 4 || colon > 7 {
@@ -46,7 +50,7 @@ func javaRecord(head, line []byte) []byte {
 			stamp, n = t, i+4
 		}
 	}
-	class, _, _ := bytes.Cut(head[n:], []byte(" ")) // the method says nothing
+	class, _, _ := bytes.Cut(head[n:], []byte(" ")) // drop the method name
 	if n == 0 || len(class) == 0 {
 		return nil
 	}

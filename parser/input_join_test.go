@@ -13,8 +13,8 @@ import (
 	"github.com/raftdiag/raftdiag"
 )
 
-// A line that is said to be whole is a part of nothing.
-func TestMayGoOn(t *testing.T) {
+// The prefilter never rejects a line that is continued.
+func TestMayContinue(t *testing.T) {
 	pieces := rapid.SampledFrom([]string{"2025-10-20T12:00:01", "2025-10-20T12:00:01.123456789Z", "2025-10-20T12:00:01.1+02:00", "2025-10-20 12:00:01", " ", "stdout", "stderr", " stdout P ", " stderr P ", " stdout F ", "s", "P", "Z", "12345", "x",
 		`{"log":"`, `","stream":"stdout"}`, strings.Repeat("y", dockerSplitSize)})
 	rapid.Check(t, func(t *rapid.T) {
@@ -43,8 +43,7 @@ func TestMoreTags(t *testing.T) {
 	}
 }
 
-// The splits of a line belong together though lines of the other stream are between
-// them, whatever the size of the reads.
+// The parts of a split line are joined even if lines of the other stream intervene, whatever the size of the reads.
 func TestPartsAmongOtherStream(t *testing.T) {
 	const log = `2024-05-06T10:11:12.100000000Z stderr P raft2024/05/06 10:11:12 INFO: 3b5c7d9e1f20a4b6 became lea
 2024-05-06T10:11:12.110000000Z stdout P raft2024/05/06 10:11:12 INFO: 4b5c7d9e1f20a4b7 became fol

@@ -34,16 +34,16 @@ var dateFolders = regexp.MustCompile(`/20\d\d(?:/\d\d){2,4}$`)
 
 func pieceFolder(s *source) string { return dateFolders.ReplaceAllString(logpath.Dir(s.name), "") }
 
-// A piece is a file, with what the lines at its ends show.
+// A piece is a file, summarised from its first and last lines.
 type piece struct {
 	src         *source
 	first, last raftdiag.Stamp
 	rank        int             // how reliable the lines with these times are
 	envelopes   []envelope.Kind // of these lines
-	selves      map[string]bool // what its writer calls itself
+	selves      map[string]bool // the names by which its writer identifies itself
 	namesFolder bool            // a line contains the name of its directory
 	hasStart    bool            // a server starts or names itself in a line
-	hasTrouble  bool            // a line shows an error or an exit
+	hasFailure  bool            // a line shows an error or an exit
 }
 
 // joinPieces marks the files that are pieces of one log, so that streams puts them together.
@@ -164,11 +164,12 @@ func insertUndated(chain, all []*piece) []*piece {
 	return chain
 }
 
-// prependBanner puts a file first that has only the undated lines with which a server starts, if there is just one.
-// A file that also shows a failure stays apart, since that may have come last.
+// prependBanner prepends the file that has only a server's undated startup lines, if there is exactly one. A file that also
+// shows a failure stays separate, since it may be the most recent.
 func prependBanner(chain, all []*piece) []*piece {
 	banners := slices.DeleteFunc(slices.Clone(all), func(x *piece) bool {
-		return x.rank > 0 || !x.hasStart || x.hasTrouble || slices.Contains(chain, x)
+		isBanner := x.rank == 0 && x.hasStart && !x.hasFailure
+		return !isBanner || slices.Contains(chain, x)
 	})
 	if len(banners) != 1 {
 		return chain
@@ -177,7 +178,7 @@ func prependBanner(chain, all []*piece) []*piece {
 	return append(banners, chain...)
 }
 
-// markPieces numbers the files of a chain, if they are of one node.
+// markPieces numbers the files of a chain, if they belong to one node.
 func markPieces(chain []*piece) {
 	first, last := chain[0], chain[len(chain)-1]
 	folder := path.Base(pieceFolder(first.src))
@@ -185,7 +186,8 @@ func markPieces(chain []*piece) {
 	_, container := logpath.Container(first.src.name, "")
 	isNodeFolder := n.ok && n.n < 100 || slices.ContainsFunc(chain, func(x *piece) bool { return x.namesFolder })
 	hasOneWriter := slices.ContainsFunc(slices.Collect(maps.Keys(first.selves)), func(w string) bool { return last.selves[w] })
-	if !isNodeFolder && !hasOneWriter && container == "" && first.src.label == "" {
+	isNamed := isNodeFolder || container != "" || first.src.label != ""
+	if !isNamed && !hasOneWriter {
 		return
 	}
 	for i, x := range chain {
@@ -196,7 +198,7 @@ func markPieces(chain []*piece) {
 	}
 }
 
-// openText opens a file and unpacks it. What is wrong with it is reported when it is read in full.
+// openText opens and decompresses a file. Errors are reported later, when it is read in full.
 func (x *piece) openText() (text io.ReadCloser, file io.ReadSeekCloser, isPacked bool) {
 	file, err := x.src.open()
 	if err != nil {
@@ -225,8 +227,8 @@ func (x *piece) readHead(p *reader) {
 	x.addLines(p, data)
 }
 
-// readTail finds the end of a file. A compressed file has to be unpacked for that, but only while goOn holds.
-func (x *piece) readTail(p *reader, goOn func() bool) {
+// readTail samples the end of a file. A compressed file has to be read through, which stops once isNeeded returns false.
+func (x *piece) readTail(p *reader, isNeeded func() bool) {
 	text, file, isPacked := x.openText()
 	if text == nil {
 		return
@@ -238,7 +240,7 @@ func (x *piece) readTail(p *reader, goOn func() bool) {
 			from = file
 		}
 	}
-	for goOn() {
+	for isNeeded() {
 		data, _ := io.ReadAll(io.LimitReader(from, 64*pieceSample))
 		_, lines, _ := bytes.Cut(data[max(len(data)-pieceSample, 0):], []byte{'\n'})
 		if x.addLines(p, lines[:bytes.LastIndexByte(lines, '\n')+1]); len(data) < 64*pieceSample {
@@ -263,7 +265,8 @@ func (x *piece) addLines(p *reader, data []byte) {
 		}
 		if y := it.Event.Symptom; y != nil {
 			x.hasStart = x.hasStart || y.Sign == raftdiag.StartedUp || y.Sign == raftdiag.NamesItself
-			x.hasTrouble = x.hasTrouble || y.Level >= raftdiag.Error || y.Sign == raftdiag.Died || y.Sign == raftdiag.ShuttingDown
+			isExit := y.Sign == raftdiag.Died || y.Sign == raftdiag.ShuttingDown
+			x.hasFailure = x.hasFailure || y.Level >= raftdiag.Error || isExit
 		}
 		rank := 1
 		if it.Envelope != envelope.Bare {
@@ -284,10 +287,10 @@ func (x *piece) addLines(p *reader, data []byte) {
 	}
 }
 
-// isOnEveryHost matches the names and addresses that do not tell nodes apart.
+// isOnEveryHost matches names and addresses that do not identify a node.
 var isOnEveryHost = regexp.MustCompile(`^(?:127\.|0\.0\.0\.0|\[::|:|localhost|default$|$)`)
 
-// nameNumber is the number of the node that the source's path names. That in the name of a piece counts pieces.
+// nameNumber returns the node number in the source's path. The number in a piece's file name is only a sequence number.
 func (s *source) nameNumber() nameNumber {
 	if s.piece > 0 {
 		return fileNumber(pieceFolder(s) + "/log")

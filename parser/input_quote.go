@@ -13,7 +13,7 @@ import (
 	"github.com/raftdiag/raftdiag/intake"
 )
 
-// Close removes what was kept of pipes, and closes files.
+// Close closes open files and removes the temporary copies of pipes.
 func (r *Result) Close() error {
 	r.texts.Lock()
 	defer r.texts.Unlock()
@@ -34,8 +34,7 @@ func (r *Result) Close() error {
 	return first
 }
 
-// Again are the inputs to be read a second time: what came through standard
-// input is read from its copy, which is there until Close.
+// Again returns the inputs for a second Read, with each pipe replaced by its copy, which exists until Close.
 func (r *Result) Again(inputs []string) []string {
 	out := make([]string, len(inputs))
 	for i, in := range inputs {
@@ -54,9 +53,8 @@ func (r *Result) Again(inputs []string) []string {
 	return out
 }
 
-// Raw hands each line of a source to each, as it was read, with its end and
-// unpacked, and ends early when each returns false. The line is valid until
-// each returns. Its length is limited as by intake.EachLine.
+// Raw calls each for every line of a source, decompressed and with its line ending, until each returns false. The line is
+// valid only during the call. Its length is limited as by intake.EachLine.
 func (r *Result) Raw(source string, each func(line int64, raw []byte) bool) error {
 	s := r.sources[source]
 	if s == nil {
@@ -68,7 +66,7 @@ func (r *Result) Raw(source string, each func(line int64, raw []byte) bool) erro
 	return s.raw(each)
 }
 
-// raw is Raw with lines counted from the beginning of the text that is at hand.
+// raw is Raw without the line offset of a Held log.
 func (s *source) raw(each func(line int64, raw []byte) bool) error {
 	if s.log != nil {
 		return s.log.Raw(each)
@@ -101,9 +99,8 @@ func (s *source) raw(each func(line int64, raw []byte) bool) error {
 
 const maxQuote = 400
 
-// Text is the line at p, read again from where it came from, without colours
-// and control characters, and cut to a length that can be shown. It is empty
-// if the line is gone.
+// Text rereads the line at p for display: truncated, and without colours or control characters. It returns "" if the line is
+// no longer available.
 func (r *Result) Text(p raftdiag.Position) string {
 	s := r.sources[p.Source]
 	if s == nil || p.Line <= 0 {
@@ -157,7 +154,7 @@ func (r *Result) Text(p raftdiag.Position) string {
 	return t
 }
 
-// sanitize makes a line of a log fit to be shown.
+// sanitize strips escape sequences and control characters, and truncates the line to maxQuote characters.
 func sanitize(s []byte) string {
 	if line := bytes.TrimRight(s, "\r\n"); len(line) <= maxQuote && isPrintable(line) {
 		return string(bytes.TrimRight(line, " "))

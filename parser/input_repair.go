@@ -16,7 +16,7 @@ import (
 func (p *reader) repair(s []byte) []byte {
 	brace := bytes.IndexByte(s, '{') >= 0 || s[len(s)-1] == '}'
 	escaped := hasWikiEscapes(s)
-	if !brace && !escaped && bytes.IndexByte(s, '&') < 0 && ascii.Valid(s) {
+	if !brace && !escaped && isPlainASCII(s) {
 		return nil
 	}
 	out := s
@@ -24,19 +24,19 @@ func (p *reader) repair(s []byte) []byte {
 	if escaped {
 		out = removeWikiEscapes(out)
 	}
-	if bytes.IndexByte(s, '&') >= 0 && (bytes.Contains(s, []byte("&quot;")) || bytes.Contains(s, []byte("&#")) || bytes.Contains(s, []byte("&gt;")) || bytes.Contains(s, []byte("&amp;"))) {
+	if bytes.IndexByte(s, '&') >= 0 && containsOneOf(s, "&quot;", "&#", "&gt;", "&amp;") {
 		out = []byte(html.UnescapeString(string(out)))
 	}
 	if !ascii.Valid(out) && hasTypography(out) {
 		out = replaceTypography(out)
 	}
 	if !brace {
-		// no record within
-	} else if i := bytes.Index(out, []byte(`="{\"`)); i >= 0 && scan.ObjectLength(unescapeOnce(out[i+2:])) == 0 { // a record in a value of logfmt, cut
+		// There is no JSON to unescape.
+	} else if i := bytes.Index(out, []byte(`="{\"`)); i >= 0 && scan.ObjectLength(unescapeOnce(out[i+2:])) == 0 { // truncated JSON in logfmt
 		out, p.cutInText = strconv.AppendQuote(bytes.Clone(out[:i+1]), string(closeObject(unescapeOnce(out[i+2:])))), true
-	} else if i := bytes.Index(out, []byte(`{\"`)); i >= 0 { // a text within a text, whose end is missing
+	} else if i := bytes.Index(out, []byte(`{\"`)); i >= 0 { // escaped JSON in an unterminated string
 		out = append(bytes.Clone(out[:i]), unescapeOnce(out[i:])...)
-	} else if i := bytes.Index(out, []byte(`{""`)); i >= 0 && !bytes.Contains(out, []byte(`{"":`)) { // a table's quotes
+	} else if i := bytes.Index(out, []byte(`{""`)); i >= 0 && !bytes.Contains(out, []byte(`{"":`)) { // CSV quoting
 		out = append(bytes.Clone(out[:i]), bytes.ReplaceAll(bytes.TrimRight(out[i:], `"`), []byte(`""`), []byte(`"`))...)
 	}
 	if whole := restoreObjectStart(out); whole != nil {
@@ -58,12 +58,18 @@ func (p *reader) repair(s []byte) []byte {
 	return p.repaired
 }
 
+// isPlainASCII reports whether s can contain neither HTML entities nor typographic characters.
+func isPlainASCII(s []byte) bool { return bytes.IndexByte(s, '&') < 0 && ascii.Valid(s) }
+
 // hasWikiEscapes reports whether the first bracket or brace of a text has a backslash before it, as
 // Jira and Markdown editors put it.
 func hasWikiEscapes(s []byte) bool {
 	i := bytes.IndexByte(s, '\\')
-	return i >= 0 && i+1 < len(s) && (s[i+1] == '{' || s[i+1] == '[') && !bytes.ContainsAny(s[:i], "{")
+	return i >= 0 && isEscaped(s[i:], "{[") && !bytes.ContainsAny(s[:i], "{")
 }
+
+// isEscaped reports whether s starts with a backslash followed by a byte in set.
+func isEscaped(s []byte, set string) bool { return len(s) > 1 && s[0] == '\\' && isOneOf(s[1], set) }
 
 func removeWikiEscapes(s []byte) []byte {
 	out := make([]byte, 0, len(s))
@@ -81,14 +87,16 @@ func removeWikiEscapes(s []byte) []byte {
 	return out
 }
 
-// hasTypography reports whether a text holds spaces, quotes or hyphens that no logger
-// writes and that programs for letters and web pages put in their place.
+// hasTypography reports whether s has typographic spaces, quotes or hyphens, as substituted by word processors and web
+// pages.
 func hasTypography(s []byte) bool {
 	for i := 0; i+1 < len(s); i++ {
 		if s[i] < 0x80 {
 			continue
 		}
-		if s[i] == 0xc2 && s[i+1] == 0xa0 || s[i] == 0xe2 && s[i+1] == 0x80 || ascii.HasPrefix(s[i:], "\ufeff") || ascii.HasPrefix(s[i:], "\u3000") {
+		switch rest := s[i:]; {
+		case ascii.HasPrefix(rest, "\u00a0"), ascii.HasPrefix(rest, "\ufeff"), ascii.HasPrefix(rest, "\u3000"),
+			ascii.HasPrefix(rest, "\xe2\x80"): // U+2000 to U+203F
 			return true
 		}
 	}
@@ -114,14 +122,14 @@ func replaceTypography(s []byte) []byte {
 	}, s)
 }
 
-// unescapeOnce takes one level of backslashes off, up to the quote that ends the text.
+// unescapeOnce removes one level of backslash escaping, up to the closing quote.
 func unescapeOnce(s []byte) []byte {
 	out := make([]byte, 0, len(s))
 	for i := 0; i < len(s); i++ {
 		switch {
 		case s[i] == '"':
 			return out
-		case s[i] == '\\' && i+1 < len(s) && (s[i+1] == '"' || s[i+1] == '\\' || s[i+1] == '/'):
+		case isEscaped(s[i:], `"\/`):
 			i++
 		}
 		out = append(out, s[i])
@@ -129,8 +137,8 @@ func unescapeOnce(s []byte) []byte {
 	return out
 }
 
-// closeObject ends an object that was cut: the last value is kept as far as it goes. Half a
-// name is dropped, and half of a single word: it may be an id, and would be another node's.
+// closeObject completes a truncated JSON object, keeping what is left of the last value. It drops a partial key, and a
+// partial one-word value, which could be mistaken for another node's ID.
 func closeObject(s []byte) []byte {
 	s = bytes.TrimRight(s, " \t\r>")
 	s = bytes.TrimSuffix(bytes.TrimSuffix(s, []byte("…")), []byte("..."))
@@ -178,7 +186,7 @@ func closeObject(s []byte) []byte {
 			out = append(t, "null"...)
 		case t[len(t)-1] == ',':
 			out = t[:len(t)-1]
-		case ascii.IsLetter(t[len(t)-1]) || t[len(t)-1] == '.': // tru
+		case ascii.IsLetter(t[len(t)-1]) || t[len(t)-1] == '.': // a partial literal, such as tru
 			out = t[:last]
 		}
 	}
@@ -188,11 +196,12 @@ func closeObject(s []byte) []byte {
 	return out
 }
 
-// restoreObjectStart gives an object whose first bytes are missing a head: what is in front
-// of its first whole member is dropped. It returns nil for all else.
+// restoreObjectStart repairs a JSON object whose first bytes are missing, by dropping everything before its first complete
+// member. It returns nil for any other line.
 func restoreObjectStart(s []byte) []byte {
 	msg := bytes.Index(s, []byte(`"msg":"`))
-	if len(s) < 20 || s[0] == '{' || s[len(s)-1] != '}' || msg < 0 || bytes.Contains(s[:msg], []byte(`{"`)) {
+	lacksOpeningBrace := len(s) >= 20 && s[0] != '{' && s[len(s)-1] == '}'
+	if !lacksOpeningBrace || msg < 0 || bytes.Contains(s[:msg], []byte(`{"`)) {
 		return nil
 	}
 	i := bytes.Index(s[:msg+1], []byte(`,"`))

@@ -53,7 +53,7 @@ func TestGluedRecords(t *testing.T) {
 	}
 }
 
-// The words of a damaged line are not taken for those of a program of one's own.
+// A damaged line in a known format is not mistaken for free-form text.
 func TestDamagedWords(t *testing.T) {
 	const line = `{"level":"warn","ts":"2024-05-06T10:11:12.5Z","logger":"raft","caller":"raft/raft.go:1","msg":"3b5c7d9e1f20a4b6 stepped down to follower since quorum is not active"}`
 	for _, s := range []string{html.EscapeString(line), strings.ReplaceAll(line, " ", "\u00a0")} {
@@ -64,7 +64,7 @@ func TestDamagedWords(t *testing.T) {
 	}
 }
 
-// What a copy puts around a line changes nothing in its event.
+// A frame added by copying does not change a line's event.
 func TestFramedLines(t *testing.T) {
 	const line = `2024-05-06T10:11:12.500Z [ERROR] raft: failed to heartbeat to: peer=10.3.0.2:8300 error="dial tcp 10.3.0.2:8300: i/o timeout"`
 	read := func(s string) string {
@@ -79,7 +79,7 @@ func TestFramedLines(t *testing.T) {
 	}
 }
 
-// Half an id names no node.
+// A truncated ID is not taken for a node.
 func TestCutID(t *testing.T) {
 	var it item.Item
 	newReader().readLine(ascii.WithSpareCapacity([]byte(`{"level":"warn","ts":"2024-05-06T10:11:12.5Z","msg":"peer became inactive (message send to peer failed)","peer-id":"3b5c7>`)), &it)

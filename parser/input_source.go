@@ -27,54 +27,54 @@ import (
 // A source is one input file, or a pipe, and what was read from it.
 type source struct {
 	name       string // as the user gave it, or as a directory or glob expands it
-	path       string // where its bytes are; of a pipe its copy, empty if there is none
+	path       string // the file to open; for a pipe, its copy, or empty if there is none
 	label      string
 	node       raftdiag.NodeID // from the label
 	copies     []string        // names of files with the same name and bytes
-	writerName string          // what its path calls the writer
-	piece      int             // its place among the files that joinPieces found to be one log, from 1
+	writerName string          // derived from the path
+	piece      int             // 1-based index among the files that joinPieces found to be one log
 	firstPiece string          // the name of the first of them
 	order      int
 	info       fs.FileInfo
 	pipe       bool
 	kind       intake.Packing
-	in         *spooled    // of a pipe that was looked at
-	held       *Held       // where the caller holds its text
-	copy       *spool      // of a pipe: what came through it
-	log        *intake.Log // where the text had to be converted
+	in         *spooled    // set for a pipe, once it has been inspected
+	held       *Held       // set if the caller supplies the text
+	copy       *spool      // the saved content of a pipe
+	log        *intake.Log // set if the text had to be converted
 	archive    *archive    // the archive that it is in
 	emit       func(*raftdiag.Event)
 	marks      []mark
 
-	skipsFreeform atomic.Bool // its window says nothing of Raft in words of its own
-	hasRuleLines  atomic.Bool // rules know lines of its window
+	skipsFreeform atomic.Bool // the window ruled out heuristic parsing
+	hasRuleLines  atomic.Bool // rules matched lines in the window
 
 	lines, events, garbled int64
-	lostEvents             int64 // of the garbled lines, events of our own
+	lostEvents             int64 // garbled lines in raftdiag's own event format
 	flawed                 flawedEvents
-	orphans                int64 // rows whose head, and lines whose group, cannot be told
-	undirected             int64 // messages that say neither sent nor received
+	orphans                int64 // rows without a header, and lines with an ambiguous group
+	undirected             int64 // messages not marked as sent or received
 	capped                 int64 // lines longer than maxLine
-	yearless               int64 // stamps without a year
+	yearless               int64 // timestamps without a year
 	first, last            raftdiag.Stamp
-	lastOther              raftdiag.Stamp // of the lines that say nothing of Raft
+	lastOther              raftdiag.Stamp // latest time of the lines unrelated to Raft
 	stamped                int64
 	firstLine              int64 // of the first line that is not empty, 0 if there is none
 	export                 bool  // journalctl's export form
 	dayOrder               stamp.DayOrder
-	binary                 int64 // bytes of the start that no text has
+	binary                 int64 // control bytes near the start
 	sniffed                int64
 	formats                [dialect.Count][envelope.Count]int64
 	alarms                 map[uint16]*alarmCount
 	versions               rules.Versions
 	errorTallies           []errorTally
-	ofServer               bool            // it holds one of serverMarks
-	markers                []int32         // the numbers of the markers of systems that it holds, in order
+	hasServerText          bool            // see guess.Reader.IsServerText
+	markers                []int32         // sorted IDs of the system markers found in it
 	described              *Described      // the formats by which it is read
-	statusSystem           raftdiag.System // of the status commands whose outputs it holds
-	outputs                []lineRange     // where they stand
+	statusSystem           raftdiag.System // the system of its status outputs
+	outputs                []lineRange     // the lines of its status outputs
 	err                    error
-	coverage               *Coverage // of its first lines, where few were understood
+	coverage               *Coverage // of its first lines; set if few lines were recognised
 
 	damage        Damage
 	cutWidth      int  // see findDamage
@@ -83,11 +83,11 @@ type source struct {
 
 	restored *restored // of a source that was read elsewhere, see Join
 
-	freeformLines, lastFreeformLine int64 // lines that were read by their words, and the newest one
+	freeformLines, lastFreeformLine int64 // the count of heuristically parsed lines, and the latest one
 	examples                        []freeformExample
 }
 
-// written is when the source was last written, zero if nobody knows.
+// written returns the source's modification time, or zero if it is unknown.
 func (s *source) written() time.Time {
 	if s != nil && s.restored != nil {
 		return s.restored.written
@@ -113,18 +113,16 @@ func (s *source) countStamp(t raftdiag.Stamp) {
 	s.last = max(s.last, t)
 }
 
-// A mark is a line and the place where it begins.
+// A mark is a line number and its byte offset.
 type mark struct{ line, offset int64 }
 
-// A stream is the sources that one process wrote one after the other: a log
-// and its rotated elders, oldest first.
+// A stream is the sequence of sources that one process wrote: a log and its rotated files, oldest first.
 type stream struct {
 	name    string
 	sources []*source
 }
 
-// expand finds the sources that the inputs name. What cannot be found has its
-// error in its source.
+// expand resolves the inputs to sources. An input that cannot be found yields a source with err set.
 func expand(inputs []string, held ...Held) []*source {
 	list := newSources()
 	for _, in := range inputs {
@@ -136,18 +134,18 @@ func expand(inputs []string, held ...Held) []*source {
 	return list.all
 }
 
-// sources are found one after the other, each once.
+// sources is a deduplicated list of sources, in the order found.
 type sources struct {
-	all    []*source
-	byName map[string]*source
-	byInfo map[fileInfo][]*source // those that may be one file under several names
-	byLook map[copyKey][]*source  // those that may be copies of one another
+	all       []*source
+	byName    map[string]*source
+	byInfo    map[fileInfo][]*source // those that may be one file under several names
+	byCopyKey map[copyKey][]*source  // those that may be copies of one another
 
-	unopened bool // copies are not looked for
+	unopened bool // do not open files to detect copies
 }
 
 func newSources() *sources {
-	return &sources{byName: map[string]*source{}, byInfo: map[fileInfo][]*source{}, byLook: map[copyKey][]*source{}}
+	return &sources{byName: map[string]*source{}, byInfo: map[fileInfo][]*source{}, byCopyKey: map[copyKey][]*source{}}
 }
 
 // A fileInfo is equal for one file under several names.
@@ -172,11 +170,11 @@ func (l *sources) add(s *source) {
 				return
 			}
 		}
-		look := copyKey{}
+		key := copyKey{}
 		if s.info.Size() > 0 && !l.unopened {
-			look = s.copyKey()
+			key = s.copyKey()
 		}
-		for _, have := range l.byLook[look] {
+		for _, have := range l.byCopyKey[key] {
 			if have.isCopy(s) {
 				have.copies = append(have.copies, s.name)
 				return
@@ -184,7 +182,7 @@ func (l *sources) add(s *source) {
 		}
 		l.byInfo[info] = append(l.byInfo[info], s)
 		if s.info.Size() > 0 && !l.unopened {
-			l.byLook[look] = append(l.byLook[look], s)
+			l.byCopyKey[key] = append(l.byCopyKey[key], s)
 		}
 	}
 	if have := l.byName[s.name]; have != nil && have.pipe == s.pipe {
@@ -194,7 +192,7 @@ func (l *sources) add(s *source) {
 	l.all = append(l.all, s)
 }
 
-// copyKey looks at the beginning of the file, where logs differ by a time.
+// copyKey includes the start of the file, where the timestamps of different logs differ.
 func (s *source) copyKey() copyKey {
 	l := copyKey{size: s.info.Size(), base: filepath.Base(s.name), label: s.label, node: fileNumber(s.name).n}
 	if f, err := s.open(); err == nil {
@@ -206,11 +204,9 @@ func (s *source) copyKey() copyKey {
 	return l
 }
 
-// isCopy reports whether two files are one log given twice: the same name in
-// another directory, the same node as far as names tell, and the same bytes.
+// isCopy reports whether two files with the same copyKey have the same content, and so are one log given twice.
 func (s *source) isCopy(o *source) bool {
-	if s.info == nil || o.info == nil || s.pipe || o.pipe || s.info.Size() != o.info.Size() || s.info.Size() == 0 ||
-		filepath.Base(s.name) != filepath.Base(o.name) || s.label != o.label || fileNumber(s.name).n != fileNumber(o.name).n {
+	if s.label != o.label { // s may have been labelled after its key was computed
 		return false
 	}
 	a, err := s.open()
@@ -286,17 +282,17 @@ func fileSource(name, label string, info fs.FileInfo) *source {
 func walk(dir, label string, add func(*source)) {
 	found := 0
 	// Links to directories are followed, each directory once.
-	been := map[string]bool{}
+	visited := map[string]bool{}
 	var visit func(dir string) error
 	visit = func(dir string) error {
 		real, err := filepath.EvalSymlinks(dir)
 		if err != nil {
 			return err
 		}
-		if been[real] {
+		if visited[real] {
 			return nil
 		}
-		been[real] = true
+		visited[real] = true
 		entries, err := os.ReadDir(dir)
 		if err != nil {
 			return err
@@ -332,13 +328,12 @@ func walk(dir, label string, add func(*source)) {
 	}
 }
 
-// A rotation is what a rotated file's name says: the name of the log, and its
-// place among the files of that log.
+// A rotation is a parsed file name: the name of the log, and the file's position among its rotated files.
 type rotation struct {
 	stem    string
 	rotated bool
-	age     int    // 1 is the youngest of the numbered ones
-	date    string // sorts as time
+	age     int    // numeric suffix; 1 is the most recent
+	date    string // sorts chronologically
 }
 
 // rotationOf takes a name apart: node1.log.2.gz, node1.log-20251020,
@@ -356,12 +351,10 @@ func rotationOf(path string) rotation {
 	if stem, n, ok := intake.Run(dir + run); ok {
 		return rotation{stem: stem, rotated: true, date: strconv.Itoa(n) + piece}
 	}
-	if i := strings.LastIndexByte(base, '.'); i > 0 && ascii.AllDigits(base[i+1:]) &&
-		len(base)-i-1 <= 4 && (end < len(base) || !isIndexedDate(base[at:])) {
-		n := 0
-		for _, c := range base[i+1:] {
-			n = n*10 + int(c-'0')
-		}
+	i := strings.LastIndexByte(base, '.')
+	hasNumericSuffix := i > 0 && ascii.AllDigits(base[i+1:]) && len(base)-i-1 <= 4
+	if hasNumericSuffix && (end < len(base) || !isIndexedDate(base[at:])) {
+		n, _ := strconv.Atoi(base[i+1:])
 		return rotation{stem: dir + base[:i], rotated: true, age: n}
 	}
 	if at >= 0 {
@@ -381,17 +374,10 @@ func isIndexedDate(s string) bool {
 // dateIn finds a date, with or without a time, that begins after a separator.
 func dateIn(s string) (from, to int) {
 	for i := 1; i+8 <= len(s); i++ {
-		if !ascii.IsDigit(s[i]) || ascii.IsDigit(s[i-1]) || s[i-1] != '.' && s[i-1] != '-' && s[i-1] != '_' {
+		if !strings.HasPrefix(s[i:], "20") || !isOneOf(s[i-1], ".-_") {
 			continue
 		}
-		if !strings.HasPrefix(s[i:], "20") {
-			continue
-		}
-		j := i
-		for j < len(s) && (ascii.IsDigit(s[j]) ||
-			j+1 < len(s) && (s[j] == '-' || s[j] == '_' || s[j] == 'T' || s[j] == ':' || s[j] == '.') && ascii.IsDigit(s[j+1])) {
-			j++
-		}
+		j := skipDigits(ascii.Bytes(s), i, "-_T:.")
 		if j < len(s) && s[j] == 'Z' {
 			j++
 		}
@@ -402,8 +388,7 @@ func dateIn(s string) (from, to int) {
 	return -1, -1
 }
 
-// streams puts the sources of one log together and in order, oldest first, and
-// the streams in an order that does not depend on that of the inputs.
+// streams groups the sources by log, oldest first. The order of the streams does not depend on the order of the inputs.
 func streams(all []*source) []*stream {
 	byStem := map[string][]*source{}
 	bare := map[string]bool{}
@@ -421,7 +406,8 @@ func streams(all []*source) []*stream {
 		}
 		r := rotationOf(s.name)
 		// raft.1 and raft.2 are two nodes unless there is a raft or a .log.
-		if r.rotated && r.date == "" && !bare[r.stem] && !strings.Contains(filepath.Base(r.stem), ".") {
+		isNumbered := r.rotated && r.date == ""
+		if isNumbered && !bare[r.stem] && !strings.Contains(filepath.Base(r.stem), ".") {
 			return s.name
 		}
 		return s.label + "\x00" + r.stem

@@ -45,7 +45,7 @@ func wantError(t *testing.T, in raftdiag.Input, part string) {
 	}
 }
 
-// A packed file that ends early gives what could be read, and an error.
+// A truncated compressed file yields its readable part and an error.
 func TestTruncatedGzip(t *testing.T) {
 	var text strings.Builder
 	for i := range 20000 {
@@ -56,7 +56,7 @@ func TestTruncatedGzip(t *testing.T) {
 	if len(events) == 0 || len(events) >= 20000 {
 		t.Errorf("%d events", len(events))
 	}
-	for i, e := range events { // the line that is cut off is none
+	for i, e := range events { // the truncated line yields no event
 		if e.Pos.Line != int64(i+1) || !e.Has(raftdiag.HasLast|raftdiag.HasCommit|raftdiag.HasApplied|raftdiag.HasUnstable) {
 			t.Fatalf("event %d: %s", i, e.Line())
 		}
@@ -64,7 +64,7 @@ func TestTruncatedGzip(t *testing.T) {
 	wantError(t, res.Inputs[0], "is truncated")
 }
 
-// A line may be of any length: its beginning counts, and the lines after it.
+// The start of an overlong line is parsed, and so are the following lines.
 func TestLongLines(t *testing.T) {
 	long := strings.TrimSuffix(aRow, "\n") + ", rest=" + strings.Repeat("x", 10<<20) + "\n"
 	name := write(t, "node1.log", []byte(aRow+long+strings.Repeat("y", 3<<20)+"\n"+aRow))
@@ -103,7 +103,7 @@ func TestVanishing(t *testing.T) {
 	wantError(t, res.Inputs[0], "the file no longer exists")
 }
 
-// What is no log by its first bytes is said by name.
+// A file with the magic bytes of another type is rejected with the name of that type.
 func TestForeignFiles(t *testing.T) {
 	for head, part := range map[string]string{
 		"PK\x03\x04abc": "zip", "BZh91AY": "is truncated", "\xfd7zXZ\x00\x00": "is truncated", "\x7fELF\x02": "program",
@@ -114,14 +114,14 @@ func TestForeignFiles(t *testing.T) {
 	}
 }
 
-// An endless pipe ends when the context does, and what came is counted.
+// Cancellation ends an endless pipe, and keeps the data received so far.
 func TestCancel(t *testing.T) {
 	r, w := io.Pipe()
 	defer w.Close()
 	ctx, cancel := context.WithCancel(context.Background())
 	go func() {
 		io.WriteString(w, aRow+aRow)
-		io.WriteString(w, "x") // taken only after what is before it
+		io.WriteString(w, "x") // returns only once the earlier data has been read
 		cancel()
 	}()
 	n := 0
@@ -158,7 +158,7 @@ func TestRotatedContext(t *testing.T) {
 	}
 }
 
-// The order of a name's numbers, and dates that are no numbers.
+// Numbers in names are recognised, but not those of dates.
 func TestNumbers(t *testing.T) {
 	for name, want := range map[string]uint64{
 		"node1.log": 1, "raft-node2.log": 2, "n3/app.log": 3, "n3/logs/app.log": 3, "node4-2025-10-20.log": 4, "app-2025-10-20.log": 0,

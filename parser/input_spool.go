@@ -10,17 +10,17 @@ import (
 	"github.com/raftdiag/raftdiag/internal/abort"
 )
 
-// A spool keeps what came through a pipe, so that its lines can be quoted: in a
-// temporary file and, where there is no room for it, in memory.
+// A spool saves the content of a pipe so that its lines can be quoted later. It uses a temporary file, and falls back to
+// memory.
 type spool struct {
 	ctx    context.Context
 	name   string   // of the pipe
 	file   *os.File // nil if there is none
 	size   int64    // of the file
-	tail   []byte   // what came when the file took no more
-	full   error    // why it did not
-	lost   int64    // bytes that found no place in memory either
-	named  bool     // the file has a name, and has to be removed by it
+	tail   []byte   // data received after the file failed
+	full   error    // why the file failed
+	lost   int64    // bytes that did not fit in memory either
+	named  bool     // the file is still linked and must be removed
 	chunks chan chunk
 	rest   []byte
 	err    error
@@ -34,8 +34,8 @@ type chunk struct {
 	err  error
 }
 
-// spool begins to read a pipe. A read that blocks does not hold up the end of
-// ctx: one goroutine waits for the pipe, and is left behind if it must be.
+// spool starts reading a pipe. It reads in a goroutine, abandoned if necessary, so that a blocked read cannot delay
+// cancellation.
 func (r *Result) spool(ctx context.Context, s *source, o *Options) (io.ReadCloser, error) {
 	in := o.Stdin
 	var named *os.File
@@ -64,7 +64,7 @@ func (r *Result) spool(ctx context.Context, s *source, o *Options) (io.ReadClose
 			n, err := in.Read(buf)
 			select {
 			case sp.chunks <- chunk{buf[:n], err}:
-			default: // what was read counts, even if the end came meanwhile
+			default: // the select above prefers delivering data to cancellation
 				select {
 				case sp.chunks <- chunk{buf[:n], err}:
 				case <-ctx.Done():
@@ -94,7 +94,7 @@ func (s *spool) Read(b []byte) (int, error) {
 				s.take(c)
 			case <-s.ctx.Done():
 				select {
-				case c := <-s.chunks: // read before the end came, so it counts
+				case c := <-s.chunks: // keep data that was read before the cancellation
 					s.take(c)
 				default:
 					s.err = io.EOF
@@ -122,9 +122,8 @@ func (s *spool) take(c chunk) {
 	}
 }
 
-// create opens the file and returns by which path it can be read. Where an open
-// file can be read without having a name, it has none: then it is gone with the
-// process, however that ends.
+// create creates the temporary file and returns a path to it. Where /proc allows, the file is unlinked at once, so that it
+// disappears however the process exits.
 func (s *spool) create() string {
 	if s.file, s.full = os.CreateTemp("", "raftdiag-*.log"); s.full != nil {
 		return ""
@@ -132,7 +131,8 @@ func (s *spool) create() string {
 	path := fmt.Sprintf("/proc/self/fd/%d", s.file.Fd())
 	was, err := s.file.Stat()
 	is, procErr := os.Stat(path)
-	if err == nil && procErr == nil && os.SameFile(was, is) && os.Remove(s.file.Name()) == nil {
+	isInProc := err == nil && procErr == nil && os.SameFile(was, is)
+	if isInProc && os.Remove(s.file.Name()) == nil {
 		return path
 	}
 	s.named = true
@@ -165,7 +165,7 @@ func (s *spool) ReadAt(b []byte, at int64) (int, error) {
 	return copy(b, s.tail[at:]), nil
 }
 
-// open opens the copy. Several may read it at once.
+// open returns a reader of the copy. Readers may be used concurrently.
 func (s *spool) open() io.ReadSeekCloser {
 	return struct {
 		*io.SectionReader
@@ -173,7 +173,7 @@ func (s *spool) open() io.ReadSeekCloser {
 	}{io.NewSectionReader(s, 0, s.size+int64(len(s.tail))), s}
 }
 
-// note says what a full temporary directory cost.
+// note returns a warning if part of the pipe could not be saved.
 func (s *spool) note() string {
 	if s.lost == 0 {
 		return ""

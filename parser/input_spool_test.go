@@ -11,8 +11,7 @@ import (
 	"github.com/raftdiag/raftdiag"
 )
 
-// What comes through a pipe is read and can be quoted, whether its copy has a
-// temporary file or not, and the copy is gone in the end.
+// Piped input can be quoted with or without a temporary file, and its copy is removed at the end.
 func TestPipeIsKept(t *testing.T) {
 	dir := t.TempDir()
 	var log strings.Builder
@@ -42,7 +41,7 @@ func TestPipeIsKept(t *testing.T) {
 	}
 }
 
-// What a file took before it was full and what came later are one copy.
+// The data in a full temporary file and the overflow in memory form one copy.
 func TestPipeInTwoPlaces(t *testing.T) {
 	file, err := os.Create(filepath.Join(t.TempDir(), "copy"))
 	if err != nil {

@@ -9,17 +9,15 @@ import (
 	"github.com/raftdiag/raftdiag/status"
 )
 
-// Outputs of status commands are in a text of their own or between the lines of a
-// log. Package status reads them; here they are taken out of the lines, so that no
-// dialect tries them.
+// The output of a status command may be a separate file or embedded in a log. Package status parses it; this file removes it
+// from the lines, so that no dialect matches them.
 
-// A lineRange is some lines, counted from 0; to is after the last.
+// A lineRange is a half-open range of 0-based line numbers.
 type lineRange struct{ from, to int64 }
 
-// readStatusOutput takes the output of a status command out of the block, if one begins with the
-// line that ends at behind. rest is what follows.
-func (b *block) readStatusOutput(p *reader, behind int, rest *[]byte) bool {
-	from := bytes.LastIndexByte(b.data[:max(behind-1, 0)], '\n') + 1
+// readStatusOutput consumes a status output and advances rest, if one starts at the line that ends at offset lineEnd.
+func (b *block) readStatusOutput(p *reader, lineEnd int, rest *[]byte) bool {
+	from := bytes.LastIndexByte(b.data[:max(lineEnd-1, 0)], '\n') + 1
 	out := p.outputs.At(b.data, from)
 	if out == nil {
 		return false
@@ -36,7 +34,7 @@ func (b *block) readStatusOutput(p *reader, behind int, rest *[]byte) bool {
 	return true
 }
 
-// addStatusOutput gives the lines of a status output their positions, and passes its event on.
+// addStatusOutput converts the line numbers of a status output to source positions, and emits its event.
 func (r *resolver) addStatusOutput(it *item.Item, at int64) {
 	if r.firstPass {
 		return
@@ -46,21 +44,21 @@ func (r *resolver) addStatusOutput(it *item.Item, at int64) {
 	if it.Row >= 0 {
 		before += it.Row - it.Line
 	}
-	place := func(line int64) int64 { return r.src.place(before + line) }
-	e.Pos = raftdiag.Position{Source: r.src.name, Line: r.src.place(at)}
-	s.Begin = place(s.Begin)
+	position := func(line int64) int64 { return r.src.originalLine(before + line) }
+	e.Pos = raftdiag.Position{Source: r.src.name, Line: r.src.originalLine(at)}
+	s.Begin = position(s.Begin)
 	if s.LeaderLine > 0 {
-		s.LeaderLine = place(s.LeaderLine)
+		s.LeaderLine = position(s.LeaderLine)
 	}
 	for i := range s.Lines {
-		s.Lines[i] = place(s.Lines[i])
+		s.Lines[i] = position(s.Lines[i])
 	}
 	for i := range s.Timings {
-		s.Timings[i].Line = place(s.Timings[i].Line)
+		s.Timings[i].Line = position(s.Timings[i].Line)
 	}
 	for i := range s.Peers {
 		if l := &s.Peers[i].Line; *l > 0 {
-			*l = place(*l)
+			*l = position(*l)
 		}
 	}
 	if e.Time == raftdiag.NoStamp {
@@ -74,8 +72,7 @@ func (r *resolver) addStatusOutput(it *item.Item, at int64) {
 	r.emitInOrder(it, nil, nil)
 }
 
-// maxOutputBytes is how much of a file of outputs is read at a time: one of them may be
-// as long.
+// maxOutputBytes is the largest block for a file of status outputs. An output must fit in one block.
 const maxOutputBytes = 16 << 20
 
 // opensWithOutput reports whether one of the first lines can begin an output.
@@ -88,8 +85,8 @@ func opensWithOutput(head []byte) bool {
 	return false
 }
 
-// beginsWithOutput reports whether a text begins with the output of a status command: it is
-// read as it stands, though it looks like a table or a document.
+// beginsWithOutput reports whether a text begins with a status output, which intake must not convert even if it looks like a
+// table or a document.
 func beginsWithOutput(head []byte) bool {
 	var f status.Finder
 	for at, n := 0, 0; at < len(head) && n < 20; n++ {
@@ -105,10 +102,10 @@ func beginsWithOutput(head []byte) bool {
 	return false
 }
 
-// maxOutputs is how many outputs of a source are remembered by their lines.
+// maxOutputs limits the status output ranges recorded per source.
 const maxOutputs = 1 << 12
 
-// isStatusLine reports whether a line, counted from 1, is of an output.
+// isStatusLine reports whether a 1-based line is part of a status output.
 func (s *source) isStatusLine(line int64) bool {
 	for _, o := range s.outputs {
 		if line-1 >= o.from && line-1 < o.to {

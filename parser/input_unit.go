@@ -13,11 +13,11 @@ type Unit struct {
 	Size   int64               // of its files
 	Pipe   bool                // its size is not known
 	Err    error               // why its input cannot be found
-	Alone  bool                // it is one log, and not several; else only one worker passes their events on in order
+	Alone  bool                // it is a single log; otherwise events stay in order only with one worker
 	Copies map[string][]string // by source: names of files with the same bytes, which are not read
 }
 
-// Units splits inputs into those that can be read apart with the same result.
+// Units splits the inputs into sets that can be read separately without changing the result.
 func Units(inputs []string) []Unit {
 	all := expand(inputs)
 	joinPieces(all, nil)
@@ -83,7 +83,7 @@ func applyRename(rename func(string) string, all []*source) []*source {
 	return all
 }
 
-// isPlainText reports whether a file is text as it stands, and so no archive of several logs.
+// isPlainText reports whether a file is uncompressed text, and so cannot be an archive of several logs.
 func (s *source) isPlainText() bool {
 	if s.pipe {
 		return false

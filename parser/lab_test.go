@@ -10,8 +10,7 @@ import (
 	"github.com/raftdiag/raftdiag/internal/lab"
 )
 
-// labLogs are lines of the lab in every look, of two runs that are made
-// quickly.
+// labLogs returns the logs of two short lab runs, in every style.
 func labLogs(f testing.TB) (logs [][]byte) {
 	f.Helper()
 	for name, seed := range map[string]uint64{"no-address": 2, "node-restart": 3} {

@@ -20,7 +20,7 @@ import (
 	"github.com/raftdiag/raftdiag/parser/internal/item"
 )
 
-// lines are what drawn logs are made of.
+// lines are the building blocks of the random logs.
 var lines = []string{
 	"ready() HAS_READY for a-0: raft_state=Leader, term=1, commit=0, leader=2",
 	"ready() HAS_READY for b-0: raft_state=Follower, term=1, commit=0, leader=2",
@@ -131,7 +131,7 @@ func TestChunks(t *testing.T) {
 	})
 }
 
-// TestText states that a quote is the line at its place, wherever it comes from.
+// TestText checks that Text returns the line at a position, for every kind of input.
 func TestText(t *testing.T) {
 	dir := t.TempDir()
 	rapid.Check(t, func(t *rapid.T) {
@@ -163,7 +163,7 @@ func TestText(t *testing.T) {
 	})
 }
 
-// A dribble gives a few bytes at a time.
+// A dribble is a reader that returns a few bytes at a time.
 type dribble struct {
 	rest []byte
 	n    int
@@ -178,8 +178,8 @@ func (d *dribble) Read(b []byte) (int, error) {
 	return n, nil
 }
 
-// A line comes to the same for a reader that read others before, whatever they
-// were. Of a text that holds many lines, only the first is compared.
+// A line's result does not depend on the lines that the reader parsed before. For a multi-line text, only the first line is
+// compared.
 func TestRemembering(t *testing.T) {
 	texts := slices.Clone(lines)
 	for _, f := range Formats() {

@@ -9,8 +9,7 @@ import (
 	"github.com/raftdiag/raftdiag/parser/internal/packtest"
 )
 
-// TestMutated reads sample lines of all systems that are cut, spliced and
-// spoiled: no bytes make a reader panic.
+// TestMutated checks that truncated, spliced and corrupted sample lines cause no panic.
 func TestMutated(t *testing.T) {
 	lines := packtest.SampleLines(t)
 	for _, s := range envelope.Samples() {

@@ -17,7 +17,7 @@ import (
 	"github.com/raftdiag/raftdiag/parser/internal/intern"
 )
 
-// Options say how Read reads.
+// Options configure Read.
 type Options struct {
 	// Stdin is read when an input is "-".
 	Stdin io.Reader
@@ -29,21 +29,18 @@ type Options struct {
 	// Continue, if set, is called instead of Open for a source that is the next
 	// piece of the same log, as after a rotation.
 	Continue func(source string, order int) func(*raftdiag.Event)
-	// Workers is how many lines are read at a time; 0 means one for each
-	// processor.
+	// Workers is the number of parsing goroutines; 0 means one per processor.
 	Workers int
-	// Formats are formats that the user describes; they come before those
-	// that are built in. It may be nil.
+	// Formats are the user's formats, which take precedence over the built-in ones. It may be nil.
 	Formats *Described
-	// Held are logs that are read beside the inputs.
+	// Held are logs to read in addition to the inputs.
 	Held []Held
 	// Rename, if set, returns the name that a file has in the result.
 	Rename func(name string) string
 	// Converted, if set, is called before Open if the lines of a source are not those
 	// of a file: it is a pipe, an export, in an archive or in another encoding.
 	Converted func()
-	// Progress is told the bytes read of the files and their total, which is
-	// 0 if it is unknown. It may be nil.
+	// Progress, if set, is called with the bytes read so far and the total, which is 0 if unknown.
 	Progress func(done, total int64)
 
 	block     int  // bytes that are read at a time; for tests
@@ -51,13 +48,13 @@ type Options struct {
 	parsesAll bool // no line is skipped by the filter; for tests
 }
 
-// A Result is what was read, beside the events.
+// A Result holds everything that Read learned apart from the events.
 type Result struct {
 	Inputs []raftdiag.Input
-	// PassedOver are the files of other programs beside the logs of servers, but for those within archives.
+	// PassedOver are the files that were skipped because they are not logs of Raft servers. Files inside archives are not
+	// listed.
 	PassedOver []raftdiag.Input
-	// Notes say what could not be attributed, which ranges of time do not
-	// overlap, and what to do about it.
+	// Notes are warnings with hints, for example about unattributed lines or logs that do not overlap in time.
 	Notes []string
 
 	disjoint []disjointNote
@@ -69,10 +66,10 @@ type Result struct {
 	copies   *intake.Desk // of compressed files that are quoted often
 	archives []*archive
 	texts    sync.Mutex
-	lost     []error // why lines of sources that were read elsewhere cannot be read here
+	lost     []error // errors from rereading the lines of restored sources
 	cursors  map[string]*cursor
 	formats  *Described
-	zeros    map[string]bool // stems of names whose numbers begin with 0
+	zeros    map[string]bool // name stems that are numbered from 0
 
 	hasServer   bool // some log proves to be that of a Raft server
 	hasExactLog bool // exact rules read the Raft lines of some source
@@ -81,10 +78,9 @@ type Result struct {
 // defaultBlock keeps a block and its items in a processor's cache.
 const defaultBlock = 1 << 16
 
-// Read reads the inputs and hands every event to the function that o.Open
-// returned for its source. What is wrong with one input is in its Error
-// and stops no other. A cancelled ctx ends the reading early without an error:
-// what was read counts.
+// Read reads the inputs and passes every event to the function that o.Open returned for its source. A problem with one input
+// is recorded in its Error and does not affect the others. If ctx is cancelled, Read returns the partial result without an
+// error.
 func Read(ctx context.Context, inputs []string, o Options) (*Result, error) {
 	if len(inputs)+len(o.Held) == 0 {
 		return nil, errors.New("read: no input (hint: pass files, directories, LABEL=FILE, or - for standard input)")
@@ -116,7 +112,7 @@ func Read(ctx context.Context, inputs []string, o Options) (*Result, error) {
 			total.size += s.info.Size()
 		}
 	}
-	var flows []*streamJob
+	var jobs []*streamJob
 	for _, st := range streams(all) {
 		r := newResolver(st, int64(o.window))
 		for i, s := range st.sources {
@@ -128,7 +124,7 @@ func Read(ctx context.Context, inputs []string, o Options) (*Result, error) {
 			}
 			res.streams[s] = r
 		}
-		flows = append(flows, &streamJob{r: r, done: map[int]*block{},
+		jobs = append(jobs, &streamJob{r: r, done: map[int]*block{},
 			feed: blockReader{ctx: ctx, st: st, o: &o, total: total, size: o.block, res: res}})
 	}
 	for _, s := range all {
@@ -136,7 +132,7 @@ func Read(ctx context.Context, inputs []string, o Options) (*Result, error) {
 			res.sources[s.name] = s
 		}
 	}
-	p := &workerPool{flows: flows, limit: 2*o.Workers + 2, formats: o.Formats, parsesAll: o.parsesAll,
+	p := &workerPool{jobs: jobs, limit: 2*o.Workers + 2, formats: o.Formats, parsesAll: o.parsesAll,
 		names: intern.Shared{Names: map[string]string{}}}
 	p.cond.L = &p.mu
 	var wg sync.WaitGroup
@@ -169,37 +165,40 @@ type streamJob struct {
 	r    *resolver
 	feed blockReader
 
-	// Under the lock of the workerPool.
+	// Guarded by workerPool.mu.
 	feeding, resolving bool
-	fed                bool // all blocks are out
+	fed                bool // all blocks have been read
 	over               bool
-	inFlight           int // blocks out
+	inFlight           int // blocks read but not yet resolved
 	done               map[int]*block
 	next               int // the block to resolve
 
-	// Of the one who resolves.
+	// Owned by the worker that is resolving.
 	pending []*block  // within the window
-	lines   int64     // of blocks that came in
-	open    bool      // the window is decided
-	one     [1]*block // room for what resolve returns
+	lines   int64     // lines in pending
+	open    bool      // the first pass is done
+	one     [1]*block // backing array for the result of resolve
 }
+
+// needsFinish reports whether no block is outstanding and finish has not run yet.
+func (f *streamJob) needsFinish() bool { return f.inFlight == 0 && !f.over }
 
 // A workerPool holds the workers and what they share.
 type workerPool struct {
 	mu    sync.Mutex
 	cond  sync.Cond
-	flows []*streamJob
+	jobs  []*streamJob
 	limit int
 
 	formats    *Described
 	parsesAll  bool
 	names      intern.Shared
-	free       []*block // to be used again
+	free       []*block // for reuse
 	panicValue any      // the first panic of a worker
 }
 
-// runRecovering does something outside of the lock. A panic ends the reading, and Read
-// panics with it, so that its caller may recover.
+// runRecovering calls do, and must be called without the lock. A panic stops all workers; Read then panics with the same
+// message, so that its caller can recover.
 func (p *workerPool) runRecovering(do func()) {
 	defer func() {
 		if r := recover(); r != nil {
@@ -214,7 +213,7 @@ func (p *workerPool) runRecovering(do func()) {
 	do()
 }
 
-// work takes blocks until all flows are over.
+// work reads and parses blocks until all jobs are finished.
 func (p *workerPool) work() {
 	reader := p.formats.reader()
 	reader.Names.Shared = &p.names
@@ -236,7 +235,7 @@ func (p *workerPool) work() {
 		if !ok {
 			f.inFlight--
 			p.free = append(p.free, b)
-			if f.inFlight == 0 && len(f.done) == 0 && !f.resolving && !f.over {
+			if f.needsFinish() && len(f.done) == 0 && !f.resolving {
 				f.resolving = true
 				p.mu.Unlock()
 				p.runRecovering(f.finish)
@@ -254,17 +253,16 @@ func (p *workerPool) work() {
 	}
 }
 
-// take finds a flow that can be fed, the first of them, so that few files are
-// open at a time.
+// take claims a job to read from. It prefers the first, so that few files are open at a time.
 func (p *workerPool) take() (*streamJob, *block) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	for p.panicValue == nil {
-		for len(p.flows) > 0 && p.flows[0].over {
-			p.flows = p.flows[1:] // there may be thousands
+		for len(p.jobs) > 0 && p.jobs[0].over {
+			p.jobs = p.jobs[1:] // there may be thousands
 		}
 		over := true
-		for _, f := range p.flows {
+		for _, f := range p.jobs {
 			over = over && f.over
 			if f.fed || f.feeding || f.inFlight >= p.limit {
 				continue
@@ -309,13 +307,13 @@ func (p *workerPool) deliver(f *streamJob, b *block) {
 		p.mu.Lock()
 		f.inFlight--
 		for _, b := range free {
-			if len(p.free) < p.limit { // those of a window are many
+			if len(p.free) < p.limit { // a window releases many blocks at once
 				p.free = append(p.free, b)
 			}
 		}
 		p.cond.Broadcast()
 	}
-	if f.fed && f.inFlight == 0 && !f.over && p.panicValue == nil {
+	if f.fed && f.needsFinish() && p.panicValue == nil {
 		p.mu.Unlock()
 		p.runRecovering(f.finish)
 		p.mu.Lock()
@@ -325,8 +323,7 @@ func (p *workerPool) deliver(f *streamJob, b *block) {
 	f.resolving = false
 }
 
-// resolve takes the next block in order and returns the blocks that are done
-// with.
+// resolve processes the next block in order and returns the blocks that can be reused.
 func (f *streamJob) resolve(b *block) []*block {
 	if b.firstLine > 0 && b.src.firstLine == 0 {
 		b.src.firstLine = b.src.lines + b.firstLine
@@ -338,7 +335,7 @@ func (f *streamJob) resolve(b *block) []*block {
 		}
 	}
 	for _, t := range b.errorTallies {
-		t.place += b.src.lines
+		t.last += b.src.lines
 		b.src.errorTallies = addTally(b.src.errorTallies, t)
 	}
 	b.src.versions.AddAll(b.versions)
@@ -346,7 +343,7 @@ func (f *streamJob) resolve(b *block) []*block {
 	b.src.capped += b.capped
 	b.src.yearless += b.yearless
 	b.src.addMarkers(b.markers)
-	b.src.ofServer = b.src.ofServer || b.ofServer
+	b.src.hasServerText = b.src.hasServerText || b.hasServerText
 	if f.open {
 		f.r.addBlock(b, 0)
 		return append(f.one[:0], b)
@@ -360,7 +357,7 @@ func (f *streamJob) resolve(b *block) []*block {
 	return f.closeWindow()
 }
 
-// closeWindow looks at the window as a whole and then begins to hand over.
+// closeWindow runs the first pass over the window, then replays the window to emit its events.
 func (f *streamJob) closeWindow() []*block {
 	f.open = true
 	f.r.firstPass = true
@@ -396,20 +393,20 @@ func (f *streamJob) finish() {
 
 // progress counts bytes.
 type progress struct {
-	mu      sync.Mutex
-	report  func(done, total int64)
-	done    int64
-	told    int64
-	size    int64
-	unknown bool
+	mu       sync.Mutex
+	report   func(done, total int64)
+	done     int64
+	reported int64
+	size     int64
+	unknown  bool
 }
 
 func (p *progress) add(n int64) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	p.done += n
-	if p.report != nil && p.done-p.told >= 1<<20 {
-		p.tell()
+	if p.report != nil && p.done-p.reported >= 1<<20 {
+		p.notify()
 	}
 }
 
@@ -417,12 +414,12 @@ func (p *progress) flush() {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	if p.report != nil {
-		p.tell()
+		p.notify()
 	}
 }
 
-func (p *progress) tell() {
-	p.told = p.done
+func (p *progress) notify() {
+	p.reported = p.done
 	total := p.size
 	if p.unknown {
 		total = 0

@@ -14,7 +14,7 @@ import (
 	"github.com/raftdiag/raftdiag"
 )
 
-// collect reads the inputs and answers every event, by source and in order.
+// collect reads the inputs and returns every event, by source and in order.
 func collect(t testing.TB, inputs []string, o Options) (*Result, []raftdiag.Event) {
 	t.Helper()
 	type one struct {
@@ -140,8 +140,7 @@ func TestRead(t *testing.T) {
 	})
 }
 
-// describe prints an event: its place, time, node (with ~ if the ladder tells
-// it and not the event), writer, group and fact.
+// wording formats an event: its position, time, node (with ~ if inferred by Result.Node), writer, group and fact.
 func wording(r *Result, e *raftdiag.Event) string {
 	s := e.Pos.String()
 	if e.Pos.Source == "-" {

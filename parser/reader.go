@@ -16,8 +16,8 @@ import (
 	"github.com/raftdiag/raftdiag/status"
 )
 
-// A reader turns lines into items, one line at a time, by choosing among the readers of the internal
-// packages. It remembers only what makes it fast: nothing of one line changes what the next one means.
+// A reader turns lines into items, one at a time, by choosing among the readers of the internal packages. Its state is only
+// a cache: no line affects the result of the next.
 type reader struct {
 	item.Context
 	setting
@@ -32,26 +32,26 @@ type reader struct {
 	filter  *filter        // nil if all lines are parsed
 	outputs status.Finder  // of status commands, in the block
 
-	rec    envelope.Record // the line without its envelopes
-	deeper envelope.Record // a record that was found within it
-	outer  envelope.Record // what envelopes that the user describes said of the line
-	hit    *rules.Rule     // the rule that read it
-	asked  item.Item       // what the rules made of it before others were asked
+	rec     envelope.Record // the line without its envelopes
+	deeper  envelope.Record // a record that was found within it
+	outer   envelope.Record // the data from user-defined envelopes
+	hit     *rules.Rule     // the rule that matched the line
+	byRules item.Item       // the result of the rules, kept while other readers are tried
 
-	joined      []byte      // a line put together
-	strayLines  []strayLine // lines that stood between its parts
-	repaired    []byte      // a line without its damage
-	cutInText   bool        // that line may have been cut within a string
-	isRepairing bool        // it is being read
+	joined      []byte      // buffer of joinRecord
+	strayLines  []strayLine // lines between the parts of the joined line
+	repaired    []byte      // buffer of repair
+	cutInText   bool        // the repaired line may have been truncated inside a string
+	isRepairing bool        // the repaired line is being parsed
 }
 
-// A setting is what the reader knows of the block that it reads.
+// A setting holds the properties of the current block that affect parsing.
 type setting struct {
 	log           int // the order of the first piece of its log
 	dayOrder      stamp.DayOrder
-	isAtStart     bool // of its source: hints are taken from lines of any level
-	skipsFreeform bool // the source is known to say nothing of Raft in words of its own
-	hasRuleLines  bool // rules know lines of the source
+	isAtStart     bool // near the start of the source, where lines of any level can be hints
+	skipsFreeform bool // heuristic parsing is ruled out for the source
+	hasRuleLines  bool // rules matched lines of the source
 }
 
 // reader makes a reader that knows the formats.
@@ -71,8 +71,7 @@ func (f *Described) reader() *reader {
 // newReader makes a reader that knows only the built-in formats.
 func newReader() *reader { return new(Described).reader() }
 
-// readLine reads one line, without its newline, into an item that is zero but for
-// its place.
+// readLine parses one line, without its newline, into an item that must be zero except for its Line.
 func (p *reader) readLine(s []byte, it *item.Item) item.Outcome {
 	if s = p.trimLine(s); p.readMessageLine(s, it) {
 		return item.Raft
@@ -80,26 +79,28 @@ func (p *reader) readLine(s []byte, it *item.Item) item.Outcome {
 	return p.readAnyLine(s, it)
 }
 
-// trimLine takes blanks and the frame of a table off a line.
+// trimLine strips trailing blanks and any frame from a line.
 func (p *reader) trimLine(s []byte) []byte {
 	p.Clock.Style = 0
-	for n := len(s); n > 0 && (s[n-1] == '\r' || s[n-1] == ' ' || s[n-1] == 0); n-- {
+	isPadding := func(c byte) bool { return c == '\r' || c == ' ' || c == 0 }
+	for n := len(s); n > 0 && isPadding(s[n-1]); n-- {
 		s = s[:n-1]
 	}
-	if len(s) > 0 && (frameEnds[s[len(s)-1]] || s[0] == '>') && p.custom == nil {
+	mayHaveFrame := len(s) > 0 && (frameEnds[s[len(s)-1]] || s[0] == '>')
+	if mayHaveFrame && p.custom == nil {
 		s = trimFrame(s)
 	}
 	return s
 }
 
-// A verdict is what a line was, beside its items.
+// A verdict classifies a parsed line.
 type verdict struct {
 	outcome        item.Outcome
 	isUnknownError bool
 	env            envelope.Kind // of such an error
 }
 
-// readAndGuess is readAnyLine. From a line that no rule knows, it also guesses failures and hints.
+// readAndGuess is readAnyLine, and also guesses failures and hints from lines that match no rule.
 func (p *reader) readAndGuess(s []byte, it *item.Item) verdict {
 	p.rec.Msg, p.hit, p.Clock.Style = nil, nil, 0
 	got := p.readAnyLine(s, it)
@@ -110,9 +111,10 @@ func (p *reader) readAndGuess(s []byte, it *item.Item) verdict {
 	if p.rec.Msg != nil {
 		isUnread := got == item.NotRaft || it.Dialect == dialect.Freeform
 		isGuessed := it.Dialect == dialect.None || item.IsUnrecognised(it) && p.hit == nil
+		mayBeHint := p.rec.Level >= raftdiag.Warn || p.isAtStart
 		p.guess.AddFailures(&p.rec, guess.Wanted{
 			OwnFailure:   isUnread || it.Event.Symptom == &item.OtherLine,
-			Hint:         (isUnread || isGuessed) && (p.rec.Level >= raftdiag.Warn || p.isAtStart),
+			Hint:         (isUnread || isGuessed) && mayBeHint,
 			OnlyRaftHint: p.hasRuleLines,
 		})
 	}
@@ -123,14 +125,14 @@ func (p *reader) readAndGuess(s []byte, it *item.Item) verdict {
 	return v
 }
 
-// readAnyLine reads a line that trimLine has returned and readMessageLine has left.
+// readAnyLine is the general path for a trimmed line that readMessageLine rejected.
 func (p *reader) readAnyLine(s []byte, it *item.Item) item.Outcome {
 	p.envelopes.Walked = nil
 	if len(s) < 8 {
 		if len(s) > 0 && (s[len(s)-1] == ']' || s[len(s)-1] == '-') {
 			return p.messages.ReadShortPart(s, it)
 		}
-		if len(s) > 0 && (s[len(s)-1] == ',' || s[len(s)-1] == '}' || s[len(s)-1] == ')') {
+		if len(s) > 0 && isOneOf(s[len(s)-1], ",})") {
 			return p.guess.ReadShortField(s, it)
 		}
 		return item.NotRaft
@@ -152,35 +154,42 @@ func (p *reader) readAnyLine(s []byte, it *item.Item) item.Outcome {
 	return got
 }
 
-// readBuiltin reads a line in a format that is built in. One that says nothing is tried
-// again without the damage that its text shows.
+// readBuiltin parses a line in a built-in format. If no dialect matches, it repairs copy damage and tries again.
 func (p *reader) readBuiltin(s []byte, it *item.Item) item.Outcome {
 	before := len(p.Extra)
 	got := p.readAsWritten(s, it)
-	if got == item.Raft && it.Dialect != dialect.None && it.Dialect != dialect.Freeform {
+	if got == item.Raft && isExact(it.Dialect) {
 		return got
 	}
-	if got == item.Unreadable && it.Dialect == dialect.Events && ascii.HasPrefix(s, `{"`) && !ascii.HasPrefix(s, `{""`) && bytes.IndexByte(s, '&') < 0 && ascii.Valid(s) {
-		return got // an event that is cut: half a number would be another fact
+	if got == item.Unreadable && it.Dialect == dialect.Events && startsPlainObject(s) {
+		return got // a truncated event: repairing it could yield a wrong number
 	}
-	if got == item.Raft && len(p.envelopes.Walked) == len(s) && bytes.IndexByte(s, '\\') < 0 && bytes.IndexByte(s, '&') < 0 && ascii.Valid(s) {
-		return got // a whole object, with no other record in it
+	isCompleteObject := got == item.Raft && len(p.envelopes.Walked) == len(s)
+	if isCompleteObject && bytes.IndexByte(s, '\\') < 0 && isPlainASCII(s) {
+		return got // it cannot contain an escaped record
 	}
-	mended := p.repair(s)
-	if mended == nil {
+	repaired := p.repair(s)
+	if repaired == nil {
 		return got
 	}
 	other, extra := item.Item{Line: it.Line, Row: -1}, len(p.Extra)
 	p.isRepairing, p.rules.IsCutInText = true, p.cutInText
-	again := p.readAsWritten(mended, &other)
+	again := p.readAsWritten(repaired, &other)
 	p.isRepairing, p.rules.IsCutInText = false, false
-	saysMore := got == item.NotRaft || it.Event.Symptom == &item.OtherLine && other.Event.Symptom != &item.OtherLine
-	if again != item.Raft || other.Dialect == dialect.None && !saysMore || other.Dialect == dialect.Freeform && got == item.Raft && it.Dialect == dialect.Freeform {
+	isBetter := again == item.Raft
+	switch {
+	case !isBetter:
+	case other.Dialect == dialect.None:
+		isBetter = got == item.NotRaft || it.Event.Symptom == &item.OtherLine && other.Event.Symptom != &item.OtherLine
+	case other.Dialect == dialect.Freeform:
+		isBetter = got != item.Raft || it.Dialect != dialect.Freeform
+	}
+	if !isBetter {
 		p.Extra = p.Extra[:extra]
 		return got
 	}
 	p.Extra = append(p.Extra[:before], p.Extra[extra:]...)
-	if *it = other; it.Event.Time == raftdiag.NoStamp && s[0] != '{' && mended[0] == '{' { // what is left of its stamp was dropped
+	if *it = other; it.Event.Time == raftdiag.NoStamp && s[0] != '{' && repaired[0] == '{' { // repair dropped a partial timestamp
 		head, _, _ := bytes.Cut(s, []byte(`,"`))
 		if at := bytes.IndexByte(head, ':') - 2; at >= 0 {
 			if since, n := stamp.ReadTimeOfDay(head[at:]); n > 0 {
@@ -191,21 +200,26 @@ func (p *reader) readBuiltin(s []byte, it *item.Item) item.Outcome {
 	return item.Raft
 }
 
-// readAsWritten reads a line as it stands.
+// startsPlainObject reports whether s starts a JSON object without CSV quoting, HTML entities or typographic characters.
+func startsPlainObject(s []byte) bool {
+	return ascii.HasPrefix(s, `{"`) && !ascii.HasPrefix(s, `{""`) && isPlainASCII(s)
+}
+
+// readAsWritten parses a line without repairing it.
 func (p *reader) readAsWritten(s []byte, it *item.Item) item.Outcome {
 	p.envelopes.Walked = nil
-	other, asked := &p.asked, item.NotRaft // what the rules of systems make of it
+	other, byRules := &p.byRules, item.NotRaft // the result of the packs' rules
 	if p.custom == nil && envelope.HasSystemHead(s) {
 		*other = *it
 		more, guessed := len(p.Extra), p.Clock.Yearless
-		asked = p.readRecord(s, other)
+		byRules = p.readRecord(s, other)
 		known := dialect.IsFinal(other.Dialect, s) || other.Dialect == dialect.None && p.rec.IsKnownSystem()
-		if asked == item.Raft && known && other.Part == item.NoPart {
+		if byRules == item.Raft && known && other.Part == item.NoPart {
 			*it = *other
 			return item.Raft
 		}
 		if len(p.Extra) > more || other.Dialect == dialect.Freeform {
-			p.Extra, asked = p.Extra[:more], item.NotRaft // to be asked again
+			p.Extra, byRules = p.Extra[:more], item.NotRaft // readRecord runs again below
 		}
 		p.envelopes.Walked, p.Clock.Yearless = nil, guessed
 	}
@@ -229,7 +243,7 @@ func (p *reader) readAsWritten(s []byte, it *item.Item) item.Outcome {
 			return got
 		}
 	}
-	if got == item.NotRaft && asked == item.Raft {
+	if got == item.NotRaft && byRules == item.Raft {
 		*it = *other
 		return item.Raft
 	}
@@ -240,7 +254,7 @@ func (p *reader) readAsWritten(s []byte, it *item.Item) item.Outcome {
 		}
 		it.Event = raftdiag.Event{Time: stamp, Writer: writer}
 	} else if (got == item.Unreadable || it.Event.Kind == raftdiag.SendFailed) && messages.HasDescribedMessage(s) {
-		// A describer's words after those of a Ready loop say more.
+		// DescribeMessage output after a Ready loop's text has more detail.
 		other := item.Item{Line: it.Line, Row: -1}
 		if p.readRecord(s, &other) == item.Raft && other.Part == item.MessagePart {
 			*it = other

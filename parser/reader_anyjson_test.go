@@ -7,7 +7,7 @@ import (
 	"github.com/raftdiag/raftdiag/parser/internal/item"
 )
 
-// The splits of a record are found under whatever keys they stand.
+// The parts of a record are found whatever their keys.
 func TestRecordsOfAnyService(t *testing.T) {
 	for _, c := range []struct{ line, time, writer, want string }{
 		{`{"Received":"2024-05-06 10:11:13","Raw":{"Text":"2024-05-06T10:11:12.500Z [INFO]  agent.server.raft: election won: term=7 tally=2","Sev":"INFO"},"OriginHost":"srv-2"}`,

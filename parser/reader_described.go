@@ -9,8 +9,8 @@ import (
 	"github.com/raftdiag/raftdiag/parser/internal/item"
 )
 
-// readDescribed reads a line by the formats that the user describes, and what is
-// within their envelopes by those that are built in.
+// readDescribed parses a line with the user's formats. If none of their rules matches, the built-in formats are tried on the
+// content of the user's envelopes.
 func (p *reader) readDescribed(s []byte, it *item.Item) item.Outcome {
 	f := p.custom
 	rec := &p.rec
@@ -37,7 +37,7 @@ func (p *reader) readDescribed(s []byte, it *item.Item) item.Outcome {
 	p.outer = within
 	got := item.NotRaft
 	if len(inner) >= 8 {
-		inner = bytes.Clone(inner) // it may stand where a reader puts its own
+		inner = bytes.Clone(inner) // it may alias a buffer that the readers reuse
 		got = p.readBuiltin(inner, it)
 	}
 	p.outer = envelope.Record{}

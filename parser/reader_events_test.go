@@ -7,7 +7,7 @@ import (
 	"github.com/raftdiag/raftdiag/parser/internal/item"
 )
 
-// Events that other tools saved again are read where it is clear what they were.
+// Events that other tools have re-encoded are parsed if they are unambiguous.
 func TestRespeltEvents(t *testing.T) {
 	const plain = `{"time":"2026-03-04T05:06:07.5Z","node":"3","group":"stock","kind":"sent","type":"MsgAppResp","from":"3","to":"2","term":5,"index":70,"reject":true,"source":"b.log","line":12}`
 	read := func(line string) (raftdiag.Event, item.Outcome) {

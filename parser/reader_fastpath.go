@@ -12,7 +12,10 @@ import (
 // readMessageLine is the fast path for programs that log their messages, on a line that trimLine has returned.
 func (p *reader) readMessageLine(s []byte, it *item.Item) bool {
 	it.Row = -1
-	if len(s) < 8 || p.custom != nil || !p.events.ReadPlain(s, it) && !p.messages.ReadSameHead(s, it) && !p.messages.ReadSamePrefix(s, it) {
+	if len(s) < 8 || p.custom != nil {
+		return false
+	}
+	if !p.events.ReadPlain(s, it) && !p.messages.ReadSameHead(s, it) && !p.messages.ReadSamePrefix(s, it) {
 		return false
 	}
 	if it.Event.Kind == raftdiag.Panicked {
@@ -21,8 +24,7 @@ func (p *reader) readMessageLine(s []byte, it *item.Item) bool {
 	return true
 }
 
-// readServerLine is the fast path for lines exactly as etcd, Consul and NATS write them. It
-// reports false for all others, which then take the general path.
+// readServerLine is the fast path for lines exactly as etcd, Consul and NATS write them.
 func (p *reader) readServerLine(s []byte, it *item.Item) bool {
 	rec := &p.rec
 	text, got := p.envelopes.OpenServerLine(s, rec)
@@ -30,8 +32,11 @@ func (p *reader) readServerLine(s []byte, it *item.Item) bool {
 		return got == envelope.ClientLine && it.SetOtherLine(rec.Time, rec.Envelope)
 	}
 	extra := len(p.Extra)
-	if p.readOpened(rec, it) == item.Raft && it.Part == item.NoPart && (it.Dialect == dialect.None && rec.IsKnownSystem() && p.repair(text) == nil || dialect.IsFinal(it.Dialect, s)) {
-		return true
+	if p.readOpened(rec, it) == item.Raft && it.Part == item.NoPart {
+		isIntactWithoutRule := it.Dialect == dialect.None && rec.IsKnownSystem() && p.repair(text) == nil
+		if isIntactWithoutRule || dialect.IsFinal(it.Dialect, s) {
+			return true
+		}
 	}
 	*it, p.Extra = item.Item{Line: it.Line, Row: -1}, p.Extra[:extra]
 	return false

@@ -14,7 +14,7 @@ import (
 	"github.com/raftdiag/raftdiag/parser/internal/packtest"
 )
 
-// The fast paths give what a reader without memory gives.
+// The fast paths give the same results as a fresh reader.
 func TestFastPathsEqualGeneralPath(t *testing.T) {
 	for _, form := range []loggen.Form{loggen.Events, loggen.ReadyLoop, loggen.UnknownPrefix} {
 		var b bytes.Buffer

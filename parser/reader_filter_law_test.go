@@ -21,8 +21,8 @@ import (
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
-// otherMatters are lines that no rule knows, some of them but for a few digits.
-var otherMatters = []string{
+// unrelatedLines match no rule, although some would with different digits.
+var unrelatedLines = []string{
 	`I0506 10:11:12.000000     812 reconciler.go:247] "volume \"access-ff58a\" is attached" pod="default/web-5943"`,
 	`E0506 10:11:12.000000     812 workers.go:1298] "Error syncing pod, skipping" err="failed to start: error 110" pod="default/app-47233"`,
 	`time="2024-05-06T10:11:12Z" level=info msg="container \"057ee4c9c468\" has started"`,
@@ -59,7 +59,7 @@ func drawRepeats(dice *rand.Rand, samples []string) string {
 	first := dice.IntN(len(samples))
 	for range 5 { // the samples name nodes, of which a cluster has few
 		sample := samples[(first+dice.IntN(30))%len(samples)]
-		statements = append(statements, otherMatters[dice.IntN(len(otherMatters))], sample, numbers.ReplaceAllStringFunc(sample, changeDigit))
+		statements = append(statements, unrelatedLines[dice.IntN(len(unrelatedLines))], sample, numbers.ReplaceAllStringFunc(sample, changeDigit))
 	}
 	var log strings.Builder
 	prefix, zone := prefixes[dice.IntN(len(prefixes))], time.FixedZone("", 3600*dice.IntN(3))
@@ -77,7 +77,7 @@ func drawRepeats(dice *rand.Rand, samples []string) string {
 	return log.String()
 }
 
-// diagnoseWith returns all events of the files, and their report with all else that a Result tells.
+// diagnoseWith returns all events of the files, and their report with the other contents of the Result.
 func diagnoseWith(t *testing.T, hasFilter bool, files ...string) (events []raftdiag.Event, report string) {
 	store := timeline.New()
 	open := func(source string, order int) func(*raftdiag.Event) {
@@ -118,8 +118,8 @@ func checkFilter(t *testing.T, files ...string) {
 	}
 }
 
-// The events, with the stamps of lines of other matters, and the report are the same with the
-// filter and without it. So are the errors without a rule and the versions.
+// The filter changes neither the events (including the timestamps of unrelated lines) nor the report, the unrecognised
+// errors or the versions.
 func TestFilterChangesNothing(t *testing.T) {
 	samples := packtest.SampleLines(t)
 	for seed := range uint64(20) {

@@ -25,7 +25,7 @@ var (
 	shellPrompt = regexp.MustCompile(`^(?:\([\w.-]+\) )?(?:\[?[\w.-]+@([\w.-]+)(?::[~/][^$#%]{0,120}| [^\s$#%]{1,80} ?|\])?[$#%]|[$#%❯➜]|PS [A-Z]:[^>]*>) *(\S.*)$`)
 )
 
-// belowPrompt is the row of a heading that is a prompt.
+// belowPrompt is the Item.Row of a heading that is a shell prompt.
 const belowPrompt = 1
 
 // readHeading reads a line that names the writer of the next ones.
@@ -50,12 +50,12 @@ func (p *reader) readHeading(s []byte, it *item.Item) bool {
 	return true
 }
 
-// mayBePrompt says no at once to nearly all lines of logs.
+// mayBePrompt is a cheap prefilter for shellPrompt.
 func mayBePrompt(s []byte) bool {
 	switch c := s[0]; {
 	case len(s) > 400:
 		return false
-	case c == '$' || c == '#' || c == '%' || c == 0xe2 || c == '(' || ascii.HasPrefix(s, "PS "):
+	case c == '$', c == '#', c == '%', c == 0xe2, c == '(', ascii.HasPrefix(s, "PS "): // 0xe2 starts ❯ and ➜
 		return true
 	case ascii.IsLower(c) || c == '[' && ascii.IsLower(s[1]):
 		word, _, _ := bytes.Cut(s[:min(len(s), 34)], []byte(" "))
@@ -79,15 +79,18 @@ func findShownWriter(host string, words []string) string {
 	}
 	var args []string // without options
 	for i, w := range words {
-		if w != "sudo" && w[0] != '-' && (i == 0 || !slices.Contains(valueFlags, words[i-1])) {
+		isFlagValue := i > 0 && slices.Contains(valueFlags, words[i-1])
+		if w != "sudo" && w[0] != '-' && !isFlagValue {
 			args = append(args, w)
 		}
 	}
 	if len(args) < 2 {
 		return host
 	}
-	switch tool, logs := path.Base(args[0]), slices.Index(args, "logs"); {
-	case logs > 0 && logs+1 < len(args) && (slices.Contains(containerTools, tool) || slices.Contains(containerTools, args[logs-1])):
+	tool, logs := path.Base(args[0]), slices.Index(args, "logs")
+	hasLogsTarget := logs > 0 && logs+1 < len(args)
+	switch {
+	case hasLogsTarget && (slices.Contains(containerTools, tool) || slices.Contains(containerTools, args[logs-1])):
 		name := path.Base(args[logs+1])
 		if slices.Contains(words, "-l") || strings.ContainsAny(name, "=$`\"'") {
 			return host

@@ -14,12 +14,11 @@ import (
 	"github.com/raftdiag/raftdiag/parser/internal/stamp"
 )
 
-// A model is a line that was parsed, with its result. A line that matches it has the same
-// result at another time.
+// A model is a parsed line and its result. A matching line has the same result, apart from the time.
 //
-// The times of day may always differ. The other numbers and ids may differ if no rule's text fits
-// the line, except for dates, the writer's name and digits that a rule asks for. Before a model is
-// used, two lines with other digits in all these places are parsed, and it must predict both.
+// Times of day may always differ. If no rule's text matches the line, other numbers and IDs may differ too, except for
+// dates, the writer's name and digits that a rule requires. Before a model is used, it must predict the results of two lines
+// with different digits in all these positions.
 type model struct {
 	line, mask []byte // a line matches if it has the same shape, and the same bits under the mask
 	setting    setting
@@ -30,15 +29,15 @@ type model struct {
 	numbers   []int          // where bare numbers of JSON with several digits begin: a leading zero would make the line invalid
 	stamps    []int          // where the times of day begin
 	clock     int            // which of them gives the items their time; -1 if they have none
-	midnight  raftdiag.Stamp // what is added to it
-	isGuessed bool           // a stamp lacks its year or day
-	hasZone   bool           // the first stamp is syslog's, and shows its zone
+	midnight  raftdiag.Stamp // added to that time of day
+	isGuessed bool           // a timestamp lacks its year or day
+	hasZone   bool           // the first timestamp is syslog's, and reveals the time zone
 }
 
-// A parsed is all that comes of parsing one line.
+// parsed is the complete result of parsing one line.
 type parsed struct {
 	verdict  verdict
-	items    []item.Item // the line's own, and those beside it
+	items    []item.Item // the line's own item, then the extra ones
 	hit      *rules.Rule
 	yearless int64
 }
@@ -59,7 +58,7 @@ func (m *model) isFor(p *reader) bool {
 	return m.setting == p.setting && (!m.isGuessed || m.written.Equal(p.Clock.Written))
 }
 
-// repeat gives the model's result to a line that matches it. It reports false if a stamp is not valid.
+// repeat applies the model's result to a matching line. It reports false if a timestamp or JSON number is invalid.
 func (m *model) repeat(p *reader, s []byte, it *item.Item) bool {
 	at, zone, ok := m.readTime(s)
 	if !ok || slices.ContainsFunc(m.numbers, func(i int) bool { return (s[i] == '0') != (m.line[i] == '0') }) {
@@ -78,7 +77,7 @@ func (m *model) repeat(p *reader, s []byte, it *item.Item) bool {
 	return true
 }
 
-// readTime returns the time of a line that matches the model, and the zone between its stamps.
+// readTime returns the time of a matching line, and the zone offset between its timestamps.
 func (m *model) readTime(s []byte) (at raftdiag.Stamp, zone stamp.Zone, ok bool) {
 	for _, i := range m.stamps {
 		if !isValidTimeOfDay(s[i:]) {
@@ -116,14 +115,14 @@ func isValidTimeOfDay(s []byte) bool { return ascii.TwoDigits(s) < 24 && s[3] < 
 func (p *reader) learnModel(s []byte) *model {
 	m := &model{line: ascii.CloneWithSpareCapacity(s), setting: p.setting, written: p.Clock.Written, stamps: findTimesOfDay(s)}
 	var ok bool
-	if m.parsed, ok = p.parseAside(m.line); !ok || len(m.stamps) > maxStamps {
+	if m.parsed, ok = p.parseIsolated(m.line); !ok || len(m.stamps) > maxStamps {
 		return nil
 	}
 	m.isGuessed = m.yearless > 0 || slices.ContainsFunc(m.items, func(it item.Item) bool { return it.Guess != stamp.Exact })
 	if !p.rules.HasFitted && p.custom == nil { // a user's envelope may depend on any digit
 		m.mask, m.numbers = maskNumbers(s), findJSONNumbers(s)
 		keepWhereFound(m.mask, s, ascii.Bytes(m.items[0].Event.Writer))
-		m.keepAskedDigits(p.rules.DigitTexts())
+		m.keepRequiredDigits(p.rules.DigitTexts())
 		if m.maskStamps(); m.findClock(p) {
 			return m
 		}
@@ -135,9 +134,9 @@ func (p *reader) learnModel(s []byte) *model {
 	return nil
 }
 
-// parseAside parses a line and leaves nothing of it in the reader. It reports false if the result
-// is more than symptoms.
-func (p *reader) parseAside(s []byte) (r parsed, ok bool) {
+// parseIsolated parses a line without affecting the reader's results. It reports false if the line yields anything but
+// symptoms.
+func (p *reader) parseIsolated(s []byte) (r parsed, ok bool) {
 	extra, yearless, markers, versions := p.Extra, p.Clock.Yearless, p.rules.Markers, p.rules.Versions
 	p.Extra, p.rules.Markers, p.rules.Versions, p.rules.HasFitted = nil, nil, nil, false
 	it := item.Item{Row: -1}
@@ -145,37 +144,41 @@ func (p *reader) parseAside(s []byte) (r parsed, ok bool) {
 		it = item.Item{Row: -1}
 	}
 	r.items, r.hit, r.yearless = append([]item.Item{it}, p.Extra...), p.hit, p.Clock.Yearless-yearless
-	ok = r.verdict.outcome != item.Unreadable && p.rules.Versions == nil && (len(p.rules.Markers) == 0 || len(p.rules.Markers) == 1 && r.hit != nil && p.rules.Markers[0] == r.hit.Marker())
+	found := p.rules.Markers
+	hasOnlyRuleMarker := len(found) == 1 && r.hit != nil && found[0] == r.hit.Marker()
+	canRepeatEffects := p.rules.Versions == nil && (len(found) == 0 || hasOnlyRuleMarker)
+	ok = r.verdict.outcome != item.Unreadable && canRepeatEffects
 	for i := range r.items {
-		x := &r.items[i]
-		ok = ok && (x.Event.Kind == raftdiag.SymptomSeen && x.Part == item.NoPart || i == 0 && r.verdict.outcome == item.NotRaft)
+		if isDropped := i == 0 && r.verdict.outcome == item.NotRaft; !isDropped {
+			ok = ok && r.items[i].Event.Kind == raftdiag.SymptomSeen && r.items[i].Part == item.NoPart
+		}
 	}
 	p.Extra, p.Clock.Yearless, p.rules.Markers, p.rules.Versions = extra, yearless, markers, versions
 	return r, ok
 }
 
 // findTimesOfDay returns where a line has a valid time such as 10:11:12.
-func findTimesOfDay(s []byte) (places []int) {
+func findTimesOfDay(s []byte) (offsets []int) {
 	for i := 0; i+8 <= len(s); i++ {
 		if s[i+2] != ':' {
 			continue
 		}
 		if _, n := stamp.ReadTimeOfDay(s[i:]); n > 0 && isValidTimeOfDay(s[i:]) && !isYearEnd(s, i) {
-			places = append(places, i)
+			offsets = append(offsets, i)
 			i += n - 1
 		}
 	}
-	return places
+	return offsets
 }
 
 // findJSONNumbers returns where unquoted values with several digits begin.
-func findJSONNumbers(s []byte) (places []int) {
+func findJSONNumbers(s []byte) (offsets []int) {
 	for i := 2; i+1 < len(s); i++ {
-		if s[i-2] == '"' && s[i-1] == ':' && ascii.IsDigit(s[i]) && ascii.IsDigit(s[i+1]) {
-			places = append(places, i)
+		if string(s[i-2:i]) == `":` && ascii.IsDigit(s[i]) && ascii.IsDigit(s[i+1]) {
+			offsets = append(offsets, i)
 		}
 	}
-	return places
+	return offsets
 }
 
 // isYearEnd reports whether the two digits at i end a longer number, as in 06/May/2024:10:11:12.
@@ -226,7 +229,7 @@ func (m *model) maskStamps() {
 	}
 }
 
-// keepWhereFound lets nothing differ where s has a text.
+// keepWhereFound requires an exact match wherever s contains text.
 func keepWhereFound(mask, s, text []byte) {
 	for from := 0; len(text) > 0; from++ {
 		i := bytes.Index(s[from:], text)
@@ -238,8 +241,8 @@ func keepWhereFound(mask, s, text []byte) {
 	}
 }
 
-// keepAskedDigits lets nothing differ where other digits could make a rule or a class of errors fit, or a stamp.
-func (m *model) keepAskedDigits(texts []rules.DigitText) {
+// keepRequiredDigits requires an exact match wherever different digits could match a rule, an error class or a timestamp.
+func (m *model) keepRequiredDigits(texts []rules.DigitText) {
 	s := shape.Fold(m.line)
 	keepWhereFound(m.mask, s, []byte("00:00:00"))
 	for _, t := range texts {
@@ -251,13 +254,13 @@ func (m *model) keepAskedDigits(texts []rules.DigitText) {
 	}
 }
 
-// findClock finds the stamp from which the items have their time. It reports whether the model then
-// predicts its own line and two that differ from it wherever they may.
+// findClock finds the timestamp that determines the items' time. It reports whether the model then predicts its own line and
+// two variants that differ in every variable position.
 func (m *model) findClock(p *reader) bool {
 	lines, results := [][]byte{m.line}, []parsed{m.parsed}
 	for _, digit := range []byte("01") { // ten ones are a valid Unix time
 		line := m.vary(digit)
-		r, ok := p.parseAside(line)
+		r, ok := p.parseIsolated(line)
 		if !ok {
 			return false
 		}
@@ -280,8 +283,8 @@ func (m *model) findClock(p *reader) bool {
 	return false
 }
 
-// vary returns the model's line with one digit in all places that may differ. Its stamps are a few
-// seconds apart, by another amount for each digit.
+// vary returns the model's line with digit in every variable position. Its timestamps are a few seconds apart, by a
+// different amount for each digit.
 func (m *model) vary(digit byte) []byte {
 	line := ascii.CloneWithSpareCapacity(m.line)
 	for i, bits := range m.mask {
@@ -289,7 +292,8 @@ func (m *model) vary(digit byte) []byte {
 			continue
 		}
 		line[i] = digit
-		if (i == 0 || m.mask[i-1] == sameByte) && i+1 < len(line) && m.mask[i+1] != sameByte {
+		startsNumber := i == 0 || m.mask[i-1] == sameByte
+		if startsNumber && i+1 < len(line) && m.mask[i+1] != sameByte {
 			line[i] = '1' // JSON has no leading zeros
 		}
 	}
@@ -302,10 +306,10 @@ func (m *model) vary(digit byte) []byte {
 // predicts reports whether the model gives a line the result that parsing gave.
 func (m *model) predicts(line []byte, r parsed) bool {
 	at, zone, _ := m.readTime(line)
-	repeated := m.parsed
-	repeated.items = make([]item.Item, len(m.items))
+	items := make([]item.Item, len(m.items))
 	for i := range m.items {
-		m.copyItem(&repeated.items[i], i, at, zone)
+		m.copyItem(&items[i], i, at, zone)
 	}
-	return repeated.verdict == r.verdict && repeated.hit == r.hit && repeated.yearless == r.yearless && reflect.DeepEqual(repeated.items, r.items)
+	hasSameOutcome := m.verdict == r.verdict && m.hit == r.hit && m.yearless == r.yearless
+	return hasSameOutcome && reflect.DeepEqual(items, r.items)
 }

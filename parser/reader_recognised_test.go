@@ -12,8 +12,7 @@ import (
 	"github.com/raftdiag/raftdiag/parser/internal/packtest"
 )
 
-// TestRecognised counts how many of the lines that a system is known to print
-// about Raft come to an event. What varies in them is mostly 7.
+// TestRecognised counts how many of a system's known Raft lines yield an event. Most of their variables are set to 7.
 func TestRecognised(t *testing.T) {
 	const bar = 0.95
 	files, err := filepath.Glob("testdata/recognised/*.log")
@@ -44,8 +43,8 @@ func TestRecognised(t *testing.T) {
 	}
 }
 
-// TestMeanings holds what lines are a sign of: each stands behind its sign, with
-// its trouble where it has one.
+// TestMeanings checks the sign of each line. The test data has the expected sign, and the error class if any, before the
+// line.
 func TestMeanings(t *testing.T) {
 	files, err := filepath.Glob("testdata/recognised/*.txt")
 	if err != nil || len(files) == 0 {
@@ -75,8 +74,7 @@ func TestMeanings(t *testing.T) {
 	}
 }
 
-// TestMangledSamples reads the samples of all systems cut off, with bytes lost
-// and with bytes changed: any bytes may come, and none may end the reading.
+// TestMangledSamples checks that parsing survives samples that are truncated or have missing or changed bytes.
 func TestMangledSamples(t *testing.T) {
 	r := rand.New(rand.NewPCG(1, 2))
 	p := newReader()

@@ -10,8 +10,7 @@ import (
 	"github.com/raftdiag/raftdiag/parser/internal/messages"
 )
 
-// readRecord reads a line that holds no words of the Ready loop and no event of
-// our own.
+// readRecord parses a line that is neither a Ready loop line nor a raftdiag event.
 func (p *reader) readRecord(s []byte, it *item.Item) item.Outcome {
 	rec := &p.rec
 	fields := append(rec.Fields[:0], p.outer.Fields...)
@@ -51,20 +50,22 @@ func (p *reader) readRecord(s []byte, it *item.Item) item.Outcome {
 	return got
 }
 
-// readOpened reads a record whose envelopes are off.
+// readOpened parses a record whose envelopes have been stripped.
 func (p *reader) readOpened(rec *envelope.Record, it *item.Item) item.Outcome {
 	if len(rec.Msg) == 0 {
 		return item.NotRaft
 	}
-	if c := rec.Msg[0]; (c == 'a' || c == '.' || c == 'S') && isStackFrame(rec.Msg) {
-		rec.Msg = nil // the names of methods are no words to guess from
+	c := rec.Msg[0]
+	if mayBeFrame := c == 'a' || c == '.' || c == 'S'; mayBeFrame && isStackFrame(rec.Msg) {
+		rec.Msg = nil // method names would mislead the heuristics
 		return p.setTraceLine(rec, it, nil)
 	}
 	if rec.IsWrapped && p.messages.ReadWrapped(rec, it) {
 		return item.Raft
 	}
 	// CockroachDB quotes the library's texts in lines of its own.
-	if rec.Envelope != envelope.CockroachDB && rec.Envelope != envelope.NATS && !rec.IsOfSystem && !rec.IsConsulRaft() {
+	prefersRules := rec.Envelope == envelope.CockroachDB || rec.Envelope == envelope.NATS || rec.IsOfSystem
+	if !prefersRules && !rec.IsConsulRaft() {
 		if got := p.messages.ReadLibraryText(rec, it); got != item.NotRaft {
 			return got
 		}
@@ -94,14 +95,15 @@ func (p *reader) readOpened(rec *envelope.Record, it *item.Item) item.Outcome {
 		if it.Dialect == dialect.KRaft || !envelope.IsKafkaClass(rec.Logger) {
 			return item.Raft
 		}
-		*it, p.hit = item.Item{Line: it.Line, Row: -1}, nil // another system's words stood in it by chance
+		*it, p.hit = item.Item{Line: it.Line, Row: -1}, nil // another system's rule matched by accident
 	}
 	if exception := findException(rec); exception != nil {
 		return p.setTraceLine(rec, it, exception)
 	}
 	dated := rec.Time != raftdiag.NoStamp || p.envelopes.FindRecordStamp(rec)
-	idle := p.skipsFreeform && dated && rec.Level < raftdiag.Error // what its words say would be dropped
-	if !rec.IsNested && !rec.IsKnownSystem() && !idle && p.guess.ReadFreeform(rec, it) {
+	wouldBeDropped := p.skipsFreeform && dated && rec.Level < raftdiag.Error
+	needsHeuristics := !rec.IsNested && !rec.IsKnownSystem() && !wouldBeDropped
+	if needsHeuristics && p.guess.ReadFreeform(rec, it) {
 		return item.Raft
 	}
 	if !dated {
@@ -116,8 +118,7 @@ func (p *reader) readOpened(rec *envelope.Record, it *item.Item) item.Outcome {
 	return item.Raft
 }
 
-// splitLines leaves the first line of a message that a collector handed on, and puts the
-// others off.
+// splitLines keeps the first line of a multi-line message from a collector, and queues the others as separate records.
 func (p *reader) splitLines(r *envelope.Record) {
 	msg := bytes.TrimRight(r.Msg, "\n")
 	i := bytes.IndexByte(msg, '\n')
@@ -126,8 +127,8 @@ func (p *reader) splitLines(r *envelope.Record) {
 	}
 	r.Msg = msg[:i]
 	for rest := msg[i+1:]; len(rest) > 0 && len(p.envelopes.Waiting) < envelope.MaxRecords; {
-		line, behind, _ := bytes.Cut(rest, []byte("\n"))
-		if rest = behind; len(bytes.TrimSpace(line)) > 0 {
+		line, after, _ := bytes.Cut(rest, []byte("\n"))
+		if rest = after; len(bytes.TrimSpace(line)) > 0 {
 			next := *r
 			next.Msg, next.Fields = bytes.Clone(line), nil
 			p.envelopes.Waiting = append(p.envelopes.Waiting, next)

@@ -10,33 +10,29 @@ import (
 	"github.com/raftdiag/raftdiag/parser/internal/stamp"
 )
 
-// A list of envelopes never ends: editors, shells, wrappers and web pages put
-// something of their own before a line. Where no known envelope is left and no
-// rule fits, the words of the rules are looked for within the text, by their
-// anchors. Before them a known
-// head is sought, from the inside out: an object of JSON, then the last stamp. What
-// is before that head is the prefix; its stamp, level and writer are taken by
-// what they look like, and the rest is dropped.
+// No list of envelopes is complete: editors, shells, wrappers and web pages add their own prefixes. When no envelope or rule
+// matches, the reader searches the text for the rules' anchors. From a match it looks back for a known header: a JSON
+// object, or else the last timestamp. Anything before that is the prefix, from which the timestamp, level and writer are
+// extracted heuristically.
 
-// endsAtMessage are the envelopes whose message begins where they end: nothing else is
-// before it.
+// endsAtMessage marks the envelopes that are directly followed by the message, with no further prefix.
 var endsAtMessage = [envelope.Count]bool{envelope.JSON: true, envelope.ZapConsole: true, envelope.Capnslog: true, envelope.Hclog: true, envelope.Logfmt: true, envelope.NATS: true, envelope.OVS: true}
 
-// readAfterPrefix reads a record in whose message the words of a dialect, or another
-// record, begin after something unknown.
+// readAfterPrefix parses a record in which a known message or a nested record follows an unknown prefix.
 func (p *reader) readAfterPrefix(outer *envelope.Record, it *item.Item) item.Outcome {
 	s := outer.Msg
-	if len(s) < 12 || outer.IsNested || outer.Level != raftdiag.UnknownLevel && endsAtMessage[outer.Envelope] {
+	hasNoPrefix := outer.Level != raftdiag.UnknownLevel && endsAtMessage[outer.Envelope]
+	if len(s) < 12 || outer.IsNested || hasNoPrefix {
 		return item.NotRaft
 	}
-	places, n := p.rules.FindWithin(s)
+	offsets, n := p.rules.FindWithin(s)
 	if n == 0 {
 		return item.NotRaft
 	}
 	if !p.isRepairing && p.repair(s) != nil {
-		return item.NotRaft // it will come again without its damage
+		return item.NotRaft // readBuiltin retries with the repaired line
 	}
-	at := places[0]
+	at := offsets[0]
 	line, object := it.Line, bytes.Index(s[:at], []byte(`{"`))
 	before := s[:at]
 	if object >= 0 {
@@ -101,7 +97,7 @@ func (p *reader) readAfterPrefix(outer *envelope.Record, it *item.Item) item.Out
 	if bracket := bytes.LastIndexByte(s[:at], '['); bracket > 0 && try(bracket, envelope.Record{Time: around.Time, Guess: around.Guess}) {
 		return item.Raft
 	}
-	for _, at := range places[:n] {
+	for _, at := range offsets[:n] {
 		if at > 0 && envelope.CanStartMessage(s[:at], around) && try(at, envelope.Record{Time: around.Time, Guess: around.Guess, IsHeadless: true, Logger: envelope.LoggerBefore(s[:at])}) {
 			return item.Raft
 		}

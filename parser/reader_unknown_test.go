@@ -9,8 +9,7 @@ import (
 	"github.com/raftdiag/raftdiag/parser/internal/item"
 )
 
-// A line is read after whatever is before it, and what that says of time
-// and writer is the line's.
+// A line is recognised after any prefix, and takes its time and writer from it.
 func TestUnknownPrefixes(t *testing.T) {
 	const (
 		etcd   = `{"level":"warn","ts":"2024-05-06T10:11:12.5Z","caller":"etcdserver/raft.go:1","msg":"3b5c7d9e1f20a4b6 became leader at term 7"}`
@@ -62,7 +61,7 @@ func TestUnknownPrefixes(t *testing.T) {
 	}
 }
 
-// Words of Raft in the middle of a sentence are no record of it.
+// A Raft message quoted in the middle of a sentence is not a log record.
 func TestProse(t *testing.T) {
 	for _, s := range []string{
 		`2024-05-06 10:11:12 INFO shop.Orders - the customer wrote that 3b5c7d9e1f20a4b6 became leader at term 7 of the club`,
@@ -75,7 +74,7 @@ func TestProse(t *testing.T) {
 	}
 }
 
-// A collector that is late changes the time of no line, whichever reader takes it.
+// A collector's later timestamp never overrides a line's own, whichever reader parses it.
 func TestInnermostStampOfJSON(t *testing.T) {
 	for _, msg := range []string{"8e9e05c52164694d became leader at term 2", "8e9e05c52164694d switched to configuration voters=(1 2 3)"} {
 		var it item.Item

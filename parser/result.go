@@ -17,7 +17,7 @@ import (
 	"github.com/raftdiag/raftdiag/parser/internal/stamp"
 )
 
-// summarize makes the inputs' rows and the notes.
+// summarize fills in Inputs and Notes.
 func (r *Result) summarize(all []*source, cancelled bool) {
 	for _, res := range r.streams {
 		r.hasExactLog = r.hasExactLog || res.freeform.hasExactRaft && !res.freeform.isRaftLog()
@@ -51,16 +51,16 @@ func (r *Result) summarize(all []*source, cancelled bool) {
 	r.noteDisjointTimes(all)
 }
 
-// isZoneOffset reports whether two stamps that lie so far apart may be one moment in two time zones.
+// isZoneOffset reports whether two timestamps d apart may be the same instant in different time zones.
 func isZoneOffset(d time.Duration) bool {
 	return d > 55*time.Minute && d < 15*time.Hour && (d-d.Round(30*time.Minute)).Abs() < 2*time.Minute
 }
 
 func (r *Result) input(s *source, cancelled bool) raftdiag.Input {
-	in := raftdiag.Input{Source: s.name, Format: s.fullFormat(), Lines: s.places(), Events: s.events,
+	in := raftdiag.Input{Source: s.name, Format: s.fullFormat(), Lines: s.originalLines(), Events: s.events,
 		Garbled: s.garbled, Incarnation: 0, System: s.system()}
 	if res := r.streams[s]; res != nil {
-		in.IsHeuristic = res.freeform.isRaftLog() && !res.freeform.hasExactLine
+		in.IsHeuristic = res.freeform.isHeuristicOnly()
 	}
 	if s.stamped > 0 && !r.IsLeftOut(s.name) {
 		first, last := s.first.String(), s.last.String()
@@ -112,7 +112,8 @@ func (r *Result) input(s *source, cancelled bool) raftdiag.Input {
 		}
 	}
 	err := s.err
-	if s.err == nil && !cancelled && s.events*3 < s.lines && !s.hasBystanders {
+	isMostlyUnrecognised := s.events*3 < s.lines && !s.hasBystanders
+	if s.err == nil && !cancelled && isMostlyUnrecognised {
 		if s.restored == nil && s.coverage == nil {
 			s.coverage = r.survey(s)
 		}
@@ -127,7 +128,8 @@ func (r *Result) input(s *source, cancelled bool) raftdiag.Input {
 		err = fmt.Errorf("read %s: none of its containers is a Raft server (hint: pass the servers' logs, "+
 			"such as etcd's; they may run outside the cluster)", s.name)
 	}
-	if err == nil && s.events == 0 && !cancelled && (s.isBinary() || !r.hasEvents(s)) {
+	foundNothing := err == nil && s.events == 0 && !cancelled
+	if foundNothing && (s.isBinary() || !r.hasEvents(s)) {
 		err = s.explainNoEvents()
 	}
 	if err != nil {
@@ -137,7 +139,7 @@ func (r *Result) input(s *source, cancelled bool) raftdiag.Input {
 	return in
 }
 
-// explainNoEvents says why a source without events has none.
+// explainNoEvents returns the reason why a source has no events.
 func (s *source) explainNoEvents() error {
 	switch {
 	case s.lines == 0 && s.isBinary():
@@ -180,7 +182,7 @@ func verb(n int64, one, many string) string {
 	return many
 }
 
-// format names what the events were, most first: "etcd, etcd raft in JSON".
+// format lists the source's formats, most frequent first: "etcd, etcd raft in JSON".
 func (s *source) format() string {
 	type share struct {
 		name, env string
@@ -214,7 +216,7 @@ func (s *source) format() string {
 	return b.String()
 }
 
-// addNotes says what is unclear about a source.
+// addNotes adds the warnings about a source.
 func (r *Result) addNotes(s *source, in raftdiag.Input) {
 	res := r.streams[s]
 	if res == nil || s.events == 0 {
@@ -314,13 +316,16 @@ func (r *Result) addNotes(s *source, in raftdiag.Input) {
 		return
 	}
 	for _, w := range writers {
-		told := map[raftdiag.NodeID]bool{}
+		if w.all.merged || len(w.all.nodes()) > 1 {
+			continue
+		}
+		reported := map[raftdiag.NodeID]bool{}
 		for _, group := range slices.Sorted(maps.Keys(w.idents)) {
 			id := w.idents[group]
-			if id.self == 0 || w.all.merged || len(w.all.nodes()) > 1 || told[id.self] {
+			if id.self == 0 || reported[id.self] {
 				continue
 			}
-			told[id.self] = true
+			reported[id.self] = true
 			by, how := r.nodeByName(s, w.name)
 			what := s.name
 			if how == "prefix" {
@@ -357,13 +362,13 @@ func sortedWriters(res *resolver) []*writer {
 	return out
 }
 
-// A disjointNote says that two inputs do not overlap in time.
+// A disjointNote warns that two inputs do not overlap in time.
 type disjointNote struct {
 	text    string
 	sources [2]string
 }
 
-// DoubtsTimeOf reports whether one of the notes says that an input does not overlap in time with another.
+// DoubtsTimeOf reports whether note is the warning that source does not overlap in time with another input.
 func (r *Result) DoubtsTimeOf(note, source string) bool {
 	return slices.ContainsFunc(r.disjoint, func(n disjointNote) bool { return n.text == note && slices.Contains(n.sources[:], source) })
 }
@@ -379,7 +384,8 @@ func (r *Result) noteDisjointTimes(all []*source) {
 	at := map[*resolver]int{}
 	for _, s := range all {
 		res := r.streams[s]
-		if res == nil || s.stamped == 0 || r.IsLeftOut(s.name) || logpath.IsOfHost(s.name) { // a host seldom logs about Raft
+		hasTimes := res != nil && s.stamped > 0
+		if !hasTimes || r.IsLeftOut(s.name) || logpath.IsOfHost(s.name) { // a host seldom logs about Raft
 			continue
 		}
 		i, ok := at[res]
@@ -392,7 +398,7 @@ func (r *Result) noteDisjointTimes(all []*source) {
 	}
 	// The order of the inputs does not matter.
 	slices.SortFunc(list, func(a, b times) int { return cmp.Or(cmp.Compare(a.first, b.first), strings.Compare(a.name, b.name)) })
-	told := 0
+	reported := 0
 	for i, a := range list {
 		alone, near := len(list) > 1, times{}
 		for j, b := range list {
@@ -407,10 +413,10 @@ func (r *Result) noteDisjointTimes(all []*source) {
 				near = b
 			}
 		}
-		if !alone || i == 1 && told > 0 { // the first note names the first two
+		if !alone || i == 1 && reported > 0 { // the first note names the first two
 			continue
 		}
-		if told++; told > 5 {
+		if reported++; reported > 5 {
 			continue
 		}
 		note := fmt.Sprintf("%s (%s) and %s (%s) do not overlap in time "+
@@ -418,7 +424,7 @@ func (r *Result) noteDisjointTimes(all []*source) {
 			a.name, formatTimeRange(a.first, a.last), near.name, formatTimeRange(near.first, near.last))
 		r.Notes, r.disjoint = append(r.Notes, note), append(r.disjoint, disjointNote{note, [2]string{a.name, near.name}})
 	}
-	if told > 5 {
-		r.Notes = append(r.Notes, fmt.Sprintf("%d more inputs do not overlap in time with the others", told-5))
+	if reported > 5 {
+		r.Notes = append(r.Notes, fmt.Sprintf("%d more inputs do not overlap in time with the others", reported-5))
 	}
 }

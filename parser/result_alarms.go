@@ -8,17 +8,17 @@ import (
 	"github.com/raftdiag/raftdiag"
 )
 
-// An alarmCount is how often a source has lines of one kind, and when.
+// An alarmCount tracks how often and when a source logs one kind of usually harmless line.
 type alarmCount struct {
 	times, minute, busiest int64
 	first                  int64 // line
 	from, to, begun        raftdiag.Stamp
 	gap, longest           time.Duration
 	level                  raftdiag.Level
-	other                  bool // some had another error than the harmless ones
+	other                  bool // some line had an error class that is not harmless
 }
 
-// alarm counts a line of a kind of alarm.
+// alarm counts a line of harmless kind n.
 func (s *source) alarm(n uint16, e *raftdiag.Event) {
 	if s.alarms == nil {
 		s.alarms = map[uint16]*alarmCount{}
@@ -42,7 +42,7 @@ func (s *source) alarm(n uint16, e *raftdiag.Event) {
 		w.longest = max(w.longest, e.Duration)
 	}
 	w.level = max(w.level, e.Symptom.Level)
-	if troubles := s.described.packsInForce().FindHarmless(n).Troubles; troubles != nil && !slices.Contains(troubles, e.Symptom.Trouble.String()) {
+	if classes := s.described.packsInForce().FindHarmless(n).Troubles; classes != nil && !slices.Contains(classes, e.Symptom.Trouble.String()) {
 		w.other = true
 	}
 }

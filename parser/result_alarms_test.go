@@ -10,7 +10,7 @@ import (
 	"github.com/raftdiag/raftdiag"
 )
 
-// What decides whether an alarm is harmless is counted for each input.
+// The statistics that decide whether an alarm is harmless are kept per input.
 func TestAlarms(t *testing.T) {
 	file := filepath.Join(t.TempDir(), "a.log")
 	const log = `{"level":"warn","ts":"2025-03-01T10:00:00Z","caller":"embed/config_logging.go:169","msg":"rejected connection","remote-addr":"10.9.0.7:5012","server-name":"","error":"EOF"}

@@ -11,9 +11,8 @@ import (
 	"github.com/raftdiag/raftdiag/parser/internal/item"
 )
 
-// A bundle holds the logs of many programs. Rules misread some of their lines: any program
-// shuts down, panics or fails to connect. Where some log is that of a Raft server, those of the
-// other programs are passed over and counted.
+// A bundle holds the logs of many programs, and rules can misread their lines: any program shuts down, panics or fails to
+// connect. If the bundle has a Raft server's log, the other programs' logs are skipped and counted.
 
 // provesServer reports whether only a Raft server, or the kernel about one, writes the line.
 func provesServer(it *item.Item) bool {
@@ -31,19 +30,20 @@ func provesServer(it *item.Item) bool {
 	case y.What == raftdiag.ClientLink || y.What == raftdiag.ClientRequest || y.What == raftdiag.Hint:
 		return false
 	}
+	isSpecific := len(y.Self) > 0 || y.Condition != ""
 	switch y.Sign {
 	case raftdiag.OtherLine, raftdiag.UnknownError:
 		return false
 	case raftdiag.Died, raftdiag.StorageBroken:
-		return y.What != "" || y.Condition != "" || len(y.Self) > 0 || y.Trouble == raftdiag.Corrupted
+		return isSpecific || y.What != "" || y.Trouble == raftdiag.Corrupted
 	case raftdiag.NoiseLine, raftdiag.Serving, raftdiag.ShuttingDown, raftdiag.LinkUp,
 		raftdiag.LinkDown, raftdiag.RequestFailed, raftdiag.RequestSlow:
-		return len(y.Self) > 0 || y.Condition != ""
+		return isSpecific
 	}
 	return true
 }
 
-// servers says where the logs are that prove to be a server's.
+// servers records where the logs of confirmed Raft servers were found.
 type servers struct{ containers, programs, processes, dirs map[string]bool }
 
 func (s servers) exist() bool { return len(s.containers)+len(s.dirs) > 0 }
@@ -70,10 +70,9 @@ func (r *Result) findServers(all []*source) servers {
 	return found
 }
 
-// markBystanders finds the writers that are other programs. A server that fails before it starts
-// Raft proves nothing, so a log stays if it is of the same container or program as a server's, or lies
-// beside one. Without any server the lines of clients count, but in a dump of a cluster only those
-// with times: the others may be months old.
+// markBystanders marks the writers that are other programs. A server may fail before it starts Raft, so a log is kept if it
+// shares a container name, program or directory with a confirmed server. If there is no server, clients' lines are kept,
+// except undated ones in a cluster dump, which may be months old.
 func (r *Result) markBystanders(all []*source, known servers) {
 	for _, s := range all {
 		res := r.streams[s]
@@ -101,7 +100,7 @@ func (r *Result) markBystanders(all []*source, known servers) {
 	}
 }
 
-// bundleSize is from how many logs on they were hardly chosen one by one.
+// bundleSize is the number of logs at which they were probably collected in bulk instead of selected by hand.
 const bundleSize = 6
 
 func (r *Result) isInBundle(s *source) bool { return s.archive != nil || len(r.sources) >= bundleSize }
@@ -134,8 +133,8 @@ func (r *Result) hasEvents(s *source) bool {
 	return res != nil && slices.ContainsFunc(res.st.sources, func(piece *source) bool { return piece.events > 0 })
 }
 
-// isPassedOver reports whether a source is of another program. A log without events is listed
-// with the reason instead, if it is named like a server's or speaks of Raft: a node's log may be missing.
+// isPassedOver reports whether a source belongs to another program. A log without events that is named like a server's or
+// mentions Raft is listed with an error instead, because a node's log may be missing.
 func (r *Result) isPassedOver(s *source, known servers) bool {
 	switch res := r.streams[s]; {
 	case s.archive != nil:
@@ -156,7 +155,7 @@ func (r *Result) isPassedOver(s *source, known servers) bool {
 	if s.restored == nil {
 		s.coverage = r.survey(s)
 	}
-	const mostly = 4 // of so many lines, one speaks of Raft
+	const mostly = 4 // a log is about Raft if more than one line in this many is
 	return !known.programs[logpath.Program(s.name)] && (s.coverage == nil || s.coverage.Missed*mostly <= s.coverage.Lines)
 }
 
@@ -167,14 +166,14 @@ func (r *Result) passOver(all []*source, cancelled bool) []*source {
 	r.hasServer = known.exist()
 	r.markBystanders(all, known)
 	var kept []*source
-	logs, passed, lines := map[*archive]int64{}, map[*archive]int64{}, map[*archive]int64{} // nil: of no archive
+	logs, passed, lines := map[*archive]int64{}, map[*archive]int64{}, map[*archive]int64{} // the key is nil outside archives
 	for _, s := range all {
 		if s.isSkipped = r.isPassedOver(s, known); s.isSkipped {
 			passed[s.archive]++
-			lines[s.archive] += s.places()
+			lines[s.archive] += s.originalLines()
 			if s.archive == nil {
 				why := fmt.Sprintf("read %s: skipped, because it is not the log of a Raft server", s.name)
-				r.PassedOver = append(r.PassedOver, raftdiag.Input{Source: s.name, Lines: s.places(), Error: &why, IsPassedOver: true})
+				r.PassedOver = append(r.PassedOver, raftdiag.Input{Source: s.name, Lines: s.originalLines(), Error: &why, IsPassedOver: true})
 			}
 			continue
 		}
@@ -233,7 +232,7 @@ func (r *Result) noteBystanders(s *source) {
 		return
 	}
 	if res.hasOnlyBystanders() {
-		return // its row says so
+		return // already reported as the input's error
 	}
 	r.Notes = append(r.Notes, fmt.Sprintf("%s: the lines of %s were skipped", s.name, count(others, "other program")))
 	if first != raftdiag.NoStamp && len(res.st.sources) == 1 {

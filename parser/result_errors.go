@@ -10,10 +10,10 @@ import (
 	"github.com/raftdiag/raftdiag/parser/internal/item"
 )
 
-// An errorTally counts the lines at the level of errors or worse that no rule knows.
+// An errorTally counts the unrecognised lines at error level or above in one envelope.
 type errorTally struct {
-	env          envelope.Kind
-	lines, place int64 // how many, and the last one
+	env         envelope.Kind
+	lines, last int64 // their count, and the number of the last one
 }
 
 // mixedEnvelopes are those in which a Raft server's log has the lines of other programs too.
@@ -24,10 +24,11 @@ func (p *reader) isUnknownError(got item.Outcome, it *item.Item) bool {
 	if p.rec.Msg == nil || p.rec.Level < raftdiag.Error {
 		return false
 	}
-	if y := it.Event.Symptom; p.hit != nil {
-		return y != nil && y.Sign == raftdiag.UnknownError && y.Condition == ""
+	if p.hit != nil {
+		return isUnexplainedError(it.Event.Symptom)
 	}
-	return it.Dialect == dialect.OtherRaft || (got == item.NotRaft || it.Dialect == dialect.None) && !mixedEnvelopes[p.rec.Envelope]
+	isUnrecognised := got == item.NotRaft || it.Dialect == dialect.None
+	return it.Dialect == dialect.OtherRaft || isUnrecognised && !mixedEnvelopes[p.rec.Envelope]
 }
 
 // addTally adds later lines to those of the same envelope.
@@ -40,27 +41,26 @@ func addTally(list []errorTally, later errorTally) []errorTally {
 	return append(list, later)
 }
 
-// UnknownErrors are the lines of a server's log, at the level of errors or worse, that no rule explains:
-// there is none, or it only says that the line is an error.
+// UnknownErrors counts the lines of a server's log, at error level or above, that match no rule or only a generic one.
 type UnknownErrors struct {
 	Lines int64
 	Last  int64 // the number of the last one
 }
 
-// findUnknownErrors counts those in the envelopes in which rules have read other lines.
+// findUnknownErrors counts only errors in envelopes in which other lines were recognised.
 func (s *source) findUnknownErrors() (found UnknownErrors) {
 	if s.restored != nil {
 		return s.restored.unknownErrors
 	}
 	for _, t := range s.errorTallies {
 		if slices.ContainsFunc(s.formats[:], func(n [envelope.Count]int64) bool { return n[t.env] > 0 }) {
-			found.Lines, found.Last = found.Lines+t.lines, max(found.Last, s.place(t.place))
+			found.Lines, found.Last = found.Lines+t.lines, max(found.Last, s.originalLine(t.last))
 		}
 	}
 	return found
 }
 
-// UnknownErrors returns the errors without a rule in a source. A log that is read by its words has none.
+// UnknownErrors returns the unrecognised errors of a source. A heuristically parsed log has none.
 func (r *Result) UnknownErrors(source string) UnknownErrors {
 	if s := r.sources[source]; s != nil && s.freeformLines == 0 {
 		return s.findUnknownErrors()

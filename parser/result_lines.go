@@ -19,7 +19,7 @@ import (
 type Line struct {
 	Pos    raftdiag.Position
 	Log    string // the name that the rotated files of one log share
-	Writer string // what a prefix, a label or the path calls the process; may be empty
+	Writer string // the process name from a prefix, a label or the path; may be empty
 	Group  string // as a rule read it; may be empty
 
 	// Time is that of the line before if HasStamp is false, and NoStamp if the log prints no times.
@@ -46,8 +46,11 @@ const (
 )
 
 func (r *Result) relevanceOf(s *source) Relevance {
-	switch res := r.streams[s]; {
-	case !r.hasServer || !r.isInBundle(s) || res.hasServer() || res != nil && res.freeform.isRaftLog():
+	res := r.streams[s]
+	switch {
+	case !r.hasServer || !r.isInBundle(s):
+		return Primary
+	case res.hasServer() || res != nil && res.freeform.isRaftLog():
 		return Primary
 	case s.isSkipped:
 		return Unrelated
@@ -67,9 +70,8 @@ func (r *Result) End() raftdiag.Stamp {
 	return end
 }
 
-// Lines reads the logs again and calls each for every line that is not empty: log after log,
-// rotated files oldest first. The line is valid until each returns. It ends early with ctx.
-// Beside a server, other containers are left out.
+// Lines rereads the logs and calls each for every non-empty line: log by log, rotated files oldest first. The line is valid
+// only during the call. Lines stops when ctx is cancelled. If there is a Raft server, other containers are omitted.
 func (r *Result) Lines(ctx context.Context, each func(*Line)) {
 	for _, st := range streams(slices.DeleteFunc(slices.Clone(r.all), (*source).isBinary)) {
 		for _, s := range st.sources {
@@ -86,7 +88,8 @@ func (r *Result) Lines(ctx context.Context, each func(*Line)) {
 			l.time = res.firstTime // for the lines before the first timestamp
 			for name, w := range res.writers {
 				_, container := logpath.Container(st.name, name)
-				l.bystanders[name] = r.hasServer && w.isBystander && (container != "" || !res.hasOnlyBystanders())
+				isOtherProgram := r.hasServer && w.isBystander
+				l.bystanders[name] = isOtherProgram && (container != "" || !res.hasOnlyBystanders())
 			}
 		}
 		feed := &blockReader{ctx: ctx, st: st, o: &Options{}, total: &progress{}, size: defaultBlock, res: r}
@@ -161,18 +164,21 @@ func (l *lineReader) readLine(text []byte, number int64) {
 	var printed stamp.Line
 	fillStampLine(&printed, &it)
 	out.HasStamp = e.Time != raftdiag.NoStamp
-	out.Pos = raftdiag.Position{Source: l.src.name, Line: l.src.place(number)}
-	if named := cmp.Or(e.Writer, rec.Writer); named != "" || out.HasStamp || l.time == raftdiag.NoStamp || number == 1 {
+	out.Pos = raftdiag.Position{Source: l.src.name, Line: l.src.originalLine(number)}
+	isContinuation := !out.HasStamp && l.time != raftdiag.NoStamp && number != 1
+	if named := cmp.Or(e.Writer, rec.Writer); named != "" || !isContinuation {
 		out.Writer = cmp.Or(named, l.heading, l.src.label, l.src.writerName)
 	}
-	if isBystander, isKnown := l.bystanders[out.Writer]; isBystander || !isKnown && l.src.hasBystanders && l.hasServer {
+	skipsUnknownWriters := l.src.hasBystanders && l.hasServer
+	if isBystander, isKnown := l.bystanders[out.Writer]; isBystander || !isKnown && skipsUnknownWriters {
 		l.date(nil, &printed)
 		return
 	}
 	if isRow := it.Role == item.ProgressRow || it.Role == item.MessageRow || it.Role == item.EntryRow; !isRow || e.Group != "" {
 		out.Group = cmp.Or(e.Group, string(rec.Group))
 	}
-	out.IsKnown = got == item.Raft && it.Dialect != dialect.None && it.Dialect != dialect.Freeform && (e.Symptom == nil || e.Symptom.Sign != raftdiag.NoiseLine)
+	isNoise := e.Symptom != nil && e.Symptom.Sign == raftdiag.NoiseLine
+	out.IsKnown = got == item.Raft && isExact(it.Dialect) && !isNoise
 	out.Level, out.Logger, out.Message, out.Fields = rec.Level, rec.Logger, rec.Msg, out.Fields[:0]
 	if got == item.Raft && it.Dialect == dialect.Events {
 		if out.Message = []byte(e.String()); e.Node != 0 {
@@ -181,7 +187,7 @@ func (l *lineReader) readLine(text []byte, number int64) {
 		l.date(out, &printed)
 		return
 	}
-	if rec.Time == raftdiag.NoStamp && out.HasStamp { // no known envelope took the stamp off
+	if rec.Time == raftdiag.NoStamp && out.HasStamp { // no known envelope stripped the timestamp
 		if m, ok := p.Clock.Find(rec.Msg, 0); ok {
 			out.Message = append(bytes.Clone(rec.Msg[:m.From]), rec.Msg[m.To:]...)
 		}
@@ -192,7 +198,7 @@ func (l *lineReader) readLine(text []byte, number int64) {
 	l.date(out, &printed)
 }
 
-// date gives a line the time that its events have, and passes it on in order. line is nil if it is left out.
+// date gives a line the same time as its events, and emits it in order. line is nil if it is omitted.
 func (l *lineReader) date(line *Line, printed *stamp.Line) {
 	if t, ok := l.calendar.Pass(printed); ok {
 		l.emit(line, t)
@@ -209,7 +215,7 @@ func (l *lineReader) date(line *Line, printed *stamp.Line) {
 	l.release(false)
 }
 
-// release passes on the waiting lines whose time is decided; at the end of a log, all.
+// release emits the waiting lines whose time is now known, or all of them if isEnd.
 func (l *lineReader) release(isEnd bool) {
 	for t, ok := l.calendar.Release(isEnd); ok; t, ok = l.calendar.Release(isEnd) {
 		l.emit(l.undated[0], t)

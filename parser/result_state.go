@@ -18,8 +18,7 @@ import (
 	"github.com/raftdiag/raftdiag/systems"
 )
 
-// A State is what a Result knows of its inputs, in a form that can be written down and
-// joined elsewhere with those of other inputs. The events are not in it.
+// A State is the serialisable form of a Result, without the events. Join combines states.
 type State struct {
 	Sources  []SourceState
 	Streams  []StreamState
@@ -27,7 +26,7 @@ type State struct {
 	Notes    []string       `json:",omitempty"` // on copies of pipes
 }
 
-// A SourceState is what was read of one source.
+// A SourceState is the serialisable form of one source.
 type SourceState struct {
 	Name    string
 	Path    string    `json:",omitempty"` // absolute; where its lines can be read again
@@ -39,10 +38,10 @@ type SourceState struct {
 	Size    int64     `json:",omitempty"`
 	Written time.Time `json:",omitzero"`
 	Packing uint8     `json:",omitempty"`
-	Marks   []int64   `json:",omitempty"` // line and offset in turns, each as the difference to the one before
-	Archive int       `json:",omitempty"` // its place in Archives, from 1
+	Marks   []int64   `json:",omitempty"` // alternating lines and offsets, delta-encoded
+	Archive int       `json:",omitempty"` // 1-based index in Archives
 
-	Piece      int    `json:",omitempty"` // its place among the pieces of a log that was joined by time, from 1
+	Piece      int    `json:",omitempty"` // 1-based index among the pieces of a log that was joined by time
 	FirstPiece string `json:",omitempty"`
 
 	Converted, Turned, Counted bool   `json:",omitempty"`
@@ -71,7 +70,7 @@ type ArchiveState struct {
 	Error      string `json:",omitempty"`
 }
 
-// A StreamState is what a log, with its rotated pieces, shows of its nodes.
+// A StreamState holds the evidence about the nodes in one log, including its rotated files.
 type StreamState struct {
 	Sources             []string
 	Node                uint64 `json:",omitempty"` // from a label
@@ -81,7 +80,7 @@ type StreamState struct {
 	Writers             []WriterState
 }
 
-// A WriterState is one process as the lines of a stream name it.
+// A WriterState is one process, as identified by the lines of a stream.
 type WriterState struct {
 	Name   string
 	Merged bool `json:",omitempty"`
@@ -90,15 +89,14 @@ type WriterState struct {
 	Parts  []PartState
 }
 
-// A PartState is one of the logs that stand one behind the other under one writer.
+// A PartState is one of the concatenated logs of a writer.
 type PartState struct {
 	Said   uint64       `json:",omitempty"`
 	Panics int          `json:",omitempty"`
 	Traces []TraceState `json:",omitempty"`
 }
 
-// A TraceState is the Trace of a group. Groups with equal traces are one, by the name
-// that sorts first.
+// A TraceState is the Trace of a group. Groups with equal traces are merged under the name that sorts first.
 type TraceState struct {
 	Group string
 	Trace
@@ -106,16 +104,16 @@ type TraceState struct {
 	Zero []int64 `json:",omitempty"` // events without a node, by source
 }
 
-// A Trace is what a log shows of the node that wrote about a group.
+// A Trace is a log's evidence about which node wrote a group's lines.
 type Trace struct {
-	Self  uint64 `json:",omitempty"` // as which it sends
-	To    uint64 `json:",omitempty"` // the receiver of what arrives
-	ToAll bool   `json:",omitempty"` // of all that arrives
+	Self  uint64 `json:",omitempty"` // the sender of outgoing messages
+	To    uint64 `json:",omitempty"` // the receiver of incoming messages
+	ToAll bool   `json:",omitempty"` // all incoming messages agree on To
 }
 
-// restored is what a source that was not read here is known by.
+// restored holds the precomputed properties of a source that was rebuilt from a SourceState.
 type restored struct {
-	places        int64 // 0 if as many as lines
+	originalLines int64 // 0 if as many as lines
 	format        string
 	system        raftdiag.System
 	alarms        []raftdiag.Alarm
@@ -126,7 +124,7 @@ type restored struct {
 	text          func(line int64) (string, bool)
 }
 
-// line is a line that was kept.
+// line returns line n, if it was saved.
 func (r *restored) line(n int64) (string, bool) {
 	if r.text == nil {
 		return "", false
@@ -134,11 +132,11 @@ func (r *restored) line(n int64) (string, bool) {
 	return r.text(n)
 }
 
-// A Turn is the place of a source among those that were read.
+// A Turn is the position of a source in reading order.
 type Turn struct {
 	Source string
 	Order  int
-	GoesOn bool // it is the next piece of the log of the source before
+	GoesOn bool // it continues the log of the previous source
 }
 
 // Turns are the sources that were read, in the order in which Options.Open is called.
@@ -151,7 +149,7 @@ func (r *Result) Turns() []Turn {
 	return out
 }
 
-// State is what the result knows of its inputs.
+// State returns the serialisable form of r.
 func (r *Result) State() *State {
 	out := &State{}
 	archives := map[*archive]int{}
@@ -194,7 +192,7 @@ func (s *source) state() SourceState {
 		First: s.first, Last: s.last, LastOther: s.lastOther, Damage: s.damage, EitherDay: s.dayOrder == stamp.AmbiguousOrder,
 		Piece: s.piece, FirstPiece: s.firstPiece,
 	}
-	if n := s.places(); n != s.lines {
+	if n := s.originalLines(); n != s.lines {
 		x.Places = n
 	}
 	if s.log != nil {
@@ -231,8 +229,8 @@ func (s *source) state() SourceState {
 func (res *resolver) state() StreamState {
 	out := StreamState{Node: uint64(res.node), Zero: res.freeform.countsFromZero, Speaks: res.freeform.isRaftLog(),
 		Dated:     res.calendar.LatestWithYear != raftdiag.NoStamp,
-		WordsOnly: res.freeform.isRaftLog() && !res.freeform.hasExactLine, Exact: res.freeform.hasExactRaft,
-		Mentioned: numbers(res.freeform.mentioned), Speakers: numbers(res.freeform.speakers)}
+		WordsOnly: res.freeform.isHeuristicOnly(), Exact: res.freeform.hasExactRaft,
+		Mentioned: numbers(res.freeform.mentioned), Speakers: numbers(res.freeform.loggingNodes)}
 	for _, s := range res.st.sources {
 		out.Sources = append(out.Sources, s.name)
 	}
@@ -248,7 +246,7 @@ func (res *resolver) state() StreamState {
 
 func (id *identity) trace() Trace { return Trace{uint64(id.self), uint64(id.to), id.toAll} }
 
-// numbers are ids in order. As numbers they keep NodeZero apart from 0 in JSON.
+// numbers returns the sorted IDs as integers, which keeps NodeZero distinct from 0 in JSON.
 func numbers(ids map[raftdiag.NodeID]bool) []uint64 {
 	var out []uint64
 	for _, n := range slices.Sorted(maps.Keys(ids)) {
@@ -257,8 +255,8 @@ func numbers(ids map[raftdiag.NodeID]bool) []uint64 {
 	return out
 }
 
-// traces lists the traces of a writer's groups; where it may, equal ones once.
-func (w *writer) traces(fold bool) []TraceState {
+// traces lists the traces of a writer's groups, merging equal ones if dedupe is set.
+func (w *writer) traces(dedupe bool) []TraceState {
 	type class struct {
 		Trace
 		group string
@@ -267,7 +265,7 @@ func (w *writer) traces(fold bool) []TraceState {
 	var out []TraceState
 	for group, id := range w.idents {
 		c := class{Trace: id.trace()}
-		if group == "" || !fold {
+		if group == "" || !dedupe {
 			c.group = "\x00" + group
 		}
 		i, ok := at[c]
@@ -289,8 +287,7 @@ func (w *writer) traces(fold bool) []TraceState {
 	return out
 }
 
-// Trace is what a source shows of the node behind a writer and a group; false if
-// it has no line of them.
+// Trace returns a source's evidence about the node behind a writer and group. It reports false if they have no lines.
 func (r *Result) Trace(source, writer, group string) (Trace, bool) {
 	if res := r.streams[r.sources[source]]; res != nil && res.writers[writer] != nil {
 		if id := res.writers[writer].firstSender().idents[group]; id != nil {
@@ -310,16 +307,15 @@ func (r *Result) Follow(source, writer, group string, t Trace) {
 	}
 }
 
-// A SplitError is returned where the pieces of one log were read apart.
+// A SplitError is returned by Join if the files of one log were read separately.
 type SplitError struct{ Log, Other string }
 
 func (e *SplitError) Error() string {
 	return fmt.Sprintf("%s and %s are parts of one log but were scanned separately (hint: pass them to the same scan)", e.Log, e.Other)
 }
 
-// Join makes one result of the states of several, as if their inputs had been read at
-// once, in the order of their names. text returns a line that was kept of a source that
-// cannot be read again; it may be nil.
+// Join combines states into one result, as if their inputs had been read together in name order. text, which may be nil,
+// returns a saved line of a source that cannot be reread.
 func Join(states []*State, formats *Described, text func(source string, line int64) (string, bool)) (*Result, error) {
 	r := &Result{sources: map[string]*source{}, streams: map[*source]*resolver{}, cursors: map[string]*cursor{}, formats: formats}
 	var all []*source
@@ -391,7 +387,7 @@ func (x *SourceState) source(text func(string, int64) (string, bool)) *source {
 		piece: x.Piece, firstPiece: x.FirstPiece,
 	}
 	known := &restored{format: x.Format, system: x.System, alarms: x.Alarms, unknownErrors: x.UnknownErrors,
-		freeformNote: x.OwnNote, written: x.Written, begin: x.Begin, places: x.Places}
+		freeformNote: x.OwnNote, written: x.Written, begin: x.Begin, originalLines: x.Places}
 	if text != nil {
 		known.text = func(line int64) (string, bool) { return text(x.Name, line) }
 	}
@@ -422,12 +418,12 @@ func (x *StreamState) resolver() *resolver {
 	if x.Dated {
 		res.calendar.LatestWithYear = 1
 	}
-	res.freeform.mentioned, res.freeform.speakers = map[raftdiag.NodeID]bool{}, map[raftdiag.NodeID]bool{}
+	res.freeform.mentioned, res.freeform.loggingNodes = map[raftdiag.NodeID]bool{}, map[raftdiag.NodeID]bool{}
 	for _, n := range x.Mentioned {
 		res.freeform.mentioned[raftdiag.NodeID(n)] = true
 	}
 	for _, n := range x.Speakers {
-		res.freeform.speakers[raftdiag.NodeID(n)] = true
+		res.freeform.loggingNodes[raftdiag.NodeID(n)] = true
 	}
 	for _, w := range x.Writers {
 		all := &writerParts{merged: w.Merged, isServer: w.Server, isDated: w.Dated}
@@ -444,8 +440,7 @@ func (x *StreamState) resolver() *resolver {
 	return res
 }
 
-// Lost says why a line that Text was asked for could not be read: nil if all were. It is
-// about results that were joined from states.
+// Lost returns the reason why Text could not reread a line, or nil. It applies only to results from Join.
 func (r *Result) Lost() error {
 	r.texts.Lock()
 	defer r.texts.Unlock()
@@ -455,7 +450,7 @@ func (r *Result) Lost() error {
 	return r.lost[0]
 }
 
-// readHead are the first bytes of a file, by which it is known again.
+// readHead returns the first bytes of a file, which checkUnchanged uses as a fingerprint.
 func (s *source) readHead() []byte {
 	f, err := s.open()
 	if err != nil {
@@ -467,8 +462,7 @@ func (s *source) readHead() []byte {
 	return head[:n]
 }
 
-// checkUnchanged returns an error if the file of a source that was read elsewhere is not the
-// one that was read.
+// checkUnchanged returns an error if the file of a restored source is missing or has been replaced.
 func (s *source) checkUnchanged() error {
 	if s.restored == nil {
 		return nil

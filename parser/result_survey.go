@@ -10,15 +10,13 @@ import (
 	"github.com/raftdiag/raftdiag/systems"
 )
 
-// maxSurveyLines is how many lines of a source are looked at again where few of them were
-// understood.
+// maxSurveyLines is how many lines are reread from a source in which few were recognised.
 const maxSurveyLines = 1 << 13
 
 // maxHeadBytes is how much of a source without events is searched for the marks of other programs.
 const maxHeadBytes = 1 << 17
 
-// survey counts what the first lines of a source speak of. It leaves the lines of other matters
-// out of all counts but Lines.
+// survey computes the coverage of a source's first lines. Lines unrelated to Raft count only towards Lines.
 func (r *Result) survey(s *source) *Coverage {
 	p, c := r.formats.reader(), newCoverageCounter(s)
 	p.Clock.Written, p.Clock.DayOrder = s.written(), s.dayOrder
@@ -39,7 +37,7 @@ func (r *Result) survey(s *source) *Coverage {
 		return line < maxSurveyLines
 	})
 	if err != nil {
-		return nil // it is gone meanwhile
+		return nil // the file is no longer readable
 	}
 	seen := c.result(3)
 	seen.LastError = lastError
@@ -49,8 +47,8 @@ func (r *Result) survey(s *source) *Coverage {
 	return &seen
 }
 
-// explainUnknownFormat says what a source speaks of in which nothing was understood; nil if it
-// does not speak of Raft.
+// explainUnknownFormat explains why nothing in a source was recognised. It returns nil if the source is neither about Raft
+// nor from a known program.
 func (s *source) explainUnknownFormat() error {
 	seen, at := s.coverage, max(s.firstLine, 1)
 	switch {

@@ -8,7 +8,7 @@ import (
 	"testing"
 )
 
-// Where nothing is understood, the report says what was seen.
+// If no line is recognised, the error describes what the log contains.
 func TestNothingUnderstood(t *testing.T) {
 	for _, c := range []struct {
 		name, line string

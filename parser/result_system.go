@@ -10,20 +10,20 @@ import (
 	"github.com/raftdiag/raftdiag/systems"
 )
 
-// Markers are looked for in the beginning of a source as a whole, and further
-// on in the first bytes of each block: what runs a process shows all the time.
+// Markers are searched for in the first markedFrom bytes of a source, and then only in the first markedEach bytes of each
+// block, since the signs of a process's environment recur throughout its log.
 const (
 	markedFrom = 4 * defaultBlock
 	markedEach = 1 << 8
 )
 
-// findMarkers notes the texts of markers that the block holds.
+// findMarkers records the system markers that occur in the block.
 func (b *block) findMarkers(p *reader) {
 	data := b.data
 	if b.offset >= markedFrom {
 		data = data[:min(len(data), markedEach)]
 	}
-	b.ofServer = p.guess.IsServerText(data)
+	b.hasServerText = p.guess.IsServerText(data)
 	p.rules.FindMarkers(data)
 }
 
@@ -44,7 +44,7 @@ func (s *source) system() raftdiag.System {
 	return s.described.packsInForce().Detect(&s.formats, s.markers, s.statusSystem)
 }
 
-// SystemOf tells which system wrote an input.
+// SystemOf returns the system that wrote an input.
 func (r *Result) SystemOf(source string) raftdiag.System {
 	if s := r.sources[source]; s != nil {
 		return s.system()
@@ -52,8 +52,8 @@ func (r *Result) SystemOf(source string) raftdiag.System {
 	return raftdiag.UnknownSystem
 }
 
-// System is the system that all inputs are of, as far as they tell; where one
-// shows a distribution and others only what it runs, it is the distribution.
+// System returns the system that the inputs have in common. If one shows a distribution and others only the server that it
+// embeds, the distribution wins.
 func (r *Result) System() raftdiag.System {
 	var all, ofServers []raftdiag.System
 	for _, in := range r.Inputs {
@@ -68,8 +68,8 @@ func (r *Result) System() raftdiag.System {
 	if s != raftdiag.Etcd {
 		return s
 	}
-	// These files of raftdiag collect are no inputs if no command in them got an answer about
-	// Raft. Their commands still have the paths and the namespace of the distribution.
+	// These files from raftdiag collect are not inputs if none of their commands returned Raft data. The commands still show
+	// the distribution's paths and namespace.
 	for name, src := range r.sources {
 		if base := filepath.Base(name); base == "status.txt" || base == "around.txt" {
 			all = append(all, src.system())

@@ -9,8 +9,7 @@ import (
 	"github.com/raftdiag/raftdiag"
 )
 
-// The system shows by dialect and envelope, by what lines name, and where that
-// does not tell, by the other inputs.
+// The system is detected from the dialect, the envelope and names in the lines, or else from the other inputs.
 func TestSystems(t *testing.T) {
 	const campaign = "3c1f7a90b2d4e856 is starting a new election at term 7"
 	for _, c := range []struct {

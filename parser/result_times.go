@@ -5,8 +5,8 @@ import (
 	"github.com/raftdiag/raftdiag/parser/internal/item"
 )
 
-// Times are the times that lines print, NoStamp where a line prints none. Lines
-// without a year or a date are read alone, so theirs may be of another one.
+// Times returns the timestamp of each line, or NoStamp. Each line is parsed in isolation, so a missing year or date may be
+// guessed wrongly.
 func Times(lines []string, formats *Described) []raftdiag.Stamp {
 	out := make([]raftdiag.Stamp, len(lines))
 	reader := formats.reader()

@@ -6,7 +6,7 @@ import (
 	"github.com/raftdiag/raftdiag"
 )
 
-// A date of which a line speaks is not the time of the line; a stamp in a head is.
+// A line's time comes from its header, not from a date in its message.
 func TestDateInText(t *testing.T) {
 	const stamp = "2024-05-06T10:11:12Z"
 	for line, want := range map[string]string{

@@ -7,10 +7,9 @@ import (
 	"github.com/raftdiag/raftdiag/internal/logpath"
 )
 
-// Unread is how many lines about Raft of a source were not understood, if they are so
-// many that the rest does not show whether all is well, else 0: more lines than events
-// were read, or more than a few events of our own. Those are facts each, and a capture
-// that was cut leaves one of them behind, no more.
+// Unread returns the number of unrecognised Raft lines in a source if there are too many to conclude that the cluster is
+// healthy, and otherwise 0. That means more such lines than events, or more than a few garbled raftdiag events: each of
+// those is a lost fact, and a truncated capture accounts for only one.
 func (r *Result) Unread(source string) int64 {
 	const few, share = 3, 100
 	s := r.sources[source]
@@ -27,20 +26,21 @@ func (r *Result) Unread(source string) int64 {
 	return 0
 }
 
-// countDoubtful returns how many of the missed lines may tell of a fault. A system
-// that has a pack logs its faults as warnings or errors, or in lines that the pack knows.
+// countDoubtful returns how many of the missed lines may report a fault. A system with a pack logs its faults as warnings or
+// errors, or in lines that the pack recognises.
 func (c *Coverage) countDoubtful(system raftdiag.System) int64 {
 	if system == raftdiag.UnknownSystem {
 		return c.Missed
 	}
-	return c.Missed - c.calm
+	return c.Missed - c.routine
 }
 
 // FailedStart returns the number of a source's last line, if that reports a failure and the source has no line
 // about Raft although it is named like the log of a server. Otherwise it returns 0.
 func (r *Result) FailedStart(source string) int64 {
 	s := r.sources[source]
-	if s == nil || s.coverage == nil || s.coverage.LastError == 0 || r.hasEvents(s) {
+	endsInError := s != nil && s.coverage != nil && s.coverage.LastError != 0
+	if !endsInError || r.hasEvents(s) {
 		return 0
 	}
 	_, container := logpath.Container(s.name, "")
@@ -58,7 +58,7 @@ func (r *Result) FailedStart(source string) int64 {
 	if !isLikeServer {
 		return 0
 	}
-	return s.place(s.coverage.LastError)
+	return s.originalLine(s.coverage.LastError)
 }
 
 // Incomplete returns the logs about Raft, and the archives, that could not be read to
@@ -96,5 +96,5 @@ func (r *Result) Unreadable() []error {
 	return errs
 }
 
-// isBinary reports whether the source is data and no text.
+// isBinary reports whether the source is binary data.
 func (s *source) isBinary() bool { return s.events == 0 && s.binary*20 > min(s.sniffed, 8192) }

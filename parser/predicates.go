@@ -1,0 +1,48 @@
+package parser
+
+import (
+	"bytes"
+	"slices"
+	"strings"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/parser/internal/ascii"
+	"github.com/raftdiag/raftdiag/parser/internal/dialect"
+)
+
+// isExact reports whether d is a known format, as opposed to a heuristic parse or none.
+func isExact(d dialect.ID) bool { return d != dialect.None && d != dialect.Freeform }
+
+// isPreVote reports whether t is a pre-vote request or response. These may carry a term that the sender has not entered.
+func isPreVote(t raftdiag.MessageType) bool {
+	return t == raftdiag.MsgPreVote || t == raftdiag.MsgPreVoteResp
+}
+
+func isAppendOrHeartbeat(t raftdiag.MessageType) bool {
+	return t == raftdiag.MsgApp || t == raftdiag.MsgHeartbeat
+}
+
+// hasNetworkSender reports whether a message has a sender and is not known to be local to its node.
+func hasNetworkSender(e *raftdiag.Event) bool {
+	return e.Has(raftdiag.HasFrom) && (!e.Has(raftdiag.HasType) || e.Type.IsNetwork())
+}
+
+func mentionsNodeZero(e *raftdiag.Event) bool {
+	return slices.Contains([]raftdiag.NodeID{e.Node, e.From, e.To, e.Peer}, raftdiag.NodeZero)
+}
+
+// isSameWriter reports whether two events come from the same process in the same source.
+func isSameWriter(a, b *raftdiag.Event) bool {
+	return a.Writer == b.Writer && a.Pos.Source == b.Pos.Source
+}
+
+// isUnexplainedError reports whether y is an error for which no rule names a condition. y may be nil.
+func isUnexplainedError(y *raftdiag.Symptom) bool {
+	return y != nil && y.Sign == raftdiag.UnknownError && y.Condition == ""
+}
+
+func isOneOf(c byte, set string) bool { return strings.IndexByte(set, c) >= 0 }
+
+func containsOneOf(text []byte, words ...string) bool {
+	return slices.ContainsFunc(words, func(w string) bool { return bytes.Contains(text, ascii.Bytes(w)) })
+}
