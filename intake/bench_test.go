@@ -5,7 +5,7 @@ import (
 	"testing"
 )
 
-// BenchmarkShape is what a look at a plain log costs before it is read.
+// BenchmarkShape measures format detection on a plain log.
 func BenchmarkShape(b *testing.B) {
 	for name, line := range map[string]string{
 		"stamped":   first,
@@ -16,7 +16,7 @@ func BenchmarkShape(b *testing.B) {
 		head := []byte(strings.Repeat(line+"\n", headSize/len(line)))
 		b.Run(name, func(b *testing.B) {
 			for b.Loop() {
-				if shapeOf(head, true).needsConversion() {
+				if detectFormat(head, true).needsConversion() {
 					b.Fatal("converted")
 				}
 			}

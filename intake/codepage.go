@@ -8,8 +8,7 @@ import (
 	"golang.org/x/text/width"
 )
 
-// PlainText is a value without blanks around it and with the letters and digits of
-// ASCII in place of their wide forms.
+// PlainText trims white space from s and converts full-width letters and digits to ASCII.
 func PlainText(s string) string {
 	for i := range len(s) {
 		if s[i] >= utf8.RuneSelf {
@@ -20,9 +19,8 @@ func PlainText(s string) string {
 	return strings.TrimSpace(s)
 }
 
-// WithoutPairs is a line or document of JSON in a code page of East Asia, in which the
-// second byte of a letter may be a backslash, with another sign in place of these. It
-// answers nil for text that holds none, and keeps the length.
+// WithoutPairs repairs JSON in an East Asian double-byte code page, where the second byte of a character may be a backslash.
+// It returns a copy of the same length with those bytes replaced, or nil if there are none.
 func WithoutPairs(s []byte) []byte {
 	if bytes.IndexByte(s, '\\') < 0 || utf8.Valid(s) {
 		return nil

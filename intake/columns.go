@@ -14,10 +14,9 @@ const (
 	numRoles
 )
 
-// known are names of columns and keys, in small letters and without signs, with
-// how surely they are what they say, from 1 to 99. Of two that fit, the surer one
-// counts. A name with dots is looked up whole, then by its last parts.
-var known = [numRoles]map[string]int{
+// columnRanks maps normalised column names and keys to a confidence from 1 to 99 that they have a role. The highest wins. A
+// dotted name is looked up whole, then by its suffixes.
+var columnRanks = [numRoles]map[string]int{
 	messageRole: {
 		"raw": 99, "event.original": 98, "textpayload": 96, "jsonpayload.message": 95, "message": 94, "msg": 92, "line": 88, "logmessage": 87,
 		"syslogmessage": 87, "log": 86, "logline": 86, "logentry": 86, "fullmessage": 85, "shortmessage": 84, "rawdata": 83, "body": 80, "logs": 78, "text": 76,
@@ -37,11 +36,11 @@ var known = [numRoles]map[string]int{
 	},
 }
 
-// plainName is a name in small letters, without the signs that say nothing.
+// plainName lowercases a name and removes punctuation other than inner dots.
 func plainName(name string) string {
 	var b strings.Builder
 	for _, c := range strings.ToLower(strings.Trim(name, " \t\"'\u00a0")) {
-		if c >= 'a' && c <= 'z' || c >= '0' && c <= '9' || c == '.' || c >= 0x80 {
+		if c >= 0x80 || c == '.' || isAlphanumeric(byte(c)) {
 			b.WriteRune(c)
 		}
 	}
@@ -52,7 +51,7 @@ func plainName(name string) string {
 func rankColumnName(r columnRole, name string) int {
 	best := 0
 	for n := plainName(name); ; {
-		if x := known[r][n]; x > 0 {
+		if x := columnRanks[r][n]; x > 0 {
 			return max(best, x)
 		}
 		_, rest, more := strings.Cut(n, ".")
@@ -66,19 +65,18 @@ func rankColumnName(r columnRole, name string) int {
 // A cell is a value of a record with its name.
 type cell struct {
 	name, value string
-	parent      string // of a key in an object: the object's name
-	at          int64  // bytes of the document before it
-	whole       bool   // the record is an object of its own
+	parent      string // the name of the enclosing object, if nested
+	at          int64  // byte offset in the JSON value
+	whole       bool   // the record is a complete JSON object
 }
 
 // A columnRoles holds the index of the cell that has each role, or -1.
 type columnRoles [numRoles]int
 
-// rolesOf finds the roles by names, and where several fit or none, by what stands
-// in the cells.
+// rolesOf assigns roles by column name, and falls back to the cells' content for the message and the time.
 func rolesOf(cells []cell) columnRoles {
 	var found columnRoles
-	var surest [numRoles]int
+	var bestRank [numRoles]int
 	for r := range found {
 		found[r] = -1
 	}
@@ -88,13 +86,13 @@ func rolesOf(cells []cell) columnRoles {
 		}
 		for r := messageRole; r < numRoles; r++ {
 			n := rankColumnName(r, c.name)
-			if n <= surest[r] || !fitsRole(r, c.value) {
+			if n <= bestRank[r] || !fitsRole(r, c.value) {
 				continue
 			}
-			surest[r], found[r] = n, i
+			bestRank[r], found[r] = n, i
 		}
 	}
-	if found[messageRole] < 0 { // the longest that reads like words
+	if found[messageRole] < 0 { // use the longest cell that looks like a message
 		longest := 20
 		for i, c := range cells {
 			if len(c.value) > longest && looksLikeMessage(c.value) {
@@ -129,7 +127,8 @@ func fitsRole(r columnRole, value string) bool {
 	case levelRole:
 		return len(value) < 16
 	case nodeRole:
-		return len(value) < 256 && !strings.ContainsAny(value, " {\n") && (!isDigits(value) || len(value) < 6)
+		isLongNumber := len(value) >= 6 && isDigits(value)
+		return len(value) < 256 && !strings.ContainsAny(value, " {\n") && !isLongNumber
 	}
 	return true
 }

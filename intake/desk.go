@@ -17,48 +17,48 @@ import (
 	"time"
 )
 
-// Limits bound what one Desk takes in, so that no input fills memory or disk.
+// Limits bound the resources of one Desk, so that no input can exhaust memory or disk.
 type Limits struct {
 	Text   int64 // bytes of text that are kept, before compression
 	Memory int64 // bytes of it that are kept in memory, compressed
 	Disk   int64 // bytes in the temporary file
-	Files  int   // files of an archive that are looked at
-	Depth  int   // archives within one another
+	Files  int   // members of an archive
+	Depth  int   // nesting of archives
 	Record int   // bytes of one record of an export
 }
 
-// Ordinary are the limits of the command.
+// Ordinary returns the default limits, which the command uses.
 func Ordinary() Limits {
 	return Limits{Text: 16 << 30, Memory: 64 << 20, Disk: 4 << 30, Files: 200_000, Depth: 2, Record: 32 << 20}
 }
 
-// mostPacked is how many packings may be around one another.
-const mostPacked = 3
+// maxCompressionLayers limits the nested layers of compression.
+const maxCompressionLayers = 3
 
-// headSize is how much of a file is looked at to tell what it is.
+// headSize is how many bytes of a file are inspected to detect its format.
 const headSize = 1 << 16
 
-// A Desk looks at inputs and keeps the text of those that have to be converted.
+// A Desk inspects inputs and stores the text of those that have to be converted.
 type Desk struct {
-	// Plain, if set, reports whether a text that begins so is read as it stands,
-	// though it looks like a table or a document.
+	// Plain, if set, reports whether a text starting with head must be left unconverted even though it looks like a table or
+	// a document.
 	Plain func(head []byte) bool
 
 	limits Limits
 	kept   store
 }
 
-// New is a Desk with these limits. It must be closed.
+// New returns a Desk with the given limits. It must be closed.
 func New(l Limits) *Desk {
 	d := &Desk{limits: l}
 	d.kept.limits = &d.limits
 	return d
 }
 
-// Close gives up the texts that were kept.
+// Close releases the stored texts.
 func (d *Desk) Close() error { return d.kept.close() }
 
-// Keep copies a text into the desk, where it can be read from any place.
+// Keep stores a copy of r and returns a seekable reader of it.
 func (d *Desk) Keep(r io.Reader) (io.ReadSeekCloser, error) {
 	t := &storedText{in: &d.kept}
 	_, err := io.Copy(t, r)
@@ -68,47 +68,46 @@ func (d *Desk) Keep(r io.Reader) (io.ReadSeekCloser, error) {
 	return t.reader(), nil
 }
 
-// Found is what an input holds that is no plain text.
+// Found is the content of an input that is not plain text.
 type Found struct {
 	Logs    []*Log
 	Form    string // of an archive: tar in gzip
-	Passed  int    // files of an archive that are no logs
+	Passed  int    // archive members that were skipped
 	Archive bool
 	Err     error // why it was not read to its end
 
 	files   int
-	tooDeep error // names the first archive that lay too deep to be opened
+	tooDeep error // names the first archive that was nested too deeply
 }
 
-// A Log is lines of text, in order of time.
+// A Log is a sequence of text lines in chronological order.
 type Log struct {
 	Name    string    // its path in the archive, "" if the input is no archive
-	Written time.Time // as the archive says, or zero
-	Form    string    // what the text was taken from: "CSV, message in column 4"; "" for plain text
-	Turned  bool      // it stood there newest first
-	Counted bool      // positions count records, for they stand on one line
+	Written time.Time // modification time in the archive, or zero
+	Form    string    // the original format: "CSV, message in column 4"; "" for plain text
+	Turned  bool      // the original is sorted newest first
+	Counted bool      // positions count records, because the original has them on one line
 
-	text   *storedText
-	places lineMap
-	joined bitSet // lines that go on with the one before
-	lines  int64
-	last   int64 // the last place
+	text      *storedText
+	positions lineMap
+	joined    bitSet // lines that continue the previous one
+	lines     int64
+	last      int64 // the last position in the original
 }
 
-// Places is how many lines the file has, or records where positions count them.
+// Places returns the number of lines in the original file, or of records if Counted is set.
 func (l *Log) Places() int64 { return l.last }
 
-// Open reads the lines.
+// Open returns a reader of the lines.
 func (l *Log) Open() io.ReadSeekCloser { return l.text.reader() }
 
-// Place is where line n, counted from 1, stands in the file.
-func (l *Log) Place(n int64) int64 { return l.places.positionOf(n) }
+// Place returns the position in the original file of line n, counted from 1.
+func (l *Log) Place(n int64) int64 { return l.positions.positionOf(n) }
 
-// Line is the first line that stands at a place, or 0.
-func (l *Log) Line(place int64) int64 { return l.places.firstLineAt(place) }
+// Line returns the first line at a position of the original file, or 0.
+func (l *Log) Line(pos int64) int64 { return l.positions.firstLineAt(pos) }
 
-// Look looks into a file. It answers nil for plain text, packed or not, that
-// can be read as it is.
+// Look inspects a file. It returns nil for plain text, compressed or not, that needs no conversion.
 func (d *Desk) Look(ctx context.Context, name string) (*Found, error) {
 	file, err := os.Open(name)
 	if err != nil {
@@ -133,36 +132,34 @@ func (d *Desk) Look(ctx context.Context, name string) (*Found, error) {
 	return d.inspect(ctx, f, in)
 }
 
-// Take looks into a stream, of which nothing may have been read. It answers nil
-// for plain text, and has then read nothing that in does not still hold.
+// Take inspects an unread stream. It returns nil for plain text, and has then consumed nothing from in.
 func (d *Desk) Take(ctx context.Context, in *bufio.Reader) (*Found, error) {
-	// A log that is being written is not waited for: what came first shows most of
-	// them to be plain.
+	// Avoid waiting for a live log: its first bytes usually show that it is plain text.
 	if _, err := in.Peek(512); err == nil {
-		if came, _ := in.Peek(in.Buffered()); plainStart(came) {
+		if start, _ := in.Peek(in.Buffered()); plainStart(start) {
 			return nil, nil
 		}
 	}
 	return d.inspect(ctx, &Found{}, in)
 }
 
-// plainStart reports whether a text begins with lines of a log in order of time.
-func plainStart(came []byte) bool {
-	if PackingOf(came) != Unpacked || isZip(came) || isTar(came) || !isText(came) {
+// plainStart reports whether a text begins with log lines in chronological order.
+func plainStart(start []byte) bool {
+	if PackingOf(start) != Unpacked || IsArchive(start) || !isText(start) {
 		return false
 	}
-	line, _, _ := bytes.Cut(came, []byte{'\n'})
-	if _, ok := stampIn(string(line)); !ok || bytes.IndexByte([]byte(`"[`), came[0]) >= 0 ||
-		came[0] == '{' && !bytes.HasSuffix(bytes.TrimSpace(line), []byte{'}'}) {
+	line, _, _ := bytes.Cut(start, []byte{'\n'})
+	mayBeExport := isOneOf(start[0], `"[`) || start[0] == '{' && !bytes.HasSuffix(bytes.TrimSpace(line), []byte{'}'})
+	if _, ok := findTimestamp(string(line)); !ok || mayBeExport {
 		return false
 	}
 	var o timeOrder
-	for line := range bytes.Lines(came) {
-		if t, ok := stampIn(string(line)); ok {
+	for line := range bytes.Lines(start) {
+		if t, ok := findTimestamp(string(line)); ok {
 			o.add("", t)
 		}
 	}
-	return o.rises > o.falls && !shapeOf(came, false).needsConversion()
+	return o.rises > o.falls && !detectFormat(start, false).needsConversion()
 }
 
 func (d *Desk) inspect(ctx context.Context, f *Found, in *bufio.Reader) (*Found, error) {
@@ -182,11 +179,11 @@ type streamOrigin struct {
 	name    string // within the archive
 	written time.Time
 	depth   int // archives around it
-	packed  int // packings around it
+	packed  int // layers of compression around it
 }
 
-// errPassed says that a part of an archive is no log.
-var errPassed = errors.New("not a log")
+// errNotLog marks an archive member that is not a log.
+var errNotLog = errors.New("not a log")
 
 // readStream extracts the logs from in. If in is a top-level input (not an archive member) of plain
 // text, it reads nothing and returns true.
@@ -197,18 +194,17 @@ func (d *Desk) readStream(ctx context.Context, f *Found, p streamOrigin, in *buf
 	head, err := in.Peek(headSize)
 	if err != nil && len(head) == 0 {
 		if errors.Is(err, io.EOF) {
-			return p.depth == 0, errPassed
+			return p.depth == 0, errNotLog
 		}
 		return false, err
 	}
 	whole := err != nil
 	switch packing := PackingOf(head); {
-	case packing != Unpacked && p.packed >= mostPacked:
-		return false, &Refusal{fmt.Sprintf("it has more than %d layers of compression", mostPacked), "unpack it first"}
+	case packing != Unpacked && p.packed >= maxCompressionLayers:
+		return false, &Refusal{fmt.Sprintf("it has more than %d layers of compression", maxCompressionLayers), "unpack it first"}
 	case packing != Unpacked:
 		if p.depth == 0 && p.packed == 0 {
-			// The caller reads a plain log through its packing: a look must not
-			// take anything from the stream.
+			// The caller decompresses a plain log itself, so this check must not consume the stream.
 			ok, err := d.plainWithin(head, packing)
 			if ok {
 				return true, err
@@ -250,7 +246,7 @@ func (d *Desk) readStream(ctx context.Context, f *Found, p streamOrigin, in *buf
 		}
 		return false, d.readTar(ctx, f, contextReader{ctx, in}, p.name, p.depth+1)
 	case Foreign(head) != nil:
-		return p.depth == 0 && p.packed == 0, errPassed
+		return p.depth == 0 && p.packed == 0, errNotLog
 	}
 	return d.readText(ctx, f, p, in, whole)
 }
@@ -259,7 +255,7 @@ func (d *Desk) readStream(ctx context.Context, f *Found, p streamOrigin, in *buf
 func (d *Desk) plainWithin(head []byte, packing Packing) (bool, error) {
 	z, err := Unpack(strings.NewReader(string(head)), packing)
 	if err != nil {
-		return true, nil // the caller's reader will say so
+		return true, nil // the caller's reader will report the error
 	}
 	defer z.Close()
 	inner := make([]byte, headSize)
@@ -268,10 +264,10 @@ func (d *Desk) plainWithin(head []byte, packing Packing) (bool, error) {
 	if n == 0 {
 		return packing != Bzip2 && packing != XZ || errors.Is(err, io.EOF), nil // blocks of these are longer than the head
 	}
-	if PackingOf(inner) != Unpacked || isZip(inner) || isTar(inner) {
+	if PackingOf(inner) != Unpacked || IsArchive(inner) {
 		return false, nil
 	}
-	return !d.shapeOf(inner, errors.Is(err, io.EOF)).needsConversion(), nil
+	return !d.detectFormat(inner, errors.Is(err, io.EOF)).needsConversion(), nil
 }
 
 // explainTruncation rewords the error of truncated data.
@@ -298,12 +294,12 @@ func (r contextReader) Read(b []byte) (int, error) {
 // admitMember counts an archive member and reports whether its name allows it to be read.
 func (d *Desk) admitMember(f *Found, name string) error {
 	if f.files++; f.files > d.limits.Files {
-		f.Logs = nil // the first files say nothing of the nodes whose logs come later
+		f.Logs = nil // a partial result would omit the nodes whose logs come later
 		return archiveLimitError{&Refusal{fmt.Sprintf("it contains more than %d files", d.limits.Files), "unpack it and pass the log directory"}}
 	}
 	if base := path.Base(name); strings.HasPrefix(base, ".") || notLog(name) {
 		f.Passed++
-		return errPassed
+		return errNotLog
 	}
 	return nil
 }
@@ -371,7 +367,7 @@ func (d *Desk) readTar(ctx context.Context, f *Found, r io.Reader, outer string,
 			continue
 		}
 		name := memberPath(outer, h.Name)
-		if err := d.admitMember(f, name); errors.Is(err, errPassed) {
+		if err := d.admitMember(f, name); errors.Is(err, errNotLog) {
 			continue
 		} else if err != nil {
 			return err
@@ -400,7 +396,7 @@ func (d *Desk) readZip(ctx context.Context, f *Found, r io.ReaderAt, length int6
 			continue
 		}
 		name := memberPath(outer, strings.ReplaceAll(x.Name, `\`, "/"))
-		if err := d.admitMember(f, name); errors.Is(err, errPassed) {
+		if err := d.admitMember(f, name); errors.Is(err, errNotLog) {
 			continue
 		} else if err != nil {
 			return err
@@ -440,8 +436,8 @@ func memberPath(outer, name string) string {
 
 func notLog(name string) bool { return NoLog(path.Ext(name)) }
 
-// NoLog reports whether an ending is that of files that stand beside logs: sources,
-// settings, data, pictures, keys.
+// NoLog reports whether a file extension belongs to something other than a log: source code, configuration, data, images or
+// keys.
 func NoLog(ext string) bool {
 	switch strings.ToLower(ext) {
 	case ".go", ".md", ".yaml", ".yml", ".toml", ".ini", ".conf", ".cfg", ".db", ".png", ".jpg", ".svg", ".pdf",
@@ -452,29 +448,29 @@ func NoLog(ext string) bool {
 	return false
 }
 
-// Raw hands the lines to each with their places, in the order of the file, and
-// ends early when each returns false. Lines that stand at one place come as one.
-func (l *Log) Raw(each func(place int64, raw []byte) bool) error {
+// Raw calls each with every line and its position, in the order of the original file, until each returns false. Lines with
+// the same position are passed together.
+func (l *Log) Raw(each func(pos int64, raw []byte) bool) error {
 	errEnd := errors.New("enough")
 	var whole []byte
 	at := int64(0)
-	hand := func(line []byte, n int64) error {
-		place := l.Place(n)
-		if place == at {
+	emit := func(line []byte, n int64) error {
+		pos := l.Place(n)
+		if pos == at {
 			whole = append(append(whole, line...), '\n')
 			return nil
 		}
 		if len(whole) > 0 && !each(at, whole) {
 			return errEnd
 		}
-		at, whole = place, append(append(whole[:0], line...), '\n')
+		at, whole = pos, append(append(whole[:0], line...), '\n')
 		return nil
 	}
 	var err error
 	if l.Turned {
-		err = l.text.eachLineReversed(l.lines, hand)
+		err = l.text.eachLineReversed(l.lines, emit)
 	} else {
-		err = EachLine(l.Open(), func(line []byte, n int64) error { return hand(bytes.TrimSuffix(line, []byte{'\n'}), n) })
+		err = EachLine(l.Open(), func(line []byte, n int64) error { return emit(bytes.TrimSuffix(line, []byte{'\n'}), n) })
 	}
 	if err == nil && len(whole) > 0 {
 		each(at, whole)

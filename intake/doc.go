@@ -1,14 +1,13 @@
-// Package intake answers the first question about an input: what file is this?
+// Package intake detects the file format of an input and converts it to lines.
 //
-// [Desk.Look] looks into a file and [Desk.Take] into a stream. Plain text, also
-// packed with gzip, zstd, bzip2 or xz, is left to the caller, who reads it where it
-// is. Of everything else the Desk makes logs: lines in UTF-8, one after the other in
-// order of time, each with the line of the user's file that it came from.
+// [Desk.Look] inspects a file and [Desk.Take] a stream. Plain text, even if compressed with gzip, zstd, bzip2 or xz, is left
+// for the caller to read directly. Everything else is converted to logs: UTF-8 lines in chronological order, each mapped to
+// its line in the user's file.
 //
-//	bytes -> packing, archive -> encoding -> table or JSON document -> order -> lines
+//	bytes -> compression, archive -> encoding -> table or JSON document -> order -> lines
 //
-// What a file is shows in its content. Names only tell which node wrote it.
+// The format is detected from the content. File names are used to identify the node.
 //
-// A line of an export that has its time, level or node in other cells becomes a
-// JSON object with the message first, which readers of logs know; see [Shown].
+// If an export has a record's time, level or node in separate cells, the record becomes a JSON object with the message
+// first, which the parser understands; see [Shown].
 package intake

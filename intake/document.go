@@ -18,13 +18,12 @@ import (
 type document struct {
 	titles   int  // lines above it: a command, a remark, a fence
 	depth    int  // how many brackets are around a record
-	manifest bool // objects of Kubernetes, which are no log
+	manifest bool // Kubernetes objects, not a log
 }
 
-// oneALine reports whether a text has one record a line, though the first may be
-// damaged. Of the lines of an array only the last ends without a comma, and a bracket
-// follows it.
-func oneALine(s []byte) bool {
+// isJSONLines reports whether a text has one record per line, even if the first is damaged. In an array, by contrast, only the
+// last element lacks a comma, and a bracket follows it.
+func isJSONLines(s []byte) bool {
 	whole := false // the line above is a record
 	for line := range bytes.Lines(s) {
 		if line = bytes.TrimSpace(line); len(line) == 0 {
@@ -33,16 +32,17 @@ func oneALine(s []byte) bool {
 		if whole && bytes.IndexByte([]byte("]},"), line[0]) < 0 {
 			return true
 		}
-		whole = len(line) > 2 && line[0] == '{' && gjson.ValidBytes(line) && !manyWithin(line)
+		startsObject := len(line) > 2 && line[0] == '{'
+		whole = startsObject && gjson.ValidBytes(line) && !wrapsRecords(line)
 	}
-	return whole && len(s) < headSize/2 // a longer text may go on behind its head
+	return whole && len(s) < headSize/2 // a longer text may continue beyond the head
 }
 
 // clusterDump matches the output of kubectl cluster-info dump, in which the logs of all pods
 // follow the objects as plain text.
 var clusterDump = regexp.MustCompile(`^\{\s+(?:"apiVersion": "v1",\s+)?"kind": "NodeList"`)
 
-// documentOf tells by the beginning of a text whether it is one.
+// documentOf detects a document from the start of a text, or returns nil.
 func documentOf(head []byte) *document {
 	if clusterDump.Match(head) {
 		return nil
@@ -59,7 +59,7 @@ func documentOf(head []byte) *document {
 		if nl < 0 || nl > 500 {
 			return nil
 		}
-		if _, ok := stampIn(string(head[:nl])); ok {
+		if _, ok := findTimestamp(string(head[:nl])); ok {
 			return nil
 		}
 		head = head[nl+1:]
@@ -73,7 +73,11 @@ func jsonOf(s []byte) *document {
 		return nil
 	}
 	next := bytes.TrimLeft(s[1:], " \t\r\n")
-	if len(next) == 0 || s[0] == '[' && next[0] != '{' && next[0] != '[' && next[0] != '"' || s[0] == '{' && next[0] != '"' {
+	validNext := `"`
+	if s[0] == '[' {
+		validNext = `"{[`
+	}
+	if len(next) == 0 || !isOneOf(next[0], validNext) {
 		return nil
 	}
 	line := s
@@ -81,20 +85,20 @@ func jsonOf(s []byte) *document {
 		line = bytes.TrimSpace(s[:nl])
 	}
 	if s[0] == '{' && gjson.ValidBytes(line) {
-		// One record a line, unless the line holds many. OpenTelemetry's have one
-		// message a line, however many records it has.
-		if bytes.Contains(line[:min(len(line), 64)], []byte(`"resourceLogs"`)) || !manyWithin(line) {
+		// This is JSON Lines, unless the line wraps several records. OpenTelemetry always has one message per line, however
+		// many records it contains.
+		if bytes.Contains(line[:min(len(line), 64)], []byte(`"resourceLogs"`)) || !wrapsRecords(line) {
 			return nil
 		}
 	}
-	if s[0] == '{' && oneALine(s) {
+	if s[0] == '{' && isJSONLines(s) {
 		return nil
 	}
 	manifest := bytes.Contains(s[:min(len(s), 4096)], []byte(`"apiVersion"`)) && bytes.Contains(s, []byte(`"kind"`))
 	for depth := range 7 {
 		found := 0
 		err := splitJSON(bufio.NewReader(bytes.NewReader(s)), depth, len(s), func(unit []byte, _ int64) error {
-			if depth == 0 && (unit[0] == '[' || manyWithin(unit)) {
+			if depth == 0 && (unit[0] == '[' || wrapsRecords(unit)) {
 				return io.EOF
 			}
 			for _, r := range recordsOf(unit) {
@@ -145,15 +149,15 @@ func isLogRecord(cells []cell) bool {
 	if m < 0 {
 		return false
 	}
-	if _, stamped := stampIn(cells[m].value); stamped {
+	if _, stamped := findTimestamp(cells[m].value); stamped {
 		return true
 	}
-	return found[timeRole] >= 0 && rankColumnName(messageRole, cells[m].name) >= 40 ||
-		len(cells) == 1 && cells[m].name == "" && looksLikeMessage(cells[m].value)
+	isBareMessage := len(cells) == 1 && cells[m].name == "" && looksLikeMessage(cells[m].value)
+	return isBareMessage || found[timeRole] >= 0 && rankColumnName(messageRole, cells[m].name) >= 40
 }
 
-// manyWithin reports whether an object is a wrapper around records.
-func manyWithin(unit []byte) bool {
+// wrapsRecords reports whether an object is a wrapper around records.
+func wrapsRecords(unit []byte) bool {
 	many := false
 	for depth := 1; depth < 7 && !many; depth++ {
 		n := 0
@@ -176,9 +180,17 @@ func manyWithin(unit []byte) bool {
 	return many
 }
 
+func isJSONSpace(r rune) bool {
+	switch r {
+	case ' ', '\n', '\r', '\t':
+		return true
+	}
+	return false
+}
+
 func stripSpace(s []byte) []byte {
 	return bytes.Map(func(r rune) rune {
-		if r == ' ' || r == '\n' || r == '\r' || r == '\t' {
+		if isJSONSpace(r) {
 			return -1
 		}
 		return r
@@ -220,13 +232,14 @@ func splitJSON(r *bufio.Reader, depth, most int, each func(unit []byte, line int
 			return err
 		}
 		here := len(open) == depth && (depth == 0 || open[depth-1] == '[')
-		space := c == ' ' || c == '\n' || c == '\r' || c == '\t'
-		if !taking && !quoted && here && !space && c != ',' && c != ']' && c != '}' {
-			taking, tooLong, begin, unit = true, false, line, unit[:0]
-		}
-		if taking && !quoted && here && (c == ',' || c == ']' || space) { // behind a number or a word
-			if err := end(); err != nil {
-				return err
+		if here && !quoted {
+			isSeparator := c == ',' || c == ']' || isJSONSpace(rune(c))
+			if !taking && !isSeparator && c != '}' {
+				taking, tooLong, begin, unit = true, false, line, unit[:0]
+			} else if taking && isSeparator { // the end of a number or a literal
+				if err := end(); err != nil {
+					return err
+				}
 			}
 		}
 		if taking {
@@ -239,7 +252,7 @@ func splitJSON(r *bufio.Reader, depth, most int, each func(unit []byte, line int
 		switch {
 		case c == '\n':
 			line++
-			quoted, escaped = false, false // no string goes over the end of a line
+			quoted, escaped = false, false // strings cannot span lines
 		case escaped:
 			escaped = false
 		case quoted && c == '\\':
@@ -290,7 +303,7 @@ func (d *Desk) readDocument(s *logWriter, doc *document, r *bufio.Reader) (form 
 			}
 		}
 		text := unsafe.String(unsafe.SliceData(unit), len(unit))
-		if unit[0] == '{' && !gjson.Valid(text) { // the reader of lines reads or counts it
+		if unit[0] == '{' && !gjson.Valid(text) { // the parser repairs it or counts it as garbled
 			s.records++
 			return s.writeLine(bytes.Join(bytes.Fields(unit), []byte{' '}), line+above, false)
 		}
@@ -304,21 +317,21 @@ func (d *Desk) readDocument(s *logWriter, doc *document, r *bufio.Reader) (form 
 			if m < 0 {
 				continue
 			}
-			place := lines.lineAt(cells[m].at)
+			pos := lines.lineAt(cells[m].at)
 			if !event {
-				names[strings.Clone(cells[m].name)]++ // the unit's memory is used again
+				names[strings.Clone(cells[m].name)]++ // unit's buffer is reused
 			}
-			if (event || ownRecord(cells, found)) && gjson.Valid(text) {
+			if (event || isLoggerRecord(cells, found)) && gjson.Valid(text) {
 				if t, ok := parseTimeCell(cells[max(found[timeRole], 0)].value); ok && found[timeRole] >= 0 {
 					s.order.add("", t)
 				}
 				s.records++
-				if err := s.writeLine([]byte(gjson.Get(text, "@ugly").Raw), place, false); err != nil {
+				if err := s.writeLine([]byte(gjson.Get(text, "@ugly").Raw), pos, false); err != nil {
 					return err
 				}
 				continue
 			}
-			if _, err := s.writeRecord(cells, found, place); err != nil {
+			if _, err := s.writeRecord(cells, found, pos); err != nil {
 				return err
 			}
 		}
@@ -337,8 +350,7 @@ func (d *Desk) readDocument(s *logWriter, doc *document, r *bufio.Reader) (form 
 	return fmt.Sprintf("JSON document, message in %s", best), explainTruncation(err)
 }
 
-// eventRecord reports whether a record is an event of raftdiag's own, which has its
-// facts in many cells and need not have a message.
+// eventRecord reports whether a record is a raftdiag event, which has one cell per field and needs no message.
 func eventRecord(cells []cell) bool {
 	var kind, node, source, line bool
 	for _, c := range cells {
@@ -353,26 +365,30 @@ func eventRecord(cells []cell) bool {
 			line = strings.TrimLeft(c.value, "0123456789.,eE+ \u00a0") == ""
 		}
 	}
-	return kind && node && source && line
+	hasPosition := source && line
+	return kind && node && hasPosition
 }
 
-// ownRecord reports whether a record is an object as loggers write them, with
-// keys that all readers know: it is handed over as it is.
-func ownRecord(cells []cell, found columnRoles) bool {
+// isLoggerRecord reports whether a record is a logger's JSON object with keys that the parser knows, and so needs no conversion.
+func isLoggerRecord(cells []cell, found columnRoles) bool {
 	m, t, n := found[messageRole], found[timeRole], found[nodeRole]
+	if !cells[m].whole {
+		return false
+	}
 	for _, c := range cells {
-		if c.name == "kind" && cells[m].whole && cells[m].name == "msg" {
+		if c.name == "kind" && cells[m].name == "msg" {
 			return true // an event of raftdiag's own
 		}
 	}
 	in := func(i int, names string) bool {
 		return i < 0 || cells[i].parent == "" && strings.Contains(names, " "+cells[i].name+" ")
 	}
-	return cells[m].whole && in(m, " msg message MESSAGE log ") && in(t, " ts time timestamp @timestamp __REALTIME_TIMESTAMP _SOURCE_REALTIME_TIMESTAMP ") &&
+	return in(m, " msg message MESSAGE log ") &&
+		in(t, " ts time timestamp @timestamp __REALTIME_TIMESTAMP _SOURCE_REALTIME_TIMESTAMP ") &&
 		in(n, " pod pod_name container_name CONTAINER_NAME _HOSTNAME host hostname ")
 }
 
-// recordsOf are the records that a value of a document holds, each as its cells.
+// recordsOf returns the cells of each record in a JSON value.
 func recordsOf(unit []byte) [][]cell {
 	text := unsafe.String(unsafe.SliceData(unit), len(unit))
 	if !gjson.Valid(text) {
@@ -440,7 +456,7 @@ func recordsOf(unit []byte) [][]cell {
 func arrayCells(v gjson.Result, text string) []cell {
 	var cells []cell
 	v.ForEach(func(_, x gjson.Result) bool {
-		if len(cells) >= mostCells {
+		if len(cells) >= maxCells {
 			return false
 		}
 		if x.IsObject() {
@@ -458,14 +474,14 @@ func arrayCells(v gjson.Result, text string) []cell {
 	return cells
 }
 
-// mostCells is how many values of one record are looked at.
-const mostCells = 400
+// maxCells limits the cells of one record.
+const maxCells = 400
 
 // flattenObject appends the values of an object to cells. Keys of nested objects get their parent's
 // key as a prefix.
 func flattenObject(cells []cell, prefix, parent string, v gjson.Result, text string, depth int) []cell {
 	v.ForEach(func(k, x gjson.Result) bool {
-		if len(cells) >= mostCells {
+		if len(cells) >= maxCells {
 			return false
 		}
 		name := k.String()
@@ -500,7 +516,7 @@ func offsetIn(part, text string) int64 {
 	return at
 }
 
-// A lineCounter tells on which line a place of a text stands, for places in order.
+// A lineCounter converts increasing byte offsets in a text to line numbers.
 type lineCounter struct {
 	text string
 	done int64

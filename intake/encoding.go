@@ -9,11 +9,11 @@ import (
 	"golang.org/x/text/transform"
 )
 
-// An encoding says how bytes stand for letters, and which of them end a line.
+// An encoding is a character encoding or line-ending convention.
 type encoding uint8
 
 const (
-	utf8Text encoding = iota // or a code page that has ASCII in it
+	utf8Text encoding = iota // or any ASCII-compatible code page
 	utf16Little
 	utf16Big
 	utf32Little
@@ -25,8 +25,7 @@ func (e encoding) String() string {
 	return [...]string{"", "UTF-16", "UTF-16", "UTF-32", "UTF-32", "lines that end with CR"}[e]
 }
 
-// encodingOf tells the encoding by a mark, or by where the zeros stand between
-// letters of ASCII, which logs mostly are.
+// encodingOf detects the encoding from a byte-order mark, or from the positions of zero bytes, since logs are mostly ASCII.
 func encodingOf(head []byte) encoding {
 	switch {
 	case hasPrefix(head, "\xff\xfe\x00\x00") && len(head)%4 == 0:
@@ -51,9 +50,9 @@ func encodingOf(head []byte) encoding {
 	quarter := len(s) / 4
 	most, few := quarter*3/4, quarter/8
 	switch {
-	case zeros[0] <= few && zeros[1] >= most && zeros[2] >= most && zeros[3] >= most:
+	case zeros[0] <= few && min(zeros[1], zeros[2], zeros[3]) >= most:
 		return utf32Little
-	case zeros[3] <= few && zeros[0] >= most && zeros[1] >= most && zeros[2] >= most:
+	case zeros[3] <= few && min(zeros[0], zeros[1], zeros[2]) >= most:
 		return utf32Big
 	case zeros[0]+zeros[2] <= 2*few && zeros[1]+zeros[3] >= 2*most:
 		return utf16Little
@@ -102,15 +101,14 @@ func (s crToLFReader) Read(b []byte) (int, error) {
 // mark is the byte-order mark of UTF-8.
 const mark = "\ufeff"
 
-// isText reports whether bytes can be of a log: few of them are those that no
-// text has.
+// isText reports whether head has few enough control bytes to be a log.
 func isText(head []byte) bool {
 	odd, zeros := 0, 0
 	for _, c := range head {
 		switch {
 		case c == 0:
-			zeros++ // a log that was emptied while it was written begins with many
-		case c < ' ' && c != '\n' && c != '\r' && c != '\t' && c != 0x1b && c != '\f' && c != '\b' && c != '\v':
+			zeros++ // a log that was truncated while open starts with many
+		case c < ' ' && !isOneOf(c, "\n\r\t\x1b\f\b\v"):
 			odd++
 		}
 	}

@@ -15,8 +15,8 @@ func csvCell(s string) string { return `"` + strings.ReplaceAll(s, `"`, `""`) + 
 
 func jsonText(s string) string { return string(quoteJSON(s)) }
 
-// Exports of services are told by what they hold, and each line keeps its place.
-// A line is printed with its place, and with the node where the export names it.
+// Exports of log services are detected by content, and each line keeps its position. The expected text has each line's
+// position, and its node if the export names one.
 func TestExports(t *testing.T) {
 	for _, x := range []struct{ name, content, form, want string }{
 		{"commas", "@timestamp,host.name,message\n2025-03-04T05:06:07Z,n1," + csvCell(zap) + "\n2025-03-04T05:06:08Z,n2,entering follower state now\n",
@@ -83,7 +83,7 @@ func TestExports(t *testing.T) {
 	}
 }
 
-// Logs of programs are no exports, whatever signs stand in them.
+// Ordinary logs are not taken for exports, whatever punctuation they contain.
 func TestNoExports(t *testing.T) {
 	for _, line := range []string{
 		"2025-03-04 05:06:07,123 INFO raft, follower, a; b", "ready() HAS_READY for g-0: raft_state=Leader, term=%d, commit=0", "[n1] a, b", "[{ a",
@@ -96,8 +96,7 @@ func TestNoExports(t *testing.T) {
 	}
 }
 
-// The place of a line leads back to it, and Raw hands all lines over in the order
-// of the file.
+// Line is the inverse of Place, and Raw returns all lines in file order.
 func TestPlaces(t *testing.T) {
 	var b strings.Builder
 	b.WriteString("time,pod,message\n")
@@ -109,14 +108,14 @@ func TestPlaces(t *testing.T) {
 		t.Error("not turned")
 	}
 	for n := int64(1); n <= 1000; n++ {
-		if place := l.Place(n); place != 1002-n || l.Line(place) != n {
-			t.Fatalf("line %d at %d, there is line %d", n, place, l.Line(place))
+		if pos := l.Place(n); pos != 1002-n || l.Line(pos) != n {
+			t.Fatalf("line %d at %d, there is line %d", n, pos, l.Line(pos))
 		}
 	}
 	want := int64(2)
-	if err := l.Raw(func(place int64, raw []byte) bool {
-		if place != want || !strings.Contains(string(raw), fmt.Sprintf("line %d is", place-2)) {
-			t.Errorf("%d: %s", place, raw)
+	if err := l.Raw(func(pos int64, raw []byte) bool {
+		if pos != want || !strings.Contains(string(raw), fmt.Sprintf("line %d is", pos-2)) {
+			t.Errorf("%d: %s", pos, raw)
 		}
 		want++
 		return want < 500
@@ -125,7 +124,7 @@ func TestPlaces(t *testing.T) {
 	}
 }
 
-// An export of one line, longer than what is looked at first, is read below a fence.
+// A single-line export that is longer than the inspected head is detected below a code fence.
 func TestLongDocumentBelowTitle(t *testing.T) {
 	const record = `{"timestamp":"2026-03-02T08:00:01Z","host":"m1","message":"1 became leader at term 4"}`
 	const n = 2 * headSize / len(record)

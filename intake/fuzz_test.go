@@ -9,8 +9,7 @@ import (
 	"testing"
 )
 
-// Whatever bytes come, a look ends, stays within its limits, and what it finds can
-// be read to its end.
+// For any input, Take terminates within its limits, and the logs that it finds can be read to the end.
 func FuzzTake(f *testing.F) {
 	t := &testing.T{}
 	for _, seed := range [][]byte{
@@ -33,8 +32,8 @@ func FuzzTake(f *testing.F) {
 			if err := EachLine(log.Open(), func(line []byte, at int64) error {
 				n = at
 				Shown(line)
-				if place := log.Place(at); place < 1 {
-					t.Errorf("line %d at %d", at, place)
+				if pos := log.Place(at); pos < 1 {
+					t.Errorf("line %d at %d", at, pos)
 				}
 				return nil
 			}); err != nil {

@@ -29,7 +29,7 @@ const (
 
 var inOrder = strings.Join([]string{first, second, third}, "\n") + "\n"
 
-// look writes a file and looks at it.
+// look writes a file and calls Look on it.
 func look(t *testing.T, name string, content []byte) *Found {
 	t.Helper()
 	return lookWithin(t, Ordinary(), name, content)
@@ -50,7 +50,7 @@ func lookWithin(t *testing.T, l Limits, name string, content []byte) *Found {
 	return found
 }
 
-// lines are the lines of a log, each behind its place.
+// lines returns the lines of a log, each prefixed with its position.
 func lines(t *testing.T, l *Log) string {
 	t.Helper()
 	var b strings.Builder
@@ -126,7 +126,7 @@ func zipOf(t *testing.T, members ...member) []byte {
 	return b.Bytes()
 }
 
-// Plain text is left to the caller, also in a packing.
+// Plain text is left to the caller, even if compressed.
 func TestPlain(t *testing.T) {
 	for _, content := range []string{inOrder, "\ufeff" + inOrder, first, "", "{\"level\":\"info\",\"msg\":\"a, b; c\"}\n{\"level\":\"info\",\"msg\":\"a, b; d\"}\n"} {
 		if f := look(t, "a.csv", []byte(content)); f != nil {
@@ -194,7 +194,7 @@ func TestArchives(t *testing.T) {
 	}
 }
 
-// What would fill memory or disk ends soon, and says why.
+// Input that would exhaust memory or disk is refused early, with the reason.
 func TestLimits(t *testing.T) {
 	many := make([]member, 20)
 	for i := range many {
@@ -280,7 +280,7 @@ func TestLivePipe(t *testing.T) {
 	}
 }
 
-// A table is read whatever stands above its names, and however these are spelt.
+// A table is detected whatever precedes its header, and however its columns are spelt.
 func TestTitledTables(t *testing.T) {
 	const rows = `"2025-03-04T05:06:07Z","n1","[INFO] raft: entering follower state"` + "\n" + `"2025-03-04T05:06:08Z","n2","[INFO] raft: entering follower state"` + "\n"
 	want := "1 n1,2 n2"
@@ -307,7 +307,7 @@ func TestTitledTables(t *testing.T) {
 	}
 }
 
-// Letters in a code page of East Asia hide no end of a text.
+// A double-byte character that ends in a backslash does not escape a closing quote.
 func TestCodePages(t *testing.T) {
 	const line = "{\"pod\":\"\x95\\\",\"msg\":\"raft: a\x95\\b\"}"
 	if got := string(WithoutPairs([]byte(line))); got != "{\"pod\":\"\x95_\",\"msg\":\"raft: a\x95_b\"}" {
@@ -318,7 +318,7 @@ func TestCodePages(t *testing.T) {
 	}
 }
 
-// Lines that a terminal broke are whole again, and lines that only are equally long stay.
+// Lines wrapped by a terminal are rejoined; lines that merely have equal length are not.
 func TestWrappedLines(t *testing.T) {
 	var log, broken strings.Builder
 	want := ""

@@ -13,30 +13,30 @@ import (
 type lineMap struct {
 	runs   []lineRun
 	n      int64
-	sorted []lineRun // by place, made when first asked for
+	sorted []lineRun // by position; built on first use
 }
 
 type lineRun struct {
-	line, n     int64 // the first line, counted from 1, and how many
-	place, step int64
+	line, n   int64 // the first line, counted from 1, and how many
+	pos, step int64
 }
 
 // add records the original position of the next line.
-func (p *lineMap) add(place int64) {
+func (p *lineMap) add(pos int64) {
 	p.n++
 	if len(p.runs) > 0 {
 		r := &p.runs[len(p.runs)-1]
 		switch {
 		case r.n == 1:
-			r.step = place - r.place
+			r.step = pos - r.pos
 			r.n = 2
 			return
-		case place == r.place+r.n*r.step:
+		case pos == r.pos+r.n*r.step:
 			r.n++
 			return
 		}
 	}
-	p.runs = append(p.runs, lineRun{line: p.n, n: 1, place: place})
+	p.runs = append(p.runs, lineRun{line: p.n, n: 1, pos: pos})
 }
 
 func (p *lineMap) positionOf(line int64) int64 {
@@ -45,18 +45,18 @@ func (p *lineMap) positionOf(line int64) int64 {
 		return line
 	}
 	r := p.runs[i]
-	return r.place + (line-r.line)*r.step
+	return r.pos + (line-r.line)*r.step
 }
 
 // minPosition returns the lowest position in the run.
-func (r lineRun) minPosition() int64 { return min(r.place, r.place+(r.n-1)*r.step) }
+func (r lineRun) minPosition() int64 { return min(r.pos, r.pos+(r.n-1)*r.step) }
 
-func (r lineRun) maxPosition() int64 { return max(r.place, r.place+(r.n-1)*r.step) }
+func (r lineRun) maxPosition() int64 { return max(r.pos, r.pos+(r.n-1)*r.step) }
 
 // firstLineAt returns the first line at an original position, or 0.
-func (p *lineMap) firstLineAt(place int64) int64 {
+func (p *lineMap) firstLineAt(pos int64) int64 {
 	if len(p.runs) == 0 {
-		return place
+		return pos
 	}
 	if p.sorted == nil {
 		p.sorted = slices.Clone(p.runs)
@@ -64,20 +64,20 @@ func (p *lineMap) firstLineAt(place int64) int64 {
 			return cmp.Or(cmp.Compare(a.minPosition(), b.minPosition()), cmp.Compare(a.line, b.line))
 		})
 	}
-	// Runs overlap where records were taken out of one another: look back a little.
-	i := sort.Search(len(p.sorted), func(i int) bool { return p.sorted[i].minPosition() > place })
+	// Runs overlap if records were nested, so check some earlier ones too.
+	i := sort.Search(len(p.sorted), func(i int) bool { return p.sorted[i].minPosition() > pos })
 	found := int64(0)
 	for k := i - 1; k >= 0 && k > i-64; k-- {
 		r := p.sorted[k]
-		if place > r.maxPosition() {
+		if pos > r.maxPosition() {
 			continue
 		}
 		line := r.line
 		if r.step != 0 {
-			if (place-r.place)%r.step != 0 {
+			if (pos-r.pos)%r.step != 0 {
 				continue
 			}
-			line += (place - r.place) / r.step
+			line += (pos - r.pos) / r.step
 		}
 		if found == 0 || line < found {
 			found = line
@@ -93,7 +93,7 @@ func (p *lineMap) countPositions() int64 {
 		switch {
 		case r.step != 0:
 			n += r.n
-		case i == 0 || p.runs[i-1].maxPosition() != r.place:
+		case i == 0 || p.runs[i-1].maxPosition() != r.pos:
 			n++
 		}
 	}

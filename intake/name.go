@@ -11,12 +11,12 @@ var (
 	reportOf  = regexp.MustCompile(`^sosreport-(.+?)-(?:[0-9]+-)?[0-9]{4}-[0-9]{2}-[0-9]{2}-`)
 )
 
-// dull are names that every node's files and folders have.
-var dull = map[string]bool{"current.log": true, "previous.log": true, "current.insecure.log": true, "previous.insecure.log": true, "logs.txt": true, "monitor.log": true,
+// genericNames are file and directory names that are the same on every node.
+var genericNames = map[string]bool{"current.log": true, "previous.log": true, "current.insecure.log": true, "previous.insecure.log": true, "logs.txt": true, "monitor.log": true,
 	"logs": true, "log": true, "container": true}
 
-// Writer is what the path of a log calls the process that wrote it, where tools
-// lay logs out by pod or node:
+// Writer returns the process name in a log's path, for the tools that organise
+// logs by pod or node:
 //
 //	/var/log/pods/NAMESPACE_POD_UID/CONTAINER/0.log
 //	/var/log/containers/POD_NAMESPACE_CONTAINER-ID.log
@@ -26,7 +26,7 @@ var dull = map[string]bool{"current.log": true, "previous.log": true, "current.i
 //	debug/nodes/1/logs/cockroach.log                              (cockroach debug zip)
 //	sosreport-HOST-2024-05-06-abcdefg/...
 //
-// It is empty for all others, whose own name says more.
+// It returns "" for other paths, where the file name is more informative.
 func Writer(path string) string {
 	if !strings.Contains(path, "/") && !strings.Contains(path, `\`) {
 		return ""
@@ -41,20 +41,20 @@ func Writer(path string) string {
 		if m := podFolder.FindStringSubmatch(p); m != nil {
 			return m[2]
 		}
-		deep := len(parts) - i // of what is below
 		switch {
-		case p == "pods" && deep > 3 && i > 1 && parts[i-2] == "namespaces":
+		case len(parts)-i <= 3: // both layouts have at least three more levels
+		case p == "pods" && i > 1 && parts[i-2] == "namespaces":
 			return parts[i+1]
-		case p == "nodes" && deep > 3 && parts[i+2] == "logs" && isDigits(parts[i+1]):
+		case p == "nodes" && parts[i+2] == "logs" && isDigits(parts[i+1]):
 			return "n" + parts[i+1]
 		}
 		if m := reportOf.FindStringSubmatch(p); m != nil {
 			host = m[1]
 		}
 	}
-	if dull[base] {
+	if genericNames[base] {
 		for i := len(parts) - 2; i > 0; i-- {
-			if !dull[parts[i]] {
+			if !genericNames[parts[i]] {
 				return parts[i]
 			}
 		}
@@ -62,13 +62,14 @@ func Writer(path string) string {
 	return host
 }
 
-// Run tells the runs of one container apart, whose logs stand side by side: 0.log
-// and 1.log, or previous.log and current.log. It answers the name that they share,
-// and their number in order of time.
+// Run recognises the logs of successive runs of one container: 0.log and 1.log, or previous.log and current.log. It returns
+// their common name and the run's chronological number.
 func Run(path string) (stem string, n int, ok bool) {
 	i := strings.LastIndexAny(path, `/\`) + 1
 	dir, base := path[:i], path[i:]
-	if before, after, found := strings.Cut(base, ".log"); found && isDigits(before) && len(before) < 7 && after == "" && Writer(path) != "" {
+	before, isLog := strings.CutSuffix(base, ".log")
+	isNumbered := isLog && isDigits(before) && len(before) < 7
+	if isNumbered && Writer(path) != "" {
 		return dir + "#.log", parseDigits(before), true
 	}
 	if rest, found := strings.CutPrefix(base, "previous."); found {

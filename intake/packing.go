@@ -13,7 +13,7 @@ import (
 	"github.com/ulikunitz/xz"
 )
 
-// A Packing says how a stream of bytes is compressed.
+// A Packing is a compression format.
 type Packing uint8
 
 const (
@@ -26,33 +26,33 @@ const (
 
 func (p Packing) String() string { return [...]string{"plain", "gzip", "zstd", "bzip2", "xz"}[p] }
 
-// PackingOf tells the packing by the first bytes.
+// PackingOf detects the compression format from the first bytes.
 func PackingOf(head []byte) Packing {
 	switch {
 	case hasPrefix(head, "\x1f\x8b"):
 		return Gzip
 	case hasPrefix(head, "\x28\xb5\x2f\xfd"):
 		return Zstd
-	case hasPrefix(head, "BZh") && len(head) > 6 && head[3] >= '1' && head[3] <= '9' &&
-		(hasPrefix(head[4:], "1AY") || hasPrefix(head[4:], "\x17\x72\x45")):
-		return Bzip2
+	case hasPrefix(head, "BZh") && len(head) > 6 && isOneOf(head[3], "123456789"):
+		if hasPrefix(head[4:], "1AY") || hasPrefix(head[4:], "\x17\x72\x45") { // a block, or the end of the stream
+			return Bzip2
+		}
 	case hasPrefix(head, "\xfd7zXZ\x00"):
 		return XZ
 	}
 	return Unpacked
 }
 
-// mostWindow is how much memory a stream may make its reader use.
-const mostWindow = 256 << 20
+// maxWindow limits the memory that a stream can demand of its decompressor.
+const maxWindow = 256 << 20
 
-// Unpack reads through a packing. What unpacks to absurdly more than it is ends
-// with a Refusal.
+// Unpack returns a decompressing reader. Reading fails with a Refusal if the compression ratio is implausibly high.
 func Unpack(r io.Reader, p Packing) (io.ReadCloser, error) {
 	if p == Unpacked {
 		return io.NopCloser(r), nil
 	}
 	in := &byteCounter{r: r}
-	// The readers take single bytes of what is no ByteReader.
+	// Without buffering, the decompressors would read one byte at a time.
 	buffered := bufio.NewReaderSize(in, 1<<16)
 	out := &decompressReader{in: in, close: func() {}}
 	switch p {
@@ -63,7 +63,7 @@ func Unpack(r io.Reader, p Packing) (io.ReadCloser, error) {
 		}
 		out.r = z
 	case Zstd:
-		z, err := zstd.NewReader(buffered, zstd.WithDecoderConcurrency(1), zstd.WithDecoderMaxMemory(mostWindow), zstd.WithDecoderLowmem(true))
+		z, err := zstd.NewReader(buffered, zstd.WithDecoderConcurrency(1), zstd.WithDecoderMaxMemory(maxWindow), zstd.WithDecoderLowmem(true))
 		if err != nil {
 			return nil, err
 		}
@@ -71,7 +71,7 @@ func Unpack(r io.Reader, p Packing) (io.ReadCloser, error) {
 	case Bzip2:
 		out.r = bzip2.NewReader(buffered)
 	case XZ:
-		z, err := xz.ReaderConfig{DictCap: mostWindow}.NewReader(buffered)
+		z, err := xz.ReaderConfig{DictCap: maxWindow}.NewReader(buffered)
 		if err != nil {
 			return nil, err
 		}
@@ -98,16 +98,15 @@ type decompressReader struct {
 	close func()
 }
 
-// Logs come to a twentieth, those that repeat one line for ever to a hundredth.
-// A stream that unpacks to more than mostGrowth times its size is made to fill
-// memory.
+// Logs compress about 20:1, or 100:1 if they repeat one line. A stream that expands by more than maxGrowth is treated as a
+// decompression bomb.
 const (
-	mostGrowth = 1000
-	mayGrow    = 256 << 20 // unpacked bytes that are read all the same
+	maxGrowth       = 1000
+	growthAllowance = 256 << 20 // bytes of output that are allowed at any ratio
 )
 
 // zeroDiscount is how many zero bytes count as one. Ballast files and the holes of sparse logs
-// compress by more than mostGrowth, and take no memory.
+// compress by more than maxGrowth, and take no memory.
 const zeroDiscount = 64
 
 func (u *decompressReader) Read(b []byte) (int, error) {
@@ -123,10 +122,12 @@ func (u *decompressReader) Read(b []byte) (int, error) {
 	return n, err
 }
 
-func (u *decompressReader) hasGrownTooMuch() bool { return u.n > mayGrow && u.n/mostGrowth > u.in.n }
+func (u *decompressReader) hasGrownTooMuch() bool {
+	return u.n > growthAllowance && u.n/maxGrowth > u.in.n
+}
 
 func growthRefusal(subject string) error {
-	return &Refusal{fmt.Sprintf("%s expands to more than %d times its size", subject, mostGrowth),
+	return &Refusal{fmt.Sprintf("%s expands to more than %d times its size", subject, maxGrowth),
 		"logs do not compress that well; check that it is the right file"}
 }
 
@@ -135,7 +136,7 @@ func (u *decompressReader) Close() error {
 	return nil
 }
 
-// A Refusal says why an input, or the rest of it, is not read.
+// A Refusal explains why an input, or the rest of it, is not read.
 type Refusal struct{ Why, Hint string }
 
 func (r *Refusal) Error() string { return r.Why + " (hint: " + r.Hint + ")" }
@@ -145,8 +146,7 @@ type archiveLimitError struct{ *Refusal }
 
 func (e archiveLimitError) Unwrap() error { return e.Refusal }
 
-// Foreign says what a file is that is no log by its first bytes, nil if it may
-// be one.
+// Foreign returns an error naming the file type if the first bytes show that a file is not a log.
 func Foreign(head []byte) error {
 	for _, m := range [...]struct{ magic, what, hint string }{
 		{"7z\xbc\xaf\x27\x1c", "a 7-Zip archive", "unpack it and pass the directory"},
@@ -170,7 +170,7 @@ func hasPrefix(s []byte, start string) bool {
 	return len(s) >= len(start) && string(s[:len(start)]) == start
 }
 
-// isTar reports whether a tar archive begins so.
+// isTar reports whether head is the start of a tar archive.
 func isTar(head []byte) bool {
 	if len(head) < 512 {
 		return false
@@ -178,7 +178,7 @@ func isTar(head []byte) bool {
 	if string(head[257:262]) == "ustar" {
 		return true
 	}
-	// Old archives have no name for themselves, but a sum over the header.
+	// Old archives have no magic string, so verify the header checksum.
 	sum, want := 0, 0
 	for i, c := range head[:512] {
 		if i >= 148 && i < 156 {
@@ -209,8 +209,8 @@ func formatSize(n int64) string {
 	return fmt.Sprintf("%d KiB", n>>10)
 }
 
-// endsEarly reports whether packed data is cut off.
+// endsEarly reports whether err indicates truncated compressed data.
 func endsEarly(err error) bool { return errors.Is(err, io.ErrUnexpectedEOF) }
 
-// IsArchive reports whether a file that begins so is a tar or zip archive.
+// IsArchive reports whether head is the start of a tar or zip archive.
 func IsArchive(head []byte) bool { return isTar(head) || isZip(head) }

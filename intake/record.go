@@ -3,6 +3,7 @@ package intake
 import (
 	"bytes"
 	"encoding/json"
+	"slices"
 	"strings"
 	"time"
 
@@ -14,7 +15,7 @@ const head = `{"message":`
 
 // writeRecord writes one record and reports whether it has a message. If the message has its own
 // timestamp, only the node is added.
-func (s *logWriter) writeRecord(cells []cell, roles columnRoles, place int64) (bool, error) {
+func (s *logWriter) writeRecord(cells []cell, roles columnRoles, pos int64) (bool, error) {
 	at := roles[messageRole]
 	if at < 0 || at >= len(cells) {
 		return false, nil
@@ -32,7 +33,7 @@ func (s *logWriter) writeRecord(cells []cell, roles columnRoles, place int64) (b
 	s.records++
 	node, level := value(nodeRole), value(levelRole)
 	t, timed := parseTimeCell(value(timeRole))
-	inner, stamped := stampIn(message)
+	inner, stamped := findTimestamp(message)
 	if timed {
 		s.order.add(node, t)
 	} else if stamped {
@@ -48,7 +49,7 @@ func (s *logWriter) writeRecord(cells []cell, roles columnRoles, place int64) (b
 	}
 	switch {
 	case !timed || stamped:
-	case hasSlashDate(value(timeRole)): // which part is the day, the whole log tells
+	case hasSlashDate(value(timeRole)): // the parser infers the day/month order from the whole log
 		add("time", value(timeRole))
 	default:
 		add("time", t.UTC().Format(time.RFC3339Nano))
@@ -60,13 +61,16 @@ func (s *logWriter) writeRecord(cells []cell, roles columnRoles, place int64) (b
 		add("level", level)
 	}
 	if !stamped && !strings.HasPrefix(message, "{") {
-		// What a collector has taken out of the message stands beside it.
+		// Keep the fields that a collector extracted from the message.
 		for i, c := range cells {
-			if i == at || i == roles[timeRole] || i == roles[nodeRole] || i == roles[levelRole] || c.parent != cells[at].parent || c.value == "" || len(c.value) > 1<<12 {
+			hasRole := slices.Contains(roles[messageRole:], i)
+			hasUsefulValue := c.value != "" && len(c.value) <= 1<<12
+			if hasRole || c.parent != cells[at].parent || !hasUsefulValue {
 				continue
 			}
 			key := strings.TrimPrefix(strings.TrimPrefix(c.name, c.parent), ".")
-			if c.parent == "" && (strings.HasPrefix(key, "_") || strings.HasPrefix(key, "@")) || asides[plainName(key)] {
+			isReserved := c.parent == "" && (strings.HasPrefix(key, "_") || strings.HasPrefix(key, "@"))
+			if isReserved || metadataKeys[plainName(key)] {
 				continue
 			}
 			add(key, c.value)
@@ -78,7 +82,7 @@ func (s *logWriter) writeRecord(cells []cell, roles columnRoles, place int64) (b
 		if tail.Len() > 0 {
 			text = append(append(append([]byte(head), quoteJSON(line)...), tail.Bytes()...), '}')
 		}
-		if err := s.writeLine(text, place, i > 0); err != nil {
+		if err := s.writeLine(text, pos, i > 0); err != nil {
 			return true, err
 		}
 	}
@@ -87,12 +91,12 @@ func (s *logWriter) writeRecord(cells []cell, roles columnRoles, place int64) (b
 
 // writeEvent writes a raftdiag event line whose fields were exported as columns. The parser accepts
 // numbers as strings.
-func (s *logWriter) writeEvent(cells []cell, place int64) error {
+func (s *logWriter) writeEvent(cells []cell, pos int64) error {
 	s.records++
 	line := []byte{'{'}
 	for _, c := range cells {
 		if c.parent != "" || c.name == "" || c.value == "" {
-			continue // a part of another cell, or nothing
+			continue // nested in another cell, or empty
 		}
 		if t, ok := parseTimeCell(c.value); ok && plainName(c.name) == "time" {
 			s.order.add("", t)
@@ -102,11 +106,11 @@ func (s *logWriter) writeEvent(cells []cell, place int64) error {
 		}
 		line = append(append(append(line, quoteJSON(strings.TrimSpace(c.name))...), ':'), quoteJSON(strings.TrimSpace(c.value))...)
 	}
-	return s.writeLine(append(line, '}'), place, false)
+	return s.writeLine(append(line, '}'), pos, false)
 }
 
-// asides are what services say of their own work with a record.
-var asides = map[string]bool{"id": true, "index": true, "score": true, "type": true, "insertid": true, "eventid": true, "offset": true, "stream": true,
+// metadataKeys are the bookkeeping fields that log services add to a record.
+var metadataKeys = map[string]bool{"id": true, "index": true, "score": true, "type": true, "insertid": true, "eventid": true, "offset": true, "stream": true,
 	"ingestiontime": true, "caller": true, "source": true, "sourcetype": true, "linecount": true, "tags": true, "service": true, "namespace": true, "version": true}
 
 // quoteJSON returns s as a JSON string, without escaping < and >.
@@ -120,8 +124,7 @@ func quoteJSON(s string) []byte {
 	return bytes.TrimSuffix(b.Bytes(), []byte{'\n'})
 }
 
-// Shown is a line of an export as its reader sees it there: the message alone, and
-// what a collector took out of it.
+// Shown converts a line back to how a user sees it in the export: the message, and the fields extracted from it.
 func Shown(line []byte) []byte {
 	if !bytes.HasPrefix(line, []byte(head)) || !gjson.ValidBytes(line) {
 		return line

@@ -4,15 +4,15 @@ import "bytes"
 
 // eachLineReversed calls each with every line and its number, from last to first.
 func (t *storedText) eachLineReversed(lines int64, each func(line []byte, n int64) error) error {
-	var rest, room []byte // the start of the frame behind, whose line goes on in front
+	var rest, buf []byte // rest is the tail of a line that starts in an earlier frame
 	n := lines
-	ended := true // the text's own last newline ends no line of its own
+	ended := true // the final newline does not start another line
 	for i := len(t.frames) - 1; i >= 0; i-- {
-		data, _, err := t.frameAt(t.frames[i].from, room)
+		data, _, err := t.frameAt(t.frames[i].from, buf)
 		if err != nil {
 			return err
 		}
-		room = data[:0]
+		buf = data[:0]
 		if ended {
 			data = bytes.TrimSuffix(data, []byte{'\n'})
 			ended = false
@@ -43,8 +43,8 @@ func (t *storedText) eachLineReversed(lines int64, each func(line []byte, n int6
 
 // reverseRecords reverses the order of a log's records. The lines within a record keep their order.
 func (d *Desk) reverseRecords(l *Log) error {
-	turned := &Log{Name: l.Name, Written: l.Written, Counted: l.Counted, Turned: true, last: l.last, text: &storedText{in: l.text.in}}
-	s := &logWriter{log: turned}
+	reversed := &Log{Name: l.Name, Written: l.Written, Counted: l.Counted, Turned: true, last: l.last, text: &storedText{in: l.text.in}}
+	s := &logWriter{log: reversed}
 	type kept struct {
 		line []byte
 		n    int64
@@ -63,12 +63,12 @@ func (d *Desk) reverseRecords(l *Log) error {
 		record = record[:0]
 		return nil
 	})
-	if e := turned.text.finish(); err == nil {
+	if e := reversed.text.finish(); err == nil {
 		err = e
 	}
 	if err != nil {
 		return err
 	}
-	*l = *turned
+	*l = *reversed
 	return nil
 }

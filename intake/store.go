@@ -61,8 +61,8 @@ func (s *store) compressFrame(from int64, piece []byte) (frame, error) {
 			return f, tempSpaceError(err)
 		}
 		s.file = file
-		// Without a name it is gone with the process, however that ends. Where
-		// open files cannot be removed, close does it.
+		// Unlink the file so that it disappears however the process exits. Where open files cannot be removed, close does
+		// it.
 		os.Remove(file.Name())
 	}
 	if _, err := s.file.WriteAt(packed, s.end); err != nil {
@@ -89,7 +89,7 @@ func (s *store) close() error {
 		return nil
 	}
 	err := s.file.Close()
-	os.Remove(s.file.Name()) // of systems that keep open files
+	os.Remove(s.file.Name()) // for systems that cannot remove open files
 	s.file = nil
 	return err
 }
@@ -143,7 +143,7 @@ func (t *storedText) finish() error {
 }
 
 // frameAt returns the decompressed frame that contains the offset at.
-func (t *storedText) frameAt(at int64, room []byte) (data []byte, from int64, err error) {
+func (t *storedText) frameAt(at int64, buf []byte) (data []byte, from int64, err error) {
 	i := sort.Search(len(t.frames), func(i int) bool { return t.frames[i].from > at }) - 1
 	if i < 0 || at >= t.size {
 		return nil, 0, io.EOF
@@ -156,11 +156,11 @@ func (t *storedText) frameAt(at int64, room []byte) (data []byte, from int64, er
 			return nil, 0, err
 		}
 	}
-	data, err = s2.Decode(room, packed)
+	data, err = s2.Decode(buf, packed)
 	return data, f.from, err
 }
 
-// A textReader reads a text from any place.
+// A textReader is a seekable reader of a storedText.
 type textReader struct {
 	t    *storedText
 	at   int64

@@ -12,12 +12,12 @@ import (
 	"github.com/tidwall/gjson"
 )
 
-// A table is text in columns: CSV, and what is like it.
+// A table is delimiter-separated text, such as CSV.
 type table struct {
 	comma  byte
-	names  []string // of its columns; nil if no row says them
-	header int      // the row that names them, from 0, or -1
-	column int      // of the message, from 0, as the first rows have it
+	names  []string // of its columns; empty strings if there is no header row
+	header int      // index of the header row, or -1
+	column int      // index of the message column, judged by the first rows
 }
 
 func (t *table) describe() string {
@@ -31,25 +31,24 @@ func (t *table) describe() string {
 // A row is the cells of one record.
 type row struct {
 	cells []string
-	raw   []string // as they stand in the file
+	raw   []string // the cells with their original quoting
 	line  int64    // where it begins
 }
 
-// A rowReader takes a table apart. Quotes that stand where they should not are
-// taken as they are.
+// A rowReader splits a table into rows. It treats misplaced quotes as literal text.
 type rowReader struct {
 	r     *bufio.Reader
 	comma byte
 	line  int64
-	ahead []string // lines that were read and given back
-	stray int      // quotes that nobody closed
+	ahead []string // lines that were pushed back
+	stray int      // count of unclosed quotes
 }
 
-// mostRow bounds a cell whose quote is never closed.
+// Limits on a cell whose quote is never closed.
 const (
-	mostRow   = 1 << 20
-	mostRows  = 2000
-	mostStray = 3 // stray quotes after which no cell goes over the end of a line
+	maxRowBytes = 1 << 20
+	maxRowLines = 2000
+	maxStray    = 3 // after this many unclosed quotes, cells no longer span lines
 )
 
 func (r *rowReader) readLine() (string, error) {
@@ -62,7 +61,7 @@ func (r *rowReader) readLine() (string, error) {
 	var out []byte
 	for {
 		part, err := r.r.ReadSlice('\n')
-		if len(out) < mostRow {
+		if len(out) < maxRowBytes {
 			out = append(out, part...)
 		}
 		switch {
@@ -76,7 +75,7 @@ func (r *rowReader) readLine() (string, error) {
 	}
 }
 
-// next is the next row that is not empty.
+// next returns the next non-empty row.
 func (r *rowReader) next() (row, error) {
 	for {
 		first, err := r.readLine()
@@ -91,12 +90,13 @@ func (r *rowReader) next() (row, error) {
 		var lines []string
 		for !x.split() {
 			more := ""
-			if r.stray < mostStray {
+			if r.stray < maxStray {
 				more, err = r.readLine()
 			}
-			if err != nil || r.stray >= mostStray || len(x.text) > mostRow || len(lines) > mostRows {
-				// The quote is a sign like others.
-				if err == nil && r.stray < mostStray {
+			isTooLong := len(x.text) > maxRowBytes || len(lines) > maxRowLines
+			if err != nil || r.stray >= maxStray || isTooLong {
+				// Treat the quote as a literal character.
+				if err == nil && r.stray < maxStray {
 					lines = append(lines, more)
 				}
 				r.stray++
@@ -182,14 +182,14 @@ func (c *rowSplitter) findClosingQuote() int {
 		if end == len(c.text) || c.text[end] == c.comma {
 			return end
 		}
-		c.value = append(c.value, '"') // a quote within the cell that nobody doubled
+		c.value = append(c.value, '"') // an unescaped quote inside the cell
 	}
 }
 
-// tableOf tells by the first rows whether a text is a table.
+// tableOf detects a table from the first rows of a text, or returns nil.
 func tableOf(head []byte) *table {
 	start, _, _ := strings.Cut(strings.TrimLeft(string(head[:min(len(head), 1<<10)]), " \t\r\n"), "\n")
-	if _, ok := stampIn(start); ok && !strings.HasPrefix(start, `"`) || strings.HasPrefix(start, "{") {
+	if _, ok := findTimestamp(start); ok && !strings.HasPrefix(start, `"`) || strings.HasPrefix(start, "{") {
 		return nil // a line of a log
 	}
 	var best *table
@@ -238,12 +238,14 @@ func headedBy(rows []row, comma byte, known bool) *table {
 					break
 				}
 			}
-			if _, ok := parseTimeCell(n); ok || clockIn.MatchString(n) || !known && numeral.MatchString(n) {
+			_, isTime := parseTimeCell(n)
+			isNumber := !known && numeral.MatchString(n)
+			if isTime || clockIn.MatchString(n) || isNumber {
 				short = false
 			}
 		}
 		if !short || len(names) > 500 {
-			return nil // data stands here, and no row above named it
+			return nil // a data row, with no header above it
 		}
 		below := rows[h+1:]
 		same, quotes := 0, 0
@@ -257,7 +259,7 @@ func headedBy(rows []row, comma byte, known bool) *table {
 		}
 		t := &table{comma: comma, names: names, header: h}
 		switch {
-		case same*10 < len(below)*8 && same < len(below)-1: // a fence or a total may stand below
+		case same*10 < len(below)*8 && same < len(below)-1: // allow for a final code fence or total
 			continue
 		case len(names) == 1:
 			if comma != ',' || message < 70 || quotes*10 < len(below)*8 {
@@ -266,7 +268,7 @@ func headedBy(rows []row, comma byte, known bool) *table {
 		case message >= 70 && others > 0:
 		case len(names) < 3 && comma == ',' && quotes == 0:
 			continue
-		default: // names of another language: the cells must tell
+		default: // unknown names, perhaps in another language: judge by the cells
 			if known || !hasTimeAndMessage(t, below) {
 				continue
 			}
@@ -279,7 +281,7 @@ func headedBy(rows []row, comma byte, known bool) *table {
 	return nil
 }
 
-// What no column is called.
+// Values that cannot be column names.
 var (
 	clockIn = regexp.MustCompile(`[0-9]:[0-9]{2}:[0-9]{2}`)
 	numeral = regexp.MustCompile(`^ *[0-9]+ *$`)
@@ -353,7 +355,7 @@ func (t *table) messageColumn(rows []row) int {
 func (t *table) namedCells(r row) []cell {
 	values := r.cells
 	if extra := len(values) - len(t.names); extra > 0 && len(t.names) > 1 {
-		// The message has commas, and nobody quoted it.
+		// The message has unquoted delimiters.
 		at := len(t.names) - 1
 		for i, n := range t.names {
 			if rankColumnName(messageRole, n) >= 70 {
@@ -373,8 +375,11 @@ func (t *table) namedCells(r row) []cell {
 		out = append(out, cell{name: name, value: v})
 	}
 	for i, v := range values {
-		if i < len(t.names) && strings.HasPrefix(v, "{") && rankColumnName(messageRole, t.names[i]) == 0 &&
-			t.names[i] != "" && len(v) < 1<<14 && gjson.Valid(v) {
+		isNamedObject := i < len(t.names) && t.names[i] != "" && strings.HasPrefix(v, "{")
+		if !isNamedObject || len(v) >= 1<<14 {
+			continue
+		}
+		if rankColumnName(messageRole, t.names[i]) == 0 && gjson.Valid(v) {
 			out = flattenObject(out, t.names[i], t.names[i], gjson.Parse(v), v, 0)
 		}
 	}

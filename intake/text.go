@@ -17,16 +17,16 @@ type textFormat struct {
 	table    *table
 	document *document
 	wrap     *lineWrap
-	newest   bool // its newest line stands first
+	newest   bool // sorted newest first
 }
 
 // needsConversion reports whether the text must be converted before it can be parsed.
-func (s textFormat) needsConversion() bool {
-	return s.encoding != utf8Text || s.table != nil || s.document != nil || s.wrap != nil || s.newest
-}
+func (s textFormat) needsConversion() bool { return s != textFormat{encoding: utf8Text} }
 
-// shapeOf looks at the beginning of a text, or, if whole, at all of it.
-func shapeOf(head []byte, whole bool) textFormat {
+func (s textFormat) isExport() bool { return s.document != nil || s.table != nil }
+
+// detectFormat detects the format of a text from its start. whole means that head is the entire text.
+func detectFormat(head []byte, whole bool) textFormat {
 	s := textFormat{encoding: encodingOf(head)}
 	if s.encoding != utf8Text {
 		head, _ = io.ReadAll(newUTF8Reader(bytes.NewReader(head), s.encoding))
@@ -59,11 +59,10 @@ func shapeOf(head []byte, whole bool) textFormat {
 	return s
 }
 
-// shapeOf is the function of that name, and leaves a text alone that is to be read as it
-// stands.
-func (d *Desk) shapeOf(head []byte, whole bool) textFormat {
-	s := shapeOf(head, whole)
-	if d.Plain == nil || s.document == nil && s.table == nil && !s.newest {
+// detectFormat is like the function of that name, but respects d.Plain.
+func (d *Desk) detectFormat(head []byte, whole bool) textFormat {
+	s := detectFormat(head, whole)
+	if d.Plain == nil || !s.isExport() && !s.newest {
 		return s
 	}
 	if s.encoding != utf8Text {
@@ -75,9 +74,8 @@ func (d *Desk) shapeOf(head []byte, whole bool) textFormat {
 	return s
 }
 
-// newestFirst reports whether the stamps of lines fall. Lines that hold a stamp and
-// nothing else are followed on their own: pages of log services put them above each
-// line, in the reader's own time zone.
+// newestFirst reports whether the lines' timestamps decrease. Lines with only a timestamp are tracked separately: the web
+// pages of log services put one above each line, in the viewer's time zone.
 func newestFirst(head []byte) bool {
 	var o timeOrder
 	for len(head) > 0 && (o.rises < 3 || o.falls > o.rises) {
@@ -88,7 +86,7 @@ func newestFirst(head []byte) bool {
 			head = nil
 		}
 		text := string(line[:min(len(line), 400)])
-		if t, ok := stampIn(text); ok {
+		if t, ok := findTimestamp(text); ok {
 			series := ""
 			if _, alone := parseTimeCell(text); alone {
 				series = "alone"
@@ -114,7 +112,7 @@ func (o *timeOrder) add(writer string, t time.Time) {
 	if !ok && len(o.last) > 1<<12 {
 		return
 	}
-	o.last[strings.Clone(writer)] = t // the memory of a record is used again
+	o.last[strings.Clone(writer)] = t // the record's buffer is reused
 	switch {
 	case !ok, (was.Year() == noYear) != (t.Year() == noYear):
 	case t.After(was):
@@ -128,7 +126,8 @@ func (o *timeOrder) add(writer string, t time.Time) {
 // isNewestFirst reports whether at least least records are sorted newest first. It tolerates the
 // few falls caused by interleaved threads or concatenated logs.
 func (o *timeOrder) isNewestFirst(least int) bool {
-	return o.falls >= least-1 && o.falls > 10*o.rises && (o.falls > 2 || o.fallen > time.Millisecond)
+	exceedsJitter := o.falls > 2 || o.fallen > time.Millisecond
+	return o.falls >= least-1 && o.falls > 10*o.rises && exceedsJitter
 }
 
 // A logWriter writes the lines of a converted log.
@@ -141,7 +140,7 @@ type logWriter struct {
 // numberByRecord switches positions from lines to records if most records share one line.
 func (s *logWriter) numberByRecord() {
 	l := s.log
-	if s.records < 2 || l.places.countPositions()*2 > s.records {
+	if s.records < 2 || l.positions.countPositions()*2 > s.records {
 		return
 	}
 	l.Counted = true
@@ -153,17 +152,17 @@ func (s *logWriter) numberByRecord() {
 		}
 		p.add(n)
 	}
-	l.places, l.last = p, n
+	l.positions, l.last = p, n
 }
 
 // writeLine writes a line with its original position. If more is set, it continues the previous
 // line.
-func (s *logWriter) writeLine(text []byte, place int64, more bool) error {
+func (s *logWriter) writeLine(text []byte, pos int64, more bool) error {
 	if more {
 		s.log.joined.set(s.log.lines)
 	}
 	s.log.lines++
-	s.log.places.add(place)
+	s.log.positions.add(pos)
 	if _, err := s.log.text.Write(text); err != nil {
 		return err
 	}
@@ -175,15 +174,15 @@ func (s *logWriter) writeLine(text []byte, place int64, more bool) error {
 // plain text.
 func (d *Desk) readText(ctx context.Context, f *Found, p streamOrigin, in *bufio.Reader, whole bool) (plain bool, err error) {
 	head, _ := in.Peek(headSize)
-	shape := d.shapeOf(head, whole)
+	shape := d.detectFormat(head, whole)
 	if shape.encoding == utf8Text && !isText(head) {
-		return p.depth == 0, errPassed
+		return p.depth == 0, errNotLog
 	}
 	if p.depth == 0 && p.packed == 0 && !shape.needsConversion() {
 		return true, nil
 	}
 	if p.depth > 0 && shape.document != nil && shape.document.manifest {
-		return false, errPassed
+		return false, errNotLog
 	}
 	log := &Log{Name: p.name, Written: p.written, text: &storedText{in: &d.kept}}
 	s := &logWriter{log: log}
@@ -220,11 +219,11 @@ func (d *Desk) readText(ctx context.Context, f *Found, p streamOrigin, in *bufio
 	}
 	if log.lines == 0 {
 		if err == nil {
-			err = errPassed
+			err = errNotLog
 		}
 		return false, err
 	}
-	if shape.newest || shape.document != nil && s.order.isNewestFirst(2) || shape.table != nil && s.order.isNewestFirst(2) {
+	if shape.newest || shape.isExport() && s.order.isNewestFirst(2) {
 		if e := d.reverseRecords(log); e != nil && err == nil {
 			err = e
 		}
@@ -238,8 +237,7 @@ func (d *Desk) readText(ctx context.Context, f *Found, p streamOrigin, in *bufio
 	return false, err
 }
 
-// plainLines takes lines as they are. Lines without a stamp go on with the one
-// above, if the text begins with one that has a stamp.
+// plainLines copies lines unchanged. If the first line has a timestamp, lines without one are marked as continuations.
 func plainLines(s *logWriter, r *bufio.Reader) error {
 	n := int64(0)
 	stamped := false
@@ -247,7 +245,7 @@ func plainLines(s *logWriter, r *bufio.Reader) error {
 		line, err := r.ReadSlice('\n')
 		if len(line) > 0 {
 			n++
-			t, ok := stampIn(string(line[:min(len(line), 400)]))
+			t, ok := findTimestamp(string(line[:min(len(line), 400)]))
 			if n == 1 {
 				stamped = ok
 			}

@@ -6,14 +6,14 @@ import (
 	"os"
 )
 
-// sampled is how much text of a compressed file shows its ratio.
+// sampled is how many bytes are decompressed to estimate a file's compression ratio.
 const sampled = 16 << 20
 
-// mostSamples is how many files of one packing are unpacked for that.
-const mostSamples = 2
+// maxSamples is how many files are sampled per compression format.
+const maxSamples = 2
 
-// TextSize estimates how many bytes of text files hold. A compressed file counts with the
-// ratio that the beginnings of a few such files show. What is no regular file counts as nothing.
+// TextSize estimates the total uncompressed size of the files, using the compression ratio of a few samples. It ignores
+// anything but regular files.
 func TextSize(paths []string) int64 {
 	type kind struct{ size, packed, text, samples int64 }
 	var kinds [XZ + 1]kind
@@ -31,9 +31,9 @@ func TextSize(paths []string) int64 {
 		head, _ := r.Peek(16) // a shorter file has less
 		packing := PackingOf(head)
 		k := &kinds[packing]
-		if k.size += info.Size(); packing != Unpacked && k.samples < mostSamples {
+		if k.size += info.Size(); packing != Unpacked && k.samples < maxSamples {
 			if z, err := Unpack(r, packing); err == nil {
-				n, _ := io.CopyN(io.Discard, z, sampled) // the reading reports what is damaged
+				n, _ := io.CopyN(io.Discard, z, sampled) // damage is reported when the file is read in full
 				k.packed, k.text, k.samples = k.packed+in.n, k.text+n, k.samples+1
 				z.Close()
 			}

@@ -13,7 +13,7 @@ func parseTimeCell(s string) (time.Time, bool) {
 	if len(s) < 8 || len(s) > 64 {
 		return time.Time{}, false
 	}
-	if t, n := stampAt(s); n > 0 && strings.Trim(s[n:], " \t") == "" {
+	if t, n := parseTimestamp(s); n > 0 && strings.Trim(s[n:], " \t") == "" {
 		return t, true
 	}
 	if t, ok := sinceEpoch(s); ok {
@@ -40,12 +40,11 @@ func parseTimeCell(s string) (time.Time, bool) {
 	return time.Time{}, false
 }
 
-// spaces stand where a service puts something else between date and time.
+// spaces normalises the separators that log services put between date and time.
 var spaces = strings.NewReplacer("\u202f", " ", "\u00a0", " ", " @ ", " ", " at ", " ")
 
-// layouts of times that begin with no year. Months stand before days where a
-// slash parts them: that is enough to tell how lines follow one another. The
-// reader of the log decides by all its dates; see hasSlashDate.
+// layouts are the formats that parseTimestamp does not handle. Dates with slashes are tried month first, which is good enough to
+// detect the sort order. The parser decides from all the log's dates; see hasSlashDate.
 var layouts = []string{
 	"Jan 2, 2006 15:04:05.999999999", "Jan 2, 2006 15:04:05.999999999 MST", "Jan 2, 2006, 3:04:05.999999999 PM", "Jan 2, 2006 3:04:05.999999999 PM",
 	"January 2, 2006 15:04:05.999999999", "January 2nd 2006, 15:04:05.999999999", "January 2nd 2006, 15:04:05.999",
@@ -61,9 +60,10 @@ var layouts = []string{
 // hasSlashDate reports whether a time has a date such as 05/06/2024.
 func hasSlashDate(s string) bool {
 	day, rest, _ := strings.Cut(s, "/")
-	month, year, ok := strings.Cut(rest, "/")
-	return ok && len(day) <= 2 && parseDigits(day) > 0 && len(month) <= 2 && parseDigits(month) > 0 && len(year) > 4 &&
-		parseDigits(year[:4]) > 0
+	month, year, _ := strings.Cut(rest, "/")
+	isDayOrMonth := func(s string) bool { return len(s) <= 2 && parseDigits(s) > 0 }
+	hasYear := len(year) > 4 && parseDigits(year[:4]) > 0
+	return hasYear && isDayOrMonth(day) && isDayOrMonth(month)
 }
 
 // sinceEpoch reads seconds, milliseconds, microseconds or nanoseconds since 1970.
@@ -107,19 +107,22 @@ func parseDigits(s string) int {
 	return n
 }
 
-// stampAt reads a date with time that s begins with, year first, and answers the
-// bytes that it takes: 2024-05-06T10:11:12.123Z, 2024/05/06 10:11:12,123 +0200.
-func stampAt(s string) (time.Time, int) {
-	if len(s) < 19 || s[4] != '-' && s[4] != '/' && s[4] != '.' || s[7] != s[4] || s[10] != 'T' && s[10] != ' ' && s[10] != '_' || s[13] != ':' || s[16] != ':' {
+// parseTimestamp parses a year-first timestamp at the start of s and returns its length, or 0: 2024-05-06T10:11:12.123Z, 2024/05/06
+// 10:11:12,123 +0200.
+func parseTimestamp(s string) (time.Time, int) {
+	hasClock := len(s) >= 19 && s[13] == ':' && s[16] == ':'
+	if !hasClock || !hasDateSeparators(s) {
 		return time.Time{}, 0
 	}
 	y, m, d, h, mi, sec := parseDigits(s[:4]), parseDigits(s[5:7]), parseDigits(s[8:10]), parseDigits(s[11:13]), parseDigits(s[14:16]),
 		parseDigits(s[17:19])
-	if y < 1990 || m < 1 || m > 12 || d < 1 || d > 31 || h < 0 || h > 24 || mi < 0 || mi > 59 || sec < 0 || sec > 60 {
+	isValidDate := y >= 1990 && inRange(m, 1, 12) && inRange(d, 1, 31)
+	isValidTime := inRange(h, 0, 24) && inRange(mi, 0, 59) && inRange(sec, 0, 60)
+	if !isValidDate || !isValidTime {
 		return time.Time{}, 0
 	}
 	n, nanos := 19, 0
-	if n+1 < len(s) && (s[n] == '.' || s[n] == ',') && isDigit(s[n+1]) {
+	if n+1 < len(s) && isOneOf(s[n], ".,") && isDigit(s[n+1]) {
 		unit := int(1e8)
 		for n++; n < len(s) && isDigit(s[n]); n++ {
 			nanos += int(s[n]-'0') * unit
@@ -141,7 +144,7 @@ func stampAt(s string) (time.Time, int) {
 		if space {
 			n++
 		}
-	case len(rest) >= 5 && (rest[0] == '+' || rest[0] == '-') && parseDigits(rest[1:3]) >= 0:
+	case len(rest) >= 5 && isOneOf(rest[0], "+-") && parseDigits(rest[1:3]) >= 0:
 		w, minutes := 5, rest[3:5]
 		if rest[3] == ':' && len(rest) >= 6 {
 			w, minutes = 6, rest[4:6]
@@ -161,8 +164,14 @@ func stampAt(s string) (time.Time, int) {
 	return t, n
 }
 
-// stampIn finds the time that a line of a log prints near its start.
-func stampIn(line string) (time.Time, bool) {
+func hasDateSeparators(s string) bool {
+	return isOneOf(s[4], "-/.") && s[7] == s[4] && isOneOf(s[10], "T _")
+}
+
+func inRange(n, low, high int) bool { return n >= low && n <= high }
+
+// findTimestamp finds the time that a line of a log prints near its start.
+func findTimestamp(line string) (time.Time, bool) {
 	line = line[:min(len(line), 400)]
 	if strings.HasPrefix(line, "{") {
 		for _, key := range [...]string{`"ts":`, `"time":`, `"timestamp":`, `"@timestamp":`, `"t":`, `"date":`, `"__REALTIME_TIMESTAMP":`} {
@@ -177,12 +186,12 @@ func stampIn(line string) (time.Time, bool) {
 		}
 	}
 	for i := 0; i+8 < len(line) && i < 200; i++ {
-		if i > 0 && (isDigit(line[i-1]) || isLetter(line[i-1]) && line[i-1] != 'T') {
+		if i > 0 && isAlphanumeric(line[i-1]) && line[i-1] != 'T' {
 			continue
 		}
 		switch c := line[i]; {
 		case c == '2' || c == '1' && line[i+1] == '9':
-			if t, n := stampAt(line[i:]); n > 0 {
+			if t, n := parseTimestamp(line[i:]); n > 0 {
 				return t, true
 			}
 		case c >= 'A' && c <= 'S': // May 11 14:18:36
@@ -191,7 +200,8 @@ func stampIn(line string) (time.Time, bool) {
 					return t.AddDate(noYear, 0, 0), true
 				}
 			}
-			if strings.IndexByte("IWEF", c) >= 0 && i+21 <= len(line) && line[i+5] == ' ' && line[i+8] == ':' { // klog
+			hasKlogLayout := i+21 <= len(line) && line[i+5] == ' ' && line[i+8] == ':'
+			if hasKlogLayout && isOneOf(c, "IWEF") {
 				if t, err := time.Parse("0102 15:04:05.000000", line[i+1:i+21]); err == nil {
 					return t.AddDate(noYear, 0, 0), true
 				}
@@ -201,7 +211,11 @@ func stampIn(line string) (time.Time, bool) {
 	return time.Time{}, false
 }
 
-// noYear stands for the year that a stamp does not say.
+// noYear is the placeholder year of timestamps that have none.
 const noYear = 2000
 
 func isLetter(c byte) bool { return c|0x20 >= 'a' && c|0x20 <= 'z' }
+
+func isAlphanumeric(c byte) bool { return isDigit(c) || isLetter(c) }
+
+func isOneOf(c byte, set string) bool { return strings.IndexByte(set, c) >= 0 }

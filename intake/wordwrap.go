@@ -7,12 +7,12 @@ import (
 	"github.com/tidwall/gjson"
 )
 
-// Mail programs and editors break a line before the word that would not fit any more.
+// Mail clients and editors wrap lines between words.
 
-const mostWordColumns = 200
+const maxWordColumns = 200
 
-// wordWrapOf tells by some lines whether they were broken between words: nearly all that
-// begin no record begin with a word that had no room in the line above. It answers nil for others.
+// wordWrapOf detects word wrapping, or returns nil. In wrapped text, nearly every line either starts a record or starts with
+// a word that did not fit on the previous line.
 func wordWrapOf(lines [][]byte) *lineWrap {
 	w := &lineWrap{atWords: true}
 	records := 0
@@ -24,7 +24,7 @@ func wordWrapOf(lines [][]byte) *lineWrap {
 			w.columns = max(w.columns, utf8.RuneCount(line))
 		}
 	}
-	if records < 2 || w.columns < leastColumns || w.columns > mostWordColumns {
+	if records < 2 || w.columns < minColumns || w.columns > maxWordColumns {
 		return nil
 	}
 	rests, others, widths := 0, 0, map[int]bool{}
@@ -33,7 +33,7 @@ func wordWrapOf(lines [][]byte) *lineWrap {
 		case w.continuesWords(lines[i], line):
 			rests++
 			widths[len(lines[i])] = true
-		case len(line) > 0 && line[0] > ' ' && !beginsRecord(line) && !isBanner(line):
+		case mayContinue(line) && !isBanner(line):
 			others++
 		}
 	}
@@ -47,12 +47,15 @@ func beginsRecord(line []byte) bool {
 	return bytes.HasPrefix(line, []byte(`{"`)) || recordHead.Match(line[:min(len(line), 48)])
 }
 
+// mayContinue reports whether a line is unindented text that does not start a record.
+func mayContinue(line []byte) bool { return len(line) > 0 && line[0] > ' ' && !beginsRecord(line) }
+
 // continuesWords reports whether a line is the rest of the one above.
 func (w *lineWrap) continuesWords(above, line []byte) bool {
-	if len(above) == 0 || len(line) == 0 || line[0] <= ' ' || beginsRecord(line) {
+	if len(above) == 0 || !mayContinue(line) {
 		return false
 	}
-	if above[0] == '{' && gjson.ValidBytes(above) { // a whole object has no rest
+	if above[0] == '{' && gjson.ValidBytes(above) { // the object is already complete
 		return false
 	}
 	word, _, _ := bytes.Cut(line, []byte(" "))

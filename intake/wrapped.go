@@ -17,8 +17,7 @@ type lineWrap struct {
 	start   [8]byte // how records begin, see startOf
 }
 
-// startOf is the kinds of the first signs of a line, by which records look alike: their
-// numbers vary.
+// startOf returns the character classes of a line's first bytes, which records share even though their digits vary.
 func startOf(line []byte) (s [8]byte) {
 	for i := range s {
 		switch {
@@ -38,18 +37,17 @@ func startOf(line []byte) (s [8]byte) {
 // and not the rest of the line above.
 var stampFirst = regexp.MustCompile(`^\D{0,8}[\d/-]{4,10}[T ]\d\d:\d\d:\d\d`)
 
-// recordHead matches the stamps with which records begin, also after the number of a process.
+// recordHead matches the timestamp at the start of a record, optionally after a process ID.
 var recordHead = regexp.MustCompile(`^ {0,4}(?:\[\d+\] )?[\[A-Z]?(?:[\d/-]{4,10}[T ]|[A-Z][a-z]{2} [ \d]\d )\d\d:\d\d:\d\d`)
 
 // Widths at which terminals break lines.
 const (
-	leastColumns = 40
-	mostColumns  = 1000
+	minColumns = 40
+	maxColumns = 1000
 )
 
-// wrapOf tells by the beginning of a text whether its lines were broken: none is longer
-// than those that are followed by the middle of a record, while behind a shorter one a
-// new record begins. It answers nil for other texts.
+// wrapOf detects wrapped lines from the start of a text, or returns nil. In hard-wrapped text, the longest lines are
+// followed by the middle of a record, and shorter ones by a new record.
 func wrapOf(head []byte) *lineWrap {
 	lines := bytes.Split(bytes.TrimRight(head, "\r\n"), []byte{'\n'})
 	if len(lines) < 5 {
@@ -57,7 +55,7 @@ func wrapOf(head []byte) *lineWrap {
 	}
 	for i, line := range lines {
 		lines[i] = bytes.TrimRight(line, "\r")
-		if len(line) > 4*mostColumns {
+		if len(line) > 4*maxColumns {
 			return nil
 		}
 	}
@@ -71,7 +69,7 @@ func wrapOf(head []byte) *lineWrap {
 	for _, line := range lines {
 		w.columns = max(w.columns, utf8.RuneCount(line))
 	}
-	if w.columns < leastColumns || w.columns > mostColumns {
+	if w.columns < minColumns || w.columns > maxColumns {
 		return nil
 	}
 	starts, short, full := map[[8]byte]int{}, 0, 0
@@ -103,8 +101,9 @@ func wrapOf(head []byte) *lineWrap {
 			}
 		}
 	}
-	// Long lines of which none begins like a record are others, such as a repeated command.
-	if records == 0 || rest < 3 || rest*10 < full*8 || indented*2 > rest {
+	// If no full-width line starts like a record, they are something else, such as a repeated command.
+	areMostlyContinued := rest >= 3 && rest*10 >= full*8
+	if records == 0 || !areMostlyContinued || indented*2 > rest {
 		return nil
 	}
 	return w
@@ -133,16 +132,17 @@ func isBanner(line []byte) bool {
 // fillsRow reports whether line reaches the last column. A line that ends inside quotes may be a
 // tenth shorter, to allow for names that were replaced afterwards.
 func (w *lineWrap) fillsRow(line []byte) bool {
-	if len(line)*10 < w.columns*9 || line[0] == '{' && json.Valid(line) { // a whole object has no rest
+	if len(line)*10 < w.columns*9 || line[0] == '{' && json.Valid(line) { // a complete object is not continued
 		return false
 	}
 	quotes := bytes.Count(line, []byte(`"`)) - bytes.Count(line, []byte(`\"`))
-	return utf8.RuneCount(line) == w.columns || quotes%2 == 1 && !bytes.HasSuffix(line, []byte(`"`)) && !bytes.HasSuffix(line, []byte("}"))
+	endsInString := quotes%2 == 1 && !bytes.HasSuffix(line, []byte(`"`)) && !bytes.HasSuffix(line, []byte("}"))
+	return endsInString || utf8.RuneCount(line) == w.columns
 }
 
-// goesOn reports whether a line is the rest of the one above, and whether a blank was lost
-// between them: terminals drop those at the end of a line.
-func (w *lineWrap) goesOn(above, line []byte) (more, blank bool) {
+// continues reports whether line is the rest of the one above, and whether a space was lost between them: terminals drop
+// trailing spaces.
+func (w *lineWrap) continues(above, line []byte) (more, blank bool) {
 	if w.atWords {
 		more = w.continuesWords(above, line)
 		return more, more && !bytes.HasSuffix(above, []byte(" "))
@@ -166,7 +166,7 @@ func (w *lineWrap) eachUnwrappedLine(r *bufio.Reader, each func(line []byte, n i
 		if len(line) > 0 {
 			n++
 			line = bytes.TrimRight(line, "\r\n")
-			more, blank := w.goesOn(above, line)
+			more, blank := w.continues(above, line)
 			if more && first > 0 && len(record) < MaxLine {
 				if blank {
 					record = append(record, ' ')
