@@ -5,12 +5,11 @@ import (
 	"strings"
 )
 
-// gap parts columns that are only set apart by blanks.
+// gap matches the white space between columns.
 var gap = regexp.MustCompile(`\s{2,}|\t+`)
 
-// takeColumns takes a table whose cells are parted by two blanks or more, with its head, up
-// to an empty line or one that is no row. An empty cell vanishes between two others:
-// where a row has fewer cells than the head, the places of the head tell.
+// takeColumns consumes a table whose cells are separated by tabs or at least two spaces, from its header to the first line
+// that is not a row. Empty cells leave no trace, so a short row is aligned by the offsets of the header's cells.
 func (p *page) takeColumns() table {
 	var t table
 	line, ok := p.next()
@@ -26,7 +25,7 @@ func (p *page) takeColumns() table {
 		if !ok || strings.TrimSpace(line) == "" || strings.HasPrefix(line, "```") {
 			return t
 		}
-		if strings.Trim(line, "- \t") == "" { // a line below the head
+		if strings.Trim(line, "- \t") == "" { // the header's underline
 			p.next()
 			continue
 		}
@@ -50,18 +49,18 @@ func (p *page) takeColumns() table {
 	}
 }
 
-type placed struct {
+type offsetCell struct {
 	text string
 	at   int
 }
 
-// splitAt are the cells of a line with their places.
-func splitAt(line string) []placed {
-	var out []placed
+// splitAt returns the cells of a line with their offsets.
+func splitAt(line string) []offsetCell {
+	var out []offsetCell
 	from := 0
 	for _, g := range append(gap.FindAllStringIndex(line, -1), []int{len(line), len(line)}) {
 		if text := strings.TrimSpace(line[from:g[0]]); text != "" {
-			out = append(out, placed{text, from})
+			out = append(out, offsetCell{text, from})
 		}
 		from = g[1]
 	}

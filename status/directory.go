@@ -8,8 +8,7 @@ import (
 	"github.com/raftdiag/raftdiag"
 )
 
-// dataDirectory is what raftdiag data prints of a data directory. Its event stands at the line
-// of the last entry.
+// dataDirectory is the output of raftdiag data. Its event is positioned at the "last entry" line.
 var dataDirectory = format{
 	name:  "raftdiag data",
 	heads: []string{"raftdiag data directory: "},
@@ -42,7 +41,7 @@ voter: 7c1d09e2b4a86f35 m1 http://10.0.0.11:2380
 `, "7 status Term:2 LogTerm:2 Index:258 Last:258 Commit:257 Status:raftdiag data 7c1d09e2b4a86f35 m1 Peer:7c1d09e2b4a86f35"}},
 }
 
-// readStored takes one line about a data directory, and reports whether it is one.
+// readStored parses one line of that output, and reports whether the key belongs to it.
 func (a *answer) readStored(key, value string, line int64) bool {
 	figures := map[string]func(uint64){"term": a.setTerm, "commit": a.setCommit, "applied": a.setApplied}
 	switch key {

@@ -8,9 +8,9 @@ import (
 	"github.com/raftdiag/raftdiag"
 )
 
-// etcdctl endpoint status asks each endpoint for its own view. What it calls the raft
-// index is the commit index, and its raft term is that of the last applied entry: it
-// tells neither of an election nor of two leaders. It prints no last index and no match.
+// etcdctl endpoint status asks each endpoint for its own view. Its raft index is the commit index, and its raft term is that
+// of the last applied entry, so it is no evidence of an election or of two leaders. It prints no last index and no match
+// index.
 
 const endpointStatus = "etcdctl endpoint status"
 
@@ -41,7 +41,7 @@ var endpointTable = boxed{
 `, `2 status Role:Leader LogTerm:7 Index:88 Commit:88 Applied:88 Status:etcdctl endpoint status 7c1d09e2b4a86f35 10.0.0.11:2379 Leader:7c1d09e2b4a86f35 Trouble:quota-exceeded`}},
 }
 
-// An endpointRow is what one endpoint says, as it is printed.
+// An endpointRow holds the unparsed values of one endpoint.
 type endpointRow struct{ endpoint, id, leads, learns, term, commit, applied, errors, cluster string }
 
 func (p *page) newEndpointAnswer(line int, r endpointRow) *answer {
@@ -72,7 +72,7 @@ func (p *page) newEndpointAnswer(line int, r endpointRow) *answer {
 	return a
 }
 
-// etcdErrors notes what a member says is wrong.
+// etcdErrors records the errors and alarms that a member reports.
 func (a *answer) etcdErrors(text string) {
 	if strings.Contains(text, "no leader") {
 		a.setLeader()
@@ -114,7 +114,7 @@ var talosStatus = format{
 3 status LogTerm:7 Index:80 Commit:80 Applied:80 Status:talosctl etcd status e05a7714c9d2f688 10.0.0.13 Leader:none`}},
 }
 
-// endpointHeads are how endpoints begin.
+// endpointHeads are the common prefixes of endpoint addresses.
 var endpointHeads = []string{"http://", "https://", "unix://", "127.0.0.1:", "localhost:", "10.", "192.168.", "172."}
 
 var endpointLine = regexp.MustCompile(`^(\S+), ([0-9a-f]{1,16}), (\d+\.\d+\.\S+), (.*?)(true|false), (true|false), (\d+), (\d+), (\d+), ?(.*)$`)
@@ -152,7 +152,7 @@ var endpointFields = format{
 				return out
 			}
 			fields, line := map[string]string{}, 0
-			for _, x := range p.takePairs(" : ", false) {
+			for _, x := range p.takePairs(" : ") {
 				key := strings.Trim(x.key, `"`)
 				fields[key] = strings.Trim(x.value, `"`)
 				if key == "RaftIndex" {
@@ -191,24 +191,21 @@ var endpointFields = format{
 `, "9 status LogTerm:7 Index:4810239 Commit:4810240 Applied:4810239 Status:etcdctl endpoint status 7c1d09e2b4a86f35 https://10.0.0.11:2379 Leader:3b9f60c2d7e1a84"}},
 }
 
-// setLeaderByID notes the leader that an endpoint names, by ids in decimal: 0 is none.
+// setLeaderByID records the leader that an endpoint reports. The IDs are decimal; 0 means none.
 func (a *answer) setLeaderByID(self, leader string) *answer {
-	switch {
-	case leader == "0" || leader == "":
-		a.Leader = nil
+	a.Leader = nil
+	if leader == "0" || leader == "" {
 		a.setLeader()
-	case leader == self:
-		a.Leader = nil
-		a.setRole("Leader")
-		a.setLeader(toHexID(leader))
-	default:
-		a.Leader = nil
-		a.setLeader(toHexID(leader))
+		return a
 	}
+	if leader == self {
+		a.setRole("Leader")
+	}
+	a.setLeader(toHexID(leader))
 	return a
 }
 
-// toHexID is an id of etcd in the digits that its logs and tables have.
+// toHexID converts a decimal ID to hexadecimal, as in etcd's logs and tables.
 func toHexID(decimal string) string {
 	n, err := strconv.ParseUint(decimal, 10, 64)
 	if err != nil {
@@ -251,7 +248,7 @@ var endpointJSON = document{
 
 var failedEndpoint = regexp.MustCompile(`^Failed to get the status of endpoint (\S+) \((.*)\)`)
 
-// endpointError are the endpoints that gave no answer. What the others say follows.
+// endpointError lists the endpoints that did not respond, followed by the status of the others.
 var endpointError = format{
 	name:  endpointStatus,
 	heads: []string{"Failed to get the status of endpoint "},
@@ -281,7 +278,7 @@ https://10.0.0.11:2379, 7c1d09e2b4a86f35, 3.5.21, 104 MB, true, false, 7, 481024
 2 status Role:Leader LogTerm:7 Index:4810240 Commit:4810240 Applied:4810240 Status:etcdctl endpoint status 7c1d09e2b4a86f35 https://10.0.0.11:2379 Leader:7c1d09e2b4a86f35`}},
 }
 
-// newFailedAnswer is a node that gave no answer.
+// newFailedAnswer returns the answer for an endpoint whose request failed.
 func (p *page) newFailedAnswer(line int, who, why string) *answer {
 	a := p.newAnswer(line)
 	a.System, a.Self, a.Failed = raftdiag.Etcd, []string{who}, why

@@ -72,7 +72,7 @@ var healthJSON = document{
 	keys: []string{"endpoint"},
 	is: func(v value) bool {
 		l := v.list()
-		return len(l) > 0 && l[0].field("endpoint").exists() && l[0].field("health").exists() && l[0].field("took").exists()
+		return len(l) > 0 && l[0].has("endpoint", "health", "took")
 	},
 	read: func(p *page, v value) []*answer {
 		var out []*answer
@@ -86,7 +86,7 @@ var healthJSON = document{
 `, "1 status Status:etcdctl endpoint health https://10.0.0.11:2379 Trouble:quota-exceeded Failed:Active Alarm(s): NOSPACE "}},
 }
 
-// healthPage is what /health answers over HTTP.
+// healthPage is the response of etcd's /health endpoint.
 var healthPage = document{
 	name: "etcd /health",
 	keys: []string{"health"},
@@ -116,7 +116,8 @@ var clusterHealth = format{
 	heads: []string{"member ", "cluster is "},
 	opens: func(line []byte) bool {
 		s := string(line[:min(len(line), 60)])
-		return strings.Contains(s, " is healthy") || strings.Contains(s, " is unhealthy") || strings.Contains(s, " is unreachable") || s == "cluster is degraded" || s == "cluster is unavailable"
+		hasVerdict := strings.Contains(s, " is healthy") || strings.Contains(s, " is unhealthy") || strings.Contains(s, " is unreachable")
+		return hasVerdict || s == "cluster is degraded" || s == "cluster is unavailable"
 	},
 	read: func(p *page) []*answer {
 		var out []*answer
@@ -161,7 +162,7 @@ var memberTable = boxed{
 `, "4 status Status:etcdctl member list Peer:3b9f60c2d7e1a84"}},
 }
 
-// addMember notes a member of a list.
+// addMember adds a row of a member list.
 func (a *answer) addMember(line int, id, state, name, peer, client string, learner bool) {
 	s := raftdiag.Standing{Words: []string{id}, Learner: learner, Unknown: state == "unstarted", Line: int64(line)}
 	for _, w := range []string{name, peer, client} {
@@ -177,7 +178,7 @@ func (a *answer) addMember(line int, id, state, name, peer, client string, learn
 	a.Peers = append(a.Peers, s)
 }
 
-// asMemberList is an answer that lists all members; nothing if it has none.
+// asMemberList marks the answer as a complete member list. It returns nil if there are no members.
 func (a *answer) asMemberList() []*answer {
 	if len(a.Peers) == 0 {
 		return nil
@@ -216,7 +217,7 @@ var memberText = format{
 `, "1 status Status:etcdctl member list Peer:3b9f60c2d7e1a84 Peer:5d20b7f19ce84a36"}},
 }
 
-// memberJSON is member list in JSON, and what /members answers on the address for peers.
+// memberJSON is the JSON form of member list, and the response of /members on the peer URL.
 var memberJSON = document{
 	name: memberList,
 	keys: []string{"header", "id"},

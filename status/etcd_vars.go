@@ -9,10 +9,9 @@ import (
 	"github.com/raftdiag/raftdiag"
 )
 
-// debugVars is what etcd serves under /debug/vars: the library's own Status. Its term
-// and commit are the true ones, and match and commit come from one look at the leader.
-// What it calls applied was handed over, and need not be executed: it is left out.
-// Learners stand among the progress without a mark.
+// debugVars is etcd's /debug/vars, which has the Raft library's Status. Its term and commit are accurate, and the leader's
+// match and commit come from one snapshot. Its applied index is omitted: those entries were handed to the application, but
+// not necessarily executed. Learners appear in the progress without being marked.
 var debugVars = document{
 	name: "etcd /debug/vars",
 	keys: []string{"id", "cmdline", "raft.status", "term"},
@@ -21,18 +20,17 @@ var debugVars = document{
 		if !s.exists() {
 			s = v
 		}
-		return s.field("raftState").exists() && s.field("commit").exists()
+		return s.has("raftState", "commit")
 	},
 	read: func(p *page, v value) []*answer {
-		behind := `"commit"`
+		section := `"commit"`
 		if s := v.field("raft.status"); s.exists() {
-			v, behind = s, `"raft.status"`
+			v, section = s, `"raft.status"`
+		} else if head := p.head(); len(v.field("id").text()) < 8 && head.command == "" && head.time == raftdiag.NoStamp {
+			return nil // an application logged its library's Status
 		}
-		id := v.field("id").text()
-		if head := p.head(); len(id) < 8 && behind == `"commit"` && head.command == "" && head.time == raftdiag.NoStamp {
-			return nil // a program logs the Status of its library
-		}
-		return []*answer{p.libraryStatus(v, p.lineWith(behind, `"commit"`), func(peer string) int { return p.lineWith(behind, `"progress"`, `"`+peer+`"`, `"match"`) })}
+		peerLine := func(peer string) int { return p.lineWith(section, `"progress"`, `"`+peer+`"`, `"match"`) }
+		return []*answer{p.libraryStatus(v, p.lineWith(section, `"commit"`), peerLine)}
 	},
 	samples: []sample{{`{"id":"7c1d09e2b4a86f35","term":7,"vote":"7c1d09e2b4a86f35","commit":51,"lead":"7c1d09e2b4a86f35","raftState":"StateLeader","applied":51,"progress":{"7c1d09e2b4a86f35":{"match":54,"next":55,"state":"StateReplicate"},"3b9f60c2d7e1a84":{"match":51,"next":55,"state":"StateReplicate"}},"leadtransferee":"0"}
 `, "1 status Role:Leader Term:7 Last:54 Commit:51 Status:etcd /debug/vars 7c1d09e2b4a86f35 Leader:7c1d09e2b4a86f35 Peer:3b9f60c2d7e1a84 Match:51 Peer:7c1d09e2b4a86f35 Match:54"},
@@ -43,19 +41,15 @@ var debugVars = document{
 `, "3 status Role:PreCandidate Term:7 Commit:51 Status:etcd /debug/vars 7c1d09e2b4a86f35 Leader:none"}},
 }
 
-// libraryStatus makes an answer of the Status of etcd's Raft library. Its main number
-// stands on a line, and row tells where that of a peer does.
+// libraryStatus converts the Status of etcd's Raft library. line is the line of its commit index, and row returns the line
+// of a peer's progress.
 func (p *page) libraryStatus(v value, line int, row func(peer string) int) *answer {
 	id := v.field("id").text()
 	a := p.newAnswer(line)
 	a.System, a.Self = raftdiag.Etcd, []string{id}
 	a.setRole(v.field("raftState").text())
-	if n, ok := v.field("term").number(); ok {
-		a.setTerm(n)
-	}
-	if n, ok := v.field("commit").number(); ok {
-		a.setCommit(n)
-	}
+	v.field("term").ifNumber(a.setTerm)
+	v.field("commit").ifNumber(a.setCommit)
 	a.setLeader(v.field("lead").text())
 	progress := v.field("progress").object()
 	for _, peer := range slices.Sorted(maps.Keys(progress)) {
@@ -71,13 +65,12 @@ func (p *page) libraryStatus(v value, line int, row func(peer string) int) *answ
 	return a
 }
 
-// Within reads the Status of etcd's Raft library with which a text goes on: some programs
-// put it into their errors. called are the nodes by the ids that it has for them, and down
-// are nodes that the text calls down.
+// Within parses the Status of etcd's Raft library at the start of text; some programs embed it in their errors. called maps
+// its IDs to node names, and down lists the nodes that the error reports as down.
 func Within(text []byte, system raftdiag.System, called map[string]string, down []string) *raftdiag.Event {
 	p := &page{text: text, format: &format{name: "raft status"}}
 	v, ok := p.takeJSON()
-	if !ok || !v.field("raftState").exists() || !v.field("commit").exists() {
+	if !ok || !v.has("raftState", "commit") {
 		return nil
 	}
 	a := p.libraryStatus(v, 1, func(string) int { return 1 })
@@ -116,14 +109,14 @@ var varsLine = format{
 
 var curlFailure = regexp.MustCompile(`^curl: \((\d+)\) (.+)$`)
 
-// noAnswer is what the script of raftdiag collect writes for a node that is silent.
+// noAnswer is the line that the raftdiag collect script writes when a node does not respond.
 var noAnswer = format{
 	name:  "collect",
 	heads: []string{"no answer within "},
 	read: func(p *page) []*answer {
 		line, _ := p.next()
 		head := p.head()
-		if head.command == "" || head.asked == "" {
+		if head.command == "" || head.target == "" {
 			return nil
 		}
 		a := p.newAnswer(1)
@@ -134,7 +127,7 @@ var noAnswer = format{
 		"3 status Status:collect m2 Failed:no answer within 15 s"}},
 }
 
-// A webPage is where a system answers over HTTP.
+// A webPage is a URL fragment that identifies a system's status endpoint.
 type webPage struct {
 	path   string
 	system raftdiag.System
@@ -143,7 +136,7 @@ type webPage struct {
 var pages = []webPage{{"/debug/vars", raftdiag.Etcd}, {":2379/", raftdiag.Etcd}, {":2380/", raftdiag.Etcd}, {"/raftz", raftdiag.NATS}, {"/jsz", raftdiag.NATS},
 	{"/_status/range", raftdiag.CockroachDB}, {":4001/status", raftdiag.Rqlite}, {"/status", raftdiag.UnknownSystem}}
 
-// curlError is what curl says where a node gives no answer.
+// curlError is curl's error message for a failed status request.
 var curlError = format{
 	name:  "curl",
 	heads: []string{"curl: ("},

@@ -10,19 +10,17 @@ import (
 	"github.com/raftdiag/raftdiag"
 )
 
-// A format is one way in which outputs are printed.
+// A format is one layout of a status output.
 type format struct {
 	name  string // the command that prints it
 	heads []string
-	opens func(line []byte) bool // whether a line that begins with a head may be the first; nil if all may
-	// read takes the lines of the output off the page. It answers nothing if they
-	// are something else.
+	opens func(line []byte) bool // an optional further check of a first line that starts with one of heads
+	// read consumes the output from the page. It returns nil if the text is not in this format.
 	read    func(p *page) []*answer
 	samples []sample
 }
 
-// A sample is an output, and what it means: the events as String has them, one a
-// line.
+// A sample is an output and its expected events, one per line, as formatted by Event.String.
 type sample struct{ text, means string }
 
 // formats are tried in this order.
@@ -53,7 +51,7 @@ func Readers() []string {
 	return slices.Compact(names)
 }
 
-// byHead are the formats by the first byte of an output.
+// byHead indexes the formats by the first byte of their heads.
 var byHead = func() (list [256][]headed) {
 	for _, f := range formats {
 		for _, h := range f.heads {
@@ -68,17 +66,18 @@ type headed struct {
 	of   *format
 }
 
-// quotePrefixLen cuts off what a paste puts in front of a line: blanks and marks of quoting.
+// quotePrefixLen returns the length of a pasted line's indentation and quote marks.
 func quotePrefixLen(line []byte) int {
-	i := 0
-	for i < len(line) && (line[i] == ' ' || line[i] == '\t' || line[i] == '>' && (i+1 == len(line) || line[i+1] == ' ')) {
-		i++
+	for i, c := range line {
+		isQuoteMark := c == '>' && (i+1 == len(line) || line[i+1] == ' ')
+		if c != ' ' && c != '\t' && !isQuoteMark {
+			return i
+		}
 	}
-	return i
+	return len(line)
 }
 
-// Opens reports whether an output may begin with a line. It answers no at once to
-// nearly all lines of logs.
+// Opens reports whether line may start an output. It rejects nearly all log lines cheaply.
 func Opens(line []byte) bool {
 	if len(line) == 0 || isLogLine(line) {
 		return false
@@ -106,9 +105,10 @@ func isLogLine(s []byte) bool {
 	}
 	switch s[0] {
 	case '2':
-		return s[4] == '-' && s[7] == '-' && (s[10] == 'T' || s[10] == ' ')
+		hasDate := s[4] == '-' && s[7] == '-'
+		return hasDate && (s[10] == 'T' || s[10] == ' ')
 	case '[':
-		return s[1] >= '0' && s[1] <= '9' && s[2] != ':' && s[3] != ':' && s[4] != ':' && s[5] != ':' // not [2001:db8::1]:2379
+		return s[1] >= '0' && s[1] <= '9' && !slices.Contains(s[2:6], ':') // not [2001:db8::1]:2379
 	}
 	return string(s[:9]) == `{"time":"` || string(s[:9]) == `{"level":`
 }
@@ -127,8 +127,7 @@ type Output struct {
 	Events []raftdiag.Event // one for each answer; their lines count from 1 at the first line of the output
 }
 
-// At reads the output that begins with the line at a place of the text; nil if
-// none does.
+// At parses the output that starts at offset from, which must be the start of a line. It returns nil if there is none.
 func (f *Finder) At(text []byte, from int) *Output {
 	line := text[from:]
 	if nl := bytes.IndexByte(line, '\n'); nl >= 0 {
@@ -159,14 +158,14 @@ func (f *Finder) At(text []byte, from int) *Output {
 	return nil
 }
 
-// An answer is what one node said, while it is read.
+// An answer is one node's status while it is being parsed.
 type answer struct {
 	raftdiag.Event
 	raftdiag.Status
 }
 
-// toEvent is the answer as an event, under the command that is above the output. Where it
-// is the only one, the command says whom it asked.
+// toEvent converts the answer to an event, using the command and time in h. If it is the only answer in the output, the
+// command's target also identifies the node.
 func (a *answer) toEvent(h *heading, only bool) raftdiag.Event {
 	e, s := a.Event, a.Status
 	e.Kind, e.Set, e.Status = raftdiag.StatusSeen, e.Set|raftdiag.HasStatus, &s
@@ -178,21 +177,22 @@ func (a *answer) toEvent(h *heading, only bool) raftdiag.Event {
 	case raftdiag.UnknownSystem, raftdiag.Consul, raftdiag.Nomad, raftdiag.Vault:
 		s.System = cmp.Or(h.askedSystem(), s.System)
 	}
-	if h.asked != "" && len(s.Self) > 0 {
-		for i, w := range s.Self { // it was asked on its own machine
+	if h.target != "" && len(s.Self) > 0 {
+		for i, w := range s.Self { // a loopback address means the host on which the command ran
 			host, _, err := net.SplitHostPort(w[strings.LastIndexByte(w, '/')+1:])
 			if err == nil && (host == "localhost" || isLoopback(host)) {
-				s.Self[i] = h.asked
+				s.Self[i] = h.target
 			}
 		}
 	}
-	if only && h.asked != "" && s.Format != endpointStatus && !slices.Contains(s.Self, h.asked) {
-		s.Self = append(s.Self, h.asked)
+	isFromTarget := only && h.target != "" && s.Format != endpointStatus
+	if isFromTarget && !slices.Contains(s.Self, h.target) {
+		s.Self = append(s.Self, h.target)
 	}
 	return e
 }
 
-// newAnswer begins an answer whose main number stands on a line, counted from 1.
+// newAnswer returns an answer positioned at the 1-based line of its most important value.
 func (p *page) newAnswer(line int) *answer {
 	a := &answer{}
 	a.Pos.Line, a.Format = int64(line), p.format.name
@@ -206,7 +206,7 @@ func (a *answer) setApplied(n uint64) {
 	a.Applied, a.Set = raftdiag.Index(n), a.Set|raftdiag.HasApplied
 }
 
-// setEntry says which term an entry has.
+// setEntry records the term of the entry at index.
 func (a *answer) setEntry(index, term uint64) {
 	a.Index, a.LogTerm, a.Set = raftdiag.Index(index), raftdiag.Term(term), a.Set|raftdiag.HasIndex|raftdiag.HasLogTerm
 }
@@ -222,8 +222,8 @@ func (a *answer) setRole(name string) {
 	}
 }
 
-// setLeader notes the leader that the node knows by a word; none and its spellings say
-// that it knows none.
+// setLeader records the names of the leader that the node knows. It ignores "" and "0"; if no name remains, the node has no
+// leader.
 func (a *answer) setLeader(words ...string) {
 	for _, w := range words {
 		if w != "" && w != "0" {
@@ -233,15 +233,14 @@ func (a *answer) setLeader(words ...string) {
 	a.NoLeader = len(a.Leader) == 0
 }
 
-// lookBack is how much text is searched for the beginning of an output that a cut
-// would go through.
+// lookBack is how many bytes Whole searches for the start of an unfinished output.
 const lookBack = 1 << 14
 
-// mostLogLines is how many log lines an output may hold, such as the warnings of a client.
-const mostLogLines = 16
+// maxLogLines is how many log lines an output may hold, such as the warnings of a client.
+const maxLogLines = 16
 
-// Whole is how much of a text, which ends with a line's end and goes on, can be read
-// without what follows: an output at its end may not be over.
+// Whole returns the length of the prefix of text that can be parsed without further input: an output at the end may be
+// incomplete. text must end with a newline.
 func Whole(text []byte) int {
 	if from := findLastScrape(text); from < len(text) {
 		return findHeadingStart(text, from)
@@ -250,7 +249,7 @@ func Whole(text []byte) int {
 	for end := len(text); end > least; {
 		from := bytes.LastIndexByte(text[:end-1], '\n') + 1
 		if isLogLine(text[from:end]) {
-			if logLines++; logLines > mostLogLines {
+			if logLines++; logLines > maxLogLines {
 				break
 			}
 		} else if Opens(text[from : end-1]) {

@@ -16,7 +16,7 @@ var infoBlocks = format{
 	heads: []string{"agent:", "build:", "client:", "consul:", "nomad:", "raft:", "license:"},
 	opens: func(line []byte) bool { return len(line) < 12 },
 	read: func(p *page) []*answer {
-		blocks, in, first := map[string]map[string]pair{}, "", ""
+		blocks, in := map[string]map[string]pair{}, ""
 		for {
 			line, ok := p.peek()
 			key, value, found := strings.Cut(line, " = ")
@@ -24,19 +24,17 @@ var infoBlocks = format{
 				key, found = strings.TrimSuffix(strings.TrimSpace(line), " ="), true
 			}
 			key = strings.TrimSpace(key)
-			name := strings.TrimSuffix(strings.TrimSpace(line), ":")
+			name, hasColon := strings.CutSuffix(strings.TrimSpace(line), ":")
+			isBlockName := hasColon && name != "" && !strings.ContainsAny(name, " \t")
 			switch {
 			case !ok:
 			case found && in != "":
 				p.next()
 				blocks[in][key] = pair{key: key, value: strings.TrimSpace(value), line: p.lines}
 				continue
-			case !found && name != strings.TrimSpace(line) && name != "" && !strings.ContainsAny(name, " \t") && blocks[name] == nil:
+			case !found && isBlockName && blocks[name] == nil:
 				p.next()
 				in, blocks[name] = name, map[string]pair{}
-				if first == "" {
-					first = name
-				}
 				continue
 			}
 			break
@@ -100,8 +98,7 @@ raft:
 
 var serverOf = regexp.MustCompile(`\{Suffrage:(\w+) ID:(\S+) Address:([^\s}]+)\}`)
 
-// hashiRaft makes an answer of the Stats of hashicorp/raft: get finds a key's value and
-// its line.
+// hashiRaft converts the Stats of hashicorp/raft. get returns a key's value and its line.
 func (p *page) hashiRaft(get func(key string) (string, int)) *answer {
 	_, line := get("commit_index")
 	a := p.newAnswer(max(line, 1))
@@ -206,7 +203,7 @@ vault-1    10.0.0.32:8201      leader      true
 `, "4 status Status:vault operator raft list-peers Leader:vault-1 Peer:vault-0 Peer:vault-1"}},
 }
 
-// noClusterLeader is how the commands fail that ask the leader.
+// noClusterLeader is the error of commands that need a leader.
 var noClusterLeader = format{
 	name:  listPeers,
 	heads: []string{"Error getting peers:", "Error retrieving server list:", "Error retrieving Autopilot", "Error querying Autopilot state", "Error determining leaders:", "Failed to retrieve raft configuration"},
@@ -224,8 +221,17 @@ var noClusterLeader = format{
 		"1 status Status:consul operator raft list-peers Leader:none"}},
 }
 
-// Autopilot says what the leader knows of the servers. Last Contact is what each of them
-// says of the leader; a server that is alive is so by gossip.
+// isAutopilotKey reports whether key is a top-level key of autopilotState.
+func isAutopilotKey(key string) bool {
+	switch key {
+	case "Healthy", "Leader", "Voters", "Non-Voters", "Servers":
+		return true
+	}
+	return strings.Contains(key, "Failure Tolerance") || strings.Contains(key, "Redundancy") || strings.Contains(key, "Upgrade")
+}
+
+// autopilotState is the leader's view of the servers. Last Contact is each server's own report of when it heard from the
+// leader, and "alive" comes from gossip.
 var autopilotState = format{
 	name:  "consul operator autopilot state",
 	heads: []string{"Healthy: ", "Failure Tolerance: "},
@@ -238,8 +244,8 @@ var autopilotState = format{
 			line, ok := p.peek()
 			key, value, found := strings.Cut(line, ":")
 			key, value = strings.TrimSpace(key), strings.TrimSpace(value)
-			if !ok || key == "" && strings.TrimSpace(line) == "" || !found && !strings.HasPrefix(line, " ") || found && !strings.HasPrefix(line, " ") && key != "Healthy" && !strings.Contains(key, "Failure Tolerance") &&
-				key != "Leader" && key != "Voters" && key != "Non-Voters" && key != "Servers" && !strings.Contains(key, "Redundancy") && !strings.Contains(key, "Upgrade") {
+			belongsToOutput := strings.HasPrefix(line, " ") || found && isAutopilotKey(key)
+			if !ok || strings.TrimSpace(line) == "" || !belongsToOutput {
 				break
 			}
 			p.next()
@@ -301,7 +307,7 @@ Servers:
 `, "4 status Role:Leader Status:consul operator autopilot state 2c2b09f1-6a0e-4d0f-9b57-0c1a5ce1f001 Leader:2c2b09f1-6a0e-4d0f-9b57-0c1a5ce1f001 Peer:90ad13c7-51bb-4e62-8d2e-77b0e3a9f002 Heard:8.2s"}},
 }
 
-// vault status says where one node stands. A sealed one takes no part.
+// vaultStatus shows the state of one node. A sealed node does not participate in Raft.
 var vaultStatus = format{
 	name:  "vault status",
 	heads: []string{"Key "},
@@ -322,12 +328,8 @@ var vaultStatus = format{
 		}
 		a := p.newAnswer(max(lines["Raft Committed Index"], lines["Sealed"]))
 		a.System = raftdiag.Vault
-		if n := indexOf(values["Raft Committed Index"]); n != nil {
-			a.setCommit(uint64(*n))
-		}
-		if n := indexOf(values["Raft Applied Index"]); n != nil {
-			a.setApplied(uint64(*n))
-		}
+		ifNumber(values["Raft Committed Index"], a.setCommit)
+		ifNumber(values["Raft Applied Index"], a.setApplied)
 		switch values["HA Mode"] {
 		case "active":
 			a.setRole("Leader")
@@ -359,7 +361,8 @@ Raft Applied Index      510
 `, "9 status Role:Follower Commit:512 Applied:510 Status:vault status Leader:https://10.0.0.31:8200"}},
 }
 
-// listSealed returns the troubles of a server that says that it is sealed. One without data says so too, and no key helps it.
+// listSealed returns the problems of a sealed server. An uninitialised server also reports itself as sealed, but cannot be
+// unsealed.
 func listSealed(isInitialized bool) []string {
 	if !isInitialized {
 		return nil
@@ -400,14 +403,15 @@ var vaultJSON = document{
 `, "1 status Role:Leader Commit:512 Applied:510 Status:vault status Leader:https://10.0.0.31:8200"}},
 }
 
-// consul members tells of gossip: a server that failed there does not run, or is cut off.
-// One that is alive there may still be unable to take part in Raft.
+// gossipMembers shows gossip state. A failed server is down or partitioned, but an alive one may still be unable to
+// participate in Raft.
 var gossipMembers = format{
 	name:  "consul members",
 	heads: []string{"Node ", "Name "},
 	opens: func(line []byte) bool {
 		s := string(line[:min(len(line), 200)])
-		return strings.Contains(s, "  Status  ") && (strings.Contains(s, "  Type  ") && strings.Contains(s, "  Protocol") || strings.Contains(s, "  Raft Version"))
+		isConsul := strings.Contains(s, "  Type  ") && strings.Contains(s, "  Protocol")
+		return strings.Contains(s, "  Status  ") && (isConsul || strings.Contains(s, "  Raft Version"))
 	},
 	read: func(p *page) []*answer {
 		t := p.takeColumns()

@@ -9,13 +9,13 @@ import (
 	"github.com/raftdiag/raftdiag"
 )
 
-// A heading is what stands above an output: who typed which command where, and when.
+// A heading is the context above an output: the command, its target and the time.
 type heading struct {
 	command string
-	asked   string // the node that the command asked, as far as the lines tell
+	target  string // the node that the command queried, if known
 	time    raftdiag.Stamp
-	typed   bool // for the output below it
-	lines   int  // that it takes above the output
+	typed   bool // the command is directly above, not inherited from an earlier output
+	lines   int  // lines above the output that belong to the heading
 }
 
 var (
@@ -28,15 +28,15 @@ var (
 	commands = regexp.MustCompile(`\b(etcdctl|etcdutl|curl|wget|consul|nomad|vault|nats|ovs-appctl|ovn-appctl|ovsdb-tool|rabbitmq[\w-]*|kafka-metadata-quorum(\.sh)?|nc|ncat|docker|kubectl|cockroach|tikv-ctl|pd-ctl|redis-cli|jq|date|ssh)\b`)
 )
 
-// mostAbove is how many lines above an output are looked at.
-const mostAbove = 6
+// maxHeadingLines is how many lines above an output are searched for its heading.
+const maxHeadingLines = 6
 
-// findNext is the heading of an output that follows on the text above. A command that
-// prints several outputs stands above the first.
+// findNext returns the heading at the end of above. A command may print several outputs, so the command of h, the previous
+// heading, is inherited if no other text intervenes.
 func (h heading) findNext(above []byte) heading {
 	lines := strings.Split(strings.TrimSuffix(string(above[max(0, len(above)-4096):]), "\n"), "\n")
 	found, other := heading{}, 0
-	for i := len(lines) - 1; i >= 0 && i >= len(lines)-mostAbove; i-- {
+	for i := len(lines) - 1; i >= 0 && i >= len(lines)-maxHeadingLines; i-- {
 		line := strings.TrimSpace(strings.TrimPrefix(strings.TrimSpace(lines[i]), "> "))
 		if line == "" || strings.HasPrefix(line, "```") {
 			continue
@@ -61,22 +61,21 @@ func (h heading) findNext(above []byte) heading {
 		other++
 	}
 	if other == 0 {
-		found.command, found.asked = h.command, h.asked
+		found.command, found.target = h.command, h.target
 	}
 	return found
 }
 
-// setCommand notes the command, and whom it asked: the address in it, or the host on
-// which it ran.
+// setCommand records the command and its target: the address in it, or else the host on which it ran.
 func (h *heading) setCommand(command, host string) {
 	h.typed = true
-	h.command, h.asked = withoutSecrets(command), ranOn(command, host)
+	h.command, h.target = withoutSecrets(command), ranOn(command, host)
 	if all := address.FindAllStringSubmatch(command, -1); len(all) == 1 {
 		if name := strings.Trim(all[0][1], "[]"); name != "localhost" && !isLoopback(name) {
-			h.asked = name + strings.Replace(all[0][2], " ", ":", 1)
+			h.target = name + strings.Replace(all[0][2], " ", ":", 1)
 		}
 	} else if len(all) > 1 {
-		h.asked = "" // the output says who answered
+		h.target = "" // the output identifies each node
 	}
 }
 
@@ -87,7 +86,7 @@ func isLoopback(host string) bool {
 
 var secrets = regexp.MustCompile(`(?i)(--?(?:user|password|passwd|token|http-auth|pass|creds|secret)[= ]\s*|(?:TOKEN|PASSWORD|SECRET)\w*=)\S+|(-\w*u\s+)\S+:\S+|(redis-cli\s.*-a\s+)\S+|(://)[^\s/@'"]+@`)
 
-// withoutSecrets is a command without passwords and tokens.
+// withoutSecrets redacts the passwords and tokens in a command.
 func withoutSecrets(command string) string {
 	return secrets.ReplaceAllStringFunc(command, func(s string) string {
 		m := secrets.FindStringSubmatch(s)
@@ -98,13 +97,13 @@ func withoutSecrets(command string) string {
 	})
 }
 
-// programs are the systems by the command that asks them.
+// programs maps command-line clients to their systems.
 var programs = []struct {
 	command string
 	system  raftdiag.System
 }{{"nomad", raftdiag.Nomad}, {"vault", raftdiag.Vault}, {"consul", raftdiag.Consul}}
 
-// askedSystem is the system that the command asks, where it tells.
+// askedSystem returns the system whose client the command runs, or UnknownSystem.
 func (h *heading) askedSystem() raftdiag.System {
 	for _, p := range programs {
 		if strings.Contains(h.command, p.command) {

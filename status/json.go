@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"encoding/json"
 	"math"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -11,7 +12,7 @@ import (
 	"github.com/raftdiag/raftdiag"
 )
 
-// jsonOutput are outputs in JSON, whatever command prints them: the keys tell.
+// jsonOutput covers all JSON outputs. Their keys identify the command.
 var jsonOutput = format{
 	name:  "JSON",
 	heads: []string{"{", "["},
@@ -22,7 +23,7 @@ var jsonOutput = format{
 // A document is an output in JSON.
 type document struct {
 	name    string
-	keys    []string // its first key is one of these; none if it is a name that people give
+	keys    []string // possible first keys; empty if the first key is a user-chosen name
 	is      func(v value) bool
 	read    func(p *page, v value) []*answer
 	samples []sample
@@ -42,24 +43,20 @@ var firstKeys = func() map[string]bool {
 	return m
 }()
 
-// mayBeAnswer reports whether a line of JSON can begin an answer. Logs in JSON are
-// told by their first key.
+// mayBeAnswer reports whether a line can start a JSON output. JSON logs are ruled out by their first key.
 func mayBeAnswer(line []byte) bool {
 	if isLogLine(line) {
 		return false
 	}
-	rest := line[1:]
-	for len(rest) > 0 && (rest[0] == ' ' || rest[0] == '\r' || rest[0] == '{' || rest[0] == '[') {
-		rest = rest[1:]
-	}
+	rest := bytes.TrimLeft(line[1:], " \r{[")
 	if len(rest) == 0 {
-		return true // it goes on below
+		return true // the first key is on a later line
 	}
 	key, after := keyAt(rest)
 	return key != "" && (firstKeys[key] || isAccountMap(after))
 }
 
-// keyAt is the key with which a text begins, and what stands behind it.
+// keyAt returns the JSON key at the start of s, and the text after its colon.
 func keyAt(s []byte) (key string, after []byte) {
 	if len(s) == 0 || s[0] != '"' {
 		return "", nil
@@ -90,9 +87,11 @@ func isAccountMap(after []byte) bool {
 }
 
 func readJSON(p *page) []*answer {
-	// Of JSON over several lines, the first key tells.
+	// Check the first key, which may be on a later line.
 	head := bytes.TrimLeft(p.text[p.quote:min(len(p.text), p.quote+400)], " \t\r\n>[{")
-	if key, after := keyAt(head); key == "" || !firstKeys[key] && !isAccountMap(bytes.TrimLeft(after, " \r\n")) && !(len(after) > 0 && after[0] == '{') {
+	key, after := keyAt(head)
+	hasObjectValue := bytes.HasPrefix(after, []byte("{")) || isAccountMap(bytes.TrimLeft(after, " \r\n"))
+	if key == "" || !firstKeys[key] && !hasObjectValue {
 		return nil
 	}
 	v, ok := p.takeJSON()
@@ -114,9 +113,9 @@ func readJSON(p *page) []*answer {
 	return nil
 }
 
-// takeJSON takes a value of JSON off the page, with the lines that it stands on.
+// takeJSON consumes a JSON value, through the end of its last line.
 func (p *page) takeJSON() (value, bool) {
-	text := p.text[p.at:min(len(p.text), p.at+mostAnswer)]
+	text := p.text[p.at:min(len(p.text), p.at+maxOutputBytes)]
 	if bytes.IndexByte(text[:min(p.quote, len(text))], '>') >= 0 {
 		return p.takeQuotedJSON()
 	}
@@ -140,13 +139,13 @@ func (p *page) takeJSON() (value, bool) {
 	return value{v}, true
 }
 
-// takeQuotedJSON is value for lines with marks of quoting.
+// takeQuotedJSON is takeJSON for lines that start with quote marks.
 func (p *page) takeQuotedJSON() (value, bool) {
 	at, lines := p.at, p.lines
 	var all strings.Builder
 	for {
 		line, ok := p.next()
-		if !ok || all.Len() > mostAnswer {
+		if !ok || all.Len() > maxOutputBytes {
 			p.at, p.lines = at, lines
 			return value{}, false
 		}
@@ -163,8 +162,8 @@ func (p *page) takeQuotedJSON() (value, bool) {
 	}
 }
 
-// lineWith is the line, counted from 1, on which a text stands behind others: an
-// answer over several lines is quoted by the one that tells.
+// lineWith searches for each text after the previous one, and returns the 1-based line of the last that it finds. Reports
+// use it to quote the relevant line of a multi-line output.
 func (p *page) lineWith(texts ...string) int {
 	at := 0
 	for _, t := range texts {
@@ -177,11 +176,10 @@ func (p *page) lineWith(texts ...string) int {
 	return 1 + bytes.Count(p.text[:at], []byte{'\n'})
 }
 
-// A value is a value of JSON.
+// A value is a decoded JSON value.
 type value struct{ v any }
 
-// field is the value under keys, one within the other; a key may have several
-// spellings, parted by a bar.
+// field follows a path of keys. A key may list alternative spellings, separated by "|".
 func (v value) field(keys ...string) value {
 	for _, names := range keys {
 		m, _ := v.v.(map[string]any)
@@ -198,6 +196,11 @@ func (v value) field(keys ...string) value {
 
 func (v value) exists() bool { return v.v != nil }
 
+// has reports whether an object has all the keys.
+func (v value) has(keys ...string) bool {
+	return !slices.ContainsFunc(keys, func(key string) bool { return !v.field(key).exists() })
+}
+
 func (v value) list() []value {
 	l, _ := v.v.([]any)
 	out := make([]value, len(l))
@@ -209,7 +212,7 @@ func (v value) list() []value {
 
 func (v value) object() map[string]any { m, _ := v.v.(map[string]any); return m }
 
-// text is a string, or a number in decimal.
+// text returns a string or number as text, and "" for other values.
 func (v value) text() string {
 	switch x := v.v.(type) {
 	case string:
@@ -222,13 +225,23 @@ func (v value) text() string {
 
 func (v value) isTrue() bool { b, _ := v.v.(bool); return b }
 
-// number is a number, also one that is written as a string.
+// number returns an unsigned integer, which may be quoted.
 func (v value) number() (uint64, bool) {
 	n, err := strconv.ParseUint(v.text(), 10, 64)
 	return n, err == nil
 }
 
-// float is a number with a fraction; NaN if there is none.
+// ifNumber calls set if v is an unsigned integer.
+func (v value) ifNumber(set func(uint64)) {
+	if n, ok := v.number(); ok {
+		set(n)
+	}
+}
+
+// ifNumber calls set if s is an unsigned integer.
+func ifNumber(s string, set func(uint64)) { value{strings.TrimSpace(s)}.ifNumber(set) }
+
+// float returns a number, or NaN for other values.
 func (v value) float() float64 {
 	if f, err := strconv.ParseFloat(v.text(), 64); err == nil {
 		return f
@@ -236,7 +249,7 @@ func (v value) float() float64 {
 	return math.NaN()
 }
 
-// index is a number as an index of the log; nil if there is none.
+// index returns a log index, or nil for other values.
 func (v value) index() *raftdiag.Index { return indexOf(v.text()) }
 
 func indexOf(s string) *raftdiag.Index {
@@ -248,7 +261,7 @@ func indexOf(s string) *raftdiag.Index {
 	return &i
 }
 
-// parseContact reads how long ago a node was heard, as Go prints durations.
+// parseContact parses the time since the last contact: a Go duration or "never".
 func parseContact(s string) *raftdiag.Contact {
 	s = strings.TrimSpace(s)
 	if s == "never" {
@@ -267,7 +280,8 @@ func parseContact(s string) *raftdiag.Contact {
 // isUnfinishedJSON reports whether a text is the beginning of an answer in JSON.
 func isUnfinishedJSON(text []byte) bool {
 	text = text[quotePrefixLen(text):]
-	if len(text) == 0 || text[0] != '{' && text[0] != '[' || len(text) > mostAnswer {
+	startsWithBracket := len(text) > 0 && (text[0] == '{' || text[0] == '[')
+	if !startsWithBracket || len(text) > maxOutputBytes {
 		return false
 	}
 	key, after := keyAt(bytes.TrimLeft(text[:min(len(text), 400)], " \t\r\n>[{"))

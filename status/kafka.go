@@ -19,7 +19,7 @@ var kafkaStatus = format{
 	heads: []string{"ClusterId: ", "LeaderId: "},
 	read: func(p *page) []*answer {
 		values, lines := map[string]string{}, map[string]int{}
-		for _, x := range p.takePairs(":", false) {
+		for _, x := range p.takePairs(":") {
 			values[x.key], lines[x.key] = x.value, x.line
 		}
 		if values["LeaderEpoch"] == "" || values["HighWatermark"] == "" {
@@ -34,9 +34,7 @@ var kafkaStatus = format{
 		} else {
 			a.setLeader()
 		}
-		if n := indexOf(values["LeaderEpoch"]); n != nil {
-			a.setTerm(uint64(*n))
-		}
+		ifNumber(values["LeaderEpoch"], a.setTerm)
 		if n := indexOf(values["HighWatermark"]); n != nil && *n > 0 {
 			a.setCommit(uint64(*n) - 1)
 		}
@@ -70,8 +68,7 @@ CurrentObservers:       []
 `, "4 status Role:Leader Term:31 Commit:91203 Status:kafka-metadata-quorum describe --status 2 Leader:2 Peer:1 Peer:2"}},
 }
 
-// kafkaReplication is the leader's view of the replicas. Contact is counted from the
-// leader's own stamp in the same output.
+// kafkaReplication is the leader's view of the replicas. Contact is relative to the leader's own timestamp in the output.
 var kafkaReplication = format{
 	name:  metadataQuorum + " --replication",
 	heads: []string{"NodeId"},

@@ -19,14 +19,9 @@ var keeperLog = format{
 		}
 		a := p.newAnswer(lines["target_committed_log_idx"])
 		a.System = raftdiag.Keeper
-		for _, x := range []struct {
-			key string
-			set func(uint64)
-		}{{"last_log_idx", a.setLast}, {"target_committed_log_idx", a.setCommit}, {"last_committed_log_idx", a.setApplied}} {
-			if n := indexOf(values[x.key]); n != nil {
-				x.set(uint64(*n))
-			}
-		}
+		ifNumber(values["last_log_idx"], a.setLast)
+		ifNumber(values["target_committed_log_idx"], a.setCommit)
+		ifNumber(values["last_committed_log_idx"], a.setApplied)
 		a.Lines = []int64{int64(lines["last_log_idx"])}
 		return []*answer{a}
 	},
@@ -34,13 +29,14 @@ var keeperLog = format{
 		"7 status Last:7412096 Commit:7412096 Applied:7411650 Status:keeper lgif"}},
 }
 
-// takeTabbedPairs takes lines of a key and a value with a tab between.
+// takeTabbedPairs consumes tab-separated keys and values, and returns the value and the line of each key.
 func (p *page) takeTabbedPairs() (map[string]string, map[string]int) {
 	values, lines := map[string]string{}, map[string]int{}
 	for {
 		line, ok := p.peek()
 		fields := strings.Fields(line)
-		if !ok || len(fields) < 2 || strings.HasSuffix(fields[0], ":") || !strings.Contains(fields[0], "_") || values[fields[0]] != "" {
+		isPair := len(fields) >= 2 && !strings.HasSuffix(fields[0], ":") && strings.Contains(fields[0], "_")
+		if !ok || !isPair || values[fields[0]] != "" {
 			return values, lines
 		}
 		p.next()
@@ -54,7 +50,8 @@ var keeperMonitor = format{
 	heads: []string{"zk_version"},
 	read: func(p *page) []*answer {
 		values, lines := p.takeTabbedPairs()
-		if lines["zk_server_state"] == 0 || lines["zk_quorum_size"] > 0 || lines["zk_peer_state"] > 0 || strings.Contains(values["zk_version"], ", built on") {
+		isZooKeeper := lines["zk_quorum_size"] > 0 || lines["zk_peer_state"] > 0 || strings.Contains(values["zk_version"], ", built on")
+		if lines["zk_server_state"] == 0 || isZooKeeper {
 			return nil
 		}
 		a := p.newAnswer(lines["zk_server_state"])
@@ -83,7 +80,7 @@ var keeperIdle = format{
 	samples: []sample{{"This instance is not currently serving requests\n", "1 status Status:keeper mntr Leader:none"}},
 }
 
-// redisRaft is INFO raft of RedisRaft. The age of a connection is no age of the last word.
+// redisRaft is RedisRaft's INFO raft. last_conn_secs is the age of the connection, not the time since the last contact.
 var redisRaft = format{
 	name:  "redis-cli INFO raft",
 	heads: []string{"raft_role:", "raft_node_id:", "role:", "node_id:", "# raft"},
@@ -94,7 +91,8 @@ var redisRaft = format{
 		for {
 			line, ok := p.peek()
 			key, value, found := strings.Cut(line, ":")
-			if comment := strings.HasPrefix(line, "# "); !ok || !found && !comment && (line != "" || len(values) == 0) {
+			isSectionBreak := strings.HasPrefix(line, "# ") || line == "" && len(values) > 0
+			if !ok || !found && !isSectionBreak {
 				break
 			}
 			p.next()
@@ -110,14 +108,10 @@ var redisRaft = format{
 		}
 		a.System, a.Pos.Line = raftdiag.UnknownSystem, int64(lines["commit_index"])
 		a.setRole(values["role"])
-		for _, x := range []struct {
-			key string
-			set func(uint64)
-		}{{"current_term", a.setTerm}, {"current_index", a.setLast}, {"commit_index", a.setCommit}, {"last_applied_index", a.setApplied}} {
-			if n := indexOf(values[x.key]); n != nil {
-				x.set(uint64(*n))
-			}
-		}
+		ifNumber(values["current_term"], a.setTerm)
+		ifNumber(values["current_index"], a.setLast)
+		ifNumber(values["commit_index"], a.setCommit)
+		ifNumber(values["last_applied_index"], a.setApplied)
 		if id := values["node_id"]; id != "" {
 			a.Self = []string{id}
 			a.Peers = append(a.Peers, raftdiag.Standing{Words: []string{id}, Self: true, Learner: values["is_voting"] == "no", Line: int64(lines["node_id"])})

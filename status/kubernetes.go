@@ -7,12 +7,11 @@ import (
 	"github.com/raftdiag/raftdiag"
 )
 
-// Kubernetes says whether the process of a node runs, and no more. Of its pods only those
-// count that run a Raft system, and whose container has ended: one that runs may be cut
-// off or stand still.
+// Kubernetes only shows whether a node's process is running. Only the stopped pods of Raft systems are evidence: a running
+// pod may still be partitioned or paused.
 
-// raftPods are the systems by a word in the names of their pods. Those of a stateful set
-// end in a number, and a static pod of etcd in the name of its machine.
+// raftPods maps pod names to systems. The names in a StatefulSet end in a number, and that of a static etcd pod in its host
+// name.
 var raftPods = []struct {
 	name   *regexp.Regexp
 	system raftdiag.System
@@ -24,24 +23,23 @@ var raftPods = []struct {
 
 func podOf(name string) *regexp.Regexp { return regexp.MustCompile(`(^|-)` + name + `-[0-9]+$`) }
 
-// besides are pods that work for a system and are no node of it.
-var besides = regexp.MustCompile(`backup|snapshot|defrag|restore|operator|exporter|manager|init|job|test`)
+// helperPods matches pods that support a system but are not its members.
+var helperPods = regexp.MustCompile(`backup|snapshot|defrag|restore|operator|exporter|manager|init|job|test`)
 
-// ended are the states of pods whose process does not run.
-var ended = map[string]bool{"CrashLoopBackOff": true, "Error": true, "OOMKilled": true, "Evicted": true, "ContainerStatusUnknown": true,
+// stoppedStates are the states of pods whose process is not running.
+var stoppedStates = map[string]bool{"CrashLoopBackOff": true, "Error": true, "OOMKilled": true, "Evicted": true, "ContainerStatusUnknown": true,
 	"ImagePullBackOff": true, "ErrImagePull": true, "CreateContainerConfigError": true, "CreateContainerError": true, "RunContainerError": true, "StartError": true}
 
-// newPodAnswer is the answer for a pod whose process has ended; nil if it is no node of a Raft
-// system.
+// newPodAnswer returns the answer for a stopped pod, or nil if the pod is not a member of a Raft system.
 func (p *page) newPodAnswer(name, why string, line int) *answer {
 	for _, r := range raftPods {
-		if !r.name.MatchString(name) || besides.MatchString(name) {
+		if !r.name.MatchString(name) || helperPods.MatchString(name) {
 			continue
 		}
 		a := p.newAnswer(line)
 		a.System, a.Self, a.Failed, a.Refused = r.system, []string{name}, why, true
 		if host := strings.TrimPrefix(name, "etcd-"); host != name && strings.Trim(host, "0123456789") != "" {
-			a.Self = append(a.Self, host) // a static pod has the name of its machine, as the member has
+			a.Self = append(a.Self, host) // a static pod and its member are both named after the host
 		}
 		return a
 	}
@@ -61,7 +59,7 @@ var kubectlPods = format{
 		var out []*answer
 		for _, r := range t.rows {
 			state := t.cell(r, "STATUS")
-			if !ended[state] {
+			if !stoppedStates[state] {
 				continue
 			}
 			why := state
@@ -85,20 +83,20 @@ kube-proxy-x7k2p     0/1     CrashLoopBackOff   3                41d
 // podPart is a line of kubectl describe pod: its indent, key and value.
 var podPart = regexp.MustCompile(`^( *)([A-Z][A-Za-z ]*):(?: +(.*))?$`)
 
-// kubectlPod is kubectl describe pod. A container that waits or has ended says under Last
-// State how it ended before.
+// kubectlPod is kubectl describe pod. For a waiting or terminated container, Last State shows how the previous run ended.
 var kubectlPod = format{
 	name:  "kubectl describe pod",
 	heads: []string{"Name:   "},
 	read: func(p *page) []*answer {
-		name, state, last := "", "", ""
-		under := ""
+		name, state, under := "", "", ""
 		var why []string
 		at := 0
 		for {
 			line, ok := p.peek()
 			m := podPart.FindStringSubmatch(strings.TrimRight(line, " "))
-			if !ok || p.lines > 0 && strings.HasPrefix(line, "Name:   ") || strings.HasPrefix(line, "Events:") || strings.HasPrefix(line, "```") || prompt.MatchString(line) {
+			isNextPod := p.lines > 0 && strings.HasPrefix(line, "Name:   ")
+			isEnd := strings.HasPrefix(line, "Events:") || strings.HasPrefix(line, "```") || prompt.MatchString(line)
+			if !ok || isNextPod || isEnd {
 				break
 			}
 			p.next()
@@ -112,8 +110,6 @@ var kubectlPod = format{
 			case key == "State" || key == "Last State":
 				if under = key; key == "State" && state == "" {
 					state, at = value, p.lines
-				} else if key == "Last State" && last == "" {
-					last = value
 				}
 			case under != "" && (key == "Reason" || key == "Exit Code"):
 				word := value

@@ -141,7 +141,7 @@ func (p *page) newEtcdMetrics(all []series) *answer {
 	if quota > 0 && size >= quota {
 		a.Troubles = append(a.Troubles, "quota-exceeded")
 	}
-	// etcd keeps the series of removed members. Before 3.6, nothing tells them from members that are down.
+	// etcd keeps the series of removed members. Before 3.6, they are indistinguishable from members that are down.
 	isRemoved := func(id string) bool { is, isListed := isMember[id]; return isListed && !is }
 	for _, id := range slices.Sorted(maps.Keys(peers)) {
 		if id != "" && id != "0" && !isRemoved(id) {

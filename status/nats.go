@@ -55,14 +55,10 @@ func (p *page) natsGroup(account, name string, g value) *answer {
 	id := g.field("id").text()
 	a.Self = []string{id}
 	a.setRole(strings.ToLower(g.field("state").text()))
-	for _, x := range []struct {
-		key string
-		set func(uint64)
-	}{{"term", a.setTerm}, {"pindex", a.setLast}, {"committed", a.setCommit}, {"applied", a.setApplied}} {
-		if n, ok := g.field(x.key).number(); ok {
-			x.set(n)
-		}
-	}
+	g.field("term").ifNumber(a.setTerm)
+	g.field("pindex").ifNumber(a.setLast)
+	g.field("committed").ifNumber(a.setCommit)
+	g.field("applied").ifNumber(a.setApplied)
 	if term, ok := g.field("pterm").number(); ok {
 		a.setEntry(uint64(a.Last), term)
 	}
@@ -102,8 +98,8 @@ func (p *page) natsGroup(account, name string, g value) *answer {
 	return a
 }
 
-// /jsz tells of the meta group. What it says of replicas is only true where the answering
-// server leads, and its name is not in it; so only the leader's absence counts.
+// /jsz describes the meta group. Its replica data is accurate only on the leader, and it does not name the responding
+// server, so only the absence of a leader is evidence.
 var jsz = document{
 	name: "NATS /jsz",
 	keys: []string{"server_id", "now", "memory", "disabled"},

@@ -15,9 +15,8 @@ var (
 	ovnLink   = regexp.MustCompile(`\((<-|->)([0-9a-f]{4})\)`)
 )
 
-// clusterStatus is what ovsdb-server answers. Its log's range is half open, and it counts
-// what is not committed and not applied from the end of the log. A connection in
-// parentheses is down.
+// clusterStatus is the status of ovsdb-server. Its log range is half-open, and it counts uncommitted and unapplied entries
+// from the end of the log. A connection in parentheses is down.
 var clusterStatus = format{
 	name:  "ovs-appctl cluster/status",
 	heads: []string{"Name: ", "Cluster ID: "},
@@ -93,9 +92,7 @@ var clusterStatus = format{
 				a.setRole(value)
 				a.Pos.Line = int64(p.lines)
 			case "Term":
-				if n := indexOf(value); n != nil {
-					a.setTerm(uint64(*n))
-				}
+				ifNumber(value, a.setTerm)
 			case "Leader":
 				leader, a.LeaderLine = value, int64(p.lines)
 			case "Election timer":

@@ -6,27 +6,26 @@ import (
 	"strings"
 )
 
-// A page is the text on which an output begins, line by line, without what a
-// terminal or a paste put around the lines.
+// A page is a line cursor over the text of an output. It strips quote marks and terminal escapes.
 type page struct {
 	format *format
 	text   []byte
-	quote  int // how many bytes of blanks and marks stand before the first line
-	at     int // of the next line
-	lines  int // taken
+	quote  int // bytes of indentation and quote marks before the first line
+	at     int // offset of the next line
+	lines  int // lines consumed
 	head   func() heading
 }
 
-// mostAnswer is how long an output may be.
-const mostAnswer = 16 << 20
+// maxOutputBytes limits the size of an output.
+const maxOutputBytes = 16 << 20
 
-// peek is the next line.
+// peek returns the next line without consuming it.
 func (p *page) peek() (string, bool) {
 	line, _, ok := p.lineAt(p.at)
 	return line, ok
 }
 
-// next takes the next line.
+// next consumes the next line.
 func (p *page) next() (string, bool) {
 	line, end, ok := p.lineAt(p.at)
 	if ok {
@@ -36,7 +35,7 @@ func (p *page) next() (string, bool) {
 }
 
 func (p *page) lineAt(at int) (line string, end int, ok bool) {
-	if at >= len(p.text) || at > mostAnswer {
+	if at >= len(p.text) || at > maxOutputBytes {
 		return "", at, false
 	}
 	raw := p.text[at:]
@@ -47,10 +46,10 @@ func (p *page) lineAt(at int) (line string, end int, ok bool) {
 	return string(p.stripDecoration(raw)), end, true
 }
 
-// stripDecoration is a line without quoting, colours and the return at its end.
+// stripDecoration removes quote marks, colours and a trailing carriage return.
 func (p *page) stripDecoration(raw []byte) []byte {
 	raw = bytes.TrimRight(raw, "\r")
-	for i := 0; i < p.quote && len(raw) > 0 && (raw[0] == ' ' || raw[0] == '\t' || raw[0] == '>'); i++ {
+	for i := 0; i < p.quote && len(raw) > 0 && strings.IndexByte(" \t>", raw[0]) >= 0; i++ {
 		raw = raw[1:]
 	}
 	if bytes.IndexByte(raw, 0x1b) < 0 {
@@ -61,11 +60,10 @@ func (p *page) stripDecoration(raw []byte) []byte {
 
 var colour = regexp.MustCompile("\x1b\\[[0-9;?]*[a-zA-Z]")
 
-// drawn are the characters of the terminals' line drawing, which programs write to
-// files as letters between escapes.
+// drawn maps the terminal's line-drawing character set, which appears in files as letters between escapes, to Unicode.
 var drawn = strings.NewReplacer("l", "┌", "k", "┐", "m", "└", "j", "┘", "t", "├", "u", "┤", "v", "┴", "w", "┬", "n", "┼", "q", "─", "x", "│")
 
-// stripEscapes is a line without colours, and with lines drawn as characters.
+// stripEscapes removes colours and converts line drawing to Unicode.
 func stripEscapes(raw []byte) []byte {
 	s := colour.ReplaceAllString(string(raw), "")
 	for {
@@ -78,34 +76,19 @@ func stripEscapes(raw []byte) []byte {
 	}
 }
 
-// section takes lines of "key: value" as long as they are, with any indent, and
-// answers them in order.
+// A pair is a "key: value" line.
 type pair struct {
 	key, value string
 	line       int // from 1
-	indent     int
 }
 
-// takePairs takes the lines that hold a key and a value, parted by sep, until one holds
-// none. Empty lines end them unless gaps is set.
-func (p *page) takePairs(sep string, gaps bool) []pair {
+// takePairs consumes lines with a key and a value separated by sep, up to the first other line.
+func (p *page) takePairs(sep string) []pair {
 	var out []pair
 	for {
 		line, ok := p.peek()
-		if !ok {
+		if !ok || strings.TrimSpace(line) == "" {
 			return out
-		}
-		if strings.TrimSpace(line) == "" {
-			if !gaps || len(out) == 0 {
-				return out
-			}
-			at, lines := p.at, p.lines
-			p.next()
-			if after, ok := p.peek(); !ok || !strings.Contains(after, strings.TrimSpace(sep)) {
-				p.at, p.lines = at, lines
-				return out
-			}
-			continue
 		}
 		key, value, ok := strings.Cut(line, sep)
 		if !ok {
@@ -114,7 +97,6 @@ func (p *page) takePairs(sep string, gaps bool) []pair {
 			}
 		}
 		p.next()
-		name := strings.TrimLeft(key, " \t")
-		out = append(out, pair{strings.TrimSpace(name), strings.TrimSpace(value), p.lines, len(key) - len(name)})
+		out = append(out, pair{strings.TrimSpace(key), strings.TrimSpace(value), p.lines})
 	}
 }

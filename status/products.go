@@ -16,14 +16,14 @@ var rpkHealth = format{
 	read: func(p *page) []*answer {
 		p.next()
 		p.next() // the underline
-		fields := indexPairs(p.takePairs(":", false))
+		fields := indexPairs(p.takePairs(":"))
 		all, down, controller := fields["All nodes"], fields["Nodes down"], fields["Controller ID"]
 		if controller.line == 0 {
 			return nil
 		}
 		a := p.newAnswer(controller.line)
 		if a.System, a.NoLeader = "redpanda", controller.value == "-1"; !a.NoLeader {
-			a.Leader = []string{controller.value} // 0 is a broker
+			a.Leader = []string{controller.value} // not setLeader: 0 is a valid broker ID
 		}
 		for id := range strings.FieldsSeq(strings.Trim(all.value, "[]")) {
 			s := raftdiag.Standing{Words: []string{id}, Line: int64(all.line)}
@@ -53,7 +53,7 @@ func indexPairs(pairs []pair) map[string]pair {
 	return byKey
 }
 
-// microk8sStatus lists dqlite's voters as masters. It has them from a local file, so they show no quorum.
+// microk8sStatus lists dqlite's voters as masters. They come from a local file, so they do not prove a quorum.
 var microk8sStatus = format{
 	name:  "microk8s status",
 	heads: []string{"microk8s is running", "microk8s is not running"},
@@ -64,7 +64,7 @@ var microk8sStatus = format{
 			a.Failed = "microk8s is not running"
 			return []*answer{a}
 		}
-		fields := indexPairs(p.takePairs(":", false))
+		fields := indexPairs(p.takePairs(":"))
 		for _, key := range []string{"datastore master nodes", "datastore standby nodes"} {
 			for address := range strings.FieldsSeq(strings.TrimPrefix(fields[key].value, "none")) {
 				a.addMember(fields[key].line, address, "", "", "", "", strings.Contains(key, "standby"))
@@ -126,8 +126,8 @@ var lxdMembers = boxed{
 		for _, r := range t.rows {
 			roles := " " + t.cell(r, "ROLES") + " "
 			isLeader := strings.Contains(roles, " database-leader ")
-			isVoter := isLeader || strings.Contains(roles, " database ") || strings.Contains(roles, " database-voter ") ||
-				t.cell(r, "DATABASE") == "YES"
+			hasVoterRole := strings.Contains(roles, " database ") || strings.Contains(roles, " database-voter ")
+			isVoter := isLeader || hasVoterRole || t.cell(r, "DATABASE") == "YES"
 			a.addMember(r.line, t.cell(r, "NAME"), "", "", t.cell(r, "URL"), "", !isVoter)
 			s := &a.Peers[len(a.Peers)-1]
 			if s.Down = t.cell(r, "STATE") == "OFFLINE"; isLeader {
@@ -150,7 +150,7 @@ var lxdMembers = boxed{
 `, "4 status Status:lxc cluster list Leader:lxd1 Peer:lxd1 Peer:lxd2"}},
 }
 
-// fabricChannel shows that an orderer runs and has joined a channel. Its height counts blocks, and is no Raft index.
+// fabricChannel shows that an orderer is running and has joined a channel. Its height counts blocks, not Raft entries.
 var fabricChannel = document{
 	name: "osnadmin channel list",
 	keys: []string{"name"},

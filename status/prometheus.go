@@ -27,7 +27,10 @@ func isScrapeLine(line []byte) bool {
 		return true
 	}
 	end := bytes.IndexAny(line, "{ ")
-	if end < 0 || end == len(line)-1 || line[0] < 'a' || line[0] > 'z' || bytes.IndexByte(line[:end], '_') < 0 {
+	if end < 0 || end == len(line)-1 {
+		return false
+	}
+	if isMetricName := line[0] >= 'a' && line[0] <= 'z' && bytes.IndexByte(line[:end], '_') >= 0; !isMetricName {
 		return false
 	}
 	if line[end] == '{' {
@@ -36,7 +39,7 @@ func isScrapeLine(line []byte) bool {
 	return strings.IndexByte("0123456789+-N", line[end+1]) >= 0
 }
 
-// findLastScrape returns where the metrics begin with which a text ends, or the length of the text.
+// findLastScrape returns the offset of the metrics at the end of text, or len(text) if there are none.
 func findLastScrape(text []byte) int {
 	end := len(text)
 	for end > 0 {
@@ -49,8 +52,8 @@ func findLastScrape(text []byte) int {
 	return end
 }
 
-// takeScrape takes the lines of one scrape. The next begins with a series that comes again, or with
-// a round trip to a peer that sorts before the last one: each member lists other peers.
+// takeScrape consumes one scrape. The next one starts at a repeated series, or at a round-trip series whose peer is out of
+// order, since each member lists different peers.
 func (p *page) takeScrape() []series {
 	var out []series
 	seen, lastPeer := map[string]bool{}, ""

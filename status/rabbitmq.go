@@ -37,8 +37,7 @@ var rabbitStatus = format{
 5 status Status:rabbitmq-queues quorum_status rabbit@mq3 Peer:rabbit@mq1 Peer:rabbit@mq3 Failed:{nodedown,'rabbit@mq3'}`}},
 }
 
-// Each row of the table is asked at its own node. A leader never gives up its title for
-// lack of a quorum, so the other rows count.
+// Each row is queried from its own node. A leader does not step down when it loses quorum, so the other rows matter.
 var replicas = boxed{
 	name:    quorumStatus,
 	columns: []string{"NODE NAME", "RAFT STATE", "COMMIT INDEX"},
@@ -51,7 +50,7 @@ var replicas = boxed{
 	},
 }
 
-// shareMemberList gives each answer the list of all. Where all answer and none leads, none has a leader.
+// shareMemberList gives each answer the full member list. If all members responded and none leads, there is no leader.
 func shareMemberList(list []*answer) []*answer {
 	var peers []raftdiag.Standing
 	for _, a := range list {
@@ -71,20 +70,17 @@ func (p *page) newReplicaAnswer(line int, cell func(columns ...string) string) *
 	a.System, a.Self = raftdiag.RabbitMQ, []string{cell("NODE NAME")}
 	state := cell("RAFT STATE")
 	a.setRole(state)
-	for _, x := range []struct {
-		text string
-		set  func(uint64)
-	}{{cell("TERM"), a.setTerm}, {cell("LAST LOG INDEX", "LOG INDEX"), a.setLast}, {cell("COMMIT INDEX"), a.setCommit}, {cell("LAST APPLIED"), a.setApplied}} {
-		if n := indexOf(x.text); n != nil {
-			x.set(uint64(*n))
-		}
-	}
+	ifNumber(cell("TERM"), a.setTerm)
+	ifNumber(cell("LAST LOG INDEX", "LOG INDEX"), a.setLast)
+	ifNumber(cell("COMMIT INDEX"), a.setCommit)
+	ifNumber(cell("LAST APPLIED"), a.setApplied)
 	switch {
 	case state == "leader":
 		a.setLeader(a.Self[0])
 	case state == "candidate" || state == "pre_vote":
 		a.setLeader()
-	case a.Role == raftdiag.UnknownRole && state != "await_condition" && state != "recover" && state != "receive_snapshot":
+	case state == "await_condition" || state == "recover" || state == "receive_snapshot": // running, but in no Raft role
+	case a.Role == raftdiag.UnknownRole:
 		a.Failed = state
 	}
 	if m := cell("MEMBERSHIP"); m != "" && m != "voter" {

@@ -6,7 +6,7 @@ import (
 	"testing"
 )
 
-// read finds the outputs in a text and says what they mean, with the lines.
+// read returns the events of the outputs in a text, with their line numbers.
 func read(text string) string {
 	var out []string
 	var f Finder
@@ -46,7 +46,7 @@ func samplesOf() map[string][]sample {
 	return all
 }
 
-// Each sample means what stands beside it, wherever it is pasted.
+// Each sample yields its expected events, wherever it is pasted.
 func TestSamples(t *testing.T) {
 	for name, list := range samplesOf() {
 		for _, s := range list {
@@ -69,7 +69,7 @@ func TestSamples(t *testing.T) {
 	}
 }
 
-// What stands above an output tells who was asked and when, and no password is kept.
+// The heading provides the target and the time, and passwords are redacted.
 func TestHeading(t *testing.T) {
 	const vars = `{"id":"7c1d09e2b4a86f35","term":7,"commit":51,"lead":"0","raftState":"StateFollower","progress":{}}` + "\n"
 	for _, c := range []struct{ above, asked, time, command string }{
@@ -92,7 +92,7 @@ func TestHeading(t *testing.T) {
 	}
 }
 
-// A text is not cut between an output and what stands above it.
+// A text is never split between an output and its heading.
 func TestWhole(t *testing.T) {
 	const log = "2026-03-02 10:14:29 INFO before\n"
 	const out = "$ date; curl -s http://127.0.0.1:2379/debug/vars\n2026-03-02T10:14:20Z\n" + `{"id":"7c1d09e2b4a86f35","term":7,"commit":51,"lead":"0","raftState":"StateFollower","progress":{}}` + "\n"

@@ -8,8 +8,8 @@ import (
 	"github.com/raftdiag/raftdiag"
 )
 
-// rqliteStatus is /status of rqlite: the Stats of hashicorp/raft in JSON. What is written
-// to SQLite stands apart from what Raft handed over.
+// rqliteStatus is rqlite's /status: the Stats of hashicorp/raft in JSON. Its fsm_index shows what was written to SQLite, as
+// opposed to what Raft has handed over.
 var rqliteStatus = document{
 	name: "rqlite /status",
 	keys: []string{"store", "build", "cluster", "http", "node", "os"},
@@ -23,9 +23,7 @@ var rqliteStatus = document{
 		if id := store.field("node_id").text(); id != "" {
 			a.Self = []string{id}
 		}
-		if n, ok := store.field("fsm_index").number(); ok {
-			a.setApplied(n)
-		}
+		store.field("fsm_index").ifNumber(a.setApplied)
 		if l := store.field("leader"); l.exists() {
 			a.Leader = nil
 			a.setLeader(l.field("node_id").text(), l.field("addr").text())
@@ -75,8 +73,8 @@ var weaviateStatistics = document{
 `, "1 status Role:Leader Term:4 Last:31 Commit:31 Status:weaviate /v1/cluster/statistics weaviate-0 Leader:weaviate-0 Peer:weaviate-0"}},
 }
 
-// cockroachRange is what each replica of a range says. Ids are those of replicas. A range
-// that is quiescent is well, however long nobody was heard.
+// cockroachRange has the state of each replica of a range, with replica IDs. A quiescent range is healthy however long ago
+// the last contact was.
 var cockroachRange = document{
 	name: "cockroach range report",
 	keys: []string{"span", "ranges", "responses_by_node_id", "responsesByNodeId"},
@@ -93,18 +91,10 @@ var cockroachRange = document{
 				a.Group = "r" + key
 			}
 			a.setRole(s.field("state").text())
-			if n, ok := s.field("hard_state|hardState", "term").number(); ok {
-				a.setTerm(n)
-			}
-			if n, ok := s.field("hard_state|hardState", "commit").number(); ok {
-				a.setCommit(n)
-			}
-			if n, ok := x.field("state", "last_index|lastIndex").number(); ok {
-				a.setLast(n)
-			}
-			if n, ok := x.field("state", "state", "raft_applied_index|raftAppliedIndex").number(); ok {
-				a.setApplied(n)
-			}
+			s.field("hard_state|hardState", "term").ifNumber(a.setTerm)
+			s.field("hard_state|hardState", "commit").ifNumber(a.setCommit)
+			x.field("state", "last_index|lastIndex").ifNumber(a.setLast)
+			x.field("state", "state", "raft_applied_index|raftAppliedIndex").ifNumber(a.setApplied)
 			if n, ok := x.field("state", "num_pending|numPending").number(); ok {
 				a.Waiting = &n
 			}
@@ -118,7 +108,7 @@ var cockroachRange = document{
 `, "1 status Role:Leader Term:9 Last:2213 Commit:2210 Applied:2210 Status:cockroach range report 1 Leader:1 Peer:1 Match:2213 Peer:2 Match:2210"}},
 }
 
-// replicaStates are the objects of replicas, wherever they stand in an answer.
+// replicaStates returns the replica objects at any depth of v.
 func replicaStates(v value) []value {
 	if v.field("raft_state|raftState", "hard_state|hardState").exists() {
 		return []value{v}
@@ -145,8 +135,8 @@ func (a *answer) addProgress(p *page, rows value, self string) {
 	a.Complete = len(a.Peers) > 0
 }
 
-// tikvRegion is what one store has on disk of a region: no role and no match, and a commit
-// that lags the one in memory.
+// tikvRegion is one store's on-disk state of a region. It has no role or match index, and its commit index lags the one in
+// memory.
 var tikvRegion = document{
 	name: "tikv-ctl raft region",
 	keys: []string{"region_infos"},
@@ -159,18 +149,10 @@ var tikvRegion = document{
 			a := p.newAnswer(p.lineWith(`"`+id+`"`, `"last_index"`))
 			a.System, a.Group = raftdiag.TiKV, "region "+id
 			hard := x.field("raft_local_state", "hard_state")
-			if n, ok := hard.field("term").number(); ok {
-				a.setTerm(n)
-			}
-			if n, ok := hard.field("commit").number(); ok {
-				a.setCommit(n)
-			}
-			if n, ok := x.field("raft_local_state", "last_index").number(); ok {
-				a.setLast(n)
-			}
-			if n, ok := x.field("raft_apply_state", "applied_index").number(); ok {
-				a.setApplied(n)
-			}
+			hard.field("term").ifNumber(a.setTerm)
+			hard.field("commit").ifNumber(a.setCommit)
+			x.field("raft_local_state", "last_index").ifNumber(a.setLast)
+			x.field("raft_apply_state", "applied_index").ifNumber(a.setApplied)
 			for _, peer := range x.field("region_local_state", "region", "peers").list() {
 				a.Peers = append(a.Peers, raftdiag.Standing{Words: []string{"store " + peer.field("store_id").text()}, Learner: strings.Contains(peer.field("role").text(), "Learner"), Line: a.Pos.Line})
 			}
@@ -183,14 +165,12 @@ var tikvRegion = document{
 `, "1 status Term:12 Last:5123 Commit:5120 Applied:5120 Status:tikv-ctl raft region Peer:store 1 Peer:store 5"}},
 }
 
-// pdRegion is what PD heard of a region's last leader: peers that are down, by the word of
-// a leader that may be gone.
+// pdRegion is the last report that PD received from a region's leader, including the peers that are down. That leader may
+// have failed since.
 var pdRegion = document{
 	name: "pd-ctl region",
 	keys: []string{"id"},
-	is: func(v value) bool {
-		return v.field("epoch").exists() && v.field("peers").exists() && v.field("start_key").exists()
-	},
+	is:   func(v value) bool { return v.has("epoch", "peers", "start_key") },
 	read: func(p *page, v value) []*answer {
 		id := v.field("id").text()
 		a := p.newAnswer(p.lineWith(`"peers"`))

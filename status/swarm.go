@@ -6,8 +6,7 @@ import (
 	"github.com/raftdiag/raftdiag"
 )
 
-// dockerNodes is docker node ls. Only MANAGER STATUS tells of Raft; an empty one is a
-// worker. No index is printed anywhere.
+// dockerNodes is docker node ls. Only MANAGER STATUS concerns Raft; it is empty for workers. No index is printed.
 var dockerNodes = format{
 	name:  "docker node ls",
 	heads: []string{"ID "},

@@ -1,8 +1,11 @@
 package status
 
-import "strings"
+import (
+	"slices"
+	"strings"
+)
 
-// A table is rows of cells below a head.
+// A table is a header and rows of cells.
 type table struct {
 	head []string // in upper case
 	rows []row
@@ -14,13 +17,13 @@ type row struct {
 	line  int
 }
 
-// isRuleLine reports whether a line only draws: +---+---+.
+// isRuleLine reports whether a line is only a border: +---+---+.
 func isRuleLine(line string) bool {
 	line = strings.TrimSpace(line)
 	return line != "" && strings.Trim(line, "+-=─┌┬┐├┼┤└┴┘╭╮╰╯═╪╞╡ |│") == ""
 }
 
-// cellsOf are the cells of a row; nil if it has none.
+// cellsOf returns the cells of a row, or nil if the line is not a row.
 func cellsOf(line string) []string {
 	line = strings.TrimSpace(strings.ReplaceAll(line, "│", "|"))
 	if !strings.HasPrefix(line, "|") {
@@ -33,8 +36,8 @@ func cellsOf(line string) []string {
 	return cells
 }
 
-// takeBoxTable takes a table that is drawn with lines. A row whose first cell is blank goes on
-// with the one above; one with another number of cells is no data.
+// takeBoxTable consumes a table with borders. A row whose first cell is blank continues the previous one; a row with the
+// wrong number of cells is skipped.
 func (p *page) takeBoxTable() table {
 	var t table
 	for {
@@ -44,7 +47,8 @@ func (p *page) takeBoxTable() table {
 		}
 		if isRuleLine(line) {
 			p.next()
-			if after, ok := p.peek(); len(t.rows) > 0 && (!ok || isRuleLine(after) || cellsOf(after) == nil) {
+			after, _ := p.peek()
+			if len(t.rows) > 0 && (isRuleLine(after) || cellsOf(after) == nil) {
 				return t // the next table may follow at once
 			}
 			continue
@@ -83,16 +87,9 @@ func (t *table) hasColumns(names ...string) bool {
 	return true
 }
 
-func (t *table) column(name string) int {
-	for i, h := range t.head {
-		if h == name {
-			return i
-		}
-	}
-	return -1
-}
+func (t *table) column(name string) int { return slices.Index(t.head, name) }
 
-// cell is a row's cell in a column, by the first of its names that the table has.
+// cell returns a row's value in the first of the named columns that exists.
 func (t *table) cell(r row, names ...string) string {
 	for _, n := range names {
 		if i := t.column(n); i >= 0 && i < len(r.cells) {
@@ -102,11 +99,10 @@ func (t *table) cell(r row, names ...string) string {
 	return ""
 }
 
-// boxOutput are outputs in tables that are drawn with lines, whatever command prints
-// them: the heads of the columns tell.
+// boxOutput covers all tables with borders. Their column names identify the command.
 var boxOutput = format{name: "table", heads: []string{"+-", "|", "┌", "╭", "│", "\x1b(0"}, read: readBox}
 
-// A boxed is an output in a table.
+// A boxed is the format of one such table.
 type boxed struct {
 	name    string
 	columns []string

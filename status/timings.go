@@ -53,7 +53,9 @@ func (a *answer) addTimings(all []series, timers []timer, period time.Duration) 
 		t := &timers[at]
 		peer, total := sum.labels[t.peerLabel], sum.value*float64(t.unit)
 		at = slices.IndexFunc(all, func(s series) bool { return s.name == name+"_count" && maps.Equal(s.labels, sum.labels) })
-		if at < 0 || !(total >= 0 && total < math.MaxInt64/8) || t.peerLabel != "" && peer == "" {
+		isInRange := total >= 0 && total < math.MaxInt64/8 // false for NaN
+		lacksPeer := t.peerLabel != "" && peer == ""
+		if at < 0 || !isInRange || lacksPeer {
 			continue
 		}
 		count, ok := all[at].asCount()
@@ -101,7 +103,8 @@ func (p *page) readHashicorpMetrics(all []series, period time.Duration) []*answe
 			a.System, a.Format = system, hashicorpMetricsName
 		}
 		// A quantile is NaN without recent samples.
-		if strings.HasPrefix(name, hashicorpHeartbeat) && s.value > 0 && (period > 0 || s.labels["quantile"] != "") {
+		hasRecentSamples := s.value > 0 && (period > 0 || s.labels["quantile"] != "")
+		if strings.HasPrefix(name, hashicorpHeartbeat) && hasRecentSamples {
 			a.setRole("leader")
 		}
 		rest, _ := strings.CutPrefix(name, hashicorpHeartbeat+"_")

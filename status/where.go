@@ -5,11 +5,11 @@ import (
 	"strings"
 )
 
-// valued are the options of ssh, kubectl and docker that take the next word.
-var valued = []string{"-n", "--namespace", "-c", "--container", "-l", "-p", "-i", "-o", "-F", "-J", "-u", "--user", "-w", "--workdir", "-e", "--env", "--context", "--kubeconfig", "-L"}
+// valueFlags are the options of ssh, kubectl and docker that take a value.
+var valueFlags = []string{"-n", "--namespace", "-c", "--container", "-l", "-p", "-i", "-o", "-F", "-J", "-u", "--user", "-w", "--workdir", "-e", "--env", "--context", "--kubeconfig", "-L"}
 
-// ranOn is the node on which a command ran that was typed on a host: ssh, kubectl exec
-// and docker exec run it elsewhere. What kubectl and docker say themselves is of no node.
+// ranOn returns the node on which a command typed on host ran: ssh, kubectl exec and docker exec run it elsewhere. Other
+// kubectl commands belong to no node.
 func ranOn(command, host string) string {
 	words := strings.Fields(command)
 	for i, w := range words {
@@ -31,11 +31,12 @@ func ranOn(command, host string) string {
 	return host
 }
 
-// firstOperand is the first word that is no option.
+// firstOperand returns the first word that is not an option or its value.
 func firstOperand(words []string) string {
 	for i := 0; i < len(words); i++ {
+		isPathNext := i+1 < len(words) && strings.ContainsAny(words[i+1], "/.")
 		switch w := words[i]; {
-		case slices.Contains(valued, w) && (w != "-i" || i+1 < len(words) && strings.ContainsAny(words[i+1], "/.")): // docker's -i takes none
+		case slices.Contains(valueFlags, w) && (w != "-i" || isPathNext): // ssh's -i takes a file, docker's takes nothing
 			i++
 		case !strings.HasPrefix(w, "-"):
 			return w

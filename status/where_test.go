@@ -2,8 +2,7 @@ package status
 
 import "testing"
 
-// A command that is run elsewhere speaks for that node, and not for the host on which it
-// was typed.
+// A remote command is attributed to its target, not to the host on which it was typed.
 func TestRanOn(t *testing.T) {
 	for command, want := range map[string]string{
 		"consul info":                                                  "laptop",
