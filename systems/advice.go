@@ -10,7 +10,7 @@ import (
 	"github.com/raftdiag/raftdiag"
 )
 
-// Advice is the part of system.yaml that says how to ask a running system for its state.
+// Advice is the part of system.yaml that describes how to query a running system for its state.
 type Advice struct {
 	Logging     string    `yaml:"logging" doc:"How to make the system log more of its Raft, for raftdiag explain logging."`
 	Client      string    `yaml:"client" doc:"The system's command-line client. With it, a distribution inherits only the remedies that call nothing else."`
@@ -21,7 +21,7 @@ type Advice struct {
 	Collect     *Collect  `yaml:"collect" doc:"Where the system usually runs, answers and logs, for raftdiag collect."`
 }
 
-// Settings say where the values of a node stand that the commands of remedies need.
+// Settings describe where to find the per-node values that remedy commands need.
 type Settings struct {
 	FindDataDir string `yaml:"find_data_dir" doc:"A command that prints the data directory on a node, for logs that do not tell it."`
 	IDFile      string `yaml:"id_file" doc:"The file with a server's Raft id, for PEERS. Without it, the id is the server's name."`
@@ -30,7 +30,7 @@ type Settings struct {
 // Validate reports a command that could not be printed as it is.
 func (s *Settings) Validate() error { return checkOneLine(s.FindDataDir, s.IDFile) }
 
-// A Probe is a command that shows where the Raft of a system stands. It only reads.
+// A Probe is a read-only command that shows a system's Raft state.
 type Probe struct {
 	At      Position
 	Run     string     `yaml:"run,required" doc:"The command as it is typed. raftdiag prints it and never runs it."`
@@ -52,7 +52,7 @@ type GroupName struct {
 	Fill  Pairs[string]  `yaml:"fill,required" doc:"For each placeholder its value, in which $1 is the first submatch."`
 }
 
-// A Collect says where a system usually runs, answers and logs.
+// A Collect describes where a system usually runs, listens and logs.
 type Collect struct {
 	At    Position
 	Via   string    `yaml:"via,required" doc:"How the script reaches the nodes: ssh, local, docker or kubectl."`
@@ -99,7 +99,7 @@ func (p *Probe) Validate() error {
 	return errors.Join(checkOneLine(p.Run, p.Shows, p.Where, p.Takes, p.Heed), checkScript(p.Script))
 }
 
-// Validate reports a place from which no script could gather logs.
+// Validate reports settings with which the script could not collect logs.
 func (c *Collect) Validate() error {
 	if c.Unit == "" && len(c.Files) == 0 && c.Logs == "" {
 		return errors.New("collect needs unit, files or logs")
@@ -128,7 +128,7 @@ func checkScript(script string) error {
 func (p *Pack) checkAdvice() error {
 	_, err := p.Remedies()
 	problems := []error{err}
-	if err := checkOneLine(p.Title, p.Logging); err != nil { // the title stands in a comment of the script
+	if err := checkOneLine(p.Title, p.Logging); err != nil { // the title appears in a comment in the script
 		problems = append(problems, p.At.Errorf("%w", err))
 	}
 	packs := Set{p}

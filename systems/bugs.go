@@ -12,7 +12,7 @@ import (
 // BugsFile lists the documented bugs of a system that its log can show.
 const BugsFile = "bugs.yaml"
 
-// A Bug is a defect that the makers of a system have documented and fixed.
+// A Bug is a defect that a system's maintainers have documented and fixed.
 type Bug struct {
 	At        Position
 	Says      string     `yaml:"says,required" doc:"What goes wrong, in one whole sentence."`
@@ -22,7 +22,7 @@ type Bug struct {
 	Source    string     `yaml:"source,required" doc:"The address of the makers' changelog entry, advisory or fix."`
 }
 
-// Releases are those from one version up to the one with the fix.
+// Releases is the half-open range of versions from From to Fixed.
 type Releases struct {
 	From  Version `yaml:"from,required" doc:"The first version that has the bug."`
 	Fixed Version `yaml:"fixed,required" doc:"The first later version that does not have it."`
@@ -59,17 +59,17 @@ func (r *Releases) Validate() error {
 	return nil
 }
 
-// leastSignature is how many characters a signature needs, so that it does not fit by chance.
-const leastSignature = 12
+// minSignature is the minimum length of a signature, to prevent accidental matches.
+const minSignature = 12
 
-// Validate reports a bug that could not be printed, or that any line would show.
+// Validate reports a bug that cannot be printed, or whose signature would match unrelated lines.
 func (b *Bug) Validate() error {
 	if len(b.Affects) == 0 || len(b.Signature) == 0 {
 		return errors.New("a bug needs a range of releases and a signature")
 	}
 	for _, text := range b.Signature {
-		if len(strings.ReplaceAll(text, "{}", "")) < leastSignature {
-			return fmt.Errorf("the signature %q has fewer than %d characters", text, leastSignature)
+		if len(strings.ReplaceAll(text, "{}", "")) < minSignature {
+			return fmt.Errorf("the signature %q has fewer than %d characters", text, minSignature)
 		}
 	}
 	return checkOneLine(b.Says, b.Source)

@@ -24,11 +24,11 @@ var Layers = []string{"storage", "identity", "process", "link", "election", "req
 // Effects are what a condition does to its node, the worst first.
 var Effects = []string{"stopped", "leaderless", "blocked", "impaired", "none"}
 
-// signals are what a line can show to be well again.
+// signals are the recoveries that a line can report.
 var signals = []string{"leader", "started", "ready", "joined", "unsealed", "alarm-off", "memory-freed", "snapshot-saved",
 	"snapshot-sent", "snapshot-installed", "peer-answers", "peer-gossips", "peer-removed"}
 
-// IsSignal reports whether a name is that of something which ends conditions.
+// IsSignal reports whether name is a signal: a recovery that ends conditions.
 func IsSignal(name string) bool { return slices.Contains(signals, name) }
 
 // A NodeCondition is one thing that can be wrong with a node, or between a node and a peer.
@@ -50,13 +50,13 @@ type NodeCondition struct {
 	Harmless    Excuse   `yaml:"harmless" doc:"What to say while it does not count."`
 	Meaning     `yaml:",inline"`
 
-	ancestors []string // the conditions that it is like
+	ancestors []string // the conditions that it inherits from through Like
 }
 
-// IsLike reports whether the condition has its keys from the one of that name.
+// IsLike reports whether the condition inherits from the named one.
 func (c *NodeCondition) IsLike(name string) bool { return slices.Contains(c.ancestors, name) }
 
-// A Meaning is what an answer says of a condition or of an error.
+// A Meaning is how a report explains a condition or an error.
 type Meaning struct {
 	Cause     string             `yaml:"cause" doc:"A name that raftdiag explain knows."`
 	Certainty raftdiag.Certainty `yaml:"certainty" doc:"proven, likely or possible."`
@@ -71,7 +71,7 @@ type FirstStep struct {
 	Run  []string `yaml:"run" doc:"Commands that only read, with {host}, {port} and {address} of the peer."`
 }
 
-// An Excuse says why the lines of a condition that does not count are harmless.
+// An Excuse explains why a condition's lines are harmless when it does not count as a fault.
 type Excuse struct {
 	Kind   string `yaml:"kind" doc:"A few words for such a line."`
 	Why    string `yaml:"why" doc:"Why it is harmless."`
@@ -104,8 +104,7 @@ func (p *Pack) Conditions() (map[string]*NodeCondition, error) {
 	return p.conditions.byName, p.conditions.err
 }
 
-// inherit returns c with the keys of the condition that it is like, from its own file or from
-// CommonPack. It follows at most depth of them.
+// inherit merges c with the condition named by Like, from the same file or from CommonPack. depth limits the chain.
 func (p *Pack) inherit(rows map[string]NodeCondition, c NodeCondition, depth int) (NodeCondition, error) {
 	base, isOwn := rows[c.Like]
 	var err error

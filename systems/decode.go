@@ -73,8 +73,8 @@ var ErrEmpty = errors.New("the file is empty")
 //
 // A struct has the keys that its fields' tags name: `yaml:"key"`, `yaml:"key,required"`, or
 // `yaml:",inline"` for the keys of another struct. Errors call it by the name of its type.
-// A value may be a text, a number, true or false, a time.Duration, an encoding.TextUnmarshaler,
-// a list, a map or Pairs. One text or one Pairs may stand for a list of them. If a value has a method
+// A value may be a string, an int, a bool, a time.Duration, an encoding.TextUnmarshaler,
+// a list, a map or Pairs. A single scalar or Pairs is accepted as a list of one. If a value has a method
 // Validate() error, it is called once the value has been read without a mistake.
 func Decode(file string, content []byte, into any) error {
 	content, err := plainYAML(file, content)
@@ -141,8 +141,8 @@ func (d *decoder) decode(n *yaml.Node, v reflect.Value) {
 
 func isScalar(t reflect.Type) bool {
 	k := t.Kind()
-	return k != reflect.Struct && k != reflect.Slice && k != reflect.Map ||
-		reflect.PointerTo(t).Implements(reflect.TypeFor[encoding.TextUnmarshaler]())
+	isComposite := k == reflect.Struct || k == reflect.Slice || k == reflect.Map
+	return !isComposite || reflect.PointerTo(t).Implements(reflect.TypeFor[encoding.TextUnmarshaler]())
 }
 
 func isPairs(t reflect.Type) bool { return t.Implements(reflect.TypeFor[interface{ isPairs() }]()) }
@@ -177,9 +177,9 @@ func (d *decoder) decodeScalar(n *yaml.Node, v reflect.Value) {
 }
 
 func (d *decoder) decodeList(n *yaml.Node, v reflect.Value) {
-	items := n.Content
-	if item := v.Type().Elem(); n.Kind == yaml.ScalarNode && n.ShortTag() != "!!null" && isScalar(item) ||
-		n.Kind == yaml.MappingNode && isPairs(item) {
+	items, elem := n.Content, v.Type().Elem()
+	isSingleScalar := n.Kind == yaml.ScalarNode && n.ShortTag() != "!!null" && isScalar(elem)
+	if isSingleScalar || n.Kind == yaml.MappingNode && isPairs(elem) {
 		items = []*yaml.Node{n}
 	} else if n.Kind != yaml.SequenceNode {
 		d.report(n, "expected a list, with - before each item")
@@ -239,7 +239,9 @@ func (d *decoder) decodeStruct(n *yaml.Node, v reflect.Value) {
 		}
 	}
 	for i, k := range keys {
-		if field := v.FieldByIndex(k.Index); k.isRequired && (!seen[i] || field.Kind() == reflect.String && field.Len() == 0) {
+		field := v.FieldByIndex(k.Index)
+		isMissing := !seen[i] || field.Kind() == reflect.String && field.Len() == 0
+		if k.isRequired && isMissing {
 			_, noun, _ := strings.Cut(nounOf(v.Type()), " ")
 			d.report(n, "the %s has no %s", noun, k.name)
 		}
@@ -253,7 +255,7 @@ type key struct {
 	isRequired bool
 }
 
-// knownKeys are the answers of keysOf, by type.
+// knownKeys caches the results of keysOf by type.
 var knownKeys sync.Map
 
 func keysOf(t reflect.Type) (keys []key) {

@@ -1,7 +1,6 @@
 package systems
 
-// A FormatFile is the content of a pack's lines.yaml, or of a format file that stands alone.
-// Package parser checks what its values mean.
+// A FormatFile is the content of a pack's lines.yaml, or of a standalone format file. Package parser validates its values.
 type FormatFile struct {
 	Shared    Unread         `yaml:"shared" doc:"A place for YAML anchors that several rules use."`
 	Envelopes []Envelope     `yaml:"envelopes" doc:"When, who and where a line was written."`
@@ -9,7 +8,7 @@ type FormatFile struct {
 	Harmless  []HarmlessLine `yaml:"harmless" doc:"Lines that look alarming and are often harmless."`
 }
 
-// An Envelope says how a logger wraps a message. It has one of Line, JSON and Logfmt.
+// An Envelope describes how a logger wraps a message. It has one of Line, JSON and Logfmt.
 type Envelope struct {
 	At      Position
 	Name    string           `yaml:"name,required" doc:"The name in errors and tests."`
@@ -54,7 +53,7 @@ type Dialect struct {
 	Samples   []Sample                     `yaml:"samples" doc:"Lines that belong to no single rule."`
 }
 
-// A Rule is one sort of line, and the event that it gives.
+// A Rule maps one line pattern to an event.
 type Rule struct {
 	At         Position
 	Text       string `yaml:"text" doc:"The message from its start, with {holes} for what varies."`
@@ -73,7 +72,7 @@ type Rule struct {
 	Unverified bool          `yaml:"unverified" doc:"No real line for this rule is at hand."`
 }
 
-// An Effect is what a rule or a case says of the event.
+// An Effect holds the event fields that a rule or a case sets.
 type Effect struct {
 	Sign    string        `yaml:"sign" doc:"What the line is a sign of: see raftdiag formats signs."`
 	Trouble string        `yaml:"trouble" doc:"The class of the error. The hole {err} finds it by its words."`
@@ -99,7 +98,7 @@ type Case struct {
 // value fits one of its templates from beginning to end.
 type Condition = Pairs[[]string]
 
-// A Sample is a line and what it must come to.
+// A Sample is a line and its expected result.
 type Sample struct {
 	At    Position
 	Line  string `yaml:"line" doc:"A line of a real log, or one rendered from the statement in the system's source."`
@@ -110,7 +109,7 @@ type Sample struct {
 	As    string `yaml:"as" doc:"The format that reads the line, if it is not this dialect's family."`
 }
 
-// A HarmlessLine is a kind of line that people take for the cause of their trouble, and that often is not.
+// A HarmlessLine is a kind of line that is often mistaken for the cause of an incident.
 type HarmlessLine struct {
 	At       Position
 	Text     string   `yaml:"text,required" doc:"Words that the texts of its rules in this file hold, in any case. The report names it by them."`

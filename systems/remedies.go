@@ -10,8 +10,8 @@ import (
 	"unicode"
 )
 
-// A Remedy is one entry of a pack's remedies.yaml: a way to repair some causes.
-// Words in capitals are placeholders; package remedies fills in those that the logs tell.
+// A Remedy is one entry of a pack's remedies.yaml: a way to repair some causes. Words in capitals are placeholders; package
+// remedies fills in those whose values are in the logs.
 type Remedy struct {
 	At           Position
 	Causes       []string    `yaml:"causes,required" doc:"The causes or hypotheses that it repairs: see raftdiag explain."`
@@ -70,13 +70,14 @@ func (s *Step) SplitDoes() (place, on, action string) {
 // "check"; those of earlier releases use "shows".
 func (s *Step) IsReadOnly() bool {
 	_, _, action := s.SplitDoes()
-	return s.Run != "" && s.Destroys == "" && (strings.HasPrefix(action, "check ") || strings.HasPrefix(action, "shows "))
+	isCheck := strings.HasPrefix(action, "check ") || strings.HasPrefix(action, "shows ")
+	return isCheck && s.Run != "" && s.Destroys == ""
 }
 
-// A ClusterSize says for which clusters a remedy is, by their voters.
+// A ClusterSize restricts a remedy by the number and state of the voters.
 type ClusterSize string
 
-// The sizes. Where the logs do not show the voters, there are taken to be three or more.
+// The cluster sizes. If the logs do not show the voters, three or more are assumed.
 const (
 	AnyCluster        ClusterSize = ""
 	OneVoter          ClusterSize = "one-voter"           // there are no peers to copy from

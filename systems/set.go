@@ -8,7 +8,7 @@ import (
 	"github.com/raftdiag/raftdiag"
 )
 
-// CommonPack is the pack of what holds for any system.
+// CommonPack is the pack that applies to every system.
 const CommonPack raftdiag.System = "common"
 
 // A Set is a user's packs, which are found before the built-in ones and so replace

@@ -52,7 +52,7 @@ type System struct {
 	Advice    `yaml:",inline"`
 }
 
-// Info is what the root package knows of a built-in system.
+// Info returns the system's description in the root package's form.
 func (s *System) Info() raftdiag.SystemInfo {
 	return raftdiag.SystemInfo{System: s.Name, Title: s.Title, Runs: s.Runs, ElectionTimeout: s.ElectionTimeout, IsLibrary: s.Library}
 }

@@ -43,7 +43,7 @@ func (p *Pack) Entry(lines *FormatFile) Entry {
 	return Entry{p.Name, p.Runs, p.Detection, lines.Dialects, lines.Harmless}
 }
 
-// An Order is the content of order.yaml, which says what its lists decide.
+// An Order is the content of order.yaml, which documents each list.
 type Order struct {
 	Systems   []raftdiag.System `yaml:"systems"`
 	Dialects  []string          `yaml:"dialects"`
@@ -59,8 +59,8 @@ type Table struct {
 	Entries []Entry
 }
 
-// mostListed is how many sample lines of a dialect a Table keeps, for raftdiag explain.
-const mostListed = 16
+// maxListed is how many sample lines of a dialect a Table keeps, for raftdiag explain.
+const maxListed = 16
 
 // BuiltinTable reads all built-in packs. Of the samples it keeps a few lines for each dialect.
 func BuiltinTable() (*Table, error) {
@@ -85,7 +85,7 @@ func dropSamples(d *Dialect) {
 	d.Samples = nil
 	for i := range d.Rules {
 		r := &d.Rules[i]
-		if len(r.Samples) > 0 && r.Sign != raftdiag.NoiseLine.String() && len(d.Samples) < mostListed {
+		if len(r.Samples) > 0 && r.Sign != raftdiag.NoiseLine.String() && len(d.Samples) < maxListed {
 			d.Samples = append(d.Samples, Sample{Line: r.Samples[0].Line})
 		}
 		r.Samples, r.Unverified, r.Source = nil, false, ""

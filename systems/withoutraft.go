@@ -7,7 +7,7 @@ import (
 	"sync"
 )
 
-// A Program is one that people take for a Raft server, and that is none.
+// A Program is software that is often mistaken for a Raft server.
 type Program struct {
 	Name   string   `yaml:"name,required"`
 	Detect []string `yaml:"detect,required"`
@@ -25,7 +25,7 @@ var programs = sync.OnceValue(func() (list []Program) {
 	return list
 })
 
-// FindProgram returns the first program without Raft of which a text holds a mark, or nil.
+// FindProgram returns the first Program with a Detect string in text, or nil.
 func FindProgram(text string) *Program {
 	for i, p := range programs() {
 		if slices.ContainsFunc(p.Detect, func(mark string) bool { return strings.Contains(text, mark) }) {

@@ -9,12 +9,11 @@ import (
 	"unicode/utf8"
 )
 
-// plainYAML is the text of a format file without what pages and editors put into it:
-// fences of Markdown around it and no-break spaces. Lines keep their numbers. Letters in
-// a code page are refused, since the file does not say in which.
+// plainYAML removes the Markdown fences and no-break spaces that web pages and editors add, preserving line numbers. It
+// rejects text in a legacy code page, since the file does not identify which.
 func plainYAML(name string, b []byte) ([]byte, error) {
 	if hasPrefix(b, "\xff\xfe", "\xfe\xff") {
-		return b, nil // YAML's reader knows UTF-16 by its mark
+		return b, nil // the YAML decoder detects UTF-16 by its BOM
 	}
 	if !utf8.Valid(b) {
 		for i, line := range bytes.Split(b, []byte{'\n'}) {
@@ -36,7 +35,7 @@ func plainYAML(name string, b []byte) ([]byte, error) {
 	return b, nil
 }
 
-// yamlError puts the file in front of the line that YAML's reader names.
+// yamlError adds the file name to a YAML syntax error, and detects indentation with tabs.
 func yamlError(name string, b []byte, err error) error {
 	text := strings.TrimPrefix(err.Error(), "yaml: ")
 	at := 1
