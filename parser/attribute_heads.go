@@ -194,3 +194,58 @@ func (h *head) addRow(it *item.Item, at int64) {
 	}
 	h.next = it.Row + 1
 }
+
+// A lastRow is the latest row, kept to detect duplicated lines.
+type lastRow struct {
+	by   *writer
+	line int64
+	role item.Role
+	time raftdiag.Stamp
+	head *head
+	raftdiag.Message
+	raftdiag.Progress
+}
+
+func (l *lastRow) isRepeatedBy(w *writer, it *item.Item, at int64) bool {
+	e := &it.Event
+	isNextRow := l.by == w && l.line == at-1 && l.role == it.Role
+	if !isNextRow {
+		return false
+	}
+	return l.time == e.Time && l.Message == e.Message && l.Progress == e.Progress
+}
+
+// maxThreads limits the threads tracked per writer.
+const maxThreads = 128
+
+func (w *writer) ring(thread uint32, which int) *ring {
+	for i := range w.heads {
+		if w.heads[i].thread == thread {
+			return &w.heads[i].rings[which]
+		}
+	}
+	if len(w.heads) < maxThreads {
+		w.heads = append(w.heads, threadHeads{thread: thread})
+		return &w.heads[len(w.heads)-1].rings[which]
+	}
+	w.evicted++
+	old := &w.heads[w.evicted%maxThreads]
+	*old = threadHeads{thread: thread}
+	return &old.rings[which]
+}
+
+// endProgressList closes a group's progress lists when the thread logs the next line of its Ready loop.
+func (w *writer) endProgressList(thread uint32, group string) {
+	for i := range w.heads {
+		if w.heads[i].thread != thread {
+			continue
+		}
+		r := &w.heads[i].rings[0]
+		for k := range min(r.n, len(r.heads)) {
+			if h := &r.heads[k]; h.group == group {
+				h.over = true
+			}
+		}
+		return
+	}
+}
