@@ -12,7 +12,8 @@ var (
 )
 
 // genericNames are file and directory names that are the same on every node.
-var genericNames = map[string]bool{"current.log": true, "previous.log": true, "current.insecure.log": true, "previous.insecure.log": true, "logs.txt": true, "monitor.log": true,
+var genericNames = map[string]bool{"current.log": true, "previous.log": true, "current.insecure.log": true,
+	"previous.insecure.log": true, "logs.txt": true, "monitor.log": true,
 	"logs": true, "log": true, "container": true}
 
 // Writer returns the process name in a log's path, for the tools that organise

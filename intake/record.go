@@ -110,7 +110,8 @@ func (s *logWriter) writeEvent(cells []cell, pos int64) error {
 }
 
 // metadataKeys are the bookkeeping fields that log services add to a record.
-var metadataKeys = map[string]bool{"id": true, "index": true, "score": true, "type": true, "insertid": true, "eventid": true, "offset": true, "stream": true,
+var metadataKeys = map[string]bool{"id": true, "index": true, "score": true, "type": true, "insertid": true,
+	"eventid": true, "offset": true, "stream": true,
 	"ingestiontime": true, "caller": true, "source": true, "sourcetype": true, "linecount": true, "tags": true, "service": true, "namespace": true, "version": true}
 
 // quoteJSON returns s as a JSON string, without escaping < and >.

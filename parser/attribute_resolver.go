@@ -58,7 +58,8 @@ type resolver struct {
 
 func newResolver(st *stream, window int64) *resolver {
 	r := &resolver{st: st, window: window, kafka: map[string]item.KafkaMode{}, named: map[string]bool{}}
-	r.freeform.printedResponses, r.freeform.mentioned, r.freeform.loggingNodes = map[raftdiag.MessageType]bool{}, map[raftdiag.NodeID]bool{}, map[raftdiag.NodeID]bool{}
+	r.freeform.printedResponses = map[raftdiag.MessageType]bool{}
+	r.freeform.mentioned, r.freeform.loggingNodes = map[raftdiag.NodeID]bool{}, map[raftdiag.NodeID]bool{}
 	r.reset()
 	for _, s := range st.sources {
 		if s.node != 0 {

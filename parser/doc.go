@@ -18,7 +18,7 @@
 //	formats_    lists, loads, tests and drafts formats
 //
 // read.go runs the stages. The packages in internal parse one line at a time. Each imports only
-// those in later rows, and imports_test.go in the module's root checks that.
+// those in later rows, and a test in internal/dev/repo checks that.
 //
 //	messages  Ready loops, DescribeMessage and state traces
 //	events    raftdiag's own events

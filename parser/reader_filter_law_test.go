@@ -59,7 +59,8 @@ func drawRepeats(dice *rand.Rand, samples []string) string {
 	first := dice.IntN(len(samples))
 	for range 5 { // the samples name nodes, of which a cluster has few
 		sample := samples[(first+dice.IntN(30))%len(samples)]
-		statements = append(statements, unrelatedLines[dice.IntN(len(unrelatedLines))], sample, numbers.ReplaceAllStringFunc(sample, changeDigit))
+		statements = append(statements, unrelatedLines[dice.IntN(len(unrelatedLines))],
+			sample, numbers.ReplaceAllStringFunc(sample, changeDigit))
 	}
 	var log strings.Builder
 	prefix, zone := prefixes[dice.IntN(len(prefixes))], time.FixedZone("", 3600*dice.IntN(3))

@@ -42,7 +42,8 @@ func (s *source) alarm(n uint16, e *raftdiag.Event) {
 		w.longest = max(w.longest, e.Duration)
 	}
 	w.level = max(w.level, e.Symptom.Level)
-	if classes := s.described.packsInForce().FindHarmless(n).Troubles; classes != nil && !slices.Contains(classes, e.Symptom.Trouble.String()) {
+	classes := s.described.packsInForce().FindHarmless(n).Troubles
+	if classes != nil && !slices.Contains(classes, e.Symptom.Trouble.String()) {
 		w.other = true
 	}
 }

@@ -27,7 +27,8 @@ func podOf(name string) *regexp.Regexp { return regexp.MustCompile(`(^|-)` + nam
 var helperPods = regexp.MustCompile(`backup|snapshot|defrag|restore|operator|exporter|manager|init|job|test`)
 
 // stoppedStates are the states of pods whose process is not running.
-var stoppedStates = map[string]bool{"CrashLoopBackOff": true, "Error": true, "OOMKilled": true, "Evicted": true, "ContainerStatusUnknown": true,
+var stoppedStates = map[string]bool{"CrashLoopBackOff": true, "Error": true, "OOMKilled": true,
+	"Evicted": true, "ContainerStatusUnknown": true,
 	"ImagePullBackOff": true, "ErrImagePull": true, "CreateContainerConfigError": true, "CreateContainerError": true, "RunContainerError": true, "StartError": true}
 
 // newPodAnswer returns the answer for a stopped pod, or nil if the pod is not a member of a Raft system.

@@ -6,7 +6,8 @@ import (
 )
 
 // valueFlags are the options of ssh, kubectl and docker that take a value.
-var valueFlags = []string{"-n", "--namespace", "-c", "--container", "-l", "-p", "-i", "-o", "-F", "-J", "-u", "--user", "-w", "--workdir", "-e", "--env", "--context", "--kubeconfig", "-L"}
+var valueFlags = []string{"-n", "--namespace", "-c", "--container", "-l", "-p", "-i", "-o", "-F", "-J",
+	"-u", "--user", "-w", "--workdir", "-e", "--env", "--context", "--kubeconfig", "-L"}
 
 // ranOn returns the node on which a command typed on host ran: ssh, kubectl exec and docker exec run it elsewhere. Other
 // kubectl commands belong to no node.
