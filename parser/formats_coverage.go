@@ -131,8 +131,8 @@ func (c *coverageCounter) line(p *reader, line []byte) {
 	it := item.Item{}
 	p.hit = nil
 	got := p.readLine(line, &it)
-	isFrame := it.Role == item.TraceLine && it.Event.Text == "" && item.IsUnrecognised(&it)
 	isRecognised := got == item.Raft && !item.IsUnrecognised(&it)
+	isFrame := it.Role == item.TraceLine && it.Event.Text == "" && !isRecognised
 	switch {
 	case got == item.Unreadable:
 		c.c.Garbled++

@@ -5,8 +5,9 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 	"go.yaml.in/yaml/v4"
+
+	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 )
 
 // A yamlMap is a mapping that preserves insertion order.
