@@ -46,20 +46,20 @@ func (w *AliasSets) Join(a, b string) {
 	delete(w.aliases, a)
 }
 
-// AliasesOf returns all aliases of the node that s means.
+// AliasesOf returns all aliases of the node that has the alias s.
 func (w *AliasSets) AliasesOf(s string) []string { return w.aliases[w.Find(s)] }
 
-// An AliasKind says what sort of alias names a node. Earlier ones are more reliable.
+// An AliasKind classifies an alias. Lower values identify a node more reliably.
 type AliasKind uint8
 
 const (
 	IDAlias AliasKind = iota
 	NameAlias
 	AddressAlias
-	WildcardAlias // a listener's address that every host has
+	WildcardAlias // a listen address that is the same on every host, such as 0.0.0.0:2380
 )
 
-// KindOf tells ids, names and addresses apart.
+// KindOf classifies an alias by its form.
 func KindOf(w string) AliasKind {
 	if host, port, err := net.SplitHostPort(w); err == nil && port != "" && strings.Trim(port, "0123456789") == "" {
 		if host == "" || net.ParseIP(host).IsUnspecified() {
@@ -81,8 +81,7 @@ func KindOf(w string) AliasKind {
 
 func isUUID(w string) bool { return len(w) == 36 && strings.Count(w, "-") == 4 }
 
-// isHash reports whether an alias is eight letters and digits of both cases at
-// random, as NATS calls its nodes: aB3dE5gH.
+// isHash reports whether an alias looks like a NATS node hash, eight random mixed-case letters and digits: aB3dE5gH.
 func isHash(w string) bool {
 	if len(w) != 8 {
 		return false
@@ -92,7 +91,7 @@ func isHash(w string) bool {
 		switch c := w[i]; {
 		case c >= 'A' && c <= 'Z':
 			upper = upper || i > 0
-		case c >= 'a' && c <= 'z' || c >= '0' && c <= '9':
+		case c >= 'a' && c <= 'z', c >= '0' && c <= '9':
 			other = true
 		default:
 			return false
@@ -107,6 +106,6 @@ func lacksNameAndID(words []string) bool {
 }
 
 // hasAliasOfKind reports whether one of the aliases is of that kind.
-func hasAliasOfKind(words []string, shape AliasKind) bool {
-	return slices.ContainsFunc(words, func(w string) bool { return w[0] != 0 && KindOf(w) == shape })
+func hasAliasOfKind(words []string, kind AliasKind) bool {
+	return slices.ContainsFunc(words, func(w string) bool { return w[0] != 0 && KindOf(w) == kind })
 }

@@ -12,21 +12,20 @@ import (
 
 const (
 	second     = raftdiag.Stamp(time.Second)
-	clockSlack = raftdiag.Stamp(3e7) // lines of one moment may be stamped this far out of order
-	mostClocks = 128                 // members whose clocks are compared
+	clockSlack = raftdiag.Stamp(3e7) // timestamps of simultaneous events may be this far out of order
+	maxClocks  = 128                 // clocks are not compared in larger clusters
 )
 
-// noBound says that nothing limits how far one clock is ahead of another.
+// noBound means that the logs put no limit on the offset between two clocks.
 const noBound = raftdiag.Stamp(1) << 61
 
-// FindClockOffsets finds by how much the members' clocks are ahead of most others',
-// as far as elections prove that they are: a member leads before another learns
-// of it, asks for a vote before it is given, and is given it before it counts
-// it. It is nil where the stamps may be taken as they are, and where no constant
-// offsets make sense of them: a clock was set meanwhile.
+// FindClockOffsets returns how far each member's clock is ahead of the median clock, where elections prove an offset. It
+// relies on causality: a member becomes leader before another learns of it, and a vote is requested, granted and counted in
+// that order. It returns nil if the timestamps are consistent, or if no constant offsets make them so, which means that a
+// clock was stepped.
 func (e *Evidence) FindClockOffsets() map[*Member]raftdiag.Stamp {
 	n := len(e.Members)
-	if n < 2 || n > mostClocks {
+	if n < 2 || n > maxClocks {
 		return nil
 	}
 	ahead := e.findClockBounds()
@@ -35,14 +34,14 @@ func (e *Evidence) FindClockOffsets() map[*Member]raftdiag.Stamp {
 		for b := range ahead[a] {
 			wrong = wrong || ahead[a][b] < -clockSlack
 			if a != b && ahead[a][b] < noBound {
-				ahead[a][b] += clockSlack // else what is out of order by a moment adds up on the way round
+				ahead[a][b] += clockSlack // otherwise small inversions add up to a negative cycle
 			}
 		}
 	}
 	if !wrong {
 		return nil
 	}
-	for k := range n { // the bounds that follow from others
+	for k := range n { // Floyd-Warshall: derive the transitive bounds
 		for a := range n {
 			for b := range n {
 				if x, y := ahead[a][k], ahead[k][b]; x < noBound && y < noBound {
@@ -56,7 +55,7 @@ func (e *Evidence) FindClockOffsets() map[*Member]raftdiag.Stamp {
 			return nil
 		}
 	}
-	// One after the other, each as near to the clocks before it as its bounds let it.
+	// Assign the offsets in turn, each within the bounds that the earlier ones impose.
 	offset := make([]raftdiag.Stamp, n)
 	bound := make([]bool, n)
 	for b := range n {
@@ -70,8 +69,9 @@ func (e *Evidence) FindClockOffsets() map[*Member]raftdiag.Stamp {
 			}
 		}
 		bound[b] = low > -noBound || high < noBound
+		isNarrow := low > -noBound && high < noBound && high-low < second+2*e.Resolution
 		switch {
-		case low > -noBound && high < noBound && (low > 0 || high < 0) && high-low < second+2*e.Resolution:
+		case isNarrow && (low > 0 || high < 0):
 			offset[b] = low + (high-low)/2
 		case low > 0:
 			offset[b] = low
@@ -79,7 +79,7 @@ func (e *Evidence) FindClockOffsets() map[*Member]raftdiag.Stamp {
 			offset[b] = high
 		}
 	}
-	// What most clocks show is taken for the time.
+	// The median clock is the reference.
 	var sorted []raftdiag.Stamp
 	for i, m := range e.Members {
 		if m.HasLog() && (bound[i] || i == 0) {
@@ -90,18 +90,17 @@ func (e *Evidence) FindClockOffsets() map[*Member]raftdiag.Stamp {
 		return nil
 	}
 	slices.Sort(sorted)
-	usual := sorted[(len(sorted)-1)/2]
+	median := sorted[(len(sorted)-1)/2]
 	out := map[*Member]raftdiag.Stamp{}
 	for i, m := range e.Members {
-		if d := offset[i] - usual; d < -clockSlack || d > clockSlack {
+		if d := offset[i] - median; d < -clockSlack || d > clockSlack {
 			out[m] = d
 		}
 	}
 	return out
 }
 
-// findClockBounds returns by how much, at most, the clock of a member (second) may be ahead
-// of another's (first).
+// findClockBounds returns a matrix in which [a][b] is the most that the clock of member b can be ahead of that of a.
 func (e *Evidence) findClockBounds() [][]raftdiag.Stamp {
 	n := len(e.Members)
 	ahead := make([][]raftdiag.Stamp, n)
@@ -119,7 +118,7 @@ func (e *Evidence) findClockBounds() [][]raftdiag.Stamp {
 		asks
 		grants
 	)
-	type deed struct {
+	type action struct {
 		step  step
 		group string
 		term  raftdiag.Term
@@ -127,63 +126,63 @@ func (e *Evidence) findClockBounds() [][]raftdiag.Stamp {
 		to    *Member // nil for leads
 	}
 	type when struct {
-		first raftdiag.Stamp
-		often bool // it was done again later: another life of the group
+		first  raftdiag.Stamp
+		recurs bool // it recurred much later, in another incarnation of the group
 	}
-	done := map[deed]when{}
-	do := func(d deed, at raftdiag.Stamp) {
+	done := map[action]when{}
+	do := func(d action, at raftdiag.Stamp) {
 		w, ok := done[d]
 		if !ok {
 			w.first = at
 		}
-		w.often = w.often || at-w.first > 5*second || w.first-at > 5*second
+		w.recurs = w.recurs || at-w.first > 5*second || w.first-at > 5*second
 		w.first = min(w.first, at)
 		done[d] = w
 	}
 	each := func(use func(f *Fact)) {
 		for _, f := range e.Facts {
-			if f.Time != raftdiag.NoStamp && f.Has(raftdiag.HasTerm) && f.Term != 0 && f.Type != raftdiag.MsgPreVote {
+			if f.Time != raftdiag.NoStamp && f.hasNonzeroTerm() && f.Type != raftdiag.MsgPreVote {
 				use(f)
 			}
 		}
 	}
-	fine := make([]bool, n) // whose stamps tell parts of a second
+	fine := make([]bool, n) // by member: its timestamps have sub-second precision
 	each(func(f *Fact) {
 		fine[f.By.Index] = fine[f.By.Index] || f.Time%second != 0
 		switch f.Sign {
 		case raftdiag.RoleTaken:
 			if f.Role == raftdiag.Leader {
-				do(deed{leads, f.Group, f.Term, f.By, nil}, f.Time)
+				do(action{leads, f.Group, f.Term, f.By, nil}, f.Time)
 			}
 		case raftdiag.VoteAsked:
-			do(deed{asks, f.Group, f.Term, f.By, f.About}, f.Time)
+			do(action{asks, f.Group, f.Term, f.By, f.About}, f.Time)
 		case raftdiag.VoteGranted:
-			do(deed{grants, f.Group, f.Term, f.By, f.About}, f.Time)
+			do(action{grants, f.Group, f.Term, f.By, f.About}, f.Time)
 		}
 	})
 	each(func(f *Fact) {
-		if f.About == nil || f.About == f.By {
+		if !f.IsAboutPeer() {
 			return
 		}
-		var before []deed
+		var before []action
 		switch f.Sign {
 		case raftdiag.LeaderKnown:
-			before = []deed{{leads, f.Group, f.Term, f.About, nil}}
+			before = []action{{leads, f.Group, f.Term, f.About, nil}}
 		case raftdiag.RoleTaken:
 			if f.Role == raftdiag.Follower {
-				before = []deed{{leads, f.Group, f.Term, f.About, nil}}
+				before = []action{{leads, f.Group, f.Term, f.About, nil}}
 			}
 		case raftdiag.VoteGranted:
-			before = []deed{{asks, f.Group, f.Term, f.About, f.By}}
+			before = []action{{asks, f.Group, f.Term, f.About, f.By}}
 		case raftdiag.VoteGot:
-			before = []deed{{grants, f.Group, f.Term, f.About, f.By}}
+			before = []action{{grants, f.Group, f.Term, f.About, f.By}}
 		}
 		for _, d := range before {
-			if w, ok := done[d]; ok && !w.often {
+			if w, ok := done[d]; ok && !w.recurs {
 				at := &ahead[f.About.Index][f.By.Index]
 				late := f.Time - w.first
 				if !fine[f.By.Index] {
-					late += second // at most: the stamp is cut off
+					late += second // the timestamp is truncated by up to a second
 				}
 				*at = min(*at, late)
 			}
@@ -192,29 +191,29 @@ func (e *Evidence) findClockBounds() [][]raftdiag.Stamp {
 	return ahead
 }
 
-// shiftClocks returns the speakers with the members' clocks set back by their offsets.
-func (e *Evidence) shiftClocks(speakers []*timeline.Speaker, offsets map[*Member]raftdiag.Stamp) []*timeline.Speaker {
-	whose := map[*timeline.Sighting]*Member{}
+// shiftClocks returns copies of the logs with each member's offset subtracted from its timestamps.
+func (e *Evidence) shiftClocks(logs []*timeline.Speaker, offsets map[*Member]raftdiag.Stamp) []*timeline.Speaker {
+	authors := map[*timeline.Sighting]*Member{}
 	spans := map[*timeline.Speaker]*Member{}
 	for m := range offsets {
 		for _, s := range m.Lines {
-			whose[s] = m
+			authors[s] = m
 		}
-		for _, sp := range m.Logs {
-			spans[sp] = m
+		for _, log := range m.Logs {
+			spans[log] = m
 		}
 	}
-	out := make([]*timeline.Speaker, len(speakers))
-	for i, sp := range speakers {
-		set := *sp
-		set.Seen, set.Spans = slices.Clone(sp.Seen), slices.Clone(sp.Spans)
+	out := make([]*timeline.Speaker, len(logs))
+	for i, log := range logs {
+		set := *log
+		set.Seen, set.Spans = slices.Clone(log.Seen), slices.Clone(log.Spans)
 		for k := range set.Seen {
 			if s := &set.Seen[k]; s.Time != raftdiag.NoStamp {
-				d := offsets[whose[&sp.Seen[k]]]
+				d := offsets[authors[&log.Seen[k]]]
 				s.Time, s.Until = s.Time-d, s.Until-d
 			}
 		}
-		if d := offsets[spans[sp]]; d != 0 {
+		if d := offsets[spans[log]]; d != 0 {
 			for k := range set.Spans {
 				set.Spans[k].From, set.Spans[k].To = set.Spans[k].From-d, set.Spans[k].To-d
 			}

@@ -12,9 +12,9 @@ import (
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
-// A Cluster is the logs of nodes that belong together.
+// A Cluster holds the logs of the nodes of one cluster.
 type Cluster struct {
-	// Name tells its groups from those of other clusters. It is empty if their own names do.
+	// Name distinguishes its groups from those of other clusters. It is empty if the group names are unique.
 	Name   string
 	System raftdiag.System // UnknownSystem unless other systems are among the logs
 	Logs   []*timeline.Speaker
@@ -22,7 +22,7 @@ type Cluster struct {
 	origin origin
 }
 
-// GroupName returns what a group of the cluster is called in the report.
+// GroupName returns the name of one of the cluster's groups in the report.
 func (c *Cluster) GroupName(group string) string {
 	if c.Name == "" || group == "" {
 		return c.Name + group
@@ -38,20 +38,20 @@ type origin struct {
 }
 
 func (a origin) fits(b origin) bool {
-	return a.database == b.database && (a.namespace == b.namespace || a.namespace == "" || b.namespace == "") &&
-		(a.product == b.product || a.product == raftdiag.UnknownSystem || b.product == raftdiag.UnknownSystem)
+	return a.database == b.database && equalOrUnknown(a.namespace, b.namespace) && equalOrUnknown(a.product, b.product)
 }
 
-// SplitClusters separates logs that were given together and belong to different clusters: by
-// their system, by their namespace in Kubernetes, and by the nodes that they speak of. The groups
-// of one system share their nodes, and stay together.
-func SplitClusters(speakers []*timeline.Speaker, o check.Options) []*Cluster {
+func equalOrUnknown[T ~string](a, b T) bool { return a == b || a == "" || b == "" }
+
+// SplitClusters partitions the logs into clusters by system, by Kubernetes namespace and by the nodes that they mention. The
+// groups of a multi-Raft system share their nodes, so they stay together.
+func SplitClusters(logs []*timeline.Speaker, o check.Options) []*Cluster {
 	var clusters []*Cluster
 	var others []*timeline.Speaker
-	for _, sp := range speakers {
-		from := findOrigin(sp, o)
-		if from.database == "" && !slices.ContainsFunc(sp.Seen, showsRaft) {
-			others = append(others, sp)
+	for _, log := range logs {
+		from := findOrigin(log, o)
+		if from.database == "" && !slices.ContainsFunc(log.Seen, showsRaft) {
+			others = append(others, log)
 			continue
 		}
 		i := slices.IndexFunc(clusters, func(c *Cluster) bool { return c.origin.fits(from) })
@@ -60,40 +60,40 @@ func SplitClusters(speakers []*timeline.Speaker, o check.Options) []*Cluster {
 		}
 		c := clusters[i]
 		c.origin.namespace, c.origin.product = cmp.Or(c.origin.namespace, from.namespace), cmp.Or(c.origin.product, from.product)
-		c.Logs = append(c.Logs, sp)
+		c.Logs = append(c.Logs, log)
 	}
 	var parts []*Cluster
 	for _, c := range clusters {
-		for _, part := range splitStrangers(c.Logs) {
+		for _, part := range splitDisjoint(c.Logs) {
 			parts = append(parts, &Cluster{Logs: part, origin: c.origin})
 		}
 	}
-	for _, sp := range others {
-		parts = attachSpeaker(parts, sp, findOrigin(sp, o))
+	for _, log := range others {
+		parts = attachLog(parts, log, findOrigin(log, o))
 	}
 	if len(parts) == 1 {
-		return []*Cluster{{Logs: speakers}}
+		return []*Cluster{{Logs: logs}}
 	}
 	nameClusters(parts, o)
 	return parts
 }
 
-func findOrigin(sp *timeline.Speaker, o check.Options) (from origin) {
-	if len(sp.Seen) > 0 && strings.HasPrefix(sp.Seen[0].Group, "OVN_") {
-		from.database = sp.Seen[0].Group
+func findOrigin(log *timeline.Speaker, o check.Options) (from origin) {
+	if len(log.Seen) > 0 && strings.HasPrefix(log.Seen[0].Group, "OVN_") {
+		from.database = log.Seen[0].Group
 	}
-	from.namespace, _ = logpath.Container(sp.Source, sp.Writer)
+	from.namespace, _ = logpath.Container(log.Source, log.Writer)
 	if o.SystemOf == nil {
 		return from
 	}
-	// A pack that does not say where its logs are is that of a library, which any product may use.
-	if packs := o.Packs.Lineage(o.SystemOf(sp.Source)); len(packs) > 0 && packs[len(packs)-1].Collect != nil {
+	// A pack without log locations describes a library, which any product may embed.
+	if packs := o.Packs.Lineage(o.SystemOf(log.Source)); len(packs) > 0 && packs[len(packs)-1].Collect != nil {
 		from.product = packs[len(packs)-1].Name
 	}
 	return from
 }
 
-// showsRaft reports whether a line tells of a role, an election or a leader.
+// showsRaft reports whether a line is about a role, an election or a leader.
 func showsRaft(s timeline.Sighting) bool {
 	switch SignOf(&s.Event) {
 	case raftdiag.RoleTaken, raftdiag.CampaignBegun, raftdiag.LeaderKnown, raftdiag.LeaderLost, raftdiag.VoteGranted, raftdiag.QuorumLost:
@@ -102,18 +102,18 @@ func showsRaft(s timeline.Sighting) bool {
 	return false
 }
 
-// attachSpeaker adds a log that shows no Raft to the cluster that it fits best. One that fits none
-// is a cluster of its own, if its namespace says so: all of its nodes may fail to start.
-func attachSpeaker(clusters []*Cluster, sp *timeline.Speaker, from origin) []*Cluster {
+// attachLog adds a log without Raft activity to the cluster that it fits best. A log that fits none, such as one from
+// another namespace, starts a new cluster, all of whose nodes may have failed to start.
+func attachLog(clusters []*Cluster, log *timeline.Speaker, from origin) []*Cluster {
 	var best *Cluster
 	most := -1
 	for _, c := range clusters {
-		if c.origin.database != "" || from.namespace != "" && c.origin.namespace != "" && from.namespace != c.origin.namespace {
+		if c.origin.database != "" || !equalOrUnknown(from.namespace, c.origin.namespace) {
 			continue
 		}
 		score := 0
 		if len(clusters) > 1 {
-			score = scoreKinship(c, sp, from)
+			score = scoreAffinity(c, log, from)
 		}
 		if score > most {
 			best, most = c, score
@@ -123,18 +123,18 @@ func attachSpeaker(clusters []*Cluster, sp *timeline.Speaker, from origin) []*Cl
 		best = &Cluster{origin: from}
 		clusters = append(clusters, best)
 	}
-	best.Logs = append(best.Logs, sp)
+	best.Logs = append(best.Logs, log)
 	return clusters
 }
 
-// scoreKinship counts what a log shares with a cluster: a process, nodes, the product, a directory.
-func scoreKinship(c *Cluster, sp *timeline.Speaker, from origin) (score int) {
-	aliases := listReliableAliases(sp)
+// scoreAffinity ranks what a log shares with a cluster. In descending weight: a process, nodes, the product, a directory.
+func scoreAffinity(c *Cluster, log *timeline.Speaker, from origin) (score int) {
+	aliases := listReliableAliases(log)
 	for i, holds := range []func(*timeline.Speaker) bool{
-		func(o *timeline.Speaker) bool { return logpath.Dir(o.Source) == logpath.Dir(sp.Source) },
+		func(o *timeline.Speaker) bool { return logpath.Dir(o.Source) == logpath.Dir(log.Source) },
 		func(*timeline.Speaker) bool { return c.origin.product == from.product },
-		func(o *timeline.Speaker) bool { return speaksOfAny(o, aliases) },
-		func(o *timeline.Speaker) bool { return processOf(o) == processOf(sp) && o.Writer == sp.Writer },
+		func(o *timeline.Speaker) bool { return mentionsAny(o, aliases) },
+		func(o *timeline.Speaker) bool { return processOf(o) == processOf(log) && o.Writer == log.Writer },
 	} {
 		if slices.ContainsFunc(c.Logs, holds) {
 			score += 1 << i
@@ -143,19 +143,19 @@ func scoreKinship(c *Cluster, sp *timeline.Speaker, from origin) (score int) {
 	return score
 }
 
-func speaksOfAny(sp *timeline.Speaker, aliases map[string]bool) bool {
-	return slices.ContainsFunc(sp.Seen, func(s timeline.Sighting) bool {
-		y := s.Symptom
-		return y != nil && (len(y.Self) > 0 && aliases[y.Self[0]] || len(y.Peer) > 0 && aliases[y.Peer[0]])
+func mentionsAny(log *timeline.Speaker, aliases map[string]bool) bool {
+	isListed := func(words []string) bool { return len(words) > 0 && aliases[words[0]] }
+	return slices.ContainsFunc(log.Seen, func(s timeline.Sighting) bool {
+		return s.Symptom != nil && (isListed(s.Symptom.Self) || isListed(s.Symptom.Peer))
 	})
 }
 
 // listReliableAliases returns the ids and addresses of all nodes in a log, and their names only if
 // it has no ids: two clusters often have the same names, and all hosts have a loopback address.
-func listReliableAliases(sp *timeline.Speaker) map[string]bool {
+func listReliableAliases(log *timeline.Speaker) map[string]bool {
 	all := map[string]bool{}
-	for i := range sp.Seen {
-		if y := sp.Seen[i].Symptom; y != nil {
+	for i := range log.Seen {
+		if y := log.Seen[i].Symptom; y != nil {
 			for _, list := range [...][]string{y.Self, y.Peer} {
 				for _, w := range list {
 					all[w] = true
@@ -176,47 +176,48 @@ func listReliableAliases(sp *timeline.Speaker) map[string]bool {
 	}
 	hasIDs := len(reliable) > 0
 	for w := range all {
-		if kind := KindOf(w); !hasIDs && kind != WildcardAlias || kind == AddressAlias && !strings.HasPrefix(w, "127.") && !strings.HasPrefix(w, "localhost:") {
+		kind := KindOf(w)
+		isRoutable := kind == AddressAlias && !strings.HasPrefix(w, "127.") && !strings.HasPrefix(w, "localhost:")
+		if isRoutable || !hasIDs && kind != WildcardAlias {
 			reliable[w] = true
 		}
 	}
 	return reliable
 }
 
-// splitStrangers separates sets of logs that run at one time and never speak of the same node.
-// Each needs two logs and a leader. A lone node that knows nobody may have founded a cluster by
-// mistake, and that is a fault of the one cluster.
-func splitStrangers(speakers []*timeline.Speaker) [][]*timeline.Speaker {
-	if len(speakers) < 4 {
-		return [][]*timeline.Speaker{speakers}
+// splitDisjoint separates sets of concurrent logs that have no node in common. Each set needs two logs and a leader: a lone
+// node without peers may have bootstrapped a cluster by mistake, which is a fault of the original cluster.
+func splitDisjoint(logs []*timeline.Speaker) [][]*timeline.Speaker {
+	if len(logs) < 4 {
+		return [][]*timeline.Speaker{logs}
 	}
 	sets := NewAliasSets()
-	for i, sp := range speakers {
-		sets.Join(speakerAlias(i), "\x00"+processOf(sp)+"\x00"+sp.Writer)
-		for w := range listReliableAliases(sp) {
-			sets.Join(speakerAlias(i), w)
+	for i, log := range logs {
+		sets.Join(logAlias(i), "\x00"+processOf(log)+"\x00"+log.Writer)
+		for w := range listReliableAliases(log) {
+			sets.Join(logAlias(i), w)
 		}
 	}
 	var parts [][]*timeline.Speaker
-	place := map[string]int{}
-	for i, sp := range speakers {
-		root := sets.Find(speakerAlias(i))
-		if _, ok := place[root]; !ok {
-			place[root], parts = len(parts), append(parts, nil)
+	indexOf := map[string]int{}
+	for i, log := range logs {
+		root := sets.Find(logAlias(i))
+		if _, ok := indexOf[root]; !ok {
+			indexOf[root], parts = len(parts), append(parts, nil)
 		}
-		parts[place[root]] = append(parts[place[root]], sp)
+		parts[indexOf[root]] = append(parts[indexOf[root]], log)
 	}
-	leads := func(sp *timeline.Speaker) bool {
-		return slices.ContainsFunc(sp.Seen, func(s timeline.Sighting) bool {
+	leads := func(log *timeline.Speaker) bool {
+		return slices.ContainsFunc(log.Seen, func(s timeline.Sighting) bool {
 			return SignOf(&s.Event) == raftdiag.LeaderKnown || s.Role == raftdiag.Leader
 		})
 	}
 	for _, part := range parts {
-		isConcurrent := slices.ContainsFunc(part, func(sp *timeline.Speaker) bool {
-			return slices.ContainsFunc(speakers, func(o *timeline.Speaker) bool { return !slices.Contains(part, o) && runAtSameTime(sp, o) })
+		isConcurrent := slices.ContainsFunc(part, func(log *timeline.Speaker) bool {
+			return slices.ContainsFunc(logs, func(o *timeline.Speaker) bool { return !slices.Contains(part, o) && runAtSameTime(log, o) })
 		})
 		if len(part) < 2 || !slices.ContainsFunc(part, leads) || !isConcurrent {
-			return [][]*timeline.Speaker{speakers}
+			return [][]*timeline.Speaker{logs}
 		}
 	}
 	return parts
@@ -251,9 +252,9 @@ func nameClusters(clusters []*Cluster, o check.Options) {
 // ListGroups returns the groups that the cluster's lines name, or else the one without a name.
 func (c *Cluster) ListGroups() map[string]bool {
 	groups := map[string]bool{}
-	for _, sp := range c.Logs {
-		for i := range sp.Seen {
-			if g := sp.Seen[i].Group; g != "" {
+	for _, log := range c.Logs {
+		for i := range log.Seen {
+			if g := log.Seen[i].Group; g != "" {
 				groups[g] = true
 			}
 		}
@@ -276,14 +277,14 @@ func chooseClusterName(c *Cluster, all []*Cluster) string {
 			return name
 		}
 	}
-	return "cluster-of-" + speakerNames(c.Logs[0])[0]
+	return "cluster-of-" + logNames(c.Logs[0])[0]
 }
 
 // findCommonDir returns the name of the deepest directory that holds all logs of a cluster.
 func findCommonDir(c *Cluster) string {
 	common := strings.Split(logpath.Dir(c.Logs[0].Source), "/")
-	for _, sp := range c.Logs {
-		parts := strings.Split(logpath.Dir(sp.Source), "/")
+	for _, log := range c.Logs {
+		parts := strings.Split(logpath.Dir(log.Source), "/")
 		for len(common) > 0 && (len(common) > len(parts) || !slices.Equal(common, parts[:len(common)])) {
 			common = common[:len(common)-1]
 		}

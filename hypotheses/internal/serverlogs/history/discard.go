@@ -8,78 +8,88 @@ import (
 	"github.com/raftdiag/raftdiag"
 )
 
-// Lines that another line of the same log explains or takes back are no evidence.
+// This file drops lines that other lines explain or supersede.
 
-// dropLossWithoutReason drops a line that tells of a lost peer if one of the next lines of its log tells it
-// again, with the reason. The facts are still in the order of their logs.
+// dropLossWithoutReason drops a lost-contact line if one of the next few lines repeats it with an error. The facts must
+// still be in log order.
 func (e *Evidence) dropLossWithoutReason() {
 	const within = 4 // facts
 	kept := e.Facts[:0]
 	for i, f := range e.Facts {
-		if f.Sign != raftdiag.ContactLost || f.Trouble != raftdiag.NoTrouble || f.Times > 1 || !slices.ContainsFunc(e.Facts[i+1:min(i+within, len(e.Facts))], func(x *Fact) bool {
-			return x.Sign == f.Sign && x.By == f.By && x.About == f.About && x.What() == f.What() && x.Trouble != raftdiag.NoTrouble
-		}) {
+		addsReason := func(x *Fact) bool {
+			isSameLink := x.By == f.By && x.About == f.About && x.What() == f.What()
+			return isSameLink && x.Sign == f.Sign && x.Trouble != raftdiag.NoTrouble
+		}
+		lacksReason := f.Sign == raftdiag.ContactLost && f.Trouble == raftdiag.NoTrouble && f.Times <= 1
+		if !lacksReason || !slices.ContainsFunc(e.Facts[i+1:min(i+within, len(e.Facts))], addsReason) {
 			kept = append(kept, f)
 		}
 	}
 	e.Facts = kept
 }
 
-// dropEarlyJoins drops failed attempts to join after which the node joins: a node that
-// starts before the others tries until they are there. It drops later ones of that run too, if
-// the node works with other members: they are of an address that is left over in its settings.
+// dropEarlyJoins drops failed joins that precede a successful one: a node that starts before its peers retries until they
+// are up. It also drops later failures while the node follows another member, since those concern a stale address in its
+// configuration.
 func (e *Evidence) dropEarlyJoins() {
 	joined := map[*Member]raftdiag.Stamp{}
 	for _, f := range e.Facts {
-		if f.View == Leads || f.View == KnowsLeader || f.Sign == raftdiag.LinkUp && f.What() == raftdiag.Joined {
+		if f.ShowsLeader() || f.Sign == raftdiag.LinkUp && f.What() == raftdiag.Joined {
 			joined[f.By] = max(joined[f.By], f.At)
 		}
 	}
 	isMember := map[*Member]bool{}
 	e.Facts = slices.DeleteFunc(e.Facts, func(f *Fact) bool {
-		if f.Sign == raftdiag.StartedUp || f.View == Leaderless || f.ShowsLeader() && f.About != nil && f.About != f.By {
+		switch {
+		case f.Sign == raftdiag.StartedUp, f.View == Leaderless, f.ShowsLeader() && f.IsAboutPeer():
 			isMember[f.By] = f.ShowsLeader()
 		}
-		return f.Sign == raftdiag.JoinFailed && f.What() == "" && !IsIdentity[f.Trouble] && (f.End < joined[f.By] || isMember[f.By])
+		return f.isRetryableJoin() && (f.End < joined[f.By] || isMember[f.By])
 	})
 }
 
-// dropUnknownCallers drops refused connections that may be anybody's, unless the last thing
-// that their node says of a leader is that it has none, or it says nothing of one.
+// dropUnknownCallers drops rejected connections from unidentified callers. It keeps them if the node never mentions a
+// leader, or if it ends without one and they come after it last had one.
 func (e *Evidence) dropUnknownCallers() {
 	last := map[*Member]*Fact{}
-	led := map[*Member]raftdiag.Stamp{} // until when
+	led := map[*Member]raftdiag.Stamp{} // when each member last had a leader
 	for _, f := range e.Facts {
 		if old := last[f.By]; f.View != NoView && (old == nil || f.At >= old.At) {
 			last[f.By] = f
 		}
-		if f.View == Leads || f.View == KnowsLeader {
+		if f.ShowsLeader() {
 			led[f.By] = max(led[f.By], f.End)
 		}
 	}
 	e.Facts = slices.DeleteFunc(e.Facts, func(f *Fact) bool {
-		return f.What() == raftdiag.AnyCaller && last[f.By] != nil && (last[f.By].View != Leaderless || f.At <= led[f.By])
+		if f.What() != raftdiag.AnyCaller || last[f.By] == nil {
+			return false
+		}
+		return last[f.By].View != Leaderless || f.At <= led[f.By]
 	})
 }
 
-// dropAssumedWriteErrors drops a line that follows any failed write, if its node has printed the error.
+// dropAssumedWriteErrors drops the generic line that follows any failed write, if the node has logged the actual error.
 func (e *Evidence) dropAssumedWriteErrors() {
 	printed := map[*Member]bool{}
 	e.Facts = slices.DeleteFunc(e.Facts, func(f *Fact) bool {
 		if f.What() == raftdiag.AnyWriteError {
 			return printed[f.By]
 		}
-		printed[f.By] = printed[f.By] || f.Sign == raftdiag.StorageBroken && f.HasTrouble(raftdiag.Corrupted, raftdiag.DiskBroken, raftdiag.PermissionDenied)
+		isSpecific := f.HasTrouble(raftdiag.Corrupted, raftdiag.DiskBroken, raftdiag.PermissionDenied)
+		printed[f.By] = printed[f.By] || f.Sign == raftdiag.StorageBroken && isSpecific
 		return false
 	})
 }
 
-// dropRefusalsBeforeWin drops that a peer does not know a candidate, if the next thing that the candidate says
-// is that it leads: the peer has not learned the members yet.
+// dropRefusalsBeforeWin drops a peer's rejection of an unknown candidate if the candidate's next line shows it as leader:
+// the peer had merely not learned the membership yet.
 func (e *Evidence) dropRefusalsBeforeWin() {
 	kept := e.Facts[:0]
 	for i, f := range e.Facts {
-		if next := e.Facts[min(i+1, len(e.Facts)-1)]; f.Sign != raftdiag.PeerRefuses || f.Trouble != raftdiag.PeerRemoved || f.Times > 1 || next.By != f.By || next.View != Leads {
+		next := e.Facts[min(i+1, len(e.Facts)-1)]
+		isRejectedOnce := f.Sign == raftdiag.PeerRefuses && f.Trouble == raftdiag.PeerRemoved && f.Times <= 1
+		if winsNext := next.By == f.By && next.View == Leads; !isRejectedOnce || !winsNext {
 			kept = append(kept, f)
 		}
 	}
@@ -120,7 +130,7 @@ func (e *Evidence) dropEarlyPublishes() {
 		case f.Sign == raftdiag.Serving:
 			early[failed[f.By]] = true
 		case f.Sign == raftdiag.StartedUp || f.View != NoView:
-			isLed[f.By], failed[f.By] = f.View == Leads || f.View == KnowsLeader, nil
+			isLed[f.By], failed[f.By] = f.ShowsLeader(), nil
 		}
 	}
 	e.Facts = slices.DeleteFunc(e.Facts, func(f *Fact) bool { return early[f] })

@@ -1,13 +1,16 @@
-// Package history turns logs without Raft messages into facts about members, and concludes
-// nothing about faults. [Build] works in these steps:
+// Package history turns server logs into facts about members: who they are, when they ran and who led.
+// It draws no conclusions about faults. [SplitClusters] groups the logs, and [Build] takes these steps for each cluster:
 //
-//	identify.go    which names, ids and addresses are one member (sidefiles.go)
-//	evidence.go    the lines of all logs as facts, in one order (fact.go, zones.go, clocks.go, discard.go)
-//	timeout.go     the election timeout, which is the unit of all times
+//	identify.go    which names, IDs and addresses belong to one member (alias.go, duplicates.go, sidefiles.go, witness.go)
+//	evidence.go    all lines as facts in time order (fact.go, zones.go, clocks.go, untimed.go, discard.go)
+//	timeout.go     the election timeout, which is the unit of all thresholds (thresholds.go)
 //	runs.go        the runs of each process and its planned stops (shutdown.go, retired.go)
 //	links.go       connections and addresses
-//	voters.go      who has a vote
-//	leadership.go  leader changes and times without a leader (handover.go)
+//	voters.go      the voters of each group
+//	leadership.go  leader changes and leaderless periods (handover.go, longoutage.go)
 //
-// queries.go, routine.go and events.go answer questions about the result.
+// queries.go, health.go, routine.go and events.go query the result.
+//
+// Two names come from released packages: a [timeline.Speaker] is the log of one process, and a
+// [raftdiag.Trouble] is the class of an error, such as "connection refused" or "disk full".
 package history

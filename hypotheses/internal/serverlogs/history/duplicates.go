@@ -13,14 +13,14 @@ import (
 const (
 	// zoneStep divides the offset of every time zone.
 	zoneStep = raftdiag.Stamp(15 * time.Minute)
-	// aliveWithin is how close a line before and a line after a moment must be to show a process alive at it.
+	// A process counts as alive at a time if it logs both before and after it, within aliveWithin.
 	aliveWithin = raftdiag.Stamp(time.Minute)
 )
 
-// areTwoProcesses reports whether two logs under one node id show two processes alive at one time.
+// areTwoProcesses reports whether two logs with the same node ID come from two concurrent processes.
 //
-// One process also leaves logs whose times overlap: files for different loggers, files on both
-// sides of a restart, and stamps that lost their zone.
+// Overlap alone does not prove that. A single process leaves overlapping logs too: files of different loggers, files from
+// both sides of a restart, and timestamps that lost their zone.
 func areTwoProcesses(a, b *timeline.Speaker) bool {
 	if !haveSeparateEvents(a, b) {
 		return false
@@ -53,18 +53,18 @@ func isAliveDuring(a, b *timeline.Speaker) bool {
 }
 
 // writesBetween reports whether a log has a line after from and before to.
-func writesBetween(sp *timeline.Speaker, from, to raftdiag.Stamp) bool {
-	i := sort.Search(len(sp.Spans), func(i int) bool { return sp.Spans[i].To > from })
-	return i < len(sp.Spans) && sp.Spans[i].From < to
+func writesBetween(log *timeline.Speaker, from, to raftdiag.Stamp) bool {
+	i := sort.Search(len(log.Spans), func(i int) bool { return log.Spans[i].To > from })
+	return i < len(log.Spans) && log.Spans[i].From < to
 }
 
-// haveSeparateEvents reports whether both logs have lines of one kind, and most of these are not the
-// same lines in another zone. A process writes each kind of line to one file, or the same line to several.
+// haveSeparateEvents reports whether both logs have lines of the same kind, most of which are not duplicates in another time
+// zone. A single process writes each kind of line to one file, or the same line to several.
 func haveSeparateEvents(a, b *timeline.Speaker) bool {
-	inB, same, all := stampsByKind(b), 0, 0
-	for kind, stamps := range stampsByKind(a) {
-		all += min(len(stamps), len(inB[kind]))
-		for at := range stamps {
+	inB, same, all := timesByKind(b), 0, 0
+	for kind, times := range timesByKind(a) {
+		all += min(len(times), len(inB[kind]))
+		for at := range times {
 			if inB[kind][at] {
 				same++
 			}
@@ -73,45 +73,46 @@ func haveSeparateEvents(a, b *timeline.Speaker) bool {
 	return 2*same < all
 }
 
-// A lineKind is what a logger's configuration can choose a file by.
+// A lineKind holds the attributes by which a logger may route a line to a file.
 type lineKind struct {
 	sign  raftdiag.Sign
 	level raftdiag.Level
 	what  string
 }
 
-// stampsByKind returns the stamps, without their zone, of the starts, own names, votes and connections in a log.
-// Roles and leaders are left out, since several modules of one process announce them.
-func stampsByKind(sp *timeline.Speaker) map[lineKind]map[raftdiag.Stamp]bool {
-	stamps := map[lineKind]map[raftdiag.Stamp]bool{}
-	for i := range sp.Seen {
-		y := sp.Seen[i].Symptom
+// timesByKind returns the timestamps, modulo zoneStep, of the start, identity, vote and connection lines in a log. Roles
+// and leaders are left out, since several modules of one process announce them.
+func timesByKind(log *timeline.Speaker) map[lineKind]map[raftdiag.Stamp]bool {
+	times := map[lineKind]map[raftdiag.Stamp]bool{}
+	for i := range log.Seen {
+		y := log.Seen[i].Symptom
 		if y == nil {
 			continue
 		}
 		switch y.Sign {
-		case raftdiag.StartedUp, raftdiag.NamesItself, raftdiag.CampaignBegun, raftdiag.VoteGranted, raftdiag.VoteRefused, raftdiag.LinkUp, raftdiag.LinkDown:
+		case raftdiag.StartedUp, raftdiag.NamesItself, raftdiag.CampaignBegun, raftdiag.VoteGranted, raftdiag.VoteRefused,
+			raftdiag.LinkUp, raftdiag.LinkDown:
 			kind := lineKind{y.Sign, y.Level, y.What}
-			if stamps[kind] == nil {
-				stamps[kind] = map[raftdiag.Stamp]bool{}
+			if times[kind] == nil {
+				times[kind] = map[raftdiag.Stamp]bool{}
 			}
-			stamps[kind][sp.Seen[i].Time%zoneStep] = true
+			times[kind][log.Seen[i].Time%zoneStep] = true
 		}
 	}
-	return stamps
+	return times
 }
 
-// haveSeparateAliases reports whether both logs give their addresses, or their names, as they start, and these differ.
-// Later lines do not count: a copy takes the original's address from the list of members.
+// haveSeparateAliases reports whether both logs print aliases of the given kind at startup, and have none in common. Later
+// lines do not count: a clone takes the original's address from the member list.
 func haveSeparateAliases(a, b *timeline.Speaker, kind AliasKind) bool {
 	ofA, ofB := ownAliases(a, kind), ownAliases(b, kind)
 	return len(ofA) > 0 && len(ofB) > 0 && !slices.ContainsFunc(slices.Collect(maps.Keys(ofA)), func(w string) bool { return ofB[w] })
 }
 
-func ownAliases(sp *timeline.Speaker, kind AliasKind) map[string]bool {
+func ownAliases(log *timeline.Speaker, kind AliasKind) map[string]bool {
 	aliases := map[string]bool{}
-	for i := range sp.Seen {
-		if y := sp.Seen[i].Symptom; y != nil && y.Sign == raftdiag.StartedUp {
+	for i := range log.Seen {
+		if y := log.Seen[i].Symptom; y != nil && y.Sign == raftdiag.StartedUp {
 			for _, w := range y.Self {
 				if KindOf(w) == kind {
 					aliases[w] = true
@@ -122,7 +123,7 @@ func ownAliases(sp *timeline.Speaker, kind AliasKind) map[string]bool {
 	return aliases
 }
 
-// continuesInOtherZone reports whether b would begin right after the end of a if its stamps were in another zone.
+// continuesInOtherZone reports whether b would begin right after the end of a if it were in another time zone.
 func continuesInOtherZone(a, b *timeline.Speaker) bool {
 	overlap := a.Spans[len(a.Spans)-1].To - b.Spans[0].From
 	return overlap < raftdiag.Stamp(14*time.Hour) && overlap%zoneStep > zoneStep-aliveWithin

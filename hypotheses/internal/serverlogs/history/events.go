@@ -2,8 +2,8 @@ package history
 
 import "github.com/raftdiag/raftdiag"
 
-// EachRoutineEvent calls visit for each start, orderly stop, change of members and maintenance, in the
-// order of time. kind is that of a [raftdiag.HistoryRow], and m the member that the event concerns.
+// EachRoutineEvent calls visit for each start, clean shutdown, membership change and maintenance task, in time order. kind
+// is the kind of a [raftdiag.HistoryRow], and m is the affected member.
 func (h *History) EachRoutineEvent(visit func(kind string, f *Fact, m *Member)) {
 	type subject struct {
 		kind string
@@ -19,7 +19,7 @@ func (h *History) EachRoutineEvent(visit func(kind string, f *Fact, m *Member)) 
 			}
 		case f.BeginsRun:
 			visit(raftdiag.KindStart, f, f.By)
-		case f.Sign == raftdiag.ShuttingDown && !isStopped[f.By] && (f == h.FinalStop[f.By.Index] || h.IsPlannedStop(f.By, f.At)):
+		case f.Sign == raftdiag.ShuttingDown && !isStopped[f.By] && h.isCleanShutdown(f):
 			isStopped[f.By] = true
 			visit(raftdiag.KindStop, f, f.By)
 		case len(additions) > 0 && f == additions[0]:
@@ -27,10 +27,10 @@ func (h *History) EachRoutineEvent(visit func(kind string, f *Fact, m *Member)) 
 				isAdded[f.About] = true
 				visit(raftdiag.KindMemberAdded, f, f.About)
 			}
-		case f.About != nil && h.Retirements[f.About.Index] != nil && h.Retirements[f.About.Index].First == f && !h.IsDuringStartup(f):
+		case h.beginsRetirement(f) && !h.IsDuringStartup(f):
 			isAdded[f.About] = false
 			visit(raftdiag.KindMemberRetired, f, f.About)
-		case f.Sign == raftdiag.Maintenance && f.What() != "" && !h.isOfFirstStart(f):
+		case f.Sign == raftdiag.Maintenance && f.What() != "" && !h.isDuringFirstStart(f):
 			s := subject{f.What(), f.By}
 			if before := last[s]; before == nil || f.At-before.End > h.Timeouts(Around) { // several layers log its end
 				visit(s.kind, f, f.By)
@@ -40,21 +40,30 @@ func (h *History) EachRoutineEvent(visit func(kind string, f *Fact, m *Member)) 
 	}
 }
 
-// isOfFirstStart reports whether a line comes soon after the first start of its process. A new
-// cluster raises its version then, as in an upgrade.
-func (h *History) isOfFirstStart(f *Fact) bool {
-	runs := h.Runs[f.By.Index]
-	return len(runs) > 0 && f.At >= runs[0].At && f.At-runs[0].At <= h.Timeouts(Quiet) && !h.hasRunBefore(runs[0])
+func (h *History) isCleanShutdown(stop *Fact) bool {
+	return stop == h.FinalStop[stop.By.Index] || h.IsPlannedStop(stop.By, stop.At)
 }
 
-// hasRunBefore reports whether the logs show a process at work before the line with which a run of it begins.
+func (h *History) beginsRetirement(f *Fact) bool {
+	return f.About != nil && h.Retirements[f.About.Index] != nil && h.Retirements[f.About.Index].First == f
+}
+
+// isDuringFirstStart reports whether a line comes soon after the first start of its process. A new
+// cluster raises its version then, as in an upgrade.
+func (h *History) isDuringFirstStart(f *Fact) bool {
+	runs := h.Runs[f.By.Index]
+	return len(runs) > 0 && InRange(f.At-runs[0].At, 0, h.Timeouts(Quiet)) && !h.hasRunBefore(runs[0])
+}
+
+// hasRunBefore reports whether the logs show that a member was running before the given start.
 func (h *History) hasRunBefore(start *Fact) bool {
 	m := start.By
 	if h.Runs[m.Index][0] != start || h.IsPlannedStop(m, start.At) || h.IsUnplannedRestart(start) {
 		return true
 	}
 	for _, f := range Between(h.FactsAbout[m.Index], -Forever, start.At-h.Timeouts(Around)) {
-		if h.IsAligned && (f.HasSign(raftdiag.LinkUp, raftdiag.LeaderKnown) || IsLink[f.Sign] && f.Trouble == raftdiag.Closed) {
+		wasConnected := f.HasSign(raftdiag.LinkUp, raftdiag.LeaderKnown) || IsLink[f.Sign] && f.Trouble == raftdiag.Closed
+		if h.IsAligned && wasConnected {
 			return true
 		}
 	}

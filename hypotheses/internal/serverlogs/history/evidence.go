@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"slices"
 	"strconv"
-	"time"
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
@@ -13,7 +12,7 @@ import (
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
-// Evidence is what the logs of one cluster say, in the order of time.
+// Evidence holds the members of one cluster and the facts from their logs, in time order.
 type Evidence struct {
 	Options      check.Options
 	Members      []*Member
@@ -21,99 +20,59 @@ type Evidence struct {
 	ByAlias      map[string]*Member
 	Facts        []*Fact
 	FactsBy      [][]*Fact      // by Member.Index: the lines of its own log
-	FactsAbout   [][]*Fact      // by Member.Index: what other members say of it
+	FactsAbout   [][]*Fact      // by Member.Index: the lines of other members about it
 	End          raftdiag.Stamp // the last line of all logs
-	countedUntil raftdiag.Stamp // up to here, times are numbers of lines in a log without stamps
-	HasStamps    bool           // some line has a stamp
-	IsAligned    bool           // stamps, or one file, give the order between the lines of different members
+	countedUntil raftdiag.Stamp // times up to this one are line numbers of a log without timestamps
+	HasStamps    bool           // some line has a timestamp
+	IsAligned    bool           // lines of different members can be ordered: they have timestamps or share a file
 
-	Supervision        []*Fact // what supervisors say of the members, by its last line; not among Facts, and without By
-	HasOnlySupervision bool    // the one member stands for a supervisor's log
+	Supervision        []*Fact // supervisor lines, sorted by End; they are not in Facts, and By is nil
+	HasOnlySupervision bool    // the only input is a supervisor's log, represented as a single member
 
-	Resolution       raftdiag.Stamp // the least time that the stamps can tell apart
+	Resolution       raftdiag.Stamp // one second if the timestamps have no fractions, otherwise 0
 	Timeout          raftdiag.Stamp // the election timeout
-	IsTimeoutKnown   bool           // a line prints it or campaigns show it; else it is the system's default
+	IsTimeoutKnown   bool           // logged or measured from campaigns, as opposed to the system's default
 	IsTimeoutPrinted bool           // a line prints it
 }
 
-// Timeouts returns n election timeouts as a time, and no less than the resolution of the stamps.
+// Timeouts returns the duration of n election timeouts, but at least the timestamp resolution.
 func (e *Evidence) Timeouts(n float64) raftdiag.Stamp {
 	return max(raftdiag.Stamp(n*float64(e.Timeout)), e.Resolution)
 }
 
-// GatherEvidence puts the lines of all logs into one order.
-func GatherEvidence(speakers []*timeline.Speaker, o check.Options) *Evidence {
+// GatherEvidence identifies the members and merges the lines of all logs into one sequence of facts.
+func GatherEvidence(logs []*timeline.Speaker, o check.Options) *Evidence {
 	e := &Evidence{Options: o, ByAlias: map[string]*Member{}}
-	speakers = dropUnrelated(e.takeSupervision(speakers), o)
-	e.Members, e.Duplicates = IdentifyMembers(speakers)
+	logs = dropUnrelated(e.takeSupervision(logs), o)
+	e.Members, e.Duplicates = IdentifyMembers(logs)
 	if o.System.IsLibrary() {
 		preferLogNames(e.Members)
 	}
-	whose := map[*timeline.Sighting]*Member{}
+	authors := map[*timeline.Sighting]*Member{}
 	for _, m := range e.Members {
 		for _, w := range m.Aliases {
 			e.ByAlias[w] = m
 		}
 		for _, s := range m.Lines {
-			whose[s] = m
+			authors[s] = m
 		}
 	}
-	for _, sp := range speakers {
-		e.HasStamps = e.HasStamps || len(sp.Spans) > 0
+	for _, log := range logs {
+		e.HasStamps = e.HasStamps || len(log.Spans) > 0
 	}
-	e.IsAligned = e.HasStamps || !slices.ContainsFunc(speakers, func(sp *timeline.Speaker) bool { return sp.Source != speakers[0].Source })
+	e.IsAligned = e.HasStamps || !slices.ContainsFunc(logs, func(log *timeline.Speaker) bool { return log.Source != logs[0].Source })
 	clients := map[*timeline.Speaker]bool{}
-	for _, sp := range speakers {
-		clients[sp] = isClient(sp)
+	for _, log := range logs {
+		clients[log] = isClient(log)
 	}
-	served := slices.ContainsFunc(speakers, func(sp *timeline.Speaker) bool { return !clients[sp] && len(sp.Seen) > 0 })
-	for _, sp := range speakers {
-		now, reached := raftdiag.NoStamp, raftdiag.Term(0)
-		if i := slices.IndexFunc(sp.Seen, func(s timeline.Sighting) bool { return s.Time != raftdiag.NoStamp }); i >= 0 {
-			now = sp.Seen[i].Time
-		}
-		for k := range sp.Seen {
-			s := &sp.Seen[k]
-			f := &Fact{Sighting: s, By: whose[s], At: s.Time, End: s.Until, Sign: SignOf(&s.Event)}
-			switch {
-			case s.Time != raftdiag.NoStamp:
-				now = s.Until
-			case now != raftdiag.NoStamp && k > 0 && sp.Seen[k-1].Pos.Source == s.Pos.Source && sp.Seen[k-1].Pos.Line > s.Pos.Line:
-				f.At = findTimeAbove(sp.Seen[:k], s.Pos, now)
-				f.End = f.At
-			case now != raftdiag.NoStamp:
-				f.At = bannerTime(sp.Seen[k:], now)
-				f.End, now = f.At, f.At
-			default: // without stamps, lines pass like seconds
-				f.At, f.End = raftdiag.Stamp(s.Pos.Line)*raftdiag.Stamp(time.Second), raftdiag.Stamp(s.LastPos.Line)*raftdiag.Stamp(time.Second)
-				e.countedUntil = max(e.countedUntil, f.End)
+	hasServerLog := slices.ContainsFunc(logs, func(log *timeline.Speaker) bool { return !clients[log] && len(log.Seen) > 0 })
+	for _, log := range logs {
+		e.addFacts(log, authors, func(f *Fact) bool {
+			if hasServerLog && f.What() == raftdiag.ClientLink {
+				return false // the servers' own logs are better evidence
 			}
-			if f.By == nil || f.Sign == raftdiag.NoSign || f.Sign == raftdiag.NoiseLine && s.Symptom.Condition == "" || isSupervision(s) {
-				continue
-			}
-			if served && f.What() == raftdiag.ClientLink || clients[sp] && !isOfClient(f.What()) && f.What() != anyGRPCClient {
-				continue // the servers' own logs say more of them, and how a client fares says nothing
-			}
-			if y := s.Symptom; y != nil {
-				f.Trouble = y.Trouble
-				for _, w := range y.Peer {
-					if f.About = e.ByAlias[w]; f.About != nil {
-						break
-					}
-				}
-				if len(e.Duplicates) > 0 && len(y.Peer) > 0 && slices.Contains(y.Self, y.Peer[0]) {
-					f.About = f.By // it means itself, although another process has the same ID
-				}
-			}
-			if s.Kind == raftdiag.Panicked && !s.Has(raftdiag.HasLast) {
-				f.Trouble = errclass.OfPanic(s.Text)
-			}
-			if f.Has(raftdiag.HasTerm) {
-				reached = max(reached, f.Term)
-			}
-			f.View, f.highestTerm = viewOf(f), reached
-			e.Facts = append(e.Facts, f)
-		}
+			return !clients[log] || isClientActivity(f.What()) || f.What() == anyGRPCClient // a client's own health is irrelevant
+		})
 	}
 	if !e.HasStamps {
 		shortenElections(e.Facts)
@@ -131,8 +90,61 @@ func GatherEvidence(speakers []*timeline.Speaker, o check.Options) *Evidence {
 	return e
 }
 
-// findTimeAbove returns the time of the last line above a position, or else a default. The parser
-// reports a panic only once it knows whose it is, which may be after the next start.
+// addFacts appends the relevant lines of one log to e.Facts, and estimates the time of those without a timestamp.
+func (e *Evidence) addFacts(log *timeline.Speaker, authors map[*timeline.Sighting]*Member, isRelevant func(*Fact) bool) {
+	now, highestTerm := raftdiag.NoStamp, raftdiag.Term(0)
+	if i := slices.IndexFunc(log.Seen, func(s timeline.Sighting) bool { return s.Time != raftdiag.NoStamp }); i >= 0 {
+		now = log.Seen[i].Time
+	}
+	for k := range log.Seen {
+		s := &log.Seen[k]
+		f := &Fact{Sighting: s, By: authors[s], At: s.Time, End: s.Until, Sign: SignOf(&s.Event)}
+		switch {
+		case s.Time != raftdiag.NoStamp:
+			now = s.Until
+		case now == raftdiag.NoStamp: // in a log without timestamps, each line counts as a second
+			f.At, f.End = raftdiag.Stamp(s.Pos.Line)*second, raftdiag.Stamp(s.LastPos.Line)*second
+			e.countedUntil = max(e.countedUntil, f.End)
+		case k > 0 && log.Seen[k-1].Pos.Source == s.Pos.Source && log.Seen[k-1].Pos.Line > s.Pos.Line:
+			f.At = findTimeAbove(log.Seen[:k], s.Pos, now)
+			f.End = f.At
+		default:
+			f.At = bannerTime(log.Seen[k:], now)
+			f.End, now = f.At, f.At
+		}
+		isNoise := f.Sign == raftdiag.NoSign || f.Sign == raftdiag.NoiseLine && s.Symptom.Condition == ""
+		if isFromMember := f.By != nil && !isSupervision(s); isNoise || !isFromMember || !isRelevant(f) {
+			continue
+		}
+		if y := s.Symptom; y != nil {
+			f.Trouble, f.About = y.Trouble, e.findPeer(y, f.By)
+		}
+		if s.Kind == raftdiag.Panicked && !s.Has(raftdiag.HasLast) {
+			f.Trouble = errclass.OfPanic(s.Text)
+		}
+		if f.Has(raftdiag.HasTerm) {
+			highestTerm = max(highestTerm, f.Term)
+		}
+		f.View, f.highestTerm = viewOf(f), highestTerm
+		e.Facts = append(e.Facts, f)
+	}
+}
+
+// findPeer returns the member that a line of author is about, or nil.
+func (e *Evidence) findPeer(y *raftdiag.Symptom, author *Member) *Member {
+	if len(e.Duplicates) > 0 && len(y.Peer) > 0 && slices.Contains(y.Self, y.Peer[0]) {
+		return author // it means itself, although another process has the same ID
+	}
+	for _, w := range y.Peer {
+		if m := e.ByAlias[w]; m != nil {
+			return m
+		}
+	}
+	return nil
+}
+
+// findTimeAbove returns the last timestamp above a position, or a default. The parser emits a panic only once it has
+// attributed it, which may be after the next start.
 func findTimeAbove(seen []timeline.Sighting, at raftdiag.Position, otherwise raftdiag.Stamp) raftdiag.Stamp {
 	for i := len(seen) - 1; i >= 0; i-- {
 		if s := &seen[i]; s.Time != raftdiag.NoStamp && (s.Pos.Source != at.Source || s.Pos.Line < at.Line) {
@@ -142,10 +154,10 @@ func findTimeAbove(seen []timeline.Sighting, at raftdiag.Position, otherwise raf
 	return otherwise
 }
 
-// bannerTime returns the time of the first of some lines, which has no stamp. A process prints that it
-// starts or stops just before its next line, and its last one may be days old.
+// bannerTime estimates the time of seen[0], which has no timestamp. A start or stop banner takes the next timestamp, since
+// the previous one may be days old. Any other line takes last.
 func bannerTime(seen []timeline.Sighting, last raftdiag.Stamp) raftdiag.Stamp {
-	const most = 64 // lines without a stamp that are looked at
+	const most = 64 // lines to look ahead
 	sign := SignOf(&seen[0].Event)
 	if sign != raftdiag.StartedUp && sign != raftdiag.ShuttingDown {
 		return last
@@ -162,8 +174,7 @@ func bannerTime(seen []timeline.Sighting, last raftdiag.Stamp) raftdiag.Stamp {
 	return last
 }
 
-// sortFacts sorts the facts by their times, those of one stamp by their terms, and lists
-// them by who says them.
+// sortFacts sorts the facts by time and then by term, and indexes them by member.
 func (e *Evidence) sortFacts() {
 	slices.SortStableFunc(e.Facts, func(a, b *Fact) int {
 		return cmp.Or(cmp.Compare(a.At, b.At), cmp.Compare(a.highestTerm, b.highestTerm))
@@ -172,7 +183,7 @@ func (e *Evidence) sortFacts() {
 	for i, f := range e.Facts {
 		f.Seq = i
 		e.FactsBy[f.By.Index] = append(e.FactsBy[f.By.Index], f)
-		if f.About != nil && f.About != f.By {
+		if f.IsAboutPeer() {
 			e.FactsAbout[f.About.Index] = append(e.FactsAbout[f.About.Index], f)
 		}
 	}
@@ -203,9 +214,10 @@ func (e *Evidence) Quote(f *Fact, says string) raftdiag.Quote {
 	return q
 }
 
-// FormatStamp returns a moment as a report prints it, nil where the logs have no stamps.
+// FormatStamp formats a time for a report. It returns nil unless the time comes from a real timestamp.
 func (e *Evidence) FormatStamp(at raftdiag.Stamp) *string {
-	if !e.HasStamps || at >= Forever || e.countedUntil > 0 && at <= e.countedUntil {
+	isLineNumber := !e.HasStamps || e.countedUntil > 0 && at <= e.countedUntil
+	if isLineNumber || at >= Forever {
 		return nil
 	}
 	return phrase.Stamp(at)

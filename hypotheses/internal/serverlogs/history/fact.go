@@ -14,28 +14,27 @@ import (
 type Fact struct {
 	*timeline.Sighting
 	Seq         int            // its position in Evidence.Facts
-	At, End     raftdiag.Stamp // its first and its last line, on the clock that all logs have in common
+	At, End     raftdiag.Stamp // times of its first and last line, corrected for clock offsets
 	highestTerm raftdiag.Term  // the highest term that its log has printed so far
 	Sign        raftdiag.Sign
-	Trouble     raftdiag.Trouble
-	By, About   *Member // who says it, and of whom; About may be nil
+	Trouble     raftdiag.Trouble // the error class
+	By, About   *Member          // the member that logged it, and the one that it refers to; About may be nil
 	View        View
 	BeginsRun   bool // a run of its process begins here
 }
 
-// A View is what a line says of the leader that its node knows.
+// A View is what a line shows about its node's knowledge of a leader.
 type View uint8
 
 const (
 	NoView      View = iota
 	Leads            // it leads
 	KnowsLeader      // it knows a leader
-	Yields           // it leads no more, or campaigns no more
+	Yields           // it stepped down from leader or candidate, and names no leader
 	Leaderless       // it knows no leader
 )
 
-// SignOf returns the sign of an event, whether it came as a symptom or as a kind of
-// its own.
+// SignOf returns the sign of an event's symptom, or the sign that corresponds to its kind.
 func SignOf(e *raftdiag.Event) raftdiag.Sign {
 	switch {
 	case e.Symptom != nil:
@@ -52,12 +51,35 @@ func SignOf(e *raftdiag.Event) raftdiag.Sign {
 	return raftdiag.NoSign
 }
 
-// What is the link, file or step of which the line speaks.
+// What returns the link, file or operation that the line refers to.
 func (f *Fact) What() string {
 	if f.Symptom == nil {
 		return ""
 	}
 	return f.Symptom.What
+}
+
+// Condition returns the name of the condition that the line's rule raises explicitly, or "".
+func (f *Fact) Condition() string {
+	if f.Symptom == nil {
+		return ""
+	}
+	return f.Symptom.Condition
+}
+
+// IsAboutPeer reports whether the line refers to a known member other than the one that logged it.
+func (f *Fact) IsAboutPeer() bool { return f.About != nil && f.About != f.By }
+
+func (f *Fact) hasNonzeroTerm() bool { return f.Has(raftdiag.HasTerm) && f.Term != 0 }
+
+// isRetryableJoin reports whether the line is a failed join that may succeed without an operator.
+func (f *Fact) isRetryableJoin() bool {
+	return f.Sign == raftdiag.JoinFailed && f.What() == "" && !IsIdentity[f.Trouble]
+}
+
+// isPeerConnection reports whether the line shows a new connection to another member. Gossip is connectionless.
+func (f *Fact) isPeerConnection() bool {
+	return f.Sign == raftdiag.LinkUp && f.IsAboutPeer() && f.What() != "gossip"
 }
 
 // DataDir returns the data directory with which the line's node starts, or "" if the line has none.
@@ -68,7 +90,7 @@ func (f *Fact) DataDir() string {
 	return ""
 }
 
-// Way is the direction of the link of which the line speaks.
+// Way returns the direction of the link that the line refers to.
 func (f *Fact) Way() raftdiag.Way {
 	if f.Symptom == nil {
 		return raftdiag.AnyWay
@@ -76,8 +98,7 @@ func (f *Fact) Way() raftdiag.Way {
 	return f.Symptom.Way
 }
 
-// IsOwnRefusal reports whether a node says that it refuses entries itself; else the peer of
-// which it speaks refused them.
+// IsOwnRefusal reports whether the logging node itself, as opposed to its peer, rejected an append.
 func (f *Fact) IsOwnRefusal() bool {
 	return f.Sign == raftdiag.AppendRefused && f.Way() == raftdiag.Outbound
 }
@@ -85,22 +106,25 @@ func (f *Fact) IsOwnRefusal() bool {
 // HasSign reports whether the fact has one of the signs.
 func (f *Fact) HasSign(signs ...raftdiag.Sign) bool { return slices.Contains(signs, f.Sign) }
 
-// HasTrouble reports whether the fact has one of the troubles.
-func (f *Fact) HasTrouble(troubles ...raftdiag.Trouble) bool {
-	return slices.Contains(troubles, f.Trouble)
+// HasTrouble reports whether the fact has one of the error classes.
+func (f *Fact) HasTrouble(classes ...raftdiag.Trouble) bool {
+	return slices.Contains(classes, f.Trouble)
 }
 
-// NamesLostLeader reports whether a node says which leader it lost: it knew one.
+// NamesLostLeader reports whether the line identifies the leader that its node lost, which proves that there was one.
 func (f *Fact) NamesLostLeader() bool {
-	return f.Sign == raftdiag.LeaderLost && f.About != nil && f.About != f.By
+	return f.Sign == raftdiag.LeaderLost && f.IsAboutPeer()
 }
 
 // ShowsLeader reports whether a node leads, or knows a leader.
 func (f *Fact) ShowsLeader() bool { return f.View == Leads || f.View == KnowsLeader }
 
-// viewOf says what a fact shows of its node's view of the leader.
+// FollowsOrYields reports whether a node follows a leader or has just stepped down.
+func (f *Fact) FollowsOrYields() bool { return f.View == KnowsLeader || f.View == Yields }
+
+// viewOf derives the View of a fact.
 func viewOf(f *Fact) View {
-	if f.Symptom != nil && f.Symptom.Condition == "leader" && f.About == nil { // only a leader lets such a step succeed
+	if f.Condition() == "leader" && f.About == nil { // the logged operation cannot succeed without a leader
 		return KnowsLeader
 	}
 	switch f.Sign {
@@ -110,7 +134,7 @@ func viewOf(f *Fact) View {
 			return Leads
 		case f.Role == raftdiag.Candidate || f.Role == raftdiag.PreCandidate:
 			return Leaderless
-		case f.About != nil && f.About != f.By:
+		case f.IsAboutPeer():
 			return KnowsLeader
 		}
 		return Yields
@@ -142,7 +166,10 @@ func viewOf(f *Fact) View {
 	return NoView
 }
 
-// Between returns the facts of a sorted list that begin from one moment to another, both included.
+// InRange reports whether from <= at <= to.
+func InRange(at, from, to raftdiag.Stamp) bool { return from <= at && at <= to }
+
+// Between returns the facts of a sorted list that begin in [from, to].
 func Between(list []*Fact, from, to raftdiag.Stamp) []*Fact {
 	i := sort.Search(len(list), func(i int) bool { return list[i].At >= from })
 	list = list[i:]
@@ -159,8 +186,7 @@ func Latest(list []*Fact) (last *Fact) {
 	return last
 }
 
-// FirstOfEach returns the first fact of each event. Facts no more than gap after it are of the
-// same event.
+// FirstOfEach returns the first fact of each event. Facts within gap of that first one belong to the same event.
 func FirstOfEach(list []*Fact, gap raftdiag.Stamp) []*Fact {
 	list = slices.Clone(list)
 	slices.SortStableFunc(list, func(a, b *Fact) int { return cmp.Compare(a.Seq, b.Seq) })
@@ -197,40 +223,43 @@ func CountLines(list []*Fact) int {
 	return n
 }
 
-// IsUnreachable reports whether a node says that another cannot be reached, though it may
-// run.
+// IsUnreachable reports whether a line shows a peer that cannot be reached but may still be running.
 func IsUnreachable(f *Fact) bool {
 	return IsLink[f.Sign] && f.HasTrouble(raftdiag.Reset, raftdiag.TimedOut, raftdiag.NoRoute)
 }
 
-// IsAboutLink reports whether a line tells of the state of a link.
+// IsLinkError reports whether a line shows a failed connection, lost contact or a dropped message.
+func IsLinkError(f *Fact) bool { return IsLink[f.Sign] }
+
+// IsAboutLink reports whether a line shows a link going up or down.
 func IsAboutLink(f *Fact) bool {
 	return f.HasSign(raftdiag.LinkUp, raftdiag.LinkDown, raftdiag.ContactLost) && f.What() != raftdiag.Joined
 }
 
-// IsConnectionLoss reports whether a line says that a connection which lasts is lost. A peer that
-// misses one probe or heartbeat may answer the next without a line.
+// IsConnectionLoss reports whether a line shows the loss of a persistent connection. Missed probes and heartbeats do not
+// count, since the peer may answer the next one without anything being logged.
 func (f *Fact) IsConnectionLoss() bool {
 	return f.Sign == raftdiag.ContactLost && f.What() != "" && f.What() != "gossip"
 }
 
-// WithSign returns a test for facts that have one of the signs.
+// WithSign returns a predicate for facts that have one of the signs.
 func WithSign(list ...raftdiag.Sign) func(*Fact) bool {
 	return func(f *Fact) bool { return f.HasSign(list...) }
 }
 
-// ShowsLeaderlessTerms reports whether a candidate shows many terms without an entry. Each
-// leader writes one, so there was none.
+// ShowsLeaderlessTerms reports whether a candidate's term is well ahead of its last log entry. Every leader appends an
+// entry, so the terms in between had no leader.
 func ShowsLeaderlessTerms(f *Fact) bool {
-	return f.HasSign(raftdiag.CampaignBegun, raftdiag.VoteAsked) && f.Has(raftdiag.HasTerm|raftdiag.HasLogTerm) && f.Term >= f.LogTerm+Repeated
+	return f.HasSign(raftdiag.CampaignBegun, raftdiag.VoteAsked) &&
+		f.Has(raftdiag.HasTerm|raftdiag.HasLogTerm) && f.Term >= f.LogTerm+Repeated
 }
 
-// IsAbandonedWrite reports whether a line tells of a write whose client stopped waiting for it.
+// IsAbandonedWrite reports whether a line shows a write whose client stopped waiting.
 func (f *Fact) IsAbandonedWrite() bool {
 	return f.Sign == raftdiag.RequestSlow && f.What() == raftdiag.Unconfirmed
 }
 
 // IsForcedStart reports whether a node takes its members from a flag or a file, and not from its log.
 func (f *Fact) IsForcedStart() bool {
-	return f.Symptom != nil && (f.Symptom.Condition == "forced-new-cluster" || f.Sign == raftdiag.Membership && f.What() == raftdiag.RecoveryFile)
+	return f.Condition() == "forced-new-cluster" || f.Sign == raftdiag.Membership && f.What() == raftdiag.RecoveryFile
 }

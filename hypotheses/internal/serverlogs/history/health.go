@@ -14,37 +14,43 @@ func (f *Fact) ShowsHealth() bool {
 // IsHealthyAfter reports whether the line of m at pos is followed by a sign of health in its log or by a leader
 // in any log, or is part of its clean shutdown. at is the time of that line, or NoStamp.
 func (h *History) IsHealthyAfter(m *Member, pos raftdiag.Position, at raftdiag.Stamp) bool {
-	if stop := h.FinalStop[m.Index]; stop != nil && stop.Pos.Source == pos.Source && stop.Pos.Line <= pos.Line && !h.StartsAgain(m, stop.At) {
+	stop := h.FinalStop[m.Index]
+	isAfterStop := stop != nil && stop.Pos.Source == pos.Source && stop.Pos.Line <= pos.Line
+	if isAfterStop && !h.StartsAgain(m, stop.At) {
 		return true
 	}
 	return slices.ContainsFunc(h.Facts, func(f *Fact) bool {
-		if f.LastPos.Source == pos.Source {
-			return f.LastPos.Line > pos.Line && (f.ShowsLeader() || f.By == m && f.ShowsHealth())
+		if isHealthy := f.ShowsLeader() || f.By == m && f.ShowsHealth(); !isHealthy {
+			return false
 		}
-		return h.HasStamps && at != raftdiag.NoStamp && f.End > at && (f.ShowsLeader() || f.By == m && f.ShowsHealth())
+		if f.LastPos.Source == pos.Source {
+			return f.LastPos.Line > pos.Line
+		}
+		return h.HasStamps && at != raftdiag.NoStamp && f.End > at
 	})
 }
 
 // IsReady reports whether a line shows that a server has loaded the cluster's current state, and serves from it.
-func (f *Fact) IsReady() bool { return f.Symptom != nil && f.Symptom.Condition == "ready" }
+func (f *Fact) IsReady() bool { return f.Condition() == "ready" }
 
 // ShowsStateBefore reports whether the logs show that an incident did not begin before a time: an earlier line
 // identifies a leader, a member loses its leader just then, or the logs begin with a long time without errors.
 func (h *History) ShowsStateBefore(at raftdiag.Stamp) bool {
-	isCalm := slices.ContainsFunc(h.Members, func(m *Member) bool { return m.FirstLineAt() < at-h.Timeouts(LongQuiet) })
+	isErrorFree := slices.ContainsFunc(h.Members, func(m *Member) bool { return m.FirstLineAt() < at-h.Timeouts(LongQuiet) })
 	for _, f := range Between(h.Facts, -Forever, at) {
 		if f.ShowsLeader() && !IsError[f.Sign] || f.NamesLostLeader() {
 			return true
 		}
-		isCalm = isCalm && (f.At == at || !IsError[f.Sign])
+		isErrorFree = isErrorFree && (f.At == at || !IsError[f.Sign])
 	}
-	return isCalm
+	return isErrorFree
 }
 
 // IsTooShort reports whether the logs have no sign of health, and end before a fault would have been logged.
 func (h *History) IsTooShort() bool {
 	isLong := func(m *Member) bool { return h.HasStamps && m.LastLineAt()-m.FirstLineAt() > h.Timeouts(Missed) }
-	return !slices.ContainsFunc(h.Members, isLong) && !slices.ContainsFunc(h.Facts, (*Fact).ShowsHealth) && !slices.ContainsFunc(h.Facts, (*Fact).IsReady)
+	return !slices.ContainsFunc(h.Members, isLong) && !slices.ContainsFunc(h.Facts, (*Fact).ShowsHealth) &&
+		!slices.ContainsFunc(h.Facts, (*Fact).IsReady)
 }
 
 // HasOutlived reports whether a member kept logging for so long after an unrecognised error that the error says

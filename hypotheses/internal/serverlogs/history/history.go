@@ -13,64 +13,70 @@ import (
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
-// A Span is a time in which a node, or the whole group, knows no leader; or in which a node is
-// stopped as planned. To is Forever if no line tells of its end.
+// A Span is a period in which a node or a whole group has no leader, or in which a node is stopped on purpose. To is Forever
+// if the logs do not show its end.
 type Span struct {
 	From, To    raftdiag.Stamp
 	First       *Fact // the line with which it begins
 	Last        *Fact // the line that ends it
 	Group       string
-	OldLeader   *Member // who led before
+	OldLeader   *Member // the leader before the span
 	IsUnplanned bool    // no stop or transfer explains it
-	Deposer     *Member // whose higher term made the old leader step down
+	Deposer     *Member // the member whose higher term made the old leader step down
 }
 
-// IsOpen reports whether no line tells of the span's end.
+// IsOpen reports whether the span lasts beyond the end of the logs.
 func (s *Span) IsOpen() bool { return s.To >= Forever }
 
-// A LeaderChange is a new leader.
+// Concerns reports whether the span applies to a group. An empty name on either side matches any group.
+func (s *Span) Concerns(group string) bool { return equalOrUnknown(s.Group, group) }
+
+// A LeaderChange records an election. Old is nil for the first known leader, and equals New for a re-election.
 type LeaderChange struct {
 	At            raftdiag.Stamp
 	Line          *Fact
 	Group         string
 	Old, New      *Member
 	Term          raftdiag.Term
-	IsPlanned     bool           // a transfer or an orderly stop came before it
-	IsUnplanned   bool           // the old one was missed
-	IsRapid       bool           // soon after the change before, and nobody missed the old one
-	IsLearnedLate bool           // the old one did not know of it, and says later that it lost its followers
-	LearnedAt     raftdiag.Stamp // when it says so
-	IsUnexplained bool           // no line says why, and nothing is heard of the old one since, whose log is missing
+	IsPlanned     bool           // a transfer or a clean shutdown preceded it
+	IsUnplanned   bool           // the old leader failed, or its followers lost it
+	IsRapid       bool           // it came soon after the previous change, although the old leader was not lost
+	IsLearnedLate bool           // the old leader missed the election, and the loss of contact was logged only later
+	LearnedAt     raftdiag.Stamp // when that was logged
+	IsUnexplained bool           // no cause is logged; the old leader's log is missing and it is never mentioned again
 }
+
+// IsSuccession reports whether one known leader replaced another.
+func (c *LeaderChange) IsSuccession() bool { return c.Old != nil && c.Old != c.New }
 
 // History is what happened to the members and to their leaderships. It is read-only once Build
 // returns. Lists by member are indexed by Member.Index.
 type History struct {
 	*Evidence
-	Zones   map[string]raftdiag.Stamp // by a member's name: how far its stamps were set back, for a time zone, a year or clock skew
+	Zones   map[string]raftdiag.Stamp // by member name: the offset subtracted from its timestamps (time zone, year or skew)
 	Cluster string                    // see Cluster.Name
 	Notes   []raftdiag.Note           // corrected clocks, and lines that were not judged
 
-	Runs            [][]*Fact          // by member: the lines with which runs of its process begin
-	PlannedStops    [][]Span           // by member: from an orderly stop until it is back and knows a leader
-	FinalStop       []*Fact            // by member: the orderly stop after which it did not come back
+	Runs            [][]*Fact          // by member: the first line of each run of its process
+	PlannedStops    [][]Span           // by member: from a clean shutdown until it is back and has a leader
+	FinalStop       []*Fact            // by member: the clean shutdown from which it did not recover
 	Additions       []*Fact            // the lines that add a member to the running cluster
-	Retirements     []*Span            // by member: the time in which it is out of the cluster on purpose; nil if there is none
+	Retirements     []*Span            // by member: the period for which it was deliberately removed, or nil
 	KnewLeaderAt    [][]raftdiag.Stamp // by member: the moments at which it knew a leader
 	Campaigns       [][]*Fact          // by member: the first line of each of its campaigns
-	StorageFailures [][]*Fact          // by member: the lines in which its storage fails
-	Unreached       [][]*Fact          // by member: the lines in which another cannot reach it
-	Disconnects     [][]*Fact          // by member: the lines in which another loses a lasting connection to it
-	Reached         [][]*Fact          // by member: the lines in which another is connected with it or follows it
+	StorageFailures [][]*Fact          // by member: its storage errors
+	Unreached       [][]*Fact          // by member: peers' failures to reach it
+	Disconnects     [][]*Fact          // by member: peers' losses of a persistent connection to it
+	Reached         [][]*Fact          // by member: the lines in which a peer connects to it or follows it
 	Roles           [][]*Fact          // by member: the lines in which it takes a role
-	maintenance     []*Fact            // the lines that tell of a backup, a defragmentation or an upgrade
-	firstServedAt   []raftdiag.Stamp   // by member: when its first run began to serve; 0 if no line says so
-	applied         []*Fact            // the lines that only a commit brings
-	ShutdownAt      raftdiag.Stamp     // when the orderly stop of the whole cluster begins; after End if there is none
+	maintenance     []*Fact            // backups, defragmentations and upgrades
+	firstServedAt   []raftdiag.Stamp   // by member: when its first run began to serve; 0 if unknown
+	applied         []*Fact            // the lines that imply a commit
+	ShutdownAt      raftdiag.Stamp     // start of the clean shutdown of the whole cluster; after End if there is none
 	ShowsVotes      bool               // some log shows votes
 
 	Groups        map[string]*Leadership
-	GroupNames    []string // of the groups, in the order in which they appear
+	GroupNames    []string // in order of appearance
 	Outages       []*Span  // times in which a group had no leader, in order
 	longOutages   []*Span  // those of them that are too long to be routine
 	Changes       []*LeaderChange
@@ -81,12 +87,12 @@ type History struct {
 	LeaderlessIndex []SpanIndex // of Leaderless
 
 	LateLosses       map[*Fact]bool      // the lines with which a leader learns late that it was replaced
-	FirstConnectedAt []raftdiag.Stamp    // by member: when another first said that it is connected with it; gossip has no connections
-	LastConnectedAt  []raftdiag.Stamp    // by member: when another last said so, gossip too
-	LostLinks        []map[*Member]*Fact // by member: the connections that are lost where its log ends
+	FirstConnectedAt []raftdiag.Stamp    // by member: when a peer first logged a connection to it, excluding gossip
+	LastConnectedAt  []raftdiag.Stamp    // by member: when a peer last did, including gossip
+	LostLinks        []map[*Member]*Fact // by member: the connections that are down at the end of its log
 	ShowsAllMembers  bool                // see connectsToAllVoters
 	AddressChanges   map[*Member][]*Fact // by member: the lines with which its address changed
-	logsYields       map[*Member]bool    // whether its log tells when it steps down; see keepsLeading
+	logsYields       map[*Member]bool    // cache for keepsLeading: whether a member logs its step-downs
 }
 
 // A Leadership is the history of one group's leader.
@@ -97,19 +103,19 @@ type Leadership struct {
 	Outages         []*Span
 	Leaderless      map[*Member][]*Span        // the times in which each member knew no leader
 	OpenLeaderless  map[*Member]*Span          // those of them that have not ended
-	LeaderlessUntil map[*Member]raftdiag.Stamp // when each member last said that it knows no leader
-	LastViewAt      map[*Member]raftdiag.Stamp // when it last said anything of a leader
-	transferAt      raftdiag.Stamp             // when a transfer was asked for
+	LeaderlessUntil map[*Member]raftdiag.Stamp // when each member last reported having no leader
+	LastViewAt      map[*Member]raftdiag.Stamp // when each member last logged a start, a transfer or a View
+	transferAt      raftdiag.Stamp             // when a leadership transfer was last requested
 	LeaderOfTerm    map[raftdiag.Term]*Member
 	Changes         []*LeaderChange
 	Elections       []*Fact // the lines of unplanned changes, and the campaigns before which terms imply a leader
 	lastCampaign    *Fact
-	HasKnownLeader  bool  // some line tells of a leader
-	LastNamed       *Fact // the newest line that does so outright
-	LastYield       *Fact // a candidate became a follower after that, and did not say whose
+	HasKnownLeader  bool  // some line shows or implies a leader
+	LastNamed       *Fact // the last line that shows a leader explicitly
+	LastYield       *Fact // a later line in which a candidate became a follower without naming a leader
 	IsMixed         bool  // two leaders in one term: several groups whose lines do not name them
 	voters          []*Member
-	size            int  // how many voters the newest configuration has, or who is seen as a member
+	size            int  // number of voters in the newest configuration, or else of observed members
 	hasVoterList    bool // some line lists the voters
 
 	OutageIndex SpanIndex // of Outages, once all are found
@@ -123,7 +129,7 @@ func buildHistory(e *Evidence) *History {
 		Campaigns: make([][]*Fact, n), Leaderless: make([][]*Span, n), Groups: map[string]*Leadership{}, FirstLeaderAt: Forever}
 	for _, m := range e.Members {
 		var calls []*Fact
-		retractOwnFounding(e.FactsBy[m.Index])
+		retractSoloBootstrap(e.FactsBy[m.Index])
 		campaigns := map[string]bool{} // by group: since its own campaign, it named no leader
 		for _, f := range e.FactsBy[m.Index] {
 			switch {
@@ -135,7 +141,7 @@ func buildHistory(e *Evidence) *History {
 				delete(campaigns, f.Group)
 			}
 			switch {
-			case f.View == Leads || f.View == KnowsLeader:
+			case f.ShowsLeader():
 				h.KnewLeaderAt[m.Index] = append(h.KnewLeaderAt[m.Index], f.At)
 			case f.NamesLostLeader():
 				h.KnewLeaderAt[m.Index] = append(h.KnewLeaderAt[m.Index], f.At-e.Timeout) // until then
@@ -167,12 +173,12 @@ func buildHistory(e *Evidence) *History {
 }
 
 // Build returns the history of one cluster. It corrects the clocks where elections prove that they differ.
-func Build(speakers []*timeline.Speaker, o check.Options) *History {
-	speakers = slices.Clone(speakers) // the order of the inputs must not matter
-	slices.SortStableFunc(speakers, func(a, b *timeline.Speaker) int {
+func Build(logs []*timeline.Speaker, o check.Options) *History {
+	logs = slices.Clone(logs) // the order of the inputs must not matter
+	slices.SortStableFunc(logs, func(a, b *timeline.Speaker) int {
 		return cmp.Or(strings.Compare(a.Source, b.Source), strings.Compare(a.Writer, b.Writer))
 	})
-	e := GatherEvidence(speakers, o)
+	e := GatherEvidence(logs, o)
 	var notes []raftdiag.Note
 	zones := map[string]raftdiag.Stamp{}
 	if offsets := e.findZoneOffsets(); len(offsets) > 0 {
@@ -186,16 +192,16 @@ func Build(speakers []*timeline.Speaker, o check.Options) *History {
 		}
 		const found = "based on events shared with other nodes, the clock of %s is %s %s"
 		notes = append(e.noteClockOffsets(byZone, found+", which suggests a different time zone or year"), e.noteClockOffsets(bySkew, found)...)
-		speakers = e.shiftClocks(speakers, offsets)
-		e = GatherEvidence(speakers, o)
+		logs = e.shiftClocks(logs, offsets)
+		e = GatherEvidence(logs, o)
 	}
 	if offsets := e.FindClockOffsets(); len(offsets) > 0 {
 		notes = append(notes, e.noteClockOffsets(offsets, "based on its elections, the clock of %s is %s %s")...)
-		e = GatherEvidence(e.shiftClocks(speakers, offsets), o)
+		e = GatherEvidence(e.shiftClocks(logs, offsets), o)
 	}
 	dropped := 0
-	for _, sp := range speakers {
-		dropped += sp.Dropped
+	for _, log := range logs {
+		dropped += log.Dropped
 	}
 	if dropped > 0 {
 		notes = append(notes, raftdiag.Note{Name: "too-many", Evidence: []raftdiag.Quote{},

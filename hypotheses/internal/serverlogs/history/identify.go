@@ -12,64 +12,87 @@ import (
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
-// speakerAlias returns an alias that stands for the writer of log i.
-func speakerAlias(i int) string { return "\x00" + strconv.Itoa(i) }
+// logAlias returns a synthetic alias for the writer of log i. Synthetic aliases begin with a NUL byte.
+func logAlias(i int) string { return "\x00" + strconv.Itoa(i) }
 
-// IdentifyMembers finds the members: aliases that stand together in a line mean one node, and all
-// that a log says of itself means the node that wrote it, unless several nodes write in it. An
-// alias does not join two logs that run at the same time and have ids of their own, since every
-// host has addresses like 127.0.0.1:2380.
-func IdentifyMembers(speakers []*timeline.Speaker) (list []*Member, doubles []Duplicate) {
-	sets := NewAliasSets()
-	owner := map[string]int{} // by root: the speaker whose log it is, from 1
-	join := func(a, b string) {
-		ra, rb := sets.Find(a), sets.Find(b)
-		if ra == rb {
-			return
-		}
-		oa, ob := owner[ra], owner[rb]
-		if oa != 0 && ob != 0 && runAtSameTime(speakers[oa-1], speakers[ob-1]) && !isCopy(speakers[oa-1], speakers[ob-1]) {
-			timed := len(speakers[oa-1].Spans) > 0 && len(speakers[ob-1].Spans) > 0
-			if !timed || a[0] != 0 || KindOf(b) != IDAlias {
+// A resolver works out which aliases and logs belong to the same node.
+type resolver struct {
+	*AliasSets
+	logs       []*timeline.Speaker
+	isShared   []bool         // by log: several nodes write to it
+	owner      map[string]int // by root alias: 1 + the index of the node's log, or 0 if it has none
+	duplicates []Duplicate
+}
+
+// IdentifyMembers finds the members. Aliases that a line lists together belong to one node, and the aliases
+// that a log uses for itself belong to its writer, unless several nodes share the log.
+func IdentifyMembers(logs []*timeline.Speaker) ([]*Member, []Duplicate) {
+	r := &resolver{AliasSets: NewAliasSets(), logs: logs, owner: map[string]int{}}
+	for i, log := range logs {
+		r.owner[r.Find(logAlias(i))] = i + 1
+		r.isShared = append(r.isShared, hasSeveralWriters(log))
+	}
+	r.joinLoggedAliases()
+	r.joinByLogName()
+	r.joinSideFiles()
+	hosts := r.joinHostLogs()
+	r.identifyByElimination()
+	return r.listMembers(hosts), r.duplicates
+}
+
+// isAnonymous reports whether log i has a single writer that has not been identified yet.
+func (r *resolver) isAnonymous(i int) bool {
+	return !r.isShared[i] && len(r.AliasesOf(logAlias(i))) == 1
+}
+
+// tryJoin merges the nodes of two aliases. Nodes with concurrent logs are merged only if a log claims the other's
+// ID, since every host has addresses like 127.0.0.1:2380. Two live processes with one ID are recorded as a Duplicate.
+func (r *resolver) tryJoin(a, b string) {
+	rootA, rootB := r.Find(a), r.Find(b)
+	if rootA == rootB {
+		return
+	}
+	ownerA, ownerB := r.owner[rootA], r.owner[rootB]
+	if ownerA != 0 && ownerB != 0 {
+		if logA, logB := r.logs[ownerA-1], r.logs[ownerB-1]; runAtSameTime(logA, logB) && !isCopy(logA, logB) {
+			areTimed := len(logA.Spans) > 0 && len(logB.Spans) > 0
+			if !areTimed || a[0] != 0 || KindOf(b) != IDAlias {
 				return
 			}
-			if areTwoProcesses(speakers[oa-1], speakers[ob-1]) { // the log of a says that it is b
-				doubles = append(doubles, Duplicate{b, speakers[oa-1], speakers[ob-1]})
+			if areTwoProcesses(logA, logB) {
+				r.duplicates = append(r.duplicates, Duplicate{b, logA, logB})
 				return
 			}
-		}
-		sets.Join(ra, rb)
-		if root := sets.Find(ra); oa != 0 || ob != 0 {
-			owner[root] = cmp.Or(oa, ob)
 		}
 	}
+	r.Join(rootA, rootB)
+	r.owner[r.Find(rootA)] = cmp.Or(ownerA, ownerB)
+}
+
+// joinLoggedAliases joins the aliases that log lines associate, the most reliable kind first.
+func (r *resolver) joinLoggedAliases() {
 	type link struct {
-		a, b  string
-		shape AliasKind
+		a, b string
+		kind AliasKind
 	}
 	var links []link
 	pair := func(a, b string) {
-		if shape := max(KindOf(a), KindOf(b)); shape < WildcardAlias {
-			links = append(links, link{a, b, shape})
+		if kind := max(KindOf(a), KindOf(b)); kind < WildcardAlias {
+			links = append(links, link{a, b, kind})
 		}
 	}
-	several := map[int]bool{}
-	for i, sp := range speakers {
-		owner[speakerAlias(i)] = i + 1
-		sets.Find(speakerAlias(i))
-		several[i] = hasSeveralWriters(sp)
-	}
-	for i, sp := range speakers {
-		for k := range sp.Seen {
-			y := sp.Seen[k].Symptom
+	for i, log := range r.logs {
+		for k := range log.Seen {
+			y := log.Seen[k].Symptom
 			if y == nil {
-				if n := sp.Seen[k].Node; n != 0 && !several[i] {
-					links = append(links, link{speakerAlias(i), strconv.FormatUint(uint64(n), 16), IDAlias})
+				if n := log.Seen[k].Node; n != 0 && !r.isShared[i] {
+					links = append(links, link{logAlias(i), strconv.FormatUint(uint64(n), 16), IDAlias})
 				}
 				continue
 			}
-			if len(y.Peer) > 0 && (y.Sign == raftdiag.LeaderKnown || y.Sign == raftdiag.LeaderLost || y.Sign == raftdiag.HigherTermSeen) && KindOf(y.Peer[0]) < WildcardAlias {
-				sets.Find(y.Peer[0]) // a leader, or a node with a term, is a member, though no other line speaks of it
+			provesMembership := y.Sign == raftdiag.LeaderKnown || y.Sign == raftdiag.LeaderLost || y.Sign == raftdiag.HigherTermSeen
+			if provesMembership && len(y.Peer) > 0 && KindOf(y.Peer[0]) < WildcardAlias {
+				r.Find(y.Peer[0]) // register the peer, even if no other line mentions it
 			}
 			for _, list := range [...][]string{y.Self, y.Peer} {
 				for n := 1; n < len(list); n++ {
@@ -81,49 +104,55 @@ func IdentifyMembers(speakers []*timeline.Speaker) (list []*Member, doubles []Du
 					pair(x.Words[0], x.Words[n])
 				}
 			}
-			if !several[i] && isOwnGossipJoin(sp.Seen[:k+1]) {
-				links = append(links, link{speakerAlias(i), y.Peer[0], KindOf(y.Peer[0])})
+			if !r.isShared[i] && isOwnGossipJoin(log.Seen[:k+1]) {
+				links = append(links, link{logAlias(i), y.Peer[0], KindOf(y.Peer[0])})
 			}
-			if len(y.Self) > 0 && several[i] {
-				sets.Find(y.Self[0]) // each writer is a member
+			if len(y.Self) > 0 && r.isShared[i] {
+				r.Find(y.Self[0]) // each writer is a member
 			}
-			if len(y.Self) > 0 && !several[i] {
+			if len(y.Self) > 0 && !r.isShared[i] {
 				for _, w := range y.Self {
-					if shape := KindOf(w); shape < WildcardAlias {
-						links = append(links, link{speakerAlias(i), w, shape})
+					if kind := KindOf(w); kind < WildcardAlias {
+						links = append(links, link{logAlias(i), w, kind})
 					}
 				}
 			}
 		}
 	}
-	slices.SortStableFunc(links, func(a, b link) int { return cmp.Compare(a.shape, b.shape) })
+	slices.SortStableFunc(links, func(a, b link) int { return cmp.Compare(a.kind, b.kind) })
 	done := map[link]bool{}
 	for _, l := range links {
 		if !done[l] {
 			done[l] = true
-			join(l.a, l.b)
+			r.tryJoin(l.a, l.b)
 		}
 	}
-	// A log that never says who writes it, but for an address or an id, is of the
-	// node that its name means, unless that one is known to have another id.
-	for i, sp := range speakers {
-		votes := listOwnVotes(sp)
-		for _, w := range append(speakerNames(sp), votes...) {
-			if _, known := sets.Parent[w]; !known && !slices.Contains(votes, w) || several[i] || owner[sets.Find(w)] != 0 {
+}
+
+// joinByLogName matches a log that identifies its writer by at most an address or an ID to the node that has the
+// log's name, unless that node is known to have another ID.
+func (r *resolver) joinByLogName() {
+	for i, log := range r.logs {
+		votes := listOwnVotes(log)
+		for _, w := range append(logNames(log), votes...) {
+			_, isAlias := r.Parent[w]
+			if isKnown := isAlias || slices.Contains(votes, w); !isKnown || r.isShared[i] || r.owner[r.Find(w)] != 0 {
 				continue
 			}
-			own := sets.AliasesOf(speakerAlias(i))
-			if lacksNameAndID(own) || !hasAliasOfKind(own, NameAlias) && KindOf(w) == NameAlias && !hasAliasOfKind(sets.AliasesOf(w), IDAlias) {
-				join(speakerAlias(i), w)
+			own := r.AliasesOf(logAlias(i))
+			suppliesName := !hasAliasOfKind(own, NameAlias) && KindOf(w) == NameAlias
+			if lacksNameAndID(own) || suppliesName && !hasAliasOfKind(r.AliasesOf(w), IDAlias) {
+				r.tryJoin(logAlias(i), w)
 			}
 		}
 	}
-	joinSideFiles(sets, speakers, several, owner)
-	hosts := joinHostLogs(sets, speakers, several)
-	identifyByElimination(sets, speakers, several, owner, join)
+}
+
+// listMembers returns a member for each set of aliases, sorted by name. hosts is the result of joinHostLogs.
+func (r *resolver) listMembers(hosts map[int]bool) (list []*Member) {
 	by := map[string]*Member{}
 	of := func(word string) *Member {
-		root := sets.Find(word)
+		root := r.Find(word)
 		m := by[root]
 		if m == nil {
 			m = &Member{}
@@ -132,16 +161,16 @@ func IdentifyMembers(speakers []*timeline.Speaker) (list []*Member, doubles []Du
 		}
 		return m
 	}
-	for w := range sets.Parent {
+	for w := range r.Parent {
 		if w[0] != 0 {
 			m := of(w)
 			m.Aliases = append(m.Aliases, w)
 		}
 	}
-	for i, sp := range speakers {
-		if several[i] {
-			for k := range sp.Seen {
-				s := &sp.Seen[k]
+	for i, log := range r.logs {
+		if r.isShared[i] {
+			for k := range log.Seen {
+				s := &log.Seen[k]
 				if s.Symptom != nil && len(s.Symptom.Self) > 0 {
 					m := of(s.Symptom.Self[0])
 					m.Lines = append(m.Lines, s)
@@ -152,16 +181,16 @@ func IdentifyMembers(speakers []*timeline.Speaker) (list []*Member, doubles []Du
 		if hosts[i] {
 			continue
 		}
-		m := of(speakerAlias(i))
-		m.Logs = append(m.Logs, sp)
-		for k := range sp.Seen {
-			m.Lines = append(m.Lines, &sp.Seen[k])
+		m := of(logAlias(i))
+		m.Logs = append(m.Logs, log)
+		for k := range log.Seen {
+			m.Lines = append(m.Lines, &log.Seen[k])
 		}
-		m.Spans = append(m.Spans, sp.Spans...)
+		m.Spans = append(m.Spans, log.Spans...)
 	}
-	for i, sp := range speakers {
+	for i, log := range r.logs {
 		if hosts[i] {
-			of(speakerAlias(i)).addHostLog(sp)
+			of(logAlias(i)).addHostLog(log)
 		}
 	}
 	list = slices.DeleteFunc(list, func(m *Member) bool { return len(m.Aliases) == 0 && !m.HasLog() })
@@ -179,27 +208,29 @@ func IdentifyMembers(speakers []*timeline.Speaker) (list []*Member, doubles []Du
 	for i, m := range list {
 		m.Index = i
 	}
-	return list, doubles
+	return list
 }
 
 // listOwnVotes returns the names that a log mentions only as the first vote of its campaigns: a candidate votes for itself.
-func listOwnVotes(sp *timeline.Speaker) []string {
+func listOwnVotes(log *timeline.Speaker) []string {
 	isOwn := map[string]bool{}
-	for i := range sp.Seen {
-		if s := &sp.Seen[i]; s.Symptom != nil && len(s.Symptom.Peer) > 0 {
+	for i := range log.Seen {
+		if s := &log.Seen[i]; s.Symptom != nil && len(s.Symptom.Peer) > 0 {
 			soFar, isSeen := isOwn[s.Symptom.Peer[0]]
-			isOwn[s.Symptom.Peer[0]] = (soFar || !isSeen) && s.Symptom.Sign == raftdiag.VoteGot && s.Has(raftdiag.HasCount) && s.Count == 1
+			isFirstVote := s.Symptom.Sign == raftdiag.VoteGot && s.Has(raftdiag.HasCount) && s.Count == 1
+			isOwn[s.Symptom.Peer[0]] = (soFar || !isSeen) && isFirstVote
 		}
 	}
 	return slices.DeleteFunc(slices.Sorted(maps.Keys(isOwn)), func(w string) bool { return !isOwn[w] })
 }
 
-// isOwnGossipJoin reports whether the last of some lines is the first that names a member of gossip, right
-// after the start of Raft: serf adds its own node before any other.
+// isOwnGossipJoin reports whether the last line of seen is the first gossip join right after Raft started. Serf adds its own
+// node before any other.
 func isOwnGossipJoin(seen []timeline.Sighting) bool {
 	const within = 6 // lines
 	joins := func(y *raftdiag.Symptom) bool {
-		return y != nil && y.Sign == raftdiag.LinkUp && y.What == "gossip" && len(y.Peer) > 0
+		isGossipUp := y != nil && y.Sign == raftdiag.LinkUp && y.What == "gossip"
+		return isGossipUp && len(y.Peer) > 0
 	}
 	last := &seen[len(seen)-1]
 	if !joins(last.Symptom) {
@@ -213,14 +244,13 @@ func isOwnGossipJoin(seen []timeline.Sighting) bool {
 	return false
 }
 
-// A Duplicate is an id that two processes use at one time.
+// A Duplicate is an ID that two processes use concurrently.
 type Duplicate struct {
 	ID   string
 	a, b *timeline.Speaker
 }
 
-// isCopy reports whether two logs tell the same: one is a copy of part of the
-// other.
+// isCopy reports whether most lines of the shorter log also appear in the longer one.
 func isCopy(a, b *timeline.Speaker) bool {
 	if len(a.Seen) > len(b.Seen) {
 		a, b = b, a
@@ -249,15 +279,15 @@ func isCopy(a, b *timeline.Speaker) bool {
 	return same*2 > len(a.Seen)
 }
 
-// identifyByElimination finds out who writes the logs that never say so: of the members that
-// others speak of, the one that a log never addresses is its own.
-func identifyByElimination(sets *AliasSets, speakers []*timeline.Speaker, several map[int]bool, owner map[string]int, join func(a, b string)) {
+// identifyByElimination identifies the writers of anonymous logs. If a log addresses all members without a log
+// except one, that one wrote it.
+func (r *resolver) identifyByElimination() {
 	known := map[string]bool{} // aliases of members
-	named := make([]map[string]bool, len(speakers))
-	for i, sp := range speakers {
+	named := make([]map[string]bool, len(r.logs))
+	for i, log := range r.logs {
 		named[i] = map[string]bool{}
-		for k := range sp.Seen {
-			y := sp.Seen[k].Symptom
+		for k := range log.Seen {
+			y := log.Seen[k].Symptom
 			if y == nil {
 				continue
 			}
@@ -270,8 +300,9 @@ func identifyByElimination(sets *AliasSets, speakers []*timeline.Speaker, severa
 				continue
 			}
 			switch y.Sign {
-			case raftdiag.LinkUp, raftdiag.LinkDown, raftdiag.ContactLost, raftdiag.VoteAsked, raftdiag.VoteGot, raftdiag.VoteDenied, raftdiag.VoteGranted,
-				raftdiag.VoteRefused, raftdiag.VoteIgnored, raftdiag.AppendRefused, raftdiag.SendDropped, raftdiag.SnapshotSent:
+			case raftdiag.LinkUp, raftdiag.LinkDown, raftdiag.ContactLost, raftdiag.VoteAsked, raftdiag.VoteGot, raftdiag.VoteDenied,
+				raftdiag.VoteGranted, raftdiag.VoteRefused, raftdiag.VoteIgnored, raftdiag.AppendRefused, raftdiag.SendDropped,
+				raftdiag.SnapshotSent:
 				named[i][y.Peer[0]] = true
 				if y.What != "gossip" {
 					known[y.Peer[0]] = true
@@ -281,25 +312,25 @@ func identifyByElimination(sets *AliasSets, speakers []*timeline.Speaker, severa
 	}
 	for changed := true; changed; {
 		changed = false
-		nameless := 0 // logs of which nothing says whose they are
-		for i := range speakers {
-			if !several[i] && len(sets.AliasesOf(speakerAlias(i))) == 1 {
-				nameless++
+		anonymous := 0
+		for i := range r.logs {
+			if r.isAnonymous(i) {
+				anonymous++
 			}
 		}
 		roots := map[string]bool{}
 		for w := range known {
-			if root := sets.Find(w); owner[root] == 0 {
+			if root := r.Find(w); r.owner[root] == 0 {
 				roots[root] = true
 			}
 		}
-		for i := range speakers {
-			if several[i] || len(sets.AliasesOf(speakerAlias(i))) > 1 {
+		for i := range r.logs {
+			if !r.isAnonymous(i) {
 				continue
 			}
 			addressed := map[string]bool{}
 			for w := range named[i] {
-				addressed[sets.Find(w)] = true
+				addressed[r.Find(w)] = true
 			}
 			var left []string
 			for root := range roots {
@@ -307,8 +338,11 @@ func identifyByElimination(sets *AliasSets, speakers []*timeline.Speaker, severa
 					left = append(left, root)
 				}
 			}
-			if len(left) == 1 && (len(addressed) > 0 || nameless == 1 && isSilentWhileMissed(sets, speakers, i, left[0])) {
-				join(speakerAlias(i), left[0])
+			if len(left) != 1 {
+				continue
+			}
+			if len(addressed) > 0 || anonymous == 1 && r.isSilentWhileMissed(i, left[0]) {
+				r.tryJoin(logAlias(i), left[0])
 				changed = true
 				break
 			}
@@ -316,29 +350,33 @@ func identifyByElimination(sets *AliasSets, speakers []*timeline.Speaker, severa
 	}
 }
 
-// isSilentWhileMissed reports whether a log falls silent before others begin to miss a node, and
-// goes on, if at all, with a start once they miss it no more: it may be that node's.
-func isSilentWhileMissed(sets *AliasSets, speakers []*timeline.Speaker, i int, root string) bool {
+// isSilentWhileMissed reports whether log i could belong to the node root: it falls silent before peers lose
+// contact with that node, and resumes, if at all, with a start after their last error.
+func (r *resolver) isSilentWhileMissed(i int, root string) bool {
 	from, to := Forever, raftdiag.NoStamp
-	for _, sp := range speakers {
-		for k := range sp.Seen {
-			if s := &sp.Seen[k]; s.Symptom != nil && IsLink[s.Symptom.Sign] && len(s.Symptom.Peer) > 0 && sets.Find(s.Symptom.Peer[0]) == root {
+	for _, log := range r.logs {
+		for k := range log.Seen {
+			s := &log.Seen[k]
+			if IsLink[SignOf(&s.Event)] && len(s.Symptom.Peer) > 0 && r.Find(s.Symptom.Peer[0]) == root {
 				from, to = min(from, s.Time), max(to, s.Until)
 			}
 		}
 	}
-	spans := speakers[i].Spans
+	spans := r.logs[i].Spans
 	if from == Forever || len(spans) == 0 {
 		return false
 	}
 	next := slices.IndexFunc(spans, func(s timeline.Span) bool { return s.To >= from })
-	return next < 0 || next > 0 && spans[next].From >= to && slices.ContainsFunc(speakers[i].Seen, func(s timeline.Sighting) bool {
+	if next < 0 {
+		return true
+	}
+	return next > 0 && spans[next].From >= to && slices.ContainsFunc(r.logs[i].Seen, func(s timeline.Sighting) bool {
 		return s.Time >= to && s.Time <= spans[next].To && SignOf(&s.Event) == raftdiag.StartedUp
 	})
 }
 
-// runAtSameTime reports whether two logs run at the same time for longer than the
-// seam of a rotation.
+// runAtSameTime reports whether two logs overlap by more than the 50 ms that log rotation can explain. Logs without
+// timestamps are assumed to overlap.
 func runAtSameTime(a, b *timeline.Speaker) bool {
 	if a == b || len(a.Spans) == 0 || len(b.Spans) == 0 {
 		return a != b
@@ -348,12 +386,12 @@ func runAtSameTime(a, b *timeline.Speaker) bool {
 	return to-from > 5e7
 }
 
-// hasSeveralWriters reports whether the ids by which a log's writer calls itself alternate.
-func hasSeveralWriters(sp *timeline.Speaker) bool {
+// hasSeveralWriters reports whether a log alternates between different IDs for its own node.
+func hasSeveralWriters(log *timeline.Speaker) bool {
 	turns, last := 0, ""
 	first := map[string]int{}
-	for k := range sp.Seen {
-		y := sp.Seen[k].Symptom
+	for k := range log.Seen {
+		y := log.Seen[k].Symptom
 		if y == nil || len(y.Self) == 0 || KindOf(y.Self[0]) != IDAlias {
 			continue
 		}
@@ -369,20 +407,20 @@ func hasSeveralWriters(sp *timeline.Speaker) bool {
 	return len(first) > 1 && turns >= 2
 }
 
-// speakerNames returns what a log is called: its prefix, or its file's name
-// without the ending, then the directories that it is in.
-func speakerNames(sp *timeline.Speaker) []string {
-	if sp.Writer != "" {
-		names := []string{strings.ToLower(sp.Writer)}
-		if namespace, _ := logpath.Container("", sp.Writer); namespace != "" {
-			names[0] = strings.Split(sp.Writer, "/")[1] // the pod
+// logNames returns the candidate names of a log, best first: its line prefix, or else its file name without the
+// extension, followed by its parent directories.
+func logNames(log *timeline.Speaker) []string {
+	if log.Writer != "" {
+		names := []string{strings.ToLower(log.Writer)}
+		if namespace, _ := logpath.Container("", log.Writer); namespace != "" {
+			names[0] = strings.Split(log.Writer, "/")[1] // the pod
 		}
-		for part := range strings.SplitSeq(sp.Writer, "/") { // pod/raft-0/app
+		for part := range strings.SplitSeq(log.Writer, "/") { // pod/raft-0/app
 			names = append(names, strings.ToLower(part))
 		}
 		return names
 	}
-	parts := strings.Split(strings.ReplaceAll(sp.Source, "\\", "/"), "/")
+	parts := strings.Split(strings.ReplaceAll(log.Source, "\\", "/"), "/")
 	base := parts[len(parts)-1]
 	if i := strings.IndexByte(base, '.'); i > 0 {
 		base = base[:i]

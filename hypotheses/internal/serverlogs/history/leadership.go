@@ -8,20 +8,20 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
 )
 
-// retractOwnFounding takes back that a node leads in its first terms if it follows another in term 1
-// later: it founded a group of its own, and gave that up to join this one.
-func retractOwnFounding(said []*Fact) {
-	founded := map[string][]*Fact{}
-	for _, f := range said {
+// retractSoloBootstrap discards a node's leadership in its first terms if it later follows another node in term 1: it
+// bootstrapped a group of its own, and abandoned that to join this one.
+func retractSoloBootstrap(facts []*Fact) {
+	soloLeads := map[string][]*Fact{}
+	for _, f := range facts {
 		switch {
 		case f.Term >= Repeated || !f.Has(raftdiag.HasTerm):
 		case f.View == Leads:
-			founded[f.Group] = append(founded[f.Group], f)
+			soloLeads[f.Group] = append(soloLeads[f.Group], f)
 		case f.View == KnowsLeader && f.Term == 1:
-			for _, x := range founded[f.Group] {
+			for _, x := range soloLeads[f.Group] {
 				x.View = NoView
 			}
-			delete(founded, f.Group)
+			delete(soloLeads, f.Group)
 		}
 	}
 }
@@ -30,7 +30,9 @@ func retractOwnFounding(said []*Fact) {
 func (h *History) ensureGroup(name string) *Leadership {
 	l := h.Groups[name]
 	if l == nil {
-		l = &Leadership{Group: name, Leaderless: map[*Member][]*Span{}, OpenLeaderless: map[*Member]*Span{}, LeaderlessUntil: map[*Member]raftdiag.Stamp{}, LastViewAt: map[*Member]raftdiag.Stamp{}, transferAt: -Forever, LeaderOfTerm: map[raftdiag.Term]*Member{}}
+		l = &Leadership{Group: name, Leaderless: map[*Member][]*Span{}, OpenLeaderless: map[*Member]*Span{},
+			LeaderlessUntil: map[*Member]raftdiag.Stamp{}, LastViewAt: map[*Member]raftdiag.Stamp{}, transferAt: -Forever,
+			LeaderOfTerm: map[raftdiag.Term]*Member{}}
 		h.Groups[name] = l
 		h.GroupNames = append(h.GroupNames, name)
 	}
@@ -40,9 +42,9 @@ func (h *History) ensureGroup(name string) *Leadership {
 // findLeaderships finds the leader changes, the times in which a group has no leader,
 // and those in which a node knows none.
 func (h *History) findLeaderships() {
-	young := map[*Member]bool{}
-	alone := map[*Member]bool{}  // its own lines list it as the only voter
-	forced := map[*Member]bool{} // it has dropped the other members, and the group goes on with it
+	justStarted := map[*Member]bool{} // it has logged nothing about a leader since it started
+	alone := map[*Member]bool{}       // its own lines list it as the only voter
+	forced := map[*Member]bool{}      // it was forced to drop the other members, so it now represents the group
 	for _, f := range h.Facts {
 		if f.At >= h.ShutdownAt {
 			break
@@ -54,8 +56,8 @@ func (h *History) findLeaderships() {
 				alone[m] = size == 1 && !forced[m] && !slices.ContainsFunc(list, func(n *Member) bool { return n != m && len(m.Aliases) > 0 })
 			}
 		}
-		if l := h.Groups[f.Group]; f.Sign == raftdiag.LogConflict && f.What() == "" && l != nil && l.Leader != nil && l.OpenOutage == nil {
-			if s := l.OpenLeaderless[m]; s != nil && len(l.Changes) > 0 && l.Changes[len(l.Changes)-1].Line.Seq > s.First.Seq {
+		if l := h.Groups[f.Group]; f.Sign == raftdiag.LogConflict && f.What() == "" && l.hasLeader() {
+			if s, c := l.OpenLeaderless[m], l.LastChange(); s != nil && c != nil && c.Line.Seq > s.First.Seq {
 				l.endLeaderless(m, f) // the entries of a leader that was elected since replace its own
 			}
 		}
@@ -79,25 +81,15 @@ func (h *History) findLeaderships() {
 				x.endLeaderless(m, f)
 			}
 			// A new run knows nothing yet. ovsdb-server prints its start after its first election.
-			young[m] = l.LastNamed == nil || l.LastNamed.By != m || l.LastNamed.View != Leads || l.LastNamed.At != f.At
+			isLastLeader := l.LastNamed != nil && l.LastNamed.By == m && l.LastNamed.View == Leads
+			justStarted[m] = !isLastLeader || l.LastNamed.At != f.At
 		} else if v == Leads || v == KnowsLeader || v == Leaderless {
-			delete(young, m)
+			delete(justStarted, m)
 		}
-		if v == Yields { // a candidate yields to somebody; a leader that steps down knows nobody yet
-			lost := l.OpenLeaderless[m]
-			switch {
-			case young[m]:
-				v = NoView
-			case l.Leader == m || l.Leader == nil && h.seemsToLead(f):
-				v, l.Leader = Leaderless, m
-			case lost != nil && lost.First.Sign != raftdiag.QuorumLost:
-				v = KnowsLeader
-				if namesLeader := f.Symptom != nil && len(f.Symptom.Peer) > 0; !namesLeader && !l.isNamedSince(lost.From-h.Timeouts(Around)) {
-					l.LastYield = f
-				}
-			default:
-				v = NoView
-			}
+		if v == Yields && justStarted[m] {
+			v = NoView
+		} else if v == Yields {
+			v = h.resolveStepDown(l, f)
 		}
 		if v == Leaderless {
 			h.markLateLoss(l, f)
@@ -108,31 +100,55 @@ func (h *History) findLeaderships() {
 		l.LastViewAt[m] = f.At
 		switch v {
 		case Leads, KnowsLeader:
-			l.HasKnownLeader = true
-			if f.View != Yields {
-				if v == Leads || f.Sign == raftdiag.LeaderKnown && f.About != nil {
-					h.addRestartOutage(l, f)
-				}
-				l.LastNamed, l.LastYield = f, nil
-			}
-			l.endLeaderless(m, f)
-			x := f.About
-			if v == Leads {
-				x = m
-			} else if f.HasSign(raftdiag.VoteIgnored, raftdiag.SnapshotApplied, raftdiag.ApplyBehind) {
-				x = nil
-			}
-			if h.isOutdated(l, f) {
-				x = nil
-			}
-			if x != nil && (x != l.Leader || l.OpenOutage != nil) {
-				h.addChange(l, f, x)
-			}
+			h.noteLeader(l, f)
 		case Leaderless:
 			h.noteImpliedLeader(l, f)
 			h.beginLeaderless(l, f)
 		}
 	}
+	h.finishLeaderships()
+}
+
+// resolveStepDown interprets a change to follower that names no leader. A leader that steps down knows
+// no successor yet, whereas a candidate steps down because another node has won.
+func (h *History) resolveStepDown(l *Leadership, f *Fact) View {
+	if l.Leader == f.By || l.Leader == nil && h.seemsToLead(f) {
+		l.Leader = f.By
+		return Leaderless
+	}
+	lost := l.OpenLeaderless[f.By]
+	if lost == nil || lost.First.Sign == raftdiag.QuorumLost {
+		return NoView
+	}
+	if namesLeader := f.Symptom != nil && len(f.Symptom.Peer) > 0; !namesLeader && !l.isNamedSince(lost.From-h.Timeouts(Around)) {
+		l.LastYield = f
+	}
+	return KnowsLeader
+}
+
+// noteLeader records that the node that logged f has a leader, and a leader change if f identifies a new one.
+func (h *History) noteLeader(l *Leadership, f *Fact) {
+	l.HasKnownLeader = true
+	if f.View != Yields {
+		if f.View == Leads || f.Sign == raftdiag.LeaderKnown && f.About != nil {
+			h.addRestartOutage(l, f)
+		}
+		l.LastNamed, l.LastYield = f, nil
+	}
+	l.endLeaderless(f.By, f)
+	leader := f.About
+	if f.View == Leads {
+		leader = f.By
+	} else if f.HasSign(raftdiag.VoteIgnored, raftdiag.SnapshotApplied, raftdiag.ApplyBehind) {
+		return // these imply a leader without identifying it
+	}
+	if isNew := leader != l.Leader || l.OpenOutage != nil; leader != nil && isNew && !h.isOutdated(l, f) {
+		h.addChange(l, f, leader)
+	}
+}
+
+// finishLeaderships classifies the changes, discards the results for mixed groups and builds the indexes.
+func (h *History) finishLeaderships() {
 	for _, name := range h.GroupNames {
 		l := h.Groups[name]
 		h.markOrdinaryChanges(l)
@@ -165,7 +181,7 @@ func (h *History) beginLeaderless(l *Leadership, f *Fact) {
 	switch {
 	case l.Leader != nil:
 	case f.Sign == raftdiag.QuorumLost:
-		l.Leader = m // only a leader says so
+		l.Leader = m // only a leader logs this
 	case f.NamesLostLeader():
 		l.Leader, l.HasKnownLeader = f.About, true
 		h.FirstLeaderAt = min(h.FirstLeaderAt, f.At-h.Timeout)
@@ -173,26 +189,30 @@ func (h *History) beginLeaderless(l *Leadership, f *Fact) {
 	if l.OpenOutage != nil || l.Leader == nil {
 		return
 	}
-	many := 0
+	leaderless := 0
 	for n := range l.OpenLeaderless {
-		if f.At-l.LeaderlessUntil[n] <= h.Timeouts(Missed) { // who knows none says so again
-			many++
+		if f.At-l.LeaderlessUntil[n] <= h.Timeouts(Missed) { // a node that still has no leader would have logged so again
+			leaderless++
 		}
 	}
-	if m == l.Leader || many >= h.Quorum(l.Group) {
-		l.OpenOutage = &Span{From: f.At, To: Forever, First: f, Group: l.Group, OldLeader: l.Leader, IsUnplanned: !h.IsPlannedHandover(l, f.At), Deposer: h.findDeposer(l, f)}
-		for _, n := range h.Members { // who missed the leader before it restarted has had none since then
+	if m == l.Leader || leaderless >= h.Quorum(l.Group) {
+		l.OpenOutage = &Span{From: f.At, To: Forever, First: f, Group: l.Group, OldLeader: l.Leader,
+			IsUnplanned: !h.IsPlannedHandover(l, f.At), Deposer: h.findDeposer(l, f)}
+		for _, n := range h.Members { // backdate the outage to when a follower lost the leader, if that was down then
 			if s := l.OpenLeaderless[n]; s != nil && s.From < l.OpenOutage.From && h.isDownSince(l.Leader, s.From, f.At) {
 				l.OpenOutage.From, l.OpenOutage.First = s.From, s.First
 			}
 		}
-		h.Outages = append(h.Outages, l.OpenOutage)
-		l.Outages = append(l.Outages, l.OpenOutage)
+		h.addOutage(l, l.OpenOutage)
 	}
 }
 
-// endSpansAtGap ends the times without a leader at their last line, if the next comes long after
-// it and the nodes did not run in between: one stops or starts, or its campaigns cease.
+func (h *History) addOutage(l *Leadership, o *Span) {
+	h.Outages, l.Outages = append(h.Outages, o), append(l.Outages, o)
+}
+
+// endSpansAtGap closes the open leaderless spans at their last line if next comes much later and the nodes were evidently
+// not running in between: one of them stopped or restarted, or repeated campaigns ceased.
 func (h *History) endSpansAtGap(l *Leadership, next *Fact) {
 	if len(l.OpenLeaderless) == 0 || !h.HasStamps {
 		return
@@ -201,8 +221,13 @@ func (h *History) endSpansAtGap(l *Leadership, next *Fact) {
 	for m, s := range l.OpenLeaderless {
 		from, last = min(from, s.From), max(last, l.LeaderlessUntil[m])
 	}
-	if next.At-last <= h.Timeouts(LongQuiet) || !(next.BeginsRun && l.OpenLeaderless[next.By] != nil) && (!l.HasKnownLeader || !h.HasRepeatedCampaigns(&Span{From: from, To: last})) &&
-		!slices.ContainsFunc(Between(h.Facts, last-h.Timeouts(Quiet), last+h.Timeouts(Quiet)), WithSign(raftdiag.ShuttingDown, raftdiag.Died)) {
+	if next.At-last <= h.Timeouts(LongQuiet) {
+		return
+	}
+	isRestart := next.BeginsRun && l.OpenLeaderless[next.By] != nil
+	wasInterrupted := isRestart || l.HasKnownLeader && h.HasRepeatedCampaigns(&Span{From: from, To: last})
+	nearby := Between(h.Facts, last-h.Timeouts(Quiet), last+h.Timeouts(Quiet))
+	if !wasInterrupted && !slices.ContainsFunc(nearby, WithSign(raftdiag.ShuttingDown, raftdiag.Died)) {
 		return
 	}
 	for m, s := range l.OpenLeaderless {
@@ -214,16 +239,20 @@ func (h *History) endSpansAtGap(l *Leadership, next *Fact) {
 	}
 }
 
-// noteImpliedLeader ends the times without a leader before a campaign that prints how long it waited, if the
-// terms since the last one are far too few for the time between them: without a leader, each wait brings a term.
+// noteImpliedLeader infers an unlogged leader between two campaigns that print their timeout. Without a leader every timeout
+// raises the term, so far too few terms for the elapsed time imply that there was one.
 func (h *History) noteImpliedLeader(l *Leadership, f *Fact) {
 	if f.Sign != raftdiag.CampaignBegun || !f.Has(raftdiag.HasTerm) {
 		return
 	}
 	before, wait := l.lastCampaign, raftdiag.Stamp(f.Duration)
 	l.lastCampaign = f
-	if before == nil || wait == 0 || l.HasKnownLeader || !h.HasStamps || f.Term <= before.Term || h.StartsAgain(f.By, before.At) ||
-		float64(f.At-before.End) <= Missed*float64(wait)*float64(f.Term-before.Term) {
+	canMeasure := before != nil && wait != 0 && h.HasStamps
+	if !canMeasure || l.HasKnownLeader {
+		return
+	}
+	isComparable := f.Term > before.Term && !h.StartsAgain(f.By, before.At)
+	if !isComparable || float64(f.At-before.End) <= Missed*float64(wait)*float64(f.Term-before.Term) {
 		return
 	}
 	l.Elections = append(l.Elections, f)
@@ -234,10 +263,20 @@ func (h *History) noteImpliedLeader(l *Leadership, f *Fact) {
 
 // ListSuccessions returns the changes in which one leader replaces another.
 func (l *Leadership) ListSuccessions() []*LeaderChange {
-	return generic.Filter(l.Changes, func(c *LeaderChange) bool { return c.Old != nil && c.Old != c.New })
+	return generic.Filter(l.Changes, (*LeaderChange).IsSuccession)
 }
 
-// isNamedSince reports whether a line has told of a leader outright since a moment.
+// LastChange returns the most recent leader change, or nil. l may be nil.
+func (l *Leadership) LastChange() *LeaderChange {
+	if l == nil || len(l.Changes) == 0 {
+		return nil
+	}
+	return l.Changes[len(l.Changes)-1]
+}
+
+func (l *Leadership) hasLeader() bool { return l != nil && l.Leader != nil && l.OpenOutage == nil }
+
+// isNamedSince reports whether a line has shown a leader explicitly since the given time.
 func (l *Leadership) isNamedSince(at raftdiag.Stamp) bool {
 	return l.LastNamed != nil && l.LastNamed.End >= at
 }
@@ -250,101 +289,114 @@ func (l *Leadership) endLeaderless(m *Member, f *Fact) {
 	}
 }
 
-// addChange notes that a member leads from here on.
-func (h *History) addChange(l *Leadership, f *Fact, x *Member) {
+// addChange records that leader leads from f on, and classifies the change.
+func (h *History) addChange(l *Leadership, f *Fact, leader *Member) {
 	h.FirstLeaderAt = min(h.FirstLeaderAt, f.At)
-	c := &LeaderChange{At: f.At, IsPlanned: h.IsPlannedHandover(l, f.At), Line: f, Group: l.Group, Old: l.Leader, New: x}
-	if f.Has(raftdiag.HasTerm) && f.Term != 0 {
+	c := &LeaderChange{At: f.At, IsPlanned: h.IsPlannedHandover(l, f.At), Line: f, Group: l.Group, Old: l.Leader, New: leader}
+	if f.hasNonzeroTerm() {
 		c.Term = f.Term
-		if old := l.LeaderOfTerm[f.Term]; old != nil && old != x {
+		if old := l.LeaderOfTerm[f.Term]; old != nil && old != leader {
 			l.IsMixed = true
 		} else {
-			l.LeaderOfTerm[f.Term] = x
+			l.LeaderOfTerm[f.Term] = leader
 		}
 	}
-	kept := l.Leader != nil && h.keepsLeading(l.Leader, f.At)
-	bad := func(s *Span) bool {
-		return s.First.HasSign(raftdiag.LeaderLost, raftdiag.QuorumLost, raftdiag.CampaignBegun) || s.First.Sign == raftdiag.RoleTaken && kept
-	}
-	var missing []*Span
-	for _, m := range h.Members {
-		if s := l.OpenLeaderless[m]; s != nil && bad(s) {
-			missing = append(missing, s)
+	h.recordOutageBefore(l, c)
+	if last := l.LastChange(); last != nil && c.Old != leader && !c.IsUnplanned {
+		c.IsRapid = f.At-last.At < h.Timeouts(Missed) && !h.isStoppingAt(c.Old, f.At) // a rolling restart may be quick
+		if !h.HasStamps {
+			// The interval is unknown, so repeated changes count, and one requested transfer does not.
+			c.IsRapid = last.Old != nil || c.IsRapid && !c.IsPlanned
 		}
 	}
-	if own := l.Leaderless[f.By]; len(own) > 0 {
-		if s := own[len(own)-1]; s.To == f.At && bad(s) {
-			missing = append(missing, s)
-		}
+	if hasCause := c.IsPlanned || c.IsUnplanned; !hasCause && c.IsSuccession() && !c.Old.HasLog() {
+		campaigns := Between(h.Campaigns[leader.Index], f.At-h.Timeouts(Around), f.At)
+		hasCampaigned := f.By == leader && slices.ContainsFunc(campaigns, func(f *Fact) bool { return f.Group == l.Group })
+		c.IsUnexplained = hasCampaigned && len(Between(h.FactsAbout[c.Old.Index], f.At, Forever)) == 0
 	}
-	c.IsUnplanned = len(missing) > 0 && !h.IsPlannedHandover(l, f.At)
-	switch {
-	case l.OpenOutage != nil:
-		o := l.OpenOutage
-		l.OpenOutage = nil
-		o.To, o.Last = f.At, f
-		o.IsUnplanned = o.IsUnplanned && (len(missing) > 0 || f.At-o.From > h.Timeouts(AtOnce)) // else it was handed over
-	case l.Leader != nil && l.Leader != x && c.IsUnplanned: // nobody campaigns before it missed its leader for a timeout
-		o := &Span{From: missing[0].From, To: f.At, First: missing[0].First, Last: f, Group: l.Group, OldLeader: l.Leader, IsUnplanned: true}
-		for _, s := range missing {
-			o.From = min(o.From, s.From)
+	l.endLeaderless(leader, f) // its own log may end before it reports the win
+	s := l.OpenLeaderless[c.Old]
+	onlySteppedDown := s != nil && s.First.View == Yields && l.LeaderlessUntil[c.Old] == s.First.End
+	if onlySteppedDown && f.At-s.From <= h.Timeouts(AtOnce) {
+		l.endLeaderless(c.Old, f) // it made way for its successor, and not every log names a new leader
+	}
+	l.Changes = append(l.Changes, c)
+	h.Changes = append(h.Changes, c)
+	l.Leader = leader
+}
+
+// recordOutageBefore decides whether c is unplanned, and closes or infers the outage that it ends.
+func (h *History) recordOutageBefore(l *Leadership, c *LeaderChange) {
+	f := c.Line
+	losses := h.listLeaderLosses(l, f)
+	c.IsUnplanned = len(losses) > 0 && !c.IsPlanned
+	if o := l.OpenOutage; o != nil {
+		o.To, o.Last, l.OpenOutage = f.At, f, nil
+		o.IsUnplanned = o.IsUnplanned && (len(losses) > 0 || f.At-o.From > h.Timeouts(AtOnce)) // otherwise a handover
+		return
+	}
+	if !c.IsSuccession() || c.IsPlanned {
+		return
+	}
+	// A follower campaigns only after a full timeout without its leader, so the outage began that much earlier.
+	o := &Span{From: f.At - h.Timeout, To: f.At, First: f, Last: f, Group: l.Group, OldLeader: c.Old, IsUnplanned: true}
+	if c.IsUnplanned {
+		o.First = losses[0].First
+		for _, s := range losses {
+			o.From = min(o.From, s.From-h.Timeout)
 		}
-		o.From -= h.Timeout
-		h.Outages = append(h.Outages, o)
-		l.Outages = append(l.Outages, o)
-	case l.Leader != nil && l.Leader != x && !h.IsPlannedHandover(l, f.At):
-		o := &Span{From: f.At - h.Timeout, To: f.At, First: f, Last: f, Group: l.Group, OldLeader: l.Leader, IsUnplanned: true}
-		if broken := h.findLeaderFailure(l, f.At); broken != nil {
-			o.From, o.First = broken.At, broken
+	} else {
+		if failure := h.findLeaderFailure(l, f.At); failure != nil {
+			o.From, o.First = failure.At, failure
 		}
 		if lost := h.findLateDisconnect(l, f.At); lost != nil && o.First == f {
 			c.IsLearnedLate, c.LearnedAt = true, lost.At
 		}
-		if c.IsUnplanned = o.First != f || c.IsLearnedLate; c.IsUnplanned {
-			h.Outages = append(h.Outages, o)
-			l.Outages = append(l.Outages, o)
-		}
+		c.IsUnplanned = o.First != f || c.IsLearnedLate
 	}
-	if l.Leader != x && !c.IsUnplanned && len(l.Changes) > 0 {
-		last := l.Changes[len(l.Changes)-1]
-		c.IsRapid = f.At-last.At < h.Timeouts(Missed) && !h.isStoppingAt(l.Leader, f.At) // a rolling restart may be quick
-		if !h.HasStamps {                                                                // nothing shows how soon it came, so repeated changes count, and one requested transfer does not
-			c.IsRapid = last.Old != nil || c.IsRapid && !h.IsPlannedHandover(l, f.At)
-		}
+	if c.IsUnplanned {
+		h.addOutage(l, o)
 	}
-	if old := l.Leader; old != nil && old != x && !old.HasLog() && !c.IsUnplanned && !h.IsPlannedHandover(l, f.At) {
-		mentioned := Between(h.FactsAbout[old.Index], f.At, Forever)
-		c.IsUnexplained = f.By == x && slices.ContainsFunc(Between(h.Campaigns[x.Index], f.At-h.Timeouts(Around), f.At), func(f *Fact) bool { return f.Group == l.Group }) &&
-			len(mentioned) == 0
-	}
-	l.endLeaderless(x, f) // others follow it, though its own log may end before it says so
-	if s := l.OpenLeaderless[c.Old]; s != nil && s.First.View == Yields && f.At-s.From <= h.Timeouts(AtOnce) && l.LeaderlessUntil[c.Old] == s.First.End {
-		l.endLeaderless(c.Old, f) // it stepped down for its successor, and not all logs name a new leader
-	}
-	l.Changes = append(l.Changes, c)
-	h.Changes = append(h.Changes, c)
-	l.Leader = x
 }
 
-// keepsLeading reports whether a leader's log, which tells when it yields, does not when
-// another is elected: then it did not hand over.
+// listLeaderLosses returns the leaderless spans that last until f and began with the loss of the leader, not a handover.
+func (h *History) listLeaderLosses(l *Leadership, f *Fact) (losses []*Span) {
+	keptLeading := l.Leader != nil && h.keepsLeading(l.Leader, f.At)
+	isLoss := func(s *Span) bool {
+		return s.First.HasSign(raftdiag.LeaderLost, raftdiag.QuorumLost, raftdiag.CampaignBegun) ||
+			s.First.Sign == raftdiag.RoleTaken && keptLeading
+	}
+	for _, m := range h.Members {
+		if s := l.OpenLeaderless[m]; s != nil && isLoss(s) {
+			losses = append(losses, s)
+		}
+	}
+	if own := l.Leaderless[f.By]; len(own) > 0 {
+		if s := own[len(own)-1]; s.To == f.At && isLoss(s) {
+			losses = append(losses, s)
+		}
+	}
+	return losses
+}
+
+// keepsLeading reports whether a leader that normally logs its step-downs logged none when its successor was elected, which
+// rules out a handover.
 func (h *History) keepsLeading(m *Member, at raftdiag.Stamp) bool {
-	said := h.FactsBy[m.Index]
-	tells, known := h.logsYields[m]
+	facts := h.FactsBy[m.Index]
+	logsStepDowns, known := h.logsYields[m]
 	if !known {
 		if h.logsYields == nil {
 			h.logsYields = map[*Member]bool{}
 		}
-		tells = slices.ContainsFunc(said, func(f *Fact) bool { return f.View == Yields })
-		h.logsYields[m] = tells
+		logsStepDowns = slices.ContainsFunc(facts, func(f *Fact) bool { return f.View == Yields })
+		h.logsYields[m] = logsStepDowns
 	}
-	return tells && m.HasLog() && m.FirstLineAt() < at &&
-		!slices.ContainsFunc(Between(said, at-h.Timeouts(Missed), at+h.Timeouts(AtOnce)), func(f *Fact) bool { return f.View == Yields || f.View == KnowsLeader })
+	wouldLog := logsStepDowns && m.HasLog() && m.FirstLineAt() < at
+	return wouldLog && !slices.ContainsFunc(Between(facts, at-h.Timeouts(Missed), at+h.Timeouts(AtOnce)), (*Fact).FollowsOrYields)
 }
 
-// findLeaderFailure returns the first line since the last leader change, and not long before a
-// moment, by which the leader fails or another cannot reach it. That its connections
-// were closed or are refused also follows an orderly stop.
+// findLeaderFailure returns the first line, shortly before at and after the last leader change, in which the leader's
+// storage fails or a peer cannot reach it. Closed and refused connections do not count: a clean shutdown causes those too.
 func (h *History) findLeaderFailure(l *Leadership, at raftdiag.Stamp) *Fact {
 	since := at - h.Timeouts(Quiet)
 	if n := len(l.Changes); n > 0 {
@@ -363,8 +415,8 @@ func (h *History) findLeaderFailure(l *Leadership, at raftdiag.Stamp) *Fact {
 	return own
 }
 
-// findLateDisconnect returns the line with which another node gives up its connection to a leader, whose log has said
-// nothing of its successor until then: the transport waits longer than Raft does.
+// findLateDisconnect returns the line in which a peer drops its connection to a replaced leader that has not yet logged the
+// change. The transport's timeout is longer than Raft's.
 func (h *History) findLateDisconnect(l *Leadership, at raftdiag.Stamp) *Fact {
 	later := Between(h.Disconnects[l.Leader.Index], at, Forever)
 	if len(later) == 0 || !l.Leader.HasLog() || l.Leader.FirstLineAt() > at {
@@ -378,28 +430,26 @@ func (h *History) findLateDisconnect(l *Leadership, at raftdiag.Stamp) *Fact {
 	return later[0]
 }
 
-// markLateLoss notes that a former leader lost its followers, or its leader, and has not said
-// since its successor was elected that it knows of that: it did not hand over.
+// markLateLoss marks the last change as unplanned if the old leader now reports losing its quorum or leader, and had not
+// noticed the election until then. That rules out a handover.
 func (h *History) markLateLoss(l *Leadership, f *Fact) {
 	if f.By == l.Leader || len(l.Changes) == 0 || !f.HasSign(raftdiag.QuorumLost, raftdiag.LeaderLost) {
 		return
 	}
-	c := l.Changes[len(l.Changes)-1]
-	if c.Old != f.By || c.IsUnplanned || f.At-c.At <= h.Timeouts(AtOnce) || l.LastViewAt[f.By] >= c.At || c.At-l.transferAt < h.Timeouts(Missed) || h.IsPlannedStop(c.Old, c.At) {
+	c := l.LastChange()
+	wasUnaware := c.Old == f.By && f.At-c.At > h.Timeouts(AtOnce) && l.LastViewAt[f.By] < c.At
+	if !wasUnaware || c.IsUnplanned {
 		return
 	}
-	if h.isStoppingAt(f.By, f.At) {
-		return // it says so as part of an orderly stop
+	if c.At-l.transferAt < h.Timeouts(Missed) || h.IsPlannedStop(c.Old, c.At) || h.isStoppingAt(f.By, f.At) {
+		return // a transfer or a clean shutdown explains the line
 	}
 	c.IsUnplanned, c.IsLearnedLate, c.IsRapid, c.LearnedAt = true, true, false, f.At
 	h.LateLosses[f] = true
-	o := &Span{From: c.At - h.Timeout, To: c.At, First: c.Line, Last: c.Line, Group: l.Group, OldLeader: c.Old, IsUnplanned: true}
-	h.Outages = append(h.Outages, o)
-	l.Outages = append(l.Outages, o)
+	h.addOutage(l, &Span{From: c.At - h.Timeout, To: c.At, First: c.Line, Last: c.Line, Group: l.Group, OldLeader: c.Old, IsUnplanned: true})
 }
 
-// IsPlannedHandover reports whether a transfer or an orderly stop explains a change of leader at a
-// moment.
+// IsPlannedHandover reports whether a transfer or a clean shutdown explains a leader change at the given time.
 func (h *History) IsPlannedHandover(l *Leadership, at raftdiag.Stamp) bool {
 	if at-l.transferAt < h.Timeouts(Missed) || h.IsPlannedStop(l.Leader, at) {
 		return true
@@ -410,12 +460,17 @@ func (h *History) IsPlannedHandover(l *Leadership, at raftdiag.Stamp) bool {
 	if stop := h.FinalStop[l.Leader.Index]; stop != nil && max(at-stop.At, stop.At-at) < h.Timeouts(Around) {
 		return true
 	}
-	// A leader that is restarted may be back as a follower before the others miss it, and all may wait
-	// for the first election after they were restarted together.
+	// A restarted leader may be back as a follower before its peers time out, and members that were restarted together all
+	// wait for the first election.
 	list := h.PlannedStops[l.Leader.Index]
 	i := sort.Search(len(list), func(i int) bool { return list[i].From > at }) - 1
-	return i >= 0 && (at-list[i].From <= h.Timeouts(Missed) || at-list[i].To <= h.Timeouts(Quiet) && (len(l.Changes) == 0 || l.Changes[len(l.Changes)-1].At < list[i].From+h.Timeouts(Missed))) &&
-		!slices.ContainsFunc(Between(h.FactsBy[l.Leader.Index], list[i].To, at), func(f *Fact) bool { return f.View == Leads })
+	if i < 0 {
+		return false
+	}
+	stop, last := list[i], l.LastChange()
+	isFirstElection := at-stop.To <= h.Timeouts(Quiet) && (last == nil || last.At < stop.From+h.Timeouts(Missed))
+	return (at-stop.From <= h.Timeouts(Missed) || isFirstElection) &&
+		!slices.ContainsFunc(Between(h.FactsBy[l.Leader.Index], stop.To, at), func(f *Fact) bool { return f.View == Leads })
 }
 
 // findDeposer returns the member whose higher term made a leader step down.
@@ -424,22 +479,23 @@ func (h *History) findDeposer(l *Leadership, f *Fact) *Member {
 		return nil
 	}
 	for _, x := range Between(h.FactsBy[f.By.Index], f.At-h.Timeouts(AtOnce), f.At) {
-		if x.Seq <= f.Seq && x.Sign == raftdiag.HigherTermSeen && x.About != nil && x.About != f.By {
+		if x.Seq <= f.Seq && x.Sign == raftdiag.HigherTermSeen && x.IsAboutPeer() {
 			return x.About
 		}
 	}
 	return nil
 }
 
-// seemsToLead reports whether a node, since it last took a role, said what only leaders
-// say: that followers do not answer, or answer in a newer term.
+// seemsToLead reports whether a node has logged, since its last role change, something that only a leader logs: a follower
+// that does not respond, or that responds with a higher term.
 func (h *History) seemsToLead(f *Fact) bool {
-	said := h.FactsBy[f.By.Index]
-	at, _ := slices.BinarySearchFunc(said, f, func(a, b *Fact) int { return a.Seq - b.Seq })
-	for _, x := range slices.Backward(said[:at]) {
+	facts := h.FactsBy[f.By.Index]
+	at, _ := slices.BinarySearchFunc(facts, f, func(a, b *Fact) int { return a.Seq - b.Seq })
+	for _, x := range slices.Backward(facts[:at]) {
 		switch {
 		case x.Group != f.Group:
-		case x.Sign == raftdiag.ContactLost && x.What() == "", x.Sign == raftdiag.HigherTermSeen && (x.Type == raftdiag.MsgAppResp || x.Type == raftdiag.MsgHeartbeatResp):
+		case x.Sign == raftdiag.ContactLost && x.What() == "",
+			x.Sign == raftdiag.HigherTermSeen && (x.Type == raftdiag.MsgAppResp || x.Type == raftdiag.MsgHeartbeatResp):
 			return true
 		case x.HasSign(raftdiag.RoleTaken, raftdiag.LeaderKnown, raftdiag.CampaignBegun) || x.BeginsRun:
 			return false

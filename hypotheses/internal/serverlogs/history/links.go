@@ -6,7 +6,7 @@ import (
 	"github.com/raftdiag/raftdiag"
 )
 
-// findAddresses notes since when members are connected, and where they moved.
+// findAddresses records when each member was first connected, and its address changes.
 func (h *History) findAddresses() {
 	h.FirstConnectedAt = slices.Repeat([]raftdiag.Stamp{Forever}, len(h.Members))
 	at := map[*Member]string{}
@@ -23,10 +23,11 @@ func (h *History) findAddresses() {
 		}
 	}
 	for _, f := range h.Facts {
-		if f.Sign == raftdiag.LinkUp && f.About != nil && f.About != f.By && f.What() != "gossip" {
+		if f.isPeerConnection() {
 			h.FirstConnectedAt[f.About.Index] = min(h.FirstConnectedAt[f.About.Index], f.At)
 		}
-		if f.Symptom == nil || f.What() == raftdiag.Connection || !f.HasSign(raftdiag.NamesItself, raftdiag.NamesPeer, raftdiag.Membership, raftdiag.StartedUp) {
+		if f.Symptom == nil || f.What() == raftdiag.Connection ||
+			!f.HasSign(raftdiag.NamesItself, raftdiag.NamesPeer, raftdiag.Membership, raftdiag.StartedUp) {
 			continue
 		}
 		move(f, f.Symptom.Self)
@@ -37,19 +38,19 @@ func (h *History) findAddresses() {
 	}
 }
 
-// findLostLinks notes what the last line about each connection says.
+// findLostLinks records the final state of each connection.
 func (h *History) findLostLinks() {
 	h.LastConnectedAt = slices.Repeat([]raftdiag.Stamp{-Forever}, len(h.Members))
 	h.LostLinks = make([]map[*Member]*Fact, len(h.Members))
 	for _, f := range h.Facts {
-		if f.Sign == raftdiag.LinkUp && f.About != nil && f.About != f.By {
+		if f.Sign == raftdiag.LinkUp && f.IsAboutPeer() {
 			h.LastConnectedAt[f.About.Index] = f.At
 		}
 		switch lost := h.LostLinks[f.By.Index]; {
 		case f.At >= h.ShutdownAt:
 		case f.BeginsRun:
 			clear(lost)
-		case f.About == nil || f.About == f.By || f.Group != "":
+		case !f.IsAboutPeer() || f.Group != "":
 		case f.Sign == raftdiag.LinkUp:
 			delete(lost, f.About)
 		case !f.IsConnectionLoss() || lost[f.About] != nil:
@@ -62,7 +63,7 @@ func (h *History) findLostLinks() {
 	h.ShowsAllMembers = h.connectsToAllVoters()
 }
 
-// FindLostVoters returns the voters to which a member's connection is lost where its log ends, and the last line that says so.
+// FindLostVoters returns the voters from which m is disconnected at the end of its log, and the latest disconnection.
 func (h *History) FindLostVoters(m *Member, group string) (gone []*Member, last *Fact) {
 	voters, _ := h.Voters(group)
 	for _, n := range voters {
@@ -76,8 +77,8 @@ func (h *History) FindLostVoters(m *Member, group string) (gone []*Member, last 
 	return gone, last
 }
 
-// connectsToAllVoters reports whether the logs show all members, though no line lists them: a log tells of
-// its start, and after that of a connection to each other voter.
+// connectsToAllVoters reports whether some log shows a start followed by a connection to every other known voter. The known
+// voters are then complete, even though no line lists them.
 func (h *History) connectsToAllVoters() bool {
 	voters, _ := h.Voters("")
 	return slices.ContainsFunc(voters, func(m *Member) bool {
@@ -96,11 +97,12 @@ func (h *History) connectsToAllVoters() bool {
 func (h *History) RunsAfter(m *Member, missed *Fact) bool {
 	return h.IsAligned && m.LastLineAt() > missed.End ||
 		slices.ContainsFunc(Between(h.Reached[m.Index], missed.End, Forever), func(f *Fact) bool {
-			return f.Sign == raftdiag.LinkUp && f.What() != "gossip" && f.Seq > missed.Seq && (h.IsAligned || f.By == missed.By)
+			isLater := f.Seq > missed.Seq && (h.IsAligned || f.By == missed.By)
+			return isLater && f.isPeerConnection()
 		})
 }
 
-// IsConnectedSince reports whether another node says after a moment that it is connected with a member.
+// IsConnectedSince reports whether a peer has logged a connection to m since the given time.
 func (h *History) IsConnectedSince(m *Member, at raftdiag.Stamp) bool {
 	return h.LastConnectedAt[m.Index] >= at
 }

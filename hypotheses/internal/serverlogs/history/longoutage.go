@@ -38,9 +38,10 @@ func (h *History) measureWait(m *Member, o *Span) (longest raftdiag.Stamp) {
 	return longest
 }
 
-// isInLongOutage reports whether a line was logged during such an outage, and not as part of a shutdown.
+// isInLongOutage reports whether a line was logged during one of h.longOutages, and not as part of a shutdown.
 func (h *History) isInLongOutage(f *Fact) bool {
 	return slices.ContainsFunc(h.longOutages, func(o *Span) bool {
-		return (f.Group == "" || f.Group == o.Group) && o.From <= f.End && f.At < o.To
+		isInGroup := f.Group == "" || f.Group == o.Group
+		return isInGroup && o.From <= f.End && f.At < o.To
 	}) && !h.followsShutdown(f)
 }

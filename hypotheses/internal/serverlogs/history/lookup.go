@@ -5,7 +5,8 @@ import "strings"
 // Histories holds the history of each cluster in the input.
 type Histories []*History
 
-// FindCluster returns the history of the cluster of a report's group, or nil, and what its lines call the group.
+// FindCluster takes a group name from the report. It returns the history of its cluster, or nil, and the group's name in the
+// logs.
 func (all Histories) FindCluster(group string) (*History, string) {
 	var found *History
 	name := group
@@ -24,7 +25,7 @@ func (all Histories) FindCluster(group string) (*History, string) {
 	return found, name
 }
 
-// FindGroup is FindCluster for a group of whose leaders or voters some line tells.
+// FindGroup is like FindCluster, but returns nil unless the history has a Leadership for the group.
 func (all Histories) FindGroup(group string) (*History, string) {
 	if h, name := all.FindCluster(group); h != nil && h.Groups[name] != nil {
 		return h, name

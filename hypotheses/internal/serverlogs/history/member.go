@@ -11,12 +11,12 @@ import (
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
-// deriveSpans takes the spans from the member's facts, if its log has no stamps.
-func (m *Member) deriveSpans(said []*Fact) {
+// deriveSpans builds the member's spans from its facts if its log has no timestamps.
+func (m *Member) deriveSpans(facts []*Fact) {
 	if len(m.Spans) > 0 {
 		return
 	}
-	for _, f := range said {
+	for _, f := range facts {
 		m.Spans = append(m.Spans, timeline.Span{From: f.At, To: max(f.End, f.At), FromPos: f.Pos, ToPos: f.LastPos})
 	}
 }
@@ -37,7 +37,7 @@ func (m *Member) LastLineAt() raftdiag.Stamp {
 	return m.Spans[len(m.Spans)-1].To
 }
 
-// NextLineAt is when a member writes its next line after a moment.
+// NextLineAt returns when the member next logs after at, or false if it never does.
 func (m *Member) NextLineAt(at raftdiag.Stamp) (raftdiag.Stamp, bool) {
 	i := sort.Search(len(m.Spans), func(i int) bool { return m.Spans[i].To > at })
 	if i == len(m.Spans) {
@@ -55,41 +55,42 @@ func JoinNames(list []*Member) string {
 	return phrase.List(names)
 }
 
-// A Member is a node as logs without messages show it. It has several aliases, and either has a
-// log or only appears in the logs of others.
+// A Member is a node as seen in server logs. It has several aliases, and either has a log or only appears in the logs of
+// others.
 type Member struct {
 	Index   int      // its position in Evidence.Members, and in all lists by member
 	Aliases []string // ids, names, addresses; sorted
 	Logs    []*timeline.Speaker
-	Lines   []*timeline.Sighting // what it says, in the order of its log
-	Spans   []timeline.Span      // when its log has lines
+	Lines   []*timeline.Sighting // its own lines, in log order
+	Spans   []timeline.Span      // the periods in which it was logging
 	Name    string
 
-	IsWitness bool // it is a client or a host, and only its lines count; see witness.go
+	IsWitness bool // a client or a host, which provides evidence but has no vote; see witness.go
 }
 
 // HasLog reports whether the member's own log is among the inputs.
 func (m *Member) HasLog() bool { return len(m.Lines) > 0 }
 
-// ChooseName returns the alias by which a member is called: a name before an id before an address,
-// and the name of its log if no line names it.
+// ChooseName returns the member's display name. It prefers a name to an ID and an ID to an address, and falls back to the
+// name of its log.
 func (m *Member) ChooseName() string {
 	best := ""
-	shape := WildcardAlias
+	kind := WildcardAlias
 	for _, w := range m.Aliases {
 		s := KindOf(w)
-		switch s { // a name says most
+		switch s { // for display, names rank above IDs
 		case NameAlias:
 			s = IDAlias
 		case IDAlias:
 			s = NameAlias
 		}
-		if best == "" || s < shape || s == shape && isPlainName(w) && !isPlainName(best) {
-			best, shape = w, s
+		isPlainer := s == kind && isPlainName(w) && !isPlainName(best)
+		if best == "" || s < kind || isPlainer {
+			best, kind = w, s
 		}
 	}
 	if best == "" && len(m.Logs) > 0 {
-		names := speakerNames(m.Logs[0])
+		names := logNames(m.Logs[0])
 		if best = names[0]; best == "-" {
 			best = "stdin"
 		}
@@ -97,21 +98,21 @@ func (m *Member) ChooseName() string {
 	return best
 }
 
-// preferLogNames calls a member that has only a UUID by the name of its log, if that is one like node2 and no other
-// member has it. A server's commands need its id, so this is only for programs on a library.
+// preferLogNames renames a member known only by a UUID after its log, if that has a plain, unused name like node2. It is
+// only for programs that embed a library, since a server's commands need the ID.
 func preferLogNames(members []*Member) {
 	for _, m := range members {
 		if !isUUID(m.Name) || len(m.Logs) == 0 {
 			continue
 		}
-		name := speakerNames(m.Logs[0])[0]
+		name := logNames(m.Logs[0])[0]
 		if isPlainName(name) && !slices.ContainsFunc(members, func(o *Member) bool { return o.Name == name || o.HasAlias(name) }) {
 			m.Name = name
 		}
 	}
 }
 
-// isPlainName reports whether an alias is a name as people give it: letters, then a number.
+// isPlainName reports whether an alias looks chosen by a person: letters, then a number.
 func isPlainName(w string) bool {
 	letters := strings.TrimRight(w, "0123456789")
 	return len(letters) < len(w) && len(letters) > 0 && strings.Trim(letters, "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ-_.") == ""

@@ -8,37 +8,38 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
 )
 
-// IsFutileCampaign reports whether a node campaigns several terms after the last one that had a
-// leader, as far as any log tells.
+// IsFutileCampaign reports whether a node campaigns several terms after the last term with a known leader.
 func (h *History) IsFutileCampaign(f *Fact) bool {
-	l := h.Groups[f.Group]
-	if l == nil || len(l.Changes) == 0 || f.Sign != raftdiag.CampaignBegun || !f.Has(raftdiag.HasTerm) {
+	last := h.Groups[f.Group].LastChange()
+	if last == nil || f.Sign != raftdiag.CampaignBegun || !f.Has(raftdiag.HasTerm) {
 		return false
 	}
-	last := l.Changes[len(l.Changes)-1].Term
-	return last > 0 && f.Term > last+Repeated
+	return last.Term > 0 && f.Term > last.Term+Repeated
 }
 
-// IsBriefWait reports whether a line tells of a request or a heartbeat that was late by a small part
-// of the election timeout. Every busy server logs some.
+// IsBriefWait reports whether a request or heartbeat was late by only a fraction of the election timeout. Every busy server
+// logs some of these.
 func (h *History) IsBriefWait(f *Fact) bool {
-	return f.HasSign(raftdiag.HeartbeatLate, raftdiag.ApplySlow, raftdiag.RequestSlow, raftdiag.ReadSlow) && f.Trouble == raftdiag.NoTrouble && !f.IsAbandonedWrite() &&
-		f.Duration > 0 && raftdiag.Stamp(f.Duration) < h.Timeout/4 && h.IsTimeoutPrinted
+	isDelay := f.HasSign(raftdiag.HeartbeatLate, raftdiag.ApplySlow, raftdiag.RequestSlow, raftdiag.ReadSlow)
+	hasFailed := f.Trouble != raftdiag.NoTrouble || f.IsAbandonedWrite()
+	isBrief := h.IsTimeoutPrinted && f.Duration > 0 && raftdiag.Stamp(f.Duration) < h.Timeout/4
+	return isDelay && !hasFailed && isBrief
 }
 
-// IsUndatedTail reports whether a line comes after the last timestamp of its log, so that it may be of any later time.
+// IsUndatedTail reports whether a line comes after the last timestamp of its log, and so may have been written at any later
+// time.
 func (h *History) IsUndatedTail(f *Fact) bool {
 	return h.HasStamps && f.Time == raftdiag.NoStamp && f.End >= f.By.LastLineAt()
 }
 
-// FindDeath returns the line with which a member's last run dies, if no line tells of a leader after it.
+// FindDeath returns the crash that ended a member's last run, or nil if there is none or a later line shows a leader.
 func (h *History) FindDeath(m *Member) *Fact {
-	said := h.FactsBy[m.Index]
-	i := generic.LastIndex(said, func(f *Fact) bool { return f.Sign == raftdiag.Died || f.BeginsRun })
-	if i < 0 || said[i].Sign != raftdiag.Died {
+	facts := h.FactsBy[m.Index]
+	i := generic.LastIndex(facts, func(f *Fact) bool { return f.Sign == raftdiag.Died || f.BeginsRun })
+	if i < 0 || facts[i].Sign != raftdiag.Died {
 		return nil
 	}
-	f := said[i]
+	f := facts[i]
 	if slices.ContainsFunc(Between(h.Facts, f.At, Forever), func(x *Fact) bool { return x.Seq > f.Seq && x.ShowsLeader() }) {
 		return nil
 	}
@@ -48,13 +49,13 @@ func (h *History) FindDeath(m *Member) *Fact {
 // IsLostAtEnd reports whether a leader was lost so shortly before the logs end that they
 // cannot show whether another was elected.
 func (h *History) IsLostAtEnd(s *Span) bool {
-	end := min(h.End, h.ShutdownAt)
-	return s.IsOpen() && s.First.Sign != raftdiag.QuorumLost && end-s.From < h.Timeouts(Missed) &&
-		!slices.ContainsFunc(Between(h.FactsBy[s.First.By.Index], s.From, end), func(f *Fact) bool { return ShowsLeaderlessTerms(f) || h.IsFutileCampaign(f) })
+	end := h.ActiveUntil()
+	isRecent := s.IsOpen() && s.First.Sign != raftdiag.QuorumLost && end-s.From < h.Timeouts(Missed)
+	showsLongOutage := func(f *Fact) bool { return ShowsLeaderlessTerms(f) || h.IsFutileCampaign(f) }
+	return isRecent && !slices.ContainsFunc(Between(h.FactsBy[s.First.By.Index], s.From, end), showsLongOutage)
 }
 
-// HasKnownLeader reports whether any line tells of a leader of a group, or of any group if
-// it has no name.
+// HasKnownLeader reports whether any line shows a leader of the group. The empty name matches every group.
 func (h *History) HasKnownLeader(group string) bool {
 	if l := h.Groups[group]; l != nil && l.HasKnownLeader {
 		return true
@@ -62,20 +63,20 @@ func (h *History) HasKnownLeader(group string) bool {
 	return group == "" && slices.ContainsFunc(h.GroupNames, func(n string) bool { return h.Groups[n].HasKnownLeader })
 }
 
-// KnowsLeaderSince reports whether the log of a member tells of a leader since a moment.
+// KnowsLeaderSince reports whether the log of m shows a leader since the given time.
 func (h *History) KnowsLeaderSince(m *Member, at raftdiag.Stamp) bool {
 	knows := h.KnewLeaderAt[m.Index]
 	return len(knows) > 0 && knows[len(knows)-1] >= at
 }
 
-// ChangesBetween returns the leader changes of a time.
+// ChangesBetween returns the leader changes in [from, to].
 func (h *History) ChangesBetween(from, to raftdiag.Stamp) []*LeaderChange {
 	i := sort.Search(len(h.Changes), func(i int) bool { return h.Changes[i].At >= from })
 	k := sort.Search(len(h.Changes), func(i int) bool { return h.Changes[i].At > to })
 	return h.Changes[i:max(i, k)]
 }
 
-// FindCommitSince returns a line from a moment on that tells of an applied write or change of members.
+// FindCommitSince returns the position of the first applied write or membership change since from, or nil.
 func (h *History) FindCommitSince(from raftdiag.Stamp) *raftdiag.Where {
 	if later := Between(h.applied, from, h.ShutdownAt); len(later) > 0 {
 		return &raftdiag.Where{Source: later[0].Pos.Source, Line: later[0].Pos.Line}
@@ -83,19 +84,25 @@ func (h *History) FindCommitSince(from raftdiag.Stamp) *raftdiag.Where {
 	return nil
 }
 
-// isApplied reports whether a line tells of an applied write or change of members.
+// isApplied reports whether a line shows that a write or membership change was applied.
 func (h *History) isApplied(f *Fact) bool {
-	return f.Sign == raftdiag.ApplySlow && f.Trouble == raftdiag.NoTrouble || f.HasSign(raftdiag.MemberAdded, raftdiag.MemberPromoted) && !h.IsStarting(f.By, f.At)
+	isWrite := f.Sign == raftdiag.ApplySlow && f.Trouble == raftdiag.NoTrouble
+	return isWrite || f.HasSign(raftdiag.MemberAdded, raftdiag.MemberPromoted) && !h.IsStarting(f.By, f.At)
 }
 
-// HasLedThroughout reports whether the leader that its followers missed led all the while: they
-// follow it again in its old term, and its own log covers that time and shows no step down.
+// HasLedThroughout reports whether the old leader stayed leader during s: its followers return to it in the same term, and
+// its own log covers the span without a step-down.
 func (h *History) HasLedThroughout(s *Span) bool {
-	if s.IsOpen() || s.OldLeader == nil || !s.Last.Has(raftdiag.HasTerm) || !s.First.Has(raftdiag.HasTerm) || s.Last.Term != s.First.Term || s.Last.About != s.OldLeader {
+	if s.IsOpen() || s.OldLeader == nil || s.Last.About != s.OldLeader {
+		return false
+	}
+	if isSameTerm := s.First.Has(raftdiag.HasTerm) && s.Last.Has(raftdiag.HasTerm) && s.Last.Term == s.First.Term; !isSameTerm {
 		return false
 	}
 	return s.OldLeader.FirstLineAt() < s.From && s.OldLeader.LastLineAt() >= s.To &&
-		!slices.ContainsFunc(Between(h.FactsBy[s.OldLeader.Index], s.From, s.To), func(f *Fact) bool { return f.Group == s.Group && f.View != NoView })
+		!slices.ContainsFunc(Between(h.FactsBy[s.OldLeader.Index], s.From, s.To), func(f *Fact) bool {
+			return f.Group == s.Group && f.View != NoView
+		})
 }
 
 // HasRepeatedCampaigns reports whether one member began several campaigns in an outage: its
@@ -104,27 +111,27 @@ func (h *History) HasRepeatedCampaigns(s *Span) bool {
 	return slices.ContainsFunc(h.Campaigns, func(list []*Fact) bool { return CountLines(Between(list, s.From, s.To)) >= Repeated })
 }
 
-// HasLeaderSince reports whether a line tells of a leader since a moment.
+// HasLeaderSince reports whether any line between at and the cluster's shutdown shows a leader.
 func (h *History) HasLeaderSince(at raftdiag.Stamp) bool {
-	return slices.ContainsFunc(Between(h.Facts, at, h.ShutdownAt), func(f *Fact) bool { return f.View == Leads || f.View == KnowsLeader })
+	return slices.ContainsFunc(Between(h.Facts, at, h.ShutdownAt), (*Fact).ShowsLeader)
 }
 
-// LeaderlessAtEnd returns the times without a leader that last to the end of the logs, if no log
-// tells of a leader there. stale is set if other members knew a leader before, and have logged
-// nothing since.
+// LeaderlessAtEnd returns the members' open leaderless spans, or nil if another member still has a leader. stale is set if
+// other members last reported a leader, but have logged nothing since.
 func (h *History) LeaderlessAtEnd(group string) (out []*Span, stale bool) {
 	first := Forever
 	var know []*Member
 	for _, m := range h.Members {
 		open := false
 		for _, s := range h.Leaderless[m.Index] {
-			if s.IsOpen() && (group == "" || s.Group == "" || s.Group == group) {
+			if s.IsOpen() && s.Concerns(group) {
 				out, open = append(out, s), true
 				first = min(first, s.From)
 			}
 		}
 		knows, runs := h.KnewLeaderAt[m.Index], h.Runs[m.Index]
-		if !open && len(knows) > 0 && (len(runs) == 0 || knows[len(knows)-1] >= runs[len(runs)-1].At) { // a new run knows nothing
+		knowsInLastRun := len(knows) > 0 && (len(runs) == 0 || knows[len(knows)-1] >= runs[len(runs)-1].At)
+		if !open && knowsInLastRun {
 			know = append(know, m)
 		}
 	}
@@ -133,8 +140,8 @@ func (h *History) LeaderlessAtEnd(group string) (out []*Span, stale bool) {
 			return nil, false
 		}
 	}
-	// A leader that loses its quorum is replaced, or nobody leads. A log of the
-	// next leader would say so, and all logs are here.
+	// If the leader lost its quorum and every voter's log is present, a successor would have logged its election, so silence
+	// is conclusive.
 	all := slices.ContainsFunc(out, func(s *Span) bool { return s.First.Sign == raftdiag.QuorumLost })
 	voters, size := h.Voters(group)
 	for _, m := range voters {
@@ -143,7 +150,7 @@ func (h *History) LeaderlessAtEnd(group string) (out []*Span, stale bool) {
 	return out, len(know) > 0 && !(all && len(voters) == size)
 }
 
-// IsLeaderlessAtEnd reports whether no log tells of a leader at the end.
+// IsLeaderlessAtEnd reports whether LeaderlessAtEnd finds any span.
 func (h *History) IsLeaderlessAtEnd(group string) bool {
 	out, _ := h.LeaderlessAtEnd(group)
 	return len(out) > 0

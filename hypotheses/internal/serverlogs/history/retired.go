@@ -7,9 +7,8 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
 )
 
-// findRetirements finds the members that were taken out on purpose, from their orderly stop or
-// their removal on. The removal of a member that is then left running, with no other in its place,
-// may be a mistake and stays trouble.
+// findRetirements finds the members that were removed on purpose. A retirement begins at the clean shutdown or at the
+// removal. Removing a member that keeps running and is not replaced may be a mistake, so that still counts as an error.
 func (h *History) findRetirements() {
 	h.Retirements = make([]*Span, len(h.Members))
 	h.Additions = generic.Filter(h.Facts, h.isAddition)
@@ -28,14 +27,14 @@ func (h *History) findRetirements() {
 				s.To = runs[0].At + h.Timeouts(Missed)
 			}
 		} else if h.StartsAgain(m, removal.At) {
-			continue // somebody wants it to be a member
+			continue // restarting it suggests that it is still meant to be a member
 		}
 		stop := h.FinalStop[m.Index]
 		isStopped := stop != nil && stop.At < removal.At-h.Timeouts(Around)
 		isReplaced := slices.ContainsFunc(successors, func(f *Fact) bool { return f.About != m })
-		isMissed := slices.ContainsFunc(Between(about, removal.At-h.Timeouts(Quiet), removal.At-h.Timeouts(Around)), func(f *Fact) bool { return IsLink[f.Sign] })
-		isLetGo := !isMissed && (!s.IsOpen() || !m.HasLog() && h.HasLeaderSince(removal.At))
-		if !isReplaced && !isStopped && !isLetGo {
+		isMissed := slices.ContainsFunc(Between(about, removal.At-h.Timeouts(Quiet), removal.At-h.Timeouts(Around)), IsLinkError)
+		hasLeft := !s.IsOpen() || !m.HasLog() && h.HasLeaderSince(removal.At)
+		if leftHealthy := hasLeft && !isMissed; !isReplaced && !isStopped && !leftHealthy {
 			continue
 		}
 		if isStopped {
@@ -45,23 +44,25 @@ func (h *History) findRetirements() {
 			h.FinalStop[m.Index] = nil
 		}
 		for _, f := range Between(h.FactsBy[m.Index], removal.At, s.To-h.Timeouts(Missed)) {
-			f.View = NoView // a former member has no say in who leads
+			f.View = NoView // a removed member's view of the leader is irrelevant
 		}
 	}
 }
 
-// isAddition reports whether a line tells of a new member of a running cluster: it says so, or it
-// is the first to name that node and comes with a new configuration.
+// isAddition reports whether a line shows a member being added to a running cluster, either explicitly or as the first
+// mention of a node right after a new configuration.
 func (h *History) isAddition(f *Fact) bool {
-	if f.About == nil || f.About == f.By {
+	if !f.IsAboutPeer() {
 		return false
 	}
 	isNew := f.Sign == raftdiag.NamesPeer && h.FactsAbout[f.About.Index][0].At == f.At &&
-		slices.ContainsFunc(Between(h.FactsBy[f.By.Index], f.At-h.Timeouts(AtOnce), f.At), func(x *Fact) bool { return x.Sign == raftdiag.Membership && x.Has(raftdiag.HasConfig) })
+		slices.ContainsFunc(Between(h.FactsBy[f.By.Index], f.At-h.Timeouts(AtOnce), f.At), func(x *Fact) bool {
+			return x.Sign == raftdiag.Membership && x.Has(raftdiag.HasConfig)
+		})
 	return (isNew || f.Sign == raftdiag.MemberAdded) && !h.IsDuringStartup(f)
 }
 
-// IsRetired reports whether a member is out on purpose at a moment. m may be nil.
+// IsRetired reports whether m had been removed on purpose at the given time. m may be nil.
 func (h *History) IsRetired(m *Member, at raftdiag.Stamp) bool {
 	if m == nil || h.Retirements[m.Index] == nil {
 		return false
@@ -70,8 +71,8 @@ func (h *History) IsRetired(m *Member, at raftdiag.Stamp) bool {
 	return s.From-h.Timeouts(Around) <= at && at <= s.To
 }
 
-// IsDuringStartup reports whether a line comes before its process has known a leader for a while. The
-// changes of members that it prints then are read from its stored log, or found the cluster.
+// IsDuringStartup reports whether a line was logged before its process had known a leader for a while. Membership changes
+// logged then are replayed from the stored log, or bootstrap the cluster.
 func (h *History) IsDuringStartup(f *Fact) bool {
 	runs := Between(h.Runs[f.By.Index], -Forever, f.At)
 	if len(runs) == 0 {

@@ -8,9 +8,9 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
 )
 
-// The runs of each process, and the times in which it is away on purpose.
+// A run is one lifetime of a member's process, from a start to the next stop or crash.
 
-// findRuns finds the runs of each process, its planned absences, and when all are stopped.
+// findRuns finds the runs and planned stops of each process, and the shutdown of the whole cluster.
 func (h *History) findRuns() {
 	for _, m := range h.Members {
 		p := newProcess(h, m)
@@ -19,7 +19,7 @@ func (h *History) findRuns() {
 		}
 		p.endBriefStop(Forever)
 		p.endStopAtServing()
-		p.endStopInCalmRun(m.LastLineAt())
+		p.endStopInHealthyRun(m.LastLineAt())
 		h.FinalStop[m.Index] = p.stop
 		h.firstServedAt = append(h.firstServedAt, p.findFirstServing())
 	}
@@ -40,32 +40,32 @@ func (h *History) findRuns() {
 	}
 }
 
-// A process is what a member's log has told of its starts and stops so far.
+// A process tracks a member's starts and stops while its log is read.
 type process struct {
 	*History
 	m                *Member
 	printsStarts     bool             // it prints its starts as symptoms
-	hasProcessStarts bool             // some starts are of the process, not of a group
-	logsNoStop       bool             // it logs no stop; a program with a banner does
-	fatal            []raftdiag.Stamp // when it says what ends it
+	hasProcessStarts bool             // it logs starts of the whole process, not only of groups
+	logsNoStop       bool             // it exits silently; a program with a start banner also logs its shutdown
+	fatal            []raftdiag.Stamp // times of its fatal errors
 	ready            *Fact            // see findReadyLine
 
-	groups      map[string]bool // those that its run has started
-	hasView     bool            // its run has said whether it knows a leader
-	isCalm      bool            // its run has not missed a leader, and has not failed
+	groups      map[string]bool // the groups that the current run has started
+	hasView     bool            // the current run has logged whether it has a leader
+	isErrorFree bool            // the current run has neither been leaderless nor logged a fatal error
 	ledAt       raftdiag.Stamp  // when it last knew a leader
-	stop        *Fact           // the orderly stop from which it is not back
-	serving     *Fact           // it serves after that stop, and has missed no leader
-	briefStopAt raftdiag.Stamp  // since when it was away, if it logs no stop and came back so soon that it may have been planned
+	stop        *Fact           // the clean shutdown from which it has not recovered yet
+	serving     *Fact           // it began to serve after that shutdown, and has not been leaderless since
+	briefStopAt raftdiag.Stamp  // start of an unlogged stop short enough to be a planned restart, or Forever
 }
 
 func newProcess(h *History, m *Member) *process {
-	said := h.FactsBy[m.Index]
-	p := &process{History: h, m: m, ready: findReadyLine(said), hasView: true, briefStopAt: Forever}
-	p.printsStarts = slices.ContainsFunc(said, func(f *Fact) bool { return f.Sign == raftdiag.StartedUp && f.Symptom != nil })
-	p.hasProcessStarts = slices.ContainsFunc(said, func(f *Fact) bool { return p.isStart(f) && f.Group == "" })
-	p.logsNoStop = !slices.ContainsFunc(said, func(f *Fact) bool { return p.isStart(f) && f.What() != raftdiag.EndsSilently })
-	for _, f := range generic.Filter(said, WithSign(raftdiag.Died, raftdiag.SelfRemoved, raftdiag.JoinFailed)) {
+	facts := h.FactsBy[m.Index]
+	p := &process{History: h, m: m, ready: findReadyLine(facts), hasView: true, briefStopAt: Forever}
+	p.printsStarts = slices.ContainsFunc(facts, func(f *Fact) bool { return f.Sign == raftdiag.StartedUp && f.Symptom != nil })
+	p.hasProcessStarts = slices.ContainsFunc(facts, func(f *Fact) bool { return p.isStart(f) && f.Group == "" })
+	p.logsNoStop = !slices.ContainsFunc(facts, func(f *Fact) bool { return p.isStart(f) && f.What() != raftdiag.EndsSilently })
+	for _, f := range generic.Filter(facts, WithSign(raftdiag.Died, raftdiag.SelfRemoved, raftdiag.JoinFailed)) {
 		p.fatal = append(p.fatal, f.At)
 	}
 	return p
@@ -76,12 +76,23 @@ func (p *process) isStart(f *Fact) bool {
 	return f.Sign == raftdiag.StartedUp && (!p.printsStarts || f.Symptom != nil)
 }
 
-// read takes the next line of the log.
+// isNewRun reports whether a start line begins a new run, as opposed to another group in the current one.
+func (p *process) isNewRun(start *Fact) bool {
+	startsAgain := p.groups[start.Group]
+	if p.hasProcessStarts {
+		startsAgain = start.Group == ""
+	}
+	isRestart := startsAgain && (p.hasView || p.printsStarts)
+	return len(p.groups) == 0 || isRestart
+}
+
+// read consumes the next line of the log.
 func (p *process) read(f *Fact) {
 	starts := p.isStart(f) && !p.isSameStart(f)
+	endsRun := starts || f.Sign == raftdiag.ShuttingDown
 	switch {
 	case p.stop == nil:
-	case p.serving != nil && (f.At-p.serving.At > p.Timeouts(Missed) || f.Sign == raftdiag.ShuttingDown || starts):
+	case p.serving != nil && (endsRun || f.At-p.serving.At > p.Timeouts(Missed)):
 		p.endStopAtServing()
 	case p.worksAfterStop(f):
 		p.endStop(f.At)
@@ -90,18 +101,19 @@ func (p *process) read(f *Fact) {
 	case f.Sign == raftdiag.Serving && p.StartsAgain(p.m, p.stop.At-1):
 		p.serving = f
 	}
-	runs, led := p.Runs[p.m.Index], f.View == Leads || f.View == KnowsLeader
+	runs, led := p.Runs[p.m.Index], f.ShowsLeader()
+	hasRestarted := p.stop != nil && len(runs) > 0 && runs[len(runs)-1].At >= p.stop.At
 	switch {
 	case f == p.ready:
 		f.BeginsRun, p.hasView = true, false
 		p.Runs[p.m.Index] = append(runs, f)
 	case f.Sign == raftdiag.ShuttingDown && !IsNear(p.fatal, f.At, p.Timeouts(2*Around)):
-		if p.endStopInCalmRun(f.At); p.stop == nil {
+		if p.endStopInHealthyRun(f.At); p.stop == nil {
 			p.stop = f
 		}
-	case starts && (len(p.groups) == 0 || (p.hasProcessStarts && f.Group == "" || !p.hasProcessStarts && p.groups[f.Group]) && (p.hasView || p.printsStarts)):
+	case starts && p.isNewRun(f):
 		p.beginRun(f)
-	case led && p.stop != nil && len(runs) > 0 && runs[len(runs)-1].At >= p.stop.At:
+	case led && hasRestarted:
 		p.endStop(f.At)
 	case led:
 		p.endBriefStop(f.At)
@@ -109,7 +121,7 @@ func (p *process) read(f *Fact) {
 		p.groups[f.Group] = true
 	}
 	p.hasView = p.hasView || led || f.View == Leaderless
-	p.isCalm = p.isCalm && f.View != Leaderless && !IsFatal[f.Sign]
+	p.isErrorFree = p.isErrorFree && f.View != Leaderless && !IsFatal[f.Sign]
 	if led {
 		p.ledAt = f.At
 	}
@@ -117,53 +129,70 @@ func (p *process) read(f *Fact) {
 
 // findFirstServing returns when the first run began to serve, or 0.
 func (p *process) findFirstServing() raftdiag.Stamp {
-	said, runs := p.FactsBy[p.m.Index], p.Runs[p.m.Index]
-	if i := slices.IndexFunc(said, WithSign(raftdiag.Serving)); i >= 0 && len(runs) > 0 && len(Between(runs, -Forever, said[i].At)) == 1 {
-		return said[i].At
+	facts, runs := p.FactsBy[p.m.Index], p.Runs[p.m.Index]
+	if i := slices.IndexFunc(facts, WithSign(raftdiag.Serving)); i >= 0 && len(runs) > 0 && len(Between(runs, -Forever, facts[i].At)) == 1 {
+		return facts[i].At
 	}
 	return 0
 }
 
-// worksAfterStop reports whether a line shows the process at work long after its stop, although
-// the line of its next start is missing.
+// worksAfterStop reports whether a line shows that the process is running again, although no start was logged.
 func (p *process) worksAfterStop(f *Fact) bool {
-	isAtWork := f.View != NoView && f.View != Yields || IsTransient[f.Sign] || IsLocalError[f.Sign] || f.HasSign(raftdiag.DiskSlow, raftdiag.LinkUp, raftdiag.SnapshotMade, raftdiag.Serving)
 	isResumed := p.stop.What() == raftdiag.Suspended && f.Sign == raftdiag.Serving
-	return isAtWork && (isResumed || p.HasStamps && f.At-p.stop.At > p.Timeouts(Retried)) && !p.StartsAgain(p.m, p.stop.At-1) &&
-		!slices.ContainsFunc(Between(p.FactsBy[p.m.Index], f.At, f.At+p.Timeouts(AtOnce)), p.isStart)
+	isAfterStop := isResumed || p.HasStamps && f.At-p.stop.At > p.Timeouts(Retried)
+	if !isAfterStop || !showsActivity(f) || p.StartsAgain(p.m, p.stop.At-1) {
+		return false
+	}
+	return !slices.ContainsFunc(Between(p.FactsBy[p.m.Index], f.At, f.At+p.Timeouts(AtOnce)), p.isStart)
 }
 
-// endStopInCalmRun ends an absence at the next start, if that run goes on until a moment
-// for long and without missing a leader.
-func (p *process) endStopInCalmRun(until raftdiag.Stamp) {
+// showsActivity reports whether a line comes from a running server, as opposed to one that is shutting down.
+func showsActivity(f *Fact) bool {
+	if f.View != NoView && f.View != Yields {
+		return true
+	}
+	return IsTransient[f.Sign] || IsLocalError[f.Sign] ||
+		f.HasSign(raftdiag.DiskSlow, raftdiag.LinkUp, raftdiag.SnapshotMade, raftdiag.Serving)
+}
+
+// endStopInHealthyRun ends a planned stop shortly after the next start, if that run has long been free of errors by until.
+func (p *process) endStopInHealthyRun(until raftdiag.Stamp) {
+	if p.stop == nil || !p.isErrorFree {
+		return
+	}
 	runs := p.Runs[p.m.Index]
-	if n := len(runs); p.stop != nil && p.isCalm && runs[n-1].Seq > p.stop.Seq && until-runs[n-1].At > p.Timeouts(Retried) {
-		p.endStop(runs[n-1].At + p.Timeouts(Missed))
+	if start := runs[len(runs)-1]; start.Seq > p.stop.Seq && until-start.At > p.Timeouts(Retried) {
+		p.endStop(start.At + p.Timeouts(Missed))
 	}
 }
 
-// beginRun begins a run.
+// looksPlanned reports whether a restart fits a rolling restart, as opposed to a crash loop or a cluster-wide failure.
+func (p *process) looksPlanned(at raftdiag.Stamp) bool {
+	return p.hasRunLong(p.m, at) && !IsNear(p.fatal, at, p.Timeouts(Missed)) && !p.isMajorityStart(at)
+}
+
 func (p *process) beginRun(f *Fact) {
 	p.endBriefStop(f.At)
 	since := p.findMissedSince(p.m, f)
-	if p.logsNoStop && p.stop == nil && p.hasRunLong(p.m, f.At) && f.At-since < p.Timeouts(Missed) && !IsNear(p.fatal, f.At, p.Timeouts(Missed)) && !p.isMajorityStart(f.At) {
+	isBriefSilentStop := p.logsNoStop && p.stop == nil && f.At-since < p.Timeouts(Missed)
+	if isBriefSilentStop && p.looksPlanned(f.At) {
 		p.briefStopAt = since
 	}
 	f.BeginsRun = true
 	p.Runs[p.m.Index] = append(p.Runs[p.m.Index], f)
-	p.groups, p.hasView, p.isCalm = map[string]bool{f.Group: true}, false, true
+	p.groups, p.hasView, p.isErrorFree = map[string]bool{f.Group: true}, false, true
 	if p.stop != nil && p.ledAt > p.stop.At && f.At-p.ledAt <= p.Timeouts(AtOnce)/10 {
 		p.endStop(f.At) // ovsdb-server prints its start after its first election
 	}
 }
 
-// endStop ends the absence that began with an orderly stop.
+// endStop ends the planned stop that began with p.stop.
 func (p *process) endStop(at raftdiag.Stamp) {
 	p.PlannedStops[p.m.Index] = append(p.PlannedStops[p.m.Index], Span{From: p.stop.At, To: at})
 	p.stop, p.serving = nil, nil
 }
 
-// endStopAtServing ends it where the process began to serve: many followers do not log whom they follow.
+// endStopAtServing ends the planned stop when the process began to serve, since many followers never log their leader.
 func (p *process) endStopAtServing() {
 	if p.serving != nil {
 		p.endStop(p.serving.At)
@@ -173,7 +202,8 @@ func (p *process) endStopAtServing() {
 // endBriefStop ends the short absence of a program that logs no stop.
 func (p *process) endBriefStop(at raftdiag.Stamp) {
 	if runs := p.Runs[p.m.Index]; p.briefStopAt < Forever {
-		p.PlannedStops[p.m.Index] = append(p.PlannedStops[p.m.Index], Span{From: p.briefStopAt, To: min(at, runs[len(runs)-1].At+p.Timeouts(Missed))})
+		to := min(at, runs[len(runs)-1].At+p.Timeouts(Missed))
+		p.PlannedStops[p.m.Index] = append(p.PlannedStops[p.m.Index], Span{From: p.briefStopAt, To: to})
 		p.briefStopAt = Forever
 	}
 }
@@ -191,24 +221,26 @@ func (h *History) isSameStart(f *Fact) bool {
 	}
 	since := generic.Filter(Between(h.FactsBy[f.By.Index], first.At, f.At), func(x *Fact) bool { return first.Seq < x.Seq && x.Seq < f.Seq })
 	shows := func(list ...raftdiag.Sign) bool { return slices.ContainsFunc(since, WithSign(list...)) }
-	return !shows(raftdiag.ShuttingDown, raftdiag.Died) && (f.At-first.At <= h.Timeouts(AtOnce) ||
-		(shows(raftdiag.RoleTaken) || f.At-first.At <= h.Timeouts(Quiet)) && !shows(raftdiag.Serving))
+	if shows(raftdiag.ShuttingDown, raftdiag.Died) {
+		return false
+	}
+	isStillStarting := (shows(raftdiag.RoleTaken) || f.At-first.At <= h.Timeouts(Quiet)) && !shows(raftdiag.Serving)
+	return f.At-first.At <= h.Timeouts(AtOnce) || isStillStarting
 }
 
-// isDownSince reports whether the next line of a member after a moment is a start, no later than another moment.
+// isDownSince reports whether the first line of m after from is a start, no later than to.
 func (h *History) isDownSince(m *Member, from, to raftdiag.Stamp) bool {
 	next, ok := m.NextLineAt(from)
 	return ok && m.FirstLineAt() < from && len(Between(h.Runs[m.Index], next, min(to, next+h.Timeouts(AtOnce)))) > 0
 }
 
-// hasRunLong reports whether a member's last run is its first, or began long before a moment: one that
-// starts again and again is not restarted on purpose.
+// hasRunLong reports whether the last run of m is its first, or began long before at.
 func (h *History) hasRunLong(m *Member, at raftdiag.Stamp) bool {
 	runs := h.Runs[m.Index]
 	return len(runs) == 1 || len(runs) > 1 && at-runs[len(runs)-1].At > h.Timeouts(Quiet)
 }
 
-// isMajorityStart reports whether more than half of the members start at a moment: that is no rolling restart.
+// isMajorityStart reports whether more than half of the members start at the same time.
 func (h *History) isMajorityStart(at raftdiag.Stamp) bool {
 	who := map[*Member]bool{}
 	for _, f := range generic.Filter(Between(h.Facts, at-h.Timeouts(AtOnce), at+h.Timeouts(AtOnce)), WithSign(raftdiag.StartedUp)) {
@@ -217,10 +249,10 @@ func (h *History) isMajorityStart(at raftdiag.Stamp) bool {
 	return len(who) > max(1, len(h.Members)/2)
 }
 
-// findReadyLine returns the line by which a process becomes ready for clients where its log begins
-// after the line of its start, nil if there is none: it has just started.
-func findReadyLine(said []*Fact) *Fact {
-	for _, f := range said {
+// findReadyLine returns the "ready to serve" line of a log that begins in the middle of a startup, or nil. It substitutes
+// for the missing start line.
+func findReadyLine(facts []*Fact) *Fact {
+	for _, f := range facts {
 		switch {
 		case f.Sign == raftdiag.Serving:
 			return f
@@ -231,12 +263,12 @@ func findReadyLine(said []*Fact) *Fact {
 	return nil
 }
 
-// findMissedSince returns when others began to miss a member that starts anew.
+// findMissedSince returns when peers first lost contact with m before a restart, or else the time of the restart.
 func (h *History) findMissedSince(m *Member, start *Fact) raftdiag.Stamp {
 	last := raftdiag.Stamp(0)
-	if said := h.FactsBy[m.Index]; len(said) > 0 {
-		if i := sort.Search(len(said), func(i int) bool { return said[i].Seq >= start.Seq }); i > 0 {
-			last = said[i-1].End
+	if facts := h.FactsBy[m.Index]; len(facts) > 0 {
+		if i := sort.Search(len(facts), func(i int) bool { return facts[i].Seq >= start.Seq }); i > 0 {
+			last = facts[i-1].End
 		}
 	}
 	for _, f := range Between(h.FactsAbout[m.Index], last, start.At) {
@@ -247,7 +279,7 @@ func (h *History) findMissedSince(m *Member, start *Fact) raftdiag.Stamp {
 	return start.At
 }
 
-// IsNear reports whether one of the sorted moments is as close as that.
+// IsNear reports whether a time in the sorted list differs from at by less than by.
 func IsNear(list []raftdiag.Stamp, at, by raftdiag.Stamp) bool {
 	i := sort.Search(len(list), func(i int) bool { return list[i] > at-by })
 	return i < len(list) && list[i] < at+by
@@ -263,8 +295,8 @@ func (h *History) IsPlannedStop(m *Member, at raftdiag.Stamp) bool {
 	return i < len(list) && list[i].From-h.Timeouts(Around) <= at || h.IsRetired(m, at)
 }
 
-// addRestartOutage notes that a group had no leader until a line tells of one, since its leader started
-// anew together with a majority. No node says that it misses the leader then.
+// addRestartOutage records an outage up to led if the leader restarted together with a majority. No node logs the loss of
+// the leader in that case.
 func (h *History) addRestartOutage(l *Leadership, led *Fact) {
 	if l.Leader == nil || l.LastNamed == nil {
 		return
@@ -273,25 +305,27 @@ func (h *History) addRestartOutage(l *Leadership, led *Fact) {
 	i := slices.IndexFunc(runs, func(f *Fact) bool {
 		return f.Seq > l.LastNamed.Seq && h.IsUnplannedRestart(f) && h.isMajorityStart(f.At)
 	})
-	if i < 0 || slices.ContainsFunc(h.Members, func(m *Member) bool { return len(l.LeaderlessTouching(m, l.LastNamed.At+1, runs[i].At-1)) > 0 }) {
-		return // a node missed the leader before
+	hadLostLeader := func(m *Member) bool { return len(l.LeaderlessTouching(m, l.LastNamed.At+1, runs[i].At-1)) > 0 }
+	if i < 0 || slices.ContainsFunc(h.Members, hadLostLeader) {
+		return
 	}
 	if l.OpenOutage == nil {
 		l.OpenOutage = &Span{From: led.At, To: Forever, Group: l.Group, OldLeader: l.Leader, IsUnplanned: true}
-		h.Outages, l.Outages = append(h.Outages, l.OpenOutage), append(l.Outages, l.OpenOutage)
+		h.addOutage(l, l.OpenOutage)
 	}
 	l.OpenOutage.From, l.OpenOutage.First = min(l.OpenOutage.From, h.findMissedSince(l.Leader, runs[i])), runs[i]
 }
 
-// isLeaderlessRun reports whether a member's run at a moment is one in which it campaigned for long, and
-// which ended before any log tells of a leader.
+// isLeaderlessRun reports whether the run of m at the given time campaigned many times, and ended before any log shows a
+// leader.
 func (h *History) isLeaderlessRun(m *Member, at raftdiag.Stamp) bool {
 	runs := h.Runs[m.Index]
 	i := sort.Search(len(runs), func(i int) bool { return runs[i].At > at })
-	return i > 0 && i < len(runs) && runs[i].At < h.FirstLeaderAt && h.IsTimeoutKnown && len(Between(h.Campaigns[m.Index], runs[i-1].At, runs[i].At)) > Quiet
+	endsBeforeFirstLeader := i > 0 && i < len(runs) && runs[i].At < h.FirstLeaderAt
+	return endsBeforeFirstLeader && h.IsTimeoutKnown && len(Between(h.Campaigns[m.Index], runs[i-1].At, runs[i].At)) > Quiet
 }
 
-// AreAllRunsLeaderless reports the same of all members that have a log.
+// AreAllRunsLeaderless reports whether isLeaderlessRun holds for every member that has a log.
 func (h *History) AreAllRunsLeaderless(at raftdiag.Stamp) bool {
 	logged := generic.Filter(h.Members, (*Member).HasLog)
 	return len(logged) > 0 && !slices.ContainsFunc(logged, func(m *Member) bool { return !h.isLeaderlessRun(m, at) })

@@ -6,13 +6,13 @@ import (
 	"github.com/raftdiag/raftdiag"
 )
 
-// findShutdown returns when the shutdown of the whole cluster begins, after which trouble is no
-// fault. stops are the last orderly stops of most processes. A stop is not part of it if a
-// member that ran at that time goes on for long.
+// findShutdown returns when the shutdown of the whole cluster begins. Errors after that are not faults. stops holds the
+// final clean shutdowns of most processes. One of them is not part of the cluster's shutdown if another member kept running
+// long after it.
 func (h *History) findShutdown(stops []raftdiag.Stamp) raftdiag.Stamp {
 	slices.Sort(stops)
 	begin := h.End + 1
-	gone := raftdiag.Stamp(0) // when the last process that was stopped has ended
+	gone := raftdiag.Stamp(0) // when the last stopped process exited
 	for _, m := range h.Members {
 		if h.FinalStop[m.Index] != nil {
 			gone = max(gone, m.LastLineAt())
@@ -25,8 +25,10 @@ func (h *History) findShutdown(stops []raftdiag.Stamp) raftdiag.Stamp {
 	}
 	for _, at := range slices.Backward(stops) {
 		if slices.ContainsFunc(Between(h.Facts, at+h.Timeouts(Missed), begin), func(f *Fact) bool {
-			stays := h.IsTimeoutKnown && f.At > gone+h.Timeouts(Missed) && h.FinalStop[f.By.Index] == nil && f.View == Leaderless // it campaigns, and its log ends without a stop
-			return h.IsAligned && f.By.FirstLineAt() <= at && h.IsBeforeStop(f) && (stays || f.At >= at+h.Timeouts(Quiet))
+			wasRunning := h.IsAligned && f.By.FirstLineAt() <= at && h.IsBeforeStop(f)
+			outlivesOthers := h.IsTimeoutKnown && f.At > gone+h.Timeouts(Missed) && h.FinalStop[f.By.Index] == nil
+			isStranded := outlivesOthers && f.View == Leaderless
+			return wasRunning && (isStranded || f.At >= at+h.Timeouts(Quiet))
 		}) {
 			break
 		}
@@ -38,13 +40,16 @@ func (h *History) findShutdown(stops []raftdiag.Stamp) raftdiag.Stamp {
 	return begin
 }
 
-// StartsAgain reports whether a member that ran before a moment begins a run after it.
+// ActiveUntil returns the end of the logs, or the start of the cluster's shutdown if that is earlier.
+func (h *History) ActiveUntil() raftdiag.Stamp { return min(h.End, h.ShutdownAt) }
+
+// StartsAgain reports whether m ran before the given time and restarted after it.
 func (h *History) StartsAgain(m *Member, at raftdiag.Stamp) bool {
 	runs := h.Runs[m.Index]
 	return len(runs) > 0 && m.FirstLineAt() <= at && runs[len(runs)-1].At > at
 }
 
-// isDuringStop reports whether a line comes while its process stops in order.
+// isDuringStop reports whether a line was logged during the final clean shutdown of its process.
 func (h *History) isDuringStop(f *Fact) bool {
 	stop := h.FinalStop[f.By.Index]
 	return stop != nil && stop.Seq < f.Seq && f.At-stop.At <= h.Timeouts(Around)
@@ -60,9 +65,10 @@ func (h *History) followsShutdown(f *Fact) bool {
 	return false
 }
 
-// isStoppingAt reports whether a member says at a moment that it stops in order.
+// isStoppingAt reports whether m logs a clean shutdown at about the given time. m may be nil.
 func (h *History) isStoppingAt(m *Member, at raftdiag.Stamp) bool {
-	return m != nil && slices.ContainsFunc(Between(h.FactsBy[m.Index], at-h.Timeouts(AtOnce), at+h.Timeouts(AtOnce)), WithSign(raftdiag.ShuttingDown))
+	return m != nil && slices.ContainsFunc(Between(h.FactsBy[m.Index], at-h.Timeouts(AtOnce), at+h.Timeouts(AtOnce)),
+		WithSign(raftdiag.ShuttingDown))
 }
 
 // IsBeforeStop reports whether a line is too early to come from the last stop of its process.
@@ -71,13 +77,17 @@ func (h *History) IsBeforeStop(f *Fact) bool {
 	return stop == nil || f.At < stop.At-h.Timeouts(Missed)
 }
 
-// IsPartOfStop reports whether a line comes with the last orderly stop of its process, with that
-// of the whole cluster, or after its node was retired.
+// IsPartOfStop reports whether a line belongs to the final clean shutdown of its process or of the whole cluster, or was
+// logged after its node was retired.
 func (h *History) IsPartOfStop(f *Fact) bool {
 	stop := h.FinalStop[f.By.Index]
 	if stop == nil || f == stop || h.StartsAgain(f.By, stop.At) {
-		return h.IsRetired(f.By, f.At) && !f.BeginsRun && !f.ShowsLeader() && f.Sign != raftdiag.IDConflict
+		actsAsMember := f.BeginsRun || f.ShowsLeader() || f.Sign == raftdiag.IDConflict
+		return !actsAsMember && h.IsRetired(f.By, f.At)
 	}
-	return f.At >= stop.At && (f.Sign != raftdiag.Died || f.Trouble == raftdiag.UnclearTrouble) && (f.Seq > stop.Seq || f.What() == raftdiag.Hint) ||
-		f.At >= h.ShutdownAt && !IsFatal[f.Sign] && h.IsAligned && f.By.FirstLineAt() <= h.ShutdownAt
+	followsOwnStop := f.At >= stop.At && (f.Seq > stop.Seq || f.What() == raftdiag.Hint)
+	if isCrash := f.Sign == raftdiag.Died && f.Trouble != raftdiag.UnclearTrouble; followsOwnStop && !isCrash {
+		return true
+	}
+	return h.IsAligned && InRange(h.ShutdownAt, f.By.FirstLineAt(), f.At) && !IsFatal[f.Sign]
 }

@@ -9,21 +9,21 @@ import (
 )
 
 // processOf returns a name that the logs of one process share.
-func processOf(sp *timeline.Speaker) string {
-	name := logpath.Process(sp.Source)
-	if container, ok := logpath.CutContainerID(sp.Writer); ok {
+func processOf(log *timeline.Speaker) string {
+	name := logpath.Process(log.Source)
+	if container, ok := logpath.CutContainerID(log.Writer); ok {
 		name += " " + container
 	}
 	return name
 }
 
-// joinSideFiles gives the logs that never say whose they are to the one node that has other
-// files of the same process: a second logger, its standard error, its lines before it has an id.
-func joinSideFiles(sets *AliasSets, speakers []*timeline.Speaker, several map[int]bool, owner map[string]int) {
+// joinSideFiles assigns anonymous logs to the one node that has other files of the same process. They may
+// hold a second logger, standard error, or the lines from before the node had an ID.
+func (r *resolver) joinSideFiles() {
 	siblings := map[string][]int{}
 	var processes []string
-	for i, sp := range speakers {
-		if p := processOf(sp); !several[i] {
+	for i, log := range r.logs {
+		if p := processOf(log); !r.isShared[i] {
 			if siblings[p] == nil {
 				processes = append(processes, p)
 			}
@@ -31,41 +31,47 @@ func joinSideFiles(sets *AliasSets, speakers []*timeline.Speaker, several map[in
 		}
 	}
 	for _, p := range processes {
-		var named, nameless []int
+		var named, anonymous []int
 		for _, i := range siblings[p] {
-			if slices.ContainsFunc(sets.AliasesOf(speakerAlias(i)), func(w string) bool { return w[0] != 0 }) {
+			if slices.ContainsFunc(r.AliasesOf(logAlias(i)), func(w string) bool { return w[0] != 0 }) {
 				named = append(named, i)
 			} else {
-				nameless = append(nameless, i)
+				anonymous = append(anonymous, i)
 			}
 		}
-		first := slices.Concat(named, nameless)[0]
-		if slices.ContainsFunc(named, func(i int) bool { return sets.Find(speakerAlias(i)) != sets.Find(speakerAlias(first)) }) {
+		first := slices.Concat(named, anonymous)[0]
+		if slices.ContainsFunc(named, func(i int) bool { return r.Find(logAlias(i)) != r.Find(logAlias(first)) }) {
 			continue
 		}
-		for _, i := range nameless {
-			a, b := speakers[first], speakers[i]
+		for _, i := range anonymous {
+			a, b := r.logs[first], r.logs[i]
 			if i == first || !canBeOneProcess(a, b) {
 				continue
 			}
-			sets.Join(speakerAlias(first), speakerAlias(i))
-			owner[sets.Find(speakerAlias(first))] = first + 1
+			r.Join(logAlias(first), logAlias(i))
+			r.owner[r.Find(logAlias(first))] = first + 1
 		}
 	}
 }
 
-// canBeOneProcess reports whether b, which names no node, can be of the node of a. Two prefixes are two
-// nodes, and so are two logs that stand one after the other in a file, but for the runs of a container.
+// canBeOneProcess reports whether the anonymous log b can belong to the same node as a. Different line prefixes mean
+// different nodes, and so do logs concatenated in one file, except for successive runs of a container.
 func canBeOneProcess(a, b *timeline.Speaker) bool {
 	if _, ok := logpath.CutContainerID(b.Writer); ok {
 		return !runAtSameTime(a, b)
 	}
-	return (b.Writer == "" || b.Writer == a.Writer) && (a.Source != b.Source || a.Writer != b.Writer && surroundsLines(a, b))
+	if b.Writer != "" && b.Writer != a.Writer {
+		return false
+	}
+	return a.Source != b.Source || a.Writer != b.Writer && areInterleaved(a, b)
 }
 
-// surroundsLines reports whether the lines of two speakers of one file are mixed.
-func surroundsLines(a, b *timeline.Speaker) bool {
-	return len(a.Seen) > 0 && len(b.Seen) > 0 && a.Seen[0].Pos.Line < b.Seen[len(b.Seen)-1].LastPos.Line && b.Seen[0].Pos.Line < a.Seen[len(a.Seen)-1].LastPos.Line
+// areInterleaved reports whether the line ranges of two logs in one file overlap.
+func areInterleaved(a, b *timeline.Speaker) bool {
+	if len(a.Seen) == 0 || len(b.Seen) == 0 {
+		return false
+	}
+	return a.Seen[0].Pos.Line < b.Seen[len(b.Seen)-1].LastPos.Line && b.Seen[0].Pos.Line < a.Seen[len(a.Seen)-1].LastPos.Line
 }
 
 // mergeSpans sorts the spans of several logs, and joins those that overlap.

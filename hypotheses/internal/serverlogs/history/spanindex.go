@@ -8,13 +8,13 @@ import (
 	"github.com/raftdiag/raftdiag"
 )
 
-// A SpanIndex finds the spans that touch a time without reading all earlier ones. The
-// spans may overlap, as those of several groups do, and must not change once indexed.
+// A SpanIndex finds the spans that overlap a period without a linear scan. The spans may overlap each other, as those of
+// several groups do, and must not change once indexed.
 //
-// It is a search tree laid over the sorted list: the root of a range is its middle.
+// It is an implicit interval tree over the sorted list: the root of a range is its middle element.
 type SpanIndex struct {
-	spans  []*Span          // by their beginnings
-	latest []raftdiag.Stamp // the latest end in the range of which this place is the root
+	spans  []*Span          // sorted by From
+	latest []raftdiag.Stamp // the latest end in the subtree rooted at each index
 }
 
 // indexSpans sorts spans by their beginnings and indexes them.
@@ -35,7 +35,7 @@ func (x SpanIndex) fill(lo, hi int) raftdiag.Stamp {
 	return x.latest[mid]
 }
 
-// Touching returns the spans that touch the time from from to to, by their beginnings.
+// Touching returns the spans that overlap [from, to], sorted by From.
 func (x SpanIndex) Touching(from, to raftdiag.Stamp) []*Span {
 	return x.collect(nil, 0, len(x.spans), from, to)
 }
@@ -52,15 +52,14 @@ func (x SpanIndex) collect(out []*Span, lo, hi int, from, to raftdiag.Stamp) []*
 	return x.collect(out, mid+1, hi, from, to)
 }
 
-// LeaderlessTouching returns the times in which m knew no leader of the group and that touch
-// the time from from to to. They follow one another, so they need no index.
+// LeaderlessTouching returns the leaderless spans of m that overlap [from, to]. They are disjoint, so they need no index.
 func (l *Leadership) LeaderlessTouching(m *Member, from, to raftdiag.Stamp) []*Span {
 	gaps := l.Leaderless[m]
 	gaps = gaps[:sort.Search(len(gaps), func(i int) bool { return gaps[i].From > to })]
 	return gaps[sort.Search(len(gaps), func(i int) bool { return gaps[i].To >= from }):]
 }
 
-// Covered returns how much of a time the spans cover. They must not overlap each other.
+// Covered returns how much of [from, to] the spans cover. They must be disjoint.
 func Covered(list []*Span, from, to raftdiag.Stamp) raftdiag.Stamp {
 	sum := raftdiag.Stamp(0)
 	for _, s := range list {

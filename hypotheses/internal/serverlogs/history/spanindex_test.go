@@ -9,7 +9,7 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
 )
 
-// The index finds the spans that reading all of them finds, however they overlap.
+// The index agrees with a linear scan, however the spans overlap.
 func TestSpanIndex(t *testing.T) {
 	random := rand.New(rand.NewPCG(1, 2))
 	for n := range 60 {

@@ -15,19 +15,20 @@ import (
 var ownErrors = NewSet([]raftdiag.Sign{raftdiag.NoiseLine, raftdiag.UnknownError, raftdiag.StorageBroken,
 	raftdiag.RequestFailed, raftdiag.LinkDown})
 
-// isSupervision reports whether a line has the What of a supervisor.
+// isSupervision reports whether a line is a supervisor's report about a member.
 func isSupervision(s *timeline.Sighting) bool {
-	return s.Symptom != nil && s.Symptom.What == "supervisor" && s.Symptom.Condition != "" && len(s.Symptom.Peer) > 0
+	isSupervisor := s.Symptom != nil && s.Symptom.What == "supervisor"
+	return isSupervisor && s.Symptom.Condition != "" && len(s.Symptom.Peer) > 0
 }
 
-// takeSupervision moves the lines of supervisors into e.Supervision. It returns the speakers without those that have
-// nothing else to say, unless there is no other.
-func (e *Evidence) takeSupervision(speakers []*timeline.Speaker) []*timeline.Speaker {
+// takeSupervision collects the lines of supervisors in e.Supervision, and returns the logs that hold anything else. If there
+// are none, it keeps one supervisor's log.
+func (e *Evidence) takeSupervision(logs []*timeline.Speaker) []*timeline.Speaker {
 	var others []*timeline.Speaker
-	for _, sp := range speakers {
+	for _, log := range logs {
 		before, hasMore := len(e.Supervision), false
-		for i := range sp.Seen {
-			switch s := &sp.Seen[i]; {
+		for i := range log.Seen {
+			switch s := &log.Seen[i]; {
 			case !isSupervision(s):
 				hasMore = hasMore || !ownErrors[SignOf(&s.Event)] || len(s.Symptom.Self) > 0
 			case s.Time != raftdiag.NoStamp:
@@ -35,13 +36,13 @@ func (e *Evidence) takeSupervision(speakers []*timeline.Speaker) []*timeline.Spe
 			}
 		}
 		if hasMore || len(e.Supervision) == before {
-			others = append(others, sp)
+			others = append(others, log)
 		}
 	}
 	slices.SortStableFunc(e.Supervision, func(a, b *Fact) int { return cmp.Compare(a.End, b.End) })
-	if len(others) == 0 && len(speakers) > 0 {
+	if len(others) == 0 && len(logs) > 0 {
 		e.HasOnlySupervision = true
-		only := *speakers[0]
+		only := *logs[0]
 		only.Seen = slices.DeleteFunc(slices.Clone(only.Seen), func(s timeline.Sighting) bool { return !isSupervision(&s) })
 		only.Hints = nil
 		return []*timeline.Speaker{&only}

@@ -8,10 +8,8 @@ import (
 	"github.com/raftdiag/raftdiag"
 )
 
-// The election timeout that the logs show is the unit of all times.
-
-// findPrintedTimeout returns the election timeout that most nodes print, 0 if none does. Who prints its
-// heartbeat interval only waits ten of them, as etcd and others do unless told otherwise.
+// findPrintedTimeout returns the median of the logged election timeouts, or 0. If a node logs only its
+// heartbeat interval, ten intervals are assumed, which is the default of etcd and others.
 func (e *Evidence) findPrintedTimeout() raftdiag.Stamp {
 	const beats = 10
 	of := map[*Member]raftdiag.Stamp{}
@@ -31,7 +29,7 @@ func (e *Evidence) findPrintedTimeout() raftdiag.Stamp {
 	return all[len(all)/2]
 }
 
-// findResolution returns the time between two stamps that differ: a second where no log has finer ones.
+// findResolution returns one second if the timestamps have only whole seconds, and otherwise 0.
 func (e *Evidence) findResolution() raftdiag.Stamp {
 	const second = raftdiag.Stamp(time.Second)
 	first, several := map[*Member]raftdiag.Stamp{}, false
@@ -44,7 +42,7 @@ func (e *Evidence) findResolution() raftdiag.Stamp {
 			first[f.By] = f.Time
 			continue
 		}
-		if (f.Time-at)%second != 0 { // a clock that was set right moves all of its stamps
+		if (f.Time-at)%second != 0 { // compare differences, since a clock correction may have added a fraction
 			return 0
 		}
 		several = several || f.Time != at
@@ -55,19 +53,19 @@ func (e *Evidence) findResolution() raftdiag.Stamp {
 	return second
 }
 
-// measureTimes finds the election timeout, which is no shorter than what the stamps can show.
+// measureTimes sets Resolution and Timeout, which is never below the resolution.
 func (e *Evidence) measureTimes() {
 	e.measureTimeout()
 	e.Resolution = e.findResolution()
 	e.Timeout = max(e.Timeout, e.Resolution)
 }
 
-// longestWait is the most that a node without a leader waits between two campaigns: twice
-// the 50 s that etcd allows as a timeout. Campaigns further apart are of different elections.
+// longestWait is the longest interval between two campaigns of a leaderless node: twice the 50 s that etcd allows as a
+// timeout. Campaigns further apart belong to different elections.
 const longestWait = 100 * second
 
-// measureTimeout finds the election timeout. Where no node prints it, campaigns show it: a node without a leader campaigns again
-// after one to two of them. Else it is the default of the system. The length of the logs has no part in it.
+// measureTimeout finds the election timeout. It prefers a logged value, then the interval between campaigns (a leaderless
+// node retries after one to two timeouts), then the system's default. The length of the logs is irrelevant.
 func (e *Evidence) measureTimeout() {
 	e.Timeout = e.findPrintedTimeout()
 	if e.IsTimeoutPrinted = e.Timeout > 0; e.IsTimeoutPrinted {
@@ -79,27 +77,27 @@ func (e *Evidence) measureTimeout() {
 		group string
 	}
 	var gaps []raftdiag.Stamp
-	last, young := map[who]raftdiag.Stamp{}, map[*Member]bool{}
-	// A new group campaigns at once, and may do so again: what it waits later counts if
-	// nothing better shows.
+	last, justStarted := map[who]raftdiag.Stamp{}, map[*Member]bool{}
+	// A new group campaigns immediately, and may do so again. Its later intervals are only a fallback.
 	var early []raftdiag.Stamp
 	again := map[who]bool{}
 	for _, f := range e.Facts {
 		k := who{f.By, f.Group}
 		switch {
 		case f.Sign == raftdiag.StartedUp:
-			young[f.By] = true // a new group may campaign at once
-		case f.View == Leads || f.View == KnowsLeader:
-			delete(young, f.By)
+			justStarted[f.By] = true // a new group may campaign at once
+		case f.ShowsLeader():
+			delete(justStarted, f.By)
 			delete(last, k)
 		case f.NamesLostLeader():
-			delete(young, f.By) // its first campaign stands just before
+			delete(justStarted, f.By) // its first campaign was logged just before this line
 		case f.Sign == raftdiag.CampaignBegun:
-			if old, ok := last[k]; ok && f.At > old && (!e.HasStamps || f.At-old <= longestWait) {
+			old, ok := last[k]
+			if isSameElection := ok && (!e.HasStamps || f.At-old <= longestWait); isSameElection && f.At > old {
 				switch {
 				case f.Duration > 0 && f.At-old > Missed*raftdiag.Stamp(f.Duration): // it heard a leader in between
 					early = append(early, raftdiag.Stamp(f.Duration))
-				case !young[f.By]:
+				case !justStarted[f.By]:
 					gaps = append(gaps, f.At-old)
 				case again[k]:
 					early = append(early, f.At-old)
@@ -128,12 +126,12 @@ func (e *Evidence) measureTimeout() {
 	}
 }
 
-// SeparatesIncidents reports whether trouble after a calm time of this length is another incident.
-// A default timeout may be far shorter than the configured one, so the calm must be longer
-// then. Lines without stamps show no calm, unless campaigns give them a measure.
-func (h *History) SeparatesIncidents(calm raftdiag.Stamp) bool {
+// SeparatesIncidents reports whether an error-free gap is long enough to separate two incidents. A default timeout may be
+// far shorter than the configured one, so it requires a longer gap. Without timestamps, gaps count only if the timeout is
+// known.
+func (h *History) SeparatesIncidents(gap raftdiag.Stamp) bool {
 	if h.IsTimeoutKnown {
-		return calm > h.Timeouts(Quiet)
+		return gap > h.Timeouts(Quiet)
 	}
-	return h.HasStamps && calm > h.Timeouts(LongQuiet)
+	return h.HasStamps && gap > h.Timeouts(LongQuiet)
 }

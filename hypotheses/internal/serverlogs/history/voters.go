@@ -6,26 +6,34 @@ import (
 	"github.com/raftdiag/raftdiag"
 )
 
-// Who has a vote, in logs without messages.
+// impliesMembership reports whether a line shows that the node it refers to is a Raft peer.
+func impliesMembership(f *Fact) bool {
+	if f.About == nil || f.What() == "gossip" {
+		return false
+	}
+	isFailedDial := f.Sign == raftdiag.LinkDown && f.Way() != raftdiag.Inbound && f.Trouble != raftdiag.Closed
+	return isFailedDial || f.HasSign(raftdiag.VoteAsked, raftdiag.VoteGot, raftdiag.ContactLost, raftdiag.NamesPeer,
+		raftdiag.VoteGranted, raftdiag.VoteDenied)
+}
 
-// countVoters takes the newest configuration that a line prints, or else the
-// members that speak or are spoken of as members.
+// countVoters takes the voters from the newest logged configuration. Without one, it counts the members
+// that have a log or are mentioned as peers.
 func (h *History) countVoters() {
 	seen := map[*Member]bool{}
-	var later []*Member // who is spoken of as a member after the newest configuration
+	var later []*Member // the peers mentioned after the newest configuration
 	var asked []*Fact   // the vote requests after it
 	learners := map[string]bool{}
 	for _, f := range h.Facts {
 		seen[f.By] = true
-		if f.About != nil && (f.HasSign(raftdiag.VoteAsked, raftdiag.VoteGot, raftdiag.ContactLost, raftdiag.NamesPeer, raftdiag.VoteGranted, raftdiag.VoteDenied) ||
-			f.Sign == raftdiag.LinkDown && f.Way() != raftdiag.Inbound && f.Trouble != raftdiag.Closed) && f.What() != "gossip" {
+		if impliesMembership(f) {
 			seen[f.About] = true
 			later = append(later, f.About)
 		}
-		if f.About != nil && f.Group == "" && (f.Sign == raftdiag.VoteAsked || f.Sign == raftdiag.LinkDown && f.What() == "vote") {
+		isVoteRequest := f.Sign == raftdiag.VoteAsked || f.Sign == raftdiag.LinkDown && f.What() == "vote"
+		if isVoteRequest && f.About != nil && f.Group == "" {
 			asked = append(asked, f)
 			for _, w := range slices.Concat(f.By.Aliases, f.About.Aliases) {
-				delete(learners, w) // only voters ask and are asked
+				delete(learners, w) // only voters send and receive vote requests
 			}
 		}
 		if f.Symptom != nil {
@@ -48,8 +56,10 @@ func (h *History) countVoters() {
 			}
 		}
 		list, size := h.ListedVoters(f)
-		if l := h.Groups[f.Group]; size > 0 && (l == nil || size >= l.size || !h.isUnfinishedReplay(f)) {
-			l := h.ensureGroup(f.Group)
+		if size == 0 {
+			continue
+		}
+		if l := h.ensureGroup(f.Group); size >= l.size || !h.isUnfinishedReplay(f) {
 			l.voters, l.size, l.hasVoterList, later, asked = list, size, true, nil, nil
 		}
 	}
@@ -59,9 +69,10 @@ func (h *History) countVoters() {
 		all.voters, all.size, all.hasVoterList = nil, 0, false
 	}
 	if all.size == 0 {
-		shadows := h.findPossibleAliases()
+		possibleAliases := h.findPossibleAliases()
 		for _, m := range h.Members {
-			if seen[m] && !m.IsWitness && !shadows[m] && !h.waitsToBeAdded(m) && !slices.ContainsFunc(m.Aliases, func(w string) bool { return learners[w] }) {
+			isMember := seen[m] && !m.IsWitness && !possibleAliases[m]
+			if isMember && !h.waitsToBeAdded(m) && !slices.ContainsFunc(m.Aliases, func(w string) bool { return learners[w] }) {
 				all.voters = append(all.voters, m)
 			}
 		}
@@ -80,86 +91,88 @@ func (h *History) isUnfinishedReplay(f *Fact) bool {
 	return !h.KnowsLeaderSince(f.By, start) && !slices.ContainsFunc(Between(h.FactsBy[f.By.Index], start, f.At), (*Fact).IsForcedStart)
 }
 
-// isOutdatedBy reports whether a node that the list lacks asks another such node for its vote. A
-// follower of hashicorp/raft logs no change of the members.
+// isOutdatedBy reports whether one unlisted node requests a vote from another, which shows that the voter list is stale. A
+// hashicorp/raft follower does not log membership changes.
 func (l *Leadership) isOutdatedBy(asked []*Fact) bool {
 	return l.size > 0 && len(l.voters) == l.size && slices.ContainsFunc(asked, func(f *Fact) bool {
 		return f.By != f.About && !slices.Contains(l.voters, f.By) && !slices.Contains(l.voters, f.About)
 	})
 }
 
-// waitsToBeAdded reports whether a member says to the end that it has no list of members, while
-// another campaigns and so has one.
+// waitsToBeAdded reports whether m has no configuration up to the end of its log, while another member campaigns and
+// therefore has one.
 func (h *History) waitsToBeAdded(m *Member) bool {
-	said := h.FactsBy[m.Index]
-	i := slices.IndexFunc(said, func(f *Fact) bool { return f.Sign == raftdiag.CampaignBarred && f.What() == "no known peers" })
-	return i >= 0 && !slices.ContainsFunc(said[i:], func(f *Fact) bool {
-		return f.View == Leads || f.View == KnowsLeader || f.HasSign(raftdiag.CampaignBegun, raftdiag.LeaderLost)
-	}) &&
-		!slices.ContainsFunc(h.FactsAbout[m.Index], func(f *Fact) bool { return f.What() == "vote" || f.HasSign(raftdiag.VoteAsked, raftdiag.VoteGot) }) &&
-		!h.isLedSince(said[i].At) && slices.ContainsFunc(Between(h.Facts, said[i].At, Forever), func(f *Fact) bool { return f.By != m && f.Sign == raftdiag.CampaignBegun })
+	facts := h.FactsBy[m.Index]
+	i := slices.IndexFunc(facts, func(f *Fact) bool { return f.Sign == raftdiag.CampaignBarred && f.What() == "no known peers" })
+	if i < 0 || h.isLedSince(facts[i].At) {
+		return false
+	}
+	participates := func(f *Fact) bool { return f.ShowsLeader() || f.HasSign(raftdiag.CampaignBegun, raftdiag.LeaderLost) }
+	isVote := func(f *Fact) bool { return f.What() == "vote" || f.HasSign(raftdiag.VoteAsked, raftdiag.VoteGot) }
+	isPeerCampaign := func(f *Fact) bool { return f.By != m && f.Sign == raftdiag.CampaignBegun }
+	return !slices.ContainsFunc(facts[i:], participates) && !slices.ContainsFunc(h.FactsAbout[m.Index], isVote) &&
+		slices.ContainsFunc(Between(h.Facts, facts[i].At, Forever), isPeerCampaign)
 }
 
 func (h *History) isLedSince(at raftdiag.Stamp) bool {
 	return slices.ContainsFunc(h.KnewLeaderAt, func(list []raftdiag.Stamp) bool { return len(list) > 0 && list[len(list)-1] >= at })
 }
 
-// addLaterVoters adds the members that came after the configuration was printed: all that it
-// lists are known by their ids, and others speak of one with another id.
+// addLaterVoters adds the members that joined after the configuration was logged. It requires IDs for all listed voters, so
+// that a peer with another ID must be new.
 func (l *Leadership) addLaterVoters(later []*Member, learners map[string]bool) {
-	if l.size == 0 || len(l.voters) != l.size || slices.ContainsFunc(l.voters, func(m *Member) bool { return !hasAliasOfKind(m.Aliases, IDAlias) }) {
+	if l.size == 0 || len(l.voters) != l.size ||
+		slices.ContainsFunc(l.voters, func(m *Member) bool { return !hasAliasOfKind(m.Aliases, IDAlias) }) {
 		return
 	}
 	for _, m := range later {
-		learns := slices.ContainsFunc(m.Aliases, func(w string) bool { return learners[w] })
-		if !learns && hasAliasOfKind(m.Aliases, IDAlias) && !slices.Contains(l.voters, m) {
+		isLearner := slices.ContainsFunc(m.Aliases, func(w string) bool { return learners[w] })
+		if !isLearner && hasAliasOfKind(m.Aliases, IDAlias) && !slices.Contains(l.voters, m) {
 			l.voters = append(l.voters, m)
 			l.size++
 		}
 	}
 }
 
-// findPossibleAliases are members without a log that may be another member: others call it by an
-// address, and the other's log does not say which it has, or nobody does.
+// findPossibleAliases returns the members without a log that may be counted twice: a bare address may belong to a member
+// whose address is unknown, and an anonymous log may belong to any member.
 func (h *History) findPossibleAliases() map[*Member]bool {
-	anybody, unplaced := 0, 0
+	anonymous, withoutAddress := 0, 0
 	for _, m := range h.Members {
 		switch {
 		case !m.HasLog():
 			if !lacksNameAndID(m.Aliases) && !hasAliasOfKind(m.Aliases, AddressAlias) {
-				unplaced++
+				withoutAddress++
 			}
 		case len(m.Aliases) == 0:
-			anybody++
+			anonymous++
 		case !slices.ContainsFunc(m.Aliases, func(w string) bool { return KindOf(w) == AddressAlias }):
-			unplaced++
+			withoutAddress++
 		}
 	}
 	out := map[*Member]bool{}
 	for _, m := range h.Members {
 		switch {
 		case m.HasLog():
-		case unplaced > 0 && lacksNameAndID(m.Aliases):
-			unplaced--
+		case withoutAddress > 0 && lacksNameAndID(m.Aliases):
+			withoutAddress--
 			out[m] = true
-		case anybody > 0 && !h.isAddressedByAll(m):
-			anybody--
+		case anonymous > 0 && !h.isAddressedByAll(m):
+			anonymous--
 			out[m] = true
 		}
 	}
 	return out
 }
 
-// isAddressedByAll reports whether all logs of which nothing says whose they are speak of a
-// member: it wrote none of them.
+// isAddressedByAll reports whether every anonymous log mentions m as a peer, so that m wrote none of them.
 func (h *History) isAddressedByAll(m *Member) bool {
 	return !slices.ContainsFunc(h.Members, func(n *Member) bool {
 		return n.HasLog() && len(n.Aliases) == 0 && !slices.ContainsFunc(h.FactsAbout[m.Index], func(f *Fact) bool { return f.By == n })
 	})
 }
 
-// ListedVoters returns the members with a vote that a line lists, and their number: not
-// each is known by another line.
+// ListedVoters returns the known members among the voters that a line lists. size includes the unknown ones.
 func (h *History) ListedVoters(f *Fact) (list []*Member, size int) {
 	if f.Has(raftdiag.HasConfig) && f.Config != nil {
 		for _, id := range f.Config.Voters {
@@ -169,7 +182,8 @@ func (h *History) ListedVoters(f *Fact) (list []*Member, size int) {
 		}
 		return list, len(f.Config.Voters)
 	}
-	if f.Symptom == nil || !f.HasSign(raftdiag.StartedUp, raftdiag.Membership, raftdiag.MemberAdded, raftdiag.MemberRemoved, raftdiag.MemberPromoted, raftdiag.QuorumLost, raftdiag.CommitStuck) {
+	if f.Symptom == nil || !f.HasSign(raftdiag.StartedUp, raftdiag.Membership, raftdiag.MemberAdded, raftdiag.MemberRemoved,
+		raftdiag.MemberPromoted, raftdiag.QuorumLost, raftdiag.CommitStuck) {
 		return nil, 0
 	}
 	for _, x := range f.Symptom.Members {

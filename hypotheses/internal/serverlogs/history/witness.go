@@ -11,8 +11,8 @@ import (
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
-// Each log is that of a member, of a witness, or unrelated. A witness is a client of the cluster or the host
-// of a member: its lines are evidence, but it has no vote and is never blamed. Unrelated logs are dropped.
+// A log belongs to a member or a witness, or is unrelated. A witness is a client of the cluster or the host of a member: its
+// lines are evidence, but it has no vote and is never blamed. Unrelated logs are dropped.
 
 var (
 	// anyProgram holds the signs that a supervisor, a kernel or a client logs too.
@@ -25,43 +25,42 @@ var (
 // anyGRPCClient is the What of a connection error that the gRPC library logs in any program.
 const anyGRPCClient = "grpc"
 
-func isOfClient(what string) bool {
+func isClientActivity(what string) bool {
 	return what == raftdiag.ClientLink || what == raftdiag.ClientRequest
 }
 
-// isClient reports whether a log is that of a program that sends requests to the servers and is no member.
-func isClient(sp *timeline.Speaker) bool {
+// isClient reports whether a log comes from a program that sends requests to the servers and is not a member.
+func isClient(log *timeline.Speaker) bool {
 	asks := false
-	for i := range sp.Seen {
-		f := Fact{Sighting: &sp.Seen[i]}
-		sign := SignOf(&sp.Seen[i].Event)
+	for i := range log.Seen {
+		f := Fact{Sighting: &log.Seen[i], Sign: SignOf(&log.Seen[i].Event)}
 		switch {
-		case isOfClient(f.What()), f.What() == anyGRPCClient && len(f.Symptom.Self) == 0:
+		case isClientActivity(f.What()), f.What() == anyGRPCClient && len(f.Symptom.Self) == 0:
 			asks = true
-		case sign != raftdiag.NoSign && sign != raftdiag.NoiseLine && sign != raftdiag.UnknownError && sign != raftdiag.Died:
+		case !f.HasSign(raftdiag.NoSign, raftdiag.NoiseLine, raftdiag.UnknownError, raftdiag.Died):
 			return false
 		}
 	}
 	return asks
 }
 
-// dropUnrelated drops, if a server's log is there, the clients that got no response, since they may dial
-// any service, and the logs that only have routine lines of another system.
-func dropUnrelated(speakers []*timeline.Speaker, o check.Options) []*timeline.Speaker {
-	isForeign := func(sp *timeline.Speaker) bool {
-		if o.SystemOf == nil || slices.ContainsFunc(sp.Seen, func(s timeline.Sighting) bool {
+// dropUnrelated drops the logs of clients that never got a response, since they may be dialling any service, and logs with
+// only routine lines of another system. It drops nothing unless a server's log is present.
+func dropUnrelated(logs []*timeline.Speaker, o check.Options) []*timeline.Speaker {
+	isForeign := func(log *timeline.Speaker) bool {
+		if o.SystemOf == nil || slices.ContainsFunc(log.Seen, func(s timeline.Sighting) bool {
 			return SignOf(&s.Event) != raftdiag.NoiseLine || len(s.Symptom.Self) > 0 || s.Symptom.Condition != ""
 		}) {
 			return false
 		}
-		_, isSame := o.Packs.CommonSystem([]raftdiag.System{o.System, o.SystemOf(sp.Source)})
+		_, isSame := o.Packs.CommonSystem([]raftdiag.System{o.System, o.SystemOf(log.Source)})
 		return !isSame
 	}
-	if !slices.ContainsFunc(speakers, func(sp *timeline.Speaker) bool { return len(sp.Seen) > 0 && !isClient(sp) && !isForeign(sp) }) {
-		return speakers
+	if !slices.ContainsFunc(logs, func(log *timeline.Speaker) bool { return len(log.Seen) > 0 && !isClient(log) && !isForeign(log) }) {
+		return logs
 	}
-	return slices.DeleteFunc(slices.Clone(speakers), func(sp *timeline.Speaker) bool {
-		return isForeign(sp) || isClient(sp) && !slices.ContainsFunc(sp.Seen, func(s timeline.Sighting) bool {
+	return slices.DeleteFunc(slices.Clone(logs), func(log *timeline.Speaker) bool {
+		return isForeign(log) || isClient(log) && !slices.ContainsFunc(log.Seen, func(s timeline.Sighting) bool {
 			return s.Symptom != nil && s.Symptom.What == raftdiag.ClientRequest
 		})
 	})
@@ -70,18 +69,20 @@ func dropUnrelated(speakers []*timeline.Speaker, o check.Options) []*timeline.Sp
 // LogsAsServer reports whether a log has an identity in the cluster, or a line that only a Raft server writes.
 func (e *Evidence) LogsAsServer(m *Member) bool {
 	return m.HasLog() && (len(m.Aliases) > 0 || slices.ContainsFunc(e.FactsBy[m.Index], func(f *Fact) bool {
-		return !anyProgram[f.Sign] && !isOfClient(f.What()) && f.What() != anyGRPCClient
+		return !anyProgram[f.Sign] && !isClientActivity(f.What()) && f.What() != anyGRPCClient
 	}))
 }
 
-// markWitnesses marks the clients, and the hosts whose member is not known. The log of a host that
-// reports a server's exit stands for that server.
+// markWitnesses marks the clients, and the hosts whose member is unknown. A host log that reports a server's exit represents
+// that server instead.
 func (e *Evidence) markWitnesses() {
 	hasServer := slices.ContainsFunc(e.Members, e.LogsAsServer)
 	for _, m := range e.Members {
-		said := e.FactsBy[m.Index]
-		isHost := hasServer && slices.ContainsFunc(m.Logs, isHostLog) && !slices.ContainsFunc(said, WithSign(raftdiag.Died))
-		m.IsWitness = m.HasLog() && !e.LogsAsServer(m) && (isHost || slices.ContainsFunc(said, func(f *Fact) bool { return isOfClient(f.What()) }))
+		facts := e.FactsBy[m.Index]
+		isHost := hasServer && slices.ContainsFunc(m.Logs, isHostLog) && !slices.ContainsFunc(facts, WithSign(raftdiag.Died))
+		if m.HasLog() && !e.LogsAsServer(m) {
+			m.IsWitness = isHost || slices.ContainsFunc(facts, func(f *Fact) bool { return isClientActivity(f.What()) })
+		}
 	}
 }
 
@@ -98,30 +99,31 @@ func (h *History) markSurplusLogs() {
 	}
 }
 
-func isHostLog(sp *timeline.Speaker) bool { return logpath.IsOfHost(sp.Source) }
+func isHostLog(log *timeline.Speaker) bool { return logpath.IsOfHost(log.Source) }
 
-// joinHostLogs gives the log of a host to the one member that has the same host name, or whose log is in or below
-// the same directory. Without timestamps, nothing would tell whether its lines are about the member's present.
-// It returns the logs that it has joined.
-func joinHostLogs(sets *AliasSets, speakers []*timeline.Speaker, several map[int]bool) map[int]bool {
+// joinHostLogs assigns a host's log to the one member that has the same host name, or whose log is in or below
+// the same directory. Both need timestamps, or the host's lines could be about an earlier run.
+// It returns the indexes of the logs that it assigned.
+func (r *resolver) joinHostLogs() map[int]bool {
 	joined := map[int]bool{}
-	for i, host := range speakers {
-		if !isHostLog(host) || len(host.Spans) == 0 || several[i] || len(sets.AliasesOf(speakerAlias(i))) > 1 {
+	for i, host := range r.logs {
+		if !isHostLog(host) || len(host.Spans) == 0 || !r.isAnonymous(i) {
 			continue
 		}
 		dir, found := logpath.Dir(host.Source), map[string]bool{}
-		for k, sp := range speakers {
-			isOnHost := dir == "." || strings.HasPrefix(logpath.Dir(sp.Source)+"/", dir+"/")
-			if host.Writer != "" && sp.Writer != "" {
-				isOnHost = host.Writer == sp.Writer
+		for k, log := range r.logs {
+			isOnHost := dir == "." || strings.HasPrefix(logpath.Dir(log.Source)+"/", dir+"/")
+			if host.Writer != "" && log.Writer != "" {
+				isOnHost = host.Writer == log.Writer
 			}
-			if isOnHost && !isHostLog(sp) && !isClient(sp) && !several[k] && len(sp.Spans) > 0 {
-				found[sets.Find(speakerAlias(k))] = true
+			isCandidate := isOnHost && !r.isShared[k] && len(log.Spans) > 0
+			if isCandidate && !isHostLog(log) && !isClient(log) {
+				found[r.Find(logAlias(k))] = true
 			}
 		}
 		for root := range found {
 			if len(found) == 1 {
-				sets.Join(root, speakerAlias(i))
+				r.Join(root, logAlias(i))
 				joined[i] = true
 			}
 		}

@@ -8,12 +8,12 @@ import (
 	"github.com/raftdiag/raftdiag"
 )
 
-// A log in local time is hours from the others, and one whose year was guessed may be years from
-// them. Two nodes log a new leader, or a connection between them, at nearly the same moment. If
-// such lines never meet as they are stamped, and do meet at the distance of a zone, that is the offset.
-// Any other offset needs more evidence, since a node may also learn of a leader late.
+// A log in local time is hours away from the others, and one whose year was guessed may be years away. Two nodes log a new
+// leader, or a connection between them, at nearly the same moment. If such lines never coincide as written, but do when
+// shifted by a time zone, that shift is the offset. Any other offset needs more evidence, since a node may also learn of a
+// leader late.
 
-// A sharedEvent is a line of which another member logs its own side.
+// A sharedEvent is an event that more than one member logs.
 type sharedEvent struct {
 	at    raftdiag.Stamp
 	group string
@@ -23,7 +23,7 @@ type sharedEvent struct {
 
 const (
 	sameMoment      = 2 * time.Second
-	maxSharedEvents = 100 // of a member, the newest
+	maxSharedEvents = 100 // per member; the newest are kept
 )
 
 func (e *Evidence) listSharedEvents(m *Member) (events []sharedEvent) {
@@ -51,10 +51,12 @@ func (e *Evidence) listSharedEvents(m *Member) (events []sharedEvent) {
 }
 
 func (x sharedEvent) isLike(o sharedEvent) bool {
-	return x.a == o.a && x.b == o.b && x.group == o.group && (x.term == o.term || x.term == 0 || o.term == 0)
+	isSameSubject := x.a == o.a && x.b == o.b && x.group == o.group
+	termsAgree := x.term == o.term || x.term == 0 || o.term == 0
+	return isSameSubject && termsAgree
 }
 
-// measureZone returns by how much the stamps of b are ahead of those of a, if their events show it.
+// measureZone returns how far the timestamps of b are ahead of those of a, if their events show it.
 func measureZone(a, b []sharedEvent) (ahead raftdiag.Stamp, ok bool) {
 	const year = 365 * 24 * time.Hour
 	votes, pairs := map[raftdiag.Stamp]int{}, 0
@@ -77,7 +79,7 @@ func measureZone(a, b []sharedEvent) (ahead raftdiag.Stamp, ok bool) {
 	if len(votes) == 0 {
 		return measureSkew(a, b)
 	}
-	most := pairs / 50 // so many may meet by chance
+	most := pairs / 50 // this many pairs may coincide by chance
 	for offset, n := range votes {
 		if n >= most {
 			ahead, ok, most = offset, n > most, n
@@ -119,13 +121,12 @@ func measureSkew(a, b []sharedEvent) (ahead raftdiag.Stamp, ok bool) {
 	return ahead, ok && max(ahead, -ahead) >= minSkew
 }
 
-// isZoneOffset reports whether an offset is one of time zones and years.
+// isZoneOffset reports whether a different time zone or year can explain an offset.
 func isZoneOffset(d raftdiag.Stamp) bool { return d%zoneStep == 0 }
 
-// findZoneOffsets returns by how much the stamps of members are ahead of most others', as far as
-// shared events show it.
+// findZoneOffsets returns how far each member's timestamps are ahead of the median, where shared events show an offset.
 func (e *Evidence) findZoneOffsets() map[*Member]raftdiag.Stamp {
-	if len(e.Members) > mostClocks {
+	if len(e.Members) > maxClocks {
 		return nil
 	}
 	events := map[*Member][]sharedEvent{}
@@ -149,9 +150,9 @@ func (e *Evidence) findZoneOffsets() map[*Member]raftdiag.Stamp {
 		}
 	}
 	slices.Sort(sorted)
-	usual := sorted[(len(sorted)-1)/2]
+	median := sorted[(len(sorted)-1)/2]
 	for _, m := range placed {
-		if offsets[m] -= usual; time.Duration(offsets[m]).Abs() < sameMoment {
+		if offsets[m] -= median; time.Duration(offsets[m]).Abs() < sameMoment {
 			delete(offsets, m)
 		}
 	}

@@ -8,16 +8,19 @@ import (
 	"github.com/raftdiag/raftdiag"
 )
 
-// In a log without stamps each line counts as one second. An election that is won prints
-// dozens of lines within one round trip, so its lines count as one moment.
+// In a log without timestamps, each line counts as one second. A successful election prints dozens of lines within one round
+// trip, so those are treated as nearly simultaneous.
 
 // electionStep is the time between two lines of one election: it keeps their order.
 const electionStep = second / 1000
 
-var isElectionStep = NewSet([]raftdiag.Sign{raftdiag.CampaignBegun, raftdiag.RoleTaken, raftdiag.VoteAsked, raftdiag.VoteGranted, raftdiag.VoteRefused,
-	raftdiag.VoteGot, raftdiag.VoteDenied, raftdiag.HigherTermSeen, raftdiag.LowerTermIgnored, raftdiag.LeaderLost, raftdiag.LeaderKnown, raftdiag.TransferBegun})
+var isElectionStep = NewSet([]raftdiag.Sign{
+	raftdiag.CampaignBegun, raftdiag.RoleTaken, raftdiag.VoteAsked, raftdiag.VoteGranted, raftdiag.VoteRefused, raftdiag.VoteGot,
+	raftdiag.VoteDenied, raftdiag.HigherTermSeen, raftdiag.LowerTermIgnored, raftdiag.LeaderLost, raftdiag.LeaderKnown,
+	raftdiag.TransferBegun,
+})
 
-// shortenElections moves the lines of each won election together, in logs without stamps.
+// shortenElections compresses the times of each successful election in logs without timestamps.
 func shortenElections(facts []*Fact) {
 	logs := map[string][]*Fact{}
 	for _, f := range facts {
@@ -26,7 +29,7 @@ func shortenElections(facts []*Fact) {
 	for _, list := range logs {
 		slices.SortStableFunc(list, func(a, b *Fact) int { return cmp.Compare(a.At, b.At) })
 		old := make([]raftdiag.Stamp, len(list))
-		saved := make([]raftdiag.Stamp, len(list)) // up to each line
+		saved := make([]raftdiag.Stamp, len(list)) // the time removed up to each line
 		for i, prompt := range markElectionLines(list) {
 			old[i] = list[i].At
 			if i > 0 {
@@ -47,8 +50,8 @@ func shortenElections(facts []*Fact) {
 	}
 }
 
-// markElectionLines marks the lines that follow the line before them without a wait: those
-// from the winner's last campaign, or the transfer that asks for it, until the others know it.
+// markElectionLines marks the lines that follow their predecessor immediately: from the winner's last campaign, or the
+// transfer that triggered it, until the other nodes learn the result.
 func markElectionLines(list []*Fact) []bool {
 	prompt := make([]bool, len(list))
 	campaigns := map[*Member]int{}
@@ -58,7 +61,7 @@ func markElectionLines(list []*Fact) []bool {
 		case f.Sign == raftdiag.CampaignBegun:
 			campaigns[f.By], winner = i, nil
 			prompt[i] = i > 0 && list[i-1].Sign == raftdiag.TransferBegun
-		case winner != nil && f.About == winner && (f.View == KnowsLeader || f.View == Leads):
+		case winner != nil && f.About == winner && f.ShowsLeader():
 			prompt[i] = true
 		case f.View == Leads:
 			if from, ok := campaigns[f.By]; ok {
