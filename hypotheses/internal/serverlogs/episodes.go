@@ -88,7 +88,7 @@ func (r *groupBuilder) continues(t *patterns.ExplainedIncident, o *patterns.Outc
 
 // newFinding returns what the weights make of an incident, for the conditions.
 func newFinding(t *patterns.ExplainedIncident, o *patterns.Outcome) *conditions.Finding {
-	f := &conditions.Finding{First: t.Troubles[0], Last: history.Latest(t.Troubles), To: t.To, HadOutage: o.Point != nil,
+	f := &conditions.Finding{First: t.Errors[0], Last: history.Latest(t.Errors), To: t.To, HadOutage: o.Point != nil,
 		IsOngoing: t.IsLast && (o.IsOngoing || t.IsOngoing())}
 	if o.IsOngoing {
 		f.Dead = o.Dead

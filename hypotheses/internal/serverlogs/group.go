@@ -66,7 +66,7 @@ func (r *groupBuilder) buildGroups() []Result {
 	touched := map[string][]int{} // by group, the incidents that name it
 	for i, t := range r.incidents {
 		own := map[string]bool{}
-		for _, f := range t.Troubles {
+		for _, f := range t.Errors {
 			own[f.Group] = true
 		}
 		for _, s := range t.OutagesNear {
@@ -233,7 +233,7 @@ func (r *groupBuilder) buildEpisode(t *patterns.ExplainedIncident, o *patterns.O
 			what = "there was no leader for " + phrase.Duration(time.Duration(longest.To-longest.From))
 		}
 	}
-	first, from := t.Troubles[0], t.From
+	first, from := t.Errors[0], t.From
 	if lines := t.SupportingLines(); !r.IsTimeoutKnown && len(lines) > 0 {
 		first, from = lines[0], lines[0].At // without a measure of time, more lines were put together than belong
 	}

@@ -7,22 +7,20 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses/internal/serverlogs/history"
 )
 
-// Which voters are down at the same time.
-
-// An absence is a time in which a member is down.
+// An absence is a period in which a member is down.
 type absence struct {
 	m        *history.Member
 	from, to raftdiag.Stamp
 }
 
-// findDownAtOnce returns the most of some members that are down at one moment.
+// findDownAtOnce returns the largest subset of the given members that are down simultaneously.
 func (t *ExplainedIncident) findDownAtOnce(of []*history.Member) []*history.Member {
 	var list []absence
 	for _, m := range t.Down {
 		switch {
 		case !slices.Contains(of, m):
 		case !m.HasLog():
-			list = append(list, t.findSeenAbsences(m)...)
+			list = append(list, t.findReportedAbsences(m)...)
 		case t.overlapsOtherLog(m):
 			list = append(list, t.findLoggedAbsence(m)...)
 		}
@@ -42,9 +40,9 @@ func (t *ExplainedIncident) findDownAtOnce(of []*history.Member) []*history.Memb
 	return most
 }
 
-// findLoggedAbsence is from when a member with a log is missed until it starts again or is back. It has
-// none if only its log is silent, as is that of a process that hangs. One that the member table has as
-// down has a second absence, from its last line on, if it started again after the first.
+// findLoggedAbsence returns the period from when a member with a log goes missing until it restarts or is back. A log that
+// is merely silent, like that of a hung process, gives no absence. A member that restarted but is down in the member table
+// has a second absence from its last line on.
 func (t *ExplainedIncident) findLoggedAbsence(m *history.Member) []absence {
 	a := absence{m, history.Forever, history.Forever}
 	for _, f := range slices.Concat(t.LinesMissing(m), t.Observe(dies, m), t.Observe(stops, m)) {
@@ -67,12 +65,15 @@ func (t *ExplainedIncident) findLoggedAbsence(m *history.Member) []absence {
 // and has logged neither an exit nor a shutdown. Such a member is never down at the end of an incident.
 func (c *Incident) isBack(m *history.Member) bool {
 	last := history.Latest(c.LinesMissing(m))
-	return last != nil && m.HasLog() && len(c.Observe(dies, m))+len(c.Observe(stops, m)) == 0 && c.RunsAfter(m, last)
+	if last == nil || !m.HasLog() {
+		return false
+	}
+	return len(c.Observe(dies, m))+len(c.Observe(stops, m)) == 0 && c.RunsAfter(m, last)
 }
 
-// findSeenAbsences returns those of a member without a log: each lasts until another node is connected with it
-// or follows it. Where a leader is elected after it was last missed, nothing shows that it stayed away.
-func (t *ExplainedIncident) findSeenAbsences(m *history.Member) (list []absence) {
+// findReportedAbsences returns the absences of a member without a log. Each lasts until a peer connects to it or follows it. The
+// last one is cut short if a leader is elected afterwards, since nothing then shows that the member stayed down.
+func (t *ExplainedIncident) findReportedAbsences(m *history.Member) (list []absence) {
 	lost := t.LinesMissing(m)
 	for _, f := range lost {
 		if n := len(list); n > 0 && f.At < list[n-1].to {
@@ -92,9 +93,9 @@ func (t *ExplainedIncident) findSeenAbsences(m *history.Member) (list []absence)
 	return list
 }
 
-// overlapsOtherLog reports whether a member's log runs at the time of another, of one that
-// misses it if any does, or ended no longer before than the trouble lasts. Else its
-// clock is off, or the logs are of different days.
+// overlapsOtherLog reports whether the log of m overlaps another log, or ends at most the incident's duration before it. If
+// any peers report m missing, only their logs count. Without an overlap, its clock is wrong or the logs are from different
+// days.
 func (t *ExplainedIncident) overlapsOtherLog(m *history.Member) bool {
 	who := t.Members
 	if lost := t.LinesMissing(m); len(lost) > 0 {
@@ -108,7 +109,7 @@ func (t *ExplainedIncident) overlapsOtherLog(m *history.Member) bool {
 	})
 }
 
-// mayBePresent reports whether the member table leaves open that a member votes at the end.
+// mayBePresent reports whether, according to the member table, m may still be able to vote at the end.
 func (t *ExplainedIncident) mayBePresent(m *history.Member) bool {
 	return !t.table.StatusOf(m).IsAbsent()
 }

@@ -4,13 +4,15 @@ var identityCauses = []*Cause{
 	{
 		Name: "wrong-peer-address",
 		ofMember: []weight{
-			{see: movedBefore, yes: proves}, {see: leadsBack, yes: proves}, {see: refuses, yes: strong}, {see: keepsRunning, yes: strong}, {see: otherNode, yes: weak}, {see: atLoopback, yes: 2 * strong}, {see: unnamed, yes: strong},
-			{see: neverJoins, yes: strong + weak}, {see: closesSince, yes: against}, {see: restarts, yes: against},
+			{see: movedBefore, yes: proves}, {see: routesToSender, yes: proves}, {see: refuses, yes: strong},
+			{see: keepsRunning, yes: strong}, {see: otherNode, yes: weak}, {see: atLoopback, yes: 2 * strong},
+			{see: unresolvable, yes: strong}, {see: neverJoins, yes: strong + weak}, {see: closesSince, yes: against},
+			{see: restarts, yes: against},
 		},
 	},
 	{Name: "tls-failure", ofMember: []weight{{see: badTLS, yes: proves}, {see: failsHandshakes, yes: strong}}},
 	{Name: "cluster-id-mismatch", ofMember: []weight{{see: badCluster, yes: proves}}},
-	{Name: "no-address", ofMember: []weight{{see: noAddress, yes: proves}, {see: unnamed, yes: strong}}},
-	{Name: "member-removed", ofMember: []weight{{see: noMoreMember, yes: proves}, {see: notListed, yes: strong}}},
+	{Name: "no-address", ofMember: []weight{{see: noAddress, yes: proves}, {see: unresolvable, yes: strong}}},
+	{Name: "member-removed", ofMember: []weight{{see: removed, yes: proves}, {see: notListed, yes: strong}}},
 	{Name: "duplicate-id", ofMember: []weight{{see: runsTwice, yes: proves + strong}}},
 }

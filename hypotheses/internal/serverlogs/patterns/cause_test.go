@@ -7,8 +7,8 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses/internal/serverlogs/history"
 )
 
-// Each cause is told of one node and of several.
-func TestTell(t *testing.T) {
+// Every cause has a complete description for one node and for several.
+func TestDescribeCause(t *testing.T) {
 	a, b := &history.Member{Name: "a"}, &history.Member{Name: "b"}
 	for _, c := range allCauses() {
 		for _, who := range [][]*history.Member{{a}, {a, b}} {
@@ -16,7 +16,8 @@ func TestTell(t *testing.T) {
 				t.Errorf("%s of %s: %s", c.Name, history.JoinNames(who), s)
 			}
 		}
-		if c.Name == "node-down" && (c.describe([]*history.Member{a}) != "a is down" || c.describe([]*history.Member{a, b}) != "a and b are down") {
+		if c.Name == "node-down" && (c.describe([]*history.Member{a}) != "a is down" ||
+			c.describe([]*history.Member{a, b}) != "a and b are down") {
 			t.Errorf("%s, %s", c.describe([]*history.Member{a}), c.describe([]*history.Member{a, b}))
 		}
 	}

@@ -8,33 +8,42 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses/internal/serverlogs/history"
 )
 
-// An Incident is trouble that belongs together. Each line of it makes one node
-// suspect.
+// An Incident is a sequence of errors without a long gap. Each of them is attributed to one suspect.
 type Incident struct {
 	*history.History
 	From, To    raftdiag.Stamp
-	Troubles    []*history.Fact
-	events      []*history.Fact // all lines of that time
-	troublesBy  [][]*history.Fact
-	links       []map[*history.Member]bool
-	missedBy    map[*history.Member]map[*history.Member]bool // by member: who has trouble with the link to it
-	apart       [][]*history.Span
-	refused     map[*history.Member]bool
-	troublesOf  map[*history.Member][]*history.Fact // by suspect
-	OutagesNear []*history.Span                     // outages that touch it
-	IsLast      bool                                // nothing follows it
-	isQuestion  bool                                // its lines name no cause for sure: what they fit is asked
-	frozen      []*history.Member                   // voters that stood still; nil until it was observed
-	observed    map[observationKey][]*history.Fact  // what was observed
+	Errors      []*history.Fact
+	events      []*history.Fact                              // all facts of the period, not only errors
+	errorsBy    [][]*history.Fact                            // by member: the errors that it logged
+	links       []map[*history.Member]bool                   // by member: the peers with which it has a failed link, in either direction
+	missedBy    map[*history.Member]map[*history.Member]bool // by member: the peers that report losing it
+	isolated    [][]*history.Span                            // by member: when it had no leader while another member had one
+	refused     map[*history.Member]bool                     // the members that refuse connections
+	errorsOf    map[*history.Member][]*history.Fact          // by suspect
+	OutagesNear []*history.Span                              // the outages that overlap it
+	IsLast      bool                                         // nothing follows it
+	isTentative bool                                         // weak evidence is accepted, and causes are reported as possible
+	frozen      []*history.Member                            // the voters that appear frozen; nil until computed
+	observed    map[observationKey][]*history.Fact           // cache for Observe
 
-	apartAtEnd map[*history.Member]bool // what IsStillApart has found
+	isolatedAtEnd map[*history.Member]bool // cache for IsStillIsolated
 }
 
-// findIncidents cuts the trouble where the group was quiet.
+// isFailure reports whether a line is an error other than a cancellation.
+func isFailure(f *history.Fact) bool {
+	return history.IsError[f.Sign] && f.Trouble != raftdiag.Cancelled
+}
+
+// isLostContact reports whether a line shows a link error or a lost leader.
+func isLostContact(f *history.Fact) bool {
+	return history.IsLink[f.Sign] || f.Sign == raftdiag.LeaderLost
+}
+
+// findIncidents splits the errors into incidents at long error-free gaps that no outage spans.
 func findIncidents(h *history.History) []*Incident {
-	odd := map[*history.Fact]bool{} // leader changes that are trouble themselves
+	abnormal := map[*history.Fact]bool{} // leader changes that count as errors
 	for _, c := range h.Changes {
-		odd[c.Line] = odd[c.Line] || c.IsRapid || c.IsLearnedLate
+		abnormal[c.Line] = abnormal[c.Line] || c.IsRapid || c.IsLearnedLate
 	}
 	var list []*Incident
 	var part []*history.Fact
@@ -45,16 +54,16 @@ func findIncidents(h *history.History) []*Incident {
 		}
 		part = nil
 	}
-	covered := raftdiag.Stamp(0) // until when the outages that have begun last
+	covered := raftdiag.Stamp(0) // the latest end of the outages so far
 	next := 0
 	for _, f := range h.Facts {
 		if f.At >= h.ShutdownAt {
 			break
 		}
-		if !odd[f] && (f.Trouble == raftdiag.Cancelled || !history.IsError[f.Sign] || h.IsRoutine(f)) && !h.IsUnplannedRestart(f) {
+		if isError := abnormal[f] || isFailure(f) && !h.IsRoutine(f); !isError && !h.IsUnplannedRestart(f) {
 			continue
 		}
-		for next < len(h.Outages) && h.Outages[next].From < min(f.At, until+h.Timeouts(history.Quiet)) { // a later one does not span the calm
+		for next < len(h.Outages) && h.Outages[next].From < min(f.At, until+h.Timeouts(history.Quiet)) { // a later one does not span the gap
 			covered = max(covered, h.Outages[next].To)
 			next++
 		}
@@ -73,8 +82,8 @@ func findIncidents(h *history.History) []*Incident {
 	return list
 }
 
-// findFinalIncident returns the trouble since the last leader was known, where none is known at
-// the end of the logs: no recovery follows it, so none of it is routine.
+// findFinalIncident returns the errors since the leader was lost, if the logs end without one. If members are still
+// leaderless, startup and shutdown errors count too, since no recovery followed them.
 func findFinalIncident(h *history.History) *Incident {
 	stuck, _ := h.LeaderlessAtEnd("")
 	led := h.HasKnownLeader("")
@@ -89,33 +98,45 @@ func findFinalIncident(h *history.History) *Incident {
 		}
 	}
 	list := generic.Filter(h.Facts, func(f *history.Fact) bool {
-		return f.End >= from && f.At < h.ShutdownAt && history.IsError[f.Sign] && f.Trouble != raftdiag.Cancelled &&
-			(len(stuck) > 0 && !h.IsBeforeFirstLink(f) || !h.IsRoutine(f))
+		if f.End < from || f.At >= h.ShutdownAt || !isFailure(f) {
+			return false
+		}
+		return len(stuck) > 0 && !h.IsBeforeFirstLink(f) || !h.IsRoutine(f)
 	})
 	if len(list) == 0 {
 		return nil
 	}
 	c := newIncident(h, list, h.End)
-	c.IsLast, c.isQuestion = true, true
+	c.IsLast, c.isTentative = true, true
 	return c
 }
 
-// hasUnexplainedChange reports whether leadership changed and no line says why.
-func (c *Incident) hasUnexplainedChange() bool {
-	return slices.ContainsFunc(c.ChangesBetween(c.From-c.Timeouts(history.Around), c.To+c.Timeouts(history.Around)), func(x *history.LeaderChange) bool { return x.IsUnexplained })
+// changesNear returns the leader changes during the incident, with a margin on both sides.
+func (c *Incident) changesNear() []*history.LeaderChange {
+	return c.ChangesBetween(c.From-c.Timeouts(history.Around), c.To+c.Timeouts(history.Around))
 }
 
-func newIncident(h *history.History, troubles []*history.Fact, until raftdiag.Stamp) *Incident {
-	c := &Incident{History: h, Troubles: troubles, From: troubles[0].At, To: until, refused: map[*history.Member]bool{}, missedBy: map[*history.Member]map[*history.Member]bool{}, troublesOf: map[*history.Member][]*history.Fact{}, observed: map[observationKey][]*history.Fact{},
-		apartAtEnd: map[*history.Member]bool{}, troublesBy: make([][]*history.Fact, len(h.Members)), links: make([]map[*history.Member]bool, len(h.Members)), apart: make([][]*history.Span, len(h.Members))}
+func (c *Incident) hasUnexplainedChange() bool {
+	return slices.ContainsFunc(c.changesNear(), func(x *history.LeaderChange) bool { return x.IsUnexplained })
+}
+
+func newIncident(h *history.History, errs []*history.Fact, until raftdiag.Stamp) *Incident {
+	n := len(h.Members)
+	c := &Incident{
+		History: h, Errors: errs, From: errs[0].At, To: until,
+		errorsBy: make([][]*history.Fact, n), errorsOf: map[*history.Member][]*history.Fact{},
+		links: make([]map[*history.Member]bool, n), missedBy: map[*history.Member]map[*history.Member]bool{},
+		isolated: make([][]*history.Span, n), isolatedAtEnd: map[*history.Member]bool{},
+		refused: map[*history.Member]bool{}, observed: map[observationKey][]*history.Fact{},
+	}
 	a := h.Timeouts(history.Around)
 	c.events = history.Between(h.Facts, c.From-a, c.To+a)
-	for _, f := range troubles {
-		c.troublesBy[f.By.Index] = append(c.troublesBy[f.By.Index], f)
+	for _, f := range errs {
+		c.errorsBy[f.By.Index] = append(c.errorsBy[f.By.Index], f)
 		if f.Trouble == raftdiag.Refused && f.About != nil {
 			c.refused[f.About] = true
 		}
-		if f.About != nil && f.About != f.By && (history.IsLink[f.Sign] || f.Sign == raftdiag.LeaderLost) && !history.IsIdentity[f.Trouble] {
+		if f.IsAboutPeer() && isLostContact(f) && !history.IsIdentity[f.Trouble] {
 			if c.missedBy[f.About] == nil {
 				c.missedBy[f.About] = map[*history.Member]bool{}
 			}
@@ -134,23 +155,22 @@ func newIncident(h *history.History, troubles []*history.Fact, until raftdiag.St
 			continue
 		}
 		for _, s := range h.LeaderlessIndex[m.Index].Touching(c.From-a, c.To+a) {
-			if c.isAlone(m, s) {
-				c.apart[m.Index] = append(c.apart[m.Index], s)
+			if c.isIsolated(m, s) {
+				c.isolated[m.Index] = append(c.isolated[m.Index], s)
 			}
 		}
 	}
-	for _, f := range troubles {
+	for _, f := range errs {
 		s := c.findSuspect(f)
-		c.troublesOf[s] = append(c.troublesOf[s], f)
+		c.errorsOf[s] = append(c.errorsOf[s], f)
 	}
 	return c
 }
 
-// isAlone reports whether a member knew no leader while another had one, for
-// longer than a node waits.
-func (c *Incident) isAlone(m *history.Member, s *history.Span) bool {
+// isIsolated reports whether another member had a leader during a leaderless span of m, for longer than an election takes.
+func (c *Incident) isIsolated(m *history.Member, s *history.Span) bool {
 	l := c.Groups[s.Group]
-	end := min(s.To, c.End, c.ShutdownAt)
+	end := min(s.To, c.ActiveUntil())
 	wait := c.Timeouts(history.Missed)
 	if !c.IsTimeoutKnown {
 		wait = c.Timeouts(2) // the longest wait for a leader, without a margin: installations shorten the default
@@ -170,15 +190,15 @@ func (c *Incident) isAlone(m *history.Member, s *history.Span) bool {
 	return false
 }
 
-// findSuspect is, of two nodes whose link is in trouble, the one with more links in
-// trouble; else the one that knows no leader while others do; else the one
-// spoken of. It is nil where a line does not say whose link it is.
+// findSuspect returns the member that an error is attributed to, or nil for a link error with an unknown peer. Of the two
+// ends of a failed link, it prefers the one whose log ends, then the one with more failed links, then the one that is
+// isolated, and finally the peer.
 func (c *Incident) findSuspect(f *history.Fact) *history.Member {
-	link := history.IsLink[f.Sign]
+	concernsPeer := isLostContact(f) || history.IsPeerError[f.Sign] || history.IsRefusal[f.Sign]
 	switch {
-	case link && f.About == nil:
+	case history.IsLink[f.Sign] && f.About == nil:
 		return nil
-	case f.About == nil || f.About == f.By || f.IsOwnRefusal() || !link && !history.IsPeerError[f.Sign] && !history.IsRefusal[f.Sign] && f.Sign != raftdiag.LeaderLost:
+	case !concernsPeer || !f.IsAboutPeer() || f.IsOwnRefusal():
 		return f.By
 	case c.refused[f.About] || history.IsPeerError[f.Sign] || f.Trouble == raftdiag.NameUnknown:
 		return f.About
@@ -197,37 +217,45 @@ func (c *Incident) findSuspect(f *history.Fact) *history.Member {
 		}
 		return f.About
 	}
-	if len(c.apart[f.By.Index]) > 0 && len(c.apart[f.About.Index]) == 0 {
+	if len(c.isolated[f.By.Index]) > 0 && len(c.isolated[f.About.Index]) == 0 {
 		return f.By
 	}
 	return f.About
 }
 
-// hasFallenSilent reports whether a log ends when the trouble begins, though the trouble
-// lasts: a process that runs would miss the others too, if its log tells of links,
-// and would answer a leader, which counts the answers.
+// hasFallenSilent reports whether the log of m ends, without a shutdown, at the start of a long incident. The silence counts
+// only if a running process would have been noticed: it normally logs link changes, or a leader lost its quorum.
 func (c *Incident) hasFallenSilent(m *history.Member) bool {
-	if !c.IsAligned || !m.HasLog() || m.LastLineAt() >= c.From+c.Timeouts(history.Around) || c.To-m.LastLineAt() <= c.Timeouts(history.Missed) || c.FinalStop[m.Index] != nil {
+	isComparable := c.IsAligned && m.HasLog()
+	endsEarly := m.LastLineAt() < c.From+c.Timeouts(history.Around) && c.To-m.LastLineAt() > c.Timeouts(history.Missed)
+	if !isComparable || !endsEarly || c.FinalStop[m.Index] != nil {
 		return false
 	}
 	return slices.ContainsFunc(c.FactsBy[m.Index], history.IsAboutLink) ||
-		slices.ContainsFunc(c.Troubles, func(f *history.Fact) bool { return f.Sign == raftdiag.QuorumLost && f.By != m })
+		slices.ContainsFunc(c.Errors, func(f *history.Fact) bool { return f.Sign == raftdiag.QuorumLost && f.By != m })
 }
 
-// OwnLines returns what a member says of itself; what all say of themselves if it is nil.
-func (c *Incident) OwnLines(m *history.Member, take func(*history.Fact) bool) []*history.Fact {
-	list := c.Troubles
+// OwnLines returns the matching errors that m logged, or those of all members if m is nil.
+func (c *Incident) OwnLines(m *history.Member, match func(*history.Fact) bool) []*history.Fact {
+	list := c.Errors
 	if m != nil {
-		list = c.troublesBy[m.Index]
+		list = c.errorsBy[m.Index]
 	}
-	return generic.Filter(list, take)
+	return generic.Filter(list, match)
 }
 
-// linesAbout returns what others say of a member that is the suspect.
-func (c *Incident) linesAbout(m *history.Member, take func(*history.Fact) bool) []*history.Fact {
-	list := c.Troubles
-	if m != nil {
-		list = c.troublesOf[m]
+// attributedTo returns the errors whose suspect is m, or all errors if m is nil.
+func (c *Incident) attributedTo(m *history.Member) []*history.Fact {
+	if m == nil {
+		return c.Errors
 	}
-	return generic.Filter(list, func(f *history.Fact) bool { return (m == nil || f.About == m && f.By != m) && take(f) })
+	return c.errorsOf[m]
+}
+
+// linesAbout returns the matching errors that peers logged about the suspect m, or all of them if m is nil.
+func (c *Incident) linesAbout(m *history.Member, match func(*history.Fact) bool) []*history.Fact {
+	return generic.Filter(c.attributedTo(m), func(f *history.Fact) bool {
+		isFromPeer := m == nil || f.About == m && f.By != m
+		return isFromPeer && match(f)
+	})
 }

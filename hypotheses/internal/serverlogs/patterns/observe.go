@@ -5,12 +5,10 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses/internal/serverlogs/history"
 )
 
-// An observation is something that the lines of an incident show of one member,
-// or of the whole group where the member is nil: a function that returns the
-// lines which show it. What it returns is evidence, and no lines mean that it
-// was not seen.
+// An observation is a pattern in the lines of an incident, for one member or, if the member is nil, for the whole group. see
+// returns the lines that show the pattern, or none if it is absent.
 type observation struct {
-	says string // what the lines show, for the reader of a report
+	text string // its description in reports
 	see  func(c *Incident, m *history.Member) []*history.Fact
 }
 
@@ -19,7 +17,7 @@ type observationKey struct {
 	m *history.Member
 }
 
-// Observe returns what an observation sees, looked at once.
+// Observe returns the lines that show an observation for m. Results are cached.
 func (c *Incident) Observe(o *observation, m *history.Member) []*history.Fact {
 	k := observationKey{o, m}
 	list, ok := c.observed[k]
@@ -30,23 +28,29 @@ func (c *Incident) Observe(o *observation, m *history.Member) []*history.Fact {
 	return list
 }
 
-// observeOwnSign observes that a member says one of the signs of itself.
-func observeOwnSign(says string, list ...raftdiag.Sign) *observation {
-	take := history.WithSign(list...)
-	return &observation{says, func(c *Incident, m *history.Member) []*history.Fact { return c.OwnLines(m, take) }}
+// observeOwnSign matches the lines of a member that have one of the signs.
+func observeOwnSign(text string, list ...raftdiag.Sign) *observation {
+	match := history.WithSign(list...)
+	return &observation{text, func(c *Incident, m *history.Member) []*history.Fact { return c.OwnLines(m, match) }}
 }
 
-// observeOwnTrouble observes that a member's storage, or its end, is of a trouble.
-func observeOwnTrouble(says string, list ...raftdiag.Trouble) *observation {
+// observeOwnError matches a member's storage failures and crashes that have one of the error classes.
+func observeOwnError(text string, list ...raftdiag.Trouble) *observation {
 	is := history.NewSet(list)
-	return &observation{says, func(c *Incident, m *history.Member) []*history.Fact {
+	return &observation{text, func(c *Incident, m *history.Member) []*history.Fact {
 		return c.OwnLines(m, func(f *history.Fact) bool { return f.HasSign(raftdiag.StorageBroken, raftdiag.Died) && is[f.Trouble] })
 	}}
 }
 
-// repeated observes that something was seen again and again.
+// observeLinkError matches peers' link errors about a member that have one of the error classes.
+func observeLinkError(text string, classes ...raftdiag.Trouble) *observation {
+	match := func(f *history.Fact) bool { return history.IsLink[f.Sign] && f.HasTrouble(classes...) }
+	return &observation{text, func(c *Incident, m *history.Member) []*history.Fact { return c.linesAbout(m, match) }}
+}
+
+// repeated matches if o occurs at least [history.Repeated] separate times.
 func repeated(o *observation) *observation {
-	return &observation{o.says + ", repeatedly", func(c *Incident, m *history.Member) []*history.Fact {
+	return &observation{o.text + ", repeatedly", func(c *Incident, m *history.Member) []*history.Fact {
 		list := c.Observe(o, m)
 		if history.CountEvents(list, c.Timeouts(history.AtOnce)) < history.Repeated {
 			return nil

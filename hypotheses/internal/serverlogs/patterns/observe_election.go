@@ -11,26 +11,26 @@ import (
 )
 
 var (
-	findsNoLeader = &observation{"it cannot find a leader", seeNoLeader}
-	allCampaign   = &observation{"a quorum of the nodes campaigns, but no candidate wins", seeAllCampaign}
-	termsRace     = &observation{"the term keeps rising without a leader", seeTermsRace}
-	winsInVain    = &observation{"a leader is elected and immediately loses the quorum", seeWinsInVain}
-	losesAgain    = &observation{"it is elected and loses its quorum more than once", seeLosesAgain}
-	changesAgain  = &observation{"the leader changes repeatedly without any loss of contact", seeChanges}
-	deposes       = &observation{"its higher term makes the leader step down", seeDeposing}
-	fails         = &observation{"it campaigns but is not elected", seeFailing}
-	denied        = &observation{"others reject its vote requests", seeDenied}
-	raisesTerm    = &observation{"it raises the term", func(c *Incident, m *history.Member) []*history.Fact {
+	findsNoLeader       = &observation{"it cannot find a leader", seeNoLeader}
+	allCampaign         = &observation{"a quorum of the nodes campaigns, but no candidate wins", seeAllCampaign}
+	termsRace           = &observation{"the term keeps rising without a leader", seeTermsRace}
+	winsThenLosesQuorum = &observation{"a leader is elected and immediately loses the quorum", seeWinThenQuorumLoss}
+	losesAgain          = &observation{"it is elected and loses its quorum more than once", seeLosesAgain}
+	changesAgain        = &observation{"the leader changes repeatedly without any loss of contact", seeChanges}
+	deposes             = &observation{"its higher term makes the leader step down", seeDeposing}
+	losesElections      = &observation{"it campaigns but is not elected", seeLostElections}
+	denied              = &observation{"others reject its vote requests", seeDenied}
+	raisesTerm          = &observation{"it raises the term", func(c *Incident, m *history.Member) []*history.Fact {
 		return c.mentions(m, history.WithSign(raftdiag.HigherTermSeen))
 	}}
-	asksInVain   = &observation{"requests fail for lack of a leader", seeAskingInVain}
-	yieldsToTerm = &observation{"it was the leader and stepped down on seeing a higher term", seeYielding}
-	refuseAlike  = &observation{"candidates reject each other although their logs are equal", seeRefusingAlike}
-	meetsRival   = &observation{"another candidate requests its vote in a term in which it has already voted", seeRival}
-	barred       = observeOwnSign("it is not allowed to campaign", raftdiag.CampaignBarred)
-	knowsNoPeers = observeBarred("its configuration is empty", "no known peers")
-	staysBehind  = &observation{"it keeps rejecting the same entry", seeStaysBehind}
-	doesNotFit   = &observation{"it rejects an entry", func(c *Incident, m *history.Member) []*history.Fact {
+	requestsFail    = &observation{"requests fail for lack of a leader", seeFailedRequests}
+	yieldsToTerm    = &observation{"it was the leader and stepped down on seeing a higher term", seeYielding}
+	rejectEqualLogs = &observation{"candidates reject each other although their logs are equal", seeEqualLogRejections}
+	meetsRival      = &observation{"another candidate requests its vote in a term in which it has already voted", seeRival}
+	barred          = observeOwnSign("it is not allowed to campaign", raftdiag.CampaignBarred)
+	knowsNoPeers    = observeBarred("its configuration is empty", "no known peers")
+	staysBehind     = &observation{"it keeps rejecting the same entry", seeStaysBehind}
+	rejectsEntry    = &observation{"it rejects an entry", func(c *Incident, m *history.Member) []*history.Fact {
 		list := c.Observe(staysBehind, m)
 		if history.CountLines(list) == 1 && list[0].Has(raftdiag.HasLast) && list[0].Last <= 1 {
 			return nil // a leader probes each new follower
@@ -38,65 +38,68 @@ var (
 		return list
 	}}
 	snapshotFails = &observation{"snapshots do not reach it", func(c *Incident, m *history.Member) []*history.Fact {
-		take := func(f *history.Fact) bool {
+		match := func(f *history.Fact) bool {
 			return f.Sign == raftdiag.SnapshotSendFailed && f.Trouble != raftdiag.Refused
 		}
-		// some lines do not say to whom
-		return append(c.linesAbout(m, take), c.OwnLines(m, func(f *history.Fact) bool { return f.About == nil && take(f) })...)
+		// Some lines do not name the recipient.
+		return append(c.linesAbout(m, match), c.OwnLines(m, func(f *history.Fact) bool { return f.About == nil && match(f) })...)
 	}}
-	snapshotsCome = &observation{"it receives a snapshot", seeSnapshots}
+	receivesSnapshot = &observation{"it receives a snapshot", seeSnapshots}
 )
 
-// observeBarred observes that a member may not campaign for one of some reasons.
-func observeBarred(says string, reasons ...string) *observation {
-	return &observation{says, func(c *Incident, m *history.Member) []*history.Fact {
+// observeBarred matches a member that may not campaign for one of the given reasons.
+func observeBarred(text string, reasons ...string) *observation {
+	return &observation{text, func(c *Incident, m *history.Member) []*history.Fact {
 		return generic.Filter(c.Observe(barred, m), func(f *history.Fact) bool { return slices.Contains(reasons, f.What()) })
 	}}
 }
 
-// seeNoLeader finds that a member campaigns again without winning at once, or says that no quorum
-// answers, or that many terms passed without an entry.
+// seeNoLeader finds repeated campaigns that do not win immediately, a lost quorum, and many terms without a new entry.
 func seeNoLeader(c *Incident, m *history.Member) []*history.Fact {
 	if m == nil {
 		return nil
 	}
-	var calls []*history.Fact
+	var campaigns []*history.Fact
 	for _, f := range history.Between(c.Campaigns[m.Index], c.From-c.Timeouts(history.Around), c.To) {
 		gaps := c.Groups[f.Group].Leaderless[m]
 		i := sort.Search(len(gaps), func(i int) bool { return gaps[i].To > f.At })
-		wins := i < len(gaps) && !gaps[i].IsOpen() && gaps[i].Last.View == history.Leads && gaps[i].Last.By == m &&
-			len(history.Between(c.Campaigns[m.Index], gaps[i].From, gaps[i].To)) == 1
-		if i < len(gaps) && gaps[i].From <= f.At && !wins && (len(calls) == 0 || calls[0].Group == f.Group) {
-			calls = append(calls, f)
+		if i == len(gaps) || gaps[i].From > f.At {
+			continue
+		}
+		gap := gaps[i]
+		wins := !gap.IsOpen() && gap.Last.View == history.Leads && gap.Last.By == m
+		winsFirstRound := wins && len(history.Between(c.Campaigns[m.Index], gap.From, gap.To)) == 1
+		if !winsFirstRound && (len(campaigns) == 0 || campaigns[0].Group == f.Group) {
+			campaigns = append(campaigns, f)
 		}
 	}
-	if history.CountLines(calls) < 2 {
-		calls = nil
+	if history.CountLines(campaigns) < 2 {
+		campaigns = nil
 	}
-	calls = append(calls, c.OwnLines(m, func(f *history.Fact) bool {
+	campaigns = append(campaigns, c.OwnLines(m, func(f *history.Fact) bool {
 		return f.Sign == raftdiag.QuorumLost && !c.LateLosses[f] && !c.isLeaderFoundSoon(f)
 	})...)
 	for _, f := range history.Between(c.FactsBy[m.Index], c.From-c.Timeouts(history.Around), c.To+c.Timeouts(history.Around)) {
 		if history.ShowsLeaderlessTerms(f) {
-			return append(calls, f)
+			return append(campaigns, f)
 		}
 	}
-	return calls
+	return campaigns
 }
 
-// isLeaderFoundSoon reports whether a leader of the same group is known soon after a line that
-// says that there is none: a quorum answers.
+// isLeaderFoundSoon reports whether the group has a leader soon after f, which shows that a quorum is available.
 func (c *Incident) isLeaderFoundSoon(f *history.Fact) bool {
 	return slices.ContainsFunc(history.Between(c.Facts, f.At, f.End+c.Timeouts(history.Around)), func(x *history.Fact) bool {
 		return x.Seq > f.Seq && x.Group == f.Group && x.ShowsLeader()
 	})
 }
 
-// seeAskingInVain leaves out that a process says so once as it starts.
-func seeAskingInVain(c *Incident, m *history.Member) []*history.Fact {
+// seeFailedRequests finds failed requests. It ignores the single "no leader" line that a process logs during startup.
+func seeFailedRequests(c *Incident, m *history.Member) []*history.Fact {
 	list := c.OwnLines(m, history.WithSign(raftdiag.NoLeaderKnown, raftdiag.RequestFailed))
-	if m != nil && history.CountLines(list) == 1 && list[0].Sign == raftdiag.NoLeaderKnown && len(c.Runs[m.Index]) > 0 &&
-		len(c.KnewLeaderAt[m.Index])+len(c.Campaigns[m.Index]) == 0 {
+	isSingleNotice := history.CountLines(list) == 1 && list[0].Sign == raftdiag.NoLeaderKnown
+	isStarting := m != nil && len(c.Runs[m.Index]) > 0 && len(c.KnewLeaderAt[m.Index])+len(c.Campaigns[m.Index]) == 0
+	if isSingleNotice && isStarting {
 		return nil
 	}
 	return list
@@ -105,15 +108,15 @@ func seeAskingInVain(c *Incident, m *history.Member) []*history.Fact {
 func seeAllCampaign(c *Incident, _ *history.Member) []*history.Fact {
 	var first []*history.Fact
 	for _, m := range c.Members {
-		var calls []*history.Fact
+		var campaigns []*history.Fact
 		for _, o := range c.OutagesNear {
 			if o.IsUnplanned {
-				calls = append(calls, generic.Filter(history.Between(c.Campaigns[m.Index], o.From-c.Timeout, min(o.To, c.End)),
+				campaigns = append(campaigns, generic.Filter(history.Between(c.Campaigns[m.Index], o.From-c.Timeout, min(o.To, c.End)),
 					func(f *history.Fact) bool { return f.Group == o.Group })...)
 			}
 		}
-		if history.CountLines(calls) >= history.Repeated {
-			first = append(first, calls[0])
+		if history.CountLines(campaigns) >= history.Repeated {
+			first = append(first, campaigns[0])
 		}
 	}
 	if len(first) >= max(2, c.Quorum("")) {
@@ -123,18 +126,12 @@ func seeAllCampaign(c *Incident, _ *history.Member) []*history.Fact {
 }
 
 func seeTermsRace(c *Incident, _ *history.Member) []*history.Fact {
-	logs := 0
-	for _, m := range c.Members {
-		if m.HasLog() {
-			logs++
-		}
-	}
-	only := logs == 1
+	hasSingleLog := len(generic.Filter(c.Members, (*history.Member).HasLog)) == 1
 	runs := map[string]map[raftdiag.Term]*history.Fact{}
 	for _, f := range c.events {
 		k := f.Group
 		switch {
-		case f.View == history.Leads || f.View == history.KnowsLeader:
+		case f.ShowsLeader():
 			delete(runs, k)
 		case f.View == history.Leaderless && f.Has(raftdiag.HasTerm) && f.Term != 0:
 			if runs[k] == nil {
@@ -143,7 +140,7 @@ func seeTermsRace(c *Incident, _ *history.Member) []*history.Fact {
 			if runs[k][f.Term] == nil {
 				runs[k][f.Term] = f
 			}
-			if len(runs[k]) > history.Repeated && (only || haveSeveralCandidates(runs[k])) {
+			if len(runs[k]) > history.Repeated && (hasSingleLog || haveSeveralCandidates(runs[k])) {
 				return slices.SortedFunc(maps.Values(runs[k]), func(a, b *history.Fact) int { return a.Seq - b.Seq })
 			}
 		}
@@ -160,10 +157,10 @@ func haveSeveralCandidates(run map[raftdiag.Term]*history.Fact) bool {
 	return len(who) > 1
 }
 
-func seeWinsInVain(c *Incident, m *history.Member) []*history.Fact {
+func seeWinThenQuorumLoss(c *Incident, m *history.Member) []*history.Fact {
 	return generic.Filter(c.OwnLines(m, history.WithSign(raftdiag.QuorumLost)), func(f *history.Fact) bool {
 		return slices.ContainsFunc(c.ChangesBetween(f.At-c.Timeouts(history.Missed)+1, f.At-1), func(x *history.LeaderChange) bool {
-			return x.New == f.By && (x.Old != nil || len(c.Runs[f.By.Index]) == 0) // the first leader of a new cluster had answers in time
+			return x.New == f.By && (x.Old != nil || len(c.Runs[f.By.Index]) == 0) // a new cluster's first leader got timely responses
 		})
 	})
 }
@@ -190,7 +187,7 @@ func seeLosesAgain(c *Incident, m *history.Member) []*history.Fact {
 
 func seeChanges(c *Incident, _ *history.Member) []*history.Fact {
 	var out []*history.Fact
-	for _, x := range c.ChangesBetween(c.From-c.Timeouts(history.Around), c.To+c.Timeouts(history.Around)) {
+	for _, x := range c.changesNear() {
 		if x.IsRapid {
 			out = append(out, x.Line)
 		}
@@ -211,8 +208,7 @@ func seeDeposing(c *Incident, m *history.Member) []*history.Fact {
 	return out
 }
 
-// seeYielding finds that a member yields as soon as a higher term arrives, and says
-// nothing of lost followers.
+// seeYielding finds a member that steps down on seeing a higher term, and never reports a lost quorum.
 func seeYielding(c *Incident, m *history.Member) []*history.Fact {
 	if m == nil || len(c.OwnLines(m, history.WithSign(raftdiag.QuorumLost))) > 0 {
 		return nil
@@ -225,11 +221,10 @@ func seeYielding(c *Incident, m *history.Member) []*history.Fact {
 	})
 }
 
-// seeRefusingAlike finds that a node without a leader refuses the vote of another, for
-// a reason other than its log.
-func seeRefusingAlike(c *Incident, _ *history.Member) []*history.Fact {
-	return generic.Filter(c.Troubles, func(f *history.Fact) bool {
-		if !f.HasSign(raftdiag.VoteIgnored, raftdiag.VoteRefused) || f.View != history.NoView || f.About == nil || f.About == f.By {
+// seeEqualLogRejections finds a leaderless node that rejects a vote request although the candidate's log is not behind.
+func seeEqualLogRejections(c *Incident, _ *history.Member) []*history.Fact {
+	return generic.Filter(c.Errors, func(f *history.Fact) bool {
+		if !f.HasSign(raftdiag.VoteIgnored, raftdiag.VoteRefused) || f.View != history.NoView || !f.IsAboutPeer() {
 			return false
 		}
 		if f.Sign == raftdiag.VoteRefused && !(f.Has(raftdiag.HasIndex|raftdiag.HasLast) && f.Index >= f.Last) {
@@ -253,8 +248,8 @@ func seeRival(c *Incident, m *history.Member) []*history.Fact {
 		return nil
 	}
 	rivals := c.OwnLines(m, func(f *history.Fact) bool { return f.What() == raftdiag.VotedAlready && !c.HasLeaderSince(f.At) })
-	if float64(history.CountLines(rivals)) <= history.ChanceShare*float64(
-		history.CountLines(history.Between(c.Campaigns[m.Index], c.From, c.To))) {
+	campaigns := history.CountLines(history.Between(c.Campaigns[m.Index], c.From, c.To))
+	if float64(history.CountLines(rivals)) <= history.ChanceShare*float64(campaigns) {
 		return nil
 	}
 	return rivals
@@ -299,16 +294,16 @@ func seeSnapshots(c *Incident, m *history.Member) []*history.Fact {
 	return by[most]
 }
 
-// mentions is what others say of a member, whoever is the suspect.
-func (c *Incident) mentions(m *history.Member, take func(*history.Fact) bool) []*history.Fact {
+// mentions returns the matching lines of peers about m during the incident, regardless of their suspect.
+func (c *Incident) mentions(m *history.Member, match func(*history.Fact) bool) []*history.Fact {
 	if m == nil {
 		return nil
 	}
-	return generic.Filter(history.Between(c.FactsAbout[m.Index], c.From, c.To), take)
+	return generic.Filter(history.Between(c.FactsAbout[m.Index], c.From, c.To), match)
 }
 
-// seeFailing finds campaigns of a member that does not lead afterwards.
-func seeFailing(c *Incident, m *history.Member) []*history.Fact {
+// seeLostElections finds campaigns of a member that does not lead afterwards.
+func seeLostElections(c *Incident, m *history.Member) []*history.Fact {
 	if m == nil || slices.ContainsFunc(c.ChangesBetween(c.From, c.To), func(x *history.LeaderChange) bool { return x.New == m }) {
 		return nil
 	}
@@ -324,5 +319,5 @@ func seeDenied(c *Incident, m *history.Member) []*history.Fact {
 		return nil
 	}
 	return append(c.mentions(m, history.WithSign(raftdiag.VoteRefused, raftdiag.VoteIgnored)),
-		generic.Filter(c.troublesBy[m.Index], history.WithSign(raftdiag.VoteDenied))...)
+		generic.Filter(c.errorsBy[m.Index], history.WithSign(raftdiag.VoteDenied))...)
 }

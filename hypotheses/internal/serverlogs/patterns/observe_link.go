@@ -9,15 +9,14 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses/internal/serverlogs/history"
 )
 
-// A campaign tells whether messages pass: it brings nothing, an answer, or an
-// answer to an older question.
+// Campaigns act as network probes: a vote request gets no response, a timely one, or one for an earlier term.
 
 var (
 	cutOff     = &observation{"it has no leader while others have one", seeCutOff}
 	neverJoins = &observation{"it has had no leader since it started, while the others have one, and it has no connection to them",
 		seeNeverJoining}
 	closesSince    = &observation{"its connections have closed since it last started", seeClosingSince}
-	hearsNobody    = &observation{"it has lost contact with several peers", seeHearsNobody}
+	losesPeers     = &observation{"it has lost contact with several peers", seeLostPeers}
 	othersLive     = &observation{"the peers that it cannot reach are still running", seeOthersLive}
 	heard          = &observation{"others receive its messages, but it has no leader", seeHeard}
 	onlyRefused    = &observation{"others reject its vote requests, and it hears from no leader", seeOnlyRefused}
@@ -25,7 +24,7 @@ var (
 	answered       = &observation{"others receive its vote requests, but it hears from no leader", seeAnswered}
 	halfAnswered   = &observation{"only some of its vote requests get a response", seeHalfAnswered}
 	ignored        = &observation{"others ignore its vote requests because they have an active leader", seeIgnored}
-	lateAnswers    = &observation{"responses arrive after their requests have expired", seeLateAnswers}
+	lateResponses  = &observation{"responses arrive after their requests have expired", seeLateResponses}
 	heardBetween   = &observation{"it regains contact with the leader and loses it again", seeHeardBetween}
 	hearsSuccessor = &observation{"it learns of its successor immediately, although it cannot reach any peer", seeSuccessor}
 	leftBehind     = &observation{"the others elected a new leader, and it learned of that late",
@@ -34,49 +33,45 @@ var (
 		}}
 	splits = &observation{"all links between two parts of the cluster fail together, while those within each part keep working",
 		seeSplit}
-	timesOut     = &observation{"connections time out", seeTimeouts}
+	timesOut     = observeLinkError("connections time out", raftdiag.TimedOut, raftdiag.NoRoute)
 	allLinksWeak = &observation{"every node loses contact with the others at times, but there is still a leader", seeAllLinksWeak}
-	comesAndGoes = &observation{"its connections fail and recover, and it has a leader in between", seeComingAndGoing}
+	linkFlaps    = &observation{"its connections fail and recover, and it has a leader in between", seeLinkFlapping}
 	foundAgain   = &observation{"a follower that lost contact with it later finds that it is still the leader", seeFoundAgain}
 	findsAgain   = &observation{"it loses and regains the leader, but the others do not", seeFindingAgain}
 	badTLS       = observeIdentity("certificate verification fails", raftdiag.TLSExpired,
 		raftdiag.TLSAuthority, raftdiag.TLSHost, raftdiag.TLSOther)
 	failsHandshakes = &observation{"TLS handshakes with it fail, for peers or clients", func(c *Incident, m *history.Member) []*history.Fact {
 		own := c.OwnLines(m, func(f *history.Fact) bool { return f.What() == raftdiag.AnyCaller })
-		if len(own) > 0 && slices.ContainsFunc(c.Troubles, func(f *history.Fact) bool {
+		if len(own) > 0 && slices.ContainsFunc(c.Errors, func(f *history.Fact) bool {
 			return f.HasTrouble(raftdiag.Refused, raftdiag.TimedOut, raftdiag.NoRoute, raftdiag.NameUnknown)
 		}) {
 			return nil // the links to peers fail before any handshake
 		}
 		return own
 	}}
-	badCluster  = observeIdentity("the cluster IDs differ", raftdiag.ClusterMismatch)
-	noAddress   = observeIdentity("no address is known for it", raftdiag.AddressUnknown)
-	otherNode   = observeIdentity("another node responds at its address", raftdiag.PeerMismatch)
-	leadsBack   = &observation{"messages sent to it return to the sender", seeLeadingBack}
-	atLoopback  = &observation{"its address is a loopback address, but that of the connecting node is not", seeLoopback}
-	movedBefore = &observation{"its address was changed shortly before", seeMove}
+	badCluster     = observeIdentity("the cluster IDs differ", raftdiag.ClusterMismatch)
+	noAddress      = observeIdentity("no address is known for it", raftdiag.AddressUnknown)
+	otherNode      = observeIdentity("another node responds at its address", raftdiag.PeerMismatch)
+	routesToSender = &observation{"messages sent to it return to the sender", seeRoutingToSender}
+	atLoopback     = &observation{"its address is a loopback address, but that of the connecting node is not", seeLoopback}
+	movedBefore    = &observation{"its address was changed shortly before", seeMove}
 )
 
-// observeIdentity observes trouble that only an operator can repair.
-func observeIdentity(says string, troubles ...raftdiag.Trouble) *observation {
-	return &observation{says, func(c *Incident, m *history.Member) []*history.Fact { return c.identityLines(m, troubles...) }}
+// observeIdentity matches certificate, cluster ID and address errors, which only an operator can fix.
+func observeIdentity(text string, classes ...raftdiag.Trouble) *observation {
+	return &observation{text, func(c *Incident, m *history.Member) []*history.Fact { return c.identityLines(m, classes...) }}
 }
 
-func (c *Incident) identityLines(m *history.Member, troubles ...raftdiag.Trouble) []*history.Fact {
-	list := c.Troubles
-	if m != nil {
-		list = c.troublesOf[m]
-	}
-	return generic.Filter(list, func(f *history.Fact) bool {
-		return f.HasTrouble(troubles...) && f.What() != raftdiag.AnyCaller &&
-			(history.IsLink[f.Sign] || history.IsRefusal[f.Sign] || f.HasSign(raftdiag.Died, raftdiag.JoinFailed))
+func (c *Incident) identityLines(m *history.Member, classes ...raftdiag.Trouble) []*history.Fact {
+	return generic.Filter(c.attributedTo(m), func(f *history.Fact) bool {
+		preventsContact := history.IsLink[f.Sign] || history.IsRefusal[f.Sign] || f.HasSign(raftdiag.Died, raftdiag.JoinFailed)
+		return preventsContact && f.HasTrouble(classes...) && f.What() != raftdiag.AnyCaller
 	})
 }
 
-// seeLeadingBack finds that a node that cannot reach a member refuses a connection of
-// its own: it talks to itself at the member's address.
-func seeLeadingBack(c *Incident, m *history.Member) []*history.Fact {
+// seeRoutingToSender finds a node that cannot reach m and rejects a connection from itself: the address of m points at that
+// node.
+func seeRoutingToSender(c *Incident, m *history.Member) []*history.Fact {
 	misses := map[*history.Member]bool{}
 	for _, f := range c.linesAbout(m, history.WithSign(history.LinkSigns...)) {
 		misses[f.By] = true
@@ -84,13 +79,13 @@ func seeLeadingBack(c *Incident, m *history.Member) []*history.Fact {
 	if len(misses) == 0 {
 		return nil
 	}
-	return generic.Filter(c.Troubles, func(f *history.Fact) bool {
-		return history.IsRefusal[f.Sign] && f.Trouble == raftdiag.PeerMismatch && f.About == f.By && misses[f.By]
+	return generic.Filter(c.Errors, func(f *history.Fact) bool {
+		rejectsItself := history.IsRefusal[f.Sign] && f.Trouble == raftdiag.PeerMismatch && f.About == f.By
+		return rejectsItself && misses[f.By]
 	})
 }
 
-// seeLoopback finds that a node with an address in a network calls a member on its own machine,
-// where nobody listens.
+// seeLoopback finds a node with a routable address that dials m at a loopback address, where nothing listens.
 func seeLoopback(c *Incident, m *history.Member) []*history.Fact {
 	if m == nil || !hasAddress(m, netip.Addr.IsLoopback) || hasAddress(m, netip.Addr.IsGlobalUnicast) {
 		return nil
@@ -112,14 +107,14 @@ func seeCutOff(c *Incident, m *history.Member) []*history.Fact {
 		return nil
 	}
 	var out []*history.Fact
-	for _, s := range c.apart[m.Index] {
+	for _, s := range c.isolated[m.Index] {
 		out = append(out, s.First)
 	}
 	return out
 }
 
 func seeNeverJoining(c *Incident, m *history.Member) []*history.Fact {
-	if !c.IsStillApart(m) || len(c.Runs[m.Index]) == 0 {
+	if !c.IsStillIsolated(m) || len(c.Runs[m.Index]) == 0 {
 		return nil
 	}
 	start := c.Runs[m.Index][len(c.Runs[m.Index])-1].At
@@ -127,17 +122,17 @@ func seeNeverJoining(c *Incident, m *history.Member) []*history.Fact {
 	if len(lost) == 0 || c.KnowsLeaderSince(m, start) {
 		return nil
 	}
-	talks := func(f *history.Fact) bool {
+	isPeerTraffic := func(f *history.Fact) bool {
 		return history.IsLink[f.Sign] || history.IsRefusal[f.Sign] || f.Sign == raftdiag.LinkUp
 	}
-	if slices.ContainsFunc(history.Between(c.FactsBy[m.Index], lost[0].At, history.Forever), talks) ||
-		slices.ContainsFunc(history.Between(c.FactsAbout[m.Index], lost[0].At, c.ShutdownAt-1), talks) {
+	if slices.ContainsFunc(history.Between(c.FactsBy[m.Index], lost[0].At, history.Forever), isPeerTraffic) ||
+		slices.ContainsFunc(history.Between(c.FactsAbout[m.Index], lost[0].At, c.ShutdownAt-1), isPeerTraffic) {
 		return nil
 	}
 	return lost
 }
 
-// seeClosingSince leaves out what a restart closed: addresses change at a restart.
+// seeClosingSince ignores connections that a restart closed, since a restart is also when addresses change.
 func seeClosingSince(c *Incident, m *history.Member) []*history.Fact {
 	if len(c.Observe(neverJoins, m)) > 0 {
 		return nil
@@ -145,10 +140,11 @@ func seeClosingSince(c *Incident, m *history.Member) []*history.Fact {
 	return c.Observe(closes, m)
 }
 
-func seeHearsNobody(c *Incident, m *history.Member) []*history.Fact {
-	list := generic.Filter(c.troublesOf[m], func(f *history.Fact) bool {
-		return f.By == m && f.About != nil && history.IsLink[f.Sign] && !f.HasTrouble(raftdiag.Refused, raftdiag.Closed,
-			raftdiag.Reset, raftdiag.NameUnknown) && !history.IsIdentity[f.Trouble]
+func seeLostPeers(c *Incident, m *history.Member) []*history.Fact {
+	list := generic.Filter(c.errorsOf[m], func(f *history.Fact) bool {
+		isOwnLinkError := f.By == m && f.About != nil && history.IsLink[f.Sign]
+		hasOtherCause := f.HasTrouble(raftdiag.Refused, raftdiag.Closed, raftdiag.Reset, raftdiag.NameUnknown) || history.IsIdentity[f.Trouble]
+		return isOwnLinkError && !hasOtherCause
 	})
 	if len(list) > 0 && slices.ContainsFunc(list, func(f *history.Fact) bool { return f.About != list[0].About }) {
 		return list
@@ -156,27 +152,25 @@ func seeHearsNobody(c *Incident, m *history.Member) []*history.Fact {
 	return nil
 }
 
-// seeOthersLive finds that a member hears none of several others, whose logs are
-// there and go on: without them, the others may as well be down.
+// seeOthersLive finds that the peers that m has lost keep logging. Without their logs, they might just as well be down.
 func seeOthersLive(c *Incident, m *history.Member) []*history.Fact {
-	return generic.Filter(c.Observe(hearsNobody, m), func(f *history.Fact) bool { return f.About.LastLineAt() > f.At })
+	return generic.Filter(c.Observe(losesPeers, m), func(f *history.Fact) bool { return f.About.LastLineAt() > f.At })
 }
 
 var isMessageOfPeer = history.WithSign(raftdiag.VoteIgnored, raftdiag.VoteRefused, raftdiag.VoteGranted, raftdiag.HigherTermSeen)
 
-// seeHeard finds that messages of a member arrive at others, and it goes on without a
-// leader: a link that mends brings it one.
+// seeHeard finds that peers receive messages from m while it stays leaderless. A link that had recovered in both directions
+// would have given it a leader.
 func seeHeard(c *Incident, m *history.Member) []*history.Fact {
 	return generic.Filter(c.mentions(m, isMessageOfPeer), func(f *history.Fact) bool {
-		return len(c.apart[f.By.Index]) == 0 && slices.ContainsFunc(c.LeaderlessIndex[m.Index].Touching(f.At-c.Timeouts(history.Around), f.At),
-			func(s *history.Span) bool {
-				return min(s.To, c.End)-f.At > c.Timeouts(history.Missed) && s.To-f.At > c.Timeouts(history.Missed)
-			})
+		persists := func(s *history.Span) bool { return min(s.To, c.End)-f.At > c.Timeouts(history.Missed) }
+		return len(c.isolated[f.By.Index]) == 0 &&
+			slices.ContainsFunc(c.LeaderlessIndex[m.Index].Touching(f.At-c.Timeouts(history.Around), f.At), persists)
 	})
 }
 
-// seeOnlyRefused finds that a member is refused again and finds no leader, and no
-// other log says that there is none: those that refuse it hear one, and it does not.
+// seeOnlyRefused finds that m is repeatedly denied votes and stays leaderless, while no other member is: the voters hear
+// from a leader that m does not.
 func seeOnlyRefused(c *Incident, m *history.Member) []*history.Fact {
 	list := c.OwnLines(m, history.WithSign(raftdiag.VoteDenied))
 	if m == nil || history.CountEvents(list, c.Timeouts(history.AtOnce)) < 2 ||
@@ -191,10 +185,9 @@ func seeOnlyRefused(c *Incident, m *history.Member) []*history.Fact {
 	return list
 }
 
-// seeHeardBetween finds that a member that others can do without has a leader for
-// a while, and loses it again: some messages arrive.
+// seeHeardBetween finds that an isolated member regains a leader and loses it again, so some messages get through.
 func seeHeardBetween(c *Incident, m *history.Member) []*history.Fact {
-	if m == nil || len(c.apart[m.Index]) == 0 {
+	if m == nil || len(c.isolated[m.Index]) == 0 {
 		return nil
 	}
 	var out []*history.Fact
@@ -202,7 +195,7 @@ func seeHeardBetween(c *Incident, m *history.Member) []*history.Fact {
 	knows := c.KnewLeaderAt[m.Index]
 	for _, s := range c.LeaderlessIndex[m.Index].Touching(c.From-c.Timeouts(history.Around), c.To) {
 		if len(knows) == 0 || s.From < knows[0] {
-			continue // who starts has lost no leader yet
+			continue // still starting, so it has not lost a leader yet
 		}
 		if old := last[s.Group]; old != nil && old.Last != nil && !old.Last.BeginsRun {
 			out = append(out, old.Last)
@@ -215,8 +208,18 @@ func seeHeardBetween(c *Incident, m *history.Member) []*history.Fact {
 var isReaction = history.WithSign(raftdiag.VoteIgnored, raftdiag.VoteRefused, raftdiag.VoteGranted, raftdiag.VoteGot,
 	raftdiag.VoteDenied, raftdiag.HigherTermSeen, raftdiag.LowerTermIgnored)
 
-// splitCampaigns returns the campaigns of a member, or of all, to which a node reacts that is
-// not apart itself, and those to which none does before the next.
+// isReactionTo reports whether f shows that a peer which is not isolated itself received a vote request of the candidate.
+func (c *Incident) isReactionTo(candidate *history.Member, f *history.Fact) bool {
+	if !isReaction(f) || !f.IsAboutPeer() {
+		return false
+	}
+	if f.By == candidate {
+		return f.HasSign(raftdiag.VoteGot, raftdiag.VoteDenied) && len(c.isolated[f.About.Index]) == 0
+	}
+	return f.About == candidate && len(c.isolated[f.By.Index]) == 0
+}
+
+// splitCampaigns divides the campaigns of m, or of all members if m is nil, by whether a peer reacted before the next one.
 func (c *Incident) splitCampaigns(m *history.Member) (yes, no []*history.Fact) {
 	who := c.Members
 	if m != nil {
@@ -229,15 +232,9 @@ func (c *Incident) splitCampaigns(m *history.Member) (yes, no []*history.Fact) {
 			if i+1 < len(list) {
 				end = min(end, list[i+1].At)
 			} else if c.End <= end {
-				continue // the log ends too soon to tell
+				continue // the logs end before a response is due
 			}
-			if slices.ContainsFunc(history.Between(c.Facts, f.At, end), func(x *history.Fact) bool {
-				if x.At >= end || !isReaction(x) {
-					return false
-				}
-				return x.About == n && x.By != n && len(c.apart[x.By.Index]) == 0 ||
-					x.By == n && x.About != nil && x.About != n && x.HasSign(raftdiag.VoteGot, raftdiag.VoteDenied) && len(c.apart[x.About.Index]) == 0
-			}) {
+			if slices.ContainsFunc(history.Between(c.Facts, f.At, end-1), func(x *history.Fact) bool { return c.isReactionTo(n, x) }) {
 				yes = append(yes, f)
 			} else {
 				no = append(no, f)
@@ -247,11 +244,11 @@ func (c *Incident) splitCampaigns(m *history.Member) (yes, no []*history.Fact) {
 	return yes, no
 }
 
-// isChance reports whether so many of all are what chance can bring.
+// isChance reports whether n out of all is few enough to be coincidence.
 func isChance(n, all int) bool { return float64(n) <= max(1, history.ChanceShare*float64(all)) }
 
 func seeUnanswered(c *Incident, m *history.Member) []*history.Fact {
-	if !c.ShowsVotes || m != nil && len(c.Observe(barred, m)) > 0 { // who may not campaign sends no requests
+	if !c.ShowsVotes || m != nil && len(c.Observe(barred, m)) > 0 { // a node that may not campaign sends no requests
 		return nil
 	}
 	yes, no := c.splitCampaigns(m)
@@ -272,40 +269,40 @@ func seeAnswered(c *Incident, m *history.Member) []*history.Fact {
 func seeHalfAnswered(c *Incident, m *history.Member) []*history.Fact {
 	yes, no := c.splitCampaigns(m)
 	if len(yes) == 1 && len(no) > 0 && yes[0].Seq > no[len(no)-1].Seq {
-		return nil // the link was mended before its last campaign
+		return nil // the link recovered before its last campaign
 	}
 	n := float64(len(yes) + len(no))
-	if n > history.Repeated && len(c.Observe(unanswered, m)) == 0 && float64(len(no)) > history.ChanceShare*n &&
-		float64(len(no)) < (1-history.ChanceShare)*n {
+	isMixed := float64(len(no)) > history.ChanceShare*n && float64(len(no)) < (1-history.ChanceShare)*n
+	if n > history.Repeated && isMixed && len(c.Observe(unanswered, m)) == 0 {
 		return no
 	}
 	return nil
 }
 
 func seeIgnored(c *Incident, m *history.Member) []*history.Fact {
-	return generic.Filter(c.troublesOf[m], func(f *history.Fact) bool { return f.Sign == raftdiag.VoteIgnored && f.About == m && m != nil })
+	return generic.Filter(c.errorsOf[m], func(f *history.Fact) bool { return f.Sign == raftdiag.VoteIgnored && f.About == m && m != nil })
 }
 
-func seeLateAnswers(c *Incident, m *history.Member) []*history.Fact {
-	late := c.OwnLines(m, func(f *history.Fact) bool { // a request of an old term is what any node sends that was away
+func seeLateResponses(c *Incident, m *history.Member) []*history.Fact {
+	late := c.OwnLines(m, func(f *history.Fact) bool { // any node that was offline sends vote requests with an old term
 		return f.Sign == raftdiag.LowerTermIgnored && f.Type != raftdiag.MsgVote && f.Type != raftdiag.MsgPreVote
 	})
 	yes, no := c.splitCampaigns(m)
-	if n := history.CountEvents(late,
-		c.Timeouts(history.AtOnce)); n >= history.Repeated && float64(n) >= history.ChanceShare*float64(len(yes)+len(no)) {
+	n := history.CountEvents(late, c.Timeouts(history.AtOnce))
+	if n >= history.Repeated && float64(n) >= history.ChanceShare*float64(len(yes)+len(no)) {
 		return late
 	}
 	return nil
 }
 
-// seeSuccessor finds that a member led, the others elected another, and it learns
-// of that at once: they reach it, and it does not reach them.
+// seeSuccessor finds a replaced leader that learns of its successor immediately: its inbound links work, although its
+// outbound links do not.
 func seeSuccessor(c *Incident, m *history.Member) []*history.Fact {
 	if m == nil {
 		return nil
 	}
 	var out []*history.Fact
-	for _, x := range c.ChangesBetween(c.From-c.Timeouts(history.Around), c.To+c.Timeouts(history.Around)) {
+	for _, x := range c.changesNear() {
 		if x.Old != m || x.New == m || !x.IsUnplanned {
 			continue
 		}
@@ -318,21 +315,16 @@ func seeSuccessor(c *Incident, m *history.Member) []*history.Fact {
 	return out
 }
 
-func seeTimeouts(c *Incident, m *history.Member) []*history.Fact {
-	return c.linesAbout(m, func(f *history.Fact) bool {
-		return history.IsLink[f.Sign] && f.HasTrouble(raftdiag.TimedOut, raftdiag.NoRoute)
-	})
-}
-
-// seeAllLinksWeak finds that each voter misses so many others that no partition would leave a quorum,
-// and a leader stays or is elected meanwhile: some messages arrive.
+// seeAllLinksWeak finds that every voter has too many failed links for any partition to leave a quorum, and yet there is a
+// leader. Some messages must therefore get through.
 func seeAllLinksWeak(c *Incident, _ *history.Member) []*history.Fact {
 	voters, size := c.Voters("")
-	list := generic.Filter(c.Troubles, func(f *history.Fact) bool {
+	list := generic.Filter(c.Errors, func(f *history.Fact) bool {
 		isUnexplainedLoss := f.Trouble == raftdiag.NoTrouble && !c.refused[f.About] // a peer that refuses connections has closed them itself
-		return history.IsLink[f.Sign] && f.About != nil && (isUnexplainedLoss || f.Trouble == raftdiag.TimedOut)
+		isSilentLoss := isUnexplainedLoss || f.Trouble == raftdiag.TimedOut
+		return history.IsLink[f.Sign] && f.About != nil && isSilentLoss
 	})
-	links, all := map[*history.Member]map[*history.Member]bool{}, history.Forever // since when all are in trouble
+	links, all := map[*history.Member]map[*history.Member]bool{}, history.Forever // all: since when every voter is affected
 	weak := func(m *history.Member) bool { return len(links[m]) >= c.Quorum("") }
 	for _, f := range list {
 		for _, p := range [][2]*history.Member{{f.By, f.About}, {f.About, f.By}} {
@@ -351,9 +343,8 @@ func seeAllLinksWeak(c *Incident, _ *history.Member) []*history.Fact {
 	}
 	// A partition that heals leaves errors for a while after the next election.
 	until := list[len(list)-1].End - c.Timeouts(history.Missed)
-	if until-all-history.Covered(generic.Filter(c.OutagesNear, func(o *history.Span) bool {
-		return o.Group == c.OutagesNear[0].Group
-	}), all, until) <= c.Timeouts(history.Around) {
+	outages := generic.Filter(c.OutagesNear, func(o *history.Span) bool { return o.Group == c.OutagesNear[0].Group })
+	if timeWithLeader := until - all - history.Covered(outages, all, until); timeWithLeader <= c.Timeouts(history.Around) {
 		return nil
 	}
 	return list
@@ -372,7 +363,7 @@ func (c *Incident) findSplits() (list []split) {
 	if size < history.Repeated || len(voters) < size {
 		return nil
 	}
-	lost := generic.Filter(c.Troubles, func(f *history.Fact) bool {
+	lost := generic.Filter(c.Errors, func(f *history.Fact) bool {
 		return f.Sign == raftdiag.LinkDown && f.About != nil && f.HasTrouble(raftdiag.NoTrouble, raftdiag.TimedOut, raftdiag.NoRoute)
 	})
 	for _, first := range history.FirstOfEach(lost, c.Timeouts(history.Missed)) {
@@ -396,34 +387,34 @@ func (c *Incident) findSplits() (list []split) {
 	return list
 }
 
-// seeSplit finds the splits that leave a member in the minority, or all for nil. One node's
-// links also fail together for other reasons, so that counts only where it befalls several in turn.
+// seeSplit finds the splits that leave m in the minority, or all splits if m is nil. A single node's links also fail
+// together for other reasons, so a minority of one counts only if it happens to several nodes in turn.
 func seeSplit(c *Incident, m *history.Member) (out []*history.Fact) {
 	list := c.findSplits()
 	isInTurn := len(list) >= history.Repeated && slices.ContainsFunc(list, func(s split) bool { return s.minority[0] != list[0].minority[0] })
 	for _, s := range list {
-		if (len(s.minority) > 1 || isInTurn) && (m == nil || slices.Contains(s.minority, m)) {
+		isPartition := len(s.minority) > 1 || isInTurn
+		if isPartition && (m == nil || slices.Contains(s.minority, m)) {
 			out = append(out, generic.Filter(s.lines, func(f *history.Fact) bool { return m == nil || f.By == m })...)
 		}
 	}
 	return out
 }
 
-func seeComingAndGoing(c *Incident, m *history.Member) []*history.Fact {
+func seeLinkFlapping(c *Incident, m *history.Member) []*history.Fact {
 	if m == nil {
 		return nil
 	}
-	bad := history.FirstOfEach(generic.Filter(c.troublesOf[m], func(f *history.Fact) bool {
+	bad := history.FirstOfEach(generic.Filter(c.errorsOf[m], func(f *history.Fact) bool {
 		return history.IsLink[f.Sign] && f.HasTrouble(raftdiag.Closed, raftdiag.Reset, raftdiag.TimedOut)
 	}), c.Timeouts(history.Around))
 	if len(bad) < history.Repeated {
 		return nil
 	}
 	ups := generic.Filter(c.events, func(f *history.Fact) bool {
-		return f.Sign == raftdiag.LinkUp && (f.By == m || f.About == m) &&
-			!slices.ContainsFunc(c.LeaderlessIndex[m.Index].Touching(f.At, f.At), func(s *history.Span) bool {
-				return s.From < f.At && s.To > f.At+c.Timeout
-			})
+		isReconnect := f.Sign == raftdiag.LinkUp && (f.By == m || f.About == m)
+		staysLeaderless := func(s *history.Span) bool { return s.From < f.At && s.To > f.At+c.Timeout }
+		return isReconnect && !slices.ContainsFunc(c.LeaderlessIndex[m.Index].Touching(f.At, f.At), staysLeaderless)
 	})
 	var out []*history.Fact
 	for i := 1; i < len(bad); i++ {
@@ -457,8 +448,8 @@ func seeFindingAgain(c *Incident, m *history.Member) []*history.Fact {
 	return most
 }
 
-// seeFoundAgain finds that a leader whose log is missing is lost by a follower that soon
-// follows it again: it runs.
+// seeFoundAgain finds a follower that loses the leader m and soon follows it again. That shows that m is running, although
+// its log is missing.
 func seeFoundAgain(c *Incident, m *history.Member) []*history.Fact {
 	if m == nil || m.HasLog() {
 		return nil
@@ -470,8 +461,8 @@ func seeFoundAgain(c *Incident, m *history.Member) []*history.Fact {
 	})
 }
 
-// seeMove finds that a member's address changed shortly before the incident. For the group, so many have changed
-// that the other voters are no quorum.
+// seeMove finds an address change of m shortly before the incident. For the whole group, the voters that kept their
+// addresses must be fewer than a quorum.
 func seeMove(c *Incident, m *history.Member) []*history.Fact {
 	if m == nil {
 		voters, size := c.Voters("")

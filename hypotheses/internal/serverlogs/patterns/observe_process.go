@@ -10,23 +10,23 @@ import (
 )
 
 var (
-	dies             = &observation{"its process exited with an error", seeDeath}
-	diesAtStart      = &observation{"it crashed during startup", seeDeathAtStart}
-	stops            = &observation{"it was shut down and not restarted", seeStop}
-	restarts         = &observation{"its process restarted", seeRestarts}
-	refuses          = &observation{"connections to it are refused", seeRefusals}
-	closes           = &observation{"its connections closed", seeClosing}
-	unheard          = &observation{"others have lost contact with it", seeUnheard}
-	unnamed          = &observation{"its host name does not resolve", seeUnnamed}
-	ends             = &observation{"others lose contact with it, and its log ends without a shutdown message", seeEnd}
-	silent           = &observation{"others have lost contact with it, and its own log is missing", seeSilence}
-	keepsRunning     = &observation{"its process keeps running throughout", seeRunning}
-	standsStill      = &observation{"no peer hears from it, and its own log shows no elections, although it would record them", seeStandstill}
-	othersStandStill = &observation{"the other nodes' logs show no elections, although there is no leader", seeOthersStandStill}
-	resumes          = &observation{"it resumes after a long pause and reports that it is late", seeResuming}
-	runsLate         = &observation{"it reports that it is running late", seeLateness}
-	runsTwice        = &observation{"two processes run under its name at the same time", seeDoubles}
-	measuresPause    = &observation{"it measured a pause of its process or machine", func(c *Incident, m *history.Member) []*history.Fact {
+	dies          = &observation{"its process exited with an error", seeDeath}
+	diesAtStart   = &observation{"it crashed during startup", seeDeathAtStart}
+	stops         = &observation{"it was shut down and not restarted", seeStop}
+	restarts      = &observation{"its process restarted", seeRestarts}
+	refuses       = observeLinkError("connections to it are refused", raftdiag.Refused)
+	closes        = observeLinkError("its connections closed", raftdiag.Closed, raftdiag.Reset)
+	unheard       = &observation{"others have lost contact with it", seeUnheard}
+	unresolvable  = observeLinkError("its host name does not resolve", raftdiag.NameUnknown)
+	logEnds       = &observation{"others lose contact with it, and its log ends without a shutdown message", seeLogEnd}
+	silent        = &observation{"others have lost contact with it, and its own log is missing", seeSilence}
+	keepsRunning  = &observation{"its process keeps running throughout", seeRunning}
+	isFrozen      = &observation{"no peer hears from it, and its own log shows no elections, although it would record them", seeFrozen}
+	othersFrozen  = &observation{"the other nodes' logs show no elections, although there is no leader", seeOthersFrozen}
+	resumes       = &observation{"it resumes after a long pause and reports that it is late", seeResuming}
+	runsLate      = &observation{"it reports that it is running late", seeLateness}
+	runsTwice     = &observation{"two processes run under its name at the same time", seeDuplicates}
+	measuresPause = &observation{"it measured a pause of its process or machine", func(c *Incident, m *history.Member) []*history.Fact {
 		return generic.Filter(c.Observe(runsLate, m), func(f *history.Fact) bool { return f.What() == raftdiag.MeasuredPause })
 	}}
 	notListed = &observation{"its peers deny it their votes as a non-member", func(c *Incident, m *history.Member) []*history.Fact {
@@ -34,7 +34,7 @@ var (
 			return f.Sign == raftdiag.VoteRefused && f.What() == raftdiag.NotInConfiguration
 		})
 	}}
-	noMoreMember = &observation{"it is no longer a member", seeRemoval}
+	removed      = &observation{"it is no longer a member", seeRemoval}
 	removedLater = &observation{"the others removed it after losing contact with it", seeRemovalLater}
 )
 
@@ -63,7 +63,7 @@ func seeStop(c *Incident, m *history.Member) []*history.Fact {
 	return nil
 }
 
-// seeRestarts leaves out a member that stays apart after its restart: that has another cause.
+// seeRestarts ignores a member that stays isolated after its restart, since that has another cause.
 func seeRestarts(c *Incident, m *history.Member) []*history.Fact {
 	if len(seeNeverJoining(c, m)) > 0 {
 		return nil
@@ -71,22 +71,8 @@ func seeRestarts(c *Incident, m *history.Member) []*history.Fact {
 	return c.OwnLines(m, history.WithSign(raftdiag.StartedUp))
 }
 
-func seeRefusals(c *Incident, m *history.Member) []*history.Fact {
-	return c.linesAbout(m, func(f *history.Fact) bool { return history.IsLink[f.Sign] && f.Trouble == raftdiag.Refused })
-}
-
-func seeClosing(c *Incident, m *history.Member) []*history.Fact {
-	return c.linesAbout(m, func(f *history.Fact) bool {
-		return history.IsLink[f.Sign] && f.HasTrouble(raftdiag.Closed, raftdiag.Reset)
-	})
-}
-
-func seeUnnamed(c *Incident, m *history.Member) []*history.Fact {
-	return c.linesAbout(m, func(f *history.Fact) bool { return history.IsLink[f.Sign] && f.Trouble == raftdiag.NameUnknown })
-}
-
-// seeUnheard also counts that a node lost its leader, unless it knows it again
-// at once.
+// seeUnheard finds link errors that show no response from m. Losing m as leader counts too, unless it is regained
+// immediately.
 func seeUnheard(c *Incident, m *history.Member) []*history.Fact {
 	return c.linesAbout(m, func(f *history.Fact) bool {
 		if history.IsLink[f.Sign] {
@@ -99,9 +85,9 @@ func seeUnheard(c *Incident, m *history.Member) []*history.Fact {
 	})
 }
 
-// LinesMissing returns everything by which others miss a member.
+// LinesMissing returns all lines in which peers fail to reach m, in order.
 func (c *Incident) LinesMissing(m *history.Member) []*history.Fact {
-	list := slices.Concat(c.Observe(refuses, m), c.Observe(closes, m), c.Observe(unheard, m), c.Observe(unnamed, m))
+	list := slices.Concat(c.Observe(refuses, m), c.Observe(closes, m), c.Observe(unheard, m), c.Observe(unresolvable, m))
 	slices.SortFunc(list, func(a, b *history.Fact) int { return a.Seq - b.Seq })
 	return list
 }
@@ -110,12 +96,12 @@ func (c *Incident) LinesMissing(m *history.Member) []*history.Fact {
 // took far less than an election timeout is no sign of that.
 func seeLateness(c *Incident, m *history.Member) []*history.Fact {
 	return c.OwnLines(m, func(f *history.Fact) bool {
-		return f.HasSign(raftdiag.HeartbeatLate, raftdiag.LoopSlow, raftdiag.Overload) &&
-			!(f.Sign == raftdiag.LoopSlow && f.Has(raftdiag.HasDuration) && raftdiag.Stamp(f.Duration) < c.Timeouts(history.AtOnce))
+		isBrief := f.Sign == raftdiag.LoopSlow && f.Has(raftdiag.HasDuration) && raftdiag.Stamp(f.Duration) < c.Timeouts(history.AtOnce)
+		return f.HasSign(raftdiag.HeartbeatLate, raftdiag.LoopSlow, raftdiag.Overload) && !isBrief
 	})
 }
 
-func seeEnd(c *Incident, m *history.Member) []*history.Fact {
+func seeLogEnd(c *Incident, m *history.Member) []*history.Fact {
 	if m == nil {
 		return nil
 	}
@@ -125,15 +111,14 @@ func seeEnd(c *Incident, m *history.Member) []*history.Fact {
 	if lost := c.Observe(closes, m); c.hasDroppedOut(m, lost) {
 		return lost
 	}
-	if list := c.Observe(standsStill, m); len(list) > 0 && m.LastLineAt() < list[0].At+c.Timeouts(history.Around) {
+	if list := c.Observe(isFrozen, m); len(list) > 0 && m.LastLineAt() < list[0].At+c.Timeouts(history.Around) {
 		return list
 	}
 	return nil
 }
 
-// hasDroppedOut reports whether a member's connections end and are not made again, and its own log, which
-// tells of links, has nothing from then on. Some systems say that once. Then it takes several nodes
-// that say so, or one whose log goes on.
+// hasDroppedOut reports whether the connections to m close permanently and its own log, which normally records link changes,
+// ends there. Some systems log a closed connection only once, so this takes either several peers or one that keeps logging.
 func (c *Incident) hasDroppedOut(m *history.Member, closed []*history.Fact) bool {
 	if len(closed) == 0 || !c.IsAligned || c.FinalStop[m.Index] != nil {
 		return false
@@ -151,19 +136,22 @@ func seeSilence(c *Incident, m *history.Member) []*history.Fact {
 		return nil
 	}
 	lost := c.Observe(unheard, m)
-	if closed := generic.Filter(c.Observe(closes, m), (*history.Fact).IsConnectionLoss); len(lost) == 0 &&
-		len(closed) > 0 && !c.IsConnectedSince(m, closed[len(closed)-1].At) {
+	closed := generic.Filter(c.Observe(closes, m), (*history.Fact).IsConnectionLoss)
+	if len(lost) == 0 && len(closed) > 0 && !c.IsConnectedSince(m, closed[len(closed)-1].At) {
 		return closed
 	}
 	if n := len(lost); n > 0 && slices.ContainsFunc(history.Between(c.FactsAbout[m.Index], lost[0].At,
 		lost[n-1].End+c.Timeouts(history.Around)), history.WithSign(raftdiag.VoteIgnored)) {
-		return nil // it runs, and misses the leader in turn
+		return nil // it is running, since it campaigns
 	}
 	return lost
 }
 
 func seeRunning(c *Incident, m *history.Member) []*history.Fact {
-	if m == nil || !m.HasLog() || c.FinalStop[m.Index] != nil && c.FinalStop[m.Index].At < c.ShutdownAt || len(c.Observe(dies, m)) > 0 {
+	if m == nil || !m.HasLog() {
+		return nil
+	}
+	if stop := c.FinalStop[m.Index]; stop != nil && stop.At < c.ShutdownAt || len(c.Observe(dies, m)) > 0 {
 		return nil
 	}
 	runs := c.Runs[m.Index]
@@ -177,64 +165,65 @@ func seeRunning(c *Incident, m *history.Member) []*history.Fact {
 	})
 }
 
-// seeStandstill finds that a member is missed, or nobody leads, for so long that it
-// had to campaign; and its log, which would show that, does not.
-func seeStandstill(c *Incident, m *history.Member) []*history.Fact {
-	if m == nil || !c.IsAligned || !m.HasLog() || !slices.ContainsFunc(c.Campaigns, func(l []*history.Fact) bool { return len(l) > 0 }) {
+// seeFrozen finds that m was unreachable, or the group leaderless, for long enough that m should have campaigned, and
+// yet its log shows no campaign.
+func seeFrozen(c *Incident, m *history.Member) []*history.Fact {
+	showsCampaigns := slices.ContainsFunc(c.Campaigns, func(l []*history.Fact) bool { return len(l) > 0 })
+	if hasLog := m != nil && m.HasLog(); !hasLog || !c.IsAligned || !showsCampaigns {
 		return nil
 	}
 	quietFrom := func(from, to raftdiag.Stamp) bool {
-		said := history.Between(c.FactsBy[m.Index], from-c.Timeouts(history.Missed), to)
-		said = said[generic.LastIndex(said, func(f *history.Fact) bool {
-			return f.At <= from && f.View == history.KnowsLeader
-		})+1:] // what a follower said before it found its leader is over
-		return !slices.ContainsFunc(said, func(f *history.Fact) bool {
+		facts := history.Between(c.FactsBy[m.Index], from-c.Timeouts(history.Missed), to)
+		lastLed := generic.LastIndex(facts, func(f *history.Fact) bool { return f.At <= from && f.View == history.KnowsLeader })
+		facts = facts[lastLed+1:] // anything from before it found its leader is resolved
+		return !slices.ContainsFunc(facts, func(f *history.Fact) bool {
 			return f.At < to && (f.View == history.Leaderless || f.HasSign(raftdiag.StartedUp, raftdiag.Died, raftdiag.ShuttingDown))
 		})
 	}
 	lost := c.LinesMissing(m)
 	if n := len(lost); n > 0 && slices.ContainsFunc(history.Between(c.FactsBy[m.Index], lost[0].At+c.Timeouts(history.Around),
 		lost[n-1].End-c.Timeouts(history.Around)), history.IsAboutLink) {
-		return nil // it writes lines while it is missed
+		return nil // it keeps logging while it is unreachable
 	}
 	if slices.ContainsFunc(c.OutagesNear, func(o *history.Span) bool {
-		return o.OldLeader == m && min(c.End, c.ShutdownAt)-o.From <= c.Timeouts(history.Missed+2)
+		return o.OldLeader == m && c.ActiveUntil()-o.From <= c.Timeouts(history.Missed+2)
 	}) {
 		return nil // a leader first waits for its followers, then steps down, then waits as they do
 	}
-	if len(lost) > 0 && (history.CountLines(lost) > 1 || m.LastLineAt() < lost[0].At) &&
-		quietFrom(lost[0].At-c.Timeout, lost[len(lost)-1].End+c.Timeout) {
+	isMissing := len(lost) > 0 && (history.CountLines(lost) > 1 || m.LastLineAt() < lost[0].At)
+	if isMissing && quietFrom(lost[0].At-c.Timeout, lost[len(lost)-1].End+c.Timeout) {
 		return lost
 	}
 	for _, o := range c.OutagesNear {
-		to := min(o.To, c.End, c.ShutdownAt) - c.Timeouts(history.Around)
-		if slices.Contains(c.Troubles, o.First) && (len(lost) > 0 || to-o.From > c.Timeouts(history.Missed)) && quietFrom(o.From, to) {
+		to := min(o.To, c.ActiveUntil()) - c.Timeouts(history.Around)
+		shouldCampaign := len(lost) > 0 || to-o.From > c.Timeouts(history.Missed)
+		if shouldCampaign && slices.Contains(c.Errors, o.First) && quietFrom(o.From, to) {
 			return []*history.Fact{o.First}
 		}
 	}
 	return nil
 }
 
-// seeOthersStandStill finds that nobody leads, and the logs of the others do not say
-// so: they are away, not this member.
-func seeOthersStandStill(c *Incident, m *history.Member) []*history.Fact {
+// seeOthersFrozen finds that a majority of voters other than m appear frozen, which clears m.
+func seeOthersFrozen(c *Incident, m *history.Member) []*history.Fact {
 	voters, size := c.Voters("")
 	if c.frozen == nil {
 		c.frozen = append([]*history.Member{}, generic.Filter(voters, func(o *history.Member) bool {
-			return o.HasLog() && len(c.Observe(standsStill, o)) > 0
+			return o.HasLog() && len(c.Observe(isFrozen, o)) > 0
 		})...)
 	}
 	if others := generic.Filter(c.frozen, func(o *history.Member) bool { return o != m }); len(others) > size/2 {
-		return c.Observe(standsStill, others[0])
+		return c.Observe(isFrozen, others[0])
 	}
 	return nil
 }
 
-// seeResuming finds that long after others missed a member its log goes on, and
-// begins with lateness, or with connections that the others have given up.
+// seeResuming finds that the log of m resumes long after peers lost it, beginning with late timers or with connections that
+// the peers have dropped.
 func seeResuming(c *Incident, m *history.Member) []*history.Fact {
 	lost := c.LinesMissing(m)
-	if m == nil || !c.HasStamps || len(lost) == 0 || m.FirstLineAt() > lost[0].At {
+	coversLoss := m != nil && len(lost) > 0 && m.FirstLineAt() <= lost[0].At
+	if !coversLoss || !c.HasStamps {
 		return nil
 	}
 	next, ok := m.NextLineAt(lost[0].At)
@@ -252,15 +241,15 @@ func seeResuming(c *Incident, m *history.Member) []*history.Fact {
 	return after[:1]
 }
 
-// seeDoubles finds that two logs run at one time under one id.
-func seeDoubles(c *Incident, m *history.Member) []*history.Fact {
+// seeDuplicates finds two concurrent processes with the ID of m.
+func seeDuplicates(c *Incident, m *history.Member) []*history.Fact {
 	if m == nil {
 		return nil
 	}
 	for _, d := range c.Duplicates {
 		if m.HasAlias(d.ID) {
-			if said := c.FactsBy[m.Index]; len(said) > 0 {
-				return said[:1]
+			if facts := c.FactsBy[m.Index]; len(facts) > 0 {
+				return facts[:1]
 			}
 		}
 	}
@@ -275,8 +264,8 @@ func seeRemoval(c *Incident, m *history.Member) []*history.Fact {
 	return slices.Concat(c.OwnLines(m, history.WithSign(raftdiag.SelfRemoved)), removals, c.identityLines(m, raftdiag.PeerRemoved))
 }
 
-// seeRemovalLater finds that a member is removed after the others missed it, as Consul's
-// autopilot does it: the removal is not why it is missing.
+// seeRemovalLater finds that m was removed after it became unreachable, as Consul's autopilot does. The removal is then an
+// effect, not the cause.
 func seeRemovalLater(c *Incident, m *history.Member) []*history.Fact {
 	removals, lost := c.linesAbout(m, history.WithSign(raftdiag.MemberRemoved)), c.LinesMissing(m)
 	if len(removals) == 0 || len(c.OwnLines(m, history.WithSign(raftdiag.SelfRemoved))) > 0 ||

@@ -11,10 +11,10 @@ var (
 	writesSlowly  = observeOwnSign("its disk writes are slow", raftdiag.DiskSlow, raftdiag.AppendSlow)
 	appliesSlowly = observeOwnSign("applying entries is slow", raftdiag.ApplySlow)
 	cannotApply   = observeOwnSign("its state machine fails", raftdiag.ApplyBroken)
-	appliesBehind = observeOwnSign("its applied index lags behind the commit index", raftdiag.ApplyBehind) // as each server is when it starts
-	noSpace       = observeOwnTrouble("its disk is full", raftdiag.DiskFull)
-	diskFails     = observeOwnTrouble("its disk returns errors", raftdiag.DiskBroken, raftdiag.PermissionDenied)
-	dataCorrupt   = observeOwnTrouble("its data fails an integrity check", raftdiag.Corrupted)
+	appliesBehind = observeOwnSign("its applied index lags behind the commit index", raftdiag.ApplyBehind) // also normal at startup
+	noSpace       = observeOwnError("its disk is full", raftdiag.DiskFull)
+	diskFails     = observeOwnError("its disk returns errors", raftdiag.DiskBroken, raftdiag.PermissionDenied)
+	dataCorrupt   = observeOwnError("its data fails an integrity check", raftdiag.Corrupted)
 	appendsWait   = &observation{"appends to it time out, but its leader reports no missed heartbeat", seeWaitingAppends}
 	overQuota     = observeOwnSign("the space quota is exceeded", raftdiag.QuotaExceeded)
 	losesData     = &observation{"entries that it had acknowledged are lost", seeLostData}
@@ -24,16 +24,17 @@ func seeLostData(c *Incident, m *history.Member) []*history.Fact {
 	return slices.Concat(
 		c.OwnLines(m, history.WithSign(raftdiag.EntriesLost)),
 		c.OwnLines(m, func(f *history.Fact) bool {
-			return f.Sign == raftdiag.CampaignBegun && f.Has(raftdiag.HasIndex|raftdiag.HasTerm) && f.Index == 0 && f.Term > history.Repeated
+			hasEmptyLog := f.Has(raftdiag.HasIndex|raftdiag.HasTerm) && f.Index == 0
+			return f.Sign == raftdiag.CampaignBegun && hasEmptyLog && f.Term > history.Repeated
 		}),
 		c.OwnLines(m, func(f *history.Fact) bool {
-			return f.HasSign(raftdiag.Died, raftdiag.JoinFailed) &&
-				(f.What() == "bootstrapped before" || f.Has(raftdiag.HasLast|raftdiag.HasCommit) && f.Last < f.Commit)
+			endsBeforeCommit := f.Has(raftdiag.HasLast|raftdiag.HasCommit) && f.Last < f.Commit
+			return f.HasSign(raftdiag.Died, raftdiag.JoinFailed) && (f.What() == "bootstrapped before" || endsBeforeCommit)
 		}))
 }
 
-// seeWaitingAppends finds that only appends to a member time out. A follower answers heartbeats
-// without its disk. The leader's log must begin before its term, to show that it missed none.
+// seeWaitingAppends finds that appends to m time out while heartbeats, which need no disk access, succeed. The leader's log
+// must include its election, to show that no heartbeat failed.
 func seeWaitingAppends(c *Incident, m *history.Member) []*history.Fact {
 	if m == nil {
 		return nil
@@ -45,14 +46,15 @@ func seeWaitingAppends(c *Incident, m *history.Member) []*history.Fact {
 	if len(list) == 0 {
 		return nil
 	}
-	said, roles := c.FactsBy[list[0].By.Index], history.Between(c.Roles[list[0].By.Index], 0, list[0].At)
+	facts, roles := c.FactsBy[list[0].By.Index], history.Between(c.Roles[list[0].By.Index], 0, list[0].At)
 	if len(roles) == 0 || roles[len(roles)-1].View != history.Leads {
 		return nil
 	}
 	since := max(roles[len(roles)-1].At, list[0].At-c.Timeouts(history.Quiet))
-	if slices.ContainsFunc(history.Between(said, since, c.To), func(f *history.Fact) bool {
-		return f.View == history.Leaderless || f.View == history.Yields ||
-			f.About == m && (f.Sign == raftdiag.ContactLost || f.Sign == raftdiag.LinkDown && f.What() == "heartbeat")
+	if slices.ContainsFunc(history.Between(facts, since, c.To), func(f *history.Fact) bool {
+		stepsDown := f.View == history.Leaderless || f.View == history.Yields
+		missesHeartbeat := f.Sign == raftdiag.ContactLost || f.Sign == raftdiag.LinkDown && f.What() == "heartbeat"
+		return stepsDown || f.About == m && missesHeartbeat
 	}) {
 		return nil
 	}

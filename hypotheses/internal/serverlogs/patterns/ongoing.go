@@ -8,80 +8,81 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses/internal/serverlogs/history"
 )
 
-// Whether the trouble of an incident goes on where the logs end.
-
-// IsOngoing reports whether the logs end before the group was quiet again.
+// IsOngoing reports whether the logs end too soon after significant errors to show that the incident is over.
 func (c *Incident) IsOngoing() bool {
-	return min(c.End, c.ShutdownAt)-c.To <= c.quietPeriod() && c.isSignificant(c.Troubles)
+	return c.ActiveUntil()-c.To <= c.quietPeriod() && c.isSignificant(c.Errors)
 }
 
-// isSignificant reports whether the last lines of the trouble are more than what all groups show
-// now and then. Such lines count if they repeat themselves or come with a request for votes;
-// a slow write counts if it took longer than an election timeout, or the logs end with it, and so
-// does one that its client gave up.
-func (c *Incident) isSignificant(troubles []*history.Fact) bool {
-	troubles = generic.Filter(troubles, func(f *history.Fact) bool { return !c.IsBriefWait(f) })
+// isSignificant reports whether the errors exceed what healthy groups log occasionally. Transient errors count if they
+// repeat or come with a vote request. A slow write counts if it exceeded an election timeout (less at the very end of the
+// logs), or if its client abandoned it.
+func (c *Incident) isSignificant(errs []*history.Fact) bool {
+	errs = generic.Filter(errs, func(f *history.Fact) bool { return !c.IsBriefWait(f) })
 	slow := c.Timeouts(history.Around)
-	if min(c.End, c.ShutdownAt)-c.To <= c.Timeouts(history.Around) {
+	if c.ActiveUntil()-c.To <= c.Timeouts(history.Around) {
 		slow = c.Timeouts(history.AtOnce)
 	}
-	passing := generic.Filter(troubles, func(f *history.Fact) bool {
-		return history.IsTransient[f.Sign] && !(f.Sign == raftdiag.RequestSlow && raftdiag.Stamp(f.Duration) > slow) && !f.IsAbandonedWrite()
+	transient := generic.Filter(errs, func(f *history.Fact) bool {
+		isStalledWrite := f.Sign == raftdiag.RequestSlow && raftdiag.Stamp(f.Duration) > slow || f.IsAbandonedWrite()
+		return history.IsTransient[f.Sign] && !isStalledWrite
 	})
-	n := history.CountEvents(passing, c.Timeouts(history.AtOnce))
-	asked := slices.ContainsFunc(passing, history.WithSign(raftdiag.VoteIgnored)) // another node misses the leader
-	return len(passing) < len(troubles) || n >= history.Repeated || n > 1 && asked
+	n := history.CountEvents(transient, c.Timeouts(history.AtOnce))
+	hasLeaderlessPeer := n > 1 && slices.ContainsFunc(transient, history.WithSign(raftdiag.VoteIgnored))
+	return len(transient) < len(errs) || n >= history.Repeated || hasLeaderlessPeer
 }
 
-// quietPeriod is how long the logs must go on without trouble to show that it is over. Where
-// they show no election timeout, that is no less than the pauses within the trouble.
+// quietPeriod returns how long the logs must stay error-free to show that the incident is over. If the election timeout is
+// unknown, it is based on the longest gap within the incident.
 func (c *Incident) quietPeriod() raftdiag.Stamp {
 	if c.IsTimeoutKnown {
 		return c.Timeouts(history.Quiet)
 	}
-	calm := c.Timeouts(history.Missed)
-	if list := history.FirstOfEach(c.Troubles, c.Timeouts(history.AtOnce)); len(list) >= history.Repeated {
+	period := c.Timeouts(history.Missed)
+	if list := history.FirstOfEach(c.Errors, c.Timeouts(history.AtOnce)); len(list) >= history.Repeated {
 		for i := 1; i < len(list); i++ {
-			calm = max(calm, list[i].At-list[i-1].At)
+			period = max(period, list[i].At-list[i-1].At)
 		}
 	}
-	return min(calm, c.Timeouts(history.Quiet))
+	return min(period, c.Timeouts(history.Quiet))
 }
 
-// isWonElection reports whether the incident is an election that a node won. Requests that were slow
-// and votes that were ignored are told of late, so they count only if they began after it.
+// isWonElection reports whether the incident is just an election that succeeded. Slow requests and ignored votes are logged
+// late, so they count against that only if they began after the election.
 func (c *Incident) isWonElection() bool {
-	if slices.ContainsFunc(c.Troubles, func(f *history.Fact) bool { return !history.IsGroupError[f.Sign] }) {
+	if slices.ContainsFunc(c.Errors, func(f *history.Fact) bool { return !history.IsGroupError[f.Sign] }) {
 		return false
 	}
-	if slices.ContainsFunc(history.Between(c.Troubles, min(c.End, c.ShutdownAt)-c.Timeouts(history.Missed), history.Forever), func(f *history.Fact) bool {
+	tail := history.Between(c.Errors, c.ActiveUntil()-c.Timeouts(history.Missed), history.Forever)
+	if slices.ContainsFunc(tail, func(f *history.Fact) bool {
 		return f.Sign == raftdiag.RequestSlow && raftdiag.Stamp(f.Duration) > c.Timeouts(history.Around)
 	}) {
-		return false // the last lines are of requests that waited, and none shows that the next ones do not
+		return false // the logs end with slow requests, and nothing shows that later ones were fast
 	}
-	end := c.Troubles[len(c.Troubles)-1]
-	if i := generic.LastIndex(c.Troubles, func(f *history.Fact) bool { return !history.IsTransient[f.Sign] }); i >= 0 {
-		end = c.Troubles[i]
+	end := c.Errors[len(c.Errors)-1]
+	if i := generic.LastIndex(c.Errors, func(f *history.Fact) bool { return !history.IsTransient[f.Sign] }); i >= 0 {
+		end = c.Errors[i]
 	}
 	after := history.Between(c.Facts, end.At, c.ShutdownAt)
 	i := generic.LastIndex(after, func(f *history.Fact) bool {
 		return f.Seq > end.Seq && !history.IsError[f.Sign] && f.View == history.Leads
 	})
-	return i >= 0 && !c.isSignificant(generic.Filter(c.Troubles, func(f *history.Fact) bool {
+	return i >= 0 && !c.isSignificant(generic.Filter(c.Errors, func(f *history.Fact) bool {
 		return f.End-raftdiag.Stamp(f.Duration) > after[i].At+c.Timeouts(history.Missed)
 	}))
 }
 
-// IsStillApart reports whether a member still says at the end that it has no leader, while others have one.
-func (c *Incident) IsStillApart(m *history.Member) bool {
-	if m == nil || len(c.apart[m.Index]) == 0 {
+// IsStillIsolated reports whether m still has no leader at the end of the logs, while other members have one.
+func (c *Incident) IsStillIsolated(m *history.Member) bool {
+	if m == nil || len(c.isolated[m.Index]) == 0 {
 		return false
 	}
-	apart, known := c.apartAtEnd[m]
+	isolated, known := c.isolatedAtEnd[m]
 	if !known {
-		since := min(c.End, c.ShutdownAt) - c.quietPeriod()
-		apart = slices.ContainsFunc(c.apart[m.Index], func(s *history.Span) bool { return s.IsOpen() && c.Groups[s.Group].LeaderlessUntil[m] >= since })
-		c.apartAtEnd[m] = apart
+		since := c.ActiveUntil() - c.quietPeriod()
+		isolated = slices.ContainsFunc(c.isolated[m.Index], func(s *history.Span) bool {
+			return s.IsOpen() && c.Groups[s.Group].LeaderlessUntil[m] >= since
+		})
+		c.isolatedAtEnd[m] = isolated
 	}
-	return apart
+	return isolated
 }

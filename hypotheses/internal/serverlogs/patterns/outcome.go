@@ -11,21 +11,21 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses/internal/serverlogs/history"
 )
 
-// An Outcome is what an incident was for one group.
+// An Outcome is the effect of an incident on one group.
 type Outcome struct {
 	Point     *catalogue.Hypothesis
 	Outages   []*history.Span
-	Dead      []*history.Member // so many voters are down that no quorum is left
-	IsBlocked bool              // writes were held up for longer than an election takes
-	IsOngoing bool              // and they still are where the logs end
+	Dead      []*history.Member // the voters that are down, if that leaves no quorum
+	IsBlocked bool              // writes were blocked for longer than an election takes
+	IsOngoing bool              // the incident lasts to the end of the logs
 
-	IsUncertain bool   // no line tells whether writes went on
-	Summary     string // what it is, if the incident's times without a leader do not say it
+	IsUncertain bool   // the logs do not show whether writes succeeded
+	Summary     string // set if the outages alone do not describe the incident
 
 	Cause []raftdiag.Cause // the one that the conditions find, if any; it comes first
 }
 
-// Join adds to an incident the result about the end of the logs, and the outages that last until then.
+// Join merges into o the result for the end of the logs, and the outages that last until then.
 func (o *Outcome) Join(end *check.Result, isOngoing bool, outages []*history.Span) {
 	if o.Point != nil && o.IsOngoing && o.IsBlocked {
 		return
@@ -37,75 +37,45 @@ func (o *Outcome) Join(end *check.Result, isOngoing bool, outages []*history.Spa
 	o.Outages, o.Point = append(o.Outages, outages...), cmp.Or(o.Point, end.Point())
 }
 
-// OutcomeFor returns what the incident was for a group; for the system as a whole if the
-// group has no name.
+// OutcomeFor returns the effect of the incident on a group, or on the whole system if group is empty.
 func (t *ExplainedIncident) OutcomeFor(group string) Outcome {
 	var o Outcome
 	for _, s := range t.OutagesNear {
-		if s.IsUnplanned && (group == "" || s.Group == "" || s.Group == group) && t.isSurelyUnplanned(s) {
-			if t.IsLostAtEnd(s) {
-				o.IsOngoing, o.IsUncertain = true, true
-				o.Summary = "the leader was lost at the end of the logs, which do not show whether a new one was elected"
-				continue
-			}
-			if !t.IsAligned && !s.IsOpen() && !t.HasRepeatedCampaigns(s) {
-				o.IsUncertain, o.Summary = true, "the leader changed, and logs without timestamps do not show how long that took"
-				continue
-			}
-			if t.HasLedThroughout(s) {
-				o.IsUncertain, o.Summary = true, "a quorum lost contact with the leader, which kept its term"
-				continue
-			}
-			if t.isBriefElection(s) {
-				o.IsUncertain = o.IsUncertain || s.First.Sign == raftdiag.QuorumLost
-				continue
-			}
+		switch {
+		case !s.IsUnplanned || !s.Concerns(group) || !t.isSurelyUnplanned(s):
+		case t.IsLostAtEnd(s):
+			o.IsOngoing, o.IsUncertain = true, true
+			o.Summary = "the leader was lost at the end of the logs, which do not show whether a new one was elected"
+		case !t.IsAligned && !s.IsOpen() && !t.HasRepeatedCampaigns(s):
+			o.IsUncertain, o.Summary = true, "the leader changed, and logs without timestamps do not show how long that took"
+		case t.HasLedThroughout(s):
+			o.IsUncertain, o.Summary = true, "a quorum lost contact with the leader, which kept its term"
+		case t.isBriefElection(s):
+			o.IsUncertain = o.IsUncertain || s.First.Sign == raftdiag.QuorumLost
+		default:
 			o.Outages = append(o.Outages, s)
 			o.IsOngoing = o.IsOngoing || s.IsOpen()
 			o.IsBlocked = o.IsBlocked || s.IsOpen() || s.To-s.From > t.Timeouts(history.Missed)
 		}
 	}
-	voters, size := t.Voters(group)
-	o.Dead = t.findDownAtOnce(voters)
-	switch {
-	case size < 3 || len(o.Dead) <= size-t.Quorum(group):
-		o.Dead = nil
-	case !t.HasVoterList(group) && !t.ShowsAllMembers && !o.IsBlocked && !t.IsLeaderlessAtEnd(group):
-		o.Dead = nil // logs speak of voters that fail: those that answer may be there, too
-	case !o.IsBlocked && slices.ContainsFunc(o.Dead, t.hasRunThroughout):
-		o.Dead = nil
-	case o.IsBlocked || t.IsLast && (t.IsLeaderlessAtEnd(group) || !slices.ContainsFunc(o.Dead, t.mayBePresent)):
-	default:
-		o.Dead = nil
+	voters, _ := t.Voters(group)
+	if dead := t.findDownAtOnce(voters); t.breaksQuorum(group, dead, o.IsBlocked) {
+		o.Dead = dead
 	}
+	isBriefQuorumLoss := !o.IsBlocked && len(o.Outages) == 1 && o.Outages[0].First.Sign == raftdiag.QuorumLost
 	switch {
 	case len(o.Dead) > 0:
 		o.Point, o.IsBlocked = catalogue.NoQuorum, true
 		o.IsOngoing = o.IsOngoing || t.IsLast && !t.hasQuorumReturned(group, o.Dead)
-	case !o.IsBlocked && len(o.Outages) == 1 && o.Outages[0].First.Sign == raftdiag.QuorumLost &&
-		t.campaignsWhileRefused(o.Outages[0].OldLeader):
-		o.Point = catalogue.NoDelivery // the election was prompt: writes waited for answers that could not reach the leader
+	case isBriefQuorumLoss && t.campaignsWhileRefused(o.Outages[0].OldLeader):
+		o.Point = catalogue.NoDelivery // the election was prompt: writes waited for responses that could not reach the leader
 	case len(o.Outages) > 0:
 		o.Point = catalogue.NoLeader
 	case t.isUnexplained:
 		o.IsOngoing, o.IsUncertain = true, true
 	default:
-		waits := slices.ContainsFunc(t.Troubles, history.WithSign(raftdiag.CommitStuck)) // a line says that entries do not commit
-		for _, x := range t.Causes {
-			some := 0
-			for _, m := range x.Nodes {
-				if m != nil && slices.Contains(voters, m) {
-					some++
-				}
-			}
-			stops := x.Cause.stopsAt
-			if stops == nil && some >= t.Quorum(group) && (waits || !t.CanHaveMoreVoters(group)) && !t.isFollower(x.Nodes) {
-				stops = x.Cause.stopsQuorumAt // what is harmless on one node holds up writes where it concerns a quorum
-			}
-			if stops != nil && o.Point == nil && !x.isAlternative {
-				o.Point, o.IsBlocked = stops, true
-			}
-		}
+		o.Point = t.findBlockingPoint(group)
+		o.IsBlocked = o.Point != nil
 		if o.Point == nil && t.AreAllRunsLeaderless(t.From) {
 			o.Point, o.IsBlocked, o.Summary = catalogue.NoLeader, true, "no leader was elected until the nodes were restarted"
 		}
@@ -119,8 +89,41 @@ func (t *ExplainedIncident) OutcomeFor(group string) Outcome {
 	return o
 }
 
-// lacksOtherLogs reports whether no log shows that the group went on: the first cause is that nodes
-// found no leader, or that the storage of the only node with a log failed.
+// breaksQuorum reports whether the dead voters left the group without a quorum. Unless an outage
+// confirms that (isBlocked), it takes further evidence.
+func (t *ExplainedIncident) breaksQuorum(group string, dead []*history.Member, isBlocked bool) bool {
+	switch _, size := t.Voters(group); {
+	case size < 3 || len(dead) <= size-t.Quorum(group):
+		return false
+	case isBlocked:
+		return true
+	case !t.IsLast || slices.ContainsFunc(dead, t.hasRunThroughout):
+		return false
+	}
+	knowsAllVoters := t.HasVoterList(group) || t.ShowsAllMembers // otherwise healthy voters may simply be unmentioned
+	return t.IsLeaderlessAtEnd(group) || knowsAllVoters && !slices.ContainsFunc(dead, t.mayBePresent)
+}
+
+// findBlockingPoint returns the failure point of the first cause that blocks writes even with a leader, or nil.
+func (t *ExplainedIncident) findBlockingPoint(group string) *catalogue.Hypothesis {
+	voters, _ := t.Voters(group)
+	isCommitStuck := slices.ContainsFunc(t.Errors, history.WithSign(raftdiag.CommitStuck))
+	for _, x := range t.Causes {
+		affected := generic.Filter(x.Nodes, func(m *history.Member) bool { return slices.Contains(voters, m) })
+		affectsQuorum := len(affected) >= t.Quorum(group) && (isCommitStuck || !t.CanHaveMoreVoters(group))
+		point := x.Cause.stopsAt
+		if point == nil && affectsQuorum && !t.isFollower(x.Nodes) {
+			point = x.Cause.stopsQuorumAt
+		}
+		if point != nil && !x.isAlternative {
+			return point
+		}
+	}
+	return nil
+}
+
+// lacksOtherLogs reports whether there is only one log, and its main cause leaves the state of the group open: the node
+// found no leader, or was not allowed to campaign.
 func (t *ExplainedIncident) lacksOtherLogs() bool {
 	if len(t.Causes) == 0 || len(generic.Filter(t.Members, (*history.Member).HasLog)) > 1 {
 		return false
@@ -147,15 +150,14 @@ func (t *ExplainedIncident) hasQuorumReturned(group string, dead []*history.Memb
 	return size-len(dead)+len(back) >= t.Quorum(group) && !t.IsLeaderlessAtEnd(group)
 }
 
-// isFollower reports whether the only node of a cause misses a leader in the incident: then
-// it has others beside it, though no line lists them, and is no quorum alone.
+// isFollower reports whether nodes is a single member that was leaderless during the incident. It then has peers, even if no
+// line lists them, and is not a quorum by itself.
 func (t *ExplainedIncident) isFollower(nodes []*history.Member) bool {
 	return len(nodes) == 1 && nodes[0] != nil && len(t.LeaderlessIndex[nodes[0].Index].Touching(t.From, t.To)) > 0
 }
 
-// isSurelyUnplanned reports whether an outage was surely not planned: it lasted, or took several
-// rounds, or the log of the old leader would say that it was planned, or a cause names that
-// leader.
+// isSurelyUnplanned reports whether an outage cannot have been a handover: it was long or took several rounds, a cause
+// implicates the old leader, or that leader's log shows no handover.
 func (t *ExplainedIncident) isSurelyUnplanned(s *history.Span) bool {
 	if !s.IsOpen() && s.To-s.From <= t.Timeouts(history.Around) &&
 		slices.ContainsFunc(history.Between(t.Facts, s.From-t.Timeouts(history.Around), s.To), func(f *history.Fact) bool {
@@ -163,10 +165,12 @@ func (t *ExplainedIncident) isSurelyUnplanned(s *history.Span) bool {
 		}) {
 		return false // the first election of a group, which another clock may show as won already
 	}
-	if t.IsTimeoutKnown && s.To-s.From > t.Timeouts(history.Missed) || s.OldLeader == nil || s.First.BeginsRun ||
-		t.HasRepeatedCampaigns(s) || slices.ContainsFunc(t.Causes, func(x *Explanation) bool {
-		return x.weight > strong && slices.Contains(x.Nodes, s.OldLeader)
-	}) {
+	if s.OldLeader == nil || s.First.BeginsRun {
+		return true
+	}
+	isLong := t.IsTimeoutKnown && s.To-s.From > t.Timeouts(history.Missed) || t.HasRepeatedCampaigns(s)
+	blamesLeader := func(x *Explanation) bool { return x.weight > strong && slices.Contains(x.Nodes, s.OldLeader) }
+	if isLong || slices.ContainsFunc(t.Causes, blamesLeader) {
 		return true
 	}
 	if slices.ContainsFunc(history.Between(t.FactsAbout[s.OldLeader.Index], s.From-t.Timeouts(history.Around),
@@ -176,14 +180,13 @@ func (t *ExplainedIncident) isSurelyUnplanned(s *history.Span) bool {
 	if s.OldLeader.FirstLineAt() > s.From || s.OldLeader.LastLineAt() < s.From-t.Timeouts(history.Around) {
 		return false
 	}
-	// Who gives leadership away hears of the next leader at once.
-	return s.First.Sign == raftdiag.QuorumLost ||
-		!slices.ContainsFunc(history.Between(t.FactsBy[s.OldLeader.Index], s.From, s.To+t.Timeouts(history.AtOnce)),
-			func(f *history.Fact) bool { return f.View == history.KnowsLeader || f.View == history.Yields })
+	// A leader that hands over learns of its successor immediately.
+	own := history.Between(t.FactsBy[s.OldLeader.Index], s.From, s.To+t.Timeouts(history.AtOnce))
+	return s.First.Sign == raftdiag.QuorumLost || !slices.ContainsFunc(own, (*history.Fact).FollowsOrYields)
 }
 
-// hasAbandonedWrites reports whether clients give up their writes again and again at a majority of the
-// voters. Trouble of a minority does not explain that.
+// hasAbandonedWrites reports whether clients repeatedly abandon writes on a majority of the voters, which a fault in a
+// minority cannot explain.
 func (t *ExplainedIncident) hasAbandonedWrites(group string) bool {
 	voters, _ := t.Voters(group)
 	return len(voters) > 0 && len(generic.Filter(voters, func(m *history.Member) bool {
@@ -191,15 +194,15 @@ func (t *ExplainedIncident) hasAbandonedWrites(group string) bool {
 	})) >= t.Quorum(group)
 }
 
-// isBriefElection reports whether nothing but the election tells of an outage that took less
-// than two election timeouts, or may have: the old leader ran on and learned of its
-// successor, no connection failed, and no log prints how long the timeout is.
+// isBriefElection reports whether an outage may have been an ordinary election of under two timeouts: the old leader kept
+// running and noticed the change, no connection failed, and the timeout is only an estimate.
 func (t *ExplainedIncident) isBriefElection(s *history.Span) bool {
-	end := min(s.To, t.End, t.ShutdownAt)
-	if s.OldLeader == nil || end-s.From-t.Resolution >= 2*t.Timeout || s.OldLeader.LastLineAt() <= min(end, t.End-1) || t.IsTimeoutPrinted {
+	end := min(s.To, t.ActiveUntil())
+	mayBeBrief := !t.IsTimeoutPrinted && end-s.From-t.Resolution < 2*t.Timeout
+	if !mayBeBrief || s.OldLeader == nil || s.OldLeader.LastLineAt() <= min(end, t.End-1) {
 		return false
 	}
-	if t.IsStillApart(s.OldLeader) && len(history.Between(t.Unreached[s.OldLeader.Index], s.From, history.Forever)) > 0 {
+	if t.IsStillIsolated(s.OldLeader) && len(history.Between(t.Unreached[s.OldLeader.Index], s.From, history.Forever)) > 0 {
 		return false // its connections time out later
 	}
 	if slices.ContainsFunc(t.Causes, func(x *Explanation) bool { return x.IsProven && slices.Contains(x.Nodes, s.OldLeader) }) ||
@@ -207,14 +210,15 @@ func (t *ExplainedIncident) isBriefElection(s *history.Span) bool {
 		return false
 	}
 	from, to := s.From-t.Timeouts(history.Around), end+t.Timeouts(history.Missed)
-	if !slices.ContainsFunc(history.Between(t.FactsBy[s.OldLeader.Index], s.From, end+t.Timeouts(history.Missed)), func(f *history.Fact) bool {
+	if !slices.ContainsFunc(history.Between(t.FactsBy[s.OldLeader.Index], s.From, to), func(f *history.Fact) bool {
 		return f.View != history.NoView && f.View != history.Leads
 	}) {
 		return false
 	}
-	failed := func(f *history.Fact) bool { return history.IsLink[f.Sign] && f.Trouble != raftdiag.NoTrouble }
-	return !slices.ContainsFunc(history.Between(t.FactsAbout[s.OldLeader.Index], from, to),
-		failed) && !slices.ContainsFunc(history.Between(t.FactsBy[s.OldLeader.Index], from, to), func(f *history.Fact) bool {
-		return failed(f) || history.IsFatal[f.Sign] || history.IsLocalError[f.Sign] || f.BeginsRun
-	})
+	isLinkFailure := func(f *history.Fact) bool { return history.IsLink[f.Sign] && f.Trouble != raftdiag.NoTrouble }
+	isNodeFailure := func(f *history.Fact) bool {
+		return history.IsFatal[f.Sign] || history.IsLocalError[f.Sign] || f.BeginsRun
+	}
+	own, about := history.Between(t.FactsBy[s.OldLeader.Index], from, to), history.Between(t.FactsAbout[s.OldLeader.Index], from, to)
+	return !slices.ContainsFunc(about, isLinkFailure) && !slices.ContainsFunc(own, isLinkFailure) && !slices.ContainsFunc(own, isNodeFailure)
 }

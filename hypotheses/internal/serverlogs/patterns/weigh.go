@@ -15,18 +15,17 @@ import (
 	"github.com/raftdiag/raftdiag/internal/phrase"
 )
 
-// An Explanation is a cause with the nodes that have it, and the lines that speak
-// for it and against it.
+// An Explanation is a cause with the affected nodes and the supporting lines.
 type Explanation struct {
 	Cause            *Cause
-	Nodes            []*history.Member // nil stands for the whole group
+	Nodes            []*history.Member // a nil element means the whole group
 	weight           int
 	reasons          []reason
 	Lines            []*history.Fact // all lines that support it
 	from             raftdiag.Stamp
-	isAlternative    bool // it weighs nearly as much as the one before, on the same lines
+	isAlternative    bool // it explains the same lines nearly as well as the preceding one
 	IsProven         bool // one of its lines is enough
-	hasSingleWitness bool // it rests on what one other node said of it at one moment
+	hasSingleWitness bool // it rests on a single report by one peer
 }
 
 // A reason is an observation with the lines that show it.
@@ -38,24 +37,24 @@ type reason struct {
 
 var pronoun = regexp.MustCompile(`\bits?\b`)
 
-// describe is what the observation says, with its member's name for the first "it" or "its".
+// describe returns the observation's text, with the member's name in place of the first "it" or "its".
 func (r reason) describe() string {
-	at := pronoun.FindStringIndex(r.says)
+	at := pronoun.FindStringIndex(r.text)
 	if at == nil || r.of == nil {
-		return r.says
+		return r.text
 	}
 	name := r.of.Name
-	if r.says[at[0]:at[1]] == "its" {
+	if r.text[at[0]:at[1]] == "its" {
 		name += "'s"
 	}
-	return r.says[:at[0]] + name + r.says[at[1]:]
+	return r.text[:at[0]] + name + r.text[at[1]:]
 }
 
-// weigh returns the causes that the lines about a member support, without the lines that are
-// explained.
+// weigh scores every cause for m, and returns those that reach the threshold. Lines that are already explained count only to
+// exclude a cause.
 func (c *Incident) weigh(m *history.Member, explained map[*history.Fact]bool) []*Explanation {
 	floor := strong
-	if c.isQuestion {
+	if c.isTentative {
 		floor = weak
 	}
 	var out []*Explanation
@@ -76,7 +75,8 @@ func (c *Incident) weigh(m *history.Member, explained map[*history.Fact]bool) []
 					x.from = min(x.from, fresh[0].At)
 					x.IsProven = x.IsProven || e.yes >= proves
 				}
-			case e.no != 0 && len(all) == 0 && (e.canShow == nil || e.canShow(c, m)):
+			case len(all) > 0 || e.no == 0:
+			case e.canShow == nil || e.canShow(c, m):
 				x.weight += e.no
 			}
 		}
@@ -87,14 +87,14 @@ func (c *Incident) weigh(m *history.Member, explained map[*history.Fact]bool) []
 	return out
 }
 
-// explain finds the causes of an incident, the first one first. Each takes its
-// lines away, and all link trouble of its node; the next explains the rest.
+// explain finds the causes of an incident greedily, best first. Each cause consumes its own lines and the link errors of its
+// nodes, and the next one has to explain the rest.
 func (c *Incident) explain() []*Explanation {
 	var out []*Explanation
 	explained := map[*history.Fact]bool{}
 	suspects := []*history.Member{nil}
 	for _, m := range c.Members {
-		if m.HasLog() || len(c.troublesOf[m]) > 0 || len(c.Observe(notListed, m))+len(c.Observe(appendsWait, m))+len(c.Observe(deposes, m)) > 0 {
+		if m.HasLog() || len(c.errorsOf[m]) > 0 || len(c.Observe(notListed, m))+len(c.Observe(appendsWait, m))+len(c.Observe(deposes, m)) > 0 {
 			suspects = append(suspects, m)
 		}
 	}
@@ -107,9 +107,8 @@ func (c *Incident) explain() []*Explanation {
 				}
 			}
 		}
-		first := func(x *Explanation) bool { return !x.Cause.isConsequence }
-		if !c.isQuestion && slices.ContainsFunc(slices.Concat(found, out), first) {
-			found = generic.Filter(found, first) // what others lead to waits until nothing else is found
+		if !c.isTentative && slices.ContainsFunc(slices.Concat(found, out), isRootCause) {
+			found = generic.Filter(found, isRootCause)
 		}
 		if len(found) == 0 {
 			break
@@ -138,22 +137,7 @@ func (c *Incident) explain() []*Explanation {
 			}
 		}
 		for _, x := range round {
-			for _, f := range x.Lines {
-				// That a node is down does not explain the error of storage with which it died.
-				explained[f] = explained[f] || x.IsProven || f.Sign != raftdiag.Died || !f.HasTrouble(raftdiag.DiskFull, raftdiag.DiskBroken)
-			}
-			for _, m := range x.Nodes {
-				list := c.troublesOf[m]
-				if m == nil {
-					list = c.Troubles
-				}
-				for _, f := range list {
-					if m == nil && !f.HasTrouble(raftdiag.Refused, raftdiag.NameUnknown) ||
-						m != nil && (history.IsLink[f.Sign] || f.Sign == raftdiag.LeaderLost) {
-						explained[f] = true // that one member is not there has its own cause
-					}
-				}
-			}
+			c.markExplained(x, explained)
 		}
 		out = append(out, round...)
 	}
@@ -163,15 +147,35 @@ func (c *Incident) explain() []*Explanation {
 	return c.moveAbsentFirst(out)
 }
 
-// moveAbsentFirst puts a member that was not there before the whole group was in trouble
-// ahead of the cause of the whole group: without it, the group could not lose another voter.
+// markExplained adds the lines that x accounts for to explained.
+func (c *Incident) markExplained(x *Explanation, explained map[*history.Fact]bool) {
+	for _, f := range x.Lines {
+		// "Node down" does not explain the disk error that crashed the node.
+		isDiskCrash := f.Sign == raftdiag.Died && f.HasTrouble(raftdiag.DiskFull, raftdiag.DiskBroken)
+		explained[f] = explained[f] || x.IsProven || !isDiskCrash
+	}
+	for _, m := range x.Nodes {
+		for _, f := range c.attributedTo(m) {
+			isCovered := isLostContact(f)
+			if m == nil { // a group-wide cause covers everything except a missing member
+				isCovered = !f.HasTrouble(raftdiag.Refused, raftdiag.NameUnknown)
+			}
+			if isCovered {
+				explained[f] = true
+			}
+		}
+	}
+}
+
+// moveAbsentFirst ranks a member that was already down ahead of a group-wide cause, since its absence left the group unable
+// to lose another voter.
 func (c *Incident) moveAbsentFirst(list []*Explanation) []*Explanation {
 	if len(list) == 0 || !slices.Contains(list[0].Nodes, nil) {
 		return list
 	}
 	at := slices.IndexFunc(list, func(x *Explanation) bool {
-		return x.Nodes[0] != nil && (x.from < list[0].from-c.Timeouts(history.Around) || c.wasLeader(x.Nodes[0])) &&
-			slices.ContainsFunc(x.reasons, func(r reason) bool { return r.observation == refuses })
+		cameFirst := x.Nodes[0] != nil && (x.from < list[0].from-c.Timeouts(history.Around) || c.wasLeader(x.Nodes[0]))
+		return cameFirst && slices.ContainsFunc(x.reasons, func(r reason) bool { return r.observation == refuses })
 	})
 	if at < 0 {
 		return list
@@ -183,14 +187,13 @@ func (c *Incident) moveAbsentFirst(list []*Explanation) []*Explanation {
 	return slices.Concat(list[at:end], list[:at], list[end:])
 }
 
-// wasLeader reports whether a member is the leader with whose loss an outage of the incident begins.
+// wasLeader reports whether one of the incident's outages began with the loss of m as leader.
 func (c *Incident) wasLeader(m *history.Member) bool {
 	return slices.ContainsFunc(c.OutagesNear, func(o *history.Span) bool { return o.OldLeader == m })
 }
 
-// hasSingleWitness reports whether an explanation rests on what one node says of another at
-// one moment, whose own log is missing: that it does not hear it, or cannot reach it.
-// That has many causes.
+// hasSingleWitness reports whether an explanation rests on one node's report, at one moment, about a peer whose log is
+// missing. Such a report has many possible causes.
 func (c *Incident) hasSingleWitness(x *Explanation) bool {
 	if slices.ContainsFunc(x.Nodes, func(m *history.Member) bool { return m == nil || m.HasLog() }) {
 		return false
@@ -219,7 +222,7 @@ func (c *Incident) DescribeCause(x *Explanation) raftdiag.Cause {
 	doc, _ := catalogue.Lookup(x.Cause.Name)
 	out := raftdiag.Cause{Name: x.Cause.Name, Nodes: []string{}, Evidence: []raftdiag.Quote{},
 		Remedy: doc.Remedy, Proven: x.IsProven && !x.isAlternative}
-	// That a node has no connection at all fits a wrong address and a firewall alike.
+	// A complete lack of connections fits a wrong address and a firewall alike.
 	out.Suggested = !slices.ContainsFunc(x.reasons, func(r reason) bool { return r.observation != neverJoins })
 	for _, m := range who {
 		out.Nodes = append(out.Nodes, m.Name)
@@ -228,32 +231,32 @@ func (c *Incident) DescribeCause(x *Explanation) raftdiag.Cause {
 	switch {
 	case x.isAlternative:
 		out.Summary = "it would look the same if " + out.Summary
-	case c.isQuestion && !x.IsProven || x.hasSingleWitness:
+	case c.isTentative && !x.IsProven || x.hasSingleWitness:
 		out.Summary, out.Suggested = "perhaps "+out.Summary, true
 	}
 	for _, r := range x.reasons {
 		first, last := r.lines[0], r.lines[len(r.lines)-1]
-		says := r.describe()
+		text := r.describe()
 		if n := history.CountLines(r.lines); n > 1 {
-			says += fmt.Sprintf(" (%s", phrase.CountOf(n, "line"))
+			text += fmt.Sprintf(" (%s", phrase.CountOf(n, "line"))
 			if d := time.Duration(last.End - first.At); c.HasStamps && d >= 10*time.Millisecond {
-				says += " in " + phrase.Duration(d)
+				text += " in " + phrase.Duration(d)
 			}
-			says += ")"
+			text += ")"
 		}
 		if len(out.Evidence) < 6 {
-			out.Evidence = check.AddQuotes(out.Evidence, c.Quote(first, says))
+			out.Evidence = check.AddQuotes(out.Evidence, c.Quote(first, text))
 		}
 	}
 	return out
 }
 
-// describeReason returns the first reason in words, with what the line itself prints.
+// describeReason returns the text of a reason, with the error message of its first line where that helps.
 func (c *Incident) describeReason(x *Explanation, r reason) string {
 	f := r.lines[0]
-	says := r.says
+	text := r.text
 	if len(x.Nodes) > 1 {
-		says = r.describe()
+		text = r.describe()
 	}
 	if f.Sign == raftdiag.EntriesLost || f.Sign == raftdiag.Died {
 		if lost, ok := describeLostEntries(&f.Event); ok {
@@ -261,12 +264,12 @@ func (c *Incident) describeReason(x *Explanation, r reason) string {
 		}
 	}
 	if f.Text != "" && (history.IsFatal[f.Sign] || history.IsIdentity[f.Trouble]) {
-		says += ": " + phrase.Shorten(f.Text)
+		text += ": " + phrase.Shorten(f.Text)
 	}
-	return says
+	return text
 }
 
-// describeLostEntries says which entries a line finds missing.
+// describeLostEntries describes the entries that a line reports as missing.
 func describeLostEntries(e *raftdiag.Event) (string, bool) {
 	want := e.Commit
 	if e.Has(raftdiag.HasIndex) && !e.Has(raftdiag.HasCommit) {
@@ -285,11 +288,11 @@ func describeLostEntries(e *raftdiag.Event) (string, bool) {
 	return fmt.Sprintf("the last %d entries up to %d are missing; its log ends at %d", n, want, e.Last), true
 }
 
-// What an observation weighs for a cause. A cause weighs the sum.
+// The weights of observations. The score of a cause is their sum.
 const (
-	proves   = 9   // enough alone, against any two that speak against it
+	proves   = 9   // sufficient even with two observations against
 	strong   = 3   // enough to name the cause
 	weak     = 1   // decides between causes that are equal otherwise
-	against  = -3  // takes one strong observation back
-	excludes = -99 // no sum reaches it
+	against  = -3  // cancels one strong observation
+	excludes = -99 // outweighs any sum
 )
