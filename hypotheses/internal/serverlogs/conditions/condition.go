@@ -10,37 +10,37 @@ import (
 	"github.com/raftdiag/raftdiag/systems"
 )
 
-// A condition is one trouble of a node, or of a node with a peer, from its first line
-// to the line that ends it. It keeps three of its lines.
+// A condition is one problem of a node, or of its link to a peer, from the line that raises it to the line that clears it.
+// Only its first, last and most informative lines are kept.
 type condition struct {
 	*systems.NodeCondition
 	key
-	peer *history.Member // nil if there is none, or no other line knows it
+	peer *history.Member // nil if there is none, or if it is not a known member
 
 	first, last *history.Fact
-	best        *history.Fact // the newest line with the most telling reason
-	reason      *reason       // of best; nil if it takes none
-	until       []string      // the signals that end it, beside those of its row
+	best        *history.Fact // the newest line with the highest-ranked reason
+	reason      *reason       // the error class of best; nil unless the condition accepts it (see Takes)
+	until       []string      // signals that clear it in addition to Until
 	endedBy     *history.Fact
 
 	lines        int
-	events       int         // the lines of one moment are one event
+	events       int         // occurrences; simultaneous lines count once
 	statements   []statement // of the newest event
 	eventAt      raftdiag.Stamp
 	longestGap   raftdiag.Stamp // between two events
-	took         time.Duration  // the longest that a line prints
-	isGuessed    bool           // no rule knows its lines: it only suggests a cause
-	isRecurrence bool           // it counts how often another came again
+	took         time.Duration  // the longest duration in any of its lines
+	isGuessed    bool           // its lines were parsed heuristically, so it only suggests a cause
+	isRecurrence bool           // it counts the recurrences of another condition
 	isProven     bool           // one of its lines is enough
 
-	folded map[string]foldedRuns // of a recurrence, by the name of the condition that recurs
+	folded map[string]foldedRuns // for a recurrence, by the name of the condition that recurs
 
 	detail string // a sentence with the values that were compared; may be empty
 
 	parts []*condition // the conditions of which it is made
 }
 
-// A key tells the conditions of one kind apart.
+// A key identifies a condition. Only the newest condition with a key can be open.
 type key struct {
 	scope
 	name, peerName string
@@ -52,24 +52,27 @@ type scope struct {
 	group string
 }
 
-// A statement tells the lines of one event apart: when one comes again, so does the event.
+// A statement identifies a kind of line. One event may log several; a repeated statement begins a new event.
 type statement struct {
 	sign raftdiag.Sign
 	what string
 	peer *history.Member
 }
 
-// missedPeriods is for how many of its periods a log goes on without a condition before it lapses.
+func statementOf(f *history.Fact) statement { return statement{f.Sign, f.What(), f.About} }
+
+// missedPeriods is how many of its periods may pass without a line before a condition lapses.
 const missedPeriods = 3
 
-// sameMoment is the time within which equal lines tell of one event, as those of two streams to one peer do.
+// sameMoment is the window in which equal lines count as one event, such as those of two streams to one peer.
 const sameMoment = raftdiag.Stamp(20 * time.Millisecond)
 
 // add counts a line.
 func (c *condition) add(h *history.History, f *history.Fact, r *reason) {
-	s := statement{f.Sign, f.What(), f.About}
-	isAgain := slices.Contains(c.statements, s) && (!h.HasStamps || f.At-c.eventAt > sameMoment)
-	if c.events == 0 || isAgain || h.HasStamps && f.At-c.eventAt > h.Timeouts(history.Missed) {
+	s := statementOf(f)
+	isRepeat := slices.Contains(c.statements, s) && (!h.HasStamps || f.At-c.eventAt > sameMoment)
+	isMuchLater := h.HasStamps && f.At-c.eventAt > h.Timeouts(history.Missed)
+	if c.events == 0 || isRepeat || isMuchLater {
 		if c.events > 0 {
 			c.longestGap = max(c.longestGap, f.At-c.last.End)
 		}
@@ -94,26 +97,47 @@ func (c *condition) add(h *history.History, f *history.Fact, r *reason) {
 	if c.reason != nil && r != nil && isRefusalOutdated(h, c.best, f) {
 		c.reason = nil
 	}
-	if c.reason == nil && (r != nil || f.Text != "" || c.best == nil || c.best.Text == "") || r != nil && r.Rank >= c.reason.Rank {
+	if c.prefers(f, r) {
 		c.best, c.reason = f, r
 	}
 	c.lines += f.Times
 	c.took = max(c.took, f.Duration)
-	c.isProven = c.isProven || c.isStated() || r != nil && r.Proves && c.CostsVote
+	provesLostVote := r != nil && r.Proves && c.CostsVote
+	c.isProven = c.isProven || c.isStated() || provesLostVote
+}
+
+// prefers reports whether a new line, whose reason r may be nil, is at least as informative as c.best.
+func (c *condition) prefers(f *history.Fact, r *reason) bool {
+	if c.reason != nil {
+		return r != nil && r.Rank >= c.reason.Rank
+	}
+	losesText := f.Text == "" && c.best != nil && c.best.Text != ""
+	return r != nil || !losesText
 }
 
 // isRefusalOutdated reports whether a peer that refused a connection has started again before a later line.
 func isRefusalOutdated(h *history.History, refusal, later *history.Fact) bool {
-	return refusal.Trouble == raftdiag.Refused && refusal.About != nil && len(history.Between(h.Runs[refusal.About.Index], refusal.End, later.End)) > 0
+	return refusal.Trouble == raftdiag.Refused && refusal.About != nil &&
+		len(history.Between(h.Runs[refusal.About.Index], refusal.End, later.End)) > 0
 }
 
-// is reports whether the condition has that name, or is like the one that has.
+// is reports whether the condition has that name or inherits from the one that does.
 func (c *condition) is(name string) bool { return c.name == name || c.IsLike(name) }
 
+// isAboutSelf reports whether the condition involves no peer.
+func (c *condition) isAboutSelf() bool { return c.About != "peer" && len(c.parts) == 0 }
+
+// isAlarm reports whether the condition rejects the writes of the whole cluster until an alarm is cleared.
+func (c *condition) isAlarm() bool { return slices.Contains(c.Until, "alarm-off") }
+
+// mayBeHarmless reports whether the condition has an innocent explanation as long as it does not count.
+func (c *condition) mayBeHarmless() bool { return c.Harmless.Why != "" }
+
+// loggedAfter returns how long the node kept logging after the condition's last line.
+func (c *condition) loggedAfter() raftdiag.Stamp { return c.node.LastLineAt() - c.last.End }
+
 // isCollective reports whether the condition's sentence has a plural, and so names all nodes that have it.
-func (c *condition) isCollective() bool {
-	return c.About != "peer" && len(c.parts) == 0 && strings.Contains(c.Says, "|")
-}
+func (c *condition) isCollective() bool { return c.isAboutSelf() && strings.Contains(c.Says, "|") }
 
 // isStated reports whether the error in a line of the condition names the fault itself.
 func (c *condition) isStated() bool { return c.reason != nil && c.reason.Rank >= statedRank }
@@ -121,20 +145,23 @@ func (c *condition) isStated() bool { return c.reason != nil && c.reason.Rank >=
 // counts reports whether the condition is more than what a healthy cluster shows now and then.
 func (c *condition) counts() bool { return !c.isGuessed && (c.isProven || c.events >= c.Needs) }
 
-// hasLapsed reports whether a log that goes on until a moment would have repeated the condition.
+// hasLapsed reports whether the condition would have been logged again by the given time if it still held.
 func (c *condition) hasLapsed(h *history.History, at raftdiag.Stamp) bool {
-	return c.Every > 0 && at-c.last.End > missedPeriods*max(h.Timeouts(float64(c.Every)), min(c.longestGap, h.Timeouts(float64(c.Every*history.Quiet))))
+	period := max(h.Timeouts(float64(c.Every)), min(c.longestGap, h.Timeouts(float64(c.Every*history.Quiet))))
+	return c.Every > 0 && at-c.last.End > missedPeriods*period
 }
 
-// isEndedBy reports whether a signal, about a peer where it names one, ends the condition.
+// isEndedBy reports whether a signal clears the condition. A signal about a different peer does not.
 func (c *condition) isEndedBy(signal, peerName string) bool {
-	isOtherPeer := isAboutPeer(signal) && c.peerName != "" && peerName != "" && c.peerName != peerName
-	return !isOtherPeer && (slices.Contains(c.Until, signal) || slices.Contains(c.until, signal))
+	if isOtherPeer := c.peerName != "" && peerName != "" && c.peerName != peerName; isOtherPeer && isPeerSignal(signal) {
+		return false
+	}
+	return slices.Contains(c.Until, signal) || slices.Contains(c.until, signal)
 }
 
-func isAboutPeer(signal string) bool { return len(signal) > 5 && signal[:5] == "peer-" }
+func isPeerSignal(signal string) bool { return len(signal) > 5 && signal[:5] == "peer-" }
 
-// rank says how much the condition tells of the fault.
+// rank returns how specifically the condition identifies the fault, from 0 to 100.
 func (c *condition) rank() int {
 	if c.reason != nil {
 		return max(c.Rank, c.reason.Rank)
@@ -142,7 +169,7 @@ func (c *condition) rank() int {
 	return c.Rank
 }
 
-// findMeaning joins what the condition means with what its reason adds.
+// findMeaning combines the condition's meaning with that of its reason.
 func (c *condition) findMeaning() systems.Meaning {
 	m := c.Meaning
 	if r := c.reason; r != nil {
@@ -152,7 +179,7 @@ func (c *condition) findMeaning() systems.Meaning {
 		isGuessAboutRunningNode := r.Certainty == raftdiag.Possible && c.Certainty == raftdiag.Proven && c.Effect == impaired
 		if r.Rank >= c.Rank && !isGuessAboutRunningNode || len(c.parts) > 0 {
 			m.Cause, m.Certainty, m.Unknown = r.Cause, r.Certainty, r.Unknown
-			if c.Cause == "" { // the line itself says too little
+			if c.Cause == "" { // the cause rests on the error class alone
 				m.Certainty = lower(m.Certainty, raftdiag.Likely)
 			}
 			if r.Step.Says != "" && !c.isReworded() {
@@ -165,3 +192,17 @@ func (c *condition) findMeaning() systems.Meaning {
 	}
 	return m
 }
+
+func (c *condition) reasonText() string {
+	if c.reason == nil {
+		return ""
+	}
+	return c.reason.Says
+}
+
+// isExit reports whether the condition ends its process.
+func (c *condition) isExit() bool { return c.EndsProcess || c.Effect == stopped }
+
+func (c *condition) isSameFault(o *condition) bool { return c.name == o.name && c.reason == o.reason }
+
+func (c *condition) missesKnownPeer() bool { return c.CostsVote && c.peer != nil }

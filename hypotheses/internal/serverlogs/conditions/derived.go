@@ -10,33 +10,26 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses/internal/serverlogs/history"
 )
 
-// addLostMajorities adds a condition for each node whose silent peers leave it no
-// majority. A node that follows a leader needs none, so only the last leader, nodes
-// without one, and a lone witness whose connection to it has timed out are counted.
+// addLostMajorities adds a condition for each node that has lost too many peers to reach a majority. A follower does not
+// need one, so this applies only to the last leader, to leaderless nodes, and to the node of a single log whose connection
+// to the leader timed out.
 func (v *view) addLostMajorities() {
 	voters, size := v.Voters(v.group)
 	for _, m := range v.Members {
-		var parts []*condition
-		for _, c := range v.open {
-			isVoter := c.peer == nil && !v.HasVoterList(v.group) || slices.Contains(voters, c.peer)
-			if c.node != m || !c.CostsVote || c.peerName == "" || !isVoter {
-				continue
-			}
-			if i := slices.IndexFunc(parts, func(o *condition) bool { return o.peerName == c.peerName }); i < 0 {
-				parts = append(parts, c)
-			} else if c.rank() > parts[i].rank() {
-				parts[i] = c
-			}
+		parts := v.listLostVoters(m)
+		all, isVoter := max(size, len(parts)+1), slices.Contains(voters, m)
+		if !v.HasVoterList(v.group) {
+			all, isVoter = max(all, assumedVoters), true
+		}
+		if hasMajority := all-len(parts) > all/2; hasMajority || !isVoter {
+			continue
 		}
 		isLeaderless := v.find(m, func(c *condition) bool { return c.Effect == leaderless }) != nil
 		missesLeader := v.countLogs() == 1 && slices.ContainsFunc(parts, func(p *condition) bool {
 			return p.peer == v.leader && p.is("connection-lost") && p.reason == v.reasons["timed_out"]
 		})
-		all := max(size, len(parts)+1)
-		if !v.HasVoterList(v.group) {
-			all = max(all, usualVoters)
-		}
-		if len(parts) == 0 || v.HasVoterList(v.group) && !slices.Contains(voters, m) || all-len(parts) > all/2 || !isLeaderless && (v.leader != m && !missesLeader || v.isReelectedAfter(parts)) {
+		needsMajority := v.leader == m || missesLeader
+		if !isLeaderless && (!needsMajority || v.isReelectedAfter(parts)) {
 			continue
 		}
 		c := v.combine("no-majority", parts)
@@ -46,14 +39,34 @@ func (v *view) addLostMajorities() {
 		}
 		c.isProven = isLeaderless || !slices.ContainsFunc(parts, func(p *condition) bool { return !p.counts() })
 		for _, o := range v.open { // a node without a majority does not get a leader by waiting
-			o.isProven = o.isProven || o.node == m && o.is("no-leader") && c.reason != nil
+			if o.node == m && o.is("no-leader") && c.reason != nil {
+				o.isProven = true
+			}
 		}
 		v.open = append(v.open, c)
 	}
 }
 
-// usualVoters is the least number of voters that is assumed where no line lists them.
-const usualVoters = 3
+// listLostVoters returns, for each voter that m cannot reach, the highest-ranked open condition about it.
+func (v *view) listLostVoters(m *history.Member) (lost []*condition) {
+	voters, _ := v.Voters(v.group)
+	for _, c := range v.open {
+		missesPeer := c.node == m && c.CostsVote && c.peerName != ""
+		isVoter := c.peer == nil && !v.HasVoterList(v.group) || slices.Contains(voters, c.peer)
+		if !missesPeer || !isVoter {
+			continue
+		}
+		if i := slices.IndexFunc(lost, func(o *condition) bool { return o.peerName == c.peerName }); i < 0 {
+			lost = append(lost, c)
+		} else if c.rank() > lost[i].rank() {
+			lost[i] = c
+		}
+	}
+	return lost
+}
+
+// assumedVoters is the least number of voters that is assumed where no line lists them.
+const assumedVoters = 3
 
 // isReelectedAfter reports whether a line names a leader after the last line of all of the conditions.
 func (v *view) isReelectedAfter(list []*condition) bool {
@@ -63,13 +76,15 @@ func (v *view) isReelectedAfter(list []*condition) bool {
 
 // derive makes a condition of a node from one line.
 func (v *view) derive(name string, m *history.Member, f *history.Fact) *condition {
-	return &condition{NodeCondition: v.packs.Condition(name), key: key{scope: scope{m, v.group}, name: name}, first: f, last: f, best: f, events: 1}
+	return &condition{NodeCondition: v.packs.Condition(name), key: key{scope: scope{m, v.group}, name: name}, first: f, last: f,
+		best: f, events: 1}
 }
 
-// combine makes a condition of others of one node. It has the reason of the most telling one.
+// combine builds a condition from several of one node. It takes the reason of the highest-ranked part.
 func (v *view) combine(name string, parts []*condition) *condition {
 	best := slices.MaxFunc(parts, compareRanks)
-	c := &condition{NodeCondition: v.packs.Condition(name), key: key{scope: best.scope, name: name}, first: best.first, last: best.last, best: best.best, reason: best.reason, parts: parts}
+	c := &condition{NodeCondition: v.packs.Condition(name), key: key{scope: best.scope, name: name}, first: best.first,
+		last: best.last, best: best.best, reason: best.reason, parts: parts}
 	for _, p := range parts {
 		if p.first.At > c.first.At { // the last of them completes it
 			c.first = p.first
@@ -91,7 +106,7 @@ func (v *view) addMajorityFaults() {
 	}
 	_, size := v.Voters(v.group)
 	for _, name := range generic.SortedKeys(found) {
-		if list := generic.Filter(found[name], v.isOpen); len(list) > max(size, usualVoters)/2 {
+		if list := generic.Filter(found[name], v.isOpen); len(list) > max(size, assumedVoters)/2 {
 			v.open = append(v.open, list...)
 		}
 	}
@@ -103,11 +118,12 @@ func (v *view) refineRemovals() {
 		if c.name != "removed" {
 			continue
 		}
-		said := history.Between(v.FactsBy[c.node.Index], c.last.At-v.Timeouts(history.Quiet), c.last.At)
-		k := generic.LastIndex(said, func(f *history.Fact) bool {
+		facts := history.Between(v.FactsBy[c.node.Index], c.last.At-v.Timeouts(history.Quiet), c.last.At)
+		k := generic.LastIndex(facts, func(f *history.Fact) bool {
 			return f.Sign == raftdiag.StartedUp && f.Has(raftdiag.HasTerm|raftdiag.HasLast)
 		})
-		if k >= 0 && said[k].Term == 0 && said[k].Last == 0 && !v.KnowsLeaderSince(c.node, said[k].At) {
+		startedEmpty := k >= 0 && facts[k].Term == 0 && facts[k].Last == 0
+		if startedEmpty && !v.KnowsLeaderSince(c.node, facts[k].At) {
 			refined := *c
 			refined.name = "starts-as-removed"
 			refined.NodeCondition, v.open[i] = v.packs.Condition(refined.name), &refined
@@ -115,8 +131,7 @@ func (v *view) refineRemovals() {
 	}
 }
 
-// addUnlistedAddresses adds a condition for each node that campaigns from an IP address
-// which the list of members that it started with does not have.
+// addUnlistedAddresses adds a condition for each node that campaigns from an IP address missing from its own member list.
 func (v *view) addUnlistedAddresses() {
 	for _, c := range generic.Filter(v.open, func(c *condition) bool { return c.is("no-leader") }) {
 		var listed, own []netip.AddrPort
@@ -133,7 +148,8 @@ func (v *view) addUnlistedAddresses() {
 				own = parseAddresses(f.Symptom.Self)
 			}
 		}
-		if list != nil && len(own) == 1 && len(listed) == len(list.Symptom.Members) && !slices.Contains(listed, own[0]) {
+		listsOnlyIPs := list != nil && len(listed) == len(list.Symptom.Members)
+		if listsOnlyIPs && len(own) == 1 && !slices.Contains(listed, own[0]) {
 			v.open = append(v.open, v.derive("address-not-listed", c.node, list))
 		}
 	}
@@ -146,7 +162,8 @@ func (v *view) addOutdatedEntries() {
 		if !slices.ContainsFunc(v.open, func(c *condition) bool { return c.CostsVote && c.peer == m }) || v.Table.LoggedExit(m) {
 			continue
 		}
-		if start, entry := v.FindOutdatedEntry(m); start != nil && len(parseAddresses([]string{start.OwnAddress(), entry.OwnAddress()})) == 2 {
+		start, entry := v.FindOutdatedEntry(m)
+		if start != nil && len(parseAddresses([]string{start.OwnAddress(), entry.OwnAddress()})) == 2 {
 			c := v.derive("entry-outdated", m, entry)
 			c.first, c.detail = start, fmt.Sprintf("It advertises %s, but the list has %s.", start.OwnAddress(), entry.OwnAddress())
 			v.open = append(v.open, c)
@@ -154,7 +171,7 @@ func (v *view) addOutdatedEntries() {
 	}
 }
 
-// parseAddresses returns the words that are an IP address of one machine with a port, each once.
+// parseAddresses returns the distinct ip:port addresses among words, excluding wildcards.
 func parseAddresses(words []string) (list []netip.AddrPort) {
 	for _, w := range words {
 		if a, err := netip.ParseAddrPort(w); err == nil && !a.Addr().IsUnspecified() && !slices.Contains(list, a) {
@@ -164,11 +181,11 @@ func parseAddresses(words []string) (list []netip.AddrPort) {
 	return list
 }
 
-// flappingElections is more elections than a rolling restart of five nodes brings as a rule.
+// flappingElections is more elections than a rolling restart of five nodes normally causes.
 const flappingElections = 5
 
-// findRecentElections returns the elections that follow one another without a long calm up
-// to the end, if the logs end before the next one is overdue.
+// findRecentElections returns the final series of elections without a long gap, provided that the logs end before the next
+// one would be overdue.
 func (v *view) findRecentElections(list []*history.Fact, end raftdiag.Stamp) []*history.Fact {
 	n := len(list)
 	i := n - 1
@@ -181,9 +198,9 @@ func (v *view) findRecentElections(list []*history.Fact, end raftdiag.Stamp) []*
 	return list[i:]
 }
 
-// addLeaderDoubts adds what speaks against the last leader, although no node says that it has none.
+// addLeaderDoubts adds conditions that cast doubt on the last leader, although no node reports having none.
 func (v *view) addLeaderDoubts() {
-	l, end := v.Groups[v.group], min(v.End, v.ShutdownAt)
+	l, end := v.Groups[v.group], v.ActiveUntil()
 	if l == nil || l.IsMixed {
 		return
 	}
@@ -203,17 +220,19 @@ func (v *view) addLeaderDoubts() {
 		return
 	}
 	last := changes[n-1]
-	if n >= 2 && (n >= history.Repeated || last.IsUnplanned) && end-last.At < min(last.At-changes[n-2].At, v.Timeouts(history.Missed)) {
+	isUnstable := n >= history.Repeated || n >= 2 && last.IsUnplanned
+	if isUnstable && end-last.At < min(last.At-changes[n-2].At, v.Timeouts(history.Missed)) {
 		c := v.derive("leader-is-new", last.Line.By, last.Line)
-		c.first, c.events = changes[max(n-history.Repeated, 0)].Line, min(n, c.Needs-1) // it stays a doubt
+		c.first, c.events = changes[max(n-history.Repeated, 0)].Line, min(n, c.Needs-1) // below Needs, so that it never counts
 		v.open = append(v.open, c)
 	}
-	// Where followers log whom they follow, so would the old leader.
-	isTold := slices.ContainsFunc(history.Between(v.Facts, last.At, last.At+v.Timeouts(history.Around)), func(f *history.Fact) bool {
+	// If other nodes log the new leader, the old leader should have done so too.
+	isAnnounced := slices.ContainsFunc(history.Between(v.Facts, last.At, last.At+v.Timeouts(history.Around)), func(f *history.Fact) bool {
 		return f.Group == v.group && f.Sign == raftdiag.LeaderKnown && f.About == last.New
 	})
-	if isTold && v.HasStamps && last.Old != l.Leader && !last.IsUnplanned && l.LastViewAt[last.Old] < last.At-v.Timeouts(history.Around) &&
-		last.Old.LastLineAt() > last.At+v.Timeouts(history.Missed) {
+	wasReplacedQuietly := last.Old != l.Leader && !last.IsUnplanned
+	wouldHaveLogged := isAnnounced && v.HasStamps && last.Old.LastLineAt() > last.At+v.Timeouts(history.Missed)
+	if wasReplacedQuietly && wouldHaveLogged && l.LastViewAt[last.Old] < last.At-v.Timeouts(history.Around) {
 		v.open = append(v.open, v.derive("old-leader-unaware", last.Old, last.Line))
 	}
 }

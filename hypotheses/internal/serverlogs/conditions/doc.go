@@ -1,13 +1,20 @@
-// Package conditions says how logs without Raft messages end: the state, its cause and
-// the first step. It knows no system and no log text.
+// Package conditions decides how server logs end: the state of the cluster, its cause and the first step.
 //
-//	signs.yaml      which conditions a line raises, and which it ends (track.go)
-//	conditions.yaml what each condition means; in the pack systems/common
-//	derived.go      the conditions that only several lines show
-//	root.go         which condition explains the others
-//	judge.go        the state, and answer.go its sentences (sentences.yaml)
-//	prefer.go       when a pattern across logs names the cause instead
-//	result.go       the result, which claims all that
+// It works like an alerting system. Log lines raise conditions, such as no-leader or peer-unreachable, and
+// signals from later lines clear them. A condition is open if it lasts to the end of the logs, counts once it has
+// occurred often enough, and holds if it justifies reporting its effect. The worst one that holds gives the state,
+// and the deepest one that explains it gives the cause. The conditions are defined in systems/common/conditions.yaml.
 //
-// docs/FORMATS.md is the reference of these tables.
+// [New] tracks the conditions, and [Judge.Judge] takes the remaining steps for one group:
+//
+//	track.go     raises and clears conditions as signs.yaml specifies (flapping.go)
+//	open.go      which conditions are open, and which hold
+//	derived.go   conditions that only several lines show (derived_*.go)
+//	root.go      which condition explains the others
+//	answer_*.go  the answer for each way in which logs can end (sentences.yaml)
+//	cause.go     its cause and the nodes to blame; proof.go quotes the evidence
+//	prefer.go    when a cause from package patterns takes precedence
+//	result.go    the result that carries the answer
+//
+// explain.go applies the same tables to a single line. docs/FORMATS.md is their reference.
 package conditions

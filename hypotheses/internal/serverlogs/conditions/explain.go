@@ -27,14 +27,15 @@ type Explanation struct {
 // lineTests are the tests that need no other line.
 var lineTests = []string{"", "lacks-entries", "loses-connection", "names-storage", "is-fatal"}
 
-// ExplainEvent returns what the tables say of the condition that an event raises.
+// ExplainEvent explains the condition that an event raises.
 func ExplainEvent(e *raftdiag.Event, packs systems.Set) Explanation {
 	t := *loadTables()
 	f := &history.Fact{Sighting: &timeline.Sighting{Event: *e, Times: 1}, Sign: history.SignOf(e)}
 	if e.Symptom != nil {
 		f.Trouble = e.Symptom.Trouble
 	}
-	t.signs = map[raftdiag.Sign][]*signRow{f.Sign: slices.DeleteFunc(slices.Clone(t.signs[f.Sign]), func(r *signRow) bool { return !slices.Contains(lineTests, r.When) })}
+	needsContext := func(r *signRow) bool { return !slices.Contains(lineTests, r.When) }
+	t.signs = map[raftdiag.Sign][]*signRow{f.Sign: slices.DeleteFunc(slices.Clone(t.signs[f.Sign]), needsContext)}
 	row := (&Judge{tables: &t, packs: packs}).findRow(f)
 	if row == nil || len(row.Raises) == 0 {
 		if f.Sign != raftdiag.NoiseLine && e.Symptom != nil && e.Symptom.Level >= raftdiag.Error {
@@ -56,17 +57,18 @@ func ExplainEvent(e *raftdiag.Event, packs systems.Set) Explanation {
 	if slices.Contains(row.Raises, "exited") {
 		effect = stopped
 	}
-	found := Explanation{Means: x.fill(m.Says), Step: x.fill(m.Step.Says), Run: x.fillCommands(m.Step.Run), Cause: m.Cause, IsStated: c.isStated()}
+	found := Explanation{Means: x.fill(m.Says), Step: x.fill(m.Step.Says), Run: x.fillCommands(m.Step.Run), Cause: m.Cause,
+		IsStated: c.isStated()}
 	found.IsProven = c.counts() && m.Certainty == raftdiag.Proven && effect != noEffect
 	if row.Raises[0] != unknownError {
 		found.Condition = row.Raises[0]
 	}
 	switch {
 	case row.Raises[0] == unknownError:
-		found.Means, found.Matters = x.fill(c.reasonSays()), t.Matters["unclear"]
+		found.Means, found.Matters = x.fill(c.reasonText()), t.Matters["unclear"]
 	case c.counts() || effect == noEffect || effect == stopped:
 		found.Matters = t.Matters[effect]
-	case c.Harmless.Why != "":
+	case c.mayBeHarmless():
 		found.Matters = DescribeExcuse(c.Harmless.Why, c.Harmless.Unless)
 	default:
 		found.Matters = t.Matters["repeated-"+effect]
@@ -84,13 +86,14 @@ func DescribeExcuse(why, unless string) string {
 	return text
 }
 
-// ExplainError returns what the table of reasons says of a class of errors. Means is empty if it has no row.
-func ExplainError(trouble raftdiag.Trouble) Explanation {
+// ExplainError explains an error class. Means is empty if the class has no entry.
+func ExplainError(class raftdiag.Trouble) Explanation {
 	t := loadTables()
-	r := t.reasons[trouble.String()]
+	r := t.reasons[class.String()]
 	if r == nil {
 		return Explanation{}
 	}
 	x := values{nodes: []string{thisNode}}
-	return Explanation{Means: x.fill(r.Says), Matters: t.Matters["unclear"], Step: x.fill(cmp.Or(r.Step.Says, t.Step.Says)), Run: x.fillCommands(r.Step.Run), Cause: r.Cause}
+	return Explanation{Means: x.fill(r.Says), Matters: t.Matters["unclear"], Step: x.fill(cmp.Or(r.Step.Says, t.Step.Says)),
+		Run: x.fillCommands(r.Step.Run), Cause: r.Cause}
 }

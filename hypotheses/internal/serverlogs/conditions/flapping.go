@@ -7,17 +7,17 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses/internal/serverlogs/history"
 )
 
-// In a long log, one fact can stand for hours of flapping (see timeline.Sighting.Recurrences).
-// The functions here account for the failures and recoveries within such a run.
+// In a long log, hours of flapping may be folded into one fact (see timeline.Sighting.Recurrences). This file accounts for
+// the failures and recoveries within such a folded run.
 
-// foldedRuns is what was counted from the newest runs that stand for flapping.
+// foldedRuns records what has been counted from the newest folded runs.
 type foldedRuns struct {
 	recurrences int
 	until       raftdiag.Stamp
 }
 
-// countFoldedRecurrences counts the recurrences of c within f, a run that stands for flapping.
-// Runs that overlap in time are different lines about the same failures, so the longest one counts.
+// countFoldedRecurrences counts the recurrences of c within the folded run f. Overlapping runs are different lines about the
+// same failures, so only the longest counts.
 func (j *Judge) countFoldedRecurrences(c *condition, f *history.Fact) {
 	if f.Recurrences == 0 || c.Recurs == "" {
 		return
@@ -45,11 +45,12 @@ func (j *Judge) countFoldedRecurrences(c *condition, f *history.Fact) {
 	}
 }
 
-// endByFoldedRecovery ends c if its peer regained a leader between c's last line and at, within a run
-// that stands for flapping. The recoveries of a run are taken to be evenly spaced.
+// endByFoldedRecovery clears c if, within a folded run, its peer regained a leader between c's last line and at. The
+// recoveries in a run are assumed to be evenly spaced.
 func (j *Judge) endByFoldedRecovery(c *condition, at raftdiag.Stamp) {
 	run := j.foldedRecoveries[c.peer]
-	if run == nil || c.endedBy != nil || c.Every == 0 || !slices.Contains(c.Until, answersSignal) || at <= run.At {
+	awaitsPeer := c.endedBy == nil && c.Every != 0 && slices.Contains(c.Until, answersSignal)
+	if run == nil || !awaitsPeer || at <= run.At {
 		return
 	}
 	period := max((run.End-run.At)/raftdiag.Stamp(run.Recurrences), 1)

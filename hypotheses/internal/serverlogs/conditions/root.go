@@ -23,18 +23,26 @@ func (c *condition) severity() int {
 	return len(systems.Effects) - slices.Index(systems.Effects, c.Effect)
 }
 
+// depth returns the index of the condition's layer: storage, identity, process, link, election, request.
+// Causes come before their effects.
 func (c *condition) depth() int { return slices.Index(systems.Layers, c.Layer) }
 
+const processDepth = 2
+
+// isLocal reports whether the fault is in the node itself: its storage, identity or process.
+func (c *condition) isLocal() bool { return c.depth() <= processDepth }
+
+// isDown reports whether the condition's effect keeps its node from serving writes.
 func (c *condition) isDown() bool { return c.Effect != impaired && c.Effect != noEffect }
 
-// isOut reports whether the node is down for a reason of its own.
-func (c *condition) isOut() bool { return c.isDown() && c.counts() }
+// isConfirmedDown reports whether the condition takes its node down and has occurred often enough to count.
+func (c *condition) isConfirmedDown() bool { return c.isDown() && c.counts() }
 
 func compareRanks(a, b *condition) int {
 	return cmp.Or(cmp.Compare(a.rank(), b.rank()), cmp.Compare(a.events, b.events))
 }
 
-// findWorst returns the condition with the worst effect, and of those the most telling; nil for none.
+// findWorst returns the condition with the worst effect, breaking ties by rank. It returns nil for an empty list.
 func findWorst(list []*condition) *condition {
 	if len(list) == 0 {
 		return nil
@@ -42,7 +50,7 @@ func findWorst(list []*condition) *condition {
 	return slices.MaxFunc(list, func(a, b *condition) int { return cmp.Or(cmp.Compare(a.severity(), b.severity()), compareRanks(a, b)) })
 }
 
-// findRoot returns the condition among some that explains c and that no other explains.
+// findRoot follows the chain of causes from c through among, and returns the highest-ranked root, or c itself.
 func (v *view) findRoot(c *condition, among []*condition) *condition {
 	var causes []*condition
 	for _, o := range among {
@@ -57,44 +65,63 @@ func (v *view) findRoot(c *condition, among []*condition) *condition {
 	return slices.MaxFunc(causes, compareRanks)
 }
 
-// explains reports whether one condition accounts for another. A cause lies in a deeper
-// layer than its effect, or tells more in the same layer.
+// explains reports whether one condition accounts for another.
 func (v *view) explains(cause, effect *condition) bool {
-	if effect.name == "exited" && cause.last == effect.last && cause.EndsProcess && cause.rank() >= effect.rank() {
-		return true // one line says both
-	}
-	if v.exhaustsStorage(cause, effect) {
-		return true
-	}
-	if cause.node != effect.node && cause.first.At > effect.last.End+v.Timeouts(history.Around) && v.IsAligned {
-		return false
-	}
-	if cause.depth() > effect.depth() || cause.depth() == effect.depth() && cause.rank() <= effect.rank() || cause.Cause == "" || !cause.counts() && !cause.EndsProcess {
-		return false
-	}
+	isExitMessage := effect.name == "exited" && cause.last == effect.last && cause.EndsProcess // one line raised both
 	switch {
-	case effect.isStated(), cause.Layer == "link" && cause.Certainty == raftdiag.Possible && cause.reason == nil && effect.Certainty == raftdiag.Proven:
+	case isExitMessage && cause.rank() >= effect.rank(), v.exhaustsStorage(cause, effect):
+		return true
+	case !v.mayExplain(cause, effect):
 		return false
 	case effect.Effect == stopped:
 		return cause.node == effect.node && cause.EndsProcess && effect.last.End-cause.last.End <= v.Timeouts(history.Quiet)
 	case len(effect.parts) > 0:
 		return slices.ContainsFunc(effect.parts, func(p *condition) bool {
-			return p == cause && p.depth() < effect.depth() || p != cause && v.explains(cause, p)
+			if p == cause {
+				return p.depth() < effect.depth()
+			}
+			return v.explains(cause, p)
 		})
 	case effect.peer != nil && cause.node == effect.peer:
-		return cause.counts() && (cause.isDown() || cause.is("stopped") || cause.Layer == "identity")
-	case cause.node != effect.node && cause.is("forced-new-cluster"):
+		makesUnreachable := cause.isDown() || cause.is("stopped") || cause.Layer == "identity"
+		return cause.counts() && makesUnreachable
+	case cause.node == effect.node:
+		return explainsLocally(cause, effect)
+	case cause.is("forced-new-cluster"):
 		return effect.Layer == "identity"
-	case cause.node != effect.node && effect.Effect == leaderless && cause.isOut():
+	case effect.Effect == leaderless && cause.isConfirmedDown():
 		_, size := v.Voters(v.group)
-		return size-len(v.listNodes((*condition).isOut)) < v.Quorum(v.group)
-	case cause.node != effect.node || !cause.counts() || cause.is("stopped"):
+		return size-len(v.listNodes((*condition).isConfirmedDown)) < v.Quorum(v.group)
+	}
+	return false
+}
+
+// mayExplain checks the general requirements for a cause: it is in a deeper layer than its effect, or ranks higher in
+// the same one; it has enough evidence; and on another node it does not begin after the effect has ended.
+func (v *view) mayExplain(cause, effect *condition) bool {
+	isDeeper := cause.depth() < effect.depth() || cause.depth() == effect.depth() && cause.rank() > effect.rank()
+	isSupported := cause.Cause != "" && (cause.counts() || cause.EndsProcess)
+	isTooLate := v.IsAligned && cause.node != effect.node && cause.first.At > effect.last.End+v.Timeouts(history.Around)
+	if !isDeeper || !isSupported || isTooLate {
+		return false
+	}
+	isVagueLinkError := cause.Layer == "link" && cause.Certainty == raftdiag.Possible && cause.reason == nil
+	isEffectClearer := effect.isStated() || isVagueLinkError && effect.Certainty == raftdiag.Proven
+	return !isEffectClearer
+}
+
+// explainsLocally is the part of explains for two conditions of one node.
+func explainsLocally(cause, effect *condition) bool {
+	switch {
+	case !cause.counts() || cause.is("stopped"):
 		return false
 	case effect.Layer == "link":
-		return cause.Layer == "identity" && (cause.peerName == "" || cause.peerName == effect.peerName) && (cause.isDown() || cause.isStated())
-	case (effect.isDown() || effect.Effect == noEffect) && cause.Effect == impaired:
-		// A minority that is out does not explain a missing leader, and neither does a warning.
-		return cause.isStated() || cause.Layer == "identity" && cause.rank() >= effect.rank()+20 || cause.Layer == "storage" || cause.Layer == "election"
+		affectsLink := cause.Layer == "identity" && (cause.peerName == "" || cause.peerName == effect.peerName)
+		return affectsLink && (cause.isDown() || cause.isStated())
+	case cause.Effect == impaired && effect.Effect != impaired:
+		// Neither an unreachable minority nor a mere warning explains a missing leader.
+		isSpecific := cause.isStated() || cause.Layer == "identity" && cause.rank() >= effect.rank()+20
+		return isSpecific || cause.Layer == "storage" || cause.Layer == "election"
 	}
 	return cause.depth() < effect.depth() || cause.Effect == noEffect
 }

@@ -12,7 +12,7 @@ import (
 	"github.com/raftdiag/raftdiag/internal/shell"
 )
 
-// values are what the holes of a sentence or a command stand for.
+// values fill the placeholders of a sentence or a command.
 type values struct {
 	nodes, peers  []string
 	addresses     []string // of the peers, or of the nodes if isFromPeers
@@ -24,7 +24,7 @@ type values struct {
 // thisNode is the name of the only node with a log, where no line says which it is.
 const thisNode = "this node"
 
-// valuesOf returns the values of a condition, with the peers of which its node says the same.
+// valuesOf returns the values for a condition, including the other peers with which its node has the same condition.
 func (v *view) valuesOf(c *condition) values {
 	x := values{nodes: v.nameNodes([]*history.Member{c.node}), count: c.events, took: c.took, isFromPeers: c.is("leader-flaps")}
 	if c.isCollective() {
@@ -33,8 +33,10 @@ func (v *view) valuesOf(c *condition) values {
 	parts := c.parts
 	if len(parts) == 0 {
 		parts = []*condition{c}
+		isOpen := slices.Contains(v.open, c)
 		for _, o := range v.open {
-			if o != c && o.scope == c.scope && o.name == c.name && o.reason == c.reason && o.counts() == c.counts() && slices.Contains(v.open, c) {
+			isSibling := o != c && o.scope == c.scope && o.isSameFault(c)
+			if isOpen && isSibling && o.counts() == c.counts() {
 				parts = append(parts, o)
 			}
 		}
@@ -49,14 +51,14 @@ func (v *view) valuesOf(c *condition) values {
 	return x
 }
 
-// nameNodes returns the names of members. One whose lines do not name it is this node; only
-// among several logs is it called by its own.
+// nameNodes returns the sorted names of members. An anonymous member is "this node" if its log is the only one, and
+// otherwise takes the name of its log.
 func (v *view) nameNodes(nodes []*history.Member) []string {
 	var names []string
 	for _, m := range nodes {
 		switch {
 		case m == nil:
-		case v.countLogs() == 1 && len(m.Aliases) == 0 && (len(m.Logs) == 0 || m.Logs[0].Writer == ""):
+		case v.countLogs() == 1 && isAnonymous(m):
 			names = append(names, thisNode)
 		default:
 			names = append(names, m.Name)
@@ -66,12 +68,17 @@ func (v *view) nameNodes(nodes []*history.Member) []string {
 	return names
 }
 
+func isAnonymous(m *history.Member) bool {
+	return len(m.Aliases) == 0 && (len(m.Logs) == 0 || m.Logs[0].Writer == "")
+}
+
 var (
-	dialedAddress = regexp.MustCompile(`(?:lookup ([A-Za-z0-9][\w.-]*)(?: on |: )|(?:dial tcp (?:\S+->)?|https?://)([A-Za-z0-9][\w.-]*(?::\d+)?))`)
-	plainHost     = regexp.MustCompile(`^[A-Za-z0-9][\w.:-]*$`)
+	dialedAddress = regexp.MustCompile(`(?:lookup ([A-Za-z0-9][\w.-]*)(?: on |: )|` +
+		`(?:dial tcp (?:\S+->)?|https?://)([A-Za-z0-9][\w.-]*(?::\d+)?))`)
+	plainHost = regexp.MustCompile(`^[A-Za-z0-9][\w.:-]*$`)
 )
 
-// findAddress returns the address that a line dials, else one of a member, or nothing. Both may be nil.
+// findAddress returns the address that f dials, or else an address of m, or "". Both arguments may be nil.
 func findAddress(m *history.Member, f *history.Fact) string {
 	var words []string
 	if f != nil {
@@ -81,7 +88,7 @@ func findAddress(m *history.Member, f *history.Fact) string {
 	}
 	if m != nil {
 		words = m.Aliases
-	} else if f != nil && f.Symptom != nil && f.Sign != 0 && history.IsLink[f.Sign] {
+	} else if f != nil && f.Symptom != nil && history.IsLink[f.Sign] {
 		words = f.Symptom.Peer
 	}
 	if i := slices.IndexFunc(words, func(w string) bool { return history.KindOf(w) == history.AddressAlias }); i >= 0 {
@@ -109,10 +116,12 @@ func (x values) fillCommands(commands []string) []string {
 			if err != nil {
 				host = address
 			}
-			if !plainHost.MatchString(host) || port == "" && (strings.Contains(command, "{port}") || strings.Contains(command, "{address}")) {
+			needsPort := strings.Contains(command, "{port}") || strings.Contains(command, "{address}")
+			if !plainHost.MatchString(host) || needsPort && port == "" {
 				continue
 			}
-			filled := strings.NewReplacer("{host}", shell.Quote(host), "{port}", shell.Quote(port), "{address}", shell.Quote(address)).Replace(command)
+			replacer := strings.NewReplacer("{host}", shell.Quote(host), "{port}", shell.Quote(port), "{address}", shell.Quote(address))
+			filled := replacer.Replace(command)
 			if !slices.Contains(out, filled) {
 				out = append(out, filled)
 			}

@@ -44,7 +44,7 @@ unknown:
   commits: These logs do not show whether writes commit.
   lasts: These logs do not show whether this persists.
 
-# Whether one line matters, for raftdiag explain: by the effect of its condition.
+# The impact of a single line, for raftdiag explain. The keys are mostly effects of conditions.
 matters:
   "no": None. This line does not indicate a fault.
   stopped: The process exits or fails to start.

@@ -1,5 +1,5 @@
-# Which conditions a line raises, and what it shows to be well again. The first row that
-# fits a line decides. A rule that names a condition needs no row here.
+# The conditions that a line raises, and the recovery signals that it shows. The first
+# matching row wins. A rule that names a condition needs no row here.
 # docs/FORMATS.md explains the keys.
 
 # The process.
@@ -103,7 +103,7 @@
 - {sign: commit_stuck, when: outlasts-election, raises: [commits-wait], proves: true}
 - {sign: commit_stuck, raises: [commits-wait]}
 
-# Elections. The history says when a node knows a leader: that shows "leader".
+# Elections. The signal "leader" comes from the history, whenever a node has a leader.
 - {sign: quorum_lost, raises: [lost-majority, no-leader]}
 - {sign: [campaign, vote_asked], when: terms-without-leader, raises: [no-leader], proves: true}
 - {sign: [campaign, vote_asked, leader_lost, no_leader], raises: [no-leader]}
@@ -117,7 +117,7 @@
 - {sign: [vote_granted, higher_term], when: has-no-leader-yet, raises: [election-runs]}
 - {sign: lower_term, when: shows-newer-term, raises: [election-runs]}
 
-# Requests, and errors that no rule knows.
+# Requests, and errors that match no rule.
 - {sign: request_failed, what: [publish], raises: [cannot-register]}
 - {sign: request_failed, raises: [requests-fail]}
 - {sign: unknown_error, what: [own request], raises: [requests-fail]}

@@ -15,26 +15,28 @@ import (
 //go:embed *.yaml
 var files embed.FS
 
-// A signRow says what the lines of some signs raise and show.
+// A signRow is a row of signs.yaml: the conditions that matching lines raise, and the signals that they emit (Shows).
 type signRow struct {
-	Signs    []string `yaml:"sign,required"`
-	Troubles []string `yaml:"trouble"`
-	Whats    []string `yaml:"what"`
-	When     string   `yaml:"when"` // a key of tests
-	Raises   []string `yaml:"raises"`
-	Shows    []string `yaml:"shows"`
-	Until    []string `yaml:"until"`  // what else ends the conditions that it raises
-	Lags     int      `yaml:"lags"`   // for how many election timeouts such a line may outlast its trouble
-	Proves   bool     `yaml:"proves"` // one such line shows that the trouble lasts
+	Signs   []string `yaml:"sign,required"`
+	Classes []string `yaml:"trouble"`
+	Whats   []string `yaml:"what"`
+	When    string   `yaml:"when"` // a key of tests
+	Raises  []string `yaml:"raises"`
+	Shows   []string `yaml:"shows"`
+	Until   []string `yaml:"until"`  // additional signals that clear the conditions that it raises
+	Lags    int      `yaml:"lags"`   // election timeouts for which such lines may continue after recovery
+	Proves  bool     `yaml:"proves"` // a single such line makes the condition count
 }
 
-// tests are the questions about a line's numbers that a signRow can ask.
+// tests holds the predicates that a signRow can name in When.
 var tests = map[string]func(*history.History, *history.Fact) bool{
 	"lacks-entries": func(_ *history.History, f *history.Fact) bool {
-		return f.Has(raftdiag.HasLast) && f.Trouble != raftdiag.Corrupted && (f.Commit > f.Last || !f.Has(raftdiag.HasCommit) && f.Index > f.Last)
+		needsLaterEntry := f.Commit > f.Last || !f.Has(raftdiag.HasCommit) && f.Index > f.Last
+		return f.Has(raftdiag.HasLast) && f.Trouble != raftdiag.Corrupted && needsLaterEntry
 	},
 	"lacks-hard-state": func(_ *history.History, f *history.Fact) bool {
-		return f.Has(raftdiag.HasTerm|raftdiag.HasCommit|raftdiag.HasLast) && f.Term == 0 && f.Commit == 0 && f.Last > 0
+		isHardStateEmpty := f.Term == 0 && f.Commit == 0
+		return f.Has(raftdiag.HasTerm|raftdiag.HasCommit|raftdiag.HasLast) && isHardStateEmpty && f.Last > 0
 	},
 	"loses-connection": func(_ *history.History, f *history.Fact) bool { return f.IsConnectionLoss() },
 	"outlasts-election": func(h *history.History, f *history.Fact) bool {
@@ -55,27 +57,34 @@ var tests = map[string]func(*history.History, *history.Fact) bool{
 	},
 	"shows-newer-term": func(h *history.History, f *history.Fact) bool {
 		l := h.Groups[f.Group]
-		return l != nil && l.LastNamed != nil && l.LastNamed.Has(raftdiag.HasTerm) && f.Term > l.LastNamed.Term
+		knowsLeadersTerm := l != nil && l.LastNamed != nil && l.LastNamed.Has(raftdiag.HasTerm)
+		return knowsLeadersTerm && f.Term > l.LastNamed.Term
 	},
 	"has-no-leader-yet": func(h *history.History, f *history.Fact) bool {
 		l := h.Groups[f.Group]
-		return f.View == history.NoView && (l == nil || f.Type == raftdiag.MsgPreVote || l.LeaderOfTerm[f.Term] == nil) &&
-			(l == nil || l.LastNamed == nil || f.Seq > l.LastNamed.Seq && f.At > l.LastNamed.End+h.Timeouts(history.AtOnce))
+		if l == nil {
+			return f.View == history.NoView
+		}
+		isTermUndecided := f.Type == raftdiag.MsgPreVote || l.LeaderOfTerm[f.Term] == nil
+		isAfterLastLeader := l.LastNamed == nil || f.Seq > l.LastNamed.Seq && f.At > l.LastNamed.End+h.Timeouts(history.AtOnce)
+		return f.View == history.NoView && isTermUndecided && isAfterLastLeader
 	},
 }
 
 func (r *signRow) fits(h *history.History, f *history.Fact) bool {
-	return (r.Troubles == nil || slices.Contains(r.Troubles, f.Trouble.String())) &&
-		(r.Whats == nil || slices.Contains(r.Whats, f.What())) && (r.When == "" || tests[r.When](h, f))
+	allows := func(list []string, value string) bool { return list == nil || slices.Contains(list, value) }
+	matches := allows(r.Classes, f.Trouble.String()) && allows(r.Whats, f.What())
+	return matches && (r.When == "" || tests[r.When](h, f))
 }
 
-// A reason is a class of errors that adds to a condition which takes its family.
+// A reason is an error class. It refines the cause of the conditions that list its family in Takes.
 type reason = errclass.Class
 
-// reasonOf returns the reason in a line, or nil. A timeout says something about the network only in a line about it.
+// reasonOf returns the reason in a line, or nil. A timeout implicates the network only if the line is about the network.
 func (t *tables) reasonOf(f *history.Fact) *reason {
-	isOfAnyMatter := f.Sign == raftdiag.UnknownError && f.What() != raftdiag.OwnSend || f.Sign == raftdiag.Died || f.Sign == raftdiag.RequestFailed
-	if f.Trouble == raftdiag.TimedOut && isOfAnyMatter && f.About == nil && !errclass.IsAboutNetwork(f.Text) {
+	isGenericError := f.Sign == raftdiag.UnknownError && f.What() != raftdiag.OwnSend || f.HasSign(raftdiag.Died, raftdiag.RequestFailed)
+	isVagueTimeout := f.Trouble == raftdiag.TimedOut && isGenericError && f.About == nil
+	if isVagueTimeout && !errclass.IsAboutNetwork(f.Text) {
 		return nil
 	}
 	return t.reasons[f.Trouble.String()]
@@ -91,7 +100,7 @@ func meaningOf(cause string) systems.Meaning {
 	return systems.Meaning{Cause: cause, Says: r.MemberSentence(), Step: systems.FirstStep(r.Step)}
 }
 
-// sentences are those that belong to no condition.
+// sentences holds sentences.yaml, the texts that belong to no condition.
 type sentences struct {
 	States   map[string]string `yaml:"states"`
 	Unknown  map[string]string `yaml:"unknown"`
@@ -101,10 +110,10 @@ type sentences struct {
 	Returned systems.Meaning   `yaml:"returned"`
 }
 
-// tables are the files of this package.
+// tables holds the decoded YAML files and the error classes.
 type tables struct {
 	signs   map[raftdiag.Sign][]*signRow
-	reasons map[string]*reason // by the name of a trouble
+	reasons map[string]*reason // by the name of the error class
 	sentences
 }
 
@@ -114,7 +123,7 @@ var loadTables = sync.OnceValue(func() *tables {
 	for name, into := range map[string]any{"signs.yaml": &rows, "sentences.yaml": &t.sentences} {
 		content, _ := files.ReadFile(name)
 		if err := systems.Decode(name, content, into); err != nil {
-			panic(err) // a test reads the tables
+			panic(err) // the files are embedded, and tests load them
 		}
 	}
 	for i := range rows {

@@ -17,7 +17,7 @@ import (
 	"github.com/raftdiag/raftdiag/systems"
 )
 
-var update = flag.Bool("update", false, "write testdata/sentences.txt anew")
+var update = flag.Bool("update", false, "rewrite testdata/sentences.txt")
 
 // listConditions returns the conditions of all built-in packs, by the names that rules use.
 func listConditions(t *testing.T) map[string]*systems.NodeCondition {
@@ -67,7 +67,7 @@ func TestSignsNameWhatExists(t *testing.T) {
 			}
 			check(r.Raises, func(name string) bool { return known[name] != nil })
 			check(slices.Concat(r.Shows, r.Until), systems.IsSignal)
-			check(r.Troubles, func(name string) bool { return slices.Contains(raftdiag.Troubles(), name) })
+			check(r.Classes, func(name string) bool { return slices.Contains(raftdiag.Troubles(), name) })
 			check(strings.Fields(r.When), func(name string) bool { return tests[name] != nil })
 		}
 	}
@@ -90,7 +90,8 @@ func TestMeaningsNameWhatExists(t *testing.T) {
 
 // The golden file lists every sentence, for one node and where it differs for two.
 func TestSentences(t *testing.T) {
-	one := values{nodes: []string{"m1"}, peers: []string{"m3"}, addresses: []string{"m3.example:2380"}, count: 3, voters: 5, took: 2 * time.Second}
+	one := values{nodes: []string{"m1"}, peers: []string{"m3"}, addresses: []string{"m3.example:2380"}, count: 3, voters: 5,
+		took: 2 * time.Second}
 	two := values{nodes: []string{"m1", "m2"}, peers: []string{"m3", "m4"}, count: 3, voters: 5, took: 2 * time.Second}
 	var b strings.Builder
 	say := func(sentence string) {

@@ -11,14 +11,14 @@ import (
 	"github.com/raftdiag/raftdiag/systems"
 )
 
-// The signals that the history gives. All others come from signs.yaml and from rules.
+// The signals that are derived from the history. All others come from signs.yaml and from rules.
 const (
 	leaderSignal  = "leader"
 	startedSignal = "started"
 	answersSignal = "peer-answers"
 )
 
-// unknownError is the condition of an error that no rule knows.
+// unknownError is the condition for an error that matches no rule.
 const unknownError = "unknown-error"
 
 // A Judge holds the conditions that the lines of a history raised.
@@ -27,22 +27,22 @@ type Judge struct {
 	*tables
 	Table   *members.Logs
 	packs   systems.Set
-	led     []*history.Fact // the lines that tell of a leader
+	led     []*history.Fact // the lines that show a leader
 	newest  map[key]*condition
-	counted map[key]*condition // the newest of each that counted and was then replaced
+	counted map[key]*condition // the last condition that counted before a newer one replaced it
 	keys    map[string][]key   // by group, in the order in which they appear
 	open    map[scope][]*condition
-	about   map[*history.Member][]*condition // those that end when this member knows a leader
+	about   map[*history.Member][]*condition // the conditions that are cleared when this peer has a leader
 
-	foldedRecoveries map[*history.Member]*history.Fact // the newest run in which a node regains its leader again and again
+	foldedRecoveries map[*history.Member]*history.Fact // the newest folded run in which a node repeatedly regains its leader
 }
 
-// New raises and ends conditions by the lines of h, in their order.
+// New replays the facts of h in order, raising and clearing conditions.
 func New(h *history.History, table *members.Logs, packs systems.Set) *Judge {
 	j := &Judge{History: h, tables: loadTables(), Table: table, packs: packs, newest: map[key]*condition{},
 		counted: map[key]*condition{}, keys: map[string][]key{}, open: map[scope][]*condition{}, about: map[*history.Member][]*condition{},
 		foldedRecoveries: map[*history.Member]*history.Fact{}}
-	found := map[*history.Fact][]scope{} // who finds a leader by a line, also by one that names none
+	found := map[*history.Fact][]scope{} // the nodes whose leaderless span a line ends
 	for _, m := range h.Members {
 		for _, s := range h.Leaderless[m.Index] {
 			if s.Last != nil && !s.Last.BeginsRun {
@@ -55,20 +55,20 @@ func New(h *history.History, table *members.Logs, packs systems.Set) *Judge {
 			continue
 		}
 		for _, s := range found[f] {
-			j.show(s, leaderSignal, f)
+			j.emit(s, leaderSignal, f)
 		}
-		j.take(f)
+		j.apply(f)
 	}
 	return j
 }
 
-// withHints returns the facts of h and the errors that no rule knows, in the order of time.
+// withHints returns the facts of h together with the heuristically parsed errors, in time order.
 func withHints(h *history.History) []*history.Fact {
 	facts := slices.Clone(h.Facts)
 	for _, m := range h.Members {
-		for _, sp := range m.Logs {
-			for i := range sp.Hints {
-				s := &sp.Hints[i]
+		for _, log := range m.Logs {
+			for i := range log.Hints {
+				s := &log.Hints[i]
 				if s.Symptom.What != raftdiag.Hint || s.Symptom.Level < raftdiag.Warn {
 					continue
 				}
@@ -81,15 +81,15 @@ func withHints(h *history.History) []*history.Fact {
 	return facts
 }
 
-// take ends and raises conditions by one line.
-func (j *Judge) take(f *history.Fact) {
+// apply clears and raises the conditions of one line.
+func (j *Judge) apply(f *history.Fact) {
 	own := scope{f.By, f.Group}
 	if f.BeginsRun {
-		j.show(own, startedSignal, f)
+		j.emit(own, startedSignal, f)
 	}
-	if f.View == history.Leads || f.View == history.KnowsLeader {
-		j.show(own, leaderSignal, f)
-		j.showRunning(f)
+	if f.ShowsLeader() {
+		j.emit(own, leaderSignal, f)
+		j.clearPeerConditions(f)
 		j.led = append(j.led, f)
 	}
 	row := j.findRow(f)
@@ -97,36 +97,49 @@ func (j *Judge) take(f *history.Fact) {
 		return
 	}
 	for _, signal := range row.Shows {
-		j.show(own, signal, f)
+		j.emit(own, signal, f)
 	}
-	if len(row.Raises) == 0 || f.Sign != raftdiag.ShuttingDown && !f.BeginsRun && (f.Trouble == raftdiag.Cancelled || j.IsRoutine(f) && j.endsInTime(f)) {
+	if len(row.Raises) == 0 || j.isExpected(f) {
 		return
 	}
 	for _, name := range row.Raises {
 		if c := j.raise(name, f, row.Lags); c != nil {
 			j.countFoldedRecurrences(c, f)
 			c.until, c.isProven = row.Until, c.isProven || row.Proves
-			c.isGuessed = name != unknownError && f.What() == raftdiag.Hint && (c.isGuessed || c.first == f)
+			hasOnlyHints := f.What() == raftdiag.Hint && (c.isGuessed || c.first == f)
+			c.isGuessed = hasOnlyHints && name != unknownError
 		}
 	}
 }
 
-// endsInTime reports whether the trouble of a line that looks routine came to an end.
-// A node that is left without a leader is in trouble, whatever began it.
-func (j *Judge) endsInTime(f *history.Fact) bool {
-	return f.View != history.Leaderless && f.What() != "not part of stable configuration" || j.Groups[f.Group] == nil || j.Groups[f.Group].OpenLeaderless[f.By] == nil || j.KnowsLeaderSince(f.By, f.At)
+// isExpected reports whether an error is part of normal operation, and so raises nothing. Starts and stops are always tracked.
+func (j *Judge) isExpected(f *history.Fact) bool {
+	if f.Sign == raftdiag.ShuttingDown || f.BeginsRun {
+		return false
+	}
+	return f.Trouble == raftdiag.Cancelled || j.IsRoutine(f) && !j.staysLeaderless(f)
 }
 
-// findRow returns what a line raises and shows: what its rule names, else the first row of its sign that fits.
+// staysLeaderless reports whether a node has no leader from f on. That is a fault even if a routine event began it.
+func (j *Judge) staysLeaderless(f *history.Fact) bool {
+	isLeaderless := f.View == history.Leaderless || f.What() == "not part of stable configuration"
+	l := j.Groups[f.Group]
+	endsLeaderless := l != nil && l.OpenLeaderless[f.By] != nil
+	return isLeaderless && endsLeaderless && !j.KnowsLeaderSince(f.By, f.At)
+}
+
+// findRow returns the first row for the line's sign that fits. A condition or signal that the line's rule names takes
+// precedence.
 func (j *Judge) findRow(f *history.Fact) *signRow {
 	var row *signRow
 	if i := slices.IndexFunc(j.signs[f.Sign], func(r *signRow) bool { return r.fits(j.History, f) }); i >= 0 {
 		row = j.signs[f.Sign][i]
 	}
-	if f.What() == raftdiag.Hint && row != nil && len(row.Raises) > 0 && row.Raises[0] != unknownError {
+	raisesKnown := row != nil && len(row.Raises) > 0 && row.Raises[0] != unknownError
+	if raisesKnown && f.What() == raftdiag.Hint {
 		return &signRow{Raises: []string{row.Raises[0], unknownError}}
 	}
-	if f.Symptom == nil || f.Symptom.Condition == "" {
+	if f.Condition() == "" {
 		return row
 	}
 	if systems.IsSignal(f.Symptom.Condition) {
@@ -139,8 +152,9 @@ func (j *Judge) findRow(f *history.Fact) *signRow {
 	if row != nil {
 		named.Shows, named.Until, named.Lags = row.Shows, row.Until, row.Lags
 		named.Raises = append(named.Raises, row.Raises[min(1, len(row.Raises)):]...)
-		if len(row.Raises) == 1 && (f.Sign == raftdiag.Died || f.View == history.Leaderless) && row.Raises[0] != f.Symptom.Condition {
-			named.Raises = append(named.Raises, row.Raises[0]) // the process ends, or has no leader, all the same
+		keepsEffect := f.Sign == raftdiag.Died || f.View == history.Leaderless // whatever the cause
+		if keepsEffect && len(row.Raises) == 1 && row.Raises[0] != f.Symptom.Condition {
+			named.Raises = append(named.Raises, row.Raises[0])
 		}
 	}
 	return named
@@ -159,13 +173,11 @@ func (j *Judge) raise(name string, f *history.Fact, lags int) *condition {
 		j.endByFoldedRecovery(c, f.At)
 	}
 	switch {
-	case lags > 0 && f.About != nil && (c == nil || c.endedBy != nil) && j.IsConnectedSince(f.About, f.At-j.Timeouts(float64(lags))):
+	case lags > 0 && j.isStale(c, f, j.Timeouts(float64(lags))):
 		return nil
 	case c == nil:
 		j.keys[k.group] = append(j.keys[k.group], k)
-	case c.endedBy != nil && lags > 0 && f.At-c.endedBy.At < j.Timeouts(float64(lags)):
-		return nil
-	case c.endedBy == nil && (!c.hasLapsed(j.History, f.At) || (!c.counts() || c.Effect == leaderless) && len(j.led) == 0 && c.took == 0): // a paste is often a sample
+	case j.continues(c, f):
 		c.add(j.History, f, j.reasonOf(f))
 		return c
 	case c.counts():
@@ -182,13 +194,36 @@ func (j *Judge) raise(name string, f *history.Fact, lags int) *condition {
 	if c.peer != nil && slices.Contains(row.Until, answersSignal) {
 		j.about[c.peer] = append(slices.DeleteFunc(j.about[c.peer], func(o *condition) bool { return o == before }), c)
 	}
-	if before != nil && before.endedBy != nil && before.endedBy.View != history.Yields && row.Recurs != "" && !j.IsRoutine(f) && f.At-before.first.At > j.Timeouts(history.Around) {
+	if row.Recurs != "" && j.recurs(before, f) {
 		j.countRecurrence(row.Recurs, before.first, f)
 	}
 	return c
 }
 
-// countRecurrence counts, in the condition of that name, that another one came again.
+// isStale reports whether f comes within lag of a recovery. c is the newest condition of its key, or nil.
+func (j *Judge) isStale(c *condition, f *history.Fact, lag raftdiag.Stamp) bool {
+	if c != nil && c.endedBy == nil {
+		return false
+	}
+	hasJustEnded := c != nil && f.At-c.endedBy.At < lag
+	return hasJustEnded || f.About != nil && j.IsConnectedSince(f.About, f.At-lag)
+}
+
+// continues reports whether f belongs to c, as opposed to raising a new condition. Until a leader
+// has been seen, some conditions bridge any gap, since pasted logs are often only samples.
+func (j *Judge) continues(c *condition, f *history.Fact) bool {
+	mayBeSample := len(j.led) == 0 && c.took == 0
+	bridgesGaps := mayBeSample && (!c.counts() || c.Effect == leaderless)
+	return c.endedBy == nil && (bridgesGaps || !c.hasLapsed(j.History, f.At))
+}
+
+// recurs reports whether f is a new failure after a real recovery from before, which may be nil.
+func (j *Judge) recurs(before *condition, f *history.Fact) bool {
+	hadRecovered := before != nil && before.endedBy != nil && before.endedBy.View != history.Yields
+	return hadRecovered && !j.IsRoutine(f) && f.At-before.first.At > j.Timeouts(history.Around)
+}
+
+// countRecurrence records the recurrence of another condition in the condition of that name.
 func (j *Judge) countRecurrence(name string, before, again *history.Fact) {
 	row := j.packs.Condition(name)
 	if row == nil || again.At-before.At > missedPeriods*j.Timeouts(float64(row.Every)) {
@@ -215,10 +250,10 @@ func keyOf(row *systems.NodeCondition, name string, f *history.Fact) key {
 	return k
 }
 
-// namePeer returns what a line calls the other node, or nothing.
+// namePeer returns the name of the peer that a line refers to, or "".
 func namePeer(f *history.Fact) string {
 	switch {
-	case f.About != nil && f.About != f.By:
+	case f.IsAboutPeer():
 		return f.About.Name
 	case f.About == nil && f.Symptom != nil && len(f.Symptom.Peer) > 0:
 		return f.Symptom.Peer[0]
@@ -226,9 +261,9 @@ func namePeer(f *history.Fact) string {
 	return ""
 }
 
-// show ends the conditions of a node, in the line's group and of its whole process, that wait for a signal.
-func (j *Judge) show(s scope, signal string, f *history.Fact) {
-	if isAboutPeer(signal) && f.About == f.By { // its own vote
+// emit clears the node's conditions that wait for a signal, both in the line's group and for the whole process.
+func (j *Judge) emit(s scope, signal string, f *history.Fact) {
+	if isPeerSignal(signal) && f.About == f.By { // its own vote
 		return
 	}
 	peerName := namePeer(f)
@@ -241,7 +276,8 @@ func (j *Judge) show(s scope, signal string, f *history.Fact) {
 			if f.By != s.node && c.last.Sign == raftdiag.Died && len(history.Between(j.Runs[s.node.Index], c.last.At, f.At)) == 0 {
 				return c.endedBy != nil // another node's election does not bring back a process that has exited
 			}
-			if c.endedBy == nil && f.End >= c.last.End && (c.isEndedBy(signal, peerName) || isLostAtStart) {
+			isCleared := isLostAtStart || c.isEndedBy(signal, peerName)
+			if isCleared && c.endedBy == nil && f.End >= c.last.End {
 				c.endedBy = f
 			}
 			return c.endedBy != nil
@@ -249,8 +285,8 @@ func (j *Judge) show(s scope, signal string, f *history.Fact) {
 	}
 }
 
-// showRunning ends what other nodes said of a node before it knew a leader.
-func (j *Judge) showRunning(f *history.Fact) {
+// clearPeerConditions clears the earlier conditions of peers about a node that now has a leader.
+func (j *Judge) clearPeerConditions(f *history.Fact) {
 	if !j.IsAligned || !f.HasSign(raftdiag.LeaderKnown, raftdiag.RoleTaken) {
 		return
 	}

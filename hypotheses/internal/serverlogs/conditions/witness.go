@@ -7,17 +7,19 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses/internal/serverlogs/history"
 )
 
-// witnessPrefix begins the name under which a system's pack may word a condition for the clients that it usually has.
+// witnessPrefix marks a pack's variant of a condition that is worded for the system's usual clients.
 const witnessPrefix = "witness-"
 
-// isReworded reports whether the condition has such a row, which is like the one of its name.
+// isReworded reports whether the condition uses such a variant.
 func (c *condition) isReworded() bool { return c.node != nil && c.node.IsWitness && c.IsLike(c.name) }
 
-// dropEchoes drops the conditions of witnesses that a member's own log shows too.
-func (v *view) dropEchoes() {
+// dropWitnessDuplicates drops the conditions of witnesses that a member's own log shows too.
+func (v *view) dropWitnessDuplicates() {
 	all := slices.Clone(v.open)
 	v.open = slices.DeleteFunc(v.open, func(c *condition) bool {
-		return c.node.IsWitness && slices.ContainsFunc(all, func(o *condition) bool { return !o.node.IsWitness && o.name == c.name && v.holds(o) })
+		return c.node.IsWitness && slices.ContainsFunc(all, func(o *condition) bool {
+			return !o.node.IsWitness && o.name == c.name && v.holds(o)
+		})
 	})
 }
 

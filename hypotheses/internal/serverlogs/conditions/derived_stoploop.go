@@ -12,14 +12,14 @@ import (
 	"github.com/raftdiag/raftdiag/systems"
 )
 
-// A stop loop is a process that its supervisor stops soon after each start. Its own log shows only clean shutdowns, and often
-// only the last run. These times are those of a supervisor, which knows no election timeout.
+// In a stop loop, a supervisor stops a process soon after each start. The process's own log shows only clean shutdowns, and
+// often only the last run. These durations are absolute, since supervisors know nothing of election timeouts.
 const (
-	shortRun   = raftdiag.Stamp(10 * time.Minute) // at most so long
-	loopWindow = raftdiag.Stamp(20 * time.Minute) // holds several stops, also at the kubelet's longest back-off
-	beforeStop = raftdiag.Stamp(5 * time.Second)  // a supervisor logs why it stops a process so long before the signal,
+	shortRun   = raftdiag.Stamp(10 * time.Minute) // the longest run that counts as part of a loop
+	loopWindow = raftdiag.Stamp(20 * time.Minute) // covers several stops, even at the kubelet's longest back-off
+	beforeStop = raftdiag.Stamp(5 * time.Second)  // a supervisor logs its reason up to this long before the signal,
 	afterStop  = raftdiag.Stamp(45 * time.Second) // or within the grace period after it
-	oneStop    = raftdiag.Stamp(4 * time.Second)  // lines this close tell of the same stop
+	oneStop    = raftdiag.Stamp(4 * time.Second)  // lines this close belong to the same stop
 )
 
 // unexplainedStops is the condition by which a pack says that its members run under a supervisor, and where to look.
@@ -33,7 +33,7 @@ func (j *Judge) findOwnRow(name string) *systems.NodeCondition {
 // A run is a start, and the first line of the clean shutdown that ends it.
 type run struct{ start, stop *history.Fact }
 
-// listShortRuns returns the short runs with which a member's log ends, apart from one that is still going on.
+// listShortRuns returns the consecutive short runs at the end of a member's log, excluding one that is still running.
 func (v *view) listShortRuns(m *history.Member) (short []run) {
 	runs := v.Runs[m.Index]
 	for i, start := range runs {
@@ -41,11 +41,11 @@ func (v *view) listShortRuns(m *history.Member) (short []run) {
 		if i+1 < len(runs) {
 			end = runs[i+1].At - 1
 		}
-		said := history.Between(v.FactsBy[m.Index], start.At, end)
-		k := slices.IndexFunc(said, func(f *history.Fact) bool { return f.HasSign(raftdiag.ShuttingDown, raftdiag.Died) })
+		facts := history.Between(v.FactsBy[m.Index], start.At, end)
+		k := slices.IndexFunc(facts, func(f *history.Fact) bool { return f.HasSign(raftdiag.ShuttingDown, raftdiag.Died) })
 		switch {
-		case k >= 0 && said[k].Sign == raftdiag.ShuttingDown && said[k].At-start.At <= shortRun:
-			short = append(short, run{start, said[k]})
+		case k >= 0 && facts[k].Sign == raftdiag.ShuttingDown && facts[k].At-start.At <= shortRun:
+			short = append(short, run{start, facts[k]})
 		case k >= 0 || i+1 < len(runs):
 			short = nil
 		}
@@ -87,9 +87,15 @@ func (v *view) findStopLoop(m *history.Member) *condition {
 		return v.rowOf(f).IsLike("restart-delayed") && f.End >= last.stop.At-beforeStop
 	})
 	c := v.findReason(m, lines, last.stop.At)
+	isExplainedLoop := false
+	if c != nil {
+		isRepeated := c.events >= c.Needs && isStopped || max(c.events, stops) >= history.Repeated
+		isExplainedLoop = isRepeated || isBackingOff && c.Needs <= 2
+	}
+	isLoop := stops >= history.Repeated && isStopped || isBackingOff
 	switch {
-	case c != nil && (c.events >= c.Needs && isStopped || max(c.events, stops) >= history.Repeated || isBackingOff && c.Needs <= 2):
-	case v.findOwnRow(unexplainedStops) != nil && (stops >= history.Repeated && isStopped || isBackingOff):
+	case isExplainedLoop:
+	case isLoop && v.findOwnRow(unexplainedStops) != nil:
 		c = v.derive(string(v.Options.System)+"/"+unexplainedStops, m, last.stop)
 	default:
 		return nil
@@ -97,7 +103,7 @@ func (v *view) findStopLoop(m *history.Member) *condition {
 	// A probe also fails where the member has no leader, and then that is the fault.
 	hadLeader := slices.ContainsFunc(history.Between(v.FactsBy[m.Index], last.start.At, last.stop.At), (*history.Fact).ShowsLeader)
 	lostLeader := v.find(m, func(o *condition) bool { return o.is("no-leader") && o.counts() }) != nil
-	if (c.is("probe-fails") || c.best == last.stop) && (!hadLeader || lostLeader) {
+	if mayBeProbe := c.is("probe-fails") || c.best == last.stop; mayBeProbe && (!hadLeader || lostLeader) {
 		return nil
 	}
 	c.first, c.last, c.isProven = short[len(short)-stops].stop, last.stop, true
@@ -110,19 +116,20 @@ func (v *view) findStopLoop(m *history.Member) *condition {
 
 // findReplacements finds the loop of a running member whose earlier runs left no log, as when a pod is replaced.
 func (v *view) findReplacements(m *history.Member, lines []*history.Fact) *condition {
-	if len(v.Runs[m.Index]) == 0 || v.FindDeath(m) != nil {
+	if !v.hasStart(m) || v.FindDeath(m) != nil {
 		return nil
 	}
 	start := v.lastStart(m).At
 	c := v.findReason(m, lines, start-oneStop)
-	if c == nil || c.events < history.Repeated || c.is("probe-fails") || v.End-start > 2*c.longestGap {
+	isLooping := c != nil && c.events >= history.Repeated && v.End-start <= 2*c.longestGap
+	if !isLooping || c.is("probe-fails") {
 		return nil
 	}
 	c.isProven = true
 	return c
 }
 
-// judgeSupervision says what a supervisor's log shows without that of any member.
+// judgeSupervision derives a condition from a supervisor's log when no member's log is present.
 func (v *view) judgeSupervision(m *history.Member) *condition {
 	last := v.Supervision[len(v.Supervision)-1]
 	if v.End-last.End <= shortRun {
@@ -141,7 +148,8 @@ func (v *view) judgeSupervision(m *history.Member) *condition {
 	return v.derive("supervisor-only", m, withWriter(last, m))
 }
 
-// findReason returns the most telling reason that a supervisor gives for a stop, or nil. Its events are the recent stops for it.
+// findReason returns the best reason that a supervisor gives for a stop, or nil. Reasons that occurred often enough come
+// first, then the higher rank. The result's events are the recent stops for that reason.
 func (v *view) findReason(m *history.Member, lines []*history.Fact, stop raftdiag.Stamp) *condition {
 	near := generic.Filter(lines, func(f *history.Fact) bool {
 		return v.rowOf(f).IsLike("stop-loop") && f.End >= stop-beforeStop && f.At <= stop+afterStop
@@ -162,7 +170,8 @@ func (v *view) findReason(m *history.Member, lines []*history.Fact, stop raftdia
 	return best
 }
 
-// countStops returns how many stops some lines tell of, and the longest time between two. Two logs may tell of the same stop.
+// countStops returns how many stops the lines report, and the longest gap between two. Several logs may report the same
+// stop, so it takes the highest count and not the sum.
 func countStops(lines []*history.Fact) (most int, longestGap raftdiag.Stamp) {
 	type key struct {
 		source string
@@ -190,7 +199,7 @@ func (v *view) rowOf(f *history.Fact) *systems.NodeCondition {
 	return cmp.Or(v.packs.Condition(f.Symptom.Condition), &systems.NodeCondition{})
 }
 
-// isNamed reports whether a supervisor's name for a member is one of its own, or the end of that of its pod.
+// isNamed reports whether a supervisor's name for a process is an alias of m, or a suffix of its pod name.
 func isNamed(m *history.Member, name string) bool {
 	return slices.Contains(m.Aliases, name) || m.Name == name || strings.HasSuffix(m.Name, "-"+name)
 }
@@ -202,9 +211,10 @@ func withWriter(f *history.Fact, m *history.Member) *history.Fact {
 	return &own
 }
 
-// askWhoStopped adds the system's step for a stop loop to a calm answer, if a member's only logged run was short.
+// askWhoStopped adds the system's step for a stop loop to a fault-free answer, if the member's last run was short.
 func (v *view) askWhoStopped(a *raftdiag.Answer, m *history.Member) {
-	if row := v.findOwnRow(unexplainedStops); row != nil && row.Step.Says != "" && v.HasStamps && len(v.listShortRuns(m)) > 0 {
+	row := v.findOwnRow(unexplainedStops)
+	if hasStep := row != nil && row.Step.Says != ""; hasStep && v.HasStamps && len(v.listShortRuns(m)) > 0 {
 		x := values{nodes: v.nameNodes([]*history.Member{m})}
 		says := v.States["stopped-early"] + " " + row.Step.Says
 		a.Steps = []raftdiag.AnswerStep{{Says: x.fill(says), Run: x.fillCommands(row.Step.Run)}}

@@ -32,12 +32,12 @@ func (v *view) addOwnClusters() {
 // findSoleLeadership returns the line that shows a member to be the only voter of the group that it leads where
 // its log ends: its last configuration, or an election that it won with one vote. It returns nil if there is none.
 func (v *view) findSoleLeadership(m *history.Member) *history.Fact {
-	said := generic.Filter(v.FactsBy[m.Index], func(f *history.Fact) bool { return f.Group == v.group && f.At < v.ShutdownAt })
-	led := generic.LastIndex(said, func(f *history.Fact) bool { return f.View != history.NoView })
-	if led < 0 || said[led].View != history.Leads {
+	facts := generic.Filter(v.FactsBy[m.Index], func(f *history.Fact) bool { return f.Group == v.group && f.At < v.ShutdownAt })
+	led := generic.LastIndex(facts, func(f *history.Fact) bool { return f.View != history.NoView })
+	if led < 0 || facts[led].View != history.Leads {
 		return nil
 	}
-	for _, f := range slices.Backward(said) {
+	for _, f := range slices.Backward(facts) {
 		switch voters, size := v.ListedVoters(f); {
 		case size == 1 && (slices.Contains(voters, m) || len(v.Duplicates) > 0): // a shared ID resolves to only one of its users
 			return f

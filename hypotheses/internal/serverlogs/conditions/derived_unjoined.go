@@ -12,10 +12,8 @@ import (
 // group and has never answered. If other voters are missing too, they are the ones to start.
 func (v *view) addUnjoinedVoters() {
 	var unjoined []*condition
-	for _, c := range generic.Filter(v.open, func(c *condition) bool { return c.CostsVote && c.Layer == "link" && c.peer != nil }) {
-		hasAnswered := c.isStated() || v.FirstConnectedAt[c.peer.Index] < history.Forever || len(v.KnewLeaderAt[c.peer.Index]) > 0 ||
-			slices.ContainsFunc(v.FactsAbout[c.peer.Index], history.WithSign(raftdiag.VoteGot, raftdiag.VoteDenied, raftdiag.VoteGranted, raftdiag.LeaderKnown))
-		if hasAnswered {
+	for _, c := range generic.Filter(v.open, func(c *condition) bool { return c.missesKnownPeer() && c.Layer == "link" }) {
+		if c.isStated() || v.hasParticipated(c.peer) {
 			return
 		}
 		if added := v.findAddition(c.node, c.peer); added != nil && c.counts() {
@@ -29,6 +27,13 @@ func (v *view) addUnjoinedVoters() {
 	v.open = append(v.open, unjoined...)
 }
 
+// hasParticipated reports whether m has ever connected, had a leader or taken part in an election.
+func (v *view) hasParticipated(m *history.Member) bool {
+	isActive := history.WithSign(raftdiag.VoteGot, raftdiag.VoteDenied, raftdiag.VoteGranted, raftdiag.LeaderKnown)
+	return v.FirstConnectedAt[m.Index] < history.Forever || len(v.KnewLeaderAt[m.Index]) > 0 ||
+		slices.ContainsFunc(v.FactsAbout[m.Index], isActive)
+}
+
 // findAddition returns the line in which a node first lists a peer as a voter, if it knew a leader
 // under the list before. A starting node replays its old lists without one.
 func (v *view) findAddition(m, peer *history.Member) *history.Fact {
@@ -37,15 +42,18 @@ func (v *view) findAddition(m, peer *history.Member) *history.Fact {
 		if f.Group != v.group {
 			continue
 		}
+		isLed = isLed && !f.BeginsRun
 		switch voters, size := v.ListedVoters(f); {
-		case slices.Contains(voters, peer) && isLed && !f.BeginsRun && !v.IsStarting(m, f.At):
+		case slices.Contains(voters, peer) && isLed && !v.IsStarting(m, f.At):
 			return f
 		case slices.Contains(voters, peer):
 			return nil
 		case size > 0:
 			hasList = true
 		}
-		isLed = !f.BeginsRun && (isLed || hasList && (f.View == history.Leads || f.View == history.KnowsLeader))
+		if hasList && f.ShowsLeader() && !f.BeginsRun {
+			isLed = true
+		}
 	}
 	return nil
 }

@@ -49,13 +49,8 @@ func (v *view) addReadyLoopFaults() {
 
 // runsWithoutLeader reports whether a member's last run is in its log, has known no leader, and has no other explanation for that.
 func (v *view) runsWithoutLeader(m *history.Member) bool {
-	return len(v.Runs[m.Index]) > 0 && !v.KnowsLeaderSince(m, v.lastStart(m).At) &&
+	return v.hasStart(m) && !v.KnowsLeaderSince(m, v.lastStart(m).At) &&
 		v.find(m, func(c *condition) bool { return c.Layer != "election" && c.Layer != "request" }) == nil
-}
-
-// lastStart returns the first line of a member's last run. The member must have one.
-func (v *view) lastStart(m *history.Member) *history.Fact {
-	return v.Runs[m.Index][len(v.Runs[m.Index])-1]
 }
 
 // isElectionMessage reports whether a line shows that a peer's vote request or response arrived.
