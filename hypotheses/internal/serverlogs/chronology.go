@@ -14,27 +14,27 @@ import (
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
-// repeatWithin is how soon a log must repeat itself for both to be one saying.
+// repeatWithin is the longest gap across which identical lines are merged into one entry.
 const repeatWithin = raftdiag.Stamp(time.Minute)
 
-// Chronology lists what logs say beside messages, in the order of the stamps that
-// they print, those without a stamp first. Groups limits it to these groups and
-// to what names none; no groups means all. A node that says the same again
-// within a minute, with nothing about who leads between, is quoted once.
-func Chronology(speakers []*timeline.Speaker, groups []string) []raftdiag.Saying {
-	list, _ := history.IdentifyMembers(speakers)
-	called := map[string]string{}
+// Chronology describes the lines of server logs in timestamp order, those without a timestamp first. If groups is not empty,
+// lines of other groups are left out. Repeats by one node within a minute are merged, unless an election event comes between
+// them.
+func Chronology(logs []*timeline.Speaker, groups []string) []raftdiag.Saying {
+	list, _ := history.IdentifyMembers(logs)
+	nameOf := map[string]string{}
 	for _, m := range list {
 		for _, w := range m.Aliases {
-			called[w] = m.Name
+			nameOf[w] = m.Name
 		}
 	}
 	out := []raftdiag.Saying{}
 	for _, m := range list {
-		newest := map[string]int{} // by what is said, the place in out
+		newest := map[string]int{} // by group and description: the index in out
 		for _, s := range m.Lines {
-			says, mood := describeEvent(&s.Event, m, called)
-			if says == "" || s.Group != "" && len(groups) > 0 && !slices.Contains(groups, s.Group) {
+			says, mood := describeEvent(&s.Event, m, nameOf)
+			isFilteredOut := s.Group != "" && len(groups) > 0 && !slices.Contains(groups, s.Group)
+			if says == "" || isFilteredOut {
 				continue
 			}
 			key := s.Group + "\x00" + says
@@ -59,9 +59,8 @@ func Chronology(speakers []*timeline.Speaker, groups []string) []raftdiag.Saying
 	return out
 }
 
-// describeEvent says in words what a line tells; it is empty for a line that tells nothing of what
-// happened. called maps the aliases of nodes to their names.
-func describeEvent(e *raftdiag.Event, by *history.Member, called map[string]string) (string, raftdiag.Mood) {
+// describeEvent describes a line, or returns "" if it records no event. nameOf maps aliases to member names.
+func describeEvent(e *raftdiag.Event, by *history.Member, nameOf map[string]string) (string, raftdiag.Mood) {
 	y := e.Symptom
 	if y == nil {
 		switch e.Kind {
@@ -72,7 +71,7 @@ func describeEvent(e *raftdiag.Event, by *history.Member, called map[string]stri
 		case raftdiag.Booted:
 			return fillTemplate("starts[ in term TERM]", e, ""), raftdiag.Routine
 		case raftdiag.ConfigChanged:
-			return "has members " + describeConfig(e.Config, called), raftdiag.Routine
+			return "has members " + describeConfig(e.Config, nameOf), raftdiag.Routine
 		}
 		return "", ""
 	}
@@ -80,7 +79,7 @@ func describeEvent(e *raftdiag.Event, by *history.Member, called map[string]stri
 	if len(y.Peer) > 0 {
 		peer = y.Peer[0]
 		for _, w := range y.Peer {
-			if name, ok := called[w]; ok {
+			if name, ok := nameOf[w]; ok {
 				peer = name
 				break
 			}
@@ -106,7 +105,7 @@ func describeEvent(e *raftdiag.Event, by *history.Member, called map[string]stri
 }
 
 // describeConfig lists a configuration with the names of its nodes.
-func describeConfig(c *raftdiag.Config, called map[string]string) string {
+func describeConfig(c *raftdiag.Config, nameOf map[string]string) string {
 	if c == nil {
 		return "(unnamed)"
 	}
@@ -115,7 +114,7 @@ func describeConfig(c *raftdiag.Config, called map[string]string) string {
 		for i, id := range ids {
 			names[i] = id.String()
 			for _, word := range [...]string{names[i], strconv.FormatUint(uint64(id), 16)} {
-				if name, ok := called[word]; ok {
+				if name, ok := nameOf[word]; ok {
 					names[i] = name
 				}
 			}
@@ -142,17 +141,17 @@ func fillTemplate(text string, e *raftdiag.Event, peer string) string {
 		if !found {
 			return out.String()
 		}
-		part, behind, _ := strings.Cut(rest, "]")
-		text = behind
-		part, instead, _ := strings.Cut(part, "|")
+		part, after, _ := strings.Cut(rest, "]")
+		text = after
+		part, fallback, _ := strings.Cut(part, "|")
 		for _, f := range [...]struct{ name, value string }{
-			{"PEER", peer}, {"WHAT", describeWork(e)}, {"TERM", formatField(e, raftdiag.HasTerm, uint64(e.Term))}, {"INDEX",
-				formatField(e, raftdiag.HasIndex, uint64(e.Index))},
-			{"LAST", formatField(e, raftdiag.HasLast, uint64(e.Last))}, {"TEXT", phrase.Shorten(e.Text)}, {"TROUBLE", describeTrouble(e)},
+			{"PEER", peer}, {"WHAT", describeWork(e)},
+			{"TERM", formatField(e, raftdiag.HasTerm, uint64(e.Term))}, {"INDEX", formatField(e, raftdiag.HasIndex, uint64(e.Index))},
+			{"LAST", formatField(e, raftdiag.HasLast, uint64(e.Last))}, {"TEXT", phrase.Shorten(e.Text)}, {"TROUBLE", describeErrorClass(e)},
 		} {
 			if strings.Contains(part, f.name) {
 				if f.value == "" {
-					part = instead
+					part = fallback
 				} else {
 					part = strings.Replace(part, f.name, f.value, 1)
 				}
@@ -177,7 +176,7 @@ func describeWork(e *raftdiag.Event) string {
 	return "the " + e.Symptom.What
 }
 
-func describeTrouble(e *raftdiag.Event) string {
+func describeErrorClass(e *raftdiag.Event) string {
 	if e.Symptom == nil {
 		return ""
 	}
@@ -187,8 +186,8 @@ func describeTrouble(e *raftdiag.Event) string {
 	return phrase.Shorten(e.Text)
 }
 
-// A signTemplate is the sentence for a sign. A part in brackets is used if its word in capitals is
-// known, and else what stands behind the bar.
+// A signTemplate is the description of a sign. A part like "[to PEER|fallback]" is used if its upper-case placeholder has a
+// value, and is otherwise replaced by the optional fallback.
 type signTemplate struct {
 	mood raftdiag.Mood
 	text string

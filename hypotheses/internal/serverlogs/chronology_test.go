@@ -8,10 +8,10 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses/internal/serverlogs/history"
 )
 
-// Whatever a log may say is told in words, unless it says nothing of what
-// happened.
-func TestTellings(t *testing.T) {
-	silent := map[raftdiag.Sign]bool{raftdiag.OtherLine: true, raftdiag.NoiseLine: true, raftdiag.NamesItself: true, raftdiag.NamesPeer: true, raftdiag.Membership: true, raftdiag.TellsSettings: true}
+// Every sign that records an event has a complete description, and so does every error class.
+func TestDescribeEvent(t *testing.T) {
+	silent := map[raftdiag.Sign]bool{raftdiag.OtherLine: true, raftdiag.NoiseLine: true, raftdiag.NamesItself: true,
+		raftdiag.NamesPeer: true, raftdiag.Membership: true, raftdiag.TellsSettings: true}
 	for _, s := range raftdiag.Signs() {
 		e := raftdiag.Event{Kind: raftdiag.SymptomSeen, Role: raftdiag.Leader, Symptom: &raftdiag.Symptom{Sign: s.Sign}}
 		for _, text := range []string{"", "a disk\nis full"} {
@@ -24,14 +24,14 @@ func TestTellings(t *testing.T) {
 				t.Errorf("%s: %q, %q", s.Name, says, mood)
 			}
 			if strings.ContainsAny(says, "[]|\n") || strings.ToLower(says) != strings.NewReplacer("Raft", "raft", "ID", "id").Replace(says) {
-				t.Errorf("%s: a telling is not filled in: %q", s.Name, says)
+				t.Errorf("%s: the template is not filled in: %q", s.Name, says)
 			}
 		}
 	}
-	for trouble := raftdiag.Trouble(1); int(trouble) <= len(raftdiag.Troubles()); trouble++ {
-		e := raftdiag.Event{Symptom: &raftdiag.Symptom{Sign: raftdiag.LinkDown, Trouble: trouble}, Text: "as it was"}
+	for class := raftdiag.Trouble(1); int(class) <= len(raftdiag.Troubles()); class++ {
+		e := raftdiag.Event{Symptom: &raftdiag.Symptom{Sign: raftdiag.LinkDown, Trouble: class}, Text: "as it was"}
 		if says, _ := describeEvent(&e, &history.Member{}, nil); !strings.HasPrefix(says, "has no connection: ") {
-			t.Errorf("%v: %q", trouble, says)
+			t.Errorf("%v: %q", class, says)
 		}
 	}
 }

@@ -14,14 +14,15 @@ import (
 	"github.com/raftdiag/raftdiag/internal/phrase"
 )
 
-// A tally folds what happened into one row for each kind. Each kind is added in the order of time.
+// A tally aggregates events into one row per kind. The events of each kind must be added in time order.
 type tally []raftdiag.HistoryRow
 
 // add counts one occurrence, and returns its row. at is nil where the logs print no times.
 func (t *tally) add(kind string, isRoutine bool, at *string, line raftdiag.Where, nodes ...string) *raftdiag.HistoryRow {
 	i := slices.IndexFunc(*t, func(r raftdiag.HistoryRow) bool { return r.Kind == kind && r.IsRoutine == isRoutine })
 	if i < 0 {
-		i, *t = len(*t), append(*t, raftdiag.HistoryRow{Kind: kind, IsRoutine: isRoutine, First: at, Days: []raftdiag.DayCount{}, Nodes: []raftdiag.NodeCount{}})
+		i, *t = len(*t), append(*t, raftdiag.HistoryRow{Kind: kind, IsRoutine: isRoutine, First: at, Days: []raftdiag.DayCount{},
+			Nodes: []raftdiag.NodeCount{}})
 	}
 	row := &(*t)[i]
 	row.Count, row.Last, row.LastAt = row.Count+1, at, line
@@ -47,10 +48,12 @@ func (r *groupBuilder) listHistory(g *raftdiag.Group) []raftdiag.HistoryRow {
 	var t tally
 	t.addIncidents(g)
 	l := r.Groups[g.Group]
-	// Not all systems log a transfer, so a few changes are routine unless a node missed the old leader.
-	hasOddChanges := l != nil && (len(l.Elections) >= history.Repeated || slices.ContainsFunc(l.Changes, func(c *history.LeaderChange) bool { return c.IsUnplanned }))
+	// Not all systems log a transfer, so a few changes are routine unless the old leader was lost.
+	isUnplanned := func(c *history.LeaderChange) bool { return c.IsUnplanned }
+	isUnstable := l != nil && (len(l.Elections) >= history.Repeated || slices.ContainsFunc(l.Changes, isUnplanned))
 	add := func(kind string, f *history.Fact, m *history.Member) {
-		t.add(kind, kind != raftdiag.KindLeaderChange || !hasOddChanges, r.FormatStamp(f.At), raftdiag.Where{Source: f.Pos.Source, Line: f.Pos.Line}, m.Name)
+		isRoutine := kind != raftdiag.KindLeaderChange || !isUnstable
+		t.add(kind, isRoutine, r.FormatStamp(f.At), raftdiag.Where{Source: f.Pos.Source, Line: f.Pos.Line}, m.Name)
 	}
 	if l != nil && !l.IsMixed {
 		for _, c := range l.ListSuccessions() {
@@ -81,9 +84,10 @@ func (r *groupBuilder) listHistory(g *raftdiag.Group) []raftdiag.HistoryRow {
 // Outages are one kind, unless their cause is proven or is a node that is down.
 func (t *tally) addIncidents(g *raftdiag.Group) {
 	for _, e := range g.Episodes {
+		hasClearCause := len(e.Causes) > 0 && (e.Causes[0].Proven || causes.Has(e.Causes[0].Name, causes.NodeIsDown))
 		switch {
 		case e.StartAt == nil:
-		case e.FailurePoint != nil && (len(e.Causes) == 0 || !e.Causes[0].Proven && !causes.Has(e.Causes[0].Name, causes.NodeIsDown)):
+		case e.FailurePoint != nil && !hasClearCause:
 			t.add(raftdiag.KindOutage, false, e.Start, *e.StartAt)
 		case len(e.Causes) == 0 || e.Causes[0].Suggested:
 			t.add(raftdiag.KindIncident, false, e.Start, *e.StartAt)

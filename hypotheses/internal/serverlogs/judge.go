@@ -10,9 +10,9 @@ import (
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
-// Judge judges each cluster among the speakers by its own logs.
-func Judge(speakers []*timeline.Speaker, o check.Options) (groups []Result, histories history.Histories) {
-	for _, c := range history.SplitClusters(speakers, o) {
+// Judge splits the logs into clusters, and returns the results for their groups and the history of each cluster.
+func Judge(logs []*timeline.Speaker, o check.Options) (groups []Result, histories history.Histories) {
+	for _, c := range history.SplitClusters(logs, o) {
 		own := o
 		own.System = cmp.Or(c.System, o.System)
 		own.Groups = slices.Clone(o.Groups)
@@ -21,7 +21,7 @@ func Judge(speakers []*timeline.Speaker, o check.Options) (groups []Result, hist
 		}
 		h := history.Build(c.Logs, own)
 		h.Cluster, histories = c.Name, append(histories, h)
-		for _, g := range judgeSymptoms(h) {
+		for _, g := range judgeCluster(h) {
 			g.Group.Group = c.GroupName(g.Group.Group)
 			groups = append(groups, g)
 		}

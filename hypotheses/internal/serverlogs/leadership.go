@@ -10,10 +10,7 @@ import (
 	"github.com/raftdiag/raftdiag/internal/phrase"
 )
 
-// What people ask of a log beside the fault: who led from when to when, whether two
-// led at once, and who starts the elections.
-
-// addLeaderships fills the list of leaderships that a report shows.
+// addLeaderships fills the report's leadership table: who led when, and how each leadership ended.
 func (r *groupBuilder) addLeaderships(g *raftdiag.Group, name string) {
 	l := r.Groups[name]
 	if l == nil {
@@ -54,7 +51,8 @@ func (r *groupBuilder) votesByTerm(group string) map[raftdiag.Term]raftdiag.Term
 	}
 	rows := map[raftdiag.Term]raftdiag.TermRow{}
 	for _, f := range r.Facts {
-		if !f.Has(raftdiag.HasTerm) || f.Term == 0 || group != "" && f.Group != group {
+		isOtherGroup := group != "" && f.Group != group
+		if isOtherGroup || !f.Has(raftdiag.HasTerm) || f.Term == 0 {
 			continue
 		}
 		row := rows[f.Term]
@@ -81,7 +79,7 @@ func describeEnd(f *history.Fact, leader *history.Member) string {
 	return "the others lost contact with it"
 }
 
-// noteTwoLeaders notes that a leader did not know that another was elected.
+// noteTwoLeaders returns a note for each leader that was unaware of its successor's election.
 func (r *groupBuilder) noteTwoLeaders(group string) []raftdiag.Note {
 	l := r.Groups[group]
 	if l == nil {
@@ -103,16 +101,16 @@ func (r *groupBuilder) noteTwoLeaders(group string) []raftdiag.Note {
 	return list
 }
 
-// noteCampaigner notes who starts most of many elections.
+// noteCampaigner returns a note if there were many campaigns, and one member started most of them.
 func (r *groupBuilder) noteCampaigner(group string) []raftdiag.Note {
 	all, most := 0, 0
 	var who *history.Member
 	var first *history.Fact
 	for _, m := range r.Members {
-		calls := generic.Filter(r.Campaigns[m.Index], func(f *history.Fact) bool { return f.Group == group })
-		n := history.CountLines(calls)
+		campaigns := generic.Filter(r.Campaigns[m.Index], func(f *history.Fact) bool { return f.Group == group })
+		n := history.CountLines(campaigns)
 		if all += n; n > most {
-			most, who, first = n, m, slices.MinFunc(calls, func(a, b *history.Fact) int { return a.Seq - b.Seq })
+			most, who, first = n, m, slices.MinFunc(campaigns, func(a, b *history.Fact) int { return a.Seq - b.Seq })
 		}
 	}
 	if all <= history.Repeated || 2*most <= all {
@@ -120,4 +118,22 @@ func (r *groupBuilder) noteCampaigner(group string) []raftdiag.Note {
 	}
 	return []raftdiag.Note{{Name: "starts-elections", Evidence: []raftdiag.Quote{r.Quote(first, "its first election")},
 		Summary: fmt.Sprintf("%s starts %d of %s", who, most, phrase.CountOf(all, "election"))}}
+}
+
+// describeLeaders summarises the leadership history of a group.
+func (r *groupBuilder) describeLeaders(group string) string {
+	l := r.Groups[group]
+	if l == nil || l.Leader == nil {
+		return ""
+	}
+	leaders := 0
+	for i, c := range l.Changes {
+		if i == 0 || c.New != l.Changes[i-1].New {
+			leaders++
+		}
+	}
+	if leaders <= 1 {
+		return fmt.Sprintf("%s was the leader throughout", l.Leader)
+	}
+	return fmt.Sprintf("%d leaders, most recently %s", leaders, l.Leader)
 }
