@@ -61,7 +61,7 @@ func (r *replay) rejectAppend(n *node, q *request) {
 func (r *replay) acceptAppend(n *node, q *request) {
 	switch {
 	case slices.ContainsFunc(q.logs, func(l termLog) bool { return l.holds(q.prev) }):
-	case q.prev.index <= n.newestSnapshot(): // it installed the snapshot without a line
+	case q.prev.index <= n.newestSnapshot(): // it installed the snapshot without tracing that
 		r.setLog(n, q.source().upTo(q.prev.index), nil)
 	default:
 		r.deviate(n, mismatchAccepted, deviation{request: q, got: q.prev, want: n.log.tip(), because: n.logAt,
@@ -69,7 +69,7 @@ func (r *replay) acceptAppend(n *node, q *request) {
 	}
 	if !q.isStored && !slices.ContainsFunc(q.logs, func(l termLog) bool { return l.hasAll(q) }) {
 		if r.tracesMemory() && r.covers(coversLog) && n.unexplained == nil {
-			n.unexplained, n.logAt = new(n.log.tip()), r.line // an assignment would have had a line
+			n.unexplained, n.logAt = new(n.log.tip()), r.line // an assignment would have been traced
 		}
 		r.setLog(n, n.log.merged(q), nil)
 	}
@@ -94,7 +94,7 @@ func (q *request) confirms() index {
 	return q.end
 }
 
-// observeLog follows a line that shows the new last entry of a log.
+// observeLog handles a line that shows the new last entry of a log.
 func (r *replay) observeLog(n *node, tip entry) {
 	n.unexplained, n.logAt = nil, r.line
 	if r.explainLog(n, tip); n.log.endsAt(tip) {
@@ -152,14 +152,15 @@ func (r *replay) checkResultingLog(n *node, part Part, q *request) {
 	n.shownLog = log
 }
 
-// classifyLog returns the deviation by which n has a log other than the prescribed one, or nil if that is legal too.
+// classifyLog returns the deviation that explains why n's log differs from the prescribed one, or nil if the difference is
+// legal.
 func (r *replay) classifyLog(n *node, log termLog, part Part, q *request) *deviation {
 	fork := n.log.fork(log)
 	d := deviation{part: part, also: n.handler, at: n.logAt, request: q, got: log.tip(), want: n.log.tip(), damage: span{fork, n.log.last}}
 	isAccepted, isPrefix := q != nil && !q.isRefused, fork > log.last
 	if lacksSent := isAccepted && fork <= q.end; isPrefix && !lacksSent {
 		if q != nil && !mayEqual(q.source().at(fork).term, n.log.at(fork).term) {
-			return nil // conflicting entries may go before their replacements arrive
+			return nil // conflicting entries may be deleted before their replacements arrive
 		}
 		n.truncation = r.deviate(n, needlessTruncation, d)
 		return n.truncation

@@ -81,7 +81,7 @@ func (r *replay) isUnknownSnapshot(n *node, i index) bool {
 // checkCommitted judges an apply beyond the node's traced commit index. A commit may be traced late or not at all.
 func (r *replay) checkCommitted(n *node, i index) {
 	_, hi := n.lanes[0].Bounds()
-	diesAsLeader := n.leads != nil && n.place+1 == hi
+	diesAsLeader := n.leads != nil && n.pos+1 == hi
 	mayBeUntraced := !r.shows(raftdiag.EntryCommitted) || len(n.inbox) > 0 || diesAsLeader
 	isJustified := i <= max(r.highestCommit(), n.confirmed, n.inherited)
 	isTracedLate := func(e raftdiag.Event) bool { return e.Index >= i }
@@ -100,7 +100,7 @@ func (r *replay) applyBackwards(n *node, i index, mayBeSnapshot bool) {
 	case mayBeSnapshot || n.head.Trace.Hash == 0 && n.newestSnapshot() > n.highestApplied:
 		d.also = applyPart
 		r.deviate(n, snapshotBackwards, d)
-	case gap != nil && gap.damage.first == i: // hand-placed calls in two goroutines may swap places
+	case gap != nil && gap.damage.first == i: // hand-placed trace calls in two goroutines may be reordered
 		d.violation = provenIfComplete.onlyIf(r.tracesMemory() || r.now-gap.time > slack)
 		r.deviate(n, applyOutOfOrder, d)
 	default:

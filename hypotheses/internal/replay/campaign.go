@@ -20,7 +20,7 @@ type campaign struct {
 	received nodeSet // the votes that have arrived
 }
 
-// An election is what all nodes did in one term.
+// An election records the campaigns and votes of one term.
 type election struct {
 	candidates  int
 	first, last time.Duration     // when they started

@@ -16,7 +16,7 @@ type commitRun struct {
 	at     line // the commit of the last of them
 }
 
-// entryFacts is what lines state about one index, independently of the model.
+// entryFacts holds what the trace states about one index, independently of the model.
 type entryFacts struct {
 	proposedIn  term
 	committed   term // 0 if no line has stated it
@@ -68,7 +68,7 @@ func (r *replay) holders(e entry) nodeSet {
 	})
 }
 
-// awaitCommit obliges a leader to commit the index i if a majority has it and it is of the current term.
+// awaitCommit obliges a leader to commit index i if a majority has it and it is from the current term.
 func (r *replay) awaitCommit(n *node, i index, response *message) {
 	if i <= n.commit || n.log.at(i).term != n.term {
 		return
@@ -84,7 +84,7 @@ func (r *replay) awaitCommit(n *node, i index, response *message) {
 	}
 }
 
-// setCommit follows a line that shows commitIndex, with the term of that entry if it is known.
+// setCommit handles a line that shows commitIndex, with the term of that entry if it is known.
 func (r *replay) setCommit(n *node, e entry) {
 	log, confirmed, isHandling := n.afterPendingRequests()
 	if snapshot, ok := n.snapshotAt(e.index); ok && !log.holds(snapshot.tip()) {
@@ -158,7 +158,7 @@ func (r *replay) checkLeaderCommit(n *node, fresh span) {
 		}
 		return
 	}
-	// With a line for each entry, those of older terms come first.
+	// If commits are traced entry by entry, entries of earlier terms legally come first.
 	if !mayEqual(e.term, n.term) && !r.mayBeMajority(n, r.acknowledgers(l, l.firstOwnIndex())) {
 		isEverywhere := acknowledged.size() >= r.countVoters(n) // which section 5.4.2 calls safe
 		r.deviate(n, oldTermCommitted, deviation{got: e, because: l.at, damage: fresh, leader: l,

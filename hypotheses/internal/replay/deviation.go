@@ -9,7 +9,7 @@ import (
 // mostKept is how many occurrences of one rule are kept: the first ones and the latest ones.
 const mostKept = 512
 
-// A certainty says how far the trace proves the violation that a rule stands for.
+// A certainty is the degree to which the trace proves a rule's violation.
 type certainty uint8
 
 const (
@@ -32,7 +32,7 @@ type deviation struct {
 	node       *node
 	term       term // the node's
 	at         line // the offending step, or the one that created the obligation
-	site       line // whose location is the faulty code, if not that of at
+	site       line // locates the faulty code, if at does not
 	because    line // a further line of proof, which the rule describes
 	time       time.Duration
 	until      time.Duration // when it was last seen
@@ -45,13 +45,13 @@ type deviation struct {
 	count, total int
 	elapsed      time.Duration
 
-	// What the ranking needs.
+	// Inputs of the ranking.
 	violation certainty
 	isIdle    bool        // it has changed no outcome
 	isCutOff  bool        // the node stopped before the patience ran out
 	damage    span        // the entries that it put at risk
 	elects    candidacy   // the election that it helped to win
-	cause     *deviation  // from which it follows
+	cause     *deviation  // the earlier deviation that led to this one
 	leader    *leadership // of an early commit, which acknowledgements may still justify
 	call      *message    // that the leader may be waiting for
 	busy      int         // the rounds of a streak in which something was waiting
@@ -150,8 +150,8 @@ func (r *replay) settleAll(n *node, rules ...*Rule) {
 	}
 }
 
-// abandonObligations closes what a node owes when it stops. A short test may give up before
-// the patience runs out, so what has been open for a while is kept as a weak candidate.
+// abandonObligations closes a node's obligations when it stops. A short test may give up before they are due, so those that
+// have been open for a while are kept as weak candidates.
 func (r *replay) abandonObligations(n *node) {
 	for _, d := range n.obligations {
 		if d.isCutOff = r.now <= d.due; !d.isCutOff || r.now-d.time > minTimeout && d.rule != noCampaign {

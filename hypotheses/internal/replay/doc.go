@@ -4,6 +4,9 @@
 // allows. After a deviation it believes the trace, so that one mistake is reported once. Lost messages need no
 // explanation, and a rule that the trace cannot decide is silent.
 //
+// [Applies] selects the traces, and [Judge] replays them. A program on a Raft library is not replayed: package messages
+// calls [FindUnfinished] and [FindLostCommits] on its final state.
+//
 //	rule.go, rules.go        every rule, with its sentence and its next step
 //	trace.go, order.go       which traces are replayed, what they cover, and the order of their events
 //	replay.go                the loop
@@ -14,7 +17,7 @@
 //	append.go                figures 2 and 13: AppendEntries and InstallSnapshot
 //	leader.go, commit.go     figure 2: rules for leaders, and commitIndex
 //	apply.go, persist.go     figure 2: lastApplied, and persistent state
-//	deviation.go, rank.go    what was found, and which of it explains the failure
+//	deviation.go, rank.go    deviations and obligations, and which of them explain the failure
 //	result.go, scene.go      the deviations and their picture, for the report
 //	incident.go              the five hypotheses, for a deviation that stalls writes
 //	end.go                   a library's trace: the work that is unfinished at its end

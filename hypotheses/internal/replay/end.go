@@ -11,8 +11,8 @@ import (
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
-// A library keeps the rules of Raft, so its trace is not replayed event by event. Only the state of each node
-// at the end is built, and checked for work that the program has left unfinished.
+// A library obeys the rules of Raft, so its trace is not replayed event by event. Only the final state of each node is
+// built, and checked for work that the program has left unfinished.
 
 const (
 	leastWait    = 250 * time.Millisecond // a scheduler or a disk may delay any write by this much
@@ -87,8 +87,9 @@ func finalState(l *timeline.Lane) *node {
 	return n
 }
 
-// waits returns the work if it has been pending for far longer than the run's writes took, and otherwise nil.
-// Its age is measured from the last of some lines, in their own log: another may have another clock, or be cut elsewhere.
+// waits returns the work if it has been pending for far longer than the run's writes took, and otherwise nil. Its age is
+// measured from the latest line in since to the end of the same log, because other logs may have different clocks or end at
+// different times.
 func (x *ending) waits(w Work, n *node, i index, since ...timeline.Proof) *Unfinished {
 	from := slices.MaxFunc(since, func(a, b timeline.Proof) int { return a.I - b.I })
 	if !from.OK() || from.Time() == raftdiag.NoStamp {
@@ -145,7 +146,7 @@ func (x *ending) findIdleLeader() *Unfinished {
 	return u.say("leader %s won term %d, and has appended and sent nothing", l.Node, x.tenure.Term)
 }
 
-// say words the work, which may be nil, and adds its age.
+// say sets u's summary, with its age appended. u may be nil.
 func (u *Unfinished) say(format string, args ...any) *Unfinished {
 	if u != nil {
 		u.Says = fmt.Sprintf(format, args...) + " for at least " + phrase.Duration(u.age())
@@ -183,7 +184,7 @@ func (x *ending) findUnapplied() (oldest *Unfinished) {
 		phrase.Plural(len(oldest.Nodes), "has", "have"))
 }
 
-// isCommand reports whether a committed entry is a client's. Programs skip the others without a line.
+// isCommand reports whether a committed entry is a client's. Programs skip other entries without logging an apply.
 func (x *ending) isCommand(e raftdiag.Event) bool {
 	if e.Has(raftdiag.HasSize) {
 		return e.Size > 0 && e.EntryType == raftdiag.EntryNormal
@@ -209,7 +210,8 @@ func (x *ending) findUncommitted() *Unfinished {
 	return u.say("entry %d of leader %s has not committed", i, n.id)
 }
 
-// findVacancy looks for an end without a leader. It cannot tell if a log is missing, or while the cluster shuts down.
+// findVacancy looks for a trace that ends without a leader. That is undecidable if a log is missing or the cluster is
+// shutting down.
 func (x *ending) findVacancy() *Unfinished {
 	if len(x.Lanes) < len(x.Nodes) || slices.ContainsFunc(x.nodes, func(n *node) bool { return !n.isUp }) {
 		return nil
@@ -232,7 +234,8 @@ func (x *ending) findVacancy() *Unfinished {
 	if u == nil || x.leader != nil && 2*len(u.Nodes) < len(x.nodes) {
 		return nil
 	}
-	u.Says = fmt.Sprintf("the logs end during an election: %s %s no leader", phrase.NodeIDs(u.Nodes), phrase.Plural(len(u.Nodes), "has", "have"))
+	u.Says = fmt.Sprintf("the logs end during an election: %s %s no leader",
+		phrase.NodeIDs(u.Nodes), phrase.Plural(len(u.Nodes), "has", "have"))
 	return u
 }
 
@@ -299,7 +302,8 @@ func (x *ending) findUnappliedChange() *Unfinished {
 		return nil
 	}
 	change := config.Next(raftdiag.EntryCommitted, func(e raftdiag.Event) bool { return e.EntryType != raftdiag.EntryNormal })
-	return x.waits(Join, x.nodes[k], 0, change).say("node %s has not joined, and a committed membership change has had no effect", x.nodes[k].id)
+	joiner := x.nodes[k]
+	return x.waits(Join, joiner, 0, change).say("node %s has not joined, and a committed membership change has had no effect", joiner.id)
 }
 
 // findTimeouts looks for a leader whose last clients give up.

@@ -30,7 +30,7 @@ func newIncident(d *raftdiag.Deviation) *check.Result {
 	return incident
 }
 
-// describeStall returns the incident that a deviation causes, with the five hypotheses weighed.
+// describeStall returns the incident that a deviation causes, with a finding for each of the five hypotheses.
 func (r *replay) describeStall(x ranked, d *raftdiag.Deviation, w *watcher) *check.Result {
 	incident, point := newIncident(d), x.rule.point
 	incident.Assumes = r.assumption(x.deviation)
@@ -85,7 +85,8 @@ func (r *replay) servesClients() bool {
 	return l != nil && l.log.last > 0 && l.node.applied >= l.log.last
 }
 
-// findParties returns the leader and the followers whose messages a deviation is about. Followers that the test has cut off are left out.
+// findParties returns the leader and the followers whose messages a deviation is about, omitting followers that the test has
+// disconnected.
 func (r *replay) findParties(d *deviation, w *watcher) (leader *node, followers []*node) {
 	l := r.election(d.term).winner
 	switch {
@@ -104,7 +105,8 @@ func (r *replay) findParties(d *deviation, w *watcher) (leader *node, followers 
 	})
 }
 
-// weighEarlierStages gives the stages before the failure point their counts, for the time that the deviation lasted.
+// weighEarlierStages sets the findings for the stages before the failure point, from message counts while the deviation
+// lasted.
 func (r *replay) weighEarlierStages(incident *check.Result, point *catalogue.Hypothesis, w *watcher, leader *node, followers []*node) {
 	var sent, received, responses, returned int
 	var set nodeSet

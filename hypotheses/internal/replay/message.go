@@ -13,7 +13,7 @@ const (
 	mostSnapshots = 64
 )
 
-// A header is what both ends log of a message.
+// A header holds the fields of a message that both ends log.
 type header struct {
 	kind        raftdiag.MessageType
 	isRejection bool
@@ -60,7 +60,7 @@ type message struct {
 	at          line // zero if only its receipt is traced
 	time        time.Duration
 	isDelivered bool
-	flaw        *deviation // by which a field is wrong
+	flaw        *deviation // explains a wrong field, if there is one
 
 	log       termLog     // of a request: the sender's
 	ownCommit index       // likewise
@@ -101,7 +101,7 @@ func handlerOf(kind raftdiag.MessageType) Part {
 	return ""
 }
 
-// A link is what one node has sent to another.
+// A link records the messages from one node to another.
 type link struct {
 	sent        []*message
 	lastRequest *message

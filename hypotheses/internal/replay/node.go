@@ -10,7 +10,7 @@ import (
 // A node is the model of one server.
 type node struct {
 	id       raftdiag.NodeID
-	number   int  // its place in replay.nodes
+	number   int  // its index in replay.nodes
 	isTraced bool // its own events are in the trace
 	cursor
 	links []*link // to each peer, by number
@@ -20,7 +20,7 @@ type node struct {
 	votes    window[vote] // by term
 	log      termLog
 	logAt    line    // the line that last changed or showed the log
-	shownLog termLog // as of the last line that confirmed it; log also has what it has only acknowledged
+	shownLog termLog // as last confirmed by a line; log also includes entries that are only acknowledged
 	saved    savedState
 
 	// What peers have received from it, and rely on after a restart.
@@ -49,7 +49,7 @@ type process struct {
 	commitAt, appliedAt line
 	confirmed           index // the highest commit index that a leader or a majority justifies
 	highestApplied      index
-	restored            index       // the snapshot that it started from, if the trace says
+	restored            index       // the snapshot that it started from, if traced
 	leads               *leadership // nil unless it acts as the leader of its term
 	campaign            *campaign   // its latest
 
@@ -58,7 +58,7 @@ type process struct {
 	newerTerm termChange // the highest term in a response, if that was above its own
 
 	handler     Part       // that ran last
-	receivedAt  line       // where it began; a change of role is located there, since it is often made in a shared helper
+	receivedAt  line       // where that handler began; it locates role changes, which are often made in a shared helper
 	inbox       []*request // received and not yet responded to
 	heard       *request   // the one that last had to reset its election timer
 	snapshots   []termLog  // offered by leaders
@@ -100,7 +100,7 @@ func (n *node) inject(fault string) {
 	}
 }
 
-// snapshotAt returns the log that an offered snapshot with that last index stands for.
+// snapshotAt returns the log represented by the offered snapshot whose last index is i.
 func (n *node) snapshotAt(i index) (termLog, bool) {
 	for _, s := range n.snapshots {
 		if s.last == i {

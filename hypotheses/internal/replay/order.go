@@ -14,25 +14,25 @@ const mostAhead = 256
 // A cursor is the next event of a node.
 type cursor struct {
 	lanes []*timeline.Lane // empty at the end
-	place int
+	pos   int
 	head  raftdiag.Event
 	skew  raftdiag.Stamp // how far the node's clock is known to be behind
 
-	isChecked bool           // whether head waits for its sender was decided
+	isChecked bool           // awaits has been computed for head
 	awaits    timeline.Proof // the send that head must follow
 }
 
 func (c *cursor) open() {
 	if len(c.lanes) > 0 {
-		c.place, _ = c.lanes[0].Bounds()
-		c.lanes[0].ReadEvent(c.place, &c.head)
+		c.pos, _ = c.lanes[0].Bounds()
+		c.lanes[0].ReadEvent(c.pos, &c.head)
 	}
 }
 
 func (c *cursor) advance() {
-	c.place, c.isChecked, c.awaits = c.place+1, false, timeline.Proof{}
-	if _, hi := c.lanes[0].Bounds(); c.place < hi {
-		c.lanes[0].ReadEvent(c.place, &c.head)
+	c.pos, c.isChecked, c.awaits = c.pos+1, false, timeline.Proof{}
+	if _, hi := c.lanes[0].Bounds(); c.pos < hi {
+		c.lanes[0].ReadEvent(c.pos, &c.head)
 		return
 	}
 	c.lanes = c.lanes[1:]
@@ -44,13 +44,13 @@ func (c *cursor) isBefore(o *cursor) bool {
 	return a < b || a == b && c.head.Pos.Line < o.head.Pos.Line
 }
 
-// ahead yields the events from a place on, up to the end of the node's process.
+// ahead yields up to mostAhead events starting at position from, and stops at the node's next restart.
 func (c *cursor) ahead(from int) iter.Seq2[timeline.Proof, raftdiag.Event] {
 	return func(yield func(timeline.Proof, raftdiag.Event) bool) {
 		l := c.lanes[0]
 		_, hi := l.Bounds()
 		for i := from; i < min(hi, from+mostAhead); i++ {
-			if e := l.Event(i); e.Kind == raftdiag.Booted && i > c.place || !yield(l.Proof(i), e) {
+			if e := l.Event(i); e.Kind == raftdiag.Booted && i > c.pos || !yield(l.Proof(i), e) {
 				return
 			}
 		}
@@ -60,7 +60,7 @@ func (c *cursor) ahead(from int) iter.Seq2[timeline.Proof, raftdiag.Event] {
 // soon reports whether the node logs a matching event right after the current one.
 // A hand-placed trace call may follow the action that it should precede.
 func (c *cursor) soon(kind raftdiag.Kind, matches func(raftdiag.Event) bool) bool {
-	for _, e := range c.ahead(c.place + 1) {
+	for _, e := range c.ahead(c.pos + 1) {
 		if time.Duration(e.Time-c.head.Time) > slack {
 			break
 		}
@@ -107,7 +107,7 @@ func (r *replay) isWaiting(n *node) bool {
 		return false
 	}
 	sender := r.node(n.head.From)
-	return len(sender.lanes) > 0 && sender.lanes[0] == n.awaits.Lane && sender.place <= n.awaits.I
+	return len(sender.lanes) > 0 && sender.lanes[0] == n.awaits.Lane && sender.pos <= n.awaits.I
 }
 
 // findLaterSend returns the send of the message that n is about to receive, if that has not been replayed yet.
@@ -116,7 +116,7 @@ func (r *replay) findLaterSend(n *node) timeline.Proof {
 	if len(sender.lanes) == 0 || sender.link(n).find(h) != nil {
 		return timeline.Proof{}
 	}
-	for p, e := range sender.ahead(sender.place) {
+	for p, e := range sender.ahead(sender.pos) {
 		if e.Kind == raftdiag.Sent && e.To == n.id && h.matches(headerOf(&e)) {
 			return p
 		}

@@ -12,14 +12,14 @@ type savedState struct {
 	tip entry
 }
 
-// A promise is a term or an entry that a peer has been told of.
+// A promise is a term or an entry that a node has acknowledged to a peer.
 type promise struct {
 	entry
 	at line
 }
 
-// promise notes that a peer has received the message m from n. A message that never arrives binds nobody:
-// a test harness discards the responses of a node whose storage it has already copied for a restart.
+// promise notes that a peer has received the message m from n. A message that never arrives is not binding: a test harness
+// discards the responses of a node whose storage it has already copied for a restart.
 func (n *node) promise(m *message) {
 	if !m.at.OK() || m.at.step < n.bootLine.step {
 		return
@@ -71,7 +71,7 @@ func (r *replay) unappended(n *node) *deviation {
 	return n.unsavedLog
 }
 
-// An unsaved change is idle until a restart loses it.
+// An unsaved change is harmless (isIdle) until a restart loses it.
 
 func (r *replay) checkTermSaved(n *node) {
 	if n.saved.term >= n.term || n.unsavedTerm != nil || !r.covers(coversSaves) {
@@ -152,7 +152,7 @@ func (r *replay) readBootLog(n *node, e *raftdiag.Event) termLog {
 	if n.saved.tip.index == e.Last {
 		tip = n.saved.tip
 	}
-	for _, next := range n.ahead(n.place + 1) {
+	for _, next := range n.ahead(n.pos + 1) {
 		if next.Kind == raftdiag.Appended && next.Last == e.Last {
 			tip.term = termIf(&next, raftdiag.HasTerm, next.Term)
 		}
@@ -196,7 +196,7 @@ func (r *replay) checkTermRestored(n *node, e *raftdiag.Event, before flaws) {
 
 // actsBelow reports whether the first action of a new process shows that it started below the term t.
 func (n *node) actsBelow(t term) bool {
-	for _, e := range n.ahead(n.place + 1) {
+	for _, e := range n.ahead(n.pos + 1) {
 		if e.Kind == raftdiag.Sent {
 			return e.Term < t || e.Term == t && e.Type == raftdiag.MsgVote
 		}

@@ -33,7 +33,7 @@ type failure struct {
 // A harm is a broken safety property that remains at the end. A test does not see what has healed.
 type harm struct {
 	index index      // 0 for two leaders
-	shown *deviation // that states it; may be nil
+	shown *deviation // the deviation that reports it; may be nil
 	node  *node      // that applied the index last; may be nil
 }
 
@@ -162,7 +162,7 @@ func (r *replay) explainStall(all []*deviation, since time.Duration) failure {
 		count[d.rule], latest[d.rule] = count[d.rule]+1, max(latest[d.rule], d.until)
 	}
 	recent = slices.DeleteFunc(recent, func(d *deviation) bool {
-		hasCeased := d.damage == span{} && latest[d.rule] < (since+r.now)/2 // so it did not keep the stall up
+		hasCeased := d.damage == span{} && latest[d.rule] < (since+r.now)/2 // so it cannot explain why the stall continues
 		return hasCeased || d.rule.isRacy && count[d.rule] == 1
 	})
 	stalls := r.listStalls(since)
@@ -186,10 +186,10 @@ func (r *replay) explain(all []*deviation) failure {
 	return r.explainStall(all, max(min(r.progressed, r.now-shortestWait), r.now-longestWait))
 }
 
-// A ranked deviation stands for its group.
+// A ranked deviation represents its group in the report.
 type ranked struct {
 	*deviation
-	effect   *deviation // for whose sake it is listed: itself, or a consequence
+	effect   *deviation // the reason for listing it: itself, or a consequence
 	explains bool
 	stall    stall // that it explains
 }
@@ -236,7 +236,7 @@ func (r *replay) isHint(d *deviation) bool {
 	return isRepeated && !d.isIdle && !d.isCutOff
 }
 
-// isViolation reports whether the trace proves the violation that the rule of d stands for.
+// isViolation reports whether the trace proves that d is a violation.
 func (r *replay) isViolation(d *deviation) bool {
 	return d.violation == proven || d.violation == provenIfComplete && !r.isIncomplete
 }

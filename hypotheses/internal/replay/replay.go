@@ -46,7 +46,7 @@ type replay struct {
 	progressed  time.Duration // when a node last applied a new entry
 
 	lastSites     map[Part]*raftdiag.Location // where each part has acted, for a tracer that does not declare it
-	appliesSingly bool                        // an applied line stands for one entry, not for a batch
+	appliesSingly bool                        // each applied line covers one entry, not a batch
 	isIncomplete  bool                        // a line is known to be missing
 	findings
 }
@@ -70,7 +70,7 @@ func (r *replay) patience() time.Duration { return max(minPatience, r.timeout) }
 func (r *replay) run(observe func(*node)) {
 	for n := r.nextNode(); n != nil; n = r.nextNode() {
 		r.tick(n)
-		r.line = line{n.lanes[0].Proof(n.place), r.line.step + 1}
+		r.line = line{n.lanes[0].Proof(n.pos), r.line.step + 1}
 		r.step(n, &n.head)
 		if observe != nil {
 			observe(n)

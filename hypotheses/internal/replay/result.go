@@ -22,12 +22,12 @@ type Result struct {
 	raftdiag.Replay
 	Violations []raftdiag.Violation
 	Roles      map[string]raftdiag.Role // at the end of the trace, by node
-	// Stall is the one that the first deviation causes. It is nil for damage and for a panic.
+	// Stall is the incident that the first deviation causes. It is nil for damage and for a panic.
 	Stall *check.Result
 }
 
-// Judge replays a group for which [Applies] is true, and explains why its test failed. Outside a test nothing
-// says that the run failed, so it explains only the failure point stuckAt, which may be nil.
+// Judge replays a group for which [Applies] is true, and explains why its test failed. Outside a test the run is not known
+// to have failed, so Judge explains only the failure point stuckAt, which may be nil.
 func Judge(lives []*timeline.Timeline, o check.Options, stuckAt *catalogue.Hypothesis) *Result {
 	result := &Result{Replay: raftdiag.Replay{Deviations: []raftdiag.Deviation{}}, Roles: map[string]raftdiag.Role{}}
 	if f := o.Failure; f != nil && f.IsPanic {

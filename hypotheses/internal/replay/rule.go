@@ -42,7 +42,7 @@ type Rule struct {
 	Name     string
 	Part     Part
 	Title    string // the requirement, as an imperative
-	Paper    string // its place in the paper
+	Paper    string // the section or figure of the paper
 	Step     string // how to meet it, without a full stop
 	IsMust   bool   // it protects safety; any other rule is needed for progress
 	IsUnsafe bool   // a proven deviation makes the run unsafe
@@ -52,7 +52,7 @@ type Rule struct {
 	needs      coverage
 	stalls     stall                 // that breaking it can cause
 	point      *catalogue.Hypothesis // where a write then stops; may be nil
-	cause      string                // the name of the catalogue that fits; may be empty
+	cause      string                // the matching cause in the catalogue; may be empty
 	violation  string                // the name under which a proven deviation is listed as a violation
 	isRacy     bool                  // a correct program may break it once, when a timer fires as a message arrives
 	isOmission bool                  // no code acted, so the location is the loop or handler that should have

@@ -40,7 +40,7 @@ func (r *replay) raiseTerm(n *node, t term, handler Part, at line) {
 	}
 }
 
-// setTermAndVote follows a line that shows currentTerm and votedFor.
+// setTermAndVote handles a line that shows currentTerm and votedFor.
 func (r *replay) setTermAndVote(n *node, e *raftdiag.Event) {
 	before, now := n.shown, r.readTermAndVote(e)
 	var handler Part // that brought this term
@@ -138,7 +138,8 @@ func (r *replay) receiveResponse(n *node, h header, m *message, handler Part) *r
 	return nil
 }
 
-// checkNewerTerm reports that n acts in the term t, a while after a response told it of a term that ends it.
+// checkNewerTerm records a deviation, and returns true, if n still acts in term t more than grace after a response with a
+// higher term.
 func (r *replay) checkNewerTerm(n *node, t term, grace time.Duration) bool {
 	seen := n.newerTerm
 	isIgnored := seen.term > t && r.now-seen.time > grace
@@ -148,7 +149,7 @@ func (r *replay) checkNewerTerm(n *node, t term, grace time.Duration) bool {
 	return isIgnored
 }
 
-// forgot returns the deviation, if any, by which n lost what it knew of the term t.
+// forgot returns the deviation, if any, in which n lost its state for term t.
 func (n *node) forgot(t term) *deviation {
 	for _, d := range []*deviation{n.forgotten, n.oldTerm} {
 		if d != nil && t <= d.term {

@@ -59,7 +59,8 @@ func isExact(l *timeline.Lane, o check.Options) bool {
 	return !isHeuristic && (o.SystemOf == nil || o.SystemOf(source) == raftdiag.UnknownSystem)
 }
 
-// isOfLibrary goes by the tracer's name. In older traces it looks for what only a library's loop writes.
+// isOfLibrary reports whether l traces a Raft library. Older traces do not name their tracer, and are recognised by events
+// that only a library's loop writes.
 func isOfLibrary(l *timeline.Lane) bool {
 	if tracer := firstEvent(l).Trace.Tracer; tracer != nil && tracer.Name != "" {
 		return tracer.Name != "rafttrace" && tracer.Name != "overlay"
@@ -195,7 +196,7 @@ func (t *trace) logKind() raftdiag.Kind {
 	return raftdiag.Appended
 }
 
-// tracesLogChanges reports whether a log changes only with a line. Otherwise the messages are believed.
+// tracesLogChanges reports whether every change of a log is traced. Otherwise logs are inferred from the messages.
 func (t *trace) tracesLogChanges() bool {
 	tracesSaves := t.covers(coversSaves) || t.shows(raftdiag.Appended)
 	return t.covers(coversLog) && (t.tracesMemory() || tracesSaves)
