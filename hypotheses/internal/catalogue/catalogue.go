@@ -16,11 +16,11 @@ type Doc struct {
 	Class  string // hypothesis, cause, violation or note
 	Title  string
 	Doc    string
-	Under  []string // for a cause: the hypotheses that it may stand under; none means any
-	Needs  []string // the log lines that it takes
+	Under  []string // for a cause: the hypotheses that it can explain; empty means any
+	Needs  []string // the log lines needed to decide it
 	Remedy string
 	Ask    string
-	Rule   string // of the Raft paper, where code that shows this breaks one
+	Rule   string // the rule of the Raft paper that it violates, if any
 }
 
 // All lists everything that a report can name: hypotheses in the order of
@@ -55,10 +55,10 @@ func Lookup(name string) (Doc, bool) {
 	return newDoc(&causes.Rows[i]), true
 }
 
-// Title returns the title of a name of the catalogue.
+// Title returns the title of the catalogue entry with the given name.
 func Title(name string) string { return causes.Get(name).Title }
 
-// CiteRules gives the findings of a report their rules of the Raft paper.
+// CiteRules annotates each violation and cause in r with the rule of the Raft paper that it violates.
 func CiteRules(r *raftdiag.Report) {
 	for _, g := range r.Groups {
 		for i, v := range g.Violations {

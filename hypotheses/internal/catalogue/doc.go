@@ -1,3 +1,3 @@
-// Package catalogue names everything that a report can name: failure points, causes,
-// impossible states and notes, each with its documentation.
+// Package catalogue lists and documents the findings that a report can contain: failure points, causes, impossible states
+// and notes.
 package catalogue

@@ -1,19 +1,21 @@
 package catalogue
 
 import (
+	"slices"
+
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/causes"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
-// A Hypothesis is one place at which a proposal can die.
+// A Hypothesis is a failure point: a stage at which a proposal can get stuck or lost.
 type Hypothesis struct {
 	ID     string // H1 to H5, or empty
 	Name   string
 	Title  string
 	Doc    string
 	Needs  []raftdiag.Kind // kinds of events without which it cannot be decided
-	Lines  []string        // the same in the words of a log
+	Lines  []string        // Needs, described as log lines for users
 	Gates  []timeline.Gate // the gates before which a proposal stops
 	Remedy string
 	Ask    string
@@ -27,10 +29,8 @@ var Points = []*Hypothesis{
 // PointAt returns the failure point of a proposal that stops before gate g, from Sent on.
 func PointAt(g timeline.Gate) *Hypothesis {
 	for _, h := range []*Hypothesis{NoBroadcast, NoDelivery, NoResponse, NoQuorum, NoCommitAdvance, ApplyStalled} {
-		for _, own := range h.Gates {
-			if own == g {
-				return h
-			}
+		if slices.Contains(h.Gates, g) {
+			return h
 		}
 	}
 	return nil
