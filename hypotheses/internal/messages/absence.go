@@ -13,8 +13,8 @@ import (
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
-// lastAbsence returns the newest time in which a member did not respond to a leader. A member
-// that starts late, or that has been removed, is not absent.
+// lastAbsence returns the latest period in which member n did not respond to a leader. A member that starts late, or that
+// has been removed, is not absent.
 func (in *Input) lastAbsence(n raftdiag.NodeID) (a timeline.Absence, ok bool) {
 	if in.isRemoved(n) {
 		return a, false
@@ -26,13 +26,15 @@ func (in *Input) lastAbsence(n raftdiag.NodeID) (a timeline.Absence, ok bool) {
 		if list := ten.Absences(n, in.pat); len(list) > 0 {
 			a = list[len(list)-1]
 			f := in.t.Lane(n)
-			return a, !a.IsFirst || !a.Back.OK() || f != nil && len(f.Incarnations) > 1
+			hasRestarted := f != nil && len(f.Incarnations) > 1
+			startedLate := a.IsFirst && a.Back.OK() && !hasRestarted
+			return a, !startedLate
 		}
 	}
 	return a, false
 }
 
-// endOfAbsence returns the line that shows the member at work again, if there is one.
+// endOfAbsence returns the line that shows the member responding or leading again, if there is one.
 func (in *Input) endOfAbsence(a *timeline.Absence) timeline.Proof {
 	if a.Back.OK() {
 		return a.Back
@@ -71,7 +73,7 @@ func (in *Input) findAbsentMember(n raftdiag.NodeID) []*Result {
 	return one(r)
 }
 
-// findAbsentMajority looks for a leader to which no majority responds where the logs end.
+// findAbsentMajority looks for a leader that gets no responses from a majority at the end of the logs.
 func (in *Input) findAbsentMajority() []*Result {
 	voters := in.allVoters()
 	absent := map[raftdiag.NodeID]timeline.Proof{}
@@ -99,11 +101,11 @@ func (in *Input) findAbsentMajority() []*Result {
 	return one(in.confirm(r, catalogue.NoQuorum))
 }
 
-// ExplainByAbsence makes the absence of a node the cause of r, if a line of that node that r
-// begins with lies within it, and ends r with it.
+// explainByAbsence makes the last absence of r's node the first cause of r and gives r its start and end, if the absence has
+// ended, is in r's term and is long enough to explain r. It reports whether it did so.
 func (in *Input) ExplainByAbsence(r *Result) bool {
 	a, ok := in.lastAbsence(r.Node)
-	if !ok || !a.Back.OK() || termOf(r.Term) != a.Tenure.Term {
+	if !ok || !a.Back.OK() || r.term() != a.Tenure.Term {
 		return false
 	}
 	// Only the durations are compared: the clocks of two nodes may differ.
@@ -120,14 +122,7 @@ func absenceDuration(a *timeline.Absence) time.Duration {
 	return time.Duration(l.StampNear(a.End()) - l.StampNear(a.First.I))
 }
 
-func termOf(term *uint64) raftdiag.Term {
-	if term == nil {
-		return 0
-	}
-	return raftdiag.Term(*term)
-}
-
-// absenceCause says at which step the leader's requests to an absent member, or its responses, stopped.
+// absenceCause identifies where the leader's requests to an absent member, or the member's responses, stopped.
 func (in *Input) absenceCause(a *timeline.Absence) cause {
 	l, n, f := a.Tenure.Lane, a.Node, in.t.Lane(a.Node)
 	named := func(name string, proof []raftdiag.Quote, summary string, args ...any) cause {
@@ -147,7 +142,8 @@ func (in *Input) absenceCause(a *timeline.Absence) cause {
 	}
 	isMost := func(count int) bool { return 2*count >= a.Requests }
 	failure, hasFailed := l.FailuresTo(n, a.First.I, a.End())
-	isRunning := a.Back.OK() || f != nil && (!isMost(x.Lost) || in.t.GoesOn(n, l.Node, in.pat))
+	logShowsRunning := func() bool { return f != nil && (!isMost(x.Lost) || in.t.GoesOn(n, l.Node, in.pat)) }
+	isRunning := a.Back.OK() || logShowsRunning()
 	switch hang, isHung := in.findHang(f); {
 	case isHung && !a.Back.OK():
 		return named("loop-stalled", in.quote(hang.Last, "the last line from its Raft loop"),
@@ -185,8 +181,8 @@ func (in *Input) findHang(l *timeline.Lane) (timeline.Hang, bool) {
 	return in.t.Hang(l, in.pat)
 }
 
-// findRestartDuring returns the start of the member's run that ended an absence: its log pauses
-// before that start for about as long as the leader waited.
+// findRestartDuring returns the restart that ended an absence: one before which the member's log pauses for at least a third
+// of the time that the leader waited.
 func (in *Input) findRestartDuring(a *timeline.Absence) (timeline.Proof, bool) {
 	f := in.t.Lane(a.Node)
 	if f == nil || !in.endOfAbsence(a).OK() {

@@ -54,12 +54,16 @@ func (in *Input) findApplyStall(l *timeline.Lane) []*Result {
 		leader = c.Leader
 	}
 	role, _ := l.RoleAt(a.CommitBy.I + 1)
-	isNeeded := l.Node == leader || l.ClientsWait(a) || a.Open && (role.Role == raftdiag.Leader || in.Test == raftdiag.TestFailed)
-	if a.Assumes != "" && !a.Hang.Last.OK() && in.Test != raftdiag.TestFailed &&
-		l.Count(raftdiag.ProposalTimedOut, a.CommitBy.I, a.To+1) == 0 {
-		isNeeded = false // no line shows that a client suffers
+	blocksWrites := l.Node == leader || l.ClientsWait(a)
+	if a.Open && (role.Role == raftdiag.Leader || in.Test == raftdiag.TestFailed) {
+		blocksWrites = true
 	}
-	if !isNeeded || a.Unstored.OK() && (a.Moving || !a.Open) {
+	isOnlyAssumed := a.Assumes != "" && !a.Hang.Last.OK()
+	if isOnlyAssumed && !in.showsClientFailure(l, a.CommitBy.I, a.To+1) {
+		blocksWrites = false
+	}
+	isDiskDelay := a.Unstored.OK() && (a.Moving || !a.Open)
+	if !blocksWrites || isDiskDelay {
 		r := in.newDegraded(a.CommitBy, found, summary)
 		r.To, r.Assumes = end, a.Assumes
 		if !a.Unstored.OK() {
@@ -114,8 +118,8 @@ func (in *Input) findWaitingClient(l *timeline.Lane) []*Result {
 	return one(in.confirm(r, catalogue.ApplyStalled))
 }
 
-// snapshotCauses explains a client that is not told where the node gets its entries
-// in one snapshot after another: what wakes clients is applied entry by entry.
+// snapshotCauses explains a client that is never notified because its node receives entry i in one of many snapshots. Only
+// an entry that is applied individually wakes its client.
 func (in *Input) snapshotCauses(l *timeline.Lane, i raftdiag.Index) []cause {
 	lo, hi := l.Bounds()
 	installed := l.All(raftdiag.SnapshotInstalled, lo, hi)
@@ -129,8 +133,7 @@ func (in *Input) snapshotCauses(l *timeline.Lane, i raftdiag.Index) []cause {
 		check.AddQuotes(in.quote(installed[0], "the first snapshot"), in.quote(installed[at], "the snapshot that covers the entry")...)}}
 }
 
-// findApplyFailures looks for a state machine that fails entry after entry and applies
-// none from there on.
+// findApplyFailures looks for a state machine that fails repeatedly and applies nothing after the first failure.
 func (in *Input) findApplyFailures(l *timeline.Lane) []*Result {
 	lo, hi := l.Bounds()
 	fails := l.All(raftdiag.ApplyFailed, lo, hi)

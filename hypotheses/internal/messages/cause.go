@@ -11,7 +11,7 @@ import (
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
-// A cause is a cause before its line in the report.
+// A cause is a raftdiag.Cause before mergeCauses has merged it with others of its name and added the remedy.
 type cause struct {
 	name     string
 	nodes    []raftdiag.NodeID
@@ -19,7 +19,7 @@ type cause struct {
 	evidence []raftdiag.Quote
 }
 
-// mergeCauses merges the causes of one name, for the report.
+// mergeCauses converts causes for the report, merging those with the same name.
 func mergeCauses(list []cause) []raftdiag.Cause {
 	out := []raftdiag.Cause{}
 	for _, c := range list {
@@ -76,11 +76,12 @@ func gateCauses(h *catalogue.Hypothesis, c *stalledEntry, blocked []*timeline.Pl
 // restsOnEndOfLog reports whether the only evidence for a cause is that the logs of its nodes end early.
 func (c *stalledEntry) restsOnEndOfLog(x *raftdiag.Cause) bool {
 	return (x.Name == "process-paused" || x.Name == "node-down") && !slices.ContainsFunc(c.places, func(p timeline.Place) bool {
-		return slices.Contains(x.Nodes, p.Node.String()) && (!p.Quiet.OK() || p.Asleep.OK() || p.Down.OK())
+		onlyEndsEarly := p.Quiet.OK() && !p.Asleep.OK() && !p.Down.OK()
+		return !onlyEndsEarly && slices.Contains(x.Nodes, p.Node.String())
 	})
 }
 
-// possibleCauses are causes that show although the failure point does not.
+// possibleCauses returns the causes that the logs suggest when the failure point is unknown.
 func (c *stalledEntry) possibleCauses(r gateRuling) []cause {
 	var out []cause
 	for g := max(r.from, timeline.Sent); g <= min(r.to, timeline.Matched); g++ {
@@ -112,8 +113,7 @@ func (c *stalledEntry) possibleCauses(r gateRuling) []cause {
 	return out
 }
 
-// addNodeCauses adds the causes that may stand under any hypothesis: nodes that
-// are down, slow or failing storage.
+// addNodeCauses adds the causes that apply to any hypothesis: nodes that are down, and slow or failing storage.
 func (c *stalledEntry) addNodeCauses(found []cause) []cause {
 	has := func(name string) bool {
 		return slices.ContainsFunc(found, func(o cause) bool { return o.name == name })
@@ -133,7 +133,8 @@ func (c *stalledEntry) addNodeCauses(found []cause) []cause {
 		if p.Lane == c.s.Tenure.Lane {
 			lo, hi = c.s.From, c.s.To
 		}
-		if q, ok := p.Lane.Last(raftdiag.StorageFailed, hi); ok && q.I >= lo && !has("slow-disk") && !has("disk-full") {
+		hasDiskCause := has("slow-disk") || has("disk-full")
+		if q, ok := p.Lane.Last(raftdiag.StorageFailed, hi); ok && q.I >= lo && !hasDiskCause {
 			name := storageCause(q.Event().Text)
 			found = append(found, cause{name, who, fmt.Sprintf("node %s's storage failed: %s", p.Node, q.Event().Text),
 				c.in.cite(q, q.Event().Text)})

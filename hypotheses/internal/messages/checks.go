@@ -2,11 +2,11 @@ package messages
 
 import "github.com/raftdiag/raftdiag/hypotheses/internal/check"
 
-// A Check looks at one life of one group. The order in which checks run, and how their results
-// bear on one another, is in hypotheses/combine_gates.go.
+// A messageCheck examines one life of one group. gateSteps in judge.go has the order of the checks, and the rules by which
+// their results affect each other.
 type Check = check.Check[*Input, *Result]
 
-// Impossible states. One counts only if no restart may lie between the lines that show it.
+// Impossible states. One counts only if no restart can have occurred between the lines that show it.
 var (
 	TwoLeaders = &Check{Name: "two-leaders", Run: (*Input).findTwoLeaders,
 		Doc: "Two nodes with overlapping voter sets lead the same term."}
@@ -56,7 +56,7 @@ var (
 		Doc: "An entry is applied before an earlier one."}
 )
 
-// Writes that are held up.
+// Blocked or delayed writes.
 var (
 	StalledEntry = &Check{Name: "stalled-entry", Run: (*Input).findStalls,
 		Doc: "A leader's entry does not commit in time."}
@@ -104,7 +104,7 @@ var (
 		Doc: "So many voters are down that nothing can commit."}
 )
 
-// Trouble of one node, which mostly costs no write.
+// Faults of a single node, which usually block no write.
 var (
 	SnapshotLoop = &Check{Name: "snapshot-loop", Run: (*Input).findSnapshotLoops,
 		Doc: "A follower repeatedly receives snapshots."}
@@ -132,7 +132,7 @@ var (
 		Doc: "A process panicked and was restarted."}
 )
 
-// Mistakes of a program on a Raft library. They explain the results of other checks.
+// Mistakes in the use of a Raft library. They explain the results of other checks.
 var (
 	FailedSnapshot = &Check{Name: "failed-snapshot", Run: ofLibraries((*Input).findFailedSnapshots),
 		Doc: "A node cannot take, store or open a snapshot."}
@@ -144,7 +144,7 @@ var (
 		Doc: "A node is added without a vote, or under a wrong ID or address."}
 )
 
-// Lines that prove no failure point, and keep a group from passing for healthy.
+// Evidence that proves no failure point, but rules out a healthy verdict.
 var (
 	RepeatedWarnings = &Check{Name: "repeated-warnings", Run: (*Input).findRepeatedWarnings, Fallback: true,
 		Doc: "Logs with warnings only show rejected proposals or failing links."}

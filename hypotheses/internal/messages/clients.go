@@ -10,15 +10,13 @@ import (
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
-// findUnservedClients keeps a group from passing for healthy where clients are refused or wait
-// in vain, over and over, and what the logs carry does not explain it: they print
-// no state with each step, as those of known systems do, and what they leave out
-// may have happened.
+// findUnservedClients looks for repeatedly rejected or timed-out client requests in logs that omit the Raft state. Such logs
+// cannot show the reason, but the group must not be reported as healthy.
 func (in *Input) findUnservedClients() []*Result {
 	if !in.isSparse() {
 		return nil
 	}
-	var first, last timeline.Proof // of the node with most of them
+	var first, last timeline.Proof // on the node with the most failed requests
 	n, all := 0, 0
 	for _, l := range in.t.Lanes {
 		from, to, own := in.countUnserved(l)
@@ -27,7 +25,8 @@ func (in *Input) findUnservedClients() []*Result {
 		}
 		all += own
 	}
-	if n < in.pat.Rounds || all < manyRounds*in.pat.Rounds || in.pat.InfersTypes && in.isServedAfter(first, last) {
+	areTooFew := n < in.pat.Rounds || all < manyRounds*in.pat.Rounds
+	if areTooFew || in.pat.InfersTypes && in.isServedAfter(first, last) {
 		return nil
 	}
 	l := first.Lane
@@ -56,8 +55,8 @@ func (in *Input) isServedAfter(first, last timeline.Proof) bool {
 	return first.Lane.Count(raftdiag.ProposalTimedOut, first.I, last.I+1) < in.pat.Rounds && in.findCommitSince(last).OK()
 }
 
-// isSparse reports whether the logs leave out what known systems print: they are
-// read by their words, or no line of them shows a node's state.
+// isSparse reports whether the logs omit what known systems print: they are parsed heuristically, or no line shows a node's
+// state.
 func (in *Input) isSparse() bool {
 	if in.isAllReadByWords() {
 		return true
@@ -70,8 +69,8 @@ func (in *Input) isSparse() bool {
 	return len(in.t.Lanes) > 0
 }
 
-// countUnserved counts the proposals of a node that were refused or timed out, unless
-// it took more of them meanwhile.
+// countUnserved counts a node's rejected and timed-out proposals. The count is 0 if the node accepted more than that in the
+// same period.
 func (in *Input) countUnserved(l *timeline.Lane) (first, last timeline.Proof, n int) {
 	lo, hi := l.Bounds()
 	for _, k := range [...]raftdiag.Kind{raftdiag.ProposalDropped, raftdiag.ProposalTimedOut} {
@@ -91,6 +90,11 @@ func (in *Input) countUnserved(l *timeline.Lane) (first, last timeline.Proof, n 
 		return first, last, 0
 	}
 	return first, last, n
+}
+
+// showsClientFailure reports whether the test failed, or a proposal timed out between two positions of l.
+func (in *Input) showsClientFailure(l *timeline.Lane, from, to int) bool {
+	return in.Test == raftdiag.TestFailed || l.Count(raftdiag.ProposalTimedOut, from, to) > 0
 }
 
 func isCampaigning(r timeline.RoleStep) bool {

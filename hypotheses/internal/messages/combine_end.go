@@ -9,7 +9,7 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses/internal/replay"
 )
 
-// overdueWork says what unfinished work proves once it has outlasted the patience.
+// overdueWork maps each kind of unfinished work to the fault that it proves once it is overdue.
 var overdueWork = map[replay.Work]struct {
 	mistake, cause string
 	point          *catalogue.Hypothesis
@@ -19,8 +19,8 @@ var overdueWork = map[replay.Work]struct {
 	replay.CatchUp:     {"member-behind", "follower-lagging", nil},
 }
 
-// requireCleanEnd keeps a library's trace from passing for healthy while work is pending and nothing advances.
-// A test that passed has ended where it meant to.
+// requireCleanEnd prevents a healthy verdict for a library's trace that ends with pending work and no progress. A test that
+// passed is exempt, since it stopped on purpose.
 func requireCleanEnd(c *combiner) {
 	isLast := c.followsWrites && c.t.Life == c.t.Lives-1
 	if !isLast || c.in.Test == raftdiag.TestPassed || !c.in.IsLibraryTrace() {
@@ -35,11 +35,11 @@ func requireCleanEnd(c *combiner) {
 	if r := findLostCommits(c); r != nil {
 		c.add(r)
 	}
-	u := replay.FindUnfinished(c.t, c.in.Patience())
+	u := replay.FindUnfinished(c.t, c.in.pat)
 	if u == nil {
 		return
 	}
-	proof := check.AddQuotes(c.in.Cite(u.Since, "pending from here on"), c.in.Cite(u.Until, "the log ends here")...)
+	proof := check.AddQuotes(c.in.cite(u.Since, "pending from here on"), c.in.cite(u.Until, "the log ends here")...)
 	if fault, ok := overdueWork[u.Work]; ok && u.IsOverdue {
 		r := c.in.NewMistake(fault.mistake, fault.cause, u.Nodes, u.Since, proof, "%s", u.Says)
 		if u.Until.Lane != u.Since.Lane {
@@ -63,7 +63,8 @@ func requireCleanEnd(c *combiner) {
 	}
 }
 
-// findLostCommits looks for a restart of the whole cluster that loses its log. A test may start a second cluster.
+// findLostCommits looks for a restart of the whole cluster that loses its log. It skips tests, which may start a second
+// cluster.
 func findLostCommits(c *combiner) *Result {
 	if c.previous == nil || c.in.Test != raftdiag.NoTest {
 		return nil
@@ -72,7 +73,7 @@ func findLostCommits(c *combiner) *Result {
 	if commit == 0 {
 		return nil
 	}
-	proof := append(c.in.Cite(committed, "the last commit before the restart"), c.in.Cite(restart, "it starts empty")...)
+	proof := append(c.in.cite(committed, "the last commit before the restart"), c.in.cite(restart, "it starts empty")...)
 	r := c.in.NewMistake("state-not-durable", "log-lost", c.t.Nodes, restart, proof,
 		"the nodes restarted with empty logs, and the entries committed up to index %d are lost", commit)
 	r.Assumes = "the cluster was meant to keep its data"

@@ -15,7 +15,8 @@ var mistakeEffects = map[string][]string{
 	"wrong-member-id":     {"wrong-peer-address"},
 }
 
-// concerns reports whether o lasts, and is about one of the nodes of a mistake.
+// concerns reports whether o is about one of a mistake's nodes, and is either ongoing or a violation that the mistake leads
+// to.
 func concerns(mistake, o *Result) bool {
 	isNamed := func(n string) bool { return slices.Contains(mistake.Causes[0].Nodes, n) || n == mistake.Node.String() }
 	if v := o.Violation; v != nil {
@@ -28,13 +29,13 @@ func concerns(mistake, o *Result) bool {
 	return o.IsOngoing() && isAbout
 }
 
-// unlessHarmless drops a mistake from which nothing has followed.
+// unlessHarmless drops a mistake that had no consequences.
 func unlessHarmless(c *combiner, r *Result) bool {
 	return slices.ContainsFunc(slices.Concat(c.states, c.results), func(o *Result) bool { return concerns(r, o) })
 }
 
-// explainByMistake names a mistake in the impossible states and the stalls that follow from it. If there are none,
-// it stands for itself, in the place of what other checks have found about its nodes.
+// explainByMistake attaches the mistake r to the impossible states and stalls that it caused. If there are none, r is kept
+// as a separate result, and replaces what other checks have found about its nodes.
 func explainByMistake(c *combiner, r *Result) bool {
 	isFiled := false
 	for _, s := range c.states {

@@ -13,17 +13,19 @@ import (
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
-// The rules and edits of gateSteps, but for those of impossible states.
+// The general rules and edits of gateSteps. Those for impossible states are in combine_states.go.
 
 // unlessAnyEarlierResult is Fallback, except that impossible states do not count.
 func unlessAnyEarlierResult(c *combiner, _ *Result) bool { return len(c.earlier) == 0 }
 
-// replaceHeldUpStalls drops the stalls that a frozen loop held up. It drops the freeze instead
-// if something of its term got stuck for another reason.
+// replaceBlockedStalls drops the stalls that the frozen loop r caused. It drops r instead if an entry of the same term got
+// stuck for another reason.
 func replaceHeldUpStalls(c *combiner, r *Result) bool {
 	f := r.Freeze
-	isHeldUp := func(o *Result) bool { // a leader whose rows waited too may show its term twice
-		return o.Stall != nil && o.Stall.Tenure.Lane == f.Tenure.Lane && o.Stall.Tenure.Term == f.Tenure.Term && f.Covers(o.Stall.From)
+	isHeldUp := func(o *Result) bool {
+		// If the freeze also delayed the leader's rows, one term may appear as two tenures.
+		isSameLeadership := o.Stall != nil && o.Stall.Tenure.Lane == f.Tenure.Lane && o.Stall.Tenure.Term == f.Tenure.Term
+		return isSameLeadership && f.Covers(o.Stall.From)
 	}
 	if slices.ContainsFunc(c.results, func(o *Result) bool { return o.IsStuck && o.term() == f.Tenure.Term && !isHeldUp(o) }) {
 		return false
@@ -42,7 +44,7 @@ func (c *combiner) findStuck(terms ...raftdiag.Term) *Result {
 	return nil
 }
 
-// extendStallToVacancy tells of nodes without a leader in the stall of the last leader.
+// extendStallToVacancy adds to the last leader's stall which nodes were then left without a leader.
 func extendStallToVacancy(c *combiner) {
 	who := c.in.LeaderlessNodes()
 	if len(who) == 0 {
@@ -53,7 +55,7 @@ func extendStallToVacancy(c *combiner) {
 		return
 	}
 	if r.State == check.Down && !slices.ContainsFunc(c.t.Lanes, func(l *timeline.Lane) bool { _, leads := l.LeadsAtEnd(); return leads }) {
-		r.To = check.Moment{} // that its leader stepped down did not end it
+		r.To = check.Moment{} // the outage outlasts the leader's term
 	}
 	r.Says += fmt.Sprintf("; then %s %s left without a leader", phrase.NodeIDs(who), phrase.Plural(len(who), "is", "are"))
 }
@@ -83,23 +85,24 @@ func extendStallToLaterTerms(c *combiner) {
 			return
 		}
 		later := generic.Filter(c.t.Tenures(), func(ten *timeline.Tenure) bool { return ten.Term > r.term() })
-		if len(later) > 0 && later[len(later)-1].Term == c.in.LastLeaderTerm() && !slices.ContainsFunc(later, (*timeline.Tenure).IsAccepted) &&
-			c.in.FindCommitAfter(r) == nil {
+		hasLastLeader := len(later) > 0 && later[len(later)-1].Term == c.in.LastLeaderTerm()
+		if hasLastLeader && !slices.ContainsFunc(later, (*timeline.Tenure).IsAccepted) && c.in.FindCommitAfter(r) == nil {
 			r.To = check.Moment{}
 		}
 		return
 	}
 }
 
-// unlessLeaderlessAlready drops a time without a leader if an earlier check has found one that lasts.
+// unlessLeaderlessAlready drops a leaderless period if an earlier check has found an ongoing one with the cause no-tick.
 func unlessLeaderlessAlready(c *combiner, _ *Result) bool {
 	return !slices.ContainsFunc(c.earlier, func(o *Result) bool {
-		return o.Point() == catalogue.NoLeader && o.IsOngoing() && len(o.Causes) > 0 && o.Causes[len(o.Causes)-1].Name == "no-tick"
+		lacksTicks := len(o.Causes) > 0 && o.Causes[len(o.Causes)-1].Name == "no-tick"
+		return o.Point() == catalogue.NoLeader && o.IsOngoing() && lacksTicks
 	})
 }
 
-// replaceUnlikeStalls drops the stalls under flapping leaders if they stop at three or more
-// different failure points, or if most of those leaders commit: each is then only the place where its entry was when the term ended.
+// replaceIncidentalStalls drops the stalls under flapping leaders if they have three or more different failure points, or if
+// most of those leaders commit. Each stall then only shows how far its entry had got when the term ended.
 func replaceUnlikeStalls(c *combiner, r *Result) bool {
 	isUnder := func(o *Result) bool { return o.Stall != nil && slices.Contains(r.LeaderTerms, o.term()) }
 	points := map[*catalogue.Hypothesis]bool{}
@@ -113,12 +116,12 @@ func replaceUnlikeStalls(c *combiner, r *Result) bool {
 	return true
 }
 
-// replaceUnloggedCommits drops the stalls that follow a leader's apply stall, where a majority has
-// their entries and only the lines of single entries show the commit index. Programs write those where they apply.
+// replaceUnloggedCommits drops the stalls that follow a leader's ongoing apply stall and may only lack a commit line. A
+// program that logs commits entry by entry does so as it applies them, so those lines stop too.
 func replaceUnloggedCommits(c *combiner, r *Result) bool {
 	c.results = slices.DeleteFunc(c.results, func(o *Result) bool {
-		if o.Stall == nil || o.At.Lane != r.At.Lane || o.At.I < r.At.I || !r.IsOngoing() ||
-			o.Point() != nil && o.Point() != catalogue.NoCommitAdvance {
+		followsApplyStall := o.Stall != nil && o.At.Lane == r.At.Lane && o.At.I >= r.At.I
+		if !followsApplyStall || !r.IsOngoing() || o.failsBeforeCommit() {
 			return false
 		}
 		return !o.At.Lane.SamplesCommit()
@@ -131,10 +134,11 @@ func unlessStallExplainsTimeouts(c *combiner, r *Result) bool {
 	return r.Assumes == "" || unlessEntryIsStalled(c, r)
 }
 
-// joinAlike adds the nodes and lines of a result to an earlier one of its step that lasts, and has the same cause.
+// joinAlike merges an ongoing result into another ongoing result of the same step that has the same first cause.
 func joinAlike(c *combiner, r *Result) bool {
 	for i, o := range c.results {
-		if slices.Contains(c.earlier, o) || !o.IsOngoing() || !r.IsOngoing() || o.Causes[0].Name != r.Causes[0].Name {
+		areBothOngoing := o.IsOngoing() && r.IsOngoing()
+		if slices.Contains(c.earlier, o) || !areBothOngoing || o.Causes[0].Name != r.Causes[0].Name {
 			continue
 		}
 		if o.Point() == nil && r.Point() != nil {
@@ -149,17 +153,18 @@ func joinAlike(c *combiner, r *Result) bool {
 	return true
 }
 
-// unlessOngoing drops a result if an earlier one holds up writes to the end of the logs.
+// unlessOngoing drops a result if an earlier one blocks writes until the end of the logs.
 func unlessOngoing(c *combiner, _ *Result) bool {
 	return !slices.ContainsFunc(c.earlier, func(o *Result) bool { return o.State != check.Impaired && o.IsOngoing() })
 }
 
-// unlessClientsSearchLeader drops a follower's refusals while another fault holds up writes: clients that time out try other nodes.
+// unlessClientsSearchLeader drops a follower's rejections while another fault blocks writes: clients that time out try other
+// nodes.
 func unlessClientsSearchLeader(c *combiner, r *Result) bool {
 	return r.Causes[0].Name != "not-leader" || unlessOngoing(c, r)
 }
 
-// unlessProposalsAreExplained drops a result if an earlier one holds up writes in its term, or to the end of the logs.
+// unlessProposalsAreExplained drops a result if an earlier one blocks writes in its term, or until the end of the logs.
 func unlessProposalsAreExplained(c *combiner, r *Result) bool {
 	return unlessOngoing(c, r) && !slices.ContainsFunc(c.earlier, func(o *Result) bool {
 		return o.State != check.Impaired && o.term() == r.term()
@@ -175,16 +180,16 @@ func unlessApplyStalls(c *combiner, r *Result) bool {
 	})
 }
 
-// unlessSnapshotsStop drops a snapshot loop if the gates show where the snapshots stop, which says more.
+// unlessSnapshotsStop drops a snapshot loop if the gates show where the snapshots stop, which is more specific.
 func unlessSnapshotsStop(c *combiner, r *Result) bool { return !c.in.IsLagging(r.Node) }
 
-// unlessQuorumIsDown drops a result if lines prove that too many voters are down, which says more.
+// unlessQuorumIsDown drops a result if lines prove that too many voters are down, which is more specific.
 func unlessQuorumIsDown(c *combiner, _ *Result) bool {
 	return len(QuorumDown.Run(c.in)) == 0
 }
 
-// dropInjectedFaults drops what a Go test may have done on purpose: in a test that passed, all
-// but lasting mistakes in the code; in one that failed, what had ended by then, if something else lasts.
+// dropInjectedFaults drops faults that a Go test may have injected. If the test passed, only ongoing bugs remain. If it
+// failed with an ongoing fault, the injectable faults that do not explain the failure are dropped.
 func dropInjectedFaults(c *combiner) {
 	hasPassed := c.in.Test == raftdiag.TestPassed
 	if !hasPassed && (c.in.Test != raftdiag.TestFailed || !slices.ContainsFunc(c.results, (*Result).IsOngoing)) {
@@ -194,7 +199,11 @@ func dropInjectedFaults(c *combiner) {
 	isLocated := slices.ContainsFunc(c.results, func(r *Result) bool { return r.IsOngoing() && r.Point() != nil })
 	c.results = slices.DeleteFunc(c.results, func(r *Result) bool {
 		isInjected := len(r.Causes) == 0 || causes.Has(r.Causes[0].Name, causes.IsInjectable)
-		return hasPassed && (isInjected || !r.IsOngoing()) || isInjected && (!r.IsOngoing() || r.State == check.Impaired && isLocated)
+		if hasPassed {
+			return isInjected || !r.IsOngoing()
+		}
+		isSideIssue := r.State == check.Impaired && isLocated
+		return isInjected && (!r.IsOngoing() || isSideIssue)
 	})
 	if n := before - len(c.results); n > 0 {
 		summary := phrase.CountOf(n, "incident") + " that the test may have injected " + phrase.Plural(n, "is", "are") + " omitted"
@@ -215,8 +224,8 @@ func keepAsHint(c *combiner, r *Result) bool {
 	return false
 }
 
-// fileUnderAbsenceOrLeader explains lost forwards by the absence of their sender. Else it makes
-// them a cause of an earlier result of their leader: what stops its appends or its loop keeps proposals from it too.
+// fileUnderAbsenceOrLeader explains lost forwards by the absence of their sender. Otherwise it adds them as a cause to an
+// earlier result about their leader: a fault that stops the leader's appends or its loop also stops incoming proposals.
 func fileUnderAbsenceOrLeader(c *combiner, r *Result) bool {
 	isOfLeader := func(o *Result) bool {
 		return o.State != check.Impaired && o.Leader != nil && *o.Leader == *r.Leader
@@ -234,7 +243,7 @@ func fileUnderAbsenceOrLeader(c *combiner, r *Result) bool {
 	return true
 }
 
-// fileUnderDeadReceiver makes forwards to a node that had died a cause of the result of its death.
+// fileUnderDeadReceiver adds forwards to a dead node as a cause to the result that reports the node as down.
 func fileUnderDeadReceiver(c *combiner, r *Result) bool {
 	if !c.in.IsDown(r.Receiver) {
 		return true
@@ -251,7 +260,7 @@ func fileUnderDeadReceiver(c *combiner, r *Result) bool {
 	return true
 }
 
-// unlessEntryIsStalled drops what the result of a stalled entry tells already.
+// unlessEntryIsStalled drops a result if a stuck or still waiting entry is already reported.
 func unlessEntryIsStalled(c *combiner, _ *Result) bool {
 	return !slices.ContainsFunc(c.results, func(o *Result) bool { return o.Stall != nil && (o.IsStuck || o.IsOngoing()) })
 }
@@ -260,16 +269,17 @@ func unlessEntryIsStalled(c *combiner, _ *Result) bool {
 func unlessApplyIsExplained(c *combiner, r *Result) bool {
 	h := catalogue.ApplyStalled
 	return !slices.ContainsFunc(c.results, func(o *Result) bool {
-		return o.Point() == h || len(o.Suspects) > 0 && o.Suspects[0].Name == h.Name && namesNode(o, r.Node)
+		isTopSuspect := len(o.Suspects) > 0 && o.Suspects[0].Name == h.Name
+		return o.Point() == h || isTopSuspect && namesNode(o, r.Node)
 	})
 }
 
-// unlessNodeIsNamed drops a result whose node a cause or an impossible state names.
+// unlessNodeIsNamed drops a result whose node already appears in a cause or an impossible state.
 func unlessNodeIsNamed(c *combiner, r *Result) bool {
 	return !slices.ContainsFunc(slices.Concat(c.states, c.results), func(o *Result) bool { return namesNode(o, r.Node) })
 }
 
-// namesNode reports whether n is a node of an impossible state, or of a cause of another result.
+// namesNode reports whether n appears in r's violation or, if r has none, in one of its causes.
 func namesNode(r *Result, n raftdiag.NodeID) bool {
 	if r.Violation != nil {
 		return slices.Contains(r.Violation.Nodes, n.String())
@@ -277,13 +287,13 @@ func namesNode(r *Result, n raftdiag.NodeID) bool {
 	return slices.ContainsFunc(r.Causes, func(x raftdiag.Cause) bool { return slices.Contains(x.Nodes, n.String()) })
 }
 
-// unlessBlamed drops a result whose node one of the three functions below has listed. Unlike
-// unlessNodeIsNamed, it lets the checks after them find several things about one node.
+// unlessBlamed drops a result whose node is in c.blamed. Only the three functions below change that list, so unlike
+// unlessNodeIsNamed it lets later checks report several faults of one node.
 func unlessBlamed(c *combiner, r *Result) bool {
 	return !slices.Contains(c.blamed, r.Node.String())
 }
 
-// blameNodesOfCauses begins the list anew, with the nodes that causes name.
+// blameNodesOfCauses resets c.blamed to the nodes of all causes found so far.
 func blameNodesOfCauses(c *combiner) {
 	c.blamed = nil
 	for _, r := range c.results {
@@ -304,15 +314,14 @@ func blameNode(c *combiner, r *Result) bool {
 	return true
 }
 
-// noteHeldUpWrites notes for unlessWritesWereHeldUp whether a result so far may have cost a write.
+// noteBlockedWrites records for unlessWritesWereBlocked whether any result so far may have blocked a write.
 func noteHeldUpWrites(c *combiner) {
 	c.wasHeldUp = slices.ContainsFunc(c.results, func(r *Result) bool { return r.State != check.Impaired })
 }
 
 func unlessWritesWereHeldUp(c *combiner, _ *Result) bool { return !c.wasHeldUp }
 
-// unlessFaultExplainsIt drops a lost quorum if that is confirmed already, or another failure
-// point has no time of its end.
+// unlessFaultExplainsIt drops a lost quorum if one is already confirmed, or if another confirmed failure has no end time.
 func unlessFaultExplainsIt(c *combiner, _ *Result) bool {
 	return !slices.ContainsFunc(c.results, func(o *Result) bool {
 		return o.Point() == catalogue.NoQuorum || o.Point() != nil && o.To.Time == nil
@@ -328,7 +337,7 @@ func lowerInferredPoints(c *combiner) {
 	}
 }
 
-// noteLaterCommits gives each result that cost no write the line that shows a later commit.
+// noteLaterCommits attaches the line of a later commit to each result that blocked no write.
 func noteLaterCommits(c *combiner) {
 	for _, r := range c.results {
 		if r.State == check.Impaired {

@@ -9,7 +9,7 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
 )
 
-// joinStalls makes one incident of the stalls of successive leaders between which nothing commits.
+// joinStalls merges the stalls of successive leaders into one incident if nothing commits between them.
 func joinStalls(c *combiner) {
 	stalls := generic.Filter(c.results, func(r *Result) bool { return r.Stall != nil && r.Stall.Tenure.Lane != nil })
 	slices.SortStableFunc(stalls, func(a, b *Result) int { return cmp.Compare(a.term(), b.term()) })

@@ -29,8 +29,8 @@ func (c *combiner) findDuplicateIDs() (list []raftdiag.Violation) {
 	return list
 }
 
-// dropStatesOfSharedIDs drops what the log of an id shows that several processes use: their
-// terms, logs and votes are not those of one node.
+// dropStatesOfSharedIDs drops the impossible states of an ID that several processes use: its lane mixes the terms, logs and
+// votes of different nodes.
 func dropStatesOfSharedIDs(c *combiner) {
 	var shared []string
 	for _, v := range c.findDuplicateIDs() {
@@ -46,8 +46,8 @@ func dropStatesOfSharedIDs(c *combiner) {
 // passOnDuplicateIDs gives the later checks the ids that several processes use.
 func passOnDuplicateIDs(c *combiner) { c.in.DuplicateIDs = c.findDuplicateIDs() }
 
-// setAsideUnprovenStates takes out the states that their lines do not prove, so that nothing
-// is explained by them.
+// setAsideUnprovenStates removes the states that their lines do not prove, so that they are not used to explain other
+// results.
 func setAsideUnprovenStates(c *combiner) {
 	isUnproven := func(s *Result) bool { return !c.in.IsProven(s.Violation) }
 	c.unproven = generic.Filter(c.states, func(s *Result) bool { return s.Life == c.t.Life && isUnproven(s) })
@@ -61,11 +61,11 @@ func addUnprovenStates(c *combiner) {
 	}
 }
 
-// stateEffects lists the impossible states that stop writes, those first from which others follow.
+// stateEffects lists the impossible states that block writes, causes before their consequences.
 var stateEffects = []struct {
 	name     string
 	point    *catalogue.Hypothesis
-	ofLeader bool                                     // it holds up the entry that waits under that leader
+	ofLeader bool                                     // it blocks the entry that is pending under that leader
 	leadsTo  func(c *combiner, state, r *Result) bool // whether r follows from it
 }{
 	{"log-regressed", catalogue.NoCommitAdvance, true, isStallOfNode},
@@ -93,18 +93,19 @@ func isStallOfProgress(c *combiner, state, r *Result) bool {
 	if r.Point() == catalogue.NoCommitAdvance {
 		c.consequences = append(c.consequences, r)
 	}
-	return slices.Contains(c.consequences, r) || r.Point() == nil || r.Point() == catalogue.NoQuorum || r.Point() == catalogue.NoBroadcast
+	isExplainable := r.Point() == nil || r.Point() == catalogue.NoQuorum || r.Point() == catalogue.NoBroadcast
+	return isExplainable || slices.Contains(c.consequences, r)
 }
 
 // isDisruptionByAddressee reports whether the disruptive node of r is the one whose messages
 // arrive elsewhere: it hears no leader, and campaigns.
 func isDisruptionByAddressee(_ *combiner, state, r *Result) bool {
-	return r.Point() == catalogue.NoLeader && len(r.Causes) > 0 && r.Causes[0].Name == "disruptive-node" &&
-		slices.Contains(r.Causes[0].Nodes, state.At.Event().To.String())
+	isDisruption := r.Point() == catalogue.NoLeader && len(r.Causes) > 0 && r.Causes[0].Name == "disruptive-node"
+	return isDisruption && slices.Contains(r.Causes[0].Nodes, state.At.Event().To.String())
 }
 
-// fileUnderImpossibleStates makes each state the cause of what follows from it, whatever the rows
-// say otherwise. A state that nothing follows from gets a result of its own.
+// fileUnderImpossibleStates makes each state the cause of the results that follow from it, overriding their failure points.
+// A state without such consequences gets a result of its own.
 func fileUnderImpossibleStates(c *combiner) {
 	for _, effect := range stateEffects {
 		for _, state := range c.states {
@@ -134,8 +135,8 @@ func fileUnderImpossibleStates(c *combiner) {
 	}
 }
 
-// attribute makes an impossible state the first cause of r, and h its failure point. If a graver
-// state did so before, this one is only a further cause.
+// attribute makes an impossible state the first cause of r, and h its failure point. If a more serious state has already
+// done so, this one is only appended as a further cause.
 func (c *combiner) attribute(r, state *Result, h *catalogue.Hypothesis) {
 	cause := state.AsCause()
 	if slices.Contains(c.consequences, r) {

@@ -11,7 +11,7 @@ import (
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
-// FindGaps returns what the logs of the group's last life do not carry.
+// findGaps returns the evidence that is missing from the logs of the group's last life.
 func (in *Input) FindGaps() []check.CoverageGap {
 	var out []check.CoverageGap
 	if b, ok := in.findMissingLogs(); ok {
@@ -23,8 +23,8 @@ func (in *Input) FindGaps() []check.CoverageGap {
 	return append(out, in.findMissingLines()...)
 }
 
-// findMissingLines returns the gaps of logs that lack lines: other nodes received what their
-// nodes sent, and they do not show it.
+// findMissingLines returns a gap for each incomplete part of a log: peers received messages that the sender's log does not
+// show.
 func (in *Input) findMissingLines() []check.CoverageGap {
 	var out []check.CoverageGap
 	for _, l := range in.t.Lanes {
@@ -50,10 +50,8 @@ func (in *Input) findMissingLines() []check.CoverageGap {
 	return out
 }
 
-// findMissingLogs returns the gap of the nodes that are known and whose logs are not given.
-// The log of a leader shows where its own entries stopped, whoever else is
-// missing; what a client of the missing node had to bear only that node's log
-// shows.
+// findMissingLogs returns the gap for known nodes whose logs were not provided. A leader's log shows where its own entries
+// stopped whichever logs are missing, but only a node's own log shows how its clients were served.
 func (in *Input) findMissingLogs() (check.CoverageGap, bool) {
 	voters := in.allVoters()
 	var missing []raftdiag.NodeID
@@ -78,8 +76,7 @@ func (in *Input) findMissingLogs() (check.CoverageGap, bool) {
 	return check.NewLogGap(phrase.NodeIDs(missing), open), true
 }
 
-// findWarningsOnly returns the gap of logs that print only what goes wrong: their level
-// is warnings and errors, and what stops without one does not show.
+// findWarningsOnly returns the gap for logs that contain only warnings and errors, and so cannot show a silent stall.
 func (in *Input) findWarningsOnly() (check.CoverageGap, bool) {
 	var who []raftdiag.NodeID
 	for _, l := range in.t.Lanes {
@@ -105,8 +102,7 @@ func (in *Input) findWarningsOnly() (check.CoverageGap, bool) {
 	}, true
 }
 
-// printsRoutineLines reports whether a lane prints anything of what goes on while nothing is
-// wrong.
+// printsRoutineLines reports whether a lane has any events of normal operation.
 func printsRoutineLines(l *timeline.Lane) bool {
 	for _, k := range []raftdiag.Kind{raftdiag.State, raftdiag.Ready, raftdiag.ProgressRow, raftdiag.LogRow,
 		raftdiag.Outgoing, raftdiag.Sent, raftdiag.HandedOver, raftdiag.Received,

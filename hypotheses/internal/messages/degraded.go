@@ -15,9 +15,8 @@ import (
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
-// findUnknownVoter looks for a node that counts itself among the voters, campaigns and
-// hears from no leader, while a leader's configurations and Progress rows never
-// had it. One that was removed was in them once.
+// findUnknownVoter looks for a node that considers itself a voter, campaigns and hears from no leader, and that has never
+// been in the leader's configurations or Progress rows. A removed node would have appeared there earlier.
 func (in *Input) findUnknownVoter(n raftdiag.NodeID) []*Result {
 	l := in.t.Lane(n)
 	if l == nil || l.Elections(l.Bounds()) < in.pat.Rounds {
@@ -36,10 +35,7 @@ func (in *Input) findUnknownVoter(n raftdiag.NodeID) []*Result {
 			!slices.ContainsFunc(ten.Lane.Peers(), func(p raftdiag.NodeID) bool { return p != ten.Leader }) {
 			continue
 		}
-		if slices.Contains(ten.Lane.Peers(), n) || slices.ContainsFunc(theirs, func(p timeline.Proof) bool {
-			c := p.Event().Config
-			return slices.Contains(slices.Concat(c.Voters, c.VotersOutgoing, c.Learners, c.LearnersNext), n)
-		}) {
+		if slices.Contains(ten.Lane.Peers(), n) || slices.ContainsFunc(theirs, includesNode(n)) {
 			return nil
 		}
 		at := own[len(own)-1]
@@ -53,14 +49,12 @@ func (in *Input) findUnknownVoter(n raftdiag.NodeID) []*Result {
 	return nil
 }
 
-// canOthersCommit reports whether the voters that are not down are a quorum, and some
-// other node than n commits.
+// canOthersCommit reports whether the voters that are not down form a quorum, and a node other than n commits.
 func (in *Input) canOthersCommit(n raftdiag.NodeID, down map[raftdiag.NodeID]timeline.Proof, voters *timeline.Voters) bool {
 	return !lacksQuorum(down, voters) && slices.ContainsFunc(in.t.Lanes, func(l *timeline.Lane) bool { return l.Node != n && l.Committed() })
 }
 
-// lacksQuorum reports whether so many voters are down that the others cannot
-// commit.
+// lacksQuorum reports whether the voters in down leave the others without a quorum.
 func lacksQuorum(down map[raftdiag.NodeID]timeline.Proof, voters *timeline.Voters) bool {
 	votes := map[raftdiag.NodeID]bool{}
 	for _, v := range voters.All() {
@@ -70,9 +64,8 @@ func lacksQuorum(down map[raftdiag.NodeID]timeline.Proof, voters *timeline.Voter
 	return len(down) > 0 && voters.Vote(votes) != quorum.VoteWon
 }
 
-// areStoppedTogether reports whether the nodes that are down were stopped on request
-// while the logs of all others ended too: in which order they were stopped says
-// nothing about the cluster.
+// areStoppedTogether reports whether the nodes in down were shut down cleanly at about the time when all other logs end. The
+// order of nodes in a shutdown of the whole cluster is not a fault.
 func (in *Input) areStoppedTogether(down map[raftdiag.NodeID]timeline.Proof) bool {
 	var last raftdiag.Stamp
 	for _, p := range down {
@@ -88,14 +81,18 @@ func (in *Input) areStoppedTogether(down map[raftdiag.NodeID]timeline.Proof) boo
 	})
 }
 
-// findLaggingVoter looks for a voter whose match stays behind the newest leader's commit, for a cause that shows.
+// findLaggingVoter looks for a voter whose match index stays behind the newest leader's commit index.
 func (in *Input) findLaggingVoter(n raftdiag.NodeID) []*Result {
 	tenures, voters := in.t.Tenures(), in.allVoters()
 	if len(tenures) == 0 {
 		return nil
 	}
 	ten := tenures[len(tenures)-1]
-	if ten.Leader == n || !voters.Has(n) && (voters.From == "config" || !ten.StillAddresses(n, in.pat)) {
+	if ten.Leader == n {
+		return nil
+	}
+	mayBeRemoved := func() bool { return voters.From != "config" && !ten.StillAddresses(n, in.pat) }
+	if !voters.Has(n) && (voters.From == "config" || mayBeRemoved()) {
 		return nil
 	}
 	s, ok := ten.Behind(n, in.pat)
@@ -112,8 +109,8 @@ func (in *Input) findLaggingVoter(n raftdiag.NodeID) []*Result {
 		return in.findStuckProgress(&s, n)
 	}
 	found := gateCauses(catalogue.PointAt(p.Stop), c, []*timeline.Place{p})
-	if len(found) == 0 && (!ten.Lane.Passed(in.pat, 3*manyRounds, s.From, s.To) || voters.From != "config" && !ten.StillAddresses(n, in.pat)) {
-		return nil // it may have been removed
+	if len(found) == 0 && (!ten.Lane.Passed(in.pat, 3*manyRounds, s.From, s.To) || mayBeRemoved()) {
+		return nil
 	}
 	at := ten.Lane.Proof(s.From)
 	if p.Head.OK() {
@@ -125,8 +122,8 @@ func (in *Input) findLaggingVoter(n raftdiag.NodeID) []*Result {
 	return one(r)
 }
 
-// findStuckProgress looks for a voter that stays behind at no gate that the logs show. The leader's own
-// Progress rows prove that it does: the last one is as low as one from long before.
+// findStuckProgress handles a lagging voter whose gate is unknown. The leader's Progress rows still prove the lag if they
+// show the same match index for a long time.
 func (in *Input) findStuckProgress(s *timeline.Stall, n raftdiag.NodeID) []*Result {
 	l := s.Tenure.Lane
 	rows := slices.DeleteFunc(l.Rows(n, s.From, s.To), func(p timeline.Proof) bool {
@@ -154,8 +151,14 @@ func (in *Input) IsLagging(n raftdiag.NodeID) bool {
 // append or a heartbeat, while the others commit.
 func (in *Input) findIgnoredNode(n raftdiag.NodeID) []*Result {
 	f, tenures := in.t.Lane(n), in.t.Tenures()
-	if f == nil || len(tenures) == 0 || !f.BeginsWithBoot() || f.Shows(raftdiag.Stopped) > 0 || len(f.Incarnations) > 1 || f.EverLed() ||
-		!f.IsRaftlog() && f.Committed() && f.Shows(raftdiag.Sent) == 0 {
+	if f == nil || len(tenures) == 0 {
+		return nil
+	}
+	runsThroughout := f.BeginsWithBoot() && f.Shows(raftdiag.Stopped) == 0 && len(f.Incarnations) <= 1
+	if !runsThroughout || f.EverLed() {
+		return nil
+	}
+	if !f.IsRaftlog() && f.Committed() && f.Shows(raftdiag.Sent) == 0 { // it takes part without logging its messages
 		return nil
 	}
 	lo, hi := f.Bounds()
@@ -199,7 +202,7 @@ func (in *Input) findIgnoredNode(n raftdiag.NodeID) []*Result {
 	return one(r)
 }
 
-// findDownNodes returns the line that proves it for each node that is down.
+// findDownNodes maps each node that is down to the line that proves it.
 func (in *Input) findDownNodes() (down map[raftdiag.NodeID]timeline.Proof) {
 	for _, n := range in.t.Nodes {
 		if by, _ := in.t.DownProof(n, in.pat); by.OK() {
@@ -212,7 +215,7 @@ func (in *Input) findDownNodes() (down map[raftdiag.NodeID]timeline.Proof) {
 	return down
 }
 
-// findQuorumDown looks for so many voters down that nothing can commit, whether or not an entry waits.
+// findQuorumDown looks for a quorum that is lost because voters are down, whether or not an entry is pending.
 func (in *Input) findQuorumDown() []*Result {
 	voters, down := in.allVoters(), in.findDownNodes()
 	who := slices.DeleteFunc(generic.SortedKeys(down), func(n raftdiag.NodeID) bool { return !voters.Has(n) })
@@ -220,7 +223,7 @@ func (in *Input) findQuorumDown() []*Result {
 		return nil
 	}
 	if !voters.Printed() && len(voters.All()) <= 1 {
-		return nil // one log that lists no voters may be of any cluster
+		return nil // a single log that lists no voters does not show the size of the cluster
 	}
 	last := down[who[0]]
 	var why []raftdiag.Quote
@@ -253,11 +256,15 @@ func (in *Input) isRemoved(n raftdiag.NodeID) bool {
 		return false
 	}
 	configs := tenures[len(tenures)-1].Lane.Configs()
-	has := func(p timeline.Proof) bool {
-		c := p.Event().Config
-		return slices.Contains(slices.Concat(c.Voters, c.VotersOutgoing, c.Learners, c.LearnersNext), n)
-	}
+	has := includesNode(n)
 	return slices.ContainsFunc(configs, has) && !has(configs[len(configs)-1])
+}
+
+// includesNode returns a test for configurations that list n in any role.
+func includesNode(n raftdiag.NodeID) func(config timeline.Proof) bool {
+	return func(config timeline.Proof) bool {
+		return slices.Contains(membersOf(config), n) || slices.Contains(config.Event().Config.LearnersNext, n)
+	}
 }
 
 // findReturnedNode looks for a node that refused connections, and then restarted and caught up.
@@ -275,7 +282,7 @@ func (in *Input) findReturnedNode(n raftdiag.NodeID) []*Result {
 	return one(r)
 }
 
-// findIsolatedNode looks for the first time in which a node campaigned alone, again and again.
+// findIsolatedNode looks for the first period in which a node repeatedly campaigned alone.
 func (in *Input) findIsolatedNode(n raftdiag.NodeID) []*Result {
 	l := in.t.Lane(n)
 	if l == nil {
@@ -300,8 +307,8 @@ func (in *Input) findIsolatedNode(n raftdiag.NodeID) []*Result {
 	return nil
 }
 
-// judgeSingleLog judges a time without a leader of the only node whose log covers it. Whether
-// the others had one, their logs would show.
+// judgeSingleLog judges a leaderless period that only one node's log covers. The result stays open, since the other nodes
+// may have had a leader.
 func (in *Input) judgeSingleLog(v timeline.Vacancy, found []cause) *Result {
 	l, at := v.Lane, v.Lane.Proof(v.From)
 	logs := "the logs of the other nodes"
@@ -353,7 +360,7 @@ func (in *Input) findSnapshotLoops() (results []*Result) {
 	return results
 }
 
-// countAccepts counts the follower's accepts between two places, if the leader sends it no append there.
+// countAccepts counts the follower's accepts between two positions, or returns 0 if the leader sends it an append there.
 // Several accepts of one snapshot show that the leader ignores them, however often it compacts its log.
 func countAccepts(ten *timeline.Tenure, c timeline.Channel, from, to int) (n int) {
 	for _, p := range ten.Lane.All(raftdiag.Sent, from, to) {
@@ -369,7 +376,8 @@ func countAccepts(ten *timeline.Tenure, c timeline.Channel, from, to int) (n int
 	return n
 }
 
-// findRepeatedSnapshot looks for a follower that accepts snapshots, and to the end of the log gets more of them and no append.
+// findRepeatedSnapshot looks for a follower that accepts snapshots, yet is sent more of them and no append until the log
+// ends.
 func (in *Input) findRepeatedSnapshot(ten *timeline.Tenure, c timeline.Channel) []*Result {
 	l, from := ten.Lane, ten.Begin
 	if appends := l.Sends(timeline.Channel{From: c.From, To: c.To, Type: raftdiag.MsgApp}); len(appends) > 0 {

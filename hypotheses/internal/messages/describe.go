@@ -10,8 +10,7 @@ import (
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
-// Describe fills in what the group is: its voters, where each node stood at the end, the
-// ledgers, and notes on members and clocks.
+// describe fills in the group's voters, the final state of each node, the ledgers, and the notes on membership and clocks.
 func (in *Input) Describe(g *raftdiag.Group) {
 	voters := in.allVoters()
 	g.Voters = formatIDs(voters.All())
@@ -41,7 +40,7 @@ func (in *Input) Describe(g *raftdiag.Group) {
 	}
 }
 
-// noteMemberChanges notes who joined and who left by a change of configuration.
+// noteMemberChanges returns a note for each voter that a configuration change added or removed.
 func (in *Input) noteMemberChanges() (notes []raftdiag.Note) {
 	note := func(name, verb string, n raftdiag.NodeID, p timeline.Proof) {
 		summary := fmt.Sprintf("node %s %s the voters", n, verb)
@@ -83,7 +82,7 @@ func (in *Input) describeNode(n raftdiag.NodeID) raftdiag.NodeState {
 	}
 	s.Logged = true
 	_, hi := l.Bounds()
-	numbers := make([]uint64, 0, 4) // one memory for those that the state points to
+	numbers := make([]uint64, 0, 4) // one allocation for the four numbers that s points to
 	put := func(to **uint64, v raftdiag.Index, ok bool) {
 		if ok {
 			numbers = append(numbers, uint64(v))
@@ -114,14 +113,13 @@ func (in *Input) describeNode(n raftdiag.NodeID) raftdiag.NodeState {
 	return s
 }
 
-// DescribeCommits says in words that proposals went through, or is empty if none
-// shows.
+// describeCommits returns a sentence on the progress of the commit index, or "" if the logs show no commit.
 func (in *Input) DescribeCommits() string {
 	var first, last raftdiag.Index
 	seen := false
 	for _, l := range in.t.Lanes {
 		if !printsRoutineLines(l) {
-			continue // the state that it boots with shows no commit
+			continue // the commit index in a boot line is no evidence of progress
 		}
 		for _, i := range l.CommitRange() {
 			if !seen || i < first {
@@ -142,8 +140,8 @@ func (in *Input) DescribeCommits() string {
 // FindCommitAfter returns the first line by which a commit index rises after r begins, or nil.
 func (in *Input) FindCommitAfter(r *Result) *raftdiag.Where { return lineOf(in.findCommitSince(r.At)) }
 
-// findCommitSince returns the first place at which a commit index rises after a line, in the
-// line's own log if it rises there. Other logs are compared by their times.
+// findCommitSince returns the first line after at that raises a commit index. It prefers at's own log, and aligns the others
+// by timestamp.
 func (in *Input) findCommitSince(at timeline.Proof) timeline.Proof {
 	if !at.OK() {
 		return timeline.Proof{}
@@ -179,10 +177,10 @@ func (in *Input) findCommitSince(at timeline.Proof) timeline.Proof {
 func (in *Input) isInstrumented() bool {
 	return slices.ContainsFunc(in.t.Lanes, func(l *timeline.Lane) bool {
 		samplesState := l.BeginsWithBoot() && l.Shows(raftdiag.State) >= in.pat.Rounds // all that a node without peers can trace
-		if l.Tracer() != "" {
+		if l.Tracer() != "" || l.IsRaftlog() {
 			return true
 		}
-		return l.IsRaftlog() || !logsSelectively(l, &in.o) && (samplesState ||
-			l.Shows(raftdiag.Sent)+l.Shows(raftdiag.Received)+l.Shows(raftdiag.Ready)+l.Shows(raftdiag.Proposing) > 0)
+		tracesActivity := l.Shows(raftdiag.Sent)+l.Shows(raftdiag.Received)+l.Shows(raftdiag.Ready)+l.Shows(raftdiag.Proposing) > 0
+		return !logsSelectively(l, &in.o) && (samplesState || tracesActivity)
 	})
 }

@@ -13,10 +13,10 @@ import (
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
-// isProbingMajority reports whether the newest leader's last table of progress leaves no quorum to
-// which it replicates: to the others it only probes or sends snapshots. Such a leader
-// commits nothing, and a single status printout shows it. A longer log shows whether that
-// lasts. Right after an election all followers are probed; what they match is 0 then.
+// isProbingMajority reports whether the newest leader's last Progress rows have too many followers in state Probe or
+// Snapshot to leave a quorum. Such a leader commits nothing, and a single status dump shows it. Longer logs are skipped,
+// since they show whether the state persists. A match index of 0 does not count: all followers are probed right after an
+// election.
 func (in *Input) isProbingMajority() bool {
 	tenures := in.t.Tenures()
 	if len(tenures) == 0 || tenures[len(tenures)-1].Lane == nil {
@@ -39,16 +39,23 @@ func (in *Input) isProbingMajority() bool {
 	return voters.Vote(follow) != quorum.VoteWon
 }
 
-// findEarlyStall follows the entry that waits under the newest leader though patience has
-// not run out: where it stands so far is worth knowing, and decides nothing.
+// findEarlyStall follows an entry of the newest leader that is pending but not yet overdue. How far it has got is useful to
+// know, but confirms nothing.
 func (in *Input) findEarlyStall() []*Result {
 	tenures := in.t.Tenures()
-	if len(tenures) == 0 || !in.hasRoutineLines() || in.hasCommit() && !in.isProbingMajority() && in.Test != raftdiag.TestFailed {
+	if len(tenures) == 0 || !in.hasRoutineLines() {
+		return nil
+	}
+	if in.hasCommit() && !in.isProbingMajority() && in.Test != raftdiag.TestFailed {
 		return nil
 	}
 	stall, ok := tenures[len(tenures)-1].Waiting()
-	if !ok || stall.Tenure.Lane.BeginsWithBoot() && stall.Rounds < in.pat.Rounds-1 && in.pat.InfersTypes && !in.isProbingMajority() {
-		return nil // a log from the start that ends with an entry in flight shows no trouble
+	if !ok {
+		return nil
+	}
+	isStillInFlight := stall.Tenure.Lane.BeginsWithBoot() && stall.Rounds < in.pat.Rounds-1 && in.pat.InfersTypes
+	if isStillInFlight && !in.isProbingMajority() {
+		return nil // normal at the end of a log that begins at boot
 	}
 	r, ruling, lines := in.followEntry(&stall)
 	r.IsTentative = len(r.Causes) == 0 && !in.isProbingMajority()
@@ -66,7 +73,7 @@ func (in *Input) findEarlyStall() []*Result {
 	return one(r)
 }
 
-// findUncommitted looks for proposals or appends, and nothing that says whether they commit.
+// findUncommitted looks for proposals or appends whose outcome no log shows.
 func (in *Input) findUncommitted() []*Result {
 	if !in.hasRoutineLines() {
 		return nil
@@ -84,8 +91,8 @@ func (in *Input) findUncommitted() []*Result {
 	return nil
 }
 
-// judgeUncommitted returns that a log shows something that is not known to commit. All points
-// but those in ruledOut stay open.
+// judgeUncommitted returns the result for proposals or entries that are not known to have committed. All failure points
+// except ruledOut stay open.
 func (in *Input) judgeUncommitted(l *timeline.Lane, at timeline.Proof, what string, ruledOut ...*catalogue.Hypothesis) *Result {
 	role, _ := l.RoleAt(at.I + 1)
 	lack, note := "nothing in these logs shows a commit", "no commit follows"
@@ -132,8 +139,7 @@ func (in *Input) hasCommit() bool {
 	})
 }
 
-// findTooLittleRead keeps a group whose logs are read by their words from passing for
-// healthy where no line shows that entries commit.
+// findTooLittleRead prevents a healthy verdict for heuristically parsed logs in which no commit index rises.
 func (in *Input) findTooLittleRead() []*Result {
 	if !in.isAllReadByWords() {
 		return nil
@@ -147,7 +153,7 @@ func (in *Input) findTooLittleRead() []*Result {
 	}
 	const ask = "describe the log in a format file (raftdiag explain format-files), or log more (raftdiag explain logging)"
 	r := in.newResult(check.Open, timeline.Proof{}, 0,
-		fmt.Sprintf("heuristic parsing recognised %s in these logs, too few to tell whether entries commit", countFacts(n)))
+		fmt.Sprintf("heuristic parsing recognised %s in these logs, too few to tell whether entries commit", phrase.CountOf(n, "event")))
 	r.Ask(ask)
 	for _, h := range catalogue.Points {
 		*r.Finding(h) = check.Finding{Says: "too little of these logs was recognised", Missing: slices.Clone(h.Lines), Ask: ask}
@@ -155,16 +161,8 @@ func (in *Input) findTooLittleRead() []*Result {
 	return one(r)
 }
 
-func countFacts(n int) string {
-	if n == 1 {
-		return "1 event"
-	}
-	return fmt.Sprintf("%d events", n)
-}
-
-// isForwardedAndCommitted reports whether all that a node forwards from a place on arrives
-// at nodes whose commit rises after it: then the group goes on, and only this
-// node does not see it.
+// isForwardedAndCommitted reports whether every proposal that l forwards, starting at position from, reaches a node whose
+// commit index then rises. If so, the group makes progress and only this node does not see it.
 func (in *Input) isForwardedAndCommitted(l *timeline.Lane, from int) bool {
 	some := false
 	for _, c := range l.Channels(timeline.Out) {

@@ -14,10 +14,9 @@ import (
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
-// findLongElections judges times without a leader that ended: lanes that are no quorum
-// without one another went through many campaigns between the same two
-// leaders. Before the first leader of all its own lane is enough: the others,
-// whose logs begin with their boot, had none either.
+// findLongElections judges leaderless periods that ended: between the same two leaders, enough voters to block a quorum went
+// through many campaigns. For the group's first leader its own campaigns suffice, since the other nodes, whose logs begin at
+// boot, had no leader either.
 func (in *Input) findLongElections() (results []*Result) {
 	closed, founding := in.sortVacancies().closed, in.sortVacancies().founding
 	if len(closed) == 0 {
@@ -40,7 +39,9 @@ func (in *Input) findLongElections() (results []*Result) {
 				_, hi := v.Lane.Bounds()
 				from, _ := v.Lane.RoleAt(v.From)
 				to, _ := v.Lane.RoleAt(min(v.To+1, hi))
-				if from.Term >= before && from.Term < after && to.Term <= after && (to.Term == after || from.Term == before) && voters.Has(n) {
+				isBetweenLeaders := from.Term >= before && from.Term < after && to.Term <= after
+				adjoinsLeader := to.Term == after || from.Term == before
+				if isBetweenLeaders && adjoinsLeader && voters.Has(n) {
 					votes[n] = false
 					vacs = append(vacs, v)
 				}
@@ -79,8 +80,7 @@ func (in *Input) findLongElections() (results []*Result) {
 	return results
 }
 
-// findDisruptiveNodes looks for a node that deposes leaders by its term, again and
-// again, and never leads.
+// findDisruptiveNodes looks for a node that repeatedly deposes leaders with a higher term, and never leads.
 func (in *Input) findDisruptiveNodes() (results []*Result) {
 	type deposed struct {
 		n     int
@@ -95,7 +95,8 @@ func (in *Input) findDisruptiveNodes() (results []*Result) {
 	}
 	for _, ten := range in.t.Tenures() {
 		n, p, ok := ten.Deposer()
-		if !ok || leaders[n] || in.t.Transferred(ten.Term+1) || in.isNeverAccepted(ten) {
+		isDeposedByNonLeader := ok && !leaders[n]
+		if !isDeposedByNonLeader || in.t.Transferred(ten.Term+1) || in.isNeverAccepted(ten) {
 			continue
 		}
 		d := by[n]
@@ -126,8 +127,8 @@ func (in *Input) isNeverAccepted(ten *timeline.Tenure) bool {
 	return !ten.IsAccepted() && ten.Lane.Coverage(timeline.In, raftdiag.MsgAppResp, in.pat) != timeline.NotLogged
 }
 
-// findFlappingLeaders looks for leaders one after another that commit nothing, and for logs that
-// end with one brief leadership after another.
+// findFlappingLeaders looks for consecutive leaders that commit nothing, and for logs that end with a series of brief
+// leaderships.
 func (in *Input) findFlappingLeaders() (results []*Result) {
 	const leaders = 5
 	tenures := in.t.Tenures()
@@ -156,8 +157,12 @@ func (in *Input) findFlappingLeaders() (results []*Result) {
 // few seconds, or has not lasted that long where its log ends.
 func (in *Input) isBrief(ten *timeline.Tenure) bool {
 	tenures := in.t.Tenures()
-	isLost := ten.Ended == "term" || ten.Ended == "stepped down" || ten.Ended == "log end" && ten == tenures[len(tenures)-1]
-	return isLost && !in.t.Transferred(ten.Term) && ten.Lane.StampNear(ten.Begin) != raftdiag.NoStamp && ten.Duration() < in.pat.Clock
+	isLost := ten.Ended == "term" || ten.Ended == "stepped down"
+	isCurrent := ten.Ended == "log end" && ten == tenures[len(tenures)-1]
+	if !isLost && !isCurrent {
+		return false
+	}
+	return !in.t.Transferred(ten.Term) && ten.Lane.StampNear(ten.Begin) != raftdiag.NoStamp && ten.Duration() < in.pat.Clock
 }
 
 func hasHeartbeats(ten *timeline.Tenure) bool { return ten.Heartbeats() > 0 }
@@ -201,8 +206,8 @@ func (in *Input) judgeFlapping(run []*timeline.Tenure) *Result {
 	return in.confirm(r, point)
 }
 
-// findEndlessVotes looks for elections without end in a log that shows only the requests
-// for votes: term follows term, and no leader is heard of.
+// findEndlessVotes looks for an election storm in heuristically parsed logs: vote requests in many terms, and no sign of a
+// leader.
 func (in *Input) findEndlessVotes() (results []*Result) {
 	if !in.isAllReadByWords() {
 		return results
@@ -210,7 +215,7 @@ func (in *Input) findEndlessVotes() (results []*Result) {
 	for _, l := range in.t.Lanes {
 		if l.EverLed() || l.Prints(timeline.In, raftdiag.MsgApp)+l.Prints(timeline.In,
 			raftdiag.MsgHeartbeat)+l.Prints(timeline.Out, raftdiag.MsgApp) > 0 {
-			return results // somebody led
+			return results // there was a leader
 		}
 	}
 	for _, l := range in.t.Lanes {

@@ -10,8 +10,7 @@ import (
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
-// newViolation returns the result for an impossible state. at and term say where it shows;
-// its consequences are found by them.
+// newViolation returns the result for an impossible state. at and term locate it, and are used to find its consequences.
 func (in *Input) newViolation(name string, unsafe bool, nodes []raftdiag.NodeID, at timeline.Proof, term raftdiag.Term,
 	evidence []raftdiag.Quote, summary string, args ...any) *Result {
 	doc, _ := catalogue.Lookup(name)
@@ -36,14 +35,14 @@ func (in *Input) AddViolation(list []*Result, r *Result) []*Result {
 	return append(list, r)
 }
 
-// AsCause returns an impossible state as the cause of what follows from it.
+// asCause converts r's impossible state to a cause.
 func (r *Result) AsCause() raftdiag.Cause {
 	v := r.Violation
 	return raftdiag.Cause{Name: v.Name, Nodes: v.Nodes, Summary: v.Summary, Evidence: v.Evidence, Remedy: v.Remedy}
 }
 
-// FollowHeldEntry follows the entry that waits under the leader whose state is impossible,
-// though patience has not run out. It returns nil if no entry waits.
+// followBlockedEntry follows the entry that is pending under the leader with an impossible state, even if it is not yet
+// overdue. It returns nil if no entry is pending.
 func (in *Input) FollowHeldEntry(state *Result) *Result {
 	at := state.At
 	if !at.OK() {
@@ -61,8 +60,7 @@ func (in *Input) FollowHeldEntry(state *Result) *Result {
 	return nil
 }
 
-// ConfirmState returns the result for an impossible state that nothing else follows from,
-// with h as its failure point.
+// confirmState returns the result, with failure point h, for an impossible state that explains no other result.
 func (in *Input) ConfirmState(state *Result, h *catalogue.Hypothesis) *Result {
 	at := state.At
 	r := in.newResult(check.Impaired, at, 0, state.Violation.Summary)

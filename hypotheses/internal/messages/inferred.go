@@ -7,17 +7,18 @@ import (
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
-// AskExact settles what rests on inferred facts.
+// askExact is the advice for a finding that depends on inferred fields.
 const AskExact = "log the term, index and recipient of each message (raftdiag explain logging)"
 
-// askFormat settles what rests on lines that were read by their words.
+// askFormat is the advice for a finding that depends on heuristically parsed lines.
 const askFormat = "check the quoted lines against the program's source, or describe the log in a format file " +
 	"(raftdiag explain format-files)"
 
-// restsOnInference reports whether a line proves little: it leaves out a part of what it says, which
-// was inferred from the lines before it, and the log of the message's other end does not agree.
+// restsOnInference reports whether p is weak evidence: some of its fields were inferred from earlier lines, and the log at
+// the message's other end does not confirm them.
 func (in *Input) restsOnInference(p timeline.Proof) bool {
-	const telling = raftdiag.InferredTerm | raftdiag.InferredTo | raftdiag.InferredIndex // a role and a commit index last
+	// An inferred role or commit index is reliable, since it persists from line to line.
+	const telling = raftdiag.InferredTerm | raftdiag.InferredTo | raftdiag.InferredIndex
 	e := p.Event()
 	if e.Set&telling == 0 {
 		return false
@@ -39,7 +40,7 @@ func (in *Input) restsOnInference(p timeline.Proof) bool {
 	return true
 }
 
-// isReadByWords reports whether no exact rule read a line.
+// isHeuristic reports whether p was parsed heuristically rather than by an exact rule.
 func (in *Input) isReadByWords(p timeline.Proof) bool {
 	if in.o.ByWords == nil {
 		return false
@@ -50,8 +51,8 @@ func (in *Input) isReadByWords(p timeline.Proof) bool {
 	return in.o.ByWords(p.Position().Source)
 }
 
-// IsProven reports whether the lines of a violation prove it. Lines that were read by their words
-// prove nothing unsafe, and no duplicate id: words can mistake who wrote a line.
+// isProven reports whether the lines of a violation prove it. Heuristically parsed lines prove neither a safety violation
+// nor a duplicate ID, since they may be attributed to the wrong node.
 func (in *Input) IsProven(v *raftdiag.Violation) bool {
 	needsExactLines := v.Unsafe || v.Name == "duplicate-id"
 	return !slices.ContainsFunc(v.Evidence, func(q raftdiag.Quote) bool {

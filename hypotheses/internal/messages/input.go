@@ -11,14 +11,13 @@ import (
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
-// An Input is one life of one group, as the checks see it.
+// An input is one life of one group, as the checks see it.
 type Input struct {
-	// Two facts come from earlier checks, since they change what a later one finds.
-	// Steps of combine set them.
-	DuplicateIDs []raftdiag.Violation // proven; a cause of any time without a leader
-	Stalls       []*timeline.Stall    // what a leader refuses during one is its consequence
+	// Findings of earlier checks that later checks depend on. Edits in gateSteps set them.
+	DuplicateIDs []raftdiag.Violation // proven ones; a cause of any leaderless period
+	Stalls       []*timeline.Stall    // they explain the proposals that a leader rejects meanwhile
 
-	Test raftdiag.TestOutcome // how the Go test ended that wrote the logs; NoTest for other logs
+	Test raftdiag.TestOutcome // of the Go test that wrote the logs; NoTest for other logs
 
 	t   *timeline.Timeline
 	o   check.Options
@@ -28,8 +27,8 @@ type Input struct {
 	campaigns    map[campaign]timeline.Proof  // cached by findCampaign
 	vacancies    *vacancies                   // cached by sortVacancies
 	leaderMissed timeline.Proof               // shows that the last leader has fallen silent; see confirmLeaderless
-	inferred     map[raftdiag.Position]bool   // quoted lines that prove little, see restsOnInference
-	guessed      map[raftdiag.Position]bool   // quoted lines that were read by their words
+	inferred     map[raftdiag.Position]bool   // quoted lines that are weak evidence; see restsOnInference
+	guessed      map[raftdiag.Position]bool   // quoted lines that were parsed heuristically
 	assumed      map[raftdiag.Position]string // see assume
 }
 
@@ -44,18 +43,22 @@ func NewInput(t *timeline.Timeline, o check.Options) *Input {
 	return &Input{Test: o.Test, t: t, o: o, pat: pat}
 }
 
-// logsSelectively reports whether each message type of a lane has a log statement of its own, so
-// that one type says nothing about another. So it is with debug prints, and with the servers that packs describe.
+// logsSelectively reports whether each message type of a lane has its own log statement, so that seeing one type does not
+// imply that another would be logged. That holds for debug prints, and for the servers that packs describe.
 func logsSelectively(l *timeline.Lane, o *check.Options) bool {
 	lo, hi := l.Bounds()
 	if hi == lo {
 		return false
 	}
 	source := l.Position(lo).Source
-	return o.ByWords != nil && o.ByWords(source) || o.SystemOf != nil && answer.IsProduct(o.SystemOf(source)) && l.Shows(raftdiag.Ready) == 0
+	if o.ByWords != nil && o.ByWords(source) {
+		return true
+	}
+	return o.SystemOf != nil && answer.IsProduct(o.SystemOf(source)) && l.Shows(raftdiag.Ready) == 0
 }
 
-// assume notes that what a line is quoted for rests on an assumption about the logging, unless that is empty.
+// assume records an assumption about the logging, which a result inherits if p is its first evidence. An empty one is
+// ignored.
 func (in *Input) assume(words string, p timeline.Proof) {
 	if words == "" {
 		return
@@ -66,7 +69,7 @@ func (in *Input) assume(words string, p timeline.Proof) {
 	in.assumed[p.Position()] = words
 }
 
-// quote returns the line of p as evidence, with a format for what it says; nil if p has no line.
+// quote returns the line of p as evidence, with a formatted caption. It returns nil if p has no line.
 func (in *Input) quote(p timeline.Proof, says string, args ...any) []raftdiag.Quote {
 	if p.OK() && len(args) > 0 {
 		says = fmt.Sprintf(says, args...)
@@ -74,7 +77,7 @@ func (in *Input) quote(p timeline.Proof, says string, args ...any) []raftdiag.Qu
 	return in.cite(p, says)
 }
 
-// cite is quote with a plain text.
+// cite is quote with a literal caption.
 func (in *Input) cite(p timeline.Proof, says string) []raftdiag.Quote {
 	if !p.OK() {
 		return nil
@@ -99,7 +102,7 @@ func (in *Input) cite(p timeline.Proof, says string) []raftdiag.Quote {
 	return []raftdiag.Quote{q}
 }
 
-// allVoters returns the voters as any log shows them.
+// allVoters returns the group's final voters, from the best source among the logs.
 func (in *Input) allVoters() timeline.Voters {
 	if in.voters == nil {
 		v := in.findVoters()
@@ -142,8 +145,8 @@ func (in *Input) votersWithoutLog() []raftdiag.NodeID {
 	return out
 }
 
-// isAllReadByWords reports whether all that a group's logs say was told by their words: no
-// dialect knows them, and what was not understood may be what matters.
+// isAllHeuristic reports whether all of the group's logs were parsed heuristically, so that important lines may have been
+// missed.
 func (in *Input) isAllReadByWords() bool {
 	if in.o.ByWords == nil {
 		return false
@@ -156,15 +159,14 @@ func (in *Input) isAllReadByWords() bool {
 	return len(in.t.Lanes) > 0
 }
 
-// manyRounds is how many times the patience a time without a leader must have lasted
-// to count although a leader was found in the end.
+// manyRounds multiplies the patience where stronger evidence is needed, as for a leaderless period that ended.
 const manyRounds = 2
 
 // testElection is how long the nodes of a Go test may take for their first campaign. Tests
 // use short election timeouts, and give up after a few of them.
 const testElection = 500 * time.Millisecond
 
-// IsDown reports whether a line proves that a node is down where the logs end.
+// isDown reports whether a line proves that n is down at the end of the logs.
 func (in *Input) IsDown(n raftdiag.NodeID) bool {
 	by, _ := in.t.DownProof(n, in.pat)
 	return by.OK()

@@ -10,8 +10,8 @@ import (
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
-// gateSteps is all that is done with one life of a group, in order. A step runs checks, with the
-// rules by which their results depend on earlier ones, or it edits the results so far.
+// gateSteps is the pipeline for one life of a group. A step either runs checks, with rules that relate their results to
+// earlier ones, or edits the results so far.
 var gateSteps = []gateStep{
 	// Impossible states. Those that identify a bug come before those that follow from it.
 	run(StaleLogVote),
@@ -33,7 +33,7 @@ var gateSteps = []gateStep{
 	{edit: setAsideUnprovenStates},
 	{edit: passOnDuplicateIDs},
 
-	// Writes that are held up.
+	// Blocked or delayed writes.
 	run(StalledEntry),
 	run(OrphanEntry, unlessAnyEarlierResult),
 	run(FrozenLoop, replaceHeldUpStalls),
@@ -59,13 +59,13 @@ var gateSteps = []gateStep{
 	run(ApplyFailures, unlessApplyIsExplained),
 	{edit: fileUnderImpossibleStates},
 
-	// Writes of which nothing shows that they commit.
+	// Writes that are not known to commit.
 	run(RepeatedWarnings),
 	run(EarlyStall),
 	run(AbsentMajority, unlessOngoing, unlessQuorumIsDown),
 	run(Uncommitted, unlessOngoing, unlessStateIsImpossible),
 
-	// Trouble of nodes that no result names yet.
+	// Faults of nodes that no result names yet.
 	{edit: blameNodesOfCauses},
 	{edit: blameNodesOfStates},
 	{edit: noteHeldUpWrites},
@@ -79,7 +79,7 @@ var gateSteps = []gateStep{
 	run(RestartAfterPanic, unlessBlamed),
 	run(AbsentMember, unlessNodeIsNamed, unlessWritesWereHeldUp),
 
-	// What stays open.
+	// Unproven findings, library mistakes and final edits.
 	{edit: lowerInferredPoints},
 	{edit: addUnprovenStates},
 	{edit: noteHeldUpWrites},
@@ -117,7 +117,7 @@ func run(check *Check, rules ...rule) gateStep {
 	return gateStep{checks: []gateCheck{{check, rules}}}
 }
 
-// byNode joins steps whose checks look at each node: it takes their results node by node.
+// byNode merges steps whose checks examine each node, so that their results are ordered by node.
 func byNode(steps ...gateStep) (joined gateStep) {
 	for _, s := range steps {
 		joined.checks = append(joined.checks, s.checks...)
@@ -141,13 +141,13 @@ type combiner struct {
 	followsWrites bool               // the checks that start from a stuck write are selected
 
 	results  []*Result // all but impossible states
-	earlier  []*Result // those of them that there were before the current step
+	earlier  []*Result // results as it was before the current step
 	states   []*Result // the impossible states of this life and of earlier ones
 	unproven []*Result // see setAsideUnprovenStates
 	notes    []raftdiag.Note
 
 	blamed       []string  // see unlessBlamed
-	wasHeldUp    bool      // see noteHeldUpWrites
+	wasHeldUp    bool      // see noteBlockedWrites
 	consequences []*Result // the results that follow from an impossible state
 }
 

@@ -38,7 +38,7 @@ func (in *Input) IsLibraryTrace() bool {
 	return in.isInstrumented()
 }
 
-// NewMistake returns the result for a mistake that costs no write. name is a row of reword.Advice.
+// newMistake returns the result for a mistake that blocks no write. name is a row of reword.Advice.
 func (in *Input) NewMistake(name, causeName string, nodes []raftdiag.NodeID, at timeline.Proof, proof []raftdiag.Quote,
 	says string, args ...any) *Result {
 	says = fmt.Sprintf(says, args...)
@@ -69,9 +69,3 @@ func (in *Input) lastTenure() *timeline.Tenure {
 	}
 	return nil
 }
-
-// Cite returns the line of p as evidence, with what it shows.
-func (in *Input) Cite(p timeline.Proof, says string) []raftdiag.Quote { return in.cite(p, says) }
-
-// Patience is how long something may wait in these logs.
-func (in *Input) Patience() timeline.Patience { return in.pat }

@@ -101,7 +101,8 @@ func (in *Input) findMisaddedMembers() (results []*Result) {
 	}
 	proof := in.quote(config, "the configuration of leader %s", ten.Leader)
 	if len(unlisted) > 0 {
-		r := in.NewMistake("wrong-member-id", "membership-mismatch", unlisted, config, proof, "%s %s, and cannot campaign", phrase.NodeIDs(unlisted),
+		r := in.NewMistake("wrong-member-id", "membership-mismatch", unlisted, config, proof,
+			"%s %s, and cannot campaign", phrase.NodeIDs(unlisted),
 			phrase.Plural(len(unlisted), "was added under an ID that is not its own", "were added under IDs that are not their own"))
 		in.confirmLeaderless(r, unlisted)
 		results = append(results, r)

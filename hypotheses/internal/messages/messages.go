@@ -7,7 +7,7 @@ import (
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
-// listSent returns the messages of some types that a lane's node sent and that print their term, in log order.
+// listSent returns the messages of the given types that l's node sent and logged with a term, in log order.
 func listSent(l *timeline.Lane, types ...raftdiag.MessageType) []timeline.Proof {
 	var places []int32
 	for _, c := range l.Channels(timeline.Out) {
@@ -28,7 +28,8 @@ func listSent(l *timeline.Lane, types ...raftdiag.MessageType) []timeline.Proof 
 // lookBack is how many messages of a channel findLastBefore examines, so that the checks take linear time.
 const lookBack = 64
 
-// findLastBefore returns the last message of some channels before a line that keep accepts, within the same run of the process.
+// findLastBefore returns the last message before p, within the same run of the process, whose channel satisfies isOf and
+// whose event satisfies keep.
 func findLastBefore(p timeline.Proof, d timeline.Direction, isOf func(timeline.Channel) bool,
 	keep func(*raftdiag.Event) bool) timeline.Proof {
 	l, last := p.Lane, timeline.Proof{}
@@ -64,6 +65,10 @@ func incarnationAt(p timeline.Proof) timeline.Incarnation {
 func isAppend(c timeline.Channel) bool {
 	return c.Type == raftdiag.MsgApp || c.Type == raftdiag.MsgSnap
 }
+
+// isFromLeader reports whether only a leader sends the messages of c.
+func isFromLeader(c timeline.Channel) bool { return isAppend(c) || c.Type == raftdiag.MsgHeartbeat }
+
 func isAppendResponse(c timeline.Channel) bool { return c.Type == raftdiag.MsgAppResp }
 func isAccept(e *raftdiag.Event) bool {
 	return e.Has(raftdiag.HasTerm|raftdiag.HasIndex|raftdiag.HasReject) && !e.Reject

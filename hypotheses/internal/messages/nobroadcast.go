@@ -8,6 +8,7 @@ import (
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
+// broadcastCauses explains H1: the leader sends the blocked voters no append for the entry.
 func broadcastCauses(c *stalledEntry, blocked []*timeline.Place) []cause {
 	var out []cause
 	l := c.s.Tenure.Lane
@@ -58,7 +59,7 @@ func broadcastCauses(c *stalledEntry, blocked []*timeline.Place) []cause {
 	return append(c.configCauses(), out...)
 }
 
-// leaderLoopCauses names what the leader's own loop shows when it sends nothing.
+// leaderLoopCauses returns the fault in the leader's Raft loop, if any, that explains why it sends nothing.
 func (c *stalledEntry) leaderLoopCauses(who []raftdiag.NodeID) []cause {
 	l := c.s.Tenure.Lane
 	if l == nil {
@@ -78,7 +79,7 @@ func (c *stalledEntry) leaderLoopCauses(who []raftdiag.NodeID) []cause {
 	return nil
 }
 
-// configCauses quotes what applications say of their own configuration.
+// configCauses returns a cause if the leader's application has reported a bad configuration.
 func (c *stalledEntry) configCauses() []cause {
 	var out []cause
 	if l := c.s.Tenure.Lane; l != nil {

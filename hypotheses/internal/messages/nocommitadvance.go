@@ -8,6 +8,7 @@ import (
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
+// commitCauses explains H5: a majority has acknowledged the entry, but the leader's commit index does not advance.
 func commitCauses(c *stalledEntry) []cause {
 	var out []cause
 	leader := c.s.Tenure.Leader
@@ -23,7 +24,7 @@ func commitCauses(c *stalledEntry) []cause {
 		m := p.Marks[timeline.Matched]
 		row, lastIndex, ok := l.LastRow(c.s.From, c.s.To)
 		ok = ok && lastIndex < c.s.Index
-		if at, held := c.majorityAt(); !ok && held { // it may have healed: a majority held the entry, and the leader did not
+		if at, held := c.majorityAt(); !ok && held { // the leader's log may have been too short only for a while
 			row, lastIndex, ok = l.ShortRow(at, c.s.To, c.s.Index)
 		}
 		switch {
@@ -53,7 +54,7 @@ func commitCauses(c *stalledEntry) []cause {
 	return out
 }
 
-// quoteMatches quote the followers' match.
+// quoteMatches quotes the lines that show the followers matching the entry.
 func (c *stalledEntry) quoteMatches() []raftdiag.Quote {
 	var out []raftdiag.Quote
 	for _, p := range c.places {

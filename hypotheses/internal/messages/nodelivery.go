@@ -10,6 +10,7 @@ import (
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
+// deliveryCauses explains H2: the appends to the blocked voters, or their responses, do not arrive.
 func deliveryCauses(c *stalledEntry, blocked []*timeline.Place) []cause {
 	var out []cause
 	for _, p := range blocked {
@@ -26,7 +27,7 @@ func deliveryCauses(c *stalledEntry, blocked []*timeline.Place) []cause {
 	return out
 }
 
-// linkCauses explains why what goes from one node to another does not arrive.
+// linkCauses explains why messages from one node do not reach another.
 func (c *stalledEntry) linkCauses(p *timeline.Place, from, to raftdiag.NodeID) []cause {
 	t := c.in.t
 	who := []raftdiag.NodeID{from, to}
@@ -81,22 +82,21 @@ func (c *stalledEntry) linkCauses(p *timeline.Place, from, to raftdiag.NodeID) [
 // isPersistedUnlogged reports whether a follower's lost response is one of the messages that
 // raft-rs hands out separately, in a log that shows no hand-over at all.
 func isPersistedUnlogged(p *timeline.Place) bool {
-	if p.Stop != timeline.Heard || !p.Reply.OK() || p.Marks[p.Stop].Late || p.Lane.Shows(raftdiag.HandedOver) > 0 || p.Lane.IsRaftlog() {
+	isResponseLost := p.Stop == timeline.Heard && p.Reply.OK() && !p.Marks[p.Stop].Late
+	if !isResponseLost || p.Lane.Shows(raftdiag.HandedOver) > 0 || p.Lane.IsRaftlog() {
 		return false
 	}
 	ready, ok := p.Lane.Last(raftdiag.Ready, p.Reply.I)
 	return ok && ready.Event().Persisted > 0 && ready.Event().Immediate == 0
 }
 
-// isAfterStall reports whether a line is of a later time than the stall: its node knew by then
-// that the entry was committed.
+// isAfterStall reports whether p's node already knew the entry to be committed when it logged p.
 func (c *stalledEntry) isAfterStall(p timeline.Proof) bool {
 	commit, ok := p.Lane.CommitAt(p.I)
 	return ok && commit >= c.s.Index && !c.isOfOneVoter
 }
 
-// arrivesTooLate reports whether a receive of the voter stands after its node moved on
-// to a later term.
+// arrivesTooLate reports whether receipt k of pr is a message of the leader's term that arrived in a later term.
 func (c *stalledEntry) arrivesTooLate(pr *timeline.Pairing, k int) bool {
 	if pr.To == nil {
 		return false
@@ -105,13 +105,13 @@ func (c *stalledEntry) arrivesTooLate(pr *timeline.Pairing, k int) bool {
 	return ok && role.Term > c.s.Tenure.Term && c.isOfTenure(pr.To, int(pr.Receives[k]))
 }
 
-// isOfTenure reports whether a message is of the leader's term.
+// isOfTenure reports whether the message at position i carries the leader's term.
 func (c *stalledEntry) isOfTenure(l *timeline.Lane, i int) bool {
 	term, ok := l.Proof(i).Term()
 	return ok && term == c.s.Tenure.Term
 }
 
-// laneEnd returns the end of the lane that the stall allows to look at.
+// laneEnd returns the end of the part of l that is relevant to the stall.
 func (c *stalledEntry) laneEnd(l *timeline.Lane) int {
 	if l == c.s.Tenure.Lane {
 		return c.s.To
@@ -120,8 +120,8 @@ func (c *stalledEntry) laneEnd(l *timeline.Lane) int {
 	return hi
 }
 
-// lossCauses tells a cut link from a lossy one by what passes between the two
-// nodes while the entry is stuck.
+// lossCauses distinguishes a partition from a slow or lossy link by the traffic between the two nodes while the entry is
+// stuck.
 func (c *stalledEntry) lossCauses(p *timeline.Place, from, to raftdiag.NodeID) []cause {
 	who := []raftdiag.NodeID{from, to}
 	ev := c.place(p).Evidence
@@ -170,7 +170,7 @@ func (c *stalledEntry) lossCauses(p *timeline.Place, from, to raftdiag.NodeID) [
 			fmt.Sprintf("of the messages from node %s to node %s while the entry is pending, %d are lost and %d arrive: %s",
 				from, to, there.lost, there.passed, there.describe()), ev}}
 	case there.passed > 0 && back.passed > 0 && back.lost > 0:
-		// What is late here answers what was lost on the way there.
+		// The delay in this direction comes from losses in the other.
 		return []cause{{"packet-loss", []raftdiag.NodeID{to, from},
 			fmt.Sprintf("of the messages from node %s to node %s while the entry is pending, %d are lost and %d arrive: %s",
 				to, from, back.lost, back.passed, back.describe()), ev}}
@@ -195,18 +195,15 @@ func (in *Input) losesAllAppends() bool {
 	})
 }
 
-// hasSlowRoundTrips reports whether the answers of the voter that the leader heard while
-// the entry waited spent patience on the way, most of them, and nothing is
-// missing but what was sent last.
+// hasSlowRoundTrips reports whether most round trips between the leader and the voter exceeded the patience while the entry
+// was pending, and only the latest messages are missing.
 func (c *stalledEntry) hasSlowRoundTrips(p *timeline.Place) bool {
 	slow, all := c.in.t.Trips(c.s, p.Node, c.in.pat)
 	return slow >= c.in.pat.Rounds && 2*slow > all
 }
 
-// arrivesInBurstLater reports whether answers of the leader's term that arrived when its
-// time was over came in a fourth of the time in which they were sent, by the
-// clock of each end: a way that is only long keeps them as far apart as they
-// were.
+// arrivesInBurstLater reports whether the messages that arrived after the leader's term did so within a quarter of the time
+// over which they were sent, each measured on its own node's clock. Latency alone would preserve their spacing.
 func (c *stalledEntry) arrivesInBurstLater(from, to raftdiag.NodeID) bool {
 	for _, mt := range []raftdiag.MessageType{raftdiag.MsgAppResp, raftdiag.MsgApp, raftdiag.MsgHeartbeatResp, raftdiag.MsgHeartbeat} {
 		pr := c.in.t.Pair(timeline.Channel{From: from, To: to, Type: mt})
@@ -218,7 +215,8 @@ func (c *stalledEntry) arrivesInBurstLater(from, to raftdiag.NodeID) bool {
 				continue
 			}
 			at := int(pr.Receives[r])
-			if pr.To == c.s.Tenure.Lane && at >= c.s.Tenure.End || pr.From == c.s.Tenure.Lane && c.arrivesTooLate(pr, int(r)) {
+			reachesDeposedLeader := pr.To == c.s.Tenure.Lane && at >= c.s.Tenure.End
+			if reachesDeposedLeader || pr.From == c.s.Tenure.Lane && c.arrivesTooLate(pr, int(r)) {
 				sent, came = append(sent, pr.From.StampNear(int(i))), append(came, pr.To.StampNear(at))
 				grain = max(grain, raftdiag.Stamp(pr.From.Grain(int(i))), raftdiag.Stamp(pr.To.Grain(at)))
 			}
@@ -230,16 +228,15 @@ func (c *stalledEntry) arrivesInBurstLater(from, to raftdiag.NodeID) bool {
 	return false
 }
 
-// arrivesInBurst reports whether what arrived of the voter when its answer did was sent
-// over half the time of the wait and came in a fourth of it, by the clock of
-// each end.
+// arrivesInBurst reports whether the voter's responses that arrived around its acknowledgement were sent over at least half
+// of the wait, but arrived within a quarter of it, each measured on its own node's clock.
 func (c *stalledEntry) arrivesInBurst(p *timeline.Place) bool {
 	lane := c.s.Tenure.Lane
 	if p.MatchAt < 0 || lane == nil {
 		return false
 	}
 	wait, heard := lane.StampNear(p.MatchAt)-lane.StampNear(c.s.From), lane.StampNear(p.MatchAt)
-	for _, mt := range []raftdiag.MessageType{raftdiag.MsgAppResp, raftdiag.MsgHeartbeatResp} { // each by itself: they may not go one way
+	for _, mt := range []raftdiag.MessageType{raftdiag.MsgAppResp, raftdiag.MsgHeartbeatResp} { // their routes may differ
 		pr := c.in.t.Pair(timeline.Channel{From: p.Node, To: lane.Node, Type: mt})
 		var first, last raftdiag.Stamp
 		n := 0
@@ -264,20 +261,20 @@ func (c *stalledEntry) arrivesInBurst(p *timeline.Place) bool {
 	return false
 }
 
-// A flow is what passed and what was lost on a link while the entry waited.
+// A flow counts the delivered and lost messages of a link while the entry was pending.
 type flow struct {
 	passed, lost int
-	late         int                    // arrived when the leader led no more
-	runs         int                    // of losses with nothing between that arrived
-	types        [len(linkTypes)][2]int // that arrived, and did not
+	late         int                    // arrived after the leader lost leadership
+	runs         int                    // of consecutive losses
+	types        [len(linkTypes)][2]int // delivered and lost, by type
 }
 
 // linkTypes are the messages by which a link is judged.
 var linkTypes = [...]raftdiag.MessageType{raftdiag.MsgApp, raftdiag.MsgAppResp,
 	raftdiag.MsgSnap, raftdiag.MsgHeartbeat, raftdiag.MsgHeartbeatResp}
 
-// isCut reports whether the link was well but for one time, in which nothing
-// passed. Loss by chance or by type lets something through between.
+// isCut reports whether all losses are consecutive, as in a partition. Random or type-specific loss lets messages through in
+// between.
 func (f flow) isCut() bool { return f.runs == 1 && f.lost >= timeline.DefaultPatience.Rounds }
 
 func (f flow) describe() string {
@@ -293,10 +290,8 @@ func (f flow) describe() string {
 	return s + " arrive"
 }
 
-// countTraffic counts by pairs what was on the link in the time of the stall, which
-// is told in places of the leader's lane. What the other side sent belongs to it
-// if it follows the last message that arrived before and precedes the first one
-// that arrived after.
+// countTraffic counts the messages of a link during the stall, whose bounds are positions in the leader's lane. A follower's
+// message counts if it was sent after the last one to arrive before the stall, and before the first one to arrive after it.
 func (c *stalledEntry) countTraffic(p *timeline.Place, from, to raftdiag.NodeID) flow {
 	f := flow{}
 	lane := c.s.Tenure.Lane
@@ -305,7 +300,7 @@ func (c *stalledEntry) countTraffic(p *timeline.Place, from, to raftdiag.NodeID)
 	}
 	begin := c.s.From
 	if p.Head.OK() {
-		begin = min(begin, p.Head.I) // what waits there is older than the entry
+		begin = min(begin, p.Head.I) // the unacknowledged append may be older than the entry
 	}
 	lo, hi := begin, c.s.To
 	var pairs [len(linkTypes)]*timeline.Pairing
@@ -348,7 +343,7 @@ func (c *stalledEntry) countTraffic(p *timeline.Place, from, to raftdiag.NodeID)
 			} else {
 				continue
 			}
-			if !pr.Vague(k) { // else another one of its header may be the one that arrived
+			if !pr.Vague(k) { // otherwise the receipt may belong to another message with the same header
 				all = append(all, sent{i, pr.ReceiveOf[k] >= 0})
 			}
 		}

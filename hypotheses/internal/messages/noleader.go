@@ -15,12 +15,11 @@ import (
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
-// bootPatience is how many times the patience nodes may wait without a campaign
-// until it is clear that none will come: they sample their state several times
-// in an election timeout.
+// bootPatience multiplies the patience for nodes that have not campaigned yet, since they log their state several times per
+// election timeout.
 const bootPatience = 6
 
-// vacancies are the times without a leader that count, by node.
+// vacancies holds the relevant leaderless periods of each node.
 type vacancies struct {
 	open     map[raftdiag.NodeID]timeline.Vacancy   // to the end of its log
 	closed   map[raftdiag.NodeID][]timeline.Vacancy // long ones that ended
@@ -38,12 +37,12 @@ func (in *Input) sortVacancies() *vacancies {
 	}
 	for _, l := range in.t.Lanes {
 		if lo, hi := l.Bounds(); len(l.All(raftdiag.State, lo, hi))+len(l.Channels(timeline.In))+len(l.Channels(timeline.Out)) == 0 {
-			continue // starts alone: it would not have printed a leader
+			continue // a log without states or messages would not show a leader
 		}
 		for _, v := range l.Vacancies() {
 			switch {
 			case v.Ignored > 0:
-				// Somebody leads in an earlier term, and this node does not follow.
+				// There is a leader of an earlier term, which this node ignores.
 			case v.Open && v.Rounds >= need:
 				all.open[l.Node] = v
 			case !v.Open && (v.Rounds >= manyRounds*in.pat.Rounds || in.isUnanswered(v)):
@@ -70,8 +69,8 @@ func (in *Input) LastLeaderTerm() (last raftdiag.Term) {
 	return last
 }
 
-// isUnanswered reports whether most campaigns of a vacancy that ended brought no answer, and more
-// than one: a vote that is split by chance is answered. Before the first leader, nodes wait for others to start.
+// isUnanswered reports whether v has ended, and several of its campaigns, at least half, got no response. A split vote does
+// get responses. Vacancies before the first leader do not count, since nodes then wait for others to start.
 func (in *Input) isUnanswered(v timeline.Vacancy) bool {
 	role, _ := v.Lane.RoleAt(v.From + 1)
 	if v.Open || !slices.ContainsFunc(in.t.Leaders(), func(c timeline.Claim) bool { return c.Term <= role.Term }) {
@@ -100,7 +99,7 @@ func (in *Input) findLeaderlessEnd() (results []*Result) {
 		results = one(r)
 	}
 	terms := []raftdiag.Term{in.LastLeaderTerm()}
-	for _, ten := range slices.Backward(in.t.Tenures()) { // to the others, a leader that they never heard is none
+	for _, ten := range slices.Backward(in.t.Tenures()) { // a leader that no follower heard does not end their vacancy
 		if ten.Term < terms[0] && len(terms) == 1 {
 			break // the last leader's log is missing
 		}
@@ -122,7 +121,7 @@ func (in *Input) findLeaderAtEnd() (leader raftdiag.NodeID) {
 	for _, v := range open {
 		newest = max(newest, v.Lane.Term())
 	}
-	// Debug prints rarely say whom a follower follows. One that stays in a leader's term may well follow it.
+	// Debug prints rarely name a follower's leader. A follower that stays in a leader's term may well follow it.
 	for _, v := range open {
 		if role, _ := v.Lane.RoleAt(v.To); role.Role == raftdiag.Follower && in.isAllReadByWords() {
 			newest = min(newest, v.Lane.Term())
@@ -156,7 +155,7 @@ func (in *Input) judgeLeaderlessVoters(vacs []timeline.Vacancy, voters timeline.
 		case in.t.Lane(n) == nil:
 			unheard = append(unheard, n) // it may be down, and then the point is the quorum
 		default:
-			// A node that is asked for its vote again and again, where none ever led, has no leader either.
+			// If there never was a leader, a node that is repeatedly asked for its vote has none either.
 			l := in.t.Lane(n)
 			if isAlive[n] = true; len(in.t.Leaders()) == 0 && l.Prints(timeline.In, raftdiag.MsgVote)+l.Prints(timeline.In,
 				raftdiag.MsgPreVote) >= manyRounds*in.pat.Rounds {
@@ -179,13 +178,15 @@ func (in *Input) judgeLeaderlessVoters(vacs []timeline.Vacancy, voters timeline.
 		return in.suspect(r, catalogue.NoLeader, "add "+missing, missing)
 	}
 	isLost, leader := voters.Vote(canLead) == quorum.VoteLost, in.findLeaderAtEnd()
+	hasGhostVoters := len(found) > 0 && found[0].name == "ghost-voters"
+	needsUnheard := len(unheard) > 0 && voters.Vote(isAlive) == quorum.VoteLost
 	switch {
 	case leader != 0 && isLost:
 		return askFor(say("%s (%s), but node %s is the leader where its log ends; more of that log would show whether it still was",
 			noLeader, campaigns, leader), fmt.Sprintf("more of node %s's log", leader))
 	case leader != 0:
 		return nil // those without a leader are cut off
-	case isLost && len(unheard) > 0 && voters.Vote(isAlive) == quorum.VoteLost && (len(found) == 0 || found[0].name != "ghost-voters"):
+	case isLost && needsUnheard && !hasGhostVoters:
 		logs := "the log of " + phrase.NodeIDs(unheard)
 		r := askFor(say("%s (%s); the missing logs would show whether %s %s down", noLeader, campaigns, phrase.NodeIDs(unheard),
 			phrase.Plural(len(unheard), "is", "are")), logs)
@@ -219,8 +220,8 @@ func printsVoteRequests(l *timeline.Lane) bool {
 	return l.Prints(timeline.In, raftdiag.MsgVote)+l.Prints(timeline.Out, raftdiag.MsgVote) > 0
 }
 
-// putDeathsFirst orders the causes of a time without a leader in which too many voters are down:
-// what their panics say, then that they are down, then the rest.
+// putDeathsFirst orders the causes of a leaderless period in which too many voters are down: first the reasons in their
+// panics, then the lost quorum, then the rest.
 func (in *Input) putDeathsFirst(found []cause, gone []raftdiag.NodeID) (out []cause) {
 	var lines []raftdiag.Quote
 	down := slices.DeleteFunc(slices.Clone(gone), func(n raftdiag.NodeID) bool { return !in.IsDown(n) })
@@ -245,9 +246,9 @@ func (in *Input) knowsLeaderAtEnd(n raftdiag.NodeID) bool {
 	return ok && (role.Lead != 0 || role.Role == raftdiag.Leader)
 }
 
-// judgeOutsiders judges nodes that are no voters by their own configuration, know no leader and
-// refuse proposals over and over, where no voter has a log here or is ever heard. A process that
-// was given another node's id waits like that for ever.
+// judgeOutsiders judges leaderless nodes that are not voters in their own configuration and repeatedly reject proposals,
+// when no voter has a log or is ever heard from. A process that was given another node's ID stays in that state
+// indefinitely.
 func (in *Input) judgeOutsiders(open map[raftdiag.NodeID]timeline.Vacancy, voters timeline.Voters) (results []*Result) {
 	if voters.From != "config" || slices.ContainsFunc(voters.All(), func(n raftdiag.NodeID) bool {
 		return in.t.Lane(n) != nil || in.t.EverHeard(n)
@@ -276,8 +277,7 @@ func (in *Input) judgeOutsiders(open map[raftdiag.NodeID]timeline.Vacancy, voter
 	return results
 }
 
-// isUnknownToAll reports whether nobody ever heard a node, and everybody who writes to it
-// has no address for it.
+// isUnknownToAll reports whether no node ever heard from n, and every log reports that it has no address for n.
 func (in *Input) isUnknownToAll(n raftdiag.NodeID) bool {
 	if in.t.EverHeard(n) {
 		return false
@@ -294,10 +294,9 @@ func (in *Input) isUnknownToAll(n raftdiag.NodeID) bool {
 	return found
 }
 
-// hasCommittedWith reports whether entries were committed, one after another, under the
-// voters' configuration, though without some of the voters no quorum can form:
-// then these were there, whether the logs at hand hear them or not. A follower
-// hears its leader alone.
+// hasCommittedWith reports whether several entries committed under this configuration although every quorum needs one of the
+// voters in without. Those voters then exist even if these logs never hear from them, since a follower hears only its
+// leader.
 func (in *Input) hasCommittedWith(voters timeline.Voters, without []raftdiag.NodeID) bool {
 	there := map[raftdiag.NodeID]bool{}
 	for _, n := range voters.All() {
@@ -309,7 +308,7 @@ func (in *Input) hasCommittedWith(voters timeline.Voters, without []raftdiag.Nod
 	return voters.At.Lane.Commits(voters.At.I) >= in.pat.Rounds
 }
 
-// findDeadVoters returns the voters that are down or never were, if the others are no quorum.
+// findDeadVoters returns the voters that are down or never started, if the others do not form a quorum.
 func (in *Input) findDeadVoters(voters timeline.Voters) []raftdiag.NodeID {
 	ghosts := slices.DeleteFunc(voters.All(), func(n raftdiag.NodeID) bool { return !in.isUnknownToAll(n) })
 	if in.hasCommittedWith(voters, ghosts) {

@@ -3,7 +3,6 @@ package messages
 import (
 	"fmt"
 	"slices"
-	"strings"
 
 	"go.etcd.io/raft/v3/quorum"
 
@@ -41,7 +40,7 @@ func (in *Input) emptyVoterCauses() (out []cause) {
 	return out
 }
 
-// vacancyCauses explains why nobody wins.
+// vacancyCauses explains why no candidate wins.
 func (in *Input) vacancyCauses(vacs []timeline.Vacancy, voters timeline.Voters) []cause {
 	out := append(in.emptyVoterCauses(), in.uncountedVoteCauses(vacs, voters)...)
 	for _, v := range in.DuplicateIDs {
@@ -49,8 +48,8 @@ func (in *Input) vacancyCauses(vacs []timeline.Vacancy, voters timeline.Voters) 
 	}
 	silent := map[raftdiag.NodeID]timeline.Tally{}
 	var late []timeline.Proof
-	contested := 0              // candidates that enough voters answer
-	var full []timeline.Vacancy // candidates whose Ready nobody takes
+	contested := 0              // candidates that get responses from a quorum
+	var full []timeline.Vacancy // candidates whose Ready is never consumed
 	for _, v := range vacs {
 		if v.Campaigns == 0 {
 			continue
@@ -67,7 +66,7 @@ func (in *Input) vacancyCauses(vacs []timeline.Vacancy, voters timeline.Voters) 
 		answered := map[raftdiag.NodeID]bool{v.Lane.Node: true}
 		for _, n := range voters.All() {
 			if n != v.Lane.Node {
-				answered[n] = slices.Contains(t.Granted, n) || slices.Contains(t.Refused, n)
+				answered[n] = hasResponded(&t, n)
 			}
 		}
 		if voters.Vote(answered) == quorum.VoteLost && t.Unattributed == 0 {
@@ -110,17 +109,17 @@ func (in *Input) vacancyCauses(vacs []timeline.Vacancy, voters timeline.Voters) 
 	return out
 }
 
-// isReadyUndrained reports whether a candidate's Raft changes its state again and again
-// while its application, which printed its Readys before, takes none.
+// isReadyUndrained reports whether a candidate keeps logging its state while its application, which otherwise logs each
+// Ready, consumes none.
 func (in *Input) isReadyUndrained(v timeline.Vacancy) bool {
 	l := v.Lane
-	return l.Shows(raftdiag.Ready) > 0 && l.Shows(raftdiag.Sent) > 0 && l.Count(raftdiag.State, v.From, v.To) >= in.pat.Rounds &&
+	logsReadies := l.Shows(raftdiag.Ready) > 0 && l.Shows(raftdiag.Sent) > 0
+	return logsReadies && l.Count(raftdiag.State, v.From, v.To) >= in.pat.Rounds &&
 		l.Count(raftdiag.Ready, v.From, v.To)+l.Count(raftdiag.Sent, v.From, v.To) == 0
 }
 
-// transportCauses explains candidates that are answered in the end, and whose
-// transports said before, campaign after campaign, why their requests did not
-// leave for so many voters that none could win.
+// transportCauses returns the send errors of candidates that did get responses eventually, if the errors recur in at least
+// half of the campaigns and affect enough voters to prevent a win.
 func (in *Input) transportCauses(vacs []timeline.Vacancy, voters timeline.Voters) []cause {
 	var out []cause
 	for _, v := range vacs {
@@ -151,14 +150,12 @@ func (in *Input) transportCauses(vacs []timeline.Vacancy, voters timeline.Voters
 	return out
 }
 
-// saysNoVoters reports whether an application says that its configuration is empty.
+// reportsNoVoters reports whether an application's message is about an empty configuration.
 func saysNoVoters(text string) bool {
-	low := strings.ToLower(text)
-	return strings.Contains(low, " 0 voters") || strings.Contains(low, "no voters") ||
-		strings.Contains(low, "empty voter") || strings.Contains(low, "without voters")
+	return mentions(text, " 0 voters", "no voters", "empty voter", "without voters")
 }
 
-// silenceCauses explains candidates that too few voters answer.
+// silenceCauses explains why too few voters respond to the candidates in silent.
 func (in *Input) silenceCauses(vacs []timeline.Vacancy, voters timeline.Voters, silent map[raftdiag.NodeID]timeline.Tally) []cause {
 	var out, links []cause
 	var gone, ghosts []raftdiag.NodeID
@@ -166,7 +163,7 @@ func (in *Input) silenceCauses(vacs []timeline.Vacancy, voters timeline.Voters, 
 	alive := map[raftdiag.NodeID]bool{}
 	for _, n := range voters.All() {
 		alive[n] = true
-		// A proof tells how the logs end, and nothing of a vacancy before that.
+		// DownProof describes the end of the logs, so it does not explain a vacancy that ended earlier.
 		if by, why := in.t.DownProof(n, in.pat); by.OK() && (vacs[0].Open || by.Lane.StampNear(by.I) <= vacs[0].Lane.StampNear(vacs[0].To)) {
 			alive[n] = false
 			gone = append(gone, n)
@@ -193,7 +190,7 @@ func (in *Input) silenceCauses(vacs []timeline.Vacancy, voters timeline.Voters, 
 		me := v.Lane.Node
 		ask = check.AddQuotes(ask, in.quote(t.Ask, "node %s campaigns", me)...)
 		for _, n := range t.Asked {
-			if slices.Contains(t.Granted, n) || slices.Contains(t.Refused, n) || slices.Contains(gone, n) {
+			if hasResponded(&t, n) || slices.Contains(gone, n) {
 				continue
 			}
 			who := []raftdiag.NodeID{me, n}
@@ -221,15 +218,16 @@ func (in *Input) silenceCauses(vacs []timeline.Vacancy, voters timeline.Voters, 
 			fmt.Sprintf("%s %s down", phrase.NodeIDs(gone), phrase.Plural(len(gone), "is", "are")), goneBy})
 	}
 	lost := cause{"quorum-lost", nil, "vote requests are sent, but fewer than a majority respond", ask}
-	// Who is silent together with voters that were heard before may be behind the
-	// same cut.
-	alone := !slices.ContainsFunc(voters.All(), func(n raftdiag.NodeID) bool {
+	// If voters that were heard before are silent too, the unseen ones may just be behind the same partition.
+	areOnlyGhostsSilent := !slices.ContainsFunc(voters.All(), func(n raftdiag.NodeID) bool {
 		return !slices.Contains(ghosts, n) && !slices.Contains(gone, n) && slices.ContainsFunc(vacs, func(v timeline.Vacancy) bool {
 			t, ok := silent[v.Lane.Node]
-			return ok && n != v.Lane.Node && slices.Contains(t.Asked, n) && !slices.Contains(t.Granted, n) && !slices.Contains(t.Refused, n)
+			wasAsked := ok && n != v.Lane.Node && slices.Contains(t.Asked, n)
+			return wasAsked && !hasResponded(&t, n)
 		})
 	})
-	if len(out) == 0 && len(ghosts) > 0 && !in.hasCommittedWith(voters, ghosts) && (alone || slices.ContainsFunc(ghosts, in.isUnknownToAll)) {
+	mayBlameGhosts := len(out) == 0 && len(ghosts) > 0 && !in.hasCommittedWith(voters, ghosts)
+	if mayBlameGhosts && (areOnlyGhostsSilent || slices.ContainsFunc(ghosts, in.isUnknownToAll)) {
 		ghost := cause{"ghost-voters", ghosts, fmt.Sprintf("%s %s in the configuration but never seen", phrase.NodeIDs(ghosts),
 			phrase.Plural(len(ghosts), "is", "are")), check.AddQuotes(in.quote(voters.At, "the configuration"), ghostBy...)}
 		if slices.ContainsFunc(ghosts, in.isUnknownToAll) || len(in.t.Lanes) > 1 && in.areAllFromBoot() {
@@ -244,10 +242,14 @@ func (in *Input) silenceCauses(vacs []timeline.Vacancy, voters timeline.Voters, 
 			slices.ContainsFunc(c.nodes, in.isNeverHeard)
 	}
 	if len(links) > 0 && !slices.ContainsFunc(links, mayBeDown) {
-		// The voters are there, and what keeps the candidates from hearing them is the point.
+		// The voters are running, so the link faults are the primary cause.
 		return append(append(out, links...), lost)
 	}
 	return append(append(out, lost), links...)
+}
+
+func hasResponded(t *timeline.Tally, n raftdiag.NodeID) bool {
+	return slices.Contains(t.Granted, n) || slices.Contains(t.Refused, n)
 }
 
 func (in *Input) isNeverHeard(n raftdiag.NodeID) bool { return !in.t.EverHeard(n) }
@@ -267,8 +269,7 @@ func mostArrive(from, to *timeline.Lane) bool {
 	return 3*received > 2*sent
 }
 
-// countSplitTerms counts the terms without a leader in which several candidates
-// stood.
+// countSplitTerms counts the terms with several candidates and no leader.
 func (in *Input) countSplitTerms() int {
 	led := map[raftdiag.Term]bool{}
 	for _, c := range in.t.Leaders() {

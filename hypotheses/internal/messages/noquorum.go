@@ -12,6 +12,7 @@ import (
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
+// quorumCauses explains H4: too few voters acknowledge the entry, or the leader does not count their acknowledgements.
 func quorumCauses(c *stalledEntry, blocked []*timeline.Place) []cause {
 	var out []cause
 	if gone := c.downVoters(); c.lacksQuorumWithout(gone) {
@@ -49,7 +50,7 @@ func quorumCauses(c *stalledEntry, blocked []*timeline.Place) []cause {
 		answers := heard.OK() && heard.Event().Kind == raftdiag.Received && heard.Event().Type == raftdiag.MsgAppResp
 		accepts := answers && !heard.Event().Reject && heard.Event().Index >= min(p.HeadLast, c.s.Index)
 		if late.Late && late.Proof.OK() && late.Proof.Event().Kind == raftdiag.ProgressRow {
-			row = c.in.cite(late.Proof, late.Why) // the newest row is of the time when all was well again
+			row = c.in.cite(late.Proof, late.Why) // the newest row is from after the recovery
 			match = late.Proof.Event().Match
 		}
 		switch {
@@ -93,15 +94,16 @@ func quorumCauses(c *stalledEntry, blocked []*timeline.Place) []cause {
 			out = append(out, cause{"leader-unmatched", []raftdiag.NodeID{p.Node}, p.Marks[timeline.Matched].Why,
 				c.in.cite(p.Marks[timeline.Matched].Proof, p.Marks[timeline.Matched].Why)})
 		}
-		// A voter that is stopped at an earlier gate takes its part in the loss.
-		if g := p.Stop; !p.Leader && !p.Down.OK() && g < timeline.Matched && p.Marks[g].Answer == timeline.No {
+		// A voter that is stopped at an earlier gate also contributes to the lost quorum.
+		isLiveFollower := !p.Leader && !p.Down.OK()
+		if g := p.Stop; isLiveFollower && g < timeline.Matched && p.Marks[g].Answer == timeline.No {
 			out = append(out, gateCauses(catalogue.PointAt(g), c, []*timeline.Place{&p})...)
 		}
 	}
 	return out
 }
 
-// uncountedAccept returns the cause of an accept that the leader hears and does not count.
+// uncountedAccept returns the cause for an acknowledgement that the leader receives but does not count.
 func uncountedAccept(c *stalledEntry, n raftdiag.NodeID, heard timeline.Proof, match raftdiag.Index, row []raftdiag.Quote) cause {
 	return cause{"progress-uninitialised", []raftdiag.NodeID{n},
 		fmt.Sprintf("node %s's acknowledgement of index %d arrives, but its match index stays at %d", n, heard.Event().Index, match),

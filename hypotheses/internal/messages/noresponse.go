@@ -10,6 +10,7 @@ import (
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
+// responseCauses explains H3: the blocked voters receive the append but do not respond.
 func responseCauses(c *stalledEntry, blocked []*timeline.Place) []cause {
 	var out []cause
 	for _, p := range blocked {
@@ -26,7 +27,7 @@ func responseCauses(c *stalledEntry, blocked []*timeline.Place) []cause {
 			from = pr.I
 		}
 		if p.Reply.OK() && p.Reply.Lane == f && p.Reply.I > from {
-			hi = max(from+1, f.Turn(p.Reply.I)) // what came with the answer is not why it was late
+			hi = max(from+1, f.Turn(p.Reply.I)) // the loop iteration that sends the response cannot explain its delay
 		}
 		receipt := c.in.quote(p.Receipt, "node %s received the append", p.Node)
 		was := len(out)
@@ -44,8 +45,8 @@ func responseCauses(c *stalledEntry, blocked []*timeline.Place) []cause {
 			name := storageCause(q.Event().Text)
 			named(name, c.in.cite(q, q.Event().Text), "node %s's storage failed: %s", p.Node, q.Event().Text)
 		}
-		// It was in a later term before, or the Ready that follows the receipt
-		// shows it: one that campaigns in between may not have heard the append.
+		// The voter's later term counts if it precedes the receipt, or shows in the next Ready. A voter that campaigns in
+		// between may not have processed the append.
 		role, ok := f.RoleAt(from)
 		if !ok || role.Term <= c.s.Tenure.Term {
 			role, ok = f.RoleAt(min(from+16, hi))
@@ -101,8 +102,7 @@ func responseCauses(c *stalledEntry, blocked []*timeline.Place) []cause {
 	return out
 }
 
-// findDisruptor returns the candidate whose request brought a voter into its term, if
-// it never led, with the request.
+// findDisruptor returns the candidate that moved a voter into its term, and the vote request, if that candidate never led.
 func (c *stalledEntry) findDisruptor(f *timeline.Lane, role timeline.RoleStep) (raftdiag.NodeID, timeline.Proof) {
 	for _, ch := range f.Channels(timeline.In) {
 		if ch.Type != raftdiag.MsgVote || ch.From == f.Node ||
@@ -119,18 +119,16 @@ func (c *stalledEntry) findDisruptor(f *timeline.Lane, role timeline.RoleStep) (
 	return 0, timeline.Proof{}
 }
 
-// countTurnsAfter counts the turns of a loop that a lane shows behind the block of a
-// message.
+// countTurnsAfter counts the State and Ready events after a message, which show that the Raft loop is still running.
 func (c *stalledEntry) countTurnsAfter(made timeline.Proof) int {
 	l := made.Lane
 	_, hi := l.Bounds()
 	return l.Count(raftdiag.State, made.I, hi) + l.Count(raftdiag.Ready, made.I, hi)
 }
 
-// hasLogGap reports whether appends' previous entries are beyond the voter's log: that
-// of the one that waits, or over and over those of the ones that follow it. Those
-// must have reached Raft, which a Ready shows that comes of each: where appends
-// are not stepped, none fits either.
+// hasLogGap reports whether the voter's log ends before the previous entry of the pending append, or of several later ones.
+// The later ones count only if a Ready follows most of them: if appends are never stepped, the gap is a consequence and not
+// the cause.
 func (c *stalledEntry) hasLogGap(p *timeline.Place) bool {
 	if !p.Receipt.OK() {
 		return false
@@ -138,7 +136,8 @@ func (c *stalledEntry) hasLogGap(p *timeline.Place) bool {
 	beyond := func(at timeline.Proof) bool {
 		e := at.Event()
 		last, ok := p.Lane.LastAt(at.I)
-		return ok && e.Type == raftdiag.MsgApp && e.Has(raftdiag.HasIndex) && e.Index > last
+		hasPrevIndex := e.Type == raftdiag.MsgApp && e.Has(raftdiag.HasIndex)
+		return ok && hasPrevIndex && e.Index > last
 	}
 	if beyond(p.Receipt) {
 		return true

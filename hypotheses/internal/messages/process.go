@@ -13,7 +13,7 @@ import (
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
-// findDeath looks for a log that ends in a panic. One log does not show whether the others go on.
+// findDeath looks for a log that ends in a panic. The result stays open, since the other nodes may have kept working.
 func (in *Input) findDeath(l *timeline.Lane) []*Result {
 	p, ok := l.Panic()
 	if !ok || len(l.Incarnations) > 0 && l.Incarnations[len(l.Incarnations)-1].Begin > p.I {
@@ -23,7 +23,7 @@ func (in *Input) findDeath(l *timeline.Lane) []*Result {
 	role, _ := l.RoleAt(p.I)
 	who := []raftdiag.NodeID{l.Node}
 	if l.Node == 0 {
-		who = nil // the log does not say whose it is
+		who = nil // the log does not identify its node
 	}
 	line := in.cite(p, "it crashed here")
 	r := in.newResult(check.Open, p, role.Term, summary, append(in.panicCauses(l.Node), cause{"node-down", who, summary, line})...)
@@ -49,7 +49,7 @@ func (in *Input) findRestartAfterPanic(l *timeline.Lane) []*Result {
 	return one(r)
 }
 
-// findOverload returns what a node says of its own ticks and of its processor.
+// findOverload looks for a node that repeatedly reports late ticks or a lack of CPU.
 func (in *Input) findOverload(l *timeline.Lane) []*Result {
 	lo, hi := l.Bounds()
 	var late []timeline.Proof
@@ -69,8 +69,7 @@ func (in *Input) findOverload(l *timeline.Lane) []*Result {
 		fmt.Sprintf("node %s cannot keep up", l.Node)))
 }
 
-// findPause looks for a node that stood still and went on without a restart, while
-// others waited for it.
+// findPause looks for a node that paused and resumed without a restart, while others waited for it.
 func (in *Input) findPause(l *timeline.Lane) []*Result {
 	gap, ok := in.t.Pause(l, in.pat)
 	if !ok {
@@ -88,7 +87,7 @@ func (in *Input) findPause(l *timeline.Lane) []*Result {
 				in.quote(l.Proof(gap.Last+1), "the first line after the pause")...)}}, fmt.Sprintf("node %s was paused, and %s", l.Node, meanwhile)))
 }
 
-// panicCauses reads what a panic says about the log.
+// panicCauses returns the log or storage fault that n's panic message identifies, if any.
 func (in *Input) panicCauses(n raftdiag.NodeID) []cause {
 	l := in.t.Lane(n)
 	if l == nil {

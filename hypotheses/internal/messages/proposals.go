@@ -16,7 +16,7 @@ import (
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
-// findRefusedProposals judges what a node's application says of refused proposals.
+// findRefusedProposals judges the proposals that a node rejects, with one result for each reason.
 func (in *Input) findRefusedProposals(l *timeline.Lane) (results []*Result) {
 	lo, hi := l.Bounds()
 	byCause := map[string][]timeline.Proof{}
@@ -29,18 +29,18 @@ func (in *Input) findRefusedProposals(l *timeline.Lane) (results []*Result) {
 		list := byCause[name]
 		slices.SortStableFunc(list, func(a, b timeline.Proof) int { return cmp.Compare(a.I, b.I) })
 		first := list[0]
-		// A client that tries again elsewhere is served: one refusal is no fault,
-		// and neither are a few among many that are taken.
+		// A client can retry elsewhere, so neither a single rejection nor a few among many accepted proposals are a fault.
 		if taken := in.countAccepted(l, first, list[len(list)-1]); len(list) < in.pat.Rounds && !in.pat.Complete || taken > len(list) {
 			continue
 		}
-		if (name == "not-leader" || name == "forwarding-disabled" && l.Shows(raftdiag.State) == 0) && in.isProbing(l, list) {
+		isFollowerRefusal := name == "not-leader" || name == "forwarding-disabled" && l.Shows(raftdiag.State) == 0
+		if isFollowerRefusal && in.isProbing(l, list) {
 			continue
 		}
 		role, _ := l.RoleAt(first.I + 1)
 		if name == "transfer-in-progress" && !l.Passed(in.pat, 3, first.I, list[len(list)-1].I) && slices.ContainsFunc(in.t.Leaders(),
 			func(c timeline.Claim) bool { return c.Term > role.Term }) {
-			continue // the transfer came to its end in time
+			continue // the transfer completed in time
 		}
 		r := in.newResult(check.Down, first, role.Term,
 			fmt.Sprintf("node %s rejects proposals (%s): %s", l.Node, phrase.Times(len(list)), refusalWords[name]),
@@ -70,7 +70,7 @@ func (in *Input) isProbing(l *timeline.Lane, refusals []timeline.Proof) bool {
 	return 4*retried >= 3*len(refusals)
 }
 
-// findRefusedForwards returns the forwarded proposals that a leader did not take.
+// findRefusedForwards returns the forwarded proposals that a leader dropped.
 func (in *Input) findRefusedForwards(l *timeline.Lane) []timeline.Proof {
 	lo, hi := l.Bounds()
 	return slices.DeleteFunc(l.All(raftdiag.StepFailed, lo, hi), func(p timeline.Proof) bool {
@@ -95,9 +95,8 @@ func refusalGate(name string) timeline.Gate {
 	return timeline.Proposed
 }
 
-// classifyRefusal names why a proposal was refused: by the words of the log first, then
-// by the role of the node. It is empty where another finding covers it or where
-// it cannot be told.
+// classifyRefusal returns the cause of a rejected proposal, from the error text or else from the node's role. It returns ""
+// if the cause is unknown or another finding covers it.
 func (in *Input) classifyRefusal(l *timeline.Lane, p timeline.Proof) string {
 	role, known := l.RoleAt(p.I + 1)
 	has := func(words ...string) bool { return mentions(p.Event().Text, words...) }
@@ -115,7 +114,8 @@ func (in *Input) classifyRefusal(l *timeline.Lane, p timeline.Proof) string {
 	case has("not leader", "not the leader", "notleader", "not a leader"):
 		start, hasBooted := l.Last(raftdiag.Booted, p.I)
 		_, hasCommit := l.CommitAt(p.I)
-		if role.Lead == 0 && (l.ShowsIn() || hasBooted && !hasCommit) && !hearsLeader(l, max(int(role.At), start.I), p.I) {
+		wouldShowLeader := l.ShowsIn() || hasBooted && !hasCommit
+		if role.Lead == 0 && wouldShowLeader && !hearsLeader(l, max(int(role.At), start.I), p.I) {
 			return "" // there is no leader to name
 		}
 		return "not-leader"
@@ -129,7 +129,7 @@ func (in *Input) classifyRefusal(l *timeline.Lane, p timeline.Proof) string {
 		case l.Uncommitted(p.I):
 			return "uncommitted-limit"
 		}
-		// A leader that takes nothing, with nothing uncommitted, is handing over.
+		// A leader that rejects proposals with nothing uncommitted is transferring leadership.
 		return "transfer-in-progress"
 	case known && role.Role != raftdiag.Follower && role.Role != raftdiag.UnknownRole:
 		return ""
@@ -139,9 +139,8 @@ func (in *Input) classifyRefusal(l *timeline.Lane, p timeline.Proof) string {
 	return ""
 }
 
-// hearsLeader reports whether appends or heartbeats of another node arrive between
-// two places. Logs that print no state show by them alone that a node knows its
-// leader.
+// hearsLeader reports whether another node's appends or heartbeats arrive between two positions. In logs without state
+// lines, that is the only sign that a node knows its leader.
 func hearsLeader(l *timeline.Lane, lo, hi int) bool {
 	for _, c := range l.Channels(timeline.In) {
 		if c.Type != raftdiag.MsgApp && c.Type != raftdiag.MsgHeartbeat || c.From == l.Node {
@@ -154,19 +153,17 @@ func hearsLeader(l *timeline.Lane, lo, hi int) bool {
 	return false
 }
 
-// isDuringStall reports whether entries of the leader wait for commit in a stall
-// that is known: then a refusal is the stall's consequence.
+// isDuringStall reports whether position i of a leader's lane lies within a known stall.
 func (in *Input) isDuringStall(l *timeline.Lane, i int) bool {
 	return slices.ContainsFunc(in.Stalls, func(s *timeline.Stall) bool { return s.Tenure.Lane == l && i >= s.From && i < s.To })
 }
 
-// countAccepted counts the node's proposals that went through between the first and the
-// last one that were refused.
+// countAccepted counts the node's successful proposals between its first and last rejected one.
 func (in *Input) countAccepted(l *timeline.Lane, first, last timeline.Proof) int {
 	return max(l.Count(raftdiag.Proposed, first.I+1, last.I), l.Count(raftdiag.Replied, first.I+1, last.I))
 }
 
-// transportCause returns the cause that a transport's error names.
+// transportCause returns the cause for the transport error at p, or nil if the error has no class.
 func (in *Input) transportCause(l *timeline.Lane, to raftdiag.NodeID, p timeline.Proof) []cause {
 	name := errclass.Of(p.Event().Text).InTransport
 	if name == "" {
@@ -176,8 +173,7 @@ func (in *Input) transportCause(l *timeline.Lane, to raftdiag.NodeID, p timeline
 		fmt.Sprintf("the transport from node %s to node %s reports: %s", l.Node, to, p.Event().Text), in.cite(p, p.Event().Text)}}
 }
 
-// nearFailure is how many events before a transport's error the message stands
-// that it is about.
+// nearFailure is the greatest distance, in events, between related lines such as a message and its transport error.
 const nearFailure = 16
 
 // findLostForwards judges MsgProp that a node sends to a leader.
@@ -192,16 +188,16 @@ func (in *Input) findLostForwards(l *timeline.Lane) (results []*Result) {
 		if tail := in.t.UnpairedTail(c); len(tail) > 0 {
 			if p, failed := l.FailuresTo(c.To, tail[0].I, hi); failed && in.t.GoesOn(c.To, c.From, in.pat) {
 				if to := in.t.Lane(c.To); to == nil || to.Prints(timeline.In, c.Type) == 0 {
-					// What was sent before the transport complained may have arrived unseen.
+					// Proposals sent before the transport error may have arrived without being logged.
 					tail = slices.DeleteFunc(tail, func(s timeline.Proof) bool { return s.I < p.I-nearFailure })
 				}
-				lost = tail // the transport says so itself
+				lost = tail // the transport error confirms the loss
 				why = in.transportCause(l, c.To, p)
 			}
 		}
 		lo, _ := l.Bounds()
 		who, detail, assumes := []raftdiag.NodeID{l.Node, c.To}, "they do not arrive", ""
-		// Rows whose heading is lost may stand in the wrong group, where their addressee never led.
+		// Rows whose heading is missing may be attributed to the wrong group, in which their recipient never led.
 		hasLed := slices.ContainsFunc(in.t.Leaders(), func(claim timeline.Claim) bool { return claim.Leader == c.To })
 		if held := l.HeldBack(c, lo, hi, in.pat); hasLed && len(held) > len(lost) {
 			lost, who, detail = held, who[:1], "never hands them to the transport"
@@ -227,7 +223,10 @@ func (in *Input) findLostForwards(l *timeline.Lane) (results []*Result) {
 // message, receives none of them, and has not made entries of them either.
 func (in *Input) findUnreceivedForwards(l *timeline.Lane, c timeline.Channel) (lost []timeline.Proof) {
 	to := in.t.Lane(c.To)
-	if to == nil || to.Prints(timeline.In, c.Type) > 0 || to.Coverage(timeline.In, c.Type, in.pat) != timeline.Logged || !to.BeginsWithBoot() {
+	if to == nil || !to.BeginsWithBoot() {
+		return nil
+	}
+	if to.Prints(timeline.In, c.Type) > 0 || to.Coverage(timeline.In, c.Type, in.pat) != timeline.Logged {
 		return nil
 	}
 	entries := 0
@@ -248,8 +247,8 @@ func (in *Input) findUnreceivedForwards(l *timeline.Lane, c timeline.Channel) (l
 	return lost
 }
 
-// findUnappendedProposals looks for a leader whose log grows by far fewer entries than it
-// receives MsgProp, each of which carries one at least.
+// findUnappendedProposals looks for a leader that appends far fewer entries than it receives MsgProp messages, each of which
+// carries at least one.
 func (in *Input) findUnappendedProposals() []*Result {
 	tenures := in.t.Tenures()
 	if len(tenures) == 0 {

@@ -11,7 +11,7 @@ import (
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
-// A refusal is a follower that rejects appends at one index again and again.
+// A refusal is a follower's repeated rejection of appends at one index.
 type refusal struct {
 	follower, leader raftdiag.NodeID
 	index            raftdiag.Index
@@ -20,9 +20,8 @@ type refusal struct {
 	first, last      timeline.Proof
 }
 
-// findEndlessRejections looks for followers whose rejections never end: a leader that goes
-// back one entry for each rejection, or takes the follower's hint, comes to an
-// index where both logs agree (Raft, section 5.3).
+// findEndlessRejections looks for followers whose rejections never end. A correct leader backs up by one entry per
+// rejection, or follows the hint, until it reaches an index at which both logs agree (Raft, section 5.3).
 func (in *Input) findEndlessRejections() (results []*Result) {
 	told := map[[2]raftdiag.NodeID]bool{}
 	for _, l := range in.t.Lanes {
@@ -38,9 +37,9 @@ func (in *Input) findEndlessRejections() (results []*Result) {
 				if r, ok := in.findRejections(l, places); ok {
 					r.follower, r.leader = c.From, c.To
 					told[[2]raftdiag.NodeID{c.From, c.To}] = true
-					result := in.judgeRejections(r)
-					result.Node = r.follower
-					results = append(results, result)
+					found := in.judgeRejections(r)
+					found.Node = r.follower
+					results = append(results, found)
 				}
 			}
 		}
@@ -48,16 +47,17 @@ func (in *Input) findEndlessRejections() (results []*Result) {
 	return results
 }
 
-// findRejections looks at the answers after the last one that accepts.
+// findRejections examines the responses at the given positions that follow the last accept.
 func (in *Input) findRejections(l *timeline.Lane, places []int32) (r refusal, ok bool) {
 	count := map[raftdiag.Index]int{}
 	isCommitted := true // all are at an entry that the follower has committed, which no leader may lack
 	for _, i := range slices.Backward(places) {
 		p := l.Proof(int(i))
 		e := p.Event()
-		isCommitted = isCommitted && e.Has(raftdiag.HasIndex|raftdiag.HasCommit) && e.Index > 0 && e.Index == e.Commit
+		isAtCommit := e.Has(raftdiag.HasIndex|raftdiag.HasCommit) && e.Index > 0 && e.Index == e.Commit
+		isCommitted = isCommitted && isAtCommit
 		if !e.Reject && isCommitted {
-			continue // it answers an older append with its commit index, and takes nothing
+			continue // a follower responds to a stale append with its commit index, and appends nothing
 		} else if !e.Reject {
 			break
 		}
@@ -71,7 +71,8 @@ func (in *Input) findRejections(l *timeline.Lane, places []int32) (r refusal, ok
 			}
 		}
 	}
-	return r, (r.times > in.pat.Rounds || r.isCommitted && r.times > 1) && !l.RestartBetween(r.first.I, r.last.I)
+	isRepeated := r.times > in.pat.Rounds || r.isCommitted && r.times > 1
+	return r, isRepeated && !l.RestartBetween(r.first.I, r.last.I)
 }
 
 // isBackingOff reports whether the last of some rejections are at falling indexes: the leader
@@ -81,8 +82,7 @@ func isBackingOff(rejects []timeline.Proof, rounds int) bool {
 	return n > 1 && rejects[n-1].Event().Index < rejects[max(0, n-1-2*rounds)].Event().Index
 }
 
-// judgeRejections judges a refusal: a fault of one follower where others let the leader
-// commit, and an open question where nothing shows that they do.
+// judgeRejections reports a fault of one follower if the group commits afterwards, and otherwise suspects a lost quorum.
 func (in *Input) judgeRejections(r refusal) *Result {
 	leader := "the leader"
 	if r.leader != 0 {
@@ -97,9 +97,9 @@ func (in *Input) judgeRejections(r refusal) *Result {
 	found := []cause{{"rejected", []raftdiag.NodeID{r.follower}, summary,
 		check.AddQuotes(in.quote(r.first, "it rejects entry %d", r.index), in.quote(r.last, "it still rejects it")...)}}
 	if in.findCommitSince(r.first).OK() {
-		result := in.newDegraded(r.first, found, summary)
-		result.stopMember(timeline.Matched, r.leader)
-		return result
+		degraded := in.newDegraded(r.first, found, summary)
+		degraded.stopMember(timeline.Matched, r.leader)
+		return degraded
 	}
 	return in.suspect(in.newResult(check.Down, r.first, termAt(r.first), summary, found...), catalogue.NoQuorum,
 		"add the logs of the other nodes to show whether a majority accepts", "the logs of the other nodes")

@@ -8,8 +8,8 @@ import (
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
-// A Result is what a check found, with what combine needs to relate it to other results.
-// One with a Violation is an impossible state, and has only At and Term beside it.
+// A result is a check's finding, plus the fields that the combiner needs to relate it to others. If Violation is set, it is
+// an impossible state, located by At and Term.
 type Result struct {
 	check.Result
 	Violation *raftdiag.Violation
@@ -21,8 +21,8 @@ type Result struct {
 	Node   raftdiag.NodeID // the node that it is about, for a check of each lane or node
 	Order  int             // the position of that lane or node
 
-	Stall       *timeline.Stall  // the entry that waits, if it follows one
-	Freeze      *timeline.Freeze // the time in which a leader's loop stands still, if it is one
+	Stall       *timeline.Stall  // the pending entry, if the result follows one
+	Freeze      *timeline.Freeze // set for a leader's frozen loop
 	Receiver    raftdiag.NodeID  // of forwarded proposals that are lost
 	IsStuck     bool             // entries or proposals never committed under its leader
 	LeaderTerms []raftdiag.Term  // of the leaders whose stuck entries would explain it
@@ -31,7 +31,7 @@ type Result struct {
 	majorityMatch    raftdiag.Index // the last entry that a majority holds
 }
 
-// newResult returns a result that begins at a line. It says nothing of a failure point yet.
+// newResult returns a result that begins at a line and has no failure point yet.
 func (in *Input) newResult(state check.State, at timeline.Proof, term raftdiag.Term, says string, found ...cause) *Result {
 	r := &Result{Result: check.Result{State: state, Says: says, From: momentAt(at)}, Life: in.t.Life, At: at}
 	if term > 0 {
@@ -44,7 +44,7 @@ func (in *Input) newResult(state check.State, at timeline.Proof, term raftdiag.T
 	return r
 }
 
-// newDegraded returns the result for trouble that cost no write.
+// newDegraded returns the result for a fault that blocked no write.
 func (in *Input) newDegraded(at timeline.Proof, found []cause, says string) *Result {
 	r := in.newResult(check.Impaired, at, termAt(at), says, found...)
 	r.RuleOutAll("no write was delayed: a quorum kept working")
@@ -59,11 +59,17 @@ func (in *Input) confirm(r *Result, h *catalogue.Hypothesis) *Result {
 	return r
 }
 
-// suspect is confirm for lines that do not prove h. ask says what would, and missing names it.
+// suspect is like confirm for evidence that does not prove h. missing names the evidence that would, and ask is the request
+// for it.
 func (in *Input) suspect(r *Result, h *catalogue.Hypothesis, ask, missing string) *Result {
 	r.ruleOutOthers(h)
 	r.Suspect(h, in.quoteResult(r), ask, missing)
 	return r
+}
+
+// failsBeforeCommit reports whether a stall has a confirmed failure point at which no majority has acknowledged its entry.
+func (r *Result) failsBeforeCommit() bool {
+	return r.Point() != nil && r.Point() != catalogue.NoCommitAdvance
 }
 
 func (r *Result) ruleOutOthers(h *catalogue.Hypothesis) {
@@ -79,13 +85,13 @@ func (in *Input) quoteResult(r *Result) []raftdiag.Quote {
 	return lines
 }
 
-// stopMember says at which gate the replication to one member stops, while a quorum commits.
+// stopMember records the gate at which replication to one member stops while a quorum commits.
 func (r *Result) stopMember(g timeline.Gate, leader raftdiag.NodeID) {
 	r.MemberPoint = catalogue.PointAt(g).Name
 	r.setLeader(leader)
 }
 
-// setLeader names the leader, unless n is 0.
+// setLeader records the leader, unless n is 0.
 func (r *Result) setLeader(n raftdiag.NodeID) {
 	if n != 0 {
 		r.Leader = new(n.String())
@@ -118,7 +124,7 @@ func lineOf(p timeline.Proof) *raftdiag.Where {
 
 func one(r *Result) []*Result { return []*Result{r} }
 
-// eachLane makes the function of a check from one that looks at a single log.
+// eachLane turns a function of a single log into a check of all logs.
 func eachLane(find func(*Input, *timeline.Lane) []*Result) func(*Input) []*Result {
 	return func(in *Input) (results []*Result) {
 		for i, l := range in.t.Lanes {

@@ -2,7 +2,7 @@ package messages
 
 import "slices"
 
-// replacedChecks look for what the rules of package replay decide. They never run on the trace of a hand-written Raft.
+// replacedChecks overlap with the rules of package replay, so they never run on the trace of a hand-written Raft.
 var replacedChecks = []*Check{
 	StaleLogVote, ForgottenVote, CommittedTruncation, TwoLeaders, TwoLeadersHeard, CommittedConflict,
 	DoubleVote, VoteAfterOwn, OldTermCommit, Regression, NextBelowMatch, BrokenLogRow,

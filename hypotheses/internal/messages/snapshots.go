@@ -42,7 +42,7 @@ func snapshotIndex(p timeline.Proof) raftdiag.Index {
 	return cmp.Or(p.Event().Snapshot, p.Event().Index)
 }
 
-// A transfer is the way of a snapshot to one follower.
+// A transfer holds the logs needed to follow a snapshot to one follower.
 type transfer struct {
 	*Input
 	follower *timeline.Lane
@@ -72,7 +72,8 @@ func (x transfer) fail(stage, causeName string, gate timeline.Gate, at, then tim
 	return r
 }
 
-// isOverdue reports whether the stage that begins at p has had its time. A blocked node may log nothing more, so the leader's log counts too.
+// isOverdue reports whether the stage that begins at p has taken too long. A blocked node may stop logging, so the leader's
+// log counts too.
 func (x transfer) isOverdue(p timeline.Proof) bool {
 	if p.Lane.Passed(x.pat, snapshotPatience, p.I, p.Lane.End().I+1) {
 		return !p.Next(raftdiag.Booted, nil).OK()
@@ -205,7 +206,8 @@ func (x transfer) checkTaken(row, progress timeline.Proof) *Result {
 	return r
 }
 
-// checkReceived follows a snapshot that was sent and is not acknowledged. isPaused says that the leader waits for its result.
+// checkReceived follows a snapshot that was sent but not acknowledged. isPaused is true if the leader is waiting for its
+// result.
 func (x transfer) checkReceived(sent, progress timeline.Proof, isPaused bool) *Result {
 	f, leader, index := x.follower, x.tenure.Leader, snapshotIndex(sent)
 	start := f.Proof(f.Incarnations[len(f.Incarnations)-1].Begin)
@@ -213,8 +215,9 @@ func (x transfer) checkReceived(sent, progress timeline.Proof, isPaused bool) *R
 	if !received.OK() {
 		return x.judgeLost(sent, progress, isPaused)
 	}
-	response := received.Next(raftdiag.Sent, func(e raftdiag.Event) bool { return e.Type == raftdiag.MsgAppResp && !e.Reject })
-	accept := received.Next(raftdiag.Sent, func(e raftdiag.Event) bool { return e.Type == raftdiag.MsgAppResp && !e.Reject && e.Index >= index })
+	isAck := func(e raftdiag.Event) bool { return e.Type == raftdiag.MsgAppResp && !e.Reject }
+	response := received.Next(raftdiag.Sent, isAck)
+	accept := received.Next(raftdiag.Sent, func(e raftdiag.Event) bool { return isAck(e) && e.Index >= index })
 	applyError, stepError := received.Next(raftdiag.ApplyFailed, nil), received.Next(raftdiag.StepFailed, isSnapshot)
 	switch {
 	case !x.isOverdue(cmp.Or(accept, received)):

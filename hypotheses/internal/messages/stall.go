@@ -13,15 +13,15 @@ import (
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
-// A stalledEntry is one stall with everything that bears on it.
+// A stalledEntry is one stall, with how far its entry got towards each voter.
 type stalledEntry struct {
 	in        *Input
 	s         *timeline.Stall
 	voters    timeline.Voters
 	places    []timeline.Place
 	later     timeline.Proof   // a later leader's commit of the entry
-	ownAt     raftdiag.Index   // an index that is known to be of the leader's term, 0 if none is
-	described []raftdiag.Place // of places, once they are described
+	ownAt     raftdiag.Index   // an index known to be from the leader's term, or 0
+	described []raftdiag.Place // parallel to places; cached by place
 
 	isOfOneVoter      bool // the entry has committed, and this voter lacks it
 	isFirstCauseGuess bool // the lines fit the later causes just as well
@@ -45,25 +45,35 @@ func (in *Input) findStalls() (results []*Result) {
 	return results
 }
 
-// isProvenStall reports whether the entry of a stall is known not to have committed, and was due to.
+// isProvenStall reports whether the entry of a stall should have committed, and is known not to have.
 func (in *Input) isProvenStall(r *Result) bool {
-	s := r.Stall
-	own := in.t.OwnTerm(s.Tenure)
-	if r.Point() == nil && (own == 0 || own > s.Last) && r.isHeldByMajority && s.Tenure.Lane.Prints(timeline.Out, raftdiag.MsgHeartbeat) == 0 {
-		return false // a Raft without an empty first entry commits older entries with its next proposal
+	s, l := r.Stall, r.Stall.Tenure.Lane
+	if r.isHeldByMajority && (in.awaitsOwnEntry(r) || in.isEmptyFirstEntry(r)) {
+		return false
 	}
-	l := s.Tenure.Lane
-	proposal, _ := l.Last(raftdiag.Proposing, s.To)
-	if r.isHeldByMajority && s.Last == own && !l.SamplesCommit() && l.Shows(raftdiag.Proposed) > 0 && termAt(proposal) < s.Tenure.Term &&
-		l.Count(raftdiag.Sent, s.Tenure.Begin, s.From) <= len(r.Followers) {
-		return false // the empty entry of a new leader, whose commit a program may not log
-	}
-	if !s.Unlogged || r.Point() != nil && r.Point() != catalogue.NoCommitAdvance {
+	if !s.Unlogged || r.failsBeforeCommit() {
 		return true // an entry that no majority has accepted cannot have committed
 	}
 	r.Assumes = "the program logs every entry that it commits"
-	return r.Point() != nil && l.Shows(raftdiag.Applied) == 0 &&
-		(in.Test == raftdiag.TestFailed || l.Count(raftdiag.ProposalTimedOut, s.From, s.To) > 0)
+	return r.Point() != nil && l.Shows(raftdiag.Applied) == 0 && in.showsClientFailure(l, s.From, s.To)
+}
+
+// awaitsOwnEntry reports whether a stall may consist of entries from earlier terms only. A Raft whose leaders append no
+// empty entry commits those with its next proposal.
+func (in *Input) awaitsOwnEntry(r *Result) bool {
+	own := in.t.OwnTerm(r.Stall.Tenure)
+	hasOwnEntry := own != 0 && own <= r.Stall.Last
+	return r.Point() == nil && !hasOwnEntry && r.Stall.Tenure.Lane.Prints(timeline.Out, raftdiag.MsgHeartbeat) == 0
+}
+
+// isEmptyFirstEntry reports whether a stall ends at a new leader's empty entry, whose commit the program may not log.
+func (in *Input) isEmptyFirstEntry(r *Result) bool {
+	s, l := r.Stall, r.Stall.Tenure.Lane
+	if s.Last != in.t.OwnTerm(s.Tenure) || l.SamplesCommit() || l.Shows(raftdiag.Proposed) == 0 {
+		return false
+	}
+	proposal, _ := l.Last(raftdiag.Proposing, s.To)
+	return termAt(proposal) < s.Tenure.Term && l.Count(raftdiag.Sent, s.Tenure.Begin, s.From) <= len(r.Followers)
 }
 
 // findOrphanStalls judges the stuck entries of leaders whose logs are missing.
@@ -96,7 +106,7 @@ func (in *Input) followEntry(s *timeline.Stall) (r *Result, ruling gateRuling, p
 		if c.isHeldByMajority(s.Index) {
 			note = c.noteOldTerm()
 		}
-		s.Index = c.ownAt // entries before it wait for it, legally
+		s.Index = c.ownAt // Raft requires entries of earlier terms to wait for it
 	}
 	c.voters = in.t.VotersOf(s.Tenure.Lane, s.To)
 	voters := c.voters.All()
@@ -155,8 +165,8 @@ func (c *stalledEntry) noteOldTerm() *raftdiag.Note {
 	}
 }
 
-// vote counts one gate: who passed, who is stopped there or before, and who
-// cannot be told.
+// vote reports whether a quorum passed gate g. A voter that stopped there or earlier votes no, and one whose progress is
+// unknown does not vote.
 func (c *stalledEntry) vote(g timeline.Gate) quorum.VoteResult {
 	votes := map[raftdiag.NodeID]bool{}
 	for _, p := range c.places {
@@ -187,7 +197,7 @@ func (c *stalledEntry) answer(p *timeline.Place, g timeline.Gate) timeline.Answe
 	return timeline.CannotSay
 }
 
-// stoppedAt returns the voters whose lane ends at the gate.
+// stoppedAt returns the followers that are known to have stopped at gate g.
 func (c *stalledEntry) stoppedAt(g timeline.Gate) []*timeline.Place {
 	var out []*timeline.Place
 	for i := range c.places {
@@ -210,8 +220,7 @@ func (c *stalledEntry) downVoters() []*timeline.Place {
 	return out
 }
 
-// ghostVoters are voters that never appear, while every voter with a log of its own
-// has the entry.
+// ghostVoters returns the voters that never appear, provided that every voter with a log has the entry.
 func (c *stalledEntry) ghostVoters() []*timeline.Place {
 	if c.voters.From != "config" {
 		return nil
@@ -251,11 +260,11 @@ func (c *stalledEntry) lacksQuorumWithout(without []*timeline.Place) bool {
 	return len(without) > 0 && c.voters.Vote(votes) == quorum.VoteLost
 }
 
-// A gateRuling is what the gates came to.
+// A gateRuling is the gate at which an entry lost its quorum, or the range of gates at which it may have.
 type gateRuling struct {
-	point   *catalogue.Hypothesis // nil if it cannot be told
+	point   *catalogue.Hypothesis // nil if unknown
 	gate    timeline.Gate
-	from    timeline.Gate // the range in which the point lies, if it cannot be told
+	from    timeline.Gate // from and to bound an unknown point
 	to      timeline.Gate
 	why     string
 	because []*timeline.Place
@@ -331,7 +340,7 @@ func (c *stalledEntry) findGate() gateRuling {
 	return gateRuling{point: catalogue.NoCommitAdvance, gate: timeline.Committed}
 }
 
-// hasUnprintedConfig reports whether the voters changed and no log prints to whom.
+// hasUnprintedConfig reports whether the configuration changed and no log shows the new voters.
 func (c *stalledEntry) hasUnprintedConfig() bool {
 	if c.s.Tenure.Lane == nil {
 		return false
@@ -340,9 +349,8 @@ func (c *stalledEntry) hasUnprintedConfig() bool {
 	return ok
 }
 
-// hadTimeToCommit reports whether the leader's loop went on for its patience after the
-// majority was there. What is received is printed before Raft takes it, and a
-// loop that stands still takes nothing.
+// hadTimeToCommit reports whether the leader's loop kept running for the length of the patience after a majority matched. A
+// receipt is logged before Raft processes it, so it proves nothing if the loop is blocked.
 func (c *stalledEntry) hadTimeToCommit() bool {
 	l := c.s.Tenure.Lane
 	if l == nil || c.in.pat.Complete {
@@ -350,23 +358,22 @@ func (c *stalledEntry) hadTimeToCommit() bool {
 	}
 	at, ok := c.majorityAt()
 	if !ok || l.Count(raftdiag.Slow, c.s.From, c.s.To) >= c.in.pat.Rounds {
-		return false // while the disk is slow, what arrives waits for the loop
+		return false // incoming messages queue behind slow operations
 	}
 	row, ok := l.LoopRow(at, c.s.To)
 	return ok && l.Passed(c.in.pat, 1, at, row.I+1)
 }
 
-// hadTimeToStep reports whether the leader's loop had time to take the accepts that it
-// heard: it went on for its patience after one of each voter whose match does
-// not move. A rejection needs no such time, and neither does an answer that
-// covers less.
+// hadTimeToStep reports whether the quorum is lost even without the voters whose acknowledgements the leader may not have
+// processed yet. An acknowledgement counts as processed once the loop has run for the length of the patience after it.
+// Rejections, and responses that do not cover the entry, need no such wait.
 func (c *stalledEntry) hadTimeToStep() bool {
 	l := c.s.Tenure.Lane
 	if l == nil || c.in.pat.Complete || !c.s.Open {
 		return true
 	}
 	var early []*timeline.Place
-	slow := l.Count(raftdiag.Slow, c.s.From, c.s.To) >= c.in.pat.Rounds // then its loop is behind with what arrives
+	slow := l.Count(raftdiag.Slow, c.s.From, c.s.To) >= c.in.pat.Rounds // incoming messages queue up
 	for _, p := range c.stoppedAt(timeline.Matched) {
 		at, ok := c.firstAccept(p)
 		if !ok {
@@ -376,13 +383,11 @@ func (c *stalledEntry) hadTimeToStep() bool {
 			early = append(early, p)
 		}
 	}
-	// Those are not known to be passed over; is the quorum lost without them?
 	return len(early) == 0 || c.lacksQuorumWithout(c.stoppedFor(timeline.Matched, early))
 }
 
-// waitsForStorage reports whether the leader says over and over that its storage is
-// slow while the entry waits, and goes on for its patience after the accepts
-// that it heard: they wait behind its writes.
+// waitsForStorage reports whether acknowledgements queue behind the leader's writes: it repeatedly reports slow storage
+// during the stall, and its loop runs for the length of the patience after each of them.
 func (c *stalledEntry) waitsForStorage() bool {
 	l := c.s.Tenure.Lane
 	if l == nil || c.slowLoopCause() != "slow-disk" {
@@ -397,8 +402,7 @@ func (c *stalledEntry) waitsForStorage() bool {
 	return true
 }
 
-// slowLoopCause returns the cause by which the leader says, as often as patience has
-// rounds, that its loop is slow while the entry waits; empty if it does not.
+// slowLoopCause returns the name of the cause if the leader repeatedly reports slow operations during the stall, or "".
 func (c *stalledEntry) slowLoopCause() string {
 	l := c.s.Tenure.Lane
 	if l == nil {
@@ -421,22 +425,22 @@ func (c *stalledEntry) slowLoopCause() string {
 	return ""
 }
 
-// firstAccept returns the place of the first accept of the entry that the leader
-// heard of a voter.
+// firstAccept returns the position at which the leader first received the voter's acknowledgement of the entry.
 func (c *stalledEntry) firstAccept(p *timeline.Place) (int, bool) {
 	l := c.s.Tenure.Lane
 	for _, i := range l.Receives(timeline.Channel{From: p.Node, To: c.s.Tenure.Leader, Type: raftdiag.MsgAppResp}) {
 		e := l.Event(int(i))
-		if int(i) > c.s.From && int(i) < c.s.To && !e.Reject && e.Has(raftdiag.HasIndex) && e.Index >= c.s.Index &&
-			(!e.Has(raftdiag.HasTerm) || e.Message.Term == c.s.Tenure.Term) {
+		isDuringStall := int(i) > c.s.From && int(i) < c.s.To
+		coversEntry := !e.Reject && e.Has(raftdiag.HasIndex) && e.Index >= c.s.Index
+		isFromOtherTerm := e.Has(raftdiag.HasTerm) && e.Message.Term != c.s.Tenure.Term
+		if isDuringStall && coversEntry && !isFromOtherTerm {
 			return int(i), true
 		}
 	}
 	return 0, false
 }
 
-// isCommitLate reports whether a majority matched long before the commit that
-// came in the end.
+// isCommitLate reports whether a majority matched long before the entry finally committed.
 func (c *stalledEntry) isCommitLate() bool {
 	at, ok := c.majorityAt()
 	if c.s.Tenure.Lane.Count(raftdiag.Slow, c.s.From, c.s.To) >= c.in.pat.Rounds {
@@ -445,7 +449,7 @@ func (c *stalledEntry) isCommitLate() bool {
 	return ok && c.s.Tenure.Lane.Passed(c.in.pat, 3, at, c.s.To)
 }
 
-// majorityAt returns the leader's place from which on a majority is known to match.
+// majorityAt returns the first position in the leader's lane at which a majority is known to match.
 func (c *stalledEntry) majorityAt() (int, bool) {
 	var places []int
 	for _, p := range c.places {
@@ -454,7 +458,7 @@ func (c *stalledEntry) majorityAt() (int, bool) {
 		}
 	}
 	slices.Sort(places)
-	for _, at := range places { // the first place at which those before it are a quorum
+	for _, at := range places {
 		votes := map[raftdiag.NodeID]bool{}
 		for _, p := range c.places {
 			votes[p.Node] = p.MatchAt >= 0 && p.MatchAt <= at
@@ -466,8 +470,7 @@ func (c *stalledEntry) majorityAt() (int, bool) {
 	return 0, false
 }
 
-// refusingVoters are voters whose addresses refuse and whose logs are missing: they may
-// be down, or not reachable.
+// refusingVoters returns the voters that refuse connections and have no log. They may be down or just unreachable.
 func (c *stalledEntry) refusingVoters() []*timeline.Place {
 	var out []*timeline.Place
 	for i := range c.places {
@@ -478,7 +481,7 @@ func (c *stalledEntry) refusingVoters() []*timeline.Place {
 	return out
 }
 
-// stoppedFor returns the voters that do not pass a gate, but for some.
+// stoppedExcept returns the voters that do not pass gate g, other than those in except.
 func (c *stalledEntry) stoppedFor(g timeline.Gate, but []*timeline.Place) []*timeline.Place {
 	var out []*timeline.Place
 	for i := range c.places {
@@ -493,12 +496,13 @@ func (c *stalledEntry) someFollowerMatches() bool {
 	return slices.ContainsFunc(c.places, func(p timeline.Place) bool { return !p.Leader && p.Marks[timeline.Matched].Answer == timeline.Yes })
 }
 
-// areFoundingVoters reports whether the voters are those of a campaign in a log from the start, in
-// which no other node appears and no learner can hide.
+// areInitialVoters reports whether the voters come from a campaign in a log that begins at boot, and no other node appears.
+// None of them can then be a learner.
 func (c *stalledEntry) areFoundingVoters() bool {
 	l := c.s.Tenure.Lane
-	return c.voters.From == "campaign" && l != nil && l.BeginsWithBoot() && l.Shows(raftdiag.ProgressRow) == 0 &&
-		slices.Equal(c.voters.All(), c.in.t.Nodes)
+	isFromBoot := l != nil && l.BeginsWithBoot()
+	hasAskedAll := c.voters.From == "campaign" && slices.Equal(c.voters.All(), c.in.t.Nodes)
+	return isFromBoot && hasAskedAll && l.Shows(raftdiag.ProgressRow) == 0
 }
 
 func (c *stalledEntry) everyoneMatches() bool {

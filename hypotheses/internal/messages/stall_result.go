@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"strings"
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/catalogue"
@@ -12,7 +13,7 @@ import (
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
-// newResult returns the times, the state and the voters' places of the stall.
+// newResult returns a result with the stall's start, end and state, and the progress of each voter.
 func (c *stalledEntry) newResult() *Result {
 	s, ten := c.s, c.s.Tenure
 	at, end := s.Receipt, s.CommitHeard
@@ -44,7 +45,7 @@ func (c *stalledEntry) newResult() *Result {
 	return r
 }
 
-// explain gives r its sentence, its causes, and the findings of all points but that of the ruling.
+// explain sets r's summary, its causes, and the findings for all failure points except the ruling's.
 func (c *stalledEntry) explain(r *Result, ruling gateRuling) {
 	ten := c.s.Tenure
 	what := fmt.Sprintf("entry %d of leader %s in term %d", c.s.Index, ten.Leader, ten.Term)
@@ -63,7 +64,7 @@ func (c *stalledEntry) explain(r *Result, ruling gateRuling) {
 	}
 	if ruling.point != nil {
 		found := gateCauses(ruling.point, c, ruling.because)
-		if len(found) > 0 || ruling.point != catalogue.NoCommitAdvance { // a majority has the entry, whatever ails the others
+		if len(found) > 0 || ruling.point != catalogue.NoCommitAdvance { // if a majority has the entry, other nodes' faults are no cause
 			found = c.addNodeCauses(found)
 		}
 		r.SetCauses(mergeCauses(found))
@@ -112,13 +113,13 @@ func (c *stalledEntry) quoteProof(r *Result, ruling gateRuling) (proof []raftdia
 		}
 		proof = check.AddQuotes(proof, c.quoteCommit()...)
 	}
-	if len(proof) == 0 { // what stops the entry is a line that is missing
+	if len(proof) == 0 { // the evidence is the absence of a line
 		return c.in.quote(r.At, "the incident starts here")
 	}
 	return proof[:min(len(proof), maxProof)]
 }
 
-// judgeOtherPoint sets the finding of a point between the gates that the ruling does not name.
+// judgeOtherPoint sets the finding for h, one of H1 to H5 that the ruling does not confirm.
 func (c *stalledEntry) judgeOtherPoint(r *Result, h *catalogue.Hypothesis, ruling gateRuling) {
 	first, final := h.Gates[0], h.Gates[len(h.Gates)-1]
 	switch isKnown := ruling.point != nil; {
@@ -133,8 +134,8 @@ func (c *stalledEntry) judgeOtherPoint(r *Result, h *catalogue.Hypothesis, rulin
 		f.Says, f.Ask = ruling.why, h.Ask
 		for _, p := range c.places {
 			for _, g := range h.Gates {
-				if g <= timeline.Matched && c.answer(&p, g) == timeline.CannotSay && p.Marks[g].Missing != "" &&
-					!slices.Contains(f.Missing, p.Marks[g].Missing) {
+				isUnknown := g <= timeline.Matched && c.answer(&p, g) == timeline.CannotSay
+				if isUnknown && p.Marks[g].Missing != "" && !slices.Contains(f.Missing, p.Marks[g].Missing) {
 					f.Missing = append(f.Missing, p.Marks[g].Missing)
 				}
 			}
@@ -145,7 +146,7 @@ func (c *stalledEntry) judgeOtherPoint(r *Result, h *catalogue.Hypothesis, rulin
 	}
 }
 
-// place returns a voter's place as the report has it.
+// place is describePlace with a cache.
 func (c *stalledEntry) place(p *timeline.Place) *raftdiag.Place {
 	for i := range c.places {
 		if p != &c.places[i] {
@@ -156,7 +157,7 @@ func (c *stalledEntry) place(p *timeline.Place) *raftdiag.Place {
 		}
 		if c.described[i].Node == "" {
 			c.described[i] = c.describePlace(p)
-			c.described[i].Evidence = slices.Clip(c.described[i].Evidence) // others add to it
+			c.described[i].Evidence = slices.Clip(c.described[i].Evidence) // callers append to it
 		}
 		return &c.described[i]
 	}
@@ -164,7 +165,7 @@ func (c *stalledEntry) place(p *timeline.Place) *raftdiag.Place {
 	return &out
 }
 
-// describePlace says how far a voter came.
+// describePlace converts a voter's progress through the gates to the report's form.
 func (c *stalledEntry) describePlace(p *timeline.Place) raftdiag.Place {
 	out := raftdiag.Place{Node: p.Node.String(), Leader: p.Leader, Voter: c.voters.Has(p.Node), Logged: p.Lane != nil,
 		Passed: make([]string, 0, timeline.NumGates), Evidence: make([]raftdiag.Quote, 0, timeline.NumGates)}
@@ -207,12 +208,9 @@ func (c *stalledEntry) describePlace(p *timeline.Place) raftdiag.Place {
 	return out
 }
 
-// describeGate says in a sentence what the vote was lost on.
+// describeGate returns a sentence on how the voters in because fail at gate g.
 func (c *stalledEntry) describeGate(g timeline.Gate, because []*timeline.Place) string {
-	var at []raftdiag.NodeID
-	for _, p := range because {
-		at = append(at, p.Node)
-	}
+	at := nodesOf(because)
 	who := phrase.NodeIDs(at)
 	switch g {
 	case timeline.Sent:
@@ -277,8 +275,8 @@ func (c *stalledEntry) passedEvidence(g timeline.Gate) []raftdiag.Quote {
 	return out
 }
 
-// suspects share a weight of one by the gates at which each unknown voter may
-// stand.
+// suspects scores the possible failure points. Each follower spreads an equal weight over the gates at which it may have
+// stopped, and the scores are normalised to a sum of 1.
 func (c *stalledEntry) suspects(r gateRuling) []raftdiag.Suspect {
 	score := map[*catalogue.Hypothesis]float64{}
 	total := 0.0
@@ -315,19 +313,11 @@ func (c *stalledEntry) suspects(r gateRuling) []raftdiag.Suspect {
 			out = append(out, raftdiag.Suspect{Name: h.Name, Score: float64(int(100*s/total+0.5)) / 100})
 		}
 	}
-	slices.SortStableFunc(out, func(a, b raftdiag.Suspect) int {
-		switch {
-		case a.Score > b.Score:
-			return -1
-		case a.Score < b.Score:
-			return 1
-		}
-		return 0
-	})
+	slices.SortStableFunc(out, func(a, b raftdiag.Suspect) int { return cmp.Compare(b.Score, a.Score) })
 	return out
 }
 
-// ask says which log or line would settle the case.
+// ask returns a request for the logs or lines that would locate the failure.
 func (c *stalledEntry) ask(r gateRuling) string {
 	var missing []string
 	for g := max(r.from, timeline.Sent); g <= min(r.to, timeline.Matched); g++ {
@@ -343,12 +333,5 @@ func (c *stalledEntry) ask(r gateRuling) string {
 	if len(missing) == 0 {
 		return "log the voters (ConfState) and the leader's Progress rows; see raftdiag explain logging"
 	}
-	s := "add " + missing[0]
-	for i, m := range missing[1:] {
-		if i == 2 {
-			break
-		}
-		s += ", or " + m
-	}
-	return s
+	return "add " + strings.Join(missing[:min(len(missing), 3)], ", or ")
 }

@@ -15,9 +15,7 @@ import (
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
-// What logs with messages say of a node's storage.
-
-// findStorageTrouble judges what a node says of its storage, over and over.
+// findStorageFault looks for a storage error on a node, or else for repeatedly slow storage.
 func (in *Input) findStorageTrouble(l *timeline.Lane) []*Result {
 	lo, hi := l.Bounds()
 	if p, ok := l.First(raftdiag.StorageFailed, lo, hi); ok {
@@ -40,9 +38,8 @@ func (in *Input) findStorageTrouble(l *timeline.Lane) []*Result {
 		fmt.Sprintf("node %s's storage is slow", l.Node)))
 }
 
-// findSlowWrites looks for a node whose loop lets work wait for a heartbeat's time behind
-// its writes, over and over, and not behind what needs no write. The node does
-// not say so; its stamps do.
+// findSlowWrites infers a slow disk from timestamps: the node's loop repeatedly delays work by a heartbeat interval after
+// iterations that write, but rarely after those that do not.
 func (in *Input) findSlowWrites(l *timeline.Lane) []*Result {
 	t := l.Turns()
 	if n := len(t.Slow); n < 2*in.pat.Rounds || 2*n < t.Writes || n < 4*t.Others {
@@ -58,8 +55,8 @@ func (in *Input) findSlowWrites(l *timeline.Lane) []*Result {
 		fmt.Sprintf("node %s's writes are slow", l.Node)))
 }
 
-// judgeStorageError judges an error of a node's storage. It cost no write only if commits follow
-// in its own log, or the other voters are a quorum and commit.
+// judgeStorageError judges a storage error. It is known to have blocked no write only if the node commits afterwards, or the
+// other voters form a quorum and commit.
 func (in *Input) judgeStorageError(p timeline.Proof) []*Result {
 	l, text := p.Lane, p.Event().Text
 	summary := fmt.Sprintf("node %s's storage failed: %s", l.Node, text)
@@ -76,7 +73,7 @@ func (in *Input) judgeStorageError(p timeline.Proof) []*Result {
 	return one(r)
 }
 
-// storageCause names what a storage's error speaks of.
+// storageCause returns the name of the cause for a storage error's text.
 func storageCause(text string) string { return cmp.Or(errclass.Of(text).InStorage, "disk-failed") }
 
 func isAboutStorage(text string) bool {

@@ -12,11 +12,10 @@ import (
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
-// These mistakes are common in a program's own Raft. Each has a harmless explanation too, and
-// so stays an open question.
+// These mistakes are common in a hand-written Raft. Each also has a harmless explanation, so none is ever confirmed.
 
-// eachFollower makes the function of a check from one that looks at the Progress rows of one
-// follower in a node's last tenure, in logs that are read by their words.
+// eachFollower turns a function of one follower's Progress rows into a check of all followers in each node's last tenure.
+// The check applies only to heuristically parsed logs.
 func eachFollower(find func(*Input, []timeline.Proof, raftdiag.Term) []*Result) func(*Input) []*Result {
 	return eachLane(func(in *Input, l *timeline.Lane) (results []*Result) {
 		if !in.isAllReadByWords() || len(l.Tenures()) == 0 {
@@ -41,8 +40,8 @@ func (in *Input) newSuspicion(h *catalogue.Hypothesis, at timeline.Proof, c caus
 	return r
 }
 
-// findOscillatingNext finds that next of a follower falls to one index again and again, to the
-// end of its rows, while its match stands still.
+// findOscillatingNext looks for a follower whose next index repeatedly falls back to the same value, while its match index
+// does not advance again.
 func (in *Input) findOscillatingNext(rows []timeline.Proof, _ raftdiag.Term) []*Result {
 	falls := map[raftdiag.Index][]timeline.Proof{}
 	var next, match, newest raftdiag.Index
@@ -71,7 +70,7 @@ func (in *Input) findOscillatingNext(rows []timeline.Proof, _ raftdiag.Term) []*
 	return nil
 }
 
-// findRejectBelowMatch finds that a follower's last response rejects an entry that its match covers.
+// findRejectBelowMatch looks for a follower whose last response rejects an entry at or below its match index.
 func (in *Input) findRejectBelowMatch(rows []timeline.Proof, term raftdiag.Term) []*Result {
 	l, peer := rows[0].Lane, rows[0].Event().Peer
 	heard := l.Receives(timeline.Channel{From: peer, To: l.Node, Type: raftdiag.MsgAppResp})

@@ -35,8 +35,7 @@ func (in *Input) findFrozenLoops() (results []*Result) {
 	return results
 }
 
-// findUnsent looks for times in which a leader takes proposals and sends no append for
-// them, in logs that show only what is sent and received.
+// findUnsent looks for periods in which a leader accepts proposals but sends no append, in logs that show only messages.
 func (in *Input) findUnsent() (results []*Result) {
 	for _, ten := range in.t.Tenures() {
 		for _, u := range ten.Unsent(in.pat) {
@@ -46,8 +45,8 @@ func (in *Input) findUnsent() (results []*Result) {
 	return results
 }
 
-// judgeUnsent judges one such time. Until an append shows that the proposals became
-// entries, the leader may as well have dropped them, and that stays open beside H1.
+// judgeUnsent judges one such period. Unless an append shows that the proposals became entries, the leader may also have
+// dropped them, so that remains a suspect beside H1.
 func (in *Input) judgeUnsent(u *timeline.Unsent) *Result {
 	ten, lane := u.Tenure, u.Tenure.Lane
 	point := catalogue.NoBroadcast
@@ -99,7 +98,7 @@ func (in *Input) judgeUnsent(u *timeline.Unsent) *Result {
 	return r
 }
 
-// countProposals names a number of proposals, some of which came from other nodes.
+// countProposals formats a number of local proposals. If it is 0, they were all forwarded by other nodes.
 func countProposals(n int) string {
 	switch n {
 	case 0:

@@ -45,7 +45,7 @@ func (in *Input) findCommittedConflicts() (results []*Result) {
 	return results
 }
 
-// hasSeveralCommittedTerms reports whether committed entries are of more than one term.
+// hasSeveralCommittedTerms reports whether the committed entries span more than one term.
 func (in *Input) hasSeveralCommittedTerms() bool {
 	var one raftdiag.Term
 	for _, l := range in.t.Lanes {
@@ -74,7 +74,8 @@ func (in *Input) findDoubleVotes() (results []*Result) {
 		}
 		for _, d := range []timeline.Direction{timeline.Out, timeline.In} {
 			for _, c := range l.Channels(d) {
-				if c.Type != raftdiag.MsgVoteResp || d == timeline.Out && (c.From != l.Node || c.To == 0) || c.From == 0 {
+				isUnattributed := d == timeline.Out && (c.From != l.Node || c.To == 0)
+				if c.Type != raftdiag.MsgVoteResp || c.From == 0 || isUnattributed {
 					continue
 				}
 				places := l.Sends(c)
@@ -122,8 +123,7 @@ func (in *Input) findDoubleVotes() (results []*Result) {
 	return results
 }
 
-// findRestartBetween returns the line with which a node's process starts anew between two lines,
-// of its own log or of others with the same clock.
+// findRestartBetween returns the line with which n restarts between a and b. Lines of other logs are compared by timestamp.
 func (in *Input) findRestartBetween(n raftdiag.NodeID, a, b timeline.Proof) (timeline.Proof, bool) {
 	l := in.t.Lane(n)
 	if l == nil {
@@ -152,13 +152,15 @@ func (in *Input) findRegressions(l *timeline.Lane) (results []*Result) {
 		ev := check.AddQuotes(in.quote(l.Proof(f.Before), "%s is %d", f.What, f.From), in.quote(l.Proof(f.At), "%s is %d", f.What, f.To)...)
 		role, _ := l.RoleAt(f.At + 1)
 		before, _ := l.RoleAt(f.Before + 1)
+		staysLeader := role.Role == raftdiag.Leader && before.Role == raftdiag.Leader
+		isSameTerm := role.Term == before.Term && role.Term > 0
+		isSameLeadership := staysLeader && isSameTerm
 		switch {
-		case f.What == "last" && role.Role == raftdiag.Leader && before.Role == raftdiag.Leader &&
-			role.Term == before.Term && role.Term > 0 && !l.RestartBetween(f.Before, f.At):
+		case f.What == "last" && isSameLeadership && !l.RestartBetween(f.Before, f.At):
 			results = in.AddViolation(results, in.newViolation("log-regressed", false, who, l.Proof(f.At), role.Term, ev,
 				"the last index of leader %s decreased from %d to %d within term %d", l.Node, f.From, f.To, role.Term))
 		case f.Restart || l.RestartBetween(f.Before, f.At):
-		case f.What == "term" && commitGrows(l, f.Before, f.At): // two groups, and the lines do not name them
+		case f.What == "term" && commitGrows(l, f.Before, f.At): // the log mixes two unnamed groups
 		case f.What == "term":
 			results = in.AddViolation(results, in.newViolation("term-regressed", true, who, l.Proof(f.At), role.Term, ev,
 				"the term of node %s decreased from %d to %d", l.Node, f.From, f.To))
@@ -170,7 +172,7 @@ func (in *Input) findRegressions(l *timeline.Lane) (results []*Result) {
 	return results
 }
 
-// commitGrows reports whether of two lines the later one has a higher commit index.
+// commitGrows reports whether the commit index at position at is higher than at before.
 func commitGrows(l *timeline.Lane, before, at int) bool {
 	was, ok := l.CommitAt(before + 1)
 	is, also := l.CommitAt(at + 1)
@@ -222,13 +224,9 @@ func (in *Input) findBrokenLogRows(l *timeline.Lane) (results []*Result) {
 	for _, ten := range l.Tenures() {
 		if row, match, ok := in.t.BelowMatch(ten); ok {
 			e, m := row.Event(), match.Event()
-			value := m.Match
+			peer, value := m.Peer, m.Match
 			if m.Kind == raftdiag.Received {
-				value = m.Index
-			}
-			peer := m.Peer
-			if m.Kind == raftdiag.Received {
-				peer = m.From
+				peer, value = m.From, m.Index
 			}
 			results = in.AddViolation(results,
 				in.newViolation("log-regressed", false, who, row, ten.Term,
@@ -262,7 +260,7 @@ func (in *Input) findStrayMessages(l *timeline.Lane) (results []*Result) {
 		p := l.Proof(int(l.Receives(c)[0]))
 		switch {
 		case c.From == l.Node && c.To != l.Node && !l.EverLed():
-			// A node that never had a leader, and hears its own id: others use it.
+			// A node that never led receives a message from its own ID, so another process uses that ID.
 			results = in.AddViolation(results, in.newViolation("duplicate-id", false, []raftdiag.NodeID{l.Node}, p, 0,
 				in.quote(p, "from its own ID"), "node %s receives %s from its own ID", l.Node, c.Type))
 		case c.To != l.Node && c.To != 0:
@@ -271,7 +269,7 @@ func (in *Input) findStrayMessages(l *timeline.Lane) (results []*Result) {
 				"node %s receives messages that node %s sends to node %s", l.Node, c.From, c.To))
 		case c.From == l.Node && c.To == l.Node:
 			if c.Type.IsResponse() || slices.Contains(l.Channels(timeline.Out), c) {
-				continue // answers to oneself belong to async storage writes, and some programs broadcast to themselves
+				continue // async storage writes send responses to the node itself, and some programs broadcast to themselves
 			}
 			results = in.AddViolation(results, in.newViolation("duplicate-id", false, []raftdiag.NodeID{l.Node}, p, 0,
 				in.quote(p, "from its own ID"), "node %s receives %s from its own ID", l.Node, c.Type))
@@ -280,8 +278,8 @@ func (in *Input) findStrayMessages(l *timeline.Lane) (results []*Result) {
 	return results
 }
 
-// findLosses looks for entries that a node acknowledged and does not have after a
-// restart, and for what panics say.
+// findLosses looks for acknowledged entries or a term that a node lacks after a restart, and for panics that report lost
+// entries.
 func (in *Input) findLosses(l *timeline.Lane) (results []*Result) {
 	who := []raftdiag.NodeID{l.Node}
 	if p, ok := l.Panic(); ok {

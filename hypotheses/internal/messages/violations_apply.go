@@ -6,14 +6,13 @@ import (
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
-// findAppliedOutOfOrder looks for entries that are applied before earlier ones, in logs
-// that print each entry as it is applied: the log goes on with a later range, and
-// comes back to the gap.
+// findAppliedOutOfOrder looks for a node that skips ahead and later applies the skipped entries, in logs that print each
+// entry as it is applied.
 func (in *Input) findAppliedOutOfOrder(l *timeline.Lane) (results []*Result) {
 	if !in.isAllReadByWords() {
 		return nil
 	}
-	const gap = 3 // lines of two threads may change places without it
+	const gap = 3 // a smaller skip may be two threads logging out of order
 	lo, hi := l.Bounds()
 	var before, ahead timeline.Proof
 	single := 0
@@ -36,7 +35,8 @@ func (in *Input) findAppliedOutOfOrder(l *timeline.Lane) (results []*Result) {
 			if ahead.OK() && e.Index > last && e.Index < ahead.Event().Index {
 				a := ahead.Event()
 				results = in.AddViolation(results, in.newViolation("applied-out-of-order", true, []raftdiag.NodeID{l.Node}, ahead, 0,
-					check.AddQuotes(in.quote(before, "entry %d is applied", last), check.AddQuotes(in.quote(ahead, "then entry %d", a.Index), in.quote(p, "and only then entry %d", e.Index)...)...),
+					check.AddQuotes(in.quote(before, "entry %d is applied", last),
+						check.AddQuotes(in.quote(ahead, "then entry %d", a.Index), in.quote(p, "and only then entry %d", e.Index)...)...),
 					"node %s applied entry %d before entry %d", l.Node, a.Index, e.Index))
 				return results
 			}

@@ -15,7 +15,7 @@ import (
 // A leaderPair is two nodes that lead the same term.
 type leaderPair struct{ a, b *timeline.Tenure }
 
-// allowsSharedTerms reports whether the logs are of a system in which a term may have several leaders.
+// allowsSharedTerms reports whether the logs come from a system in which a term may have several leaders.
 func (in *Input) allowsSharedTerms() bool {
 	return in.o.SystemOf != nil && slices.ContainsFunc(in.t.Lanes, func(l *timeline.Lane) bool {
 		lo, hi := l.Bounds()
@@ -72,10 +72,11 @@ func (in *Input) findOneNodeGroups() []*Result {
 	}
 	for _, l := range in.t.Lanes {
 		configs := l.Configs()
-		if n := len(configs); n > 0 && !alone[l.Node].OK() && l.Shows(raftdiag.EntryCommitted)+l.Shows(raftdiag.Proposed) > 0 &&
-			l.Shows(raftdiag.Received) == 0 &&
-			slices.Equal(configs[n-1].Event().Config.Voters, []raftdiag.NodeID{l.Node}) {
-			alone[l.Node] = configs[n-1] // it takes entries as the only voter
+		n := len(configs)
+		isOnlyVoter := n > 0 && slices.Equal(configs[n-1].Event().Config.Voters, []raftdiag.NodeID{l.Node})
+		writesWithoutPeers := l.Shows(raftdiag.EntryCommitted)+l.Shows(raftdiag.Proposed) > 0 && l.Shows(raftdiag.Received) == 0
+		if isOnlyVoter && writesWithoutPeers && !alone[l.Node].OK() {
+			alone[l.Node] = configs[n-1]
 		}
 	}
 	assumes := ""
@@ -122,9 +123,8 @@ func (in *Input) findLoneProposers() map[raftdiag.NodeID]timeline.Proof {
 	return byTerm[most]
 }
 
-// shareVoters reports whether the voter sets of two leaders share a node. Without
-// a set for either, a leader that writes to the other, or counts it among its
-// peers, shows that they share it.
+// shareVoters reports whether the voter sets of two leaders overlap. For a leader that logs no configuration, a message to
+// the other or a Progress row for it counts as overlap.
 func (in *Input) shareVoters(a, b *timeline.Tenure) bool {
 	reaches := func(x, y *timeline.Tenure) bool {
 		if v := in.t.VotersOf(x.Lane, x.End); v.From == "config" && v.At.Lane == x.Lane {
@@ -144,21 +144,18 @@ func (in *Input) shareVoters(a, b *timeline.Tenure) bool {
 	return reaches(a, b) || reaches(b, a)
 }
 
-// findTwoLeadersHeard looks for a node that hears two leaders in one term: its voter sets
-// overlap in that node.
+// findTwoLeadersHeard looks for a node that hears from two leaders in one term, which proves that their voter sets overlap.
 func (in *Input) findTwoLeadersHeard() (results []*Result) {
 	for _, l := range in.t.Lanes {
 		type claim struct {
 			leader raftdiag.NodeID
 			at     timeline.Proof
 		}
-		claims := func(c timeline.Channel) bool {
-			return (c.Type == raftdiag.MsgApp || c.Type == raftdiag.MsgHeartbeat || c.Type == raftdiag.MsgSnap) && c.To == l.Node
-		}
+		claims := func(c timeline.Channel) bool { return isFromLeader(c) && c.To == l.Node }
 		channels := l.Channels(timeline.In)
 		one := slices.IndexFunc(channels, claims)
 		if one < 0 || !slices.ContainsFunc(channels, func(c timeline.Channel) bool { return claims(c) && c.From != channels[one].From }) {
-			continue // as nearly always: it hears one leader
+			continue // fast path: at most one leader
 		}
 		first := map[raftdiag.Term]claim{}
 		for _, c := range channels {

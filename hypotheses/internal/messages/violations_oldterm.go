@@ -8,9 +8,8 @@ import (
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
-// findOldTermCommits looks for a leader that commits an entry of an older term because
-// enough nodes hold it (Raft, figure 8): the commit index rises in its term, after
-// answers of followers, to an entry that its own lines show to be older.
+// findOldTermCommits looks for a leader that commits an entry of an earlier term by counting replicas (Raft, figure 8):
+// after acknowledgements, its commit index rises to an entry that its own lines show to predate its term.
 func (in *Input) findOldTermCommits() (results []*Result) {
 	for _, ten := range in.t.Tenures() {
 		l := ten.Lane
@@ -31,7 +30,7 @@ func (in *Input) findOldTermCommits() (results []*Result) {
 		if old, ok := findOlderUpTo(ten, now, rise.I); ok && isAcceptedBetween(l, shown.I, rise.I, 0) {
 			e := old.Event()
 			if rise.Event().Kind == raftdiag.EntryCommitted && isAcceptedBetween(l, shown.I, rise.I, e.Index+1) {
-				continue // one line for each entry: that of its own entry follows
+				continue // commits are logged entry by entry, and the leader's own entry follows
 			}
 			results = in.AddViolation(results, in.newViolation("old-term-committed", false, []raftdiag.NodeID{l.Node}, rise, ten.Term,
 				check.AddQuotes(in.quote(old, "entry %d is from a term before %d", e.Index, ten.Term),
@@ -46,16 +45,17 @@ func (in *Input) findOldTermCommits() (results []*Result) {
 func findFirstCommit(ten *timeline.Tenure) (timeline.Proof, bool) {
 	for i := ten.Begin; i < ten.End; i++ {
 		e := ten.Lane.Event(i)
-		if e.Has(raftdiag.HasCommit) && (e.Kind == raftdiag.State || e.Kind == raftdiag.LogRow || e.Kind == raftdiag.Ready ||
-			e.Kind == raftdiag.Sent && e.Type == raftdiag.MsgApp) {
-			return ten.Lane.Proof(i), true // a heartbeat may carry less
+		isStateRow := e.Kind == raftdiag.State || e.Kind == raftdiag.LogRow || e.Kind == raftdiag.Ready
+		isSentAppend := e.Kind == raftdiag.Sent && e.Type == raftdiag.MsgApp // a heartbeat may carry a lower commit index
+		if e.Has(raftdiag.HasCommit) && (isStateRow || isSentAppend) {
+			return ten.Lane.Proof(i), true
 		}
 	}
 	return timeline.Proof{}, false
 }
 
-// findOlderUpTo returns a line of a leader that shows its log to be of older terms up to an index
-// at least: its request for votes, or an append of its first entry.
+// findOlderUpTo returns a line before end that shows the leader's entries up to index to be from earlier terms: its vote
+// request, or the append of its first entry.
 func findOlderUpTo(ten *timeline.Tenure, index raftdiag.Index, end int) (timeline.Proof, bool) {
 	l := ten.Lane
 	for _, c := range l.Channels(timeline.Out) {
@@ -79,7 +79,7 @@ func findOlderUpTo(ten *timeline.Tenure, index raftdiag.Index, end int) (timelin
 	return timeline.Proof{}, false
 }
 
-// isAcceptedBetween reports whether a follower accepts an append up to an index or beyond between two places.
+// isAcceptedBetween reports whether l receives an acknowledgement of at least index between two positions.
 func isAcceptedBetween(l *timeline.Lane, from, to int, index raftdiag.Index) bool {
 	for _, c := range l.Channels(timeline.In) {
 		if c.Type != raftdiag.MsgAppResp {
@@ -98,8 +98,8 @@ func isAcceptedBetween(l *timeline.Lane, from, to int, index raftdiag.Index) boo
 	return false
 }
 
-// findStaleMatch looks for a leader that raises what it knows of a follower by an answer of
-// an older term: what the follower held then may have been replaced since.
+// findStaleMatch looks for a leader that raises a match index on a response from an earlier term. The entries that the
+// follower had then may have been replaced since.
 func (in *Input) findStaleMatch(l *timeline.Lane) (results []*Result) {
 	if !l.HasOldAnswer(rowsAfterAnswer) {
 		return results

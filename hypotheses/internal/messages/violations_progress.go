@@ -6,13 +6,12 @@ import (
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
-// findNextZero looks for what a leader's nextIndex can never be: 0, since the first
-// entry has index 1.
+// findNextZero looks for a next index of 0, which is invalid since the first entry has index 1.
 func (in *Input) findNextZero(l *timeline.Lane) (results []*Result) {
 	for _, p := range l.RowsWithNextZero() {
 		e := p.Event()
 		if e.Peer == l.Node || e.Has(raftdiag.HasMatch) && e.Match == 0 {
-			continue // a row of zeros is one that was never set up
+			continue // an uninitialised row
 		}
 		ev := in.quote(p, "next is 0")
 		summary := "leader %s sets the next index of node %s to 0"
@@ -27,16 +26,16 @@ func (in *Input) findNextZero(l *timeline.Lane) (results []*Result) {
 	return results
 }
 
-// rowsAfterAnswer is how soon a leader prints the progress that an answer changed.
+// rowsAfterResponse is the number of events within which a leader logs the Progress row that a response changed.
 const rowsAfterAnswer = 4
 
-// findStaleAnswer finds the answer of the peer that the row follows, if that is of an
-// older term than the leader's.
+// findStaleResponse returns the peer's response just before a Progress row, and whether it predates the leader's term.
 func (in *Input) findStaleAnswer(l *timeline.Lane, row timeline.Proof) (timeline.Proof, bool) {
 	lo, _ := l.Bounds()
 	for i := row.I - 1; i >= max(lo, row.I-rowsAfterAnswer); i-- {
 		e := l.Event(i)
-		if e.Kind != raftdiag.Received || e.Type != raftdiag.MsgAppResp || e.From != row.Event().Peer || !e.Has(raftdiag.HasTerm) {
+		isPeerResponse := e.Kind == raftdiag.Received && e.Type == raftdiag.MsgAppResp && e.From == row.Event().Peer
+		if !isPeerResponse || !e.Has(raftdiag.HasTerm) {
 			continue
 		}
 		role, ok := l.RoleAt(row.I + 1)

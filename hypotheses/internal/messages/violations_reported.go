@@ -10,7 +10,7 @@ import (
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
-// findReportedViolations returns what a program's own checks, or those of its tester, found broken.
+// findReportedViolations returns the violations that the program's own assertions, or its test harness, reported.
 func (in *Input) findReportedViolations(l *timeline.Lane) (results []*Result) {
 	lo, hi := l.Bounds()
 	for _, p := range l.All(raftdiag.RuleBroken, lo, hi) {

@@ -48,7 +48,7 @@ func (in *Input) findForgottenTerm(l *timeline.Lane) []*Result {
 		n, _ := slices.BinarySearchFunc(sent, inc.End, func(p timeline.Proof, end int) int { return p.I - end })
 		own := sent[:n]
 		sent = sent[n:]
-		if inc.Opened == "file" { // nothing orders it after the others
+		if inc.Opened == "file" { // its order relative to the other runs is unknown
 			promised = 0
 		}
 		if start, ok := findStart(l, inc); ok && len(own) > 0 {

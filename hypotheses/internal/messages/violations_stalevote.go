@@ -140,7 +140,7 @@ func (in *Input) findCandidateEnd(request timeline.Proof, candidate raftdiag.Nod
 	return end, end.term > 0 && !hasAppendAbove(asks, end.term)
 }
 
-// hasAppendAbove reports whether the last append that a node received before a line may be of a leader after term.
+// hasAppendAbove reports whether the last append that a node received before p may come from the leader of a later term.
 func hasAppendAbove(p timeline.Proof, term raftdiag.Term) bool {
 	last := findLastBefore(p, timeline.In, isAppend, func(e *raftdiag.Event) bool { return !e.Has(raftdiag.HasTerm) || e.Term >= term })
 	if !last.OK() {
@@ -150,8 +150,8 @@ func hasAppendAbove(p timeline.Proof, term raftdiag.Term) bool {
 	return t != term || findLastBefore(p, timeline.Out, isAppendResponse, func(*raftdiag.Event) bool { return true }).I < last.I
 }
 
-// mayHold reports whether the candidate's own lines show the entry that its request lacks by index alone.
-// Then the request's index is logged wrongly, as by a program that counts from 0.
+// mayHold reports whether the candidate's own lines show that it has entry, although its request states a lower index. The
+// request's index is then logged wrongly, for example by a program that counts from 0.
 func (in *Input) mayHold(candidate raftdiag.NodeID, term raftdiag.Term, stated, entry logEnd) bool {
 	asks, ok := in.findCampaign(candidate, term)
 	if r := stated.at.Event(); !ok || r.LogTerm > 0 && r.LogTerm < entry.term {

@@ -49,7 +49,8 @@ func (in *Input) quoteCommitted(truncation timeline.Proof, index raftdiag.Index)
 		return nil
 	}
 	for _, ten := range in.t.Tenures() {
-		if ten.Term != term || ten.Leader != ack.Event().To || ten.Lane == nil || ten.Lane.Adrift {
+		isAckedLeader := ten.Term == term && ten.Leader == ack.Event().To
+		if !isAckedLeader || ten.Lane == nil || ten.Lane.Adrift {
 			continue
 		}
 		if commit := ten.Lane.CommitBetween(incarnationAt(ten.Lane.Proof(ten.Begin)).Begin, ten.End, index); commit.OK() {

@@ -13,8 +13,8 @@ import (
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
-// What nodes without a leader owe: a campaign, the hand-over of its requests, a response to
-// each, and a leader once a majority has voted.
+// These checks follow the stages of an election: a node campaigns, its requests reach the transport, the voters respond, and
+// a candidate with a majority becomes leader.
 
 // findIdleVoters looks for a group in which no node has campaigned, led or committed since it started.
 func (in *Input) findIdleVoters() []*Result {
@@ -36,7 +36,7 @@ func (in *Input) findIdleVoters() []*Result {
 		}
 	}
 	if !waited.OK() && in.Test == raftdiag.TestFailed && len(in.emptyVoterCauses()) >= len(who) {
-		boot, _ = in.t.Lanes[0].IdleSinceBoot() // without voters no wait would help, and a simulator's takes no time
+		boot, _ = in.t.Lanes[0].IdleSinceBoot() // waiting cannot help without voters, and a simulated wait takes no time
 		waited = in.t.Lanes[0].End()
 	}
 	if !waited.OK() {
@@ -56,15 +56,17 @@ func (in *Input) findIdleVoters() []*Result {
 func (in *Input) findWaitForLeader(l *timeline.Lane, start int) (timeline.Proof, bool) {
 	_, hi := l.Bounds()
 	last := l.Proof(hi - 1)
-	if _, late, n := in.countUnserved(l); n >= manyRounds*in.pat.Rounds && late.I > start &&
-		(in.isSparse() || l.Overdue(in.pat, start, late.I)) {
+	_, late, n := in.countUnserved(l)
+	failsClients := n >= manyRounds*in.pat.Rounds && late.I > start
+	if failsClients && (in.isSparse() || l.Overdue(in.pat, start, late.I)) {
 		return late, true
 	}
-	isAsked := l.Count(raftdiag.Proposing, start, hi)+l.Count(raftdiag.ProposalDropped,
-		start, hi)+l.Count(raftdiag.ProposalTimedOut, start, hi) > 0
-	showsState := l.Shows(raftdiag.State) > 0
-	return last, (isAsked || showsState) && l.Overdue(in.pat, start, last.I) ||
-		in.Test == raftdiag.TestFailed && !in.isAllReadByWords() && l.Outlasts(start, testElection)
+	count := func(k raftdiag.Kind) int { return l.Count(k, start, hi) }
+	isAsked := count(raftdiag.Proposing)+count(raftdiag.ProposalDropped)+count(raftdiag.ProposalTimedOut) > 0
+	if (isAsked || l.Shows(raftdiag.State) > 0) && l.Overdue(in.pat, start, last.I) {
+		return last, true
+	}
+	return last, in.Test == raftdiag.TestFailed && !in.isAllReadByWords() && l.Outlasts(start, testElection)
 }
 
 // voteCause follows the vote requests from a candidate to a voter whose responses do not arrive.
@@ -128,7 +130,8 @@ func (in *Input) uncountedVoteCauses(vacs []timeline.Vacancy, voters timeline.Vo
 		for _, p := range v.Lane.All(raftdiag.Received, v.From, v.To) {
 			e := p.Event()
 			role, _ := v.Lane.RoleAt(p.I)
-			if e.Type != raftdiag.MsgVoteResp || e.Reject || role.Role != raftdiag.Candidate || role.Term != e.Term {
+			isGrant := e.Type == raftdiag.MsgVoteResp && !e.Reject
+			if !isGrant || role.Role != raftdiag.Candidate || role.Term != e.Term {
 				continue
 			}
 			if grants[e.Term] == nil {

@@ -14,10 +14,9 @@ import (
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
-// findRepeatedWarnings judges logs that hold warnings and errors only. They follow no entry,
-// so they decide nothing; but proposals that are refused or given up again and
-// again, or transports that fail between so many nodes that no quorum is left,
-// are not healthy either. The errors name possible causes.
+// findRepeatedWarnings judges logs that contain only warnings and errors. They cannot confirm a failure point, but the group
+// is not healthy if proposals are repeatedly rejected or time out, or if failing links leave no quorum. The transport errors
+// supply the possible causes.
 func (in *Input) findRepeatedWarnings() []*Result {
 	if in.hasRoutineLines() {
 		return nil
@@ -76,14 +75,13 @@ func (in *Input) findRepeatedWarnings() []*Result {
 	return one(r)
 }
 
-// A brokenLink is a way on which a transport fails over and over.
+// A brokenLink is a direction between two nodes in which sends fail repeatedly.
 type brokenLink struct {
 	at timeline.Proof // the first error
 	to raftdiag.NodeID
 }
 
-// findBrokenLinks returns the ways on which transports fail over and over, and whether
-// no node has a quorum without one of them.
+// findBrokenLinks returns the broken links, and whether they leave no node connected to a quorum.
 func (in *Input) findBrokenLinks() (list []brokenLink, cut bool) {
 	broken := map[[2]raftdiag.NodeID]bool{}
 	for _, l := range in.t.Lanes {
