@@ -12,7 +12,7 @@ import (
 )
 
 // findApplyStall looks for an applied index that stays behind commit.
-func (in *Input) findApplyStall(l *timeline.Lane) []*Result {
+func (in *input) findApplyStall(l *timeline.Lane) []*result {
 	a, ok := l.ApplyStall(in.pat)
 	if !ok {
 		if a, ok = in.t.Unapplied(l, in.pat); !ok {
@@ -55,7 +55,7 @@ func (in *Input) findApplyStall(l *timeline.Lane) []*Result {
 	}
 	role, _ := l.RoleAt(a.CommitBy.I + 1)
 	blocksWrites := l.Node == leader || l.ClientsWait(a)
-	if a.Open && (role.Role == raftdiag.Leader || in.Test == raftdiag.TestFailed) {
+	if a.Open && (role.Role == raftdiag.Leader || in.test == raftdiag.TestFailed) {
 		blocksWrites = true
 	}
 	isOnlyAssumed := a.Assumes != "" && !a.Hang.Last.OK()
@@ -77,8 +77,8 @@ func (in *Input) findApplyStall(l *timeline.Lane) []*Result {
 	return one(in.confirm(r, catalogue.ApplyStalled))
 }
 
-// findUntoldClients looks for a leader whose clients keep timing out while it commits and applies their entries.
-func (in *Input) findUntoldClients() []*Result {
+// findUnnotifiedClients looks for a leader whose clients keep timing out while it commits and applies their entries.
+func (in *input) findUnnotifiedClients() []*result {
 	tenures := in.t.Tenures()
 	if len(tenures) == 0 {
 		return nil
@@ -104,7 +104,7 @@ func (in *Input) findUntoldClients() []*Result {
 }
 
 // findWaitingClient looks for a client that gets no reply for an entry that is applied.
-func (in *Input) findWaitingClient(l *timeline.Lane) []*Result {
+func (in *input) findWaitingClient(l *timeline.Lane) []*result {
 	w, applied, ok := l.Untold(in.pat)
 	if !ok {
 		return nil
@@ -120,7 +120,7 @@ func (in *Input) findWaitingClient(l *timeline.Lane) []*Result {
 
 // snapshotCauses explains a client that is never notified because its node receives entry i in one of many snapshots. Only
 // an entry that is applied individually wakes its client.
-func (in *Input) snapshotCauses(l *timeline.Lane, i raftdiag.Index) []cause {
+func (in *input) snapshotCauses(l *timeline.Lane, i raftdiag.Index) []cause {
 	lo, hi := l.Bounds()
 	installed := l.All(raftdiag.SnapshotInstalled, lo, hi)
 	at := slices.IndexFunc(installed, func(p timeline.Proof) bool { return p.Event().Index >= i })
@@ -134,7 +134,7 @@ func (in *Input) snapshotCauses(l *timeline.Lane, i raftdiag.Index) []cause {
 }
 
 // findApplyFailures looks for a state machine that fails repeatedly and applies nothing after the first failure.
-func (in *Input) findApplyFailures(l *timeline.Lane) []*Result {
+func (in *input) findApplyFailures(l *timeline.Lane) []*result {
 	lo, hi := l.Bounds()
 	fails := l.All(raftdiag.ApplyFailed, lo, hi)
 	if len(fails) <= in.pat.Rounds {
@@ -151,4 +151,47 @@ func (in *Input) findApplyFailures(l *timeline.Lane) []*Result {
 			check.AddQuotes(in.cite(first, first.Event().Text), in.quote(last, "still failing")...)})
 	return one(in.suspect(r, catalogue.ApplyStalled, "add the lines before the first failure, and the state machine's log",
 		"the state machine's log"))
+}
+
+// findCommitLags looks for followers that hold committed entries and never commit them. One
+// result names them all.
+func (in *input) findCommitLags() []*result {
+	tenures := in.t.Tenures()
+	if len(tenures) == 0 {
+		return nil
+	}
+	ten := tenures[len(tenures)-1]
+	var first timeline.CommitLag
+	var who []raftdiag.NodeID
+	var lines []raftdiag.Quote
+	for _, f := range in.t.Lanes {
+		if _, isBehind := ten.Behind(f.Node, in.pat); isBehind {
+			continue // it lacks the entries
+		}
+		if lag, ok := in.t.CommitLag(ten, f, in.pat); ok && f != ten.Lane && !in.isRemoved(f.Node) {
+			if who = append(who, f.Node); len(who) == 1 {
+				first, lines = lag, in.quote(lag.Committed, "leader %s commits entry %d", ten.Leader, lag.Index)
+			}
+			lines = check.AddQuotes(lines, in.quote(lag.Receipt, "node %s still receives the leader's messages but has not committed it", f.Node)...)
+		}
+	}
+	if len(who) == 0 {
+		return nil
+	}
+	summary := fmt.Sprintf("%s stored entry %d, which leader %s has committed, but %s not commit it",
+		phrase.NodeIDs(who), first.Index, ten.Leader, phrase.Plural(len(who), "does", "do"))
+	if e := first.Receipt.Event(); e.Has(raftdiag.HasCommit) && e.Commit < first.Index {
+		summary += fmt.Sprintf("; the leader's messages still carry commit index %d", e.Commit)
+	}
+	r := in.newDegraded(first.Committed, []cause{{"follower-lagging", who, summary, lines}}, summary)
+	if f := first.Receipt.Lane; f.Shows(raftdiag.EntryCommitted)+f.Shows(raftdiag.State) == 0 {
+		r.Assumes = "the program logs commits on followers as it does on the leader"
+	}
+	r.stopMember(timeline.Applied, ten.Leader)
+	if voters := in.allVoters(); in.test == raftdiag.TestFailed || len(who) == len(voters.All())-1 {
+		r.State, r.Index = check.Delayed, new(uint64(first.Index))
+		r.MemberPoint = ""
+		in.confirm(r, catalogue.ApplyStalled)
+	}
+	return one(r)
 }

@@ -17,7 +17,7 @@ var mistakeEffects = map[string][]string{
 
 // concerns reports whether o is about one of a mistake's nodes, and is either ongoing or a violation that the mistake leads
 // to.
-func concerns(mistake, o *Result) bool {
+func concerns(mistake, o *result) bool {
 	isNamed := func(n string) bool { return slices.Contains(mistake.Causes[0].Nodes, n) || n == mistake.Node.String() }
 	if v := o.Violation; v != nil {
 		return slices.Contains(mistakeEffects[mistake.Mistake], v.Name) && slices.ContainsFunc(v.Nodes, isNamed)
@@ -30,13 +30,13 @@ func concerns(mistake, o *Result) bool {
 }
 
 // unlessHarmless drops a mistake that had no consequences.
-func unlessHarmless(c *combiner, r *Result) bool {
-	return slices.ContainsFunc(slices.Concat(c.states, c.results), func(o *Result) bool { return concerns(r, o) })
+func unlessHarmless(c *combiner, r *result) bool {
+	return slices.ContainsFunc(slices.Concat(c.states, c.results), func(o *result) bool { return concerns(r, o) })
 }
 
 // explainByMistake attaches the mistake r to the impossible states and stalls that it caused. If there are none, r is kept
 // as a separate result, and replaces what other checks have found about its nodes.
-func explainByMistake(c *combiner, r *Result) bool {
+func explainByMistake(c *combiner, r *result) bool {
 	isFiled := false
 	for _, s := range c.states {
 		if v := s.Violation; concerns(r, s) && v.Mistake == "" {
@@ -50,7 +50,7 @@ func explainByMistake(c *combiner, r *Result) bool {
 		}
 	}
 	isOfReplication := r.MemberPoint != "" || mistakeEffects[r.Mistake] != nil
-	c.results = slices.DeleteFunc(c.results, func(o *Result) bool {
+	c.results = slices.DeleteFunc(c.results, func(o *result) bool {
 		switch {
 		case !concerns(r, o) || o.Mistake != "":
 		case o.Point() == nil && o.Stall == nil:

@@ -12,17 +12,17 @@ import (
 )
 
 // unlessStateIsImpossible drops a result if the group has an impossible state.
-func unlessStateIsImpossible(c *combiner, _ *Result) bool { return len(c.states) == 0 }
+func unlessStateIsImpossible(c *combiner, _ *result) bool { return len(c.states) == 0 }
 
 // unlessLogIsLost drops a result whose node is known to have lost entries.
-func unlessLogIsLost(c *combiner, r *Result) bool {
-	return !slices.ContainsFunc(c.states, func(s *Result) bool { return s.Violation.Name == "log-lost" && namesNode(s, r.Node) })
+func unlessLogIsLost(c *combiner, r *result) bool {
+	return !slices.ContainsFunc(c.states, func(s *result) bool { return s.Violation.Name == "log-lost" && namesNode(s, r.Node) })
 }
 
 // findDuplicateIDs returns the proven states in which several processes use one id.
 func (c *combiner) findDuplicateIDs() (list []raftdiag.Violation) {
 	for _, s := range c.states {
-		if s.Violation.Name == "duplicate-id" && c.in.IsProven(s.Violation) {
+		if s.Violation.Name == "duplicate-id" && c.in.isProven(s.Violation) {
 			list = append(list, *s.Violation)
 		}
 	}
@@ -36,7 +36,7 @@ func dropStatesOfSharedIDs(c *combiner) {
 	for _, v := range c.findDuplicateIDs() {
 		shared = append(shared, v.Nodes...)
 	}
-	c.states = slices.DeleteFunc(c.states, func(s *Result) bool {
+	c.states = slices.DeleteFunc(c.states, func(s *result) bool {
 		v := s.Violation
 		return !causes.Has(v.Name, causes.IsOfIdentity) && len(v.Nodes) > 0 && !slices.ContainsFunc(v.Nodes,
 			func(n string) bool { return !slices.Contains(shared, n) })
@@ -44,20 +44,20 @@ func dropStatesOfSharedIDs(c *combiner) {
 }
 
 // passOnDuplicateIDs gives the later checks the ids that several processes use.
-func passOnDuplicateIDs(c *combiner) { c.in.DuplicateIDs = c.findDuplicateIDs() }
+func passOnDuplicateIDs(c *combiner) { c.in.duplicateIDs = c.findDuplicateIDs() }
 
 // setAsideUnprovenStates removes the states that their lines do not prove, so that they are not used to explain other
 // results.
 func setAsideUnprovenStates(c *combiner) {
-	isUnproven := func(s *Result) bool { return !c.in.IsProven(s.Violation) }
-	c.unproven = generic.Filter(c.states, func(s *Result) bool { return s.Life == c.t.Life && isUnproven(s) })
+	isUnproven := func(s *result) bool { return !c.in.isProven(s.Violation) }
+	c.unproven = generic.Filter(c.states, func(s *result) bool { return s.Life == c.t.Life && isUnproven(s) })
 	c.states = slices.DeleteFunc(c.states, isUnproven)
 }
 
 // addUnprovenStates adds an open result for each state that was set aside.
 func addUnprovenStates(c *combiner) {
 	for _, s := range c.unproven {
-		c.add(c.in.SuspectState(s))
+		c.add(c.in.suspectState(s))
 	}
 }
 
@@ -66,27 +66,27 @@ var stateEffects = []struct {
 	name     string
 	point    *catalogue.Hypothesis
 	ofLeader bool                                     // it blocks the entry that is pending under that leader
-	leadsTo  func(c *combiner, state, r *Result) bool // whether r follows from it
+	leadsTo  func(c *combiner, state, r *result) bool // whether r follows from it
 }{
 	{"log-regressed", catalogue.NoCommitAdvance, true, isStallOfNode},
 	{"leader-unmatched", catalogue.NoCommitAdvance, true, isStallOfNode},
 	{"progress-broken", catalogue.NoQuorum, true, isStallOfProgress},
-	{"applied-ahead", catalogue.ApplyStalled, false, func(_ *combiner, _, r *Result) bool {
+	{"applied-ahead", catalogue.ApplyStalled, false, func(_ *combiner, _, r *result) bool {
 		return r.Point() == catalogue.ApplyStalled
 	}},
 	{"wrong-peer-address", catalogue.NoDelivery, false, isDisruptionByAddressee},
-	{"duplicate-id", catalogue.NoLeader, false, func(_ *combiner, _, r *Result) bool {
+	{"duplicate-id", catalogue.NoLeader, false, func(_ *combiner, _, r *result) bool {
 		return r.Point() == catalogue.NoLeader || r.Point() == nil && r.Stall == nil
 	}},
 }
 
-func isStallOfNode(_ *combiner, state, r *Result) bool {
+func isStallOfNode(_ *combiner, state, r *result) bool {
 	return r.Stall != nil && state.term() == r.term() && namesNode(state, r.Stall.Tenure.Leader)
 }
 
 // isStallOfProgress reports whether r is a stall that broken progress can explain. A commit that
 // does not move keeps its failure point, and gets the state as a further cause.
-func isStallOfProgress(c *combiner, state, r *Result) bool {
+func isStallOfProgress(c *combiner, state, r *result) bool {
 	if r.Stall == nil || state.term() != r.term() {
 		return false
 	}
@@ -99,7 +99,7 @@ func isStallOfProgress(c *combiner, state, r *Result) bool {
 
 // isDisruptionByAddressee reports whether the disruptive node of r is the one whose messages
 // arrive elsewhere: it hears no leader, and campaigns.
-func isDisruptionByAddressee(_ *combiner, state, r *Result) bool {
+func isDisruptionByAddressee(_ *combiner, state, r *result) bool {
 	isDisruption := r.Point() == catalogue.NoLeader && len(r.Causes) > 0 && r.Causes[0].Name == "disruptive-node"
 	return isDisruption && slices.Contains(r.Causes[0].Nodes, state.At.Event().To.String())
 }
@@ -124,21 +124,21 @@ func fileUnderImpossibleStates(c *combiner) {
 				continue
 			}
 			if effect.ofLeader {
-				if r := c.in.FollowHeldEntry(state); r != nil {
+				if r := c.in.followBlockedEntry(state); r != nil {
 					c.add(r)
 					c.attribute(r, state, effect.point)
 					continue
 				}
 			}
-			c.add(c.in.ConfirmState(state, effect.point))
+			c.add(c.in.confirmState(state, effect.point))
 		}
 	}
 }
 
 // attribute makes an impossible state the first cause of r, and h its failure point. If a more serious state has already
 // done so, this one is only appended as a further cause.
-func (c *combiner) attribute(r, state *Result, h *catalogue.Hypothesis) {
-	cause := state.AsCause()
+func (c *combiner) attribute(r, state *result, h *catalogue.Hypothesis) {
+	cause := state.asCause()
 	if slices.Contains(c.consequences, r) {
 		r.Causes = append(r.Causes, cause)
 		return

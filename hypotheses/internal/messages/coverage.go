@@ -12,7 +12,7 @@ import (
 )
 
 // findGaps returns the evidence that is missing from the logs of the group's last life.
-func (in *Input) FindGaps() []check.CoverageGap {
+func (in *input) findGaps() []check.CoverageGap {
 	var out []check.CoverageGap
 	if b, ok := in.findMissingLogs(); ok {
 		out = append(out, b)
@@ -25,7 +25,7 @@ func (in *Input) FindGaps() []check.CoverageGap {
 
 // findMissingLines returns a gap for each incomplete part of a log: peers received messages that the sender's log does not
 // show.
-func (in *Input) findMissingLines() []check.CoverageGap {
+func (in *input) findMissingLines() []check.CoverageGap {
 	var out []check.CoverageGap
 	for _, l := range in.t.Lanes {
 		head, tail, within, shown := in.t.Lacking(l)
@@ -52,7 +52,7 @@ func (in *Input) findMissingLines() []check.CoverageGap {
 
 // findMissingLogs returns the gap for known nodes whose logs were not provided. A leader's log shows where its own entries
 // stopped whichever logs are missing, but only a node's own log shows how its clients were served.
-func (in *Input) findMissingLogs() (check.CoverageGap, bool) {
+func (in *input) findMissingLogs() (check.CoverageGap, bool) {
 	voters := in.allVoters()
 	var missing []raftdiag.NodeID
 	for _, n := range slices.Concat(voters.All(), in.t.Nodes) {
@@ -77,7 +77,7 @@ func (in *Input) findMissingLogs() (check.CoverageGap, bool) {
 }
 
 // findWarningsOnly returns the gap for logs that contain only warnings and errors, and so cannot show a silent stall.
-func (in *Input) findWarningsOnly() (check.CoverageGap, bool) {
+func (in *input) findWarningsOnly() (check.CoverageGap, bool) {
 	var who []raftdiag.NodeID
 	for _, l := range in.t.Lanes {
 		if !printsRoutineLines(l) {
@@ -87,14 +87,14 @@ func (in *Input) findWarningsOnly() (check.CoverageGap, bool) {
 	if len(who) == 0 {
 		return check.CoverageGap{}, false
 	}
-	told, of := "these logs contain only warnings and errors", "the logs"
+	summary, of := "these logs contain only warnings and errors", "the logs"
 	if len(who) < len(in.t.Lanes) {
 		of = "the log of " + phrase.NodeIDs(who)
-		told = of + " contains only warnings and errors"
+		summary = of + " contains only warnings and errors"
 	}
 	return check.CoverageGap{
-		Why:     told + ", so a silent stall would not appear",
-		Summary: told,
+		Why:     summary + ", so a silent stall would not appear",
+		Summary: summary,
 		Missing: of + " at info or debug level: role, term, commit index and the messages of every Ready",
 		Ask:     "log at info or debug level and analyze the new logs (raftdiag explain logging lists the lines that matter)",
 		Open:    catalogue.Points,

@@ -11,7 +11,7 @@ import (
 )
 
 // describe fills in the group's voters, the final state of each node, the ledgers, and the notes on membership and clocks.
-func (in *Input) Describe(g *raftdiag.Group) {
+func (in *input) describe(g *raftdiag.Group) {
 	voters := in.allVoters()
 	g.Voters = formatIDs(voters.All())
 	g.Nodes = slices.Grow(g.Nodes, len(in.t.Nodes))
@@ -27,7 +27,7 @@ func (in *Input) Describe(g *raftdiag.Group) {
 	g.Ledgers = in.t.Ledgers()
 	g.IsInstrumented = in.isInstrumented()
 	if g.IsInstrumented {
-		g.Library = in.Library()
+		g.Library = in.library()
 	}
 	g.Notes = append(g.Notes, in.noteMemberChanges()...)
 	for _, c := range g.Ledgers.Clocks {
@@ -41,7 +41,7 @@ func (in *Input) Describe(g *raftdiag.Group) {
 }
 
 // noteMemberChanges returns a note for each voter that a configuration change added or removed.
-func (in *Input) noteMemberChanges() (notes []raftdiag.Note) {
+func (in *input) noteMemberChanges() (notes []raftdiag.Note) {
 	note := func(name, verb string, n raftdiag.NodeID, p timeline.Proof) {
 		summary := fmt.Sprintf("node %s %s the voters", n, verb)
 		if !slices.ContainsFunc(notes, func(o raftdiag.Note) bool { return o.Summary == summary }) {
@@ -73,7 +73,7 @@ func (in *Input) noteMemberChanges() (notes []raftdiag.Note) {
 	return notes
 }
 
-func (in *Input) describeNode(n raftdiag.NodeID) raftdiag.NodeState {
+func (in *input) describeNode(n raftdiag.NodeID) raftdiag.NodeState {
 	s := raftdiag.NodeState{Node: n.String(), Role: raftdiag.UnknownRole.String(), Also: []string{}, Sources: []string{}}
 	l := in.t.Lane(n)
 	if l == nil {
@@ -114,7 +114,7 @@ func (in *Input) describeNode(n raftdiag.NodeID) raftdiag.NodeState {
 }
 
 // describeCommits returns a sentence on the progress of the commit index, or "" if the logs show no commit.
-func (in *Input) DescribeCommits() string {
+func (in *input) describeCommits() string {
 	var first, last raftdiag.Index
 	seen := false
 	for _, l := range in.t.Lanes {
@@ -137,12 +137,12 @@ func (in *Input) DescribeCommits() string {
 	return fmt.Sprintf("the commit index rose from %d to %d, and no entry was stuck", first, last)
 }
 
-// FindCommitAfter returns the first line by which a commit index rises after r begins, or nil.
-func (in *Input) FindCommitAfter(r *Result) *raftdiag.Where { return lineOf(in.findCommitSince(r.At)) }
+// findCommitAfter returns the first line by which a commit index rises after r begins, or nil.
+func (in *input) findCommitAfter(r *result) *raftdiag.Where { return lineOf(in.findCommitSince(r.At)) }
 
 // findCommitSince returns the first line after at that raises a commit index. It prefers at's own log, and aligns the others
 // by timestamp.
-func (in *Input) findCommitSince(at timeline.Proof) timeline.Proof {
+func (in *input) findCommitSince(at timeline.Proof) timeline.Proof {
 	if !at.OK() {
 		return timeline.Proof{}
 	}
@@ -174,7 +174,7 @@ func (in *Input) findCommitSince(at timeline.Proof) timeline.Proof {
 	return timeline.Proof{}
 }
 
-func (in *Input) isInstrumented() bool {
+func (in *input) isInstrumented() bool {
 	return slices.ContainsFunc(in.t.Lanes, func(l *timeline.Lane) bool {
 		samplesState := l.BeginsWithBoot() && l.Shows(raftdiag.State) >= in.pat.Rounds // all that a node without peers can trace
 		if l.Tracer() != "" || l.IsRaftlog() {

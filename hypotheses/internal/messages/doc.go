@@ -1,7 +1,33 @@
-// Package messages judges logs that print Raft messages. checks.go lists its checks.
+// Package messages judges logs that print Raft messages. [Judge] is its entry point.
 //
-// The main one follows the stuck entry of a stall through the gates with each voter
-// (stall.go). The failure point is the first gate at which the vote of the voters is lost, by
-// the quorum arithmetic of etcd raft. A vote that depends on what the logs do not show is
-// unknown. The causes of each failure point are in the file of its name.
+// The main check follows a stuck entry to each voter and back. The failure point is the first gate that no quorum
+// passes, and each gate belongs to one of five hypotheses:
+//
+//	stall*.go              find the stuck entry and its gate, or the evidence that is missing
+//	h1_broadcast.go        H1: the leader sends no append
+//	h2_delivery.go         H2: appends or responses do not arrive
+//	h3_response.go         H3: followers receive the append but do not respond
+//	h4_quorum.go           H4: too few voters acknowledge the entry
+//	h5_commit_advance.go   H5: a quorum acknowledges it, but the commit index does not advance
+//
+// The other checks:
+//
+//	proposals.go           proposals are rejected or lost before they become entries
+//	apply.go               committed entries are not applied, or clients are not notified
+//	election_*.go          there is no leader, or no stable one
+//	safety_*.go            impossible states: violations of Raft's invariants
+//	node_*.go              a node is down, slow or lagging
+//	library*.go            a program misuses its Raft library
+//	unproven_*.go          the logs prove no fault, but are not healthy either
+//
+// The framework:
+//
+//	checks.go, judge.go        the list of checks, and their order
+//	combine_*.go               how results replace or explain each other
+//	input.go, search.go        a check's input, and queries on it
+//	result.go, inferred.go     a check's output, and how much a quoted line proves
+//	describe.go, coverage.go   the group's final state, and the gaps in its logs
+//
+// A life is the history of a group from one bootstrap to the next. The patience ([timeline.Patience]) is how long
+// something may be pending before it counts as stuck.
 package messages

@@ -8,7 +8,7 @@ import (
 )
 
 // askExact is the advice for a finding that depends on inferred fields.
-const AskExact = "log the term, index and recipient of each message (raftdiag explain logging)"
+const askExact = "log the term, index and recipient of each message (raftdiag explain logging)"
 
 // askFormat is the advice for a finding that depends on heuristically parsed lines.
 const askFormat = "check the quoted lines against the program's source, or describe the log in a format file " +
@@ -16,11 +16,11 @@ const askFormat = "check the quoted lines against the program's source, or descr
 
 // restsOnInference reports whether p is weak evidence: some of its fields were inferred from earlier lines, and the log at
 // the message's other end does not confirm them.
-func (in *Input) restsOnInference(p timeline.Proof) bool {
+func (in *input) restsOnInference(p timeline.Proof) bool {
 	// An inferred role or commit index is reliable, since it persists from line to line.
-	const telling = raftdiag.InferredTerm | raftdiag.InferredTo | raftdiag.InferredIndex
+	const keyFields = raftdiag.InferredTerm | raftdiag.InferredTo | raftdiag.InferredIndex
 	e := p.Event()
-	if e.Set&telling == 0 {
+	if e.Set&keyFields == 0 {
 		return false
 	}
 	c := timeline.Channel{From: e.From, To: e.To, Type: e.Type}
@@ -41,7 +41,7 @@ func (in *Input) restsOnInference(p timeline.Proof) bool {
 }
 
 // isHeuristic reports whether p was parsed heuristically rather than by an exact rule.
-func (in *Input) isReadByWords(p timeline.Proof) bool {
+func (in *input) isHeuristic(p timeline.Proof) bool {
 	if in.o.ByWords == nil {
 		return false
 	}
@@ -53,12 +53,12 @@ func (in *Input) isReadByWords(p timeline.Proof) bool {
 
 // isProven reports whether the lines of a violation prove it. Heuristically parsed lines prove neither a safety violation
 // nor a duplicate ID, since they may be attributed to the wrong node.
-func (in *Input) IsProven(v *raftdiag.Violation) bool {
+func (in *input) isProven(v *raftdiag.Violation) bool {
 	needsExactLines := v.Unsafe || v.Name == "duplicate-id"
 	return !slices.ContainsFunc(v.Evidence, func(q raftdiag.Quote) bool {
-		return in.inferred[q.Position()] || needsExactLines && in.guessed[q.Position()]
+		return in.inferred[q.Position()] || needsExactLines && in.heuristic[q.Position()]
 	})
 }
 
-// IsInferred reports whether a line that a check has quoted rests on inferred fields.
-func (in *Input) IsInferred(q raftdiag.Quote) bool { return in.inferred[q.Position()] }
+// isInferred reports whether a line that a check has quoted rests on inferred fields.
+func (in *input) isInferred(q raftdiag.Quote) bool { return in.inferred[q.Position()] }

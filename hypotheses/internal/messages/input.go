@@ -12,12 +12,12 @@ import (
 )
 
 // An input is one life of one group, as the checks see it.
-type Input struct {
+type input struct {
 	// Findings of earlier checks that later checks depend on. Edits in gateSteps set them.
-	DuplicateIDs []raftdiag.Violation // proven ones; a cause of any leaderless period
-	Stalls       []*timeline.Stall    // they explain the proposals that a leader rejects meanwhile
+	duplicateIDs []raftdiag.Violation // proven ones; a cause of any leaderless period
+	stalls       []*timeline.Stall    // they explain the proposals that a leader rejects meanwhile
 
-	Test raftdiag.TestOutcome // of the Go test that wrote the logs; NoTest for other logs
+	test raftdiag.TestOutcome // of the Go test that wrote the logs; NoTest for other logs
 
 	t   *timeline.Timeline
 	o   check.Options
@@ -28,19 +28,19 @@ type Input struct {
 	vacancies    *vacancies                   // cached by sortVacancies
 	leaderMissed timeline.Proof               // shows that the last leader has fallen silent; see confirmLeaderless
 	inferred     map[raftdiag.Position]bool   // quoted lines that are weak evidence; see restsOnInference
-	guessed      map[raftdiag.Position]bool   // quoted lines that were parsed heuristically
+	heuristic    map[raftdiag.Position]bool   // quoted lines that were parsed heuristically
 	assumed      map[raftdiag.Position]string // see assume
 }
 
-// NewInput returns the input for one life of a group.
-func NewInput(t *timeline.Timeline, o check.Options) *Input {
+// newInput returns the input for one life of a group.
+func newInput(t *timeline.Timeline, o check.Options) *input {
 	pat := timeline.DefaultPatience
 	if o.Patience > 0 {
 		pat.Rounds = o.Patience
 	}
 	pat.Complete, pat.Whole, pat.OneProcess = o.Complete, o.Test.IsFinished(), o.Test.IsFinished()
 	pat.InfersTypes = len(o.Packs) == 0 && !slices.ContainsFunc(t.Lanes, func(l *timeline.Lane) bool { return logsSelectively(l, &o) })
-	return &Input{Test: o.Test, t: t, o: o, pat: pat}
+	return &input{test: o.Test, t: t, o: o, pat: pat}
 }
 
 // logsSelectively reports whether each message type of a lane has its own log statement, so that seeing one type does not
@@ -59,18 +59,18 @@ func logsSelectively(l *timeline.Lane, o *check.Options) bool {
 
 // assume records an assumption about the logging, which a result inherits if p is its first evidence. An empty one is
 // ignored.
-func (in *Input) assume(words string, p timeline.Proof) {
-	if words == "" {
+func (in *input) assume(assumption string, p timeline.Proof) {
+	if assumption == "" {
 		return
 	}
 	if in.assumed == nil {
 		in.assumed = map[raftdiag.Position]string{}
 	}
-	in.assumed[p.Position()] = words
+	in.assumed[p.Position()] = assumption
 }
 
 // quote returns the line of p as evidence, with a formatted caption. It returns nil if p has no line.
-func (in *Input) quote(p timeline.Proof, says string, args ...any) []raftdiag.Quote {
+func (in *input) quote(p timeline.Proof, says string, args ...any) []raftdiag.Quote {
 	if p.OK() && len(args) > 0 {
 		says = fmt.Sprintf(says, args...)
 	}
@@ -78,7 +78,7 @@ func (in *Input) quote(p timeline.Proof, says string, args ...any) []raftdiag.Qu
 }
 
 // cite is quote with a literal caption.
-func (in *Input) cite(p timeline.Proof, says string) []raftdiag.Quote {
+func (in *input) cite(p timeline.Proof, says string) []raftdiag.Quote {
 	if !p.OK() {
 		return nil
 	}
@@ -89,11 +89,11 @@ func (in *Input) cite(p timeline.Proof, says string) []raftdiag.Quote {
 		}
 		in.inferred[pos] = true
 	}
-	if in.isReadByWords(p) {
-		if in.guessed == nil {
-			in.guessed = map[raftdiag.Position]bool{}
+	if in.isHeuristic(p) {
+		if in.heuristic == nil {
+			in.heuristic = map[raftdiag.Position]bool{}
 		}
-		in.guessed[pos] = true
+		in.heuristic[pos] = true
 	}
 	q := raftdiag.Quote{Source: pos.Source, Line: pos.Line, Says: says}
 	if in.o.Text != nil {
@@ -103,7 +103,7 @@ func (in *Input) cite(p timeline.Proof, says string) []raftdiag.Quote {
 }
 
 // allVoters returns the group's final voters, from the best source among the logs.
-func (in *Input) allVoters() timeline.Voters {
+func (in *input) allVoters() timeline.Voters {
 	if in.voters == nil {
 		v := in.findVoters()
 		in.voters = &v
@@ -111,7 +111,7 @@ func (in *Input) allVoters() timeline.Voters {
 	return *in.voters
 }
 
-func (in *Input) findVoters() timeline.Voters {
+func (in *input) findVoters() timeline.Voters {
 	if tenures := in.t.Tenures(); len(tenures) > 0 { // the newest leader has the newest configuration
 		l := tenures[len(tenures)-1].Lane
 		_, hi := l.Bounds()
@@ -134,7 +134,7 @@ func (in *Input) findVoters() timeline.Voters {
 }
 
 // votersWithoutLog returns the voters whose logs are not among the inputs.
-func (in *Input) votersWithoutLog() []raftdiag.NodeID {
+func (in *input) votersWithoutLog() []raftdiag.NodeID {
 	var out []raftdiag.NodeID
 	voters := in.allVoters()
 	for _, n := range voters.All() {
@@ -147,7 +147,7 @@ func (in *Input) votersWithoutLog() []raftdiag.NodeID {
 
 // isAllHeuristic reports whether all of the group's logs were parsed heuristically, so that important lines may have been
 // missed.
-func (in *Input) isAllReadByWords() bool {
+func (in *input) isAllHeuristic() bool {
 	if in.o.ByWords == nil {
 		return false
 	}
@@ -167,7 +167,7 @@ const manyRounds = 2
 const testElection = 500 * time.Millisecond
 
 // isDown reports whether a line proves that n is down at the end of the logs.
-func (in *Input) IsDown(n raftdiag.NodeID) bool {
+func (in *input) isDown(n raftdiag.NodeID) bool {
 	by, _ := in.t.DownProof(n, in.pat)
 	return by.OK()
 }

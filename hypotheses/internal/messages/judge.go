@@ -6,7 +6,6 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
-	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -14,84 +13,84 @@ import (
 // earlier ones, or edits the results so far.
 var gateSteps = []gateStep{
 	// Impossible states. Those that identify a bug come before those that follow from it.
-	run(StaleLogVote),
-	run(ForgottenVote),
-	run(CommittedTruncation),
-	run(TwoLeaders),
-	run(OneNodeGroups),
-	run(TwoLeadersHeard),
-	run(CommittedConflict),
-	run(DoubleVote),
-	run(VoteAfterOwn),
-	run(OldTermCommit),
+	run(staleLogVote),
+	run(forgottenVote),
+	run(committedTruncation),
+	run(twoLeaders),
+	run(oneNodeGroups),
+	run(twoLeadersHeard),
+	run(committedConflict),
+	run(doubleVote),
+	run(voteAfterOwn),
+	run(oldTermCommit),
 	byNode(
-		run(Regression), run(NextBelowMatch), run(BrokenLogRow), run(OwnMatchBehind), run(StrayMessage),
-		run(LossAtRestart), run(ForgottenTerm), run(HardStateLost, unlessLogIsLost), run(RetractedAccept),
-		run(ReportedViolation), run(NextZero), run(StaleMatch), run(AppliedOutOfOrder),
+		run(regression), run(nextBelowMatch), run(brokenLogRow), run(ownMatchBehind), run(strayMessage),
+		run(lossAtRestart), run(forgottenTerm), run(hardStateLost, unlessLogIsLost), run(retractedAccept),
+		run(reportedViolation), run(nextZero), run(staleMatch), run(appliedOutOfOrder),
 	),
 	{edit: dropStatesOfSharedIDs},
 	{edit: setAsideUnprovenStates},
 	{edit: passOnDuplicateIDs},
 
 	// Blocked or delayed writes.
-	run(StalledEntry),
-	run(OrphanEntry, unlessAnyEarlierResult),
-	run(FrozenLoop, replaceHeldUpStalls),
-	run(AppendNotSent),
-	run(EndlessVotes),
+	run(stuckEntry),
+	run(orphanEntry, unlessAnyEarlierResult),
+	run(frozenLoop, replaceBlockedStalls),
+	run(appendNotSent),
+	run(endlessVotes),
 	{edit: extendStallToVacancy},
 	{edit: extendStallToLaterTerms},
-	run(IdleVoters),
-	run(LeaderlessEnd, unlessLeaderWasStuck, unlessLeaderlessAlready),
-	run(LongElection, unlessLeaderWasStuck),
-	run(DisruptiveNode),
-	run(FlappingLeader, replaceUnlikeStalls, unlessLeaderWasStuck),
-	run(NeedlessElection, keepAsHint),
+	run(idleVoters),
+	run(leaderlessEnd, unlessLeaderWasStuck, unlessLeaderlessAlready),
+	run(longElection, unlessLeaderWasStuck),
+	run(disruptiveNode),
+	run(flappingLeader, replaceIncidentalStalls, unlessLeaderWasStuck),
+	run(needlessElections, keepAsHint),
 	{edit: passOnStalls},
-	run(RefusedProposals, unlessClientsSearchLeader),
-	run(LostForwards, fileUnderAbsenceOrLeader, fileUnderDeadReceiver, joinAlike),
-	firstByNode(run(ApplyStall, replaceUnloggedCommits, unlessStallExplainsTimeouts, joinAlike), run(WaitingClient)),
-	run(UnappendedProposals, unlessProposalsAreExplained),
-	run(UntoldClients, unlessOngoing),
-	run(CommitLag, unlessOngoing, unlessApplyStalls, unlessStateIsImpossible),
+	run(refusedProposals, unlessClientsSearchLeader),
+	run(lostForwards, fileUnderAbsenceOrLeader, fileUnderDeadReceiver, joinAlike),
+	firstByNode(run(applyStall, replaceUnloggedCommits, unlessStallExplainsTimeouts, joinAlike), run(waitingClient)),
+	run(unappendedProposals, unlessProposalsAreExplained),
+	run(unnotifiedClients, unlessOngoing),
+	run(commitLag, unlessOngoing, unlessApplyStalls, unlessStateIsImpossible),
 	{edit: blameNodesOfCauses},
-	run(EndlessRejections, unlessEntryIsStalled, unlessBlamed),
-	run(ApplyFailures, unlessApplyIsExplained),
+	run(endlessRejections, unlessEntryIsStalled, unlessBlamed),
+	run(applyFailures, unlessApplyIsExplained),
 	{edit: fileUnderImpossibleStates},
 
 	// Writes that are not known to commit.
-	run(RepeatedWarnings),
-	run(EarlyStall),
-	run(AbsentMajority, unlessOngoing, unlessQuorumIsDown),
-	run(Uncommitted, unlessOngoing, unlessStateIsImpossible),
+	run(repeatedWarnings),
+	run(earlyStall),
+	run(absentMajority, unlessOngoing, unlessQuorumIsDown),
+	run(uncommitted, unlessOngoing, unlessStateIsImpossible),
 
 	// Faults of nodes that no result names yet.
 	{edit: blameNodesOfCauses},
 	{edit: blameNodesOfStates},
-	{edit: noteHeldUpWrites},
-	run(SnapshotLoop, unlessBlamed, unlessSnapshotsStop, blameNode),
-	run(QuorumDown, unlessFaultExplainsIt),
+	{edit: noteBlockedWrites},
+	run(snapshotLoop, unlessBlamed, unlessSnapshotsStop, blameNode),
+	run(quorumDown, unlessFaultExplainsIt),
 	firstByNode(
-		run(DownNode, unlessBlamed), run(ReturnedNode, unlessBlamed), run(UnknownVoter, unlessBlamed),
-		run(IgnoredNode, unlessOngoing), run(LaggingVoter, unlessBlamed), run(IsolatedNode, unlessBlamed, unlessWritesWereHeldUp),
+		run(downNode, unlessBlamed), run(returnedNode, unlessBlamed), run(unknownVoter, unlessBlamed),
+		run(ignoredNode, unlessOngoing), run(laggingVoter, unlessBlamed), run(isolatedNode, unlessBlamed, unlessWritesWereBlocked),
 	),
-	byNode(run(StorageTrouble, unlessBlamed), run(Overload, unlessBlamed), run(Pause, unlessBlamed)),
-	run(RestartAfterPanic, unlessBlamed),
-	run(AbsentMember, unlessNodeIsNamed, unlessWritesWereHeldUp),
+	byNode(run(storageFault, unlessBlamed), run(overload, unlessBlamed), run(processPause, unlessBlamed)),
+	run(restartAfterPanic, unlessBlamed),
+	run(absentMember, unlessNodeIsNamed, unlessWritesWereBlocked),
 
 	// Unproven findings, library mistakes and final edits.
 	{edit: lowerInferredPoints},
 	{edit: addUnprovenStates},
-	{edit: noteHeldUpWrites},
-	run(UnservedClients, unlessWritesWereHeldUp, unlessStateIsImpossible),
-	run(Death, unlessNodeIsNamed),
-	byNode(run(AppliedAgain), run(OscillatingNext), run(RejectBelowMatch)),
-	run(TooLittleRead),
+	{edit: noteBlockedWrites},
+	run(unservedClients, unlessWritesWereBlocked, unlessStateIsImpossible),
+	run(finalPanic, unlessNodeIsNamed),
+	byNode(run(appliedAgain), run(oscillatingNext), run(rejectBelowMatch)),
+	run(tooLittleRead),
 	{edit: joinStalls},
-	run(FailedSnapshot, explainByMistake),
-	run(StuckSnapshot, explainByMistake),
-	run(MisaddedMember, explainByMistake),
-	run(ExtraBootstrap, unlessHarmless, explainByMistake),
+	run(failedSnapshot, explainByMistake),
+	run(stuckSnapshot, explainByMistake),
+	run(misaddedMember, explainByMistake),
+	run(extraBootstrap, unlessHarmless, explainByMistake),
 	{edit: dropInjectedFaults},
 	{edit: requireCleanEnd},
 	{edit: noteLaterCommits},
@@ -99,22 +98,22 @@ var gateSteps = []gateStep{
 
 // A gateStep has either checks or an edit.
 type gateStep struct {
-	checks      []gateCheck
+	checks      []scheduledCheck
 	isFirstOnly bool // of the results about one node, only the first counts
 	edit        func(*combiner)
 }
 
-type gateCheck struct {
-	*Check
+type scheduledCheck struct {
+	*messageCheck
 	rules []rule
 }
 
 // A rule reports whether a new result is kept. It may change earlier results.
-type rule func(c *combiner, r *Result) bool
+type rule func(c *combiner, r *result) bool
 
 // run returns the step that runs a check, and keeps the results that all rules keep.
-func run(check *Check, rules ...rule) gateStep {
-	return gateStep{checks: []gateCheck{{check, rules}}}
+func run(check *messageCheck, rules ...rule) gateStep {
+	return gateStep{checks: []scheduledCheck{{check, rules}}}
 }
 
 // byNode merges steps whose checks examine each node, so that their results are ordered by node.
@@ -135,38 +134,38 @@ func firstByNode(steps ...gateStep) gateStep {
 // A combiner holds the results of one life of a group.
 type combiner struct {
 	t  *timeline.Timeline
-	in *Input
+	in *input
 
 	previous      *timeline.Timeline // the life before t, or nil
 	followsWrites bool               // the checks that start from a stuck write are selected
 
-	results  []*Result // all but impossible states
-	earlier  []*Result // results as it was before the current step
-	states   []*Result // the impossible states of this life and of earlier ones
-	unproven []*Result // see setAsideUnprovenStates
+	results  []*result // all but impossible states
+	earlier  []*result // results as it was before the current step
+	states   []*result // the impossible states of this life and of earlier ones
+	unproven []*result // see setAsideUnprovenStates
 	notes    []raftdiag.Note
 
-	blamed       []string  // see unlessBlamed
-	wasHeldUp    bool      // see noteBlockedWrites
-	consequences []*Result // the results that follow from an impossible state
+	blamed            []string  // see unlessBlamed
+	wereWritesBlocked bool      // see noteBlockedWrites
+	consequences      []*result // the results that follow from an impossible state
 }
 
 // Judge runs the selected checks on all lives of a group. amend may change the findings before they are summed up.
 func Judge(lives []*timeline.Timeline, o check.Options, selection Selection,
 	amend func(*raftdiag.Group)) raftdiag.Group {
 	g := check.NewGroup(lives[0].Group)
-	var states []*Result
+	var states []*result
 	var activity string
 	var gaps []check.CoverageGap
 	for _, t := range lives {
-		c := &combiner{t: t, in: NewInput(t, o), states: states, followsWrites: selection.includes(StalledEntry)}
+		c := &combiner{t: t, in: newInput(t, o), states: states, followsWrites: selection.includes(stuckEntry)}
 		if t.Life > 0 {
 			c.previous = lives[t.Life-1]
 		}
 		for i := range gateSteps {
 			c.do(&gateSteps[i], selection)
 		}
-		slices.SortStableFunc(c.results, func(a, b *Result) int {
+		slices.SortStableFunc(c.results, func(a, b *result) int {
 			return cmp.Or(cmp.Compare(a.term(), b.term()), cmp.Compare(a.At.I, b.At.I))
 		})
 		for _, r := range c.results {
@@ -174,8 +173,8 @@ func Judge(lives []*timeline.Timeline, o check.Options, selection Selection,
 		}
 		states, g.Notes = c.states, append(g.Notes, c.notes...)
 		if t.Life == t.Lives-1 {
-			c.in.Describe(&g)
-			activity, gaps = c.in.DescribeCommits(), c.in.FindGaps()
+			c.in.describe(&g)
+			activity, gaps = c.in.describeCommits(), c.in.findGaps()
 		}
 	}
 	for _, s := range states {
@@ -192,12 +191,12 @@ func (c *combiner) do(step *gateStep, selection Selection) {
 		return
 	}
 	type candidate struct {
-		*Result
+		*result
 		rules []rule
 	}
 	var found []candidate
 	for _, check := range step.checks {
-		if !selection.includes(check.Check) || check.Fallback && len(c.results)+len(c.states) > 0 {
+		if !selection.includes(check.messageCheck) || check.Fallback && len(c.results)+len(c.states) > 0 {
 			continue
 		}
 		for _, r := range check.Run(c.in) {
@@ -212,15 +211,15 @@ func (c *combiner) do(step *gateStep, selection Selection) {
 	}
 	c.earlier = slices.Clone(c.results)
 	for _, r := range found {
-		if !slices.ContainsFunc(r.rules, func(keeps rule) bool { return !keeps(c, r.Result) }) {
-			c.add(r.Result)
+		if !slices.ContainsFunc(r.rules, func(keeps rule) bool { return !keeps(c, r.result) }) {
+			c.add(r.result)
 		}
 	}
 }
 
-func (c *combiner) add(r *Result) {
+func (c *combiner) add(r *result) {
 	if r.Violation != nil {
-		c.states = c.in.AddViolation(c.states, r)
+		c.states = c.in.addViolation(c.states, r)
 		return
 	}
 	c.results = append(c.results, r)
@@ -229,4 +228,30 @@ func (c *combiner) add(r *Result) {
 	}
 }
 
-func (r *Result) term() raftdiag.Term { return raftdiag.Term(generic.Deref(r.Term)) }
+// replacedChecks overlap with the rules of package replay, so they never run on the trace of a hand-written Raft.
+var replacedChecks = []*messageCheck{
+	staleLogVote, forgottenVote, committedTruncation, twoLeaders, twoLeadersHeard, committedConflict,
+	doubleVote, voteAfterOwn, oldTermCommit, regression, nextBelowMatch, brokenLogRow,
+	ownMatchBehind, lossAtRestart, forgottenTerm, hardStateLost, retractedAccept, nextZero,
+	staleMatch, appliedOutOfOrder, needlessElections, appliedAgain, oscillatingNext, rejectBelowMatch,
+}
+
+// A Selection names the checks that Judge runs.
+type Selection int
+
+// The selections.
+const (
+	AllChecks    Selection = iota
+	BesideReplay           // all but those that the rules of package replay replace
+	BeyondReplay           // only the checks for impossible states that no such rule covers
+)
+
+func (s Selection) includes(c *messageCheck) bool {
+	switch s {
+	case BesideReplay:
+		return !slices.Contains(replacedChecks, c)
+	case BeyondReplay:
+		return c == strayMessage || c == reportedViolation
+	}
+	return true
+}

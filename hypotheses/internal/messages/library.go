@@ -8,8 +8,8 @@ import (
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
-// Library returns the Raft library that the tracer or the library's own lines show, or UnknownSystem.
-func (in *Input) Library() raftdiag.System {
+// library returns the Raft library that the tracer or the library's own lines show, or UnknownSystem.
+func (in *input) library() raftdiag.System {
 	for _, l := range in.t.Lanes {
 		switch {
 		case l.Tracer() == "hashicorptrace":
@@ -23,9 +23,9 @@ func (in *Input) Library() raftdiag.System {
 	return raftdiag.UnknownSystem
 }
 
-// IsLibraryTrace reports whether all logs are traces of a program on a Raft library.
+// isLibraryTrace reports whether all logs are traces of a program on a Raft library.
 // Without a tracer's name, votes that are saved outside a Ready loop mark a hand-written Raft.
-func (in *Input) IsLibraryTrace() bool {
+func (in *input) isLibraryTrace() bool {
 	for _, l := range in.t.Lanes {
 		_, hi := l.Bounds()
 		saved, hasSaved := l.Last(raftdiag.HardStateSaved, hi)
@@ -39,10 +39,10 @@ func (in *Input) IsLibraryTrace() bool {
 }
 
 // newMistake returns the result for a mistake that blocks no write. name is a row of reword.Advice.
-func (in *Input) NewMistake(name, causeName string, nodes []raftdiag.NodeID, at timeline.Proof, proof []raftdiag.Quote,
-	says string, args ...any) *Result {
+func (in *input) newMistake(name, causeName string, nodes []raftdiag.NodeID, at timeline.Proof, proof []raftdiag.Quote,
+	says string, args ...any) *result {
 	says = fmt.Sprintf(says, args...)
-	library := in.Library()
+	library := in.library()
 	if library == raftdiag.UnknownSystem && at.Lane.IsRaftlog() {
 		library = raftdiag.EtcdRaft
 	}
@@ -53,9 +53,9 @@ func (in *Input) NewMistake(name, causeName string, nodes []raftdiag.NodeID, at 
 }
 
 // ofLibraries restricts a check to the traces of programs on a library.
-func ofLibraries(find func(*Input) []*Result) func(*Input) []*Result {
-	return func(in *Input) []*Result {
-		if !in.IsLibraryTrace() {
+func ofLibraries(find func(*input) []*result) func(*input) []*result {
+	return func(in *input) []*result {
+		if !in.isLibraryTrace() {
 			return nil
 		}
 		return find(in)
@@ -63,8 +63,8 @@ func ofLibraries(find func(*Input) []*Result) func(*Input) []*Result {
 }
 
 // lastTenure returns the newest leader's tenure, or nil if its log is missing.
-func (in *Input) lastTenure() *timeline.Tenure {
-	if all := in.t.Tenures(); len(all) > 0 && all[len(all)-1].Term == in.LastLeaderTerm() {
+func (in *input) lastTenure() *timeline.Tenure {
+	if all := in.t.Tenures(); len(all) > 0 && all[len(all)-1].Term == in.lastLeaderTerm() {
 		return all[len(all)-1]
 	}
 	return nil

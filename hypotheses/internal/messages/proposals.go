@@ -17,7 +17,7 @@ import (
 )
 
 // findRefusedProposals judges the proposals that a node rejects, with one result for each reason.
-func (in *Input) findRefusedProposals(l *timeline.Lane) (results []*Result) {
+func (in *input) findRefusedProposals(l *timeline.Lane) (results []*result) {
 	lo, hi := l.Bounds()
 	byCause := map[string][]timeline.Proof{}
 	for _, p := range append(l.All(raftdiag.ProposalDropped, lo, hi), in.findRefusedForwards(l)...) {
@@ -55,8 +55,8 @@ func (in *Input) findRefusedProposals(l *timeline.Lane) (results []*Result) {
 
 // isProbing reports whether a node's refusals as a follower are part of a client's search for
 // the leader: a test offers its proposals to every node, no node leads, or another node is asked next.
-func (in *Input) isProbing(l *timeline.Lane, refusals []timeline.Proof) bool {
-	if in.Test != raftdiag.NoTest || len(in.t.Leaders()) == 0 && len(in.t.Lanes) > 1 {
+func (in *input) isProbing(l *timeline.Lane, refusals []timeline.Proof) bool {
+	if in.test != raftdiag.NoTest || len(in.t.Leaders()) == 0 && len(in.t.Lanes) > 1 {
 		return true
 	}
 	const retry = raftdiag.Stamp(50 * time.Millisecond)
@@ -71,7 +71,7 @@ func (in *Input) isProbing(l *timeline.Lane, refusals []timeline.Proof) bool {
 }
 
 // findRefusedForwards returns the forwarded proposals that a leader dropped.
-func (in *Input) findRefusedForwards(l *timeline.Lane) []timeline.Proof {
+func (in *input) findRefusedForwards(l *timeline.Lane) []timeline.Proof {
 	lo, hi := l.Bounds()
 	return slices.DeleteFunc(l.All(raftdiag.StepFailed, lo, hi), func(p timeline.Proof) bool {
 		e := p.Event()
@@ -97,7 +97,7 @@ func refusalGate(name string) timeline.Gate {
 
 // classifyRefusal returns the cause of a rejected proposal, from the error text or else from the node's role. It returns ""
 // if the cause is unknown or another finding covers it.
-func (in *Input) classifyRefusal(l *timeline.Lane, p timeline.Proof) string {
+func (in *input) classifyRefusal(l *timeline.Lane, p timeline.Proof) string {
 	role, known := l.RoleAt(p.I + 1)
 	has := func(words ...string) bool { return mentions(p.Event().Text, words...) }
 	switch {
@@ -146,7 +146,7 @@ func hearsLeader(l *timeline.Lane, lo, hi int) bool {
 		if c.Type != raftdiag.MsgApp && c.Type != raftdiag.MsgHeartbeat || c.From == l.Node {
 			continue
 		}
-		if places := l.Receives(c); slices.ContainsFunc(places, func(i int32) bool { return int(i) >= lo && int(i) < hi }) {
+		if positions := l.Receives(c); slices.ContainsFunc(positions, func(i int32) bool { return int(i) >= lo && int(i) < hi }) {
 			return true
 		}
 	}
@@ -154,17 +154,17 @@ func hearsLeader(l *timeline.Lane, lo, hi int) bool {
 }
 
 // isDuringStall reports whether position i of a leader's lane lies within a known stall.
-func (in *Input) isDuringStall(l *timeline.Lane, i int) bool {
-	return slices.ContainsFunc(in.Stalls, func(s *timeline.Stall) bool { return s.Tenure.Lane == l && i >= s.From && i < s.To })
+func (in *input) isDuringStall(l *timeline.Lane, i int) bool {
+	return slices.ContainsFunc(in.stalls, func(s *timeline.Stall) bool { return s.Tenure.Lane == l && i >= s.From && i < s.To })
 }
 
 // countAccepted counts the node's successful proposals between its first and last rejected one.
-func (in *Input) countAccepted(l *timeline.Lane, first, last timeline.Proof) int {
+func (in *input) countAccepted(l *timeline.Lane, first, last timeline.Proof) int {
 	return max(l.Count(raftdiag.Proposed, first.I+1, last.I), l.Count(raftdiag.Replied, first.I+1, last.I))
 }
 
 // transportCause returns the cause for the transport error at p, or nil if the error has no class.
-func (in *Input) transportCause(l *timeline.Lane, to raftdiag.NodeID, p timeline.Proof) []cause {
+func (in *input) transportCause(l *timeline.Lane, to raftdiag.NodeID, p timeline.Proof) []cause {
 	name := errclass.Of(p.Event().Text).InTransport
 	if name == "" {
 		return nil
@@ -177,7 +177,7 @@ func (in *Input) transportCause(l *timeline.Lane, to raftdiag.NodeID, p timeline
 const nearFailure = 16
 
 // findLostForwards judges MsgProp that a node sends to a leader.
-func (in *Input) findLostForwards(l *timeline.Lane) (results []*Result) {
+func (in *input) findLostForwards(l *timeline.Lane) (results []*result) {
 	for _, c := range l.Channels(timeline.Out) {
 		if c.Type != raftdiag.MsgProp || c.To == l.Node {
 			continue
@@ -221,7 +221,7 @@ func (in *Input) findLostForwards(l *timeline.Lane) (results []*Result) {
 
 // findUnreceivedForwards returns the proposals that a node forwards to a leader that logs every
 // message, receives none of them, and has not made entries of them either.
-func (in *Input) findUnreceivedForwards(l *timeline.Lane, c timeline.Channel) (lost []timeline.Proof) {
+func (in *input) findUnreceivedForwards(l *timeline.Lane, c timeline.Channel) (lost []timeline.Proof) {
 	to := in.t.Lane(c.To)
 	if to == nil || !to.BeginsWithBoot() {
 		return nil
@@ -249,7 +249,7 @@ func (in *Input) findUnreceivedForwards(l *timeline.Lane, c timeline.Channel) (l
 
 // findUnappendedProposals looks for a leader that appends far fewer entries than it receives MsgProp messages, each of which
 // carries at least one.
-func (in *Input) findUnappendedProposals() []*Result {
+func (in *input) findUnappendedProposals() []*result {
 	tenures := in.t.Tenures()
 	if len(tenures) == 0 {
 		return nil

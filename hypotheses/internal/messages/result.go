@@ -1,16 +1,20 @@
 package messages
 
 import (
+	"slices"
+	"strings"
+
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
 	"github.com/raftdiag/raftdiag/internal/phrase"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
 // A result is a check's finding, plus the fields that the combiner needs to relate it to others. If Violation is set, it is
 // an impossible state, located by At and Term.
-type Result struct {
+type result struct {
 	check.Result
 	Violation *raftdiag.Violation
 	Note      *raftdiag.Note // goes to the group
@@ -32,8 +36,8 @@ type Result struct {
 }
 
 // newResult returns a result that begins at a line and has no failure point yet.
-func (in *Input) newResult(state check.State, at timeline.Proof, term raftdiag.Term, says string, found ...cause) *Result {
-	r := &Result{Result: check.Result{State: state, Says: says, From: momentAt(at)}, Life: in.t.Life, At: at}
+func (in *input) newResult(state check.State, at timeline.Proof, term raftdiag.Term, says string, found ...cause) *result {
+	r := &result{Result: check.Result{State: state, Says: says, From: momentAt(at)}, Life: in.t.Life, At: at}
 	if term > 0 {
 		r.Term = new(uint64(term))
 	}
@@ -45,7 +49,7 @@ func (in *Input) newResult(state check.State, at timeline.Proof, term raftdiag.T
 }
 
 // newDegraded returns the result for a fault that blocked no write.
-func (in *Input) newDegraded(at timeline.Proof, found []cause, says string) *Result {
+func (in *input) newDegraded(at timeline.Proof, found []cause, says string) *result {
 	r := in.newResult(check.Impaired, at, termAt(at), says, found...)
 	r.RuleOutAll("no write was delayed: a quorum kept working")
 	return r
@@ -53,7 +57,7 @@ func (in *Input) newDegraded(at timeline.Proof, found []cause, says string) *Res
 
 // confirm makes h the failure point of r, with its first line and those of its causes as the
 // proof, and rules out the other points. It returns r.
-func (in *Input) confirm(r *Result, h *catalogue.Hypothesis) *Result {
+func (in *input) confirm(r *result, h *catalogue.Hypothesis) *result {
 	r.ruleOutOthers(h)
 	r.Confirm(h, in.quoteResult(r))
 	return r
@@ -61,23 +65,23 @@ func (in *Input) confirm(r *Result, h *catalogue.Hypothesis) *Result {
 
 // suspect is like confirm for evidence that does not prove h. missing names the evidence that would, and ask is the request
 // for it.
-func (in *Input) suspect(r *Result, h *catalogue.Hypothesis, ask, missing string) *Result {
+func (in *input) suspect(r *result, h *catalogue.Hypothesis, ask, missing string) *result {
 	r.ruleOutOthers(h)
 	r.Suspect(h, in.quoteResult(r), ask, missing)
 	return r
 }
 
 // failsBeforeCommit reports whether a stall has a confirmed failure point at which no majority has acknowledged its entry.
-func (r *Result) failsBeforeCommit() bool {
+func (r *result) failsBeforeCommit() bool {
 	return r.Point() != nil && r.Point() != catalogue.NoCommitAdvance
 }
 
-func (r *Result) ruleOutOthers(h *catalogue.Hypothesis) {
+func (r *result) ruleOutOthers(h *catalogue.Hypothesis) {
 	r.RuleOutAll("proposals fail at another point: " + h.Title)
 }
 
 // quoteResult returns the first line of r and the lines of its causes.
-func (in *Input) quoteResult(r *Result) []raftdiag.Quote {
+func (in *input) quoteResult(r *result) []raftdiag.Quote {
 	lines := in.quote(r.At, "the incident starts here")
 	for _, c := range r.Causes {
 		lines = check.AddQuotes(lines, c.Evidence...)
@@ -86,13 +90,13 @@ func (in *Input) quoteResult(r *Result) []raftdiag.Quote {
 }
 
 // stopMember records the gate at which replication to one member stops while a quorum commits.
-func (r *Result) stopMember(g timeline.Gate, leader raftdiag.NodeID) {
+func (r *result) stopMember(g timeline.Gate, leader raftdiag.NodeID) {
 	r.MemberPoint = catalogue.PointAt(g).Name
 	r.setLeader(leader)
 }
 
 // setLeader records the leader, unless n is 0.
-func (r *Result) setLeader(n raftdiag.NodeID) {
+func (r *result) setLeader(n raftdiag.NodeID) {
 	if n != 0 {
 		r.Leader = new(n.String())
 	}
@@ -122,11 +126,11 @@ func lineOf(p timeline.Proof) *raftdiag.Where {
 	return &raftdiag.Where{Source: pos.Source, Line: pos.Line}
 }
 
-func one(r *Result) []*Result { return []*Result{r} }
+func one(r *result) []*result { return []*result{r} }
 
 // eachLane turns a function of a single log into a check of all logs.
-func eachLane(find func(*Input, *timeline.Lane) []*Result) func(*Input) []*Result {
-	return func(in *Input) (results []*Result) {
+func eachLane(find func(*input, *timeline.Lane) []*result) func(*input) []*result {
+	return func(in *input) (results []*result) {
 		for i, l := range in.t.Lanes {
 			for _, r := range find(in, l) {
 				r.Node, r.Order = l.Node, i
@@ -138,8 +142,8 @@ func eachLane(find func(*Input, *timeline.Lane) []*Result) func(*Input) []*Resul
 }
 
 // eachNode is eachLane for all known nodes, with or without a log.
-func eachNode(find func(*Input, raftdiag.NodeID) []*Result) func(*Input) []*Result {
-	return func(in *Input) (results []*Result) {
+func eachNode(find func(*input, raftdiag.NodeID) []*result) func(*input) []*result {
+	return func(in *input) (results []*result) {
 		for i, n := range in.t.Nodes {
 			for _, r := range find(in, n) {
 				r.Node, r.Order = n, i
@@ -149,3 +153,50 @@ func eachNode(find func(*Input, raftdiag.NodeID) []*Result) func(*Input) []*Resu
 		return results
 	}
 }
+
+// A cause is a raftdiag.Cause before mergeCauses has merged it with others of its name and added the remedy.
+type cause struct {
+	name     string
+	nodes    []raftdiag.NodeID
+	summary  string
+	evidence []raftdiag.Quote
+}
+
+// mergeCauses converts causes for the report, merging those with the same name.
+func mergeCauses(list []cause) []raftdiag.Cause {
+	out := []raftdiag.Cause{}
+	for _, c := range list {
+		i := slices.IndexFunc(out, func(o raftdiag.Cause) bool { return o.Name == c.name })
+		if i < 0 {
+			doc, _ := catalogue.Lookup(c.name)
+			out = append(out, raftdiag.Cause{Name: c.name, Nodes: []string{}, Summary: c.summary, Evidence: []raftdiag.Quote{}, Remedy: doc.Remedy})
+			i = len(out) - 1
+		} else if !slices.Contains(strings.Split(out[i].Summary, "; "), c.summary) {
+			out[i].Summary += "; " + c.summary
+		}
+		addNodes(&out[i], c.nodes...)
+		if len(out[i].Evidence) < 6 {
+			out[i].Evidence = check.AddQuotes(out[i].Evidence, c.evidence...)
+		}
+	}
+	return out
+}
+
+func formatIDs(nodes []raftdiag.NodeID) []string {
+	out := make([]string, len(nodes))
+	for i, n := range nodes {
+		out[i] = n.String()
+	}
+	return out
+}
+
+// addNodes adds the nodes that c does not name yet.
+func addNodes(c *raftdiag.Cause, nodes ...raftdiag.NodeID) {
+	for _, n := range nodes {
+		if s := n.String(); !slices.Contains(c.Nodes, s) {
+			c.Nodes = append(c.Nodes, s)
+		}
+	}
+}
+
+func (r *result) term() raftdiag.Term { return raftdiag.Term(generic.Deref(r.Term)) }

@@ -15,7 +15,7 @@ import (
 
 // A stalledEntry is one stall, with how far its entry got towards each voter.
 type stalledEntry struct {
-	in        *Input
+	in        *input
 	s         *timeline.Stall
 	voters    timeline.Voters
 	places    []timeline.Place
@@ -28,7 +28,7 @@ type stalledEntry struct {
 }
 
 // findStalls judges the stuck entries of every tenure.
-func (in *Input) findStalls() (results []*Result) {
+func (in *input) findStalls() (results []*result) {
 	for _, ten := range in.t.Tenures() {
 		for _, s := range ten.Stalls(in.pat) {
 			r := in.judgeStall(&s)
@@ -46,7 +46,7 @@ func (in *Input) findStalls() (results []*Result) {
 }
 
 // isProvenStall reports whether the entry of a stall should have committed, and is known not to have.
-func (in *Input) isProvenStall(r *Result) bool {
+func (in *input) isProvenStall(r *result) bool {
 	s, l := r.Stall, r.Stall.Tenure.Lane
 	if r.isHeldByMajority && (in.awaitsOwnEntry(r) || in.isEmptyFirstEntry(r)) {
 		return false
@@ -60,14 +60,14 @@ func (in *Input) isProvenStall(r *Result) bool {
 
 // awaitsOwnEntry reports whether a stall may consist of entries from earlier terms only. A Raft whose leaders append no
 // empty entry commits those with its next proposal.
-func (in *Input) awaitsOwnEntry(r *Result) bool {
+func (in *input) awaitsOwnEntry(r *result) bool {
 	own := in.t.OwnTerm(r.Stall.Tenure)
 	hasOwnEntry := own != 0 && own <= r.Stall.Last
 	return r.Point() == nil && !hasOwnEntry && r.Stall.Tenure.Lane.Prints(timeline.Out, raftdiag.MsgHeartbeat) == 0
 }
 
 // isEmptyFirstEntry reports whether a stall ends at a new leader's empty entry, whose commit the program may not log.
-func (in *Input) isEmptyFirstEntry(r *Result) bool {
+func (in *input) isEmptyFirstEntry(r *result) bool {
 	s, l := r.Stall, r.Stall.Tenure.Lane
 	if s.Last != in.t.OwnTerm(s.Tenure) || l.SamplesCommit() || l.Shows(raftdiag.Proposed) == 0 {
 		return false
@@ -77,7 +77,7 @@ func (in *Input) isEmptyFirstEntry(r *Result) bool {
 }
 
 // findOrphanStalls judges the stuck entries of leaders whose logs are missing.
-func (in *Input) findOrphanStalls() (results []*Result) {
+func (in *input) findOrphanStalls() (results []*result) {
 	for _, s := range in.t.Orphans(in.pat) {
 		results = append(results, in.judgeStall(&s))
 	}
@@ -85,7 +85,7 @@ func (in *Input) findOrphanStalls() (results []*Result) {
 }
 
 // judgeStall returns the result of a stall, confirmed if the gates show where its entry stopped.
-func (in *Input) judgeStall(s *timeline.Stall) *Result {
+func (in *input) judgeStall(s *timeline.Stall) *result {
 	r, ruling, proof := in.followEntry(s)
 	if ruling.point != nil {
 		r.Confirm(ruling.point, proof)
@@ -99,7 +99,7 @@ func (in *Input) judgeStall(s *timeline.Stall) *Result {
 
 // followEntry follows the stuck entry through the gates. If they show where it stopped, the
 // caller has to confirm or suspect that point with the proof; all else is in the result.
-func (in *Input) followEntry(s *timeline.Stall) (r *Result, ruling gateRuling, proof []raftdiag.Quote) {
+func (in *input) followEntry(s *timeline.Stall) (r *result, ruling gateRuling, proof []raftdiag.Quote) {
 	c := &stalledEntry{in: in, s: s, ownAt: in.t.OwnTerm(s.Tenure)}
 	var note *raftdiag.Note
 	if c.ownAt > s.Index && c.ownAt <= s.Last {
@@ -300,7 +300,7 @@ func (c *stalledEntry) findGate() gateRuling {
 			if g == timeline.Matched && !c.voters.Printed() && c.someFollowerMatches() {
 				return gateRuling{from: g, to: timeline.Committed, why: "the voters are not logged, and some Progress rows may belong to learners"}
 			}
-			if refused := c.refusingVoters(); len(refused) > 0 && g == timeline.Received && !c.lacksQuorumWithout(c.stoppedFor(g, refused)) {
+			if refused := c.refusingVoters(); len(refused) > 0 && g == timeline.Received && !c.lacksQuorumWithout(c.stoppedExcept(g, refused)) {
 				return gateRuling{from: g, to: timeline.Matched,
 					why: fmt.Sprintf("%s %s connections; to find out whether %s down or unreachable, check %s own log",
 						phrase.NodeIDs(nodesOf(refused)), phrase.Plural(len(refused), "refuses", "refuse"),
@@ -319,7 +319,7 @@ func (c *stalledEntry) findGate() gateRuling {
 	// A majority matches.
 	switch {
 	case c.voters.From == "seen" && !c.s.Tenure.Lane.BeginsWithBoot(),
-		c.voters.From != "config" && !c.everyoneMatches() && !c.areFoundingVoters():
+		c.voters.From != "config" && !c.everyoneMatches() && !c.areInitialVoters():
 		return gateRuling{from: timeline.Matched, to: timeline.Committed,
 			why: "the voters are not logged, and some Progress rows may belong to learners"}
 	case c.hasUnprintedConfig():
@@ -383,7 +383,7 @@ func (c *stalledEntry) hadTimeToStep() bool {
 			early = append(early, p)
 		}
 	}
-	return len(early) == 0 || c.lacksQuorumWithout(c.stoppedFor(timeline.Matched, early))
+	return len(early) == 0 || c.lacksQuorumWithout(c.stoppedExcept(timeline.Matched, early))
 }
 
 // waitsForStorage reports whether acknowledgements queue behind the leader's writes: it repeatedly reports slow storage
@@ -482,10 +482,10 @@ func (c *stalledEntry) refusingVoters() []*timeline.Place {
 }
 
 // stoppedExcept returns the voters that do not pass gate g, other than those in except.
-func (c *stalledEntry) stoppedFor(g timeline.Gate, but []*timeline.Place) []*timeline.Place {
+func (c *stalledEntry) stoppedExcept(g timeline.Gate, except []*timeline.Place) []*timeline.Place {
 	var out []*timeline.Place
 	for i := range c.places {
-		if p := &c.places[i]; !slices.Contains(but, p) && c.answer(p, g) == timeline.No {
+		if p := &c.places[i]; !slices.Contains(except, p) && c.answer(p, g) == timeline.No {
 			out = append(out, p)
 		}
 	}
@@ -498,7 +498,7 @@ func (c *stalledEntry) someFollowerMatches() bool {
 
 // areInitialVoters reports whether the voters come from a campaign in a log that begins at boot, and no other node appears.
 // None of them can then be a learner.
-func (c *stalledEntry) areFoundingVoters() bool {
+func (c *stalledEntry) areInitialVoters() bool {
 	l := c.s.Tenure.Lane
 	isFromBoot := l != nil && l.BeginsWithBoot()
 	hasAskedAll := c.voters.From == "campaign" && slices.Equal(c.voters.All(), c.in.t.Nodes)

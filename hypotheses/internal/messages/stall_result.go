@@ -14,7 +14,7 @@ import (
 )
 
 // newResult returns a result with the stall's start, end and state, and the progress of each voter.
-func (c *stalledEntry) newResult() *Result {
+func (c *stalledEntry) newResult() *result {
 	s, ten := c.s, c.s.Tenure
 	at, end := s.Receipt, s.CommitHeard
 	if l := ten.Lane; l != nil {
@@ -46,7 +46,7 @@ func (c *stalledEntry) newResult() *Result {
 }
 
 // explain sets r's summary, its causes, and the findings for all failure points except the ruling's.
-func (c *stalledEntry) explain(r *Result, ruling gateRuling) {
+func (c *stalledEntry) explain(r *result, ruling gateRuling) {
 	ten := c.s.Tenure
 	what := fmt.Sprintf("entry %d of leader %s in term %d", c.s.Index, ten.Leader, ten.Term)
 	still := "does not commit"
@@ -100,7 +100,7 @@ func (c *stalledEntry) explain(r *Result, ruling gateRuling) {
 const maxProof = 12
 
 // quoteProof returns the lines that show the point of the ruling.
-func (c *stalledEntry) quoteProof(r *Result, ruling gateRuling) (proof []raftdiag.Quote) {
+func (c *stalledEntry) quoteProof(r *result, ruling gateRuling) (proof []raftdiag.Quote) {
 	for _, cause := range r.Causes {
 		proof = check.AddQuotes(proof, cause.Evidence...)
 	}
@@ -120,7 +120,7 @@ func (c *stalledEntry) quoteProof(r *Result, ruling gateRuling) (proof []raftdia
 }
 
 // judgeOtherPoint sets the finding for h, one of H1 to H5 that the ruling does not confirm.
-func (c *stalledEntry) judgeOtherPoint(r *Result, h *catalogue.Hypothesis, ruling gateRuling) {
+func (c *stalledEntry) judgeOtherPoint(r *result, h *catalogue.Hypothesis, ruling gateRuling) {
 	first, final := h.Gates[0], h.Gates[len(h.Gates)-1]
 	switch isKnown := ruling.point != nil; {
 	case isKnown && first < ruling.gate, !isKnown && final < ruling.from:
