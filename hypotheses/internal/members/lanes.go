@@ -50,7 +50,7 @@ func findLaneStatus(t *timeline.Timeline, n raftdiag.NodeID, p timeline.Patience
 		return raftdiag.MemberDown, refusal
 	}
 	var heard, missed timeline.Proof
-	isOutlived := false // a peer's log goes on for long after that of n
+	isOutlived := false // a peer's log continues long after n's ends
 	for _, l := range t.Lanes {
 		if l == own {
 			continue
@@ -64,9 +64,9 @@ func findLaneStatus(t *timeline.Timeline, n raftdiag.NodeID, p timeline.Patience
 		} else if received >= 0 && !t.GoesOn(l.Node, n, p) {
 			heard = l.Proof(received)
 		}
-		if own != nil {
+		if own != nil && !isOutlived {
 			at, ok := l.PlaceAt(own.StampNear(lastRow(own).I))
-			isOutlived = isOutlived || ok && l.Passed(p, 1, at, hi) && l.Outlasts(at, p.Clock)
+			isOutlived = ok && l.Passed(p, 1, at, hi) && l.Outlasts(at, p.Clock)
 		}
 	}
 	switch {
@@ -80,16 +80,15 @@ func findLaneStatus(t *timeline.Timeline, n raftdiag.NodeID, p timeline.Patience
 	return raftdiag.MemberUnknown, timeline.Proof{}
 }
 
-// findLaneExit returns the last event of a kind, unless the node boots or receives a message after it.
+// findLaneExit returns the last event of a kind, unless the node is active again after it.
 func findLaneExit(l *timeline.Lane, kind raftdiag.Kind) (timeline.Proof, bool) {
 	_, hi := l.Bounds()
 	exit, ok := l.Last(kind, hi)
-	return exit, ok && !slices.ContainsFunc([]raftdiag.Kind{raftdiag.Booted, raftdiag.Received, raftdiag.State, raftdiag.Ready}, func(k raftdiag.Kind) bool {
-		return l.Count(k, exit.I, hi) > 0
-	})
+	activity := []raftdiag.Kind{raftdiag.Booted, raftdiag.Received, raftdiag.State, raftdiag.Ready}
+	return exit, ok && !slices.ContainsFunc(activity, func(k raftdiag.Kind) bool { return l.Count(k, exit.I, hi) > 0 })
 }
 
-// findLastMessage returns the place of the last message that a lane has received from, or sent to, a peer; -1 if there is none.
+// findLastMessage returns the position of the last message that l received from, or sent to, a peer, or -1.
 func findLastMessage(l *timeline.Lane, d timeline.Direction, peer raftdiag.NodeID) int {
 	last := -1
 	for _, c := range l.Channels(d) {

@@ -50,10 +50,14 @@ func (l *Logs) OfGroup(group string) (table raftdiag.Members) {
 		row := l.rows[m.Index]
 		row.Voter = slices.Contains(voters, m)
 		isLeader := h.Groups[group] != nil && h.Groups[group].Leader == m
-		switch {
-		case !m.HasLog() && !row.Voter && !isLeader && !l.isLearner(m), m.IsWitness, isOnlyAddress(m) && (seesAllTwice || l.isHostOfLog(m)):
+		hasVoteOrLeads := row.Voter || isLeader
+		isOutsider := !m.HasLog() && !hasVoteOrLeads && !l.isLearner(m)
+		if isOutsider || m.IsWitness {
 			continue
-		case m.HasLog() && hasServer && !h.LogsAsServer(m) && row.Status != raftdiag.MemberDown:
+		}
+		isDuplicate := isOnlyAddress(m) && (seesAllTwice || l.isHostOfLog(m))
+		isClient := m.HasLog() && hasServer && !h.LogsAsServer(m)
+		if isDuplicate || isClient && row.Status != raftdiag.MemberDown {
 			continue
 		}
 		l.addRaftState(&row, m, group, isLeader)
@@ -70,8 +74,8 @@ func (l *Logs) OfGroup(group string) (table raftdiag.Members) {
 	return table
 }
 
-// addRaftState sets the role that a member's last run has logged, and its last index. A member that has a leader appends
-// without logging it, so only an index that was logged without a leader, and not followed by one, still holds.
+// addRaftState sets the role that a member's last run has logged, and its last index. A member with a leader appends without
+// logging it, so a logged index is valid only if the member has been leaderless ever since.
 func (l *Logs) addRaftState(row *raftdiag.MemberState, m *history.Member, group string, isLeader bool) {
 	role, hasLeader := raftdiag.UnknownRole, false
 	for _, f := range l.h.FactsBy[m.Index] {
@@ -146,7 +150,8 @@ func (l *Logs) isLearner(m *history.Member) bool {
 			return slices.ContainsFunc(f.Config.Learners, func(id raftdiag.NodeID) bool { return l.h.FindByID(id) == m })
 		}
 		if f.Symptom != nil && len(f.Symptom.Members) > 0 {
-			return slices.ContainsFunc(f.Symptom.Members, func(x raftdiag.Member) bool { return x.Learner && slices.ContainsFunc(x.Words, m.HasAlias) })
+			isListedLearner := func(x raftdiag.Member) bool { return x.Learner && slices.ContainsFunc(x.Words, m.HasAlias) }
+			return slices.ContainsFunc(f.Symptom.Members, isListedLearner)
 		}
 	}
 	return false

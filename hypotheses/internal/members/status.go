@@ -13,27 +13,31 @@ func (l *Logs) findStatus(m *history.Member, lastLine *raftdiag.LineTime) (raftd
 	h := l.h
 	about := h.FactsAbout[m.Index]
 	response := l.findResponse(m)
-	if status, f := l.findExit(m); f != nil && (response == nil || !h.IsAligned || response.At <= m.LastLineAt()+h.Timeouts(history.Missed)) {
+	respondsAfterLog := response != nil && h.IsAligned && response.At > m.LastLineAt()+h.Timeouts(history.Missed)
+	if status, f := l.findExit(m); f != nil && !respondsAfterLog {
 		if h.IsRetired(m, history.Forever) {
 			status = raftdiag.MemberStopped // a member exits when it is removed
 		}
 		return status, l.locate(f.LastPos, f.End)
 	}
 	seenAt, seen := m.LastLineAt(), lastLine
-	if response != nil && (lastLine == nil || h.IsAligned && response.End > seenAt) {
+	isResponseNewer := response != nil && h.IsAligned && response.End > seenAt
+	if isResponseNewer || response != nil && lastLine == nil {
 		seenAt, seen = response.End, l.locate(response.LastPos, response.End)
 	}
 	failures := generic.Filter(about, func(f *history.Fact) bool {
-		if response != nil && l.restatesRejection(f, response) {
-			return false
+		if response == nil {
+			return isFailedContact(f)
 		}
-		return isFailedContact(f) && (response == nil || f.End > response.End || f.End == response.End && f.Seq > response.Seq)
+		followsResponse := f.End > response.End || f.End == response.End && f.Seq > response.Seq
+		return followsResponse && isFailedContact(f) && !l.restatesRejection(f, response)
 	})
 	last := history.Latest(failures)
+	isMissedSinceSeen := last != nil && (last.End > seenAt || !m.HasLog())
 	switch {
 	case last != nil && m.HasLog() && !h.IsAligned:
-		return raftdiag.MemberUnknown, nil // nothing orders its lines and those of its peers
-	case last != nil && (last.End > seenAt || !m.HasLog()) && !l.logsWhileMissed(m, failures):
+		return raftdiag.MemberUnknown, nil // its lines cannot be ordered against its peers'
+	case isMissedSinceSeen && !l.logsWhileMissed(m, failures):
 		return l.classifyFailures(m, failures, seenAt)
 	case seen == nil || l.isStale(seenAt), !m.HasLog() && l.isUnobserved(m, seenAt):
 		return raftdiag.MemberUnknown, nil
@@ -41,24 +45,26 @@ func (l *Logs) findStatus(m *history.Member, lastLine *raftdiag.LineTime) (raftd
 	return raftdiag.MemberRunning, seen
 }
 
-// findExit returns the line with which a member's last run ends, or nil if the process works after all such lines.
+// findExit returns the line that ends a member's last run, or nil if the process was active after every such line.
 func (l *Logs) findExit(m *history.Member) (status raftdiag.MemberStatus, exit *history.Fact) {
 	h := l.h
 	for _, f := range h.FactsBy[m.Index] {
 		switch {
 		case l.isFatal(f) && (status != raftdiag.MemberStopped || !h.IsPartOfStop(f)):
 			status, exit = raftdiag.MemberDown, f
-		case f.Sign == raftdiag.ShuttingDown && exit == nil && h.FinalStop[m.Index] == nil && !h.IsRetired(m, history.Forever):
-			status, exit = raftdiag.MemberDown, f // after an error that ends it
 		case f.Sign == raftdiag.ShuttingDown && exit == nil:
 			status, exit = raftdiag.MemberStopped, f
+			if h.FinalStop[m.Index] == nil && !h.IsRetired(m, history.Forever) {
+				status = raftdiag.MemberDown // a fatal error caused the shutdown
+			}
 		case exit == nil:
 		case f.BeginsRun, f.Sign == raftdiag.Serving && status == raftdiag.MemberDown,
 			(f.ShowsLeader() || f.HasSign(raftdiag.CampaignBegun, raftdiag.LinkUp, raftdiag.Serving)) && f.End-exit.End > h.Timeouts(history.Quiet):
 			status, exit = "", nil
 		}
 	}
-	if exit != nil && h.HasStamps && !h.IsUndatedTail(exit) && m.LastLineAt()-exit.End > h.Timeouts(history.Retried) {
+	isExitTimed := exit != nil && h.HasStamps && !h.IsUndatedTail(exit)
+	if isExitTimed && m.LastLineAt()-exit.End > h.Timeouts(history.Retried) {
 		return "", nil // the process kept logging
 	}
 	return status, exit
@@ -73,7 +79,8 @@ func (l *Logs) isFatal(f *history.Fact) bool {
 	return c != nil && c.Effect == "stopped"
 }
 
-// logsWhileMissed reports whether a member kept logging after its peers began to miss it, until shortly before they last did.
+// logsWhileMissed reports whether a member kept logging after its peers first failed to reach it, until shortly before their
+// last failure.
 func (l *Logs) logsWhileMissed(m *history.Member, failures []*history.Fact) bool {
 	var before, isRefusedBefore, isRefusedAfter bool
 	for _, f := range failures {
@@ -82,8 +89,11 @@ func (l *Logs) logsWhileMissed(m *history.Member, failures []*history.Fact) bool
 		isRefusedBefore = isRefusedBefore || isBefore && f.Trouble == raftdiag.Refused
 		isRefusedAfter = isRefusedAfter || f.End >= m.LastLineAt() && f.Trouble == raftdiag.Refused
 	}
+	if isRefusedAfter && !isRefusedBefore {
+		return false // its port closed when its log ended
+	}
 	isRecent := history.Latest(failures).End-m.LastLineAt() <= l.h.Timeouts(history.Quiet)
-	return m.HasLog() && before && isRecent && (isRefusedBefore || !isRefusedAfter)
+	return m.HasLog() && before && isRecent
 }
 
 // findResponse returns the newest line that shows a message from a member, or nil. A node may name its
@@ -97,7 +107,8 @@ func (l *Logs) findResponse(m *history.Member) *history.Fact {
 
 // classifyFailures returns the status of a member that peers fail to contact after it was last seen. It is down if it refuses
 // connections, or if its log ends where it closes them. Any timeout after that would mean that it may still run.
-func (l *Logs) classifyFailures(m *history.Member, failures []*history.Fact, seenAt raftdiag.Stamp) (raftdiag.MemberStatus, *raftdiag.LineTime) {
+func (l *Logs) classifyFailures(m *history.Member, failures []*history.Fact,
+	seenAt raftdiag.Stamp) (raftdiag.MemberStatus, *raftdiag.LineTime) {
 	h := l.h
 	failures = generic.Filter(failures, func(f *history.Fact) bool { return f.What() != "gossip" })
 	lastWith := func(troubles ...raftdiag.Trouble) *history.Fact {
@@ -119,19 +130,20 @@ func (l *Logs) classifyFailures(m *history.Member, failures []*history.Fact, see
 	}
 }
 
-// hasCeased reports whether peers no longer miss a member: their logs go on for long, or they have elected a leader
-// since. Many systems log no line when a peer responds again, but all log a connection that is restored. Silence
-// shows nothing while the peer that missed it has no leader.
+// hasCeased reports whether the failures to reach a member are over: the peer kept logging long after the last one, or a
+// leader has been elected since. Many systems log nothing when a peer responds again, but all log a restored connection.
+// Silence is no evidence while the reporting peer has no leader.
 func (l *Logs) hasCeased(failures []*history.Fact) bool {
 	h, last := l.h, history.Latest(failures)
 	patience := min(max(last.End-failures[0].At, h.Timeouts(history.Quiet)), h.Timeouts(history.Retried))
 	isLeaderless := slices.ContainsFunc(h.Leaderless[last.By.Index], (*history.Span).IsOpen)
 	isOld := h.HasStamps && !isLeaderless && min(last.By.LastLineAt(), h.ShutdownAt)-last.End > patience
-	return !slices.ContainsFunc(failures, (*history.Fact).IsConnectionLoss) && (isOld || len(h.ChangesBetween(last.End+1, history.Forever)) > 0)
+	return !slices.ContainsFunc(failures, (*history.Fact).IsConnectionLoss) &&
+		(isOld || len(h.ChangesBetween(last.End+1, history.Forever)) > 0)
 }
 
-// isDialledAfter reports whether, after its last failed contact, a node rejects the handshake of a peer that it does not
-// identify. That may be the member which it missed.
+// isDialledAfter reports whether a node rejects the handshake of an unidentified peer after its last failed contact. That
+// peer may be the member that it failed to reach.
 func (l *Logs) isDialledAfter(failure *history.Fact) bool {
 	return slices.ContainsFunc(history.Between(l.h.FactsBy[failure.By.Index], failure.End+1, history.Forever), func(f *history.Fact) bool {
 		return f.Sign == raftdiag.PeerRefused && f.About == nil && f.HasTrouble(raftdiag.TLSExpired, raftdiag.TLSAuthority, raftdiag.TLSHost)
@@ -151,8 +163,8 @@ func (l *Logs) isSealed(m *history.Member) bool {
 	return c != nil && c.Cause == "sealed"
 }
 
-// isStale reports whether a sign of life is too old to hold at the end. An idle follower is silent for
-// long, but not while the others campaign.
+// isStale reports whether a sign of life is too old to show the status at the end. An idle follower can be silent for a long
+// time, but not while the others campaign.
 func (l *Logs) isStale(at raftdiag.Stamp) bool {
 	h := l.h
 	end := min(h.End, h.ShutdownAt)
@@ -160,10 +172,12 @@ func (l *Logs) isStale(at raftdiag.Stamp) bool {
 		return false
 	}
 	leaderless, _ := h.LeaderlessAtEnd("")
-	return end-at > h.Timeouts(history.LongQuiet) || len(leaderless) > 0 && !slices.ContainsFunc(leaderless, func(s *history.Span) bool { return s.From <= at })
+	missesElection := len(leaderless) > 0 && !slices.ContainsFunc(leaderless, func(s *history.Span) bool { return s.From <= at })
+	return end-at > h.Timeouts(history.LongQuiet) || missesElection
 }
 
-// isUnobserved reports whether the logs go on after a member was last seen, and all peers that would have missed it have exited.
+// isUnobserved reports whether the logs continue after a member was last seen, and all peers that reported on it have
+// exited.
 func (l *Logs) isUnobserved(m *history.Member, seenAt raftdiag.Stamp) bool {
 	h := l.h
 	return h.HasStamps && h.End-seenAt > h.Timeouts(history.Missed) && !slices.ContainsFunc(h.Members, func(peer *history.Member) bool {
@@ -172,16 +186,17 @@ func (l *Logs) isUnobserved(m *history.Member, seenAt raftdiag.Stamp) bool {
 }
 
 var (
-	responses = history.NewSet([]raftdiag.Sign{raftdiag.LinkUp, raftdiag.LeaderKnown, raftdiag.VoteGot, raftdiag.VoteDenied, raftdiag.VoteGranted,
-		raftdiag.VoteRefused, raftdiag.VoteIgnored, raftdiag.HigherTermSeen, raftdiag.LowerTermIgnored, raftdiag.PeerRefuses, raftdiag.PeerRefused,
-		raftdiag.AppendRefused, raftdiag.SnapshotArrived})
+	responses = history.NewSet([]raftdiag.Sign{raftdiag.LinkUp, raftdiag.LeaderKnown, raftdiag.VoteGot, raftdiag.VoteDenied,
+		raftdiag.VoteGranted, raftdiag.VoteRefused, raftdiag.VoteIgnored, raftdiag.HigherTermSeen, raftdiag.LowerTermIgnored,
+		raftdiag.PeerRefuses, raftdiag.PeerRefused, raftdiag.AppendRefused, raftdiag.SnapshotArrived})
 	returnedErrors = history.NewSet([]raftdiag.Trouble{raftdiag.TLSExpired, raftdiag.TLSAuthority, raftdiag.TLSHost, raftdiag.ClusterMismatch,
 		raftdiag.PeerRemoved, raftdiag.VersionMismatch, raftdiag.Sealed, raftdiag.LeaderUnknown})
 )
 
 // isResponse reports whether a line shows a message from the peer that it is about. An error that the peer returned is one.
 func isResponse(f *history.Fact) bool {
-	return responses[f.Sign] && f.What() != "gossip" || history.IsLink[f.Sign] && returnedErrors[f.Trouble]
+	isPeerError := history.IsLink[f.Sign] && returnedErrors[f.Trouble]
+	return isPeerError || responses[f.Sign] && f.What() != "gossip"
 }
 
 // isFailedContact reports whether a line shows that the peer that it is about does not respond.

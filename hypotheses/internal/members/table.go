@@ -14,7 +14,7 @@ import (
 	"github.com/raftdiag/raftdiag/internal/phrase"
 )
 
-// Merge updates a table with what another kind of input shows, and appends the members that it lacks.
+// Merge updates table with the rows from another kind of input, and appends the members that it lacks.
 func Merge(table, other raftdiag.Members) raftdiag.Members {
 	hasVoters := table.CountVoters() > 0
 	for _, o := range other {
@@ -43,8 +43,8 @@ func Merge(table, other raftdiag.Members) raftdiag.Members {
 	return table
 }
 
-// supersedes reports whether row a says more about the present than row b. Of two that cannot be
-// ordered by time, an exit or a shutdown stays.
+// supersedes reports whether row a is better evidence of the current status than row b. If they cannot be ordered by time,
+// b's exit or shutdown wins.
 func supersedes(a, b *raftdiag.MemberState) bool {
 	hasEnded := b.Status == raftdiag.MemberDown || b.Status == raftdiag.MemberStopped
 	switch {
