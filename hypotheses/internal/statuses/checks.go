@@ -5,10 +5,9 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses/internal/serverlogs/history"
 )
 
-// A Check looks at the status outputs of one group. hypotheses/combine_status.go runs them.
+// A statusCheck examines the status outputs of one group. statusChecks in judge.go has their order.
 type Check = check.Check[*Outputs, *Result]
 
-// The checks.
 var (
 	WaitingEntries = &Check{Name: "waiting-entries", Run: eachMember((*Outputs).judgeWaiting),
 		Doc: "A leader has entries beyond its commit index, which does not advance."}
@@ -22,7 +21,7 @@ var (
 		Doc: "A voter does not respond while the others are healthy."}
 )
 
-// eachMember makes the function of a check from one that looks at a single member.
+// eachMember turns a function of a single member into a check of all members.
 func eachMember(judge func(*Outputs, *history.Member) ([]draft, []Question)) func(*Outputs) []*Result {
 	return func(s *Outputs) (results []*Result) {
 		for _, m := range s.members {

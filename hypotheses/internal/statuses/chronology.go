@@ -11,8 +11,8 @@ import (
 	"github.com/raftdiag/raftdiag/internal/phrase"
 )
 
-// Chronology tell what nodes answered to status commands, for a chronology. Groups
-// limits them to these groups and to what names none; no groups means all.
+// Chronology returns a chronology row for each status output. If groups is not empty, outputs that name another group are
+// omitted.
 func Chronology(answers []*raftdiag.Event, groups []string) []raftdiag.Saying {
 	var out []raftdiag.Saying
 	s := Read(answers, nil, check.Options{})

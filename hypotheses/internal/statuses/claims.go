@@ -10,15 +10,18 @@ import (
 	"github.com/raftdiag/raftdiag/internal/phrase"
 )
 
-// JudgeEnd returns what the newest outputs claim about the end of a group's logs. logs is the result of those logs,
-// or nil. changedAt is their last line that shows an error, a start, a stop or a leader.
+// JudgeEnd returns the claims of the newest outputs about a group's final state. logs is the result of the group's logs, or
+// nil. changedAt is the time of their last error, start, stop or leader line.
 func (s *Outputs) JudgeEnd(g *raftdiag.Group, logs *check.Result, changedAt raftdiag.Stamp) (results []*check.Result) {
 	all, since, isCalm := s.listStandings(), raftdiag.NoStamp, false
 	if logs != nil {
 		since, isCalm = logs.Began, answer.IsCalm(&logs.Claim.Answer)
 	}
 	recent := generic.Filter(all, func(x standing) bool {
-		return x.At == raftdiag.NoStamp && !isCalm || x.At >= since && (!isCalm || x.At >= changedAt)
+		if isCalm {
+			return x.At >= max(since, changedAt)
+		}
+		return x.At == raftdiag.NoStamp || x.At >= since
 	})
 	if sealed := generic.Filter(recent, func(x standing) bool { return x.IsSealed }); len(sealed) > 0 {
 		return []*check.Result{claimSealed(sealed, len(g.Voters), len(all))}
@@ -43,7 +46,8 @@ func (s *Outputs) JudgeEnd(g *raftdiag.Group, logs *check.Result, changedAt raft
 	}
 	blamed := answer.CauseNodes(&logs.Claim.Answer)
 	if running := generic.Filter(all, func(x standing) bool {
-		return x.Answers && x.At != raftdiag.NoStamp && x.At >= since && changedAt >= x.At && slices.Contains(blamed, x.Node)
+		isDuringIncident := x.At != raftdiag.NoStamp && since <= x.At && x.At <= changedAt
+		return x.Answers && isDuringIncident && slices.Contains(blamed, x.Node)
 	}); len(running) > 0 {
 		nodes, proof := listNodes(running)
 		verb := phrase.Plural(len(nodes), "responds", "respond")

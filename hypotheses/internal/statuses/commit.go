@@ -13,7 +13,7 @@ import (
 	"github.com/raftdiag/raftdiag/internal/phrase"
 )
 
-// findStandstills are runs of snapshots of a leader in one term in which its commit does not move.
+// findCommitPlateaus returns the runs of snapshots in which m leads with the same term and commit index.
 func (s *Outputs) findStandstills(m *history.Member) [][]*snapshot {
 	var out [][]*snapshot
 	var run []*snapshot
@@ -21,7 +21,7 @@ func (s *Outputs) findStandstills(m *history.Member) [][]*snapshot {
 		if l.role == raftdiag.UnknownRole || l.isLeader() && !l.commit.ok() {
 			continue
 		}
-		if len(run) > 0 && (!l.isLeader() || run[0].commit.n != l.commit.n || run[0].term.ok() && l.term.ok() && run[0].term.n != l.term.n) {
+		if len(run) > 0 && !l.continuesPlateau(run[0]) {
 			out, run = append(out, run), nil
 		}
 		if l.isLeader() {
@@ -34,7 +34,11 @@ func (s *Outputs) findStandstills(m *history.Member) [][]*snapshot {
 	return out
 }
 
-// judgeWaiting judges entries that a leader has beyond its commit.
+func (l *snapshot) continuesPlateau(first *snapshot) bool {
+	return l.isLeader() && l.commit.n == first.commit.n && !l.term.differsFrom(first.term)
+}
+
+// judgeWaiting judges a leader's entries above its commit index.
 func (s *Outputs) judgeWaiting(m *history.Member) (out []draft, asks []Question) {
 	runs := s.findStandstills(m)
 	for i, run := range runs {
@@ -44,7 +48,8 @@ func (s *Outputs) judgeWaiting(m *history.Member) (out []draft, asks []Question)
 		}
 		waits := func(l *snapshot) bool {
 			t, ok := s.tallyMatches(l)
-			return ok && t.quorum > l.commit.n || l.last.ok() && l.last.n > l.commit.n || l.waiting.ok() && l.waiting.n > 0
+			hasPending := l.last.exceeds(l.commit) || l.waiting.n > 0
+			return hasPending || ok && t.quorum > l.commit.n
 		}
 		if !waits(last) {
 			continue
@@ -71,7 +76,7 @@ func (s *Outputs) judgeWaiting(m *history.Member) (out []draft, asks []Question)
 	return out, asks
 }
 
-// findNextCommit returns the first snapshot behind another that shows a higher commit.
+// findNextCommit returns the first snapshot after l with a higher commit index, or nil.
 func (s *Outputs) findNextCommit(l *snapshot) *snapshot {
 	at := slices.Index(s.snapshots, l)
 	for _, o := range s.snapshots[at+1:] {
@@ -106,7 +111,7 @@ func commandOf(y *raftdiag.Status) string {
 	return y.Format
 }
 
-// quoteIndexes quote a leader's commit and last index.
+// quoteIndexes quotes a leader's commit index and last index.
 func (s *Outputs) quoteIndexes(l *snapshot) []raftdiag.Quote {
 	y := l.commit.from.Status
 	if !l.last.ok() || l.last.from == l.commit.from && len(y.Lines) == 0 {
@@ -123,10 +128,10 @@ func (s *Outputs) quoteIndexes(l *snapshot) []raftdiag.Quote {
 	return check.AddQuotes(out, s.quote(l.last.from, "%s: last index %d", l.by.Name, l.last.n)...)
 }
 
-// A tally is how the voters stand towards an entry of the leader's.
+// A tally is the replication progress of the voters, as the leader sees it.
 type tally struct {
-	match  map[*history.Member]uint64 // what the leader knows to be stored
-	quorum uint64                     // the highest index that a majority has
+	match  map[*history.Member]uint64
+	quorum uint64 // the highest index that a majority has
 }
 
 // majority returns the highest index that more than half of the voters have. There must be a voter.
@@ -139,8 +144,7 @@ func majority(voters []*history.Member, match map[*history.Member]uint64) uint64
 	return list[(len(list)-1)/2]
 }
 
-// tallyMatches returns what the leader's rows say of the voters; false if they do not say it of a
-// majority's worth of them.
+// tallyMatches returns the voters' match indexes from the leader's snapshot, or false if any of them is missing.
 func (s *Outputs) tallyMatches(l *snapshot) (tally, bool) {
 	t := tally{match: map[*history.Member]uint64{}}
 	if len(s.voters) == 0 || l.peers == nil {
@@ -161,8 +165,8 @@ func (s *Outputs) tallyMatches(l *snapshot) (tally, bool) {
 	return t, true
 }
 
-// dependsOnLearners reports whether another verdict would follow if one of the rows were that of
-// a learner, which some outputs do not tell from voters.
+// dependsOnLearners reports whether the verdict would change if one of the presumed voters were a learner. Some outputs do
+// not distinguish the two.
 func (s *Outputs) dependsOnLearners(l *snapshot, t tally) bool {
 	above := t.quorum > l.commit.n
 	if above && s.unmarked && slices.ContainsFunc(s.voters, func(m *history.Member) bool { return t.match[m] == 0 }) {
@@ -183,8 +187,8 @@ func (s *Outputs) dependsOnLearners(l *snapshot, t tally) bool {
 	return false
 }
 
-// decide says at which gate the entries wait that a leader has beyond its commit, from
-// one snapshot or from two that are far enough apart.
+// decide finds the failure point of a leader's uncommitted entries, or returns false. twice is true if first and last are
+// far enough apart to show a stall.
 func (s *Outputs) decide(m *history.Member, first, last *snapshot, twice bool) (draft, bool) {
 	r := draft{from: first, leader: m, term: last.term, index: last.commit.n + 1}
 	r.evidence = s.quoteIndexes(last)
@@ -239,9 +243,8 @@ func (s *Outputs) decide(m *history.Member, first, last *snapshot, twice bool) (
 	return s.decideStored(r, last, twice, span)
 }
 
-// leavePoint leaves open at which gate the followers stop where nothing shows that they
-// are lost: appends that are not sent, that get lost, or that are not answered or refused
-// look the same in a status, for it has no messages.
+// leavePointOpen makes H1 to H4 suspects, for lagging followers that are not known to be down. A status output has no
+// messages, so unsent, lost, unanswered and rejected appends all look the same.
 func (s *Outputs) leavePoint(r *draft, l *snapshot, has func(*history.Member) bool) {
 	var behind, unasked []*history.Member
 	for _, m := range s.voters {
@@ -263,12 +266,11 @@ func (s *Outputs) leavePoint(r *draft, l *snapshot, has func(*history.Member) bo
 	}
 }
 
-// isOfOwnTerm reports whether the entry that a majority has is of the leader's own term: a
-// leader commits no other by counting. The last entry of a leader always is, for it
-// begins its term with one.
+// isOfOwnTerm reports whether the entry that a majority has is from the leader's own term, the only kind that it commits by
+// counting replicas. A leader's last entry always is, because it appends one at the start of its term.
 func (s *Outputs) isOfOwnTerm(first, last *snapshot, t tally) bool {
 	switch {
-	case last.lastTerm.ok() && last.term.ok() && last.lastTerm.n != last.term.n:
+	case last.lastTerm.differsFrom(last.term):
 		return false
 	case last.last.ok() && t.quorum >= last.last.n:
 		return true
@@ -276,7 +278,7 @@ func (s *Outputs) isOfOwnTerm(first, last *snapshot, t tally) bool {
 	return first != last && first.last.ok() && t.quorum >= first.last.n
 }
 
-// quoteRow quotes what an output says of a member.
+// quoteRow quotes the row for member m in l's table of peers.
 func (s *Outputs) quoteRow(l *snapshot, m *history.Member) []raftdiag.Quote {
 	p := l.peers[m]
 	if p == nil || p.Line == 0 {
@@ -306,8 +308,7 @@ func describeContact(c *raftdiag.Contact) string {
 	return "last contact " + phrase.Duration(c.Ago) + " ago"
 }
 
-// findLost returns the voters that the leader has not heard for so long that they count as
-// lost, or has no connection to.
+// findLost returns the voters that l reports as disconnected, never started, or out of contact for too long.
 func (s *Outputs) findLost(l *snapshot) []*history.Member {
 	var out []*history.Member
 	for _, m := range s.voters {
@@ -315,14 +316,15 @@ func (s *Outputs) findLost(l *snapshot) []*history.Member {
 		if m == l.by || p == nil {
 			continue
 		}
-		if p.Down || p.Unknown || p.Contact != nil && !p.Contact.Never && p.Contact.Ago >= s.silence(l) {
+		isOverdue := p.Contact != nil && !p.Contact.Never && p.Contact.Ago >= s.silence(l)
+		if p.Down || p.Unknown || isOverdue {
 			out = append(out, m)
 		}
 	}
 	return out
 }
 
-// findLast returns what a member itself answered last, if it was asked.
+// findLast returns m's last successful and last failed snapshot. Either may be nil.
 func (s *Outputs) findLast(m *history.Member) (answered, silent *snapshot) {
 	return findLastIn(s.snapshots, m)
 }
@@ -346,8 +348,7 @@ func (s *Outputs) isHung(m *history.Member) bool {
 	return slices.ContainsFunc(s.snapshots, func(l *snapshot) bool { return l.by == m && l.isHung })
 }
 
-// findCauses finds out what the voters that lack an entry have in common; nothing if a status
-// does not show it.
+// findCauses returns the common cause of the voters that lack an entry, or nil if the outputs do not show one.
 func (s *Outputs) findCauses(l *snapshot, t tally, lost []*history.Member) []cause {
 	var down, cut []*history.Member
 	var downLines, cutLines []raftdiag.Quote
@@ -356,9 +357,11 @@ func (s *Outputs) findCauses(l *snapshot, t tally, lost []*history.Member) []cau
 			continue
 		}
 		answered, silent := s.findLast(m)
+		areTermsKnown := answered != nil && answered.term.ok() && l.term.ok()
+		isLeaderless := answered != nil && answered.noLeader != nil
 		switch {
-		case answered != nil && answered.term.ok() && l.term.ok() && answered.term.n > l.term.n: // it ignores this leader
-		case answered != nil && answered.noLeader != nil && (answered.term.ok() && l.term.ok() || slices.Contains(lost, m)):
+		case areTermsKnown && answered.term.n > l.term.n: // it ignores this leader
+		case isLeaderless && (areTermsKnown || slices.Contains(lost, m)):
 			cut = append(cut, m)
 			cutLines = check.AddQuotes(check.AddQuotes(cutLines, s.quoteRow(l, m)...),
 				s.quoteLeader(answered.noLeader, m.Name+" is running but has no leader")...)
@@ -373,7 +376,7 @@ func (s *Outputs) findCauses(l *snapshot, t tally, lost []*history.Member) []cau
 			}
 		}
 	}
-	least := len(s.voters) - len(s.voters)/2 // so many are missing where no quorum is left
+	least := len(s.voters) - len(s.voters)/2 // the fewest missing voters that leave no quorum
 	switch {
 	case len(down) >= least:
 		return []cause{{"dead-voters", down,
@@ -387,7 +390,7 @@ func (s *Outputs) findCauses(l *snapshot, t tally, lost []*history.Member) []cau
 	return nil
 }
 
-// places returns the voters with how far they came.
+// places returns each voter's replication progress, for the report.
 func (s *Outputs) places(l *snapshot, t tally) []raftdiag.Place {
 	out := []raftdiag.Place{}
 	for _, m := range s.voters {
@@ -405,12 +408,12 @@ func (s *Outputs) places(l *snapshot, t tally) []raftdiag.Place {
 	return out
 }
 
-// decideStored is decide for systems that print no match: what a member's own log holds
-// is at most more than the leader knows of it.
+// decideStored is decide for systems that print no match index. It uses each member's last index, which is an upper bound
+// for it.
 func (s *Outputs) decideStored(r draft, last *snapshot, twice bool, span string) (draft, bool) {
 	voters := len(s.voters)
 	if voters == 0 {
-		if twice && last.waiting.ok() { // nothing tells of the others
+		if twice && last.waiting.ok() { // nothing is known about the other members
 			r.among = []*catalogue.Hypothesis{catalogue.NoBroadcast, catalogue.NoDelivery,
 				catalogue.NoResponse, catalogue.NoQuorum, catalogue.NoCommitAdvance}
 			r.summary = fmt.Sprintf("proposals are pending on leader %s, and its commit index is stuck at %d %s", r.leader.Name, last.commit.n, span)
@@ -448,10 +451,10 @@ func (s *Outputs) decideStored(r draft, last *snapshot, twice bool, span string)
 		}
 	}
 	if have+len(gone)+1 < voters || !twice && 2*(voters-len(gone)) > voters {
-		return r, false // some were not asked, or it may go on at once
+		return r, false // some voters were not queried, or the entry may be about to commit
 	}
 	if 2*stored > voters {
-		return r, false // whether the leader knows is not printed
+		return r, false // the outputs do not show whether the leader knows that
 	}
 	r.point = catalogue.NoQuorum
 	r.summary = fmt.Sprintf("entry %d of leader %s is stored on %d of %d voters %s", r.index, r.leader.Name, stored, voters, span)

@@ -10,14 +10,16 @@ import (
 	"github.com/raftdiag/raftdiag/internal/phrase"
 )
 
-// SortByGroup returns the answers by the names of their groups. A node that gives no answer names
-// no group, and counts for each group that lists its host.
+// SortByGroup returns the outputs by group name. A failed command names no group, so it counts for each group that lists its
+// host.
 func SortByGroup(answers []*raftdiag.Event) map[string][]*raftdiag.Event {
 	byGroup := map[string][]*raftdiag.Event{}
 	hosts := groupsByHost(answers)
 	for _, e := range answers {
 		names := []string{e.Group}
-		if y := e.Status; e.Group == "" && y.Failed != "" && len(y.Self) > 0 && len(hosts[hostIn(y.Self[0])]) > 0 {
+		y := e.Status
+		isUngroupedFailure := e.Group == "" && y.Failed != ""
+		if isUngroupedFailure && len(y.Self) > 0 && len(hosts[hostIn(y.Self[0])]) > 0 {
 			names = generic.SortedKeys(hosts[hostIn(y.Self[0])])
 		}
 		for _, name := range names {
@@ -49,8 +51,8 @@ func groupsByHost(answers []*raftdiag.Event) map[string]map[string]bool {
 // hostIn returns an alias without its port.
 func hostIn(word string) string { return cmp.Or(hostOf(trimScheme(word)), word) }
 
-// FindGroup returns the index of the group that outputs are of, or -1. An output that names no
-// group is of the only one, or of the one whose nodes it names.
+// FindGroup returns the index of the group that the outputs belong to, or -1. Outputs without a group name belong to the
+// only group, or to the one that contains their nodes.
 func FindGroup(groups []raftdiag.Group, name string, answers []*raftdiag.Event) int {
 	if i := slices.IndexFunc(groups, func(g raftdiag.Group) bool { return g.Group == name }); i >= 0 || name != "" {
 		return i
@@ -71,8 +73,8 @@ func FindGroup(groups []raftdiag.Group, name string, answers []*raftdiag.Event) 
 	})
 }
 
-// Describe adds to g where its nodes stood when they answered last. If logs tell of the group,
-// it leaves out members that neither answered nor vote.
+// describe adds each member's last reported state to g. If the group has logs, it adds no member that neither responded nor
+// votes.
 func (s *Outputs) Describe(g *raftdiag.Group, hasLogs bool) {
 	newest := map[*history.Member]*snapshot{}
 	for _, l := range s.snapshots {
@@ -115,7 +117,7 @@ func (s *Outputs) Describe(g *raftdiag.Group, hasLogs bool) {
 	}
 }
 
-// NameOf returns the name of the node that gave an answer.
+// NameOf returns the name of the node that produced an output.
 func (s *Outputs) NameOf(e *raftdiag.Event) string {
 	if m := s.findMember(s.self(e)); m != nil {
 		return m.Name

@@ -19,7 +19,7 @@ func (s *Outputs) findMovement() (movement, bool) {
 		looks := s.snapshotsOf(m)
 		for i := 1; i < len(looks); i++ {
 			a, b := looks[i-1], looks[i]
-			if a.commit.ok() && b.commit.ok() && b.commit.n > a.commit.n && (best.b == nil || b.at >= best.b.at) {
+			if b.commit.exceeds(a.commit) && (best.b == nil || b.at >= best.b.at) {
 				best = movement{a, b}
 			}
 		}
@@ -27,8 +27,8 @@ func (s *Outputs) findMovement() (movement, bool) {
 	return best, best.b != nil
 }
 
-// findIdleLeader returns the newest snapshot of a leader that has nothing uncommitted and hears a majority
-// that has what it has.
+// findIdleLeader returns the newest snapshot of a leader, if it has nothing uncommitted and a majority is reachable and up
+// to date. Otherwise it returns nil.
 func (s *Outputs) findIdleLeader() *snapshot {
 	for _, l := range slices.Backward(s.snapshots) {
 		if !l.isLeader() || !l.commit.ok() {
@@ -37,9 +37,12 @@ func (s *Outputs) findIdleLeader() *snapshot {
 		if !l.last.ok() || l.last.n != l.commit.n {
 			return nil
 		}
-		if t, ok := s.tallyMatches(l); !ok && s.isHeldByMajority(l) {
+		t, hasMatches := s.tallyMatches(l)
+		if !hasMatches && s.isHeldByMajority(l) {
 			return l
-		} else if ok && t.quorum == l.commit.n && 2*len(s.findLost(l)) < len(s.voters) && (!l.waiting.ok() || l.waiting.n == 0) {
+		}
+		isReplicated := hasMatches && t.quorum == l.commit.n
+		if isReplicated && 2*len(s.findLost(l)) < len(s.voters) && l.waiting.n == 0 {
 			return l
 		}
 		return nil
@@ -47,8 +50,7 @@ func (s *Outputs) findIdleLeader() *snapshot {
 	return nil
 }
 
-// isHeldByMajority reports whether a majority of the voters answered for themselves and has what
-// is committed, and no more.
+// isHeldByMajority reports whether a majority of the voters report a log that ends exactly at the commit index.
 func (s *Outputs) isHeldByMajority(l *snapshot) bool {
 	have := 0
 	for _, m := range s.voters {
@@ -59,8 +61,8 @@ func (s *Outputs) isHeldByMajority(l *snapshot) bool {
 	return 2*have > len(s.voters)
 }
 
-// quoteHealthy returns the answers of members that a quorum served just then, if they are a
-// majority of those that were asked.
+// quoteHealthy quotes the members that passed a health check, which needs a quorum, if they are a majority of both the
+// voters and the queried members.
 func (s *Outputs) quoteHealthy() []raftdiag.Quote {
 	var lines []raftdiag.Quote
 	asked, well := 0, 0
@@ -69,7 +71,8 @@ func (s *Outputs) quoteHealthy() []raftdiag.Quote {
 		if answered != nil || silent != nil {
 			asked++
 		}
-		if answered != nil && answered.healthy != nil && (silent == nil || silent.at <= answered.at) {
+		isResponding := answered != nil && (silent == nil || silent.at <= answered.at)
+		if isResponding && answered.healthy != nil {
 			well++
 			lines = check.AddQuotes(lines, s.quote(answered.healthy, "%s is healthy", m.Name)...)
 		}
@@ -80,7 +83,7 @@ func (s *Outputs) quoteHealthy() []raftdiag.Quote {
 	return lines
 }
 
-// judgeSilent judges members that give no answer while others work on: that costs no write.
+// judgeSilent judges voters that do not respond while the others keep working, which blocks no write.
 func (s *Outputs) judgeSilent() (out []draft) {
 	if _, moves := s.findMovement(); !moves && s.NoteIdle() == nil {
 		return nil
@@ -104,7 +107,7 @@ func (s *Outputs) judgeSilent() (out []draft) {
 // A movement is a commit index that rises between two snapshots of one member.
 type movement struct{ a, b *snapshot }
 
-// Commits says that writes committed between two outputs.
+// A commitRise is the evidence that writes committed between two outputs.
 type Commits struct {
 	Since    check.Moment // the first of the two
 	From, To uint64       // the commit index in each

@@ -11,8 +11,8 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
 )
 
-// statusChecks lists the checks on status outputs, the gravest first. The results of one row
-// are taken member by member. SilentVoter runs after them, if no write is held up.
+// statusChecks lists the checks, the most serious first. The results of one row are ordered by member. silentVoter runs
+// after them, if no write is blocked.
 var statusChecks = [][]*Check{
 	{WaitingEntries},
 	{NoLeader},
@@ -20,9 +20,9 @@ var statusChecks = [][]*Check{
 	{Unapplied},
 }
 
-// Judge adds what status outputs show to the groups that the logs show. What the
-// logs prove stays: an output holds for its moment only, and one that was made after the
-// end of an incident shows health.
+// Judge adds the findings from status outputs to the groups found in the logs, and appends the groups that have no logs. It
+// never retracts what the logs prove: an output describes only one moment, and looks healthy if it was taken after an
+// incident.
 func Judge(groups []raftdiag.Group, answers []*raftdiag.Event, o check.Options) []raftdiag.Group {
 	byGroup := SortByGroup(generic.Filter(answers, func(e *raftdiag.Event) bool { return e.Status.Stored == nil }))
 	for _, name := range generic.SortedKeys(byGroup) {
@@ -41,7 +41,7 @@ func Judge(groups []raftdiag.Group, answers []*raftdiag.Event, o check.Options) 
 	return groups
 }
 
-// combineStatus adds what the outputs of one group show.
+// combineStatus adds the findings from one group's outputs to g.
 func combineStatus(g *raftdiag.Group, outputs *Outputs, hasLogs bool) {
 	outputs.Describe(g, hasLogs)
 	var questions []*Question
@@ -73,7 +73,7 @@ func combineStatus(g *raftdiag.Group, outputs *Outputs, hasLogs bool) {
 	check.SumUp(g, activity, nil)
 }
 
-// runStatusChecks adds to g what the checks prove, and returns what they leave open.
+// runStatusChecks adds the results of the checks to g, and returns their open questions.
 func runStatusChecks(g *raftdiag.Group, outputs *Outputs, checks ...*Check) (questions []*Question) {
 	var results []*Result
 	for _, c := range checks {
@@ -124,9 +124,12 @@ func decideOpenEpisode(g *raftdiag.Group, r *Result) bool {
 // supportEpisode adds the lines and causes of r to an ongoing episode whose failure point is the
 // same or explains it. It reports whether there was one.
 func supportEpisode(g *raftdiag.Group, r *Result) bool {
+	if r.About == nil {
+		return false
+	}
 	i := slices.IndexFunc(g.Episodes, func(e raftdiag.Episode) bool {
-		return r.About != nil && e.FailurePoint != nil && e.End == nil && e.EndAt == nil &&
-			(*e.FailurePoint == r.About.Name || explains(*e.FailurePoint, r.About))
+		isOngoingFailure := e.FailurePoint != nil && e.End == nil && e.EndAt == nil
+		return isOngoingFailure && (*e.FailurePoint == r.About.Name || explains(*e.FailurePoint, r.About))
 	})
 	if i < 0 {
 		return false
@@ -141,21 +144,29 @@ func supportEpisode(g *raftdiag.Group, r *Result) bool {
 	return true
 }
 
-// explains reports whether a failure point that the logs prove has another as its
-// consequence: without a quorum nobody leads for long, and what waits goes on waiting.
+// explains reports whether h follows from the failure point that the logs prove: no leader lasts without a quorum, and
+// no entry reaches a quorum without a leader or without replication.
 func explains(proven string, h *catalogue.Hypothesis) bool {
-	return proven == catalogue.NoQuorum.Name && h == catalogue.NoLeader || proven == catalogue.NoLeader.Name && h == catalogue.NoQuorum ||
-		(proven == catalogue.NoDelivery.Name || proven == catalogue.NoResponse.Name || proven == catalogue.NoBroadcast.Name) &&
-			(h == catalogue.NoQuorum || h == catalogue.NoLeader)
+	switch proven {
+	case catalogue.NoQuorum.Name:
+		return h == catalogue.NoLeader
+	case catalogue.NoLeader.Name:
+		return h == catalogue.NoQuorum
+	case catalogue.NoBroadcast.Name, catalogue.NoDelivery.Name, catalogue.NoResponse.Name:
+		return h == catalogue.NoQuorum || h == catalogue.NoLeader
+	}
+	return false
 }
 
-// closeWithCommits notes that writes committed between two outputs. That ends the open episodes
-// which began before, or rules out what the logs leave open if no write was held up.
+// closeWithCommits notes that writes committed between two outputs, and ends the open episodes that began earlier. If no
+// write was blocked, it also rules out the open hypotheses that a commit disproves.
 func closeWithCommits(g *raftdiag.Group, commits *Commits) {
 	note, since := commits.Note, commits.Since
 	g.Notes = append(g.Notes, note)
 	for i := range g.Episodes {
-		if e := &g.Episodes[i]; isOpenAtEnd(e) && since.Time != nil && e.Start != nil && *since.Time > *e.Start {
+		e := &g.Episodes[i]
+		beganEarlier := since.Time != nil && e.Start != nil && *since.Time > *e.Start
+		if beganEarlier && isOpenAtEnd(e) {
 			e.End, e.EndAt = since.Time, new(*since.Line)
 			e.Summary += "; " + note.Summary
 		}
@@ -171,8 +182,8 @@ func closeWithCommits(g *raftdiag.Group, commits *Commits) {
 	}
 }
 
-// addQuestions notes what outputs leave open in a group with logs. A missing leader makes a
-// healthy group undecided; a busy leader does not.
+// addQuestions adds the open questions as notes to a group with logs. A missing leader makes a healthy group undecided; a
+// busy leader does not.
 func addQuestions(g *raftdiag.Group, questions []*Question) {
 	i := slices.IndexFunc(questions, func(q *Question) bool { return slices.Contains(q.About, catalogue.NoLeader) })
 	if i >= 0 && g.Verdict == raftdiag.Healthy {

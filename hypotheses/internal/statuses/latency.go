@@ -15,12 +15,12 @@ import (
 	"github.com/raftdiag/raftdiag/internal/phrase"
 )
 
-// scrapeLifetime is how long before the end of the logs a scrape still describes it.
+// scrapeLifetime is the greatest age, at the end of the logs, at which a scrape still counts.
 const scrapeLifetime = 10 * time.Minute
 
 const sinceStart = "A single scrape gives the mean since the process started. Scrape twice, 30 s apart, for the current latency."
 
-// judgeLatency returns what metrics claim about the members' disks and the links between them, or nil without any.
+// judgeLatency returns a claim about the members' disks and the links between them, or nil without metrics.
 func (s *Outputs) judgeLatency(g *raftdiag.Group, logs *check.Result, changedAt raftdiag.Stamp) *check.Result {
 	from := findScrapeHorizon(g, logs, changedAt)
 	all := s.measureAll(func(e *raftdiag.Event) bool { return !isBefore(e, from) })
@@ -31,7 +31,8 @@ func (s *Outputs) judgeLatency(g *raftdiag.Group, logs *check.Result, changedAt 
 	disks := preferCurrent(generic.Filter(all, func(x measure) bool { return x.peer == nil }))
 	links := preferCurrent(generic.Filter(all, func(x measure) bool { return x.peer != nil }))
 	a, other := s.claimSlowDisk(disks), s.claimSlowLink(links)
-	if a == nil || other != nil && other.Certainty == raftdiag.Proven && a.Certainty != raftdiag.Proven {
+	isProven := func(x *raftdiag.Answer) bool { return x != nil && x.Certainty == raftdiag.Proven }
+	if a == nil || isProven(other) && !isProven(a) {
 		a, other = other, a
 	}
 	switch {
@@ -57,7 +58,7 @@ func isBefore(e *raftdiag.Event, at raftdiag.Stamp) bool {
 	return e.Time != raftdiag.NoStamp && e.Time < at
 }
 
-// findScrapeHorizon returns the time before which a scrape says nothing about the end of the logs.
+// findScrapeHorizon returns the time before which a scrape is too old to describe the end of the logs.
 func findScrapeHorizon(g *raftdiag.Group, logs *check.Result, changedAt raftdiag.Stamp) raftdiag.Stamp {
 	if logs == nil {
 		return raftdiag.NoStamp
@@ -81,9 +82,7 @@ func (s *Outputs) isAnyLeaderless() bool {
 // preferCurrent drops the means since the start for the disks and links that also have a current one.
 func preferCurrent(all []measure) []measure {
 	return generic.Filter(all, func(x measure) bool {
-		return x.isCurrent || !slices.ContainsFunc(all, func(o measure) bool {
-			return o.isCurrent && (o.by == x.by && o.peer == x.peer || o.by == x.peer && o.peer == x.by)
-		})
+		return x.isCurrent || !slices.ContainsFunc(all, func(o measure) bool { return o.isCurrent && o.hasSameEnds(&x) })
 	})
 }
 
@@ -125,16 +124,14 @@ func (s *Outputs) claimSlowDisk(disks []measure) *raftdiag.Answer {
 }
 
 // claimSlowLink returns the cause, without a state, if a link is slow. It blames a member that is an end of every slow link
-// and of no other. Beside a slow link, one that takes half the limit is slow too.
+// and of no other. Once one link is slow, any link that reaches half the limit counts as slow too.
 func (s *Outputs) claimSlowLink(links []measure) *raftdiag.Answer {
 	slow := findSlow(links)
 	if len(slow) == 0 {
 		return nil
 	}
 	isSlow := func(x measure) bool {
-		return slices.ContainsFunc(links, func(o measure) bool {
-			return 2*o.mean >= limits[o.kind].slow && (o.by == x.by && o.peer == x.peer || o.by == x.peer && o.peer == x.by)
-		})
+		return slices.ContainsFunc(links, func(o measure) bool { return 2*o.mean >= limits[o.kind].slow && o.hasSameEnds(&x) })
 	}
 	worst, others := slow[0], generic.Filter(links, func(x measure) bool { return !isSlow(x) })
 	ends := []*history.Member{worst.by, worst.peer}
@@ -175,8 +172,8 @@ func (s *Outputs) newLatencyAnswer(cause string, blamed []*history.Member, slow,
 	return a
 }
 
-// claimNormal says that no measure is slow, and what was not measured. Its nodes are those whose disk is currently normal.
-// It has a state only if the scrapes are all the input, and do not show a healthy cluster.
+// claimNormal returns the claim that no measure is slow, listing those that are missing. Its nodes are those whose disk is
+// currently normal. It has a state only if the scrapes are the whole input and do not show a healthy cluster.
 func (s *Outputs) claimNormal(g *raftdiag.Group, disks, links []measure) raftdiag.Answer {
 	a := raftdiag.Answer{Headline: "These metrics show no slow disk or link.",
 		Detail: strings.TrimSpace(describeSlowest(disks, "") + " " + describeSlowest(links, ""))}
@@ -218,7 +215,9 @@ func (s *Outputs) claimNormal(g *raftdiag.Group, disks, links []measure) raftdia
 		a.Steps = []raftdiag.AnswerStep{{Run: []string{"vmstat 1 5", "ping -c 10 -M do -s 1472 PEER_HOST"},
 			Says: "If requests are slow, check CPU limits and large requests, and test the links with full-size packets."}}
 	}
-	if _, commits := s.findMovement(); s.hasOnlyScrapes(g) && !s.isAnyLeaderless() && (len(a.Unknown) > 0 || !commits) {
+	_, commits := s.findMovement()
+	showsHealth := commits && len(a.Unknown) == 0
+	if !showsHealth && s.hasOnlyScrapes(g) && !s.isAnyLeaderless() {
 		a.State = raftdiag.Open
 		for _, list := range [][]measure{disks, links} {
 			if len(list) > 0 {
@@ -236,7 +235,8 @@ func (s *Outputs) hasOnlyScrapes(g *raftdiag.Group) bool {
 	})
 }
 
-// describeSlowest gives the highest mean among measures, which are sorted. Of a disk it prefers that of the log.
+// describeSlowest returns a sentence with the highest mean in all, which must be sorted. For disks it prefers the Raft log's
+// latency to the backend's.
 func describeSlowest(all []measure, lead string) string {
 	if len(all) == 0 {
 		return ""

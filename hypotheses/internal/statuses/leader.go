@@ -11,8 +11,8 @@ import (
 	"github.com/raftdiag/raftdiag/internal/phrase"
 )
 
-// judgeVacancies judges the times in which nobody that answers knows a leader. Without times,
-// only what each member answered last counts.
+// judgeVacancies judges the periods in which no responding member knows a leader. Without timestamps, only each member's
+// last response counts.
 func (s *Outputs) judgeVacancies() (out []draft, asks []Question) {
 	if slices.ContainsFunc(s.snapshots, func(l *snapshot) bool { return l.at == raftdiag.NoStamp }) {
 		var last []*snapshot
@@ -46,10 +46,10 @@ func (s *Outputs) judgeVacancies() (out []draft, asks []Question) {
 	return out, asks
 }
 
-// hasLeader reports whether a snapshot tells of a leader.
+// hasLeader reports whether a snapshot shows that there is a leader.
 func (l *snapshot) hasLeader() bool { return l.isLeader() || l.leader != nil || l.healthy != nil }
 
-// judgeLeaderless judges snapshots of which none tells of a leader, until one that does.
+// judgeLeaderless judges a run of snapshots without a leader. until is the next snapshot with one, or nil.
 func (s *Outputs) judgeLeaderless(looks []*snapshot, until *snapshot) (out []draft, asks []Question) {
 	var none, gone []*history.Member
 	var lines, missing []raftdiag.Quote
@@ -65,7 +65,7 @@ func (s *Outputs) judgeLeaderless(looks []*snapshot, until *snapshot) (out []dra
 			lines = check.AddQuotes(lines, s.quoteLeader(last.noLeader, m.Name+" has no leader")...)
 			begins := looks[slices.IndexFunc(looks, func(l *snapshot) bool { return l.by == m && l.noLeader != nil })]
 			again = again && areApart(begins, last)
-			rising = rising || begins.term.ok() && last.term.ok() && last.term.n > begins.term.n
+			rising = rising || last.term.exceeds(begins.term)
 			if first == nil || begins.at < first.at {
 				first = begins
 			}
@@ -85,8 +85,9 @@ func (s *Outputs) judgeLeaderless(looks []*snapshot, until *snapshot) (out []dra
 	}
 	voters := max(len(s.voters), answered+len(gone))
 	r := draft{point: catalogue.NoLeader, from: first, until: until, evidence: check.AddQuotes(lines, missing...)}
+	lacksQuorum := len(gone) > 0 && 2*(voters-len(gone)) <= voters
 	switch {
-	case len(gone) > 0 && 2*(voters-len(gone)) <= voters && (until == nil || again): // what passes by the next snapshot may be a start
+	case lacksQuorum && (until == nil || again): // if it is over by the next snapshot, the cluster may have been starting
 		r.summary = fmt.Sprintf("%s %s no leader, and %d of %d voters do not respond (%s)", history.JoinNames(none),
 			phrase.Plural(len(none), "has", "have"), len(gone), voters, history.JoinNames(gone))
 		r.causes = append(r.causes, cause{"quorum-lost", gone,

@@ -10,15 +10,15 @@ import (
 	"github.com/raftdiag/raftdiag/internal/phrase"
 )
 
-// A limit says when one kind of operation is slow.
+// A limit is the threshold at which one kind of operation is slow.
 type limit struct {
 	name    string
 	slow    time.Duration // the least mean that is slow
 	samples uint64        // how many a mean needs, unless they add up to longWait
 }
 
-// limits are for means, and lie well above what etcd recommends for the 99th percentile (10 and 25 ms). That of round trips
-// is etcd's own alert, and allows for members on different continents.
+// limits apply to means, and lie well above etcd's recommendations for the 99th percentile (10 and 25 ms). The limit for
+// round trips is that of etcd's own alert, and allows for members on different continents.
 var limits = map[raftdiag.TimingKind]limit{
 	raftdiag.WALFsyncTime:      {"WAL fsync", 50 * time.Millisecond, 3},
 	raftdiag.LogAppendTime:     {"log append", 100 * time.Millisecond, 3},
@@ -34,7 +34,7 @@ const (
 // A measure is the mean time of one kind of operation on one member.
 type measure struct {
 	kind      raftdiag.TimingKind
-	by, peer  *history.Member // peer is nil but for round trips
+	by, peer  *history.Member // peer is set only for round trips
 	mean      time.Duration
 	tail      raftdiag.Syncs // set, in place of the mean, if too many syncs took long
 	isCurrent bool           // it covers the time just before the scrape, and not all since the process started
@@ -43,6 +43,12 @@ type measure struct {
 }
 
 func (x *measure) isSlow() bool { return x.mean >= limits[x.kind].slow || x.tail.Slow > 0 }
+
+// hasSameEnds reports whether two measures concern the same disk, or the same link in either direction.
+func (x *measure) hasSameEnds(o *measure) bool {
+	isReverse := x.by == o.peer && x.peer == o.by
+	return isReverse || x.by == o.by && x.peer == o.peer
+}
 
 // measureAll returns the measures of each member's newest scrape, if that is wanted.
 func (s *Outputs) measureAll(isWanted func(*raftdiag.Event) bool) (all []measure) {
@@ -113,7 +119,8 @@ func countSamples(e *raftdiag.Event) (n uint64) {
 
 func hasSamples(t raftdiag.Timing) bool {
 	l, isKnown := limits[t.Kind]
-	return isKnown && t.Total >= 0 && (t.Count >= l.samples || t.Count > 0 && t.Total >= longWait)
+	areEnough := t.Count >= l.samples || t.Count > 0 && t.Total >= longWait
+	return isKnown && t.Total >= 0 && areEnough
 }
 
 // subtractEarlier returns the part of a timing since the newest earlier scrape that leaves enough samples.
@@ -139,7 +146,10 @@ func measureTail(newest *raftdiag.Event, earlier []*raftdiag.Event) raftdiag.Syn
 		return raftdiag.Syncs{}
 	}
 	a, b := earlier[len(earlier)-1].Status.Syncs, newest.Status.Syncs
-	if a == nil || b == nil || b.Count <= a.Count || b.Slow <= a.Slow || 100*(b.Slow-a.Slow) < slowSyncPercent*(b.Count-a.Count) {
+	if a == nil || b == nil {
+		return raftdiag.Syncs{}
+	}
+	if b.Count <= a.Count || b.Slow <= a.Slow || 100*(b.Slow-a.Slow) < slowSyncPercent*(b.Count-a.Count) {
 		return raftdiag.Syncs{}
 	}
 	return raftdiag.Syncs{Count: b.Count - a.Count, Slow: b.Slow - a.Slow}

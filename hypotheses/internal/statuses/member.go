@@ -10,7 +10,7 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses/internal/serverlogs/history"
 )
 
-// judgeReported judges what members say is wrong with themselves.
+// judgeReported judges the alarms that members report.
 func (s *Outputs) judgeReported() (out []draft) {
 	seen := map[string]int{}
 	for _, l := range s.snapshots {
@@ -43,7 +43,7 @@ func (s *Outputs) judgeReported() (out []draft) {
 	return out
 }
 
-// refusesAt is how far an etcd server may apply behind its commit before it refuses writes.
+// maxApplyLag is how many entries etcd's applied index may lag behind its commit index before it rejects writes.
 const refusesAt = 5000
 
 // busyQueue is how many batches may wait for a state machine that keeps up with new commits.
@@ -54,7 +54,7 @@ func (s *Outputs) judgeUnapplied(m *history.Member) ([]draft, []Question) {
 	looks := s.snapshotsOf(m)
 	var behind []*snapshot
 	for _, l := range looks {
-		if l.commit.ok() && l.applied.ok() && l.applied.n < l.commit.n || l.undone.ok() && l.undone.n > 0 {
+		if l.commit.exceeds(l.applied) || l.undone.n > 0 {
 			behind = append(behind, l)
 		} else if l.commit.ok() && l.applied.ok() || l.undone.ok() {
 			behind = nil
@@ -66,15 +66,17 @@ func (s *Outputs) judgeUnapplied(m *history.Member) ([]draft, []Question) {
 	a, b := behind[0], behind[len(behind)-1]
 	name, words := "state-machine-blocked", ""
 	gap := func(l *snapshot) uint64 { return l.commit.n - l.applied.n }
+	isLasting := a != b && areApart(a, b)
 	switch {
 	case !b.applied.ok():
-		if a == b || !areApart(a, b) || b.undone.n == 0 || b.commit.n > a.commit.n && b.undone.n < busyQueue {
+		isJustBusy := b.commit.n > a.commit.n && b.undone.n < busyQueue
+		if !isLasting || b.undone.n == 0 || isJustBusy {
 			return nil, nil
 		}
 		words = fmt.Sprintf("in two outputs, committed entries are waiting to be applied on %s", m.Name)
-	case a != b && areApart(a, b) && a.applied.ok() && a.applied.n == b.applied.n:
+	case isLasting && a.applied.equals(b.applied):
 		words = fmt.Sprintf("%s has committed entry %d, but its applied index is stuck at %d", m.Name, b.commit.n, b.applied.n)
-	case a != b && areApart(a, b) && a.applied.ok() && b.applied.n < a.commit.n, s.system == raftdiag.Etcd && gap(b) > refusesAt:
+	case isLasting && a.applied.ok() && b.applied.n < a.commit.n, s.system == raftdiag.Etcd && gap(b) > refusesAt:
 		name, words = "slow-apply",
 			fmt.Sprintf("%s applies entries but lags behind: commit index %d, applied index %d", m.Name, b.commit.n, b.applied.n)
 		if a == b || a.applied.n == b.applied.n {
@@ -97,7 +99,7 @@ func (s *Outputs) judgeUnapplied(m *history.Member) ([]draft, []Question) {
 	if b.isLeader() {
 		r.leader, r.term = m, b.term
 	} else if leader := s.findLeader(); leader != nil && leader != m {
-		r.isHarmless = true // a follower's state machine holds up no write
+		r.isHarmless = true // a follower's state machine blocks no write
 	}
 	if b.applied.ok() {
 		r.index = b.applied.n + 1
@@ -105,7 +107,7 @@ func (s *Outputs) judgeUnapplied(m *history.Member) ([]draft, []Question) {
 	return []draft{r}, nil
 }
 
-// findLeader returns the member that leads by the newest snapshot that tells.
+// findLeader returns the leader according to the newest snapshot that identifies one, or nil.
 func (s *Outputs) findLeader() *history.Member {
 	for _, l := range slices.Backward(s.snapshots) {
 		switch {

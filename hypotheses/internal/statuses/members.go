@@ -39,7 +39,7 @@ func (s *Outputs) ListMembers() raftdiag.Members {
 			}
 		}
 	}
-	for i, m := range s.members { // what its peers say of a member that was not asked
+	for i, m := range s.members { // for members that were not queried, use their peers' view
 		for _, l := range s.snapshots {
 			p := l.peers[m]
 			if p == nil || wasAsked[i] || l.rows.Status.Stored != nil {

@@ -15,24 +15,23 @@ import (
 	"github.com/raftdiag/raftdiag/internal/phrase"
 )
 
-// Outputs is what status outputs say of one group.
+// Outputs holds the status outputs of one group, attributed to its members.
 type Outputs struct {
 	o         check.Options
 	system    raftdiag.System
 	logged    int // how many members have a log beside the outputs
 	members   []*history.Member
 	byAlias   map[string]*history.Member
-	whose     map[*raftdiag.Event][]string // who gave the answers that name nobody
-	paired    map[*history.Member]bool     // those of which it is not known which of several addresses they have
+	whose     map[*raftdiag.Event][]string // the inferred aliases for outputs that do not name their member
+	paired    map[*history.Member]bool     // matched arbitrarily to one of several unresponsive addresses
 	snapshots []*snapshot                  // in order
-	// voters are the members with a vote, as far as the outputs list them. Where
-	// learners stand among them without a mark, unmarked is set.
+	// voters are the voting members, as far as the outputs list them. unmarked is set if they may include learners.
 	voters   []*history.Member
 	unmarked bool
-	listed   *raftdiag.Event // what lists them
+	listed   *raftdiag.Event // the output that lists the voters
 }
 
-// A snapshot is what one member answered at one moment, to one command or to several.
+// A snapshot is one member's state at one moment, from one or more commands.
 type snapshot struct {
 	by      *history.Member
 	at      raftdiag.Stamp
@@ -49,15 +48,15 @@ type snapshot struct {
 	leader   *history.Member
 	noLeader *raftdiag.Event
 	peers    map[*history.Member]*raftdiag.Standing
-	rows     *raftdiag.Event // of the peers
-	silent   *raftdiag.Event // it gave no answer
+	rows     *raftdiag.Event // the output that peers comes from
+	silent   *raftdiag.Event // the command that failed, if any
 	refused  bool
 	isHung   bool // see Outputs.isHung
 	healthy  *raftdiag.Event
 	election time.Duration
 }
 
-// A number is a number with the answer that holds it.
+// A number is an optional value with the output that it comes from. If it is unknown, from is nil and n is 0.
 type number struct {
 	n    uint64
 	from *raftdiag.Event
@@ -65,9 +64,14 @@ type number struct {
 
 func (f number) ok() bool { return f.from != nil }
 
+// These comparisons are false unless both numbers are known.
+func (f number) equals(o number) bool      { return f.ok() && o.ok() && f.n == o.n }
+func (f number) differsFrom(o number) bool { return f.ok() && o.ok() && f.n != o.n }
+func (f number) exceeds(o number) bool     { return f.ok() && o.ok() && f.n > o.n }
+
 func (l *snapshot) isLeader() bool { return l.role == raftdiag.Leader }
 
-// addAnswer adds what an answer says.
+// addOutput merges an output into the snapshot.
 func (l *snapshot) addAnswer(s *Outputs, e *raftdiag.Event) {
 	y := e.Status
 	l.answers = append(l.answers, e)
@@ -99,7 +103,8 @@ func (l *snapshot) addAnswer(s *Outputs, e *raftdiag.Event) {
 		l.leader = s.findMember(y.Leader)
 	}
 	if len(y.Peers) > 0 && (l.peers == nil || slices.ContainsFunc(y.Peers, func(p raftdiag.Standing) bool {
-		return p.Match != nil || p.Contact != nil || p.Last != nil || p.Received != nil
+		showsProgress := p.Match != nil || p.Last != nil
+		return showsProgress || p.Contact != nil || p.Received != nil
 	})) {
 		was := l.peers
 		l.peers, l.rows = map[*history.Member]*raftdiag.Standing{}, e
@@ -114,7 +119,7 @@ func (l *snapshot) addAnswer(s *Outputs, e *raftdiag.Event) {
 	}
 	if y.Failed != "" {
 		l.silent, l.refused = e, l.refused || y.Refused
-		l.isHung = l.isHung || strings.HasSuffix(y.Failed, "with 0 bytes received") // curl has other words for a connection that times out
+		l.isHung = l.isHung || strings.HasSuffix(y.Failed, "with 0 bytes received") // curl reports a connect timeout differently
 	}
 	if y.Healthy {
 		l.healthy = e
@@ -125,7 +130,7 @@ func (l *snapshot) addAnswer(s *Outputs, e *raftdiag.Event) {
 	}
 }
 
-// mergeStandings returns what two outputs of one snapshot say of a member.
+// mergePeerRows merges two outputs' rows for the same peer, preferring b.
 func mergeStandings(a, b *raftdiag.Standing) *raftdiag.Standing {
 	x := *b
 	x.Match, x.Next, x.Last, x.Contact = cmp.Or(b.Match, a.Match), cmp.Or(b.Next, a.Next), cmp.Or(b.Last, a.Last), cmp.Or(b.Contact, a.Contact)
@@ -133,11 +138,10 @@ func mergeStandings(a, b *raftdiag.Standing) *raftdiag.Standing {
 	return &x
 }
 
-// together is how long the outputs of one snapshot may be apart.
+// snapshotWithin is the longest time between consecutive outputs of one snapshot.
 const snapshotWithin = raftdiag.Stamp(1500 * time.Millisecond)
 
-// includes reports whether an answer belongs to the snapshot: another command, at the same
-// moment as far as one can tell.
+// includes reports whether an output belongs to the snapshot: it comes from a different command, run at about the same time.
 func (l *snapshot) includes(e *raftdiag.Event) bool {
 	newest := l.answers[len(l.answers)-1]
 	if slices.ContainsFunc(l.answers, func(o *raftdiag.Event) bool { return o.Status.Format == e.Status.Format }) {
@@ -149,7 +153,7 @@ func (l *snapshot) includes(e *raftdiag.Event) bool {
 	return e.Pos.Source == newest.Pos.Source
 }
 
-// trimScheme returns an alias of a node without what an address may have in front.
+// trimScheme strips the URL scheme and the trailing slash from an alias.
 func trimScheme(w string) string {
 	for _, scheme := range []string{"https://", "http://", "tcp:", "ssl:", "unix://"} {
 		w = strings.TrimPrefix(w, scheme)
@@ -157,20 +161,22 @@ func trimScheme(w string) string {
 	return strings.TrimSuffix(w, "/")
 }
 
-// hostOf returns the host of an address that others can reach, or a name; else empty.
+// hostOf returns the host part of an address or name, or "" for a loopback or wildcard address.
 func hostOf(w string) string {
 	host, _, err := net.SplitHostPort(w)
 	if err != nil {
 		host = w
 	}
-	if ip := net.ParseIP(strings.Trim(host, "[]")); host == "localhost" || ip != nil && (ip.IsLoopback() || ip.IsUnspecified()) {
+	ip := net.ParseIP(strings.Trim(host, "[]"))
+	isLocalIP := ip != nil && (ip.IsLoopback() || ip.IsUnspecified())
+	if host == "localhost" || isLocalIP {
 		return ""
 	}
 	return host
 }
 
-// Read puts the answers of one group together. known are the nodes that the logs
-// show, whose names are taken over.
+// Read attributes the outputs of one group to members, and merges them into snapshots. Members that are among known, the
+// nodes of the logs, keep their names from there.
 func Read(answers []*raftdiag.Event, known []raftdiag.NodeState, o check.Options) *Outputs {
 	s := &Outputs{o: o, byAlias: map[string]*history.Member{}, paired: map[*history.Member]bool{}}
 	sets := history.NewAliasSets()
@@ -183,7 +189,7 @@ func Read(answers []*raftdiag.Event, known []raftdiag.NodeState, o check.Options
 			}
 		}
 	}
-	named := map[string]string{} // by host or word, as the logs call it
+	named := map[string]string{} // the name in the logs, by host or alias
 	for _, n := range known {
 		if n.Logged {
 			s.logged++
@@ -260,16 +266,15 @@ func Read(answers []*raftdiag.Event, known []raftdiag.NodeState, o check.Options
 	return s
 }
 
-// deriveContacts finds by the bytes that came from each peer between two snapshots whom a member did
-// not hear for so long, though it sent to it.
+// deriveContacts infers the time since a peer's last contact from byte counters: between two snapshots, the member sent to
+// the peer but received nothing.
 func (s *Outputs) deriveContacts() {
 	for _, m := range s.members {
 		var before *snapshot
 		for _, l := range s.snapshotsOf(m) {
 			if before != nil && before.at != raftdiag.NoStamp && l.at > before.at {
 				for who, p := range l.peers {
-					was := before.peers[who]
-					if was == nil || was.Received == nil || was.Sent == nil || p.Received == nil || p.Sent == nil || *p.Received != *was.Received || *p.Sent <= *was.Sent {
+					if !isUnresponsive(before.peers[who], p) {
 						continue
 					}
 					heard := *p
@@ -282,11 +287,20 @@ func (s *Outputs) deriveContacts() {
 	}
 }
 
-// unnamedFile begins the alias of a node that only the file of its answers names.
+// isUnresponsive reports whether bytes were sent to a peer between two of its rows, and none received.
+func isUnresponsive(before, after *raftdiag.Standing) bool {
+	hasCounters := func(p *raftdiag.Standing) bool { return p != nil && p.Sent != nil && p.Received != nil }
+	if !hasCounters(before) || !hasCounters(after) {
+		return false
+	}
+	return *after.Sent > *before.Sent && *after.Received == *before.Received
+}
+
+// unnamedFile prefixes the alias of a node that is identified only by the file with its outputs.
 const unnamedFile = "\x00file "
 
-// identifyByCommand finds who gave the answers that name nobody: one command of curl in one file
-// asks one node, whatever comes back, and so does a command that is repeated by a loop.
+// identifyByCommand attributes the outputs that do not name their member. Within one file, the same curl command always
+// queries the same node, and so does a command that a loop repeats.
 func identifyByCommand(answers []*raftdiag.Event) map[*raftdiag.Event][]string {
 	key := make([]string, len(answers))
 	named := map[string]string{}
@@ -297,7 +311,7 @@ func identifyByCommand(answers []*raftdiag.Event) map[*raftdiag.Event][]string {
 			continue
 		case strings.Contains(y.Command, "curl ") && strings.Count(y.Command, "://") == 1:
 			key[i] = unnamedFile + e.Pos.Source + "\x00" + y.Command
-		case i > 0 && !y.Typed && answers[i-1].Pos.Source == e.Pos.Source && answers[i-1].Status.Command == y.Command && len(y.Self) == 0 && len(answers[i-1].Status.Self) == 0 && y.Begin != answers[i-1].Status.Begin:
+		case i > 0 && isAnonymousRepeat(answers[i-1], e):
 			if key[i-1] == "" {
 				key[i-1] = fmt.Sprintf("%s%s\x00%d", unnamedFile, e.Pos.Source, answers[i-1].Status.Begin)
 			}
@@ -316,14 +330,22 @@ func identifyByCommand(answers []*raftdiag.Event) map[*raftdiag.Event][]string {
 	return out
 }
 
-// fileName returns the name of a file without its directory and its ending.
+// isAnonymousRepeat reports whether e comes from a loop's next run of the command of prev, and neither names its member.
+func isAnonymousRepeat(prev, e *raftdiag.Event) bool {
+	a, b := prev.Status, e.Status
+	isRerun := prev.Pos.Source == e.Pos.Source && a.Command == b.Command && a.Begin != b.Begin
+	areAnonymous := len(a.Self) == 0 && len(b.Self) == 0
+	return isRerun && areAnonymous && !b.Typed
+}
+
+// fileName returns the name of a file without its directory and extensions.
 func fileName(path string) string {
 	path = path[strings.LastIndexAny(path, "/\\")+1:]
 	name, _, _ := strings.Cut(path, ".")
 	return name
 }
 
-// inDecimal returns an id in hexadecimal digits as Raft's library writes it in logs.
+// inDecimal converts a hexadecimal member ID to decimal, as logs may print it. It returns "" if w is no such ID.
 func inDecimal(w string) string {
 	var n uint64
 	if len(w) < 8 || len(w) > 16 {
@@ -335,25 +357,25 @@ func inDecimal(w string) string {
 	return fmt.Sprint(n)
 }
 
-// self returns the aliases of the node that answered.
+// self returns the aliases of the node that produced e.
 func (s *Outputs) self(e *raftdiag.Event) []string {
 	if words := s.whose[e]; words != nil {
 		return words
 	}
 	words := selfOf(e)
 	if len(words) > 0 && len(withoutLocalAddresses(words)) == 0 {
-		return []string{unnamedFile + e.Pos.Source + "\x00" + words[0]} // each host has this address
+		return []string{unnamedFile + e.Pos.Source + "\x00" + words[0]} // a local address identifies a node only within its file
 	}
 	return words
 }
 
-// withoutLocalAddresses are aliases of a node without the addresses that every host has.
+// withoutLocalAddresses returns the aliases that are not loopback or wildcard addresses.
 func withoutLocalAddresses(words []string) []string {
 	return slices.DeleteFunc(slices.Clone(words), func(w string) bool { return w != "" && w[0] != 0 && hostOf(trimScheme(w)) == "" })
 }
 
-// selfOf returns the aliases in an answer of the node that gave it. Where nothing names it, a leader is
-// known by its term, for there is one in each.
+// selfOf returns the aliases that an output gives its own node. An unnamed leader is identified by its term, since a term
+// has only one.
 func selfOf(e *raftdiag.Event) []string {
 	switch {
 	case len(e.Status.Self) > 0:
@@ -363,7 +385,7 @@ func selfOf(e *raftdiag.Event) []string {
 	case e.Role == raftdiag.Leader && e.Has(raftdiag.HasTerm):
 		return []string{fmt.Sprintf("%s of term %d", unnamedLeader, e.Term)}
 	}
-	return []string{fmt.Sprintf("\x00%s:%d", e.Pos.Source, e.Pos.Line)} // it may be any
+	return []string{fmt.Sprintf("\x00%s:%d", e.Pos.Source, e.Pos.Line)} // a unique alias, since it may be any node
 }
 
 // unnamedLeader begins the alias of a leader that no output names.
@@ -405,8 +427,8 @@ func (s *Outputs) findMember(words []string) *history.Member {
 	return nil
 }
 
-// sortSnapshots puts the snapshots into the order of time. Where an output has none, its numbers
-// tell: terms and indexes rise.
+// sortSnapshots sorts the snapshots by time. If any lacks a timestamp, it orders those of each member by term and indexes,
+// which only rise.
 func (s *Outputs) sortSnapshots() {
 	timed := !slices.ContainsFunc(s.snapshots, func(l *snapshot) bool { return l.at == raftdiag.NoStamp })
 	slices.SortStableFunc(s.snapshots, func(a, b *snapshot) int {
@@ -426,7 +448,7 @@ func (s *Outputs) sortSnapshots() {
 	})
 }
 
-// findVoters finds the voters.
+// findVoters sets s.voters from the newest reliable member list.
 func (s *Outputs) findVoters() {
 	learners, lists := map[*history.Member]bool{}, map[*history.Member]bool{}
 	for _, l := range s.snapshots {
@@ -441,7 +463,7 @@ func (s *Outputs) findVoters() {
 			}
 			marked := marksLearners(e.Status.Format)
 			if s.listed != nil && !marked && !s.unmarked {
-				continue // a list that tells them apart decides
+				continue // prefer a list that marks learners
 			}
 			if s.listed != nil && marked != s.unmarked && lagsBehindLeader(e, s.listed) {
 				continue
@@ -466,15 +488,14 @@ func (s *Outputs) findVoters() {
 	s.identifySilent()
 }
 
-// lagsBehindLeader reports whether an output is of a member that may not have the leader's configuration yet.
+// lagsBehindLeader reports whether e comes from a member that may not have the leader's configuration yet.
 func lagsBehindLeader(e, leader *raftdiag.Event) bool {
 	isBehind := e.Has(raftdiag.HasCommit) && e.Commit < leader.Commit
 	return isBehind && leader.Role == raftdiag.Leader && e.Term <= leader.Term
 }
 
-// identifySilent finds out who the members are that never answer, where the leader lists ids
-// and the commands name addresses: as many voters are unheard of as addresses are silent.
-// Which is which is not known, unless there is one.
+// identifySilent matches addresses that never respond to the voter IDs that have no output, if there are equally many. The
+// leader lists IDs, while failed commands show only addresses. With more than one of each, the pairing is arbitrary.
 func (s *Outputs) identifySilent() {
 	seen, silent := map[*history.Member]bool{}, []*history.Member{}
 	for _, l := range s.snapshots {
@@ -508,7 +529,7 @@ func (s *Outputs) identifySilent() {
 	s.members = slices.DeleteFunc(s.members, func(m *history.Member) bool { return slices.Contains(silent, m) })
 }
 
-// marksLearners reports whether a format tells learners from voters.
+// marksLearners reports whether a format distinguishes learners from voters.
 func marksLearners(format string) bool {
 	return format != "etcd /debug/vars" && format != "etcd /metrics" && format != "raft status"
 }
@@ -524,21 +545,22 @@ func (s *Outputs) snapshotsOf(m *history.Member) []*snapshot {
 	return out
 }
 
-// minDistance is how far apart two snapshots must be to show that something stands still.
+// minDistance is how far apart two snapshots must be to show a stall.
 func (l *snapshot) minDistance() raftdiag.Stamp {
 	return max(raftdiag.Stamp(2*l.election), raftdiag.Stamp(2*time.Second))
 }
 
-// areApart reports whether two snapshots of one member are at least two election timeouts
-// apart: by their times, by how long ago somebody was heard, or because they were typed
-// one after the other.
+// areApart reports whether two snapshots of one member are at least two election timeouts apart. Without timestamps it uses
+// the growth of a peer's time since last contact, separately typed commands, or the times at which the files were saved.
 func areApart(a, b *snapshot) bool {
 	least := a.minDistance()
 	if a.at != raftdiag.NoStamp && b.at != raftdiag.NoStamp {
 		return b.at-a.at >= least
 	}
 	for m, p := range a.peers {
-		if q := b.peers[m]; q != nil && p.Contact != nil && q.Contact != nil && raftdiag.Stamp(q.Contact.Ago-p.Contact.Ago) >= least {
+		q := b.peers[m]
+		haveContacts := q != nil && p.Contact != nil && q.Contact != nil
+		if haveContacts && raftdiag.Stamp(q.Contact.Ago-p.Contact.Ago) >= least {
 			return true
 		}
 	}
@@ -549,7 +571,7 @@ func areApart(a, b *snapshot) bool {
 	return y.Status.Saved-x.Status.Saved >= least || x.Status.Saved-y.Status.Saved >= least
 }
 
-// silence is how long a member of a system may not be heard before it counts as lost.
+// maxSilence returns how long a member may be out of contact before it counts as lost.
 func (s *Outputs) silence(l *snapshot) time.Duration {
 	switch {
 	case l.election > 0:
@@ -560,7 +582,7 @@ func (s *Outputs) silence(l *snapshot) time.Duration {
 	return 5 * time.Second
 }
 
-// quote cites the line of an answer that holds its main number.
+// quote cites the main line of an output.
 func (s *Outputs) quote(e *raftdiag.Event, says string, args ...any) []raftdiag.Quote {
 	if e == nil {
 		return nil
@@ -568,7 +590,7 @@ func (s *Outputs) quote(e *raftdiag.Event, says string, args ...any) []raftdiag.
 	return s.cite(e.Pos.Source, e.Pos.Line, fmt.Sprintf(says, args...))
 }
 
-// quoteLeader cites the line that tells of the leader.
+// quoteLeader cites the output's line about the leader.
 func (s *Outputs) quoteLeader(e *raftdiag.Event, says string) []raftdiag.Quote {
 	return s.cite(e.Pos.Source, cmp.Or(e.Status.LeaderLine, e.Pos.Line), says)
 }

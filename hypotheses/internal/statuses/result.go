@@ -11,17 +11,17 @@ import (
 	"github.com/raftdiag/raftdiag/internal/phrase"
 )
 
-// A Result is what outputs prove, or else a Question that they leave open.
+// A result is a check's finding, or else an open Question.
 type Result struct {
 	check.Result
 	Question *Question
 
-	About *catalogue.Hypothesis // the point that the lines show, also where it costs no write
+	About *catalogue.Hypothesis // the point that the lines show, even if it blocks no write
 	Lines []raftdiag.Quote
 	Order int // the position of the member, for a check of each member
 }
 
-// A Question is what outputs leave open, with what would decide it.
+// A Question is something that the outputs leave undecided, with a request for the evidence that would decide it.
 type Question struct {
 	Says  string
 	Ask   string
@@ -33,22 +33,22 @@ type Question struct {
 type draft struct {
 	point      *catalogue.Hypothesis
 	summary    string
-	from       *snapshot // that shows it first
-	until      *snapshot // by which it was over; nil if it is not
+	from       *snapshot // the first snapshot that shows it
+	until      *snapshot // the first snapshot after it; nil if it is ongoing
 	leader     *history.Member
 	term       number
 	index      uint64 // the first entry that waits; 0 if unknown
 	causes     []cause
 	evidence   []raftdiag.Quote
-	isHarmless bool // it costs no write
+	isHarmless bool // it blocks no write
 	isSlow     bool
 	behind     []raftdiag.Place
-	among      []*catalogue.Hypothesis // of which one is the point, where the outputs do not tell which
-	ask        string                  // what would tell
-	on         string                  // where a command was not run that would tell; empty if none would
+	among      []*catalogue.Hypothesis // the candidates, if the point is unknown
+	ask        string                  // a request for the evidence that would decide among them
+	on         string                  // the members on which running a command would decide it, if any
 }
 
-// A cause is a name of the catalogue with the members that it concerns.
+// A cause is a catalogue entry with the members that it concerns.
 type cause struct {
 	name     string
 	who      []*history.Member
@@ -111,8 +111,8 @@ func (d *draft) newResult() *Result {
 	return r
 }
 
-// judgePoint sets the finding of one failure point. A status shows no messages, so it never
-// tells H1, H2 and H3 apart.
+// judgePoint sets the finding of one failure point. A status output shows no messages, so it cannot distinguish H1, H2 and
+// H3.
 func (d *draft) judgePoint(r *Result, h *catalogue.Hypothesis) {
 	switch {
 	case slices.Contains(d.among, h):
@@ -138,7 +138,7 @@ func (d *draft) judgePoint(r *Result, h *catalogue.Hypothesis) {
 		r.RuleOut(h, "the voters are running, but a network partition separates them")
 	case h == catalogue.NoCommitAdvance:
 		r.RuleOut(h, "no majority has the entry")
-	default: // H1 to H3 beneath H4
+	default: // H1 to H3 may underlie H4
 		*r.Finding(h) = check.Finding{Says: "status output has no messages, so it does not show where replication to the followers stops",
 			Missing: check.MissingMessages, Ask: check.AskMessages}
 	}
@@ -153,7 +153,7 @@ func (l *snapshot) moment() check.Moment {
 	return check.Moment{Time: phrase.Stamp(l.at), Line: &raftdiag.Where{Source: first.Source, Line: first.Line}}
 }
 
-// AskForSecondOutput returns the question for outputs that show neither trouble nor health.
+// askForSecondOutput returns the question for outputs that show neither a fault nor health.
 func (s *Outputs) AskForSecondOutput() *Question {
 	const ask = "repeat the command after 5 seconds, with the time before each output (date -u"
 	q := &Question{Says: "these outputs do not show whether writes commit", Ask: ask + ")", About: catalogue.Points}
@@ -162,7 +162,7 @@ func (s *Outputs) AskForSecondOutput() *Question {
 		q.Ask, q.Lines = ask+"; "+commandOf(first.Status)+")", s.quote(first, "the first output")
 	}
 	for _, l := range slices.Backward(s.snapshots) {
-		if l.isLeader() && l.last.ok() && l.commit.ok() && l.last.n == l.commit.n {
+		if l.isLeader() && l.last.equals(l.commit) {
 			q.Says = fmt.Sprintf("leader %s had committed all its entries, so nothing was stuck at that moment; "+
 				"one output cannot show whether later writes commit", l.by.Name)
 			q.Lines = s.quoteIndexes(l)

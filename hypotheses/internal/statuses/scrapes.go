@@ -13,7 +13,7 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses/internal/serverlogs/history"
 )
 
-// identifyScrapes finds whose metrics the scrapes are. Only etcd's name their member, and grep often removes that line.
+// identifyScrapes attributes scrapes to members. Only etcd's metrics name their member, and grep often removes that line.
 // known are the nodes of the logs, and named has their names by alias.
 func (s *Outputs) identifyScrapes(answers []*raftdiag.Event, known []raftdiag.NodeState, named map[string]string) {
 	scrapes := slices.DeleteFunc(slices.Clone(answers), func(e *raftdiag.Event) bool { return len(e.Status.Timings) == 0 })
@@ -34,7 +34,7 @@ func (s *Outputs) identifyScrapes(answers []*raftdiag.Event, known []raftdiag.No
 	for _, e := range scrapes {
 		peers, before := listTimedPeers(e), newest[e.Pos.Source]
 		rest := slices.DeleteFunc(slices.Clone(all), func(name string) bool { return timesPeer(e, name, nameOf) })
-		if len(peers) > 1 && len(rest) == 1 { // a member times all but itself
+		if len(peers) > 1 && len(rest) == 1 { // a member has round-trip times for all members but itself
 			deduced[e] = rest[0]
 		}
 		switch {
@@ -63,15 +63,18 @@ func (s *Outputs) identifyScrapes(answers []*raftdiag.Event, known []raftdiag.No
 		case deduced[e] != "" && isID(deduced[e]) && !slices.ContainsFunc(words, isID):
 			words = append(words, deduced[e])
 		}
-		if len(words) == 1 && isID(nameOf(owner)) && name != "" && (named[name] != "" || len(names) > 1) {
+		hasOnlyID := len(words) == 1 && isID(nameOf(owner))
+		isNameCredible := name != "" && (named[name] != "" || len(names) > 1)
+		if hasOnlyID && isNameCredible {
 			words = append(words, name)
 		}
 		s.whose[e] = words
 	}
 }
 
-// findAsked returns the aliases that a scrape, its prompt or its label give its member. Vault's standbys return the metrics of
-// the active server, so there a name counts only if the scrape does not time it, and no other name has the same peers.
+// findAsked returns the aliases that a scrape, its prompt or its label give its member. Vault's standbys return the metrics
+// of the active server, so there a name counts only if the scrape does not list it as a peer, and no other name has the same
+// peers.
 func (s *Outputs) findAsked(scrapes []*raftdiag.Event, nameOf func(string) string) map[*raftdiag.Event][]string {
 	asked, byPeers := map[*raftdiag.Event][]string{}, map[string][]string{}
 	keyOf := func(e *raftdiag.Event) string { return strings.Join(listTimedPeers(e), " ") }
@@ -106,8 +109,8 @@ func listTimedPeers(e *raftdiag.Event) (peers []string) {
 	return peers
 }
 
-// mayFollow reports whether two scrapes of one file can be of one member. A loop over the members
-// takes less time, and some of its counters usually fall.
+// mayFollow reports whether two scrapes in one file can come from the same member. In a loop over the members, scrapes are
+// less than 2 s apart, and some counters usually fall from one to the next.
 func mayFollow(a, b *raftdiag.Event) bool {
 	if a.Time != raftdiag.NoStamp && b.Time != raftdiag.NoStamp && b.Time-a.Time < raftdiag.Stamp(2*time.Second) {
 		return false
@@ -115,11 +118,12 @@ func mayFollow(a, b *raftdiag.Event) bool {
 	return slices.Equal(listTimedPeers(a), listTimedPeers(b)) && !haveCountersFallen(a, b)
 }
 
-// haveCountersFallen reports whether two scrapes are of different processes by their totals.
+// haveCountersFallen reports whether a cumulative counter is lower in b than in a, which implies different processes.
 func haveCountersFallen(a, b *raftdiag.Event) bool {
 	return slices.ContainsFunc(b.Status.Timings, func(t raftdiag.Timing) bool {
 		old := findTiming(a, &t)
-		return t.Period == 0 && old != nil && (t.Count < old.Count || t.Total < old.Total)
+		isComparable := t.Period == 0 && old != nil
+		return isComparable && (t.Count < old.Count || t.Total < old.Total)
 	})
 }
 
@@ -146,7 +150,7 @@ func nameByFile(scrapes []*raftdiag.Event, owners map[*raftdiag.Event]string, na
 			isAmbiguous[name], isAmbiguous[other] = true, true
 		}
 		ownerOfFile[e.Pos.Source], names[owner] = owner, name
-		if !strings.HasPrefix(owner, "\x00"+e.Pos.Source) { // else only the name tells that two files are of one member
+		if !strings.HasPrefix(owner, "\x00"+e.Pos.Source) { // otherwise only the name links two files to one member
 			isAmbiguous[name] = isAmbiguous[name] || cmp.Or(ownerOfName[name], owner) != owner
 			ownerOfName[name] = owner
 		}
@@ -160,7 +164,7 @@ func nameByFile(scrapes []*raftdiag.Event, owners map[*raftdiag.Event]string, na
 }
 
 var (
-	// scrapeWords matches the parts of a file's name that tell what it holds, with a serial number after them.
+	// scrapeWords matches the parts of a file name that describe its content, with an optional serial number.
 	scrapeWords = regexp.MustCompile(`(?i)(^|[-_.])(metrics?|status|scrape|before|after|first|second|disk|out|prom|txt|json|log|gz)` +
 		`([-_.]?\d\b)?`)
 	numberedName = regexp.MustCompile(`^[a-zA-Z][\w.-]*\d[\w.-]*$|^\d+(\.\d+){3}$`)

@@ -6,19 +6,19 @@ import (
 	"github.com/raftdiag/raftdiag"
 )
 
-// A standing is what the newest outputs say of one member.
+// A finalState is the state of one member according to the newest outputs.
 type standing struct {
 	Node        string
-	At          raftdiag.Stamp   // of its newest answer; NoStamp if it has no time, or gave none
-	Answers     bool             // its process answered the last time that it was asked
-	HasLeader   bool             // it names a leader then, and reports no trouble
-	Proof       []raftdiag.Quote // that answer
-	LacksLeader []raftdiag.Quote // it says then that it knows none
+	At          raftdiag.Stamp   // of its newest output; NoStamp if unknown
+	Answers     bool             // it responded to the last query
+	HasLeader   bool             // that output shows a leader, and no failure or alarm
+	Proof       []raftdiag.Quote // that output
+	LacksLeader []raftdiag.Quote // set if that output reports no leader
 	IsSealed    bool
 	NeverJoined []raftdiag.Quote // the newest list of members has it as a voter that never started
 }
 
-// listStandings returns where each member stands that was asked or is listed.
+// listFinalStates returns the state of each member that was queried or is a voter.
 func (s *Outputs) listStandings() (list []standing) {
 	for _, m := range s.members {
 		x := standing{Node: m.Name}
@@ -31,7 +31,8 @@ func (s *Outputs) listStandings() (list []standing) {
 			hasTrouble := l.silent != nil || l.noLeader != nil
 			for _, e := range l.answers {
 				isSealed := slices.Contains(e.Status.Troubles, "sealed")
-				if isSealed || e.Status.Failed == "" && !x.IsSealed && (x.Proof == nil || len(e.Status.Leader) > 0) {
+				isBetterProof := !x.IsSealed && (x.Proof == nil || len(e.Status.Leader) > 0)
+				if isSealed || e.Status.Failed == "" && isBetterProof {
 					x.Answers, x.IsSealed, x.Proof = true, isSealed, s.quote(e, "%s responds", m.Name)
 				}
 				hasTrouble = hasTrouble || len(e.Status.Troubles) > 0
@@ -39,7 +40,7 @@ func (s *Outputs) listStandings() (list []standing) {
 			if l.noLeader != nil {
 				x.LacksLeader = s.quoteLeader(l.noLeader, m.Name+" has no leader")
 			}
-			x.HasLeader = !hasTrouble && (l.leader != nil || l.isLeader() || l.healthy != nil)
+			x.HasLeader = !hasTrouble && l.hasLeader()
 		}
 		if s.listed != nil {
 			for _, p := range s.listed.Status.Peers {
