@@ -9,8 +9,8 @@ import (
 	"github.com/raftdiag/raftdiag/internal/phrase"
 )
 
-// Judge returns what the stored data claims: the gravest risk, or else a forced start, a reverted reset and damage.
-// isMismatch says that the logs end with members that reject each other for their cluster IDs.
+// listClaims returns a claim for the most serious risk, or else claims for any forced start, reverted reset and corruption.
+// isMismatch is true if the logs end with members that reject each other's cluster IDs.
 func (s *Set) Judge(isMismatch bool) (results []*check.Result) {
 	copyFirst := []raftdiag.AnswerStep{answer.CopyFirst()}
 	if risk := s.findRisk(isMismatch); risk != nil {

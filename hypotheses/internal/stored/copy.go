@@ -11,7 +11,7 @@ import (
 	"github.com/raftdiag/raftdiag/internal/phrase"
 )
 
-// A Set holds the copies of one group's data.
+// A replicaSet holds the copies of one group's data.
 type Set struct {
 	h       *history.History // nil without logs
 	group   string
@@ -22,8 +22,8 @@ type Set struct {
 // A node is one copy of the data.
 type node struct {
 	raftdiag.NodeData
-	member    *history.Member // nil if no log knows it
-	isRunning bool            // by the member table
+	member    *history.Member // nil if it appears in no log
+	isRunning bool            // according to the member table
 	isVoter   bool            // or may be one
 
 	commitLine, clusterLine, damageLine *raftdiag.Where
@@ -34,29 +34,29 @@ type node struct {
 	reset         *reset
 	hasReverted   bool // it served from another data directory after a reset, and is back on the former one
 	force         *force
-	isCutShort    bool // its log ends before what its database has applied
+	isCutShort    bool // its log ends before its database's applied index
 
-	stored   *raftdiag.Event   // what its data directory shows
+	stored   *raftdiag.Event   // the state of its data directory
 	statuses []*raftdiag.Event // its status outputs with a term and a commit index, in order
 	answered bool              // a status output gives its cluster
 }
 
-// A reset is a start with less than the same member had before.
+// A reset is a restart with less data than the member had before.
 type reset struct {
 	start      *history.Fact
-	before     *history.Fact // it knew a leader in its highest term
-	reusedTerm *history.Fact // after the start it knows a leader of a term that it had seen before; may be nil
+	before     *history.Fact // the line with the leader of its highest earlier term
+	reusedTerm *history.Fact // a later line with a leader in a term that it had already reached; may be nil
 	formerDir  string        // the data directory before the start, if the start used another
 }
 
-// A force is a start that dropped the other members.
+// A force is a start that removed the other members, as with --force-new-cluster.
 type force struct {
 	line   *history.Fact
-	commit uint64 // what it had committed then, or a little more; 0 if unknown
+	commit uint64 // its commit index at that time, or slightly more; 0 if unknown
 	last   uint64 // its last index before, if that was known
 }
 
-// New reads the figures of a group's nodes from their logs. h may be nil.
+// newReplicaSet reads the terms and indexes of a group's nodes from their logs. h may be nil.
 func New(h *history.History, group string, table raftdiag.Members, o check.Options) *Set {
 	s := &Set{h: h, group: group, options: o}
 	if h == nil {
@@ -68,10 +68,11 @@ func New(h *history.History, group string, table raftdiag.Members, o check.Optio
 			n := &node{member: m, isVoter: isVoter || !h.HasVoterList(group)}
 			n.Node, n.IsOut = m.Name, table.StatusOf(m.Name).IsAbsent()
 			n.isRunning = table.StatusOf(m.Name) == raftdiag.MemberRunning
-			if l := h.Groups[group]; l == nil || !l.IsMixed || namesCluster(h.FactsBy[m.Index]) { // else the lines may be of several groups
+			if l := h.Groups[group]; l == nil || !l.IsMixed || namesCluster(h.FactsBy[m.Index]) { // otherwise the lines may mix several groups
 				s.readLog(n)
 			}
-			if isVoter || n.From != nil || n.ClusterID != "" || len(m.Aliases) > 0 { // else it may be a client
+			showsData := n.From != nil || n.ClusterID != ""
+			if isVoter || showsData || len(m.Aliases) > 0 { // otherwise it may be a client
 				s.nodes = append(s.nodes, n)
 			}
 		}
@@ -79,14 +80,16 @@ func New(h *history.History, group string, table raftdiag.Members, o check.Optio
 	return s
 }
 
-// HasFigures reports whether anything is known of the data of any node.
+// hasEvidence reports whether anything is known about any node's data.
 func (s *Set) HasFigures() bool {
 	return slices.ContainsFunc(s.nodes, func(n *node) bool {
-		return n.LastIndex != nil || n.Commit != nil || n.StartedEmpty || n.Forced || n.IsStored
+		hasIndex := n.LastIndex != nil || n.Commit != nil
+		hasUnusualStart := n.StartedEmpty || n.Forced
+		return hasIndex || hasUnusualStart || n.IsStored
 	})
 }
 
-// newData returns the rows, in the order of their names, with a choice among them.
+// newData returns the report's table of copies, sorted by name, with those to keep.
 func (s *Set) newData(risk raftdiag.DataRisk, keep []*node, says string) *raftdiag.Data {
 	d := &raftdiag.Data{Risk: risk, Keep: listNames(keep), Says: says, Nodes: []raftdiag.NodeData{}}
 	for _, n := range s.nodes {
@@ -123,10 +126,10 @@ func listNames(nodes []*node) []string {
 	return names
 }
 
-// name words some nodes for a sentence.
+// name formats nodes for use within a sentence.
 func name(nodes ...*node) string { return phrase.Nodes(listNames(nodes)) }
 
-// subject words some nodes for the beginning of a sentence.
+// subject formats nodes for the start of a sentence.
 func subject(nodes ...*node) string { return phrase.Subject(listNames(nodes)) }
 
 // verb returns the form that fits the number of nodes.

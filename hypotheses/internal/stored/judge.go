@@ -13,17 +13,17 @@ import (
 	"github.com/raftdiag/raftdiag/internal/causes"
 )
 
-// mostCompared is in how many groups the nodes' data is compared. Each takes a pass over all lines.
+// mostCompared limits the number of groups whose data is compared, since each takes a pass over all lines.
 const mostCompared = 16
 
-// A Data holds what is known of the data of a group's nodes.
+// A Data holds the copies of one group's data, for advice on which to keep.
 type Data struct {
 	*Set
 	HasDirectories bool
 }
 
-// Judge adds to ends what the newest status outputs and the stored data claim. It adds
-// a group for data directories without logs, and returns the data by the index of the group.
+// Judge adds the claims from the newest status outputs and the stored data to ends. It appends a group for data directories
+// without logs, and returns the data by group index.
 func Judge(groups []raftdiag.Group, ends check.Endings, histories history.Histories, outputs []*raftdiag.Event,
 	o check.Options) ([]raftdiag.Group, map[int]Data) {
 	isStored := func(e *raftdiag.Event) bool { return e.Status.Stored != nil }
@@ -41,7 +41,8 @@ func Judge(groups []raftdiag.Group, ends check.Endings, histories history.Histor
 	data := map[int]Data{}
 	for i := range groups {
 		g, own, logs := &groups[i], byIndex[i], ends.FindLogEnd(groups[i].Group)
-		if len(data) == mostCompared || len(own) == 0 && (logs == nil || g.Group != "" && logs.Claim.State == raftdiag.Fine) {
+		logsMatter := logs != nil && (g.Group == "" || logs.Claim.State != raftdiag.Fine)
+		if len(data) == mostCompared || len(own) == 0 && !logsMatter {
 			continue
 		}
 		h, name := histories.FindGroup(g.Group)
@@ -65,19 +66,20 @@ func (s Data) Advise(a *raftdiag.Answer) {
 		return
 	}
 	lacksQuorum := a.State == raftdiag.Down && causes.Has(generic.Deref(a.Cause), causes.LacksQuorum)
-	if s.HasDirectories || answer.IsTrouble(a) && s.HasFigures() || lacksQuorum {
+	mayNeedRecovery := lacksQuorum || answer.IsTrouble(a) && s.HasFigures()
+	if s.HasDirectories || mayNeedRecovery {
 		a.Data = s.Choose(a.State != raftdiag.Down && a.State != raftdiag.Open && a.Scope == raftdiag.ClusterScope)
 	}
 }
 
-// findLastChange returns when the logs last show trouble, a start, a stop or a leader. h may be nil.
+// findLastChange returns the time of the last error, start, stop or leader in the logs. h may be nil.
 func findLastChange(h *history.History) (at raftdiag.Stamp) {
 	if h == nil || !h.HasStamps {
 		return raftdiag.NoStamp
 	}
 	for _, f := range h.Facts {
-		if history.IsError[f.Sign] || f.BeginsRun || f.Sign == raftdiag.ShuttingDown ||
-			f.View == history.Leads || f.View == history.KnowsLeader {
+		isStartOrStop := f.BeginsRun || f.Sign == raftdiag.ShuttingDown
+		if history.IsError[f.Sign] || isStartOrStop || knowsLeader(f) {
 			at = max(at, f.End)
 		}
 	}

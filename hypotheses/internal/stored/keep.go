@@ -11,8 +11,8 @@ import (
 
 const undecided = "The available data does not show which member is the most up to date."
 
-// Choose says whose data to keep where findRisk finds none. hasLeader tells that the group's
-// last leader still leads.
+// recommend chooses whose data to keep when findRisk finds no risk. hasLeader is true if the group's last leader still
+// leads.
 func (s *Set) Choose(hasLeader bool) *raftdiag.Data {
 	keep, says := s.choose(hasLeader)
 	return s.newData(raftdiag.NoRisk, keep, says)
@@ -21,12 +21,13 @@ func (s *Set) Choose(hasLeader bool) *raftdiag.Data {
 func (s *Set) choose(hasLeader bool) ([]*node, string) {
 	if hasLeader && s.h != nil && s.h.Groups[s.group] != nil {
 		if leaders := s.filter(func(n *node) bool {
-			return n.member == s.h.Groups[s.group].Leader && n.member != nil && !n.IsOut && n.Damage == ""
+			isLeader := n.member != nil && n.member == s.h.Groups[s.group].Leader
+			return isLeader && !n.IsOut && n.Damage == ""
 		}); len(leaders) == 1 {
 			return leaders, fmt.Sprintf("%s is the leader, so it has every committed entry.", subject(leaders...))
 		}
 	}
-	// A node that is out takes part only if its figures are final.
+	// A node that is down or unreachable is compared only if its indexes are final.
 	var compared, left []*node
 	for _, n := range s.nodes {
 		switch {
@@ -49,9 +50,7 @@ func (s *Set) choose(hasLeader bool) ([]*node, string) {
 	switch {
 	case len(keep) == 0 && len(s.nodes) == 1 && s.nodes[0].Damage != "":
 		return nil, fmt.Sprintf("The only available copy is corrupt. On %s, %s.", name(s.nodes...), s.nodes[0].Damage)
-	case len(keep) == 0, len(compared) == 1 && !keep[0].IsStored &&
-		(len(left) == 0 && len(s.filter(func(n *node) bool { return n.isVoter })) < 2 && !s.hasOneVoter() ||
-			keep[0].member != nil && !keep[0].member.HasLog()):
+	case len(keep) == 0, len(compared) == 1 && !s.isConclusiveAlone(keep[0], left):
 		return nil, undecided
 	case len(compared) == 1 && len(left) > 0 && !keep[0].IsStored:
 		says = fmt.Sprintf("Among the reachable voters, only %s has data.", name(keep...))
@@ -71,7 +70,18 @@ func (s *Set) choose(hasLeader bool) ([]*node, string) {
 	return keep, says
 }
 
-// isAheadOf reports whether n has shown entries that o, whose figures are final, lacks.
+// isConclusiveAlone reports whether n can be recommended although it is the only comparable copy. Without its data
+// directory, that takes its own log or output, and some knowledge of the other voters.
+func (s *Set) isConclusiveAlone(n *node, excluded []*node) bool {
+	if n.IsStored {
+		return true
+	}
+	isSecondHand := n.member != nil && !n.member.HasLog()
+	knowsVoters := len(excluded) > 0 || len(s.filter(func(o *node) bool { return o.isVoter })) > 1 || s.hasOneVoter()
+	return knowsVoters && !isSecondHand
+}
+
+// isAheadOf reports whether o's indexes are final, and n is known to have entries that o lacks.
 func (n *node) isAheadOf(o *node) bool {
 	if !o.IsCurrent {
 		return false
@@ -82,7 +92,7 @@ func (n *node) isAheadOf(o *node) bool {
 	return max(generic.Deref(n.Commit), generic.Deref(n.Applied)) > *o.LastIndex
 }
 
-// hasOnlyDirectories reports whether data directories give all the figures that are final.
+// hasOnlyDirectories reports whether there are several data directories, and no other source of final indexes.
 func (s *Set) hasOnlyDirectories() bool {
 	return len(s.filter(func(n *node) bool { return n.IsStored })) > 1 && !slices.ContainsFunc(s.nodes,
 		func(n *node) bool { return n.IsCurrent && !n.IsStored })

@@ -14,18 +14,18 @@ import (
 type logReader struct {
 	*Set
 	*node
-	id      string        // as a member
-	led     *history.Fact // in which it knows the leader of its highest term
-	figure  *history.Fact // that gives its last index
-	applied *history.Fact // what its database had applied at this start
-	started *history.Fact // the last start that printed its figures
-	file    *history.Fact // it found a recovery file, and has not got past it yet
+	id      string        // its member ID
+	led     *history.Fact // the line with the leader of its highest term
+	figure  *history.Fact // the line with its last index
+	applied *history.Fact // the line with its database's applied index at this start
+	started *history.Fact // the last start that logged its term and last index
+	file    *history.Fact // it found a recovery file, and has not finished starting yet
 
 	dir, ledDir string // its data directory now, and when it logged led; empty if it does not log one
 }
 
-// readLog takes the newest figures of a node from its own log, or else from the vote requests
-// that others got from it.
+// readLog reads a node's newest term and indexes from its own log, or else from the vote requests that others received from
+// it.
 func (s *Set) readLog(n *node) {
 	r := &logReader{Set: s, node: n}
 	for _, f := range s.h.FactsBy[n.member.Index] {
@@ -39,15 +39,15 @@ func (s *Set) readLog(n *node) {
 		}
 	}
 	for _, f := range slices.Backward(s.h.FactsAbout[n.member.Index]) {
-		if !n.member.HasLog() && f.Group == s.group && f.HasSign(raftdiag.VoteGranted, raftdiag.VoteRefused,
-			raftdiag.VoteIgnored) && f.Has(raftdiag.HasIndex|raftdiag.HasLogTerm) {
+		isVoteRequest := f.Group == s.group && f.HasSign(raftdiag.VoteGranted, raftdiag.VoteRefused, raftdiag.VoteIgnored)
+		if !n.member.HasLog() && isVoteRequest && f.Has(raftdiag.HasIndex|raftdiag.HasLogTerm) {
 			r.setLast(f, f.Index, new(uint64(f.LogTerm)))
 			break
 		}
 	}
 	n.IsCurrent = r.figure != nil && s.isFinal(n.member, r.figure)
 	if !n.IsCurrent && generic.Deref(n.LastIndex) == 0 {
-		n.LastIndex, n.Commit, n.Applied, n.From = nil, nil, nil, nil // it has got all its entries since
+		n.LastIndex, n.Commit, n.Applied, n.From = nil, nil, nil, nil // any entries that it has arrived later
 	}
 	if f := s.h.FindDeath(n.member); f != nil && f.Trouble == raftdiag.Corrupted {
 		n.Damage, n.damageLine = "the process exited because it cannot read its data", locate(f.Pos)
@@ -103,7 +103,7 @@ func knowsLeader(f *history.Fact) bool {
 	return f.View == history.Leads || f.View == history.KnowsLeader
 }
 
-// setLast notes the last entry. Without its term, one that is known for the same index stays.
+// setLast records the last entry. If term is nil, a term already known for the same index is kept.
 func (r *logReader) setLast(f *history.Fact, index raftdiag.Index, term *uint64) {
 	if term != nil || r.LastIndex == nil || *r.LastIndex != uint64(index) {
 		r.LastTerm = term
@@ -111,9 +111,9 @@ func (r *logReader) setLast(f *history.Fact, index raftdiag.Index, term *uint64)
 	r.figure, r.LastIndex, r.From = f, new(uint64(index)), locate(f.Pos)
 }
 
-// readIdentity takes the line in which a starting node names itself and its cluster.
+// readIdentity handles the line in which a starting node logs its member ID and cluster ID.
 func (r *logReader) readIdentity(f *history.Fact) {
-	if len(f.Symptom.Self) > 0 && f.Symptom.Self[0] != r.id { // a new member has no past
+	if len(f.Symptom.Self) > 0 && f.Symptom.Self[0] != r.id { // a new member ID starts a new history
 		r.id, r.led, r.reset = f.Symptom.Self[0], nil, nil
 	}
 	if f.Text != "" && f.Text != r.ClusterID {
@@ -123,7 +123,7 @@ func (r *logReader) readIdentity(f *history.Fact) {
 		return
 	}
 	if r.force != nil && r.force.commit > 0 {
-		return // the first one dropped the others
+		return // it was the first forced start that removed the others
 	}
 	r.Forced, r.force = true, &force{line: f, commit: uint64(f.Commit)}
 	if f.Has(raftdiag.HasIndex) {
@@ -134,24 +134,23 @@ func (r *logReader) readIdentity(f *history.Fact) {
 	}
 }
 
-// readStart takes the figures with which a node starts, and compares them with its past.
+// readStart records the term and indexes with which a node starts, and compares them with its earlier ones.
 func (r *logReader) readStart(f *history.Fact) {
-	if r.started == f || r.started != nil && r.started.Pos == f.Pos {
+	if r.started != nil && isSameStart(r.started, f) {
 		return
 	}
-	if p := r.started; p != nil && p.At == f.At && p.Term == f.Term && p.Last == f.Last {
-		return // a collector wrote the line twice
-	}
-	hasGoneBack := r.started != nil && f.Last < r.started.Last || r.led != nil && f.Term < r.led.Term
-	if r.force != nil && r.started != nil && r.started.Seq > r.force.line.Seq && hasGoneBack {
+	hasLowerIndex := r.started != nil && f.Last < r.started.Last
+	hasLowerTerm := r.led != nil && f.Term < r.led.Term
+	hasStartedForced := r.force != nil && r.started != nil && r.started.Seq > r.force.line.Seq
+	if hasStartedForced && (hasLowerIndex || hasLowerTerm) {
 		r.Forced, r.force, r.led = false, nil, nil // it had forced a temporary copy, as k3s does at each start, or was restored since
 	}
-	if x := r.reset; x != nil && x.formerDir != "" && x.formerDir == r.dir && f.Term >= x.before.Term {
+	isBackInFormerDir := r.reset != nil && r.reset.formerDir != "" && r.reset.formerDir == r.dir
+	if x := r.reset; isBackInFormerDir && f.Term >= x.before.Term {
 		r.reset, r.led, r.hasReverted = nil, nil, x.reusedTerm != nil && x.isOtherElection()
 	}
-	// A crash can take the last term back. Only a line that names the cluster shows that the
-	// start is of the same group: a library logs each new group in the same words.
-	if r.led != nil && r.ClusterID != "" && (f.Term+1 < r.led.Term || f.Term <= 1 && r.led.Term > 1) {
+	// Only a cluster ID shows that the start belongs to the same group: a library logs the same lines for every new group.
+	if r.led != nil && r.ClusterID != "" && isTermReset(r.led.Term, f.Term) {
 		if r.reset == nil {
 			r.reset = &reset{before: r.led}
 			if r.dir != r.ledDir {
@@ -176,9 +175,18 @@ func (r *logReader) readStart(f *history.Fact) {
 	}
 }
 
+// isSameStart reports whether two lines show one start. A collector may write a line twice.
+func isSameStart(a, b *history.Fact) bool {
+	isDuplicate := a.At == b.At && a.Term == b.Term && a.Last == b.Last
+	return a.Pos == b.Pos || isDuplicate
+}
+
+// isTermReset reports whether a term has fallen further than a crash explains, which can lose only the last one.
+func isTermReset(before, now raftdiag.Term) bool { return now+1 < before || now <= 1 && before > 1 }
+
 // compareWithDatabase notes a log that ends before the entries that its database has applied.
 func (n *node) compareWithDatabase(at *raftdiag.Where) {
-	if n.Applied == nil || n.LastIndex == nil || *n.Applied <= *n.LastIndex || *n.LastIndex == 0 {
+	if last := generic.Deref(n.LastIndex); last == 0 || generic.Deref(n.Applied) <= last {
 		return
 	}
 	if n.isCutShort = true; n.Damage == "" {
@@ -192,15 +200,16 @@ func (r *logReader) noteEmptyStart(f *history.Fact) {
 	r.LastTerm, r.Commit = nil, nil
 }
 
-// hasKnownLeaderBetween reports whether a member knows a leader after a line, and before the fact with the number until.
+// hasKnownLeaderBetween reports whether m knows a leader between the line after and the sequence number until.
 func (s *Set) hasKnownLeaderBetween(m *history.Member, after *history.Fact, until int) bool {
 	return slices.ContainsFunc(history.Between(s.h.FactsBy[m.Index], after.At, history.Forever), func(f *history.Fact) bool {
-		return f.Seq > after.Seq && f.Seq < until && f.Group == s.group && knowsLeader(f)
+		isBetween := after.Seq < f.Seq && f.Seq < until
+		return isBetween && f.Group == s.group && knowsLeader(f)
 	})
 }
 
-// isFinal reports whether a member has got no entry after a line. Many followers do not log whom
-// they follow, so silence shows nothing: the line must be among the member's last.
+// isFinal reports whether m received no entry after f. Many followers do not log their leader, so silence is no evidence: f
+// must be among the member's last lines.
 func (s *Set) isFinal(m *history.Member, f *history.Fact) bool {
 	h := s.h
 	soon := h.Timeouts(history.Missed)
@@ -212,20 +221,32 @@ func (s *Set) isFinal(m *history.Member, f *history.Fact) bool {
 	switch {
 	case slices.ContainsFunc(later, func(x *history.Fact) bool { return x.Group == s.group && knowsLeader(x) }):
 		return false
-	case isUnconfigured(f): // it stays so while it says that it has no members
-		return isLeaderless && slices.ContainsFunc(later,
-			history.WithSign(raftdiag.CampaignBarred, raftdiag.Died)) && (hasEnded || h.IsLeaderlessAtEnd(s.group)) &&
-			!slices.ContainsFunc(later, func(x *history.Fact) bool {
-				return x.HasSign(raftdiag.CampaignBegun, raftdiag.LeaderLost, raftdiag.VoteGranted, raftdiag.AppendRefused,
-					raftdiag.SnapshotApplied) || x.Sign == raftdiag.StartedUp && x.Has(raftdiag.HasIndex) && !isUnconfigured(x)
-			})
+	case isUnconfigured(f):
+		staysLeaderless := isLeaderless && (hasEnded || h.IsLeaderlessAtEnd(s.group))
+		return staysLeaderless && staysUnconfigured(later)
 	case !m.HasLog():
 		return isLeaderless && h.End-f.End <= soon
 	}
-	return m.LastLineAt()-f.End <= soon && (hasEnded || isLeaderless || h.End-m.LastLineAt() <= soon)
+	isLogCurrent := hasEnded || isLeaderless || h.End-m.LastLineAt() <= soon
+	return isLogCurrent && m.LastLineAt()-f.End <= soon
+}
+
+// staysUnconfigured reports whether the lines after an unconfigured start show that the node still has no member list.
+func staysUnconfigured(later []*history.Fact) bool {
+	takesPart := func(f *history.Fact) bool {
+		startsConfigured := isStartWithIndex(f) && !isUnconfigured(f)
+		return startsConfigured ||
+			f.HasSign(raftdiag.CampaignBegun, raftdiag.LeaderLost, raftdiag.VoteGranted, raftdiag.AppendRefused, raftdiag.SnapshotApplied)
+	}
+	return slices.ContainsFunc(later, history.WithSign(raftdiag.CampaignBarred, raftdiag.Died)) && !slices.ContainsFunc(later, takesPart)
+}
+
+func isStartWithIndex(f *history.Fact) bool {
+	return f.Sign == raftdiag.StartedUp && f.Has(raftdiag.HasIndex)
 }
 
 // isUnconfigured reports whether a node starts without an entry that lists members.
 func isUnconfigured(f *history.Fact) bool {
-	return f.Sign == raftdiag.StartedUp && f.Has(raftdiag.HasIndex) && f.Index == 0 && f.Symptom != nil && len(f.Symptom.Members) == 0
+	listsNoMembers := f.Symptom != nil && len(f.Symptom.Members) == 0
+	return isStartWithIndex(f) && f.Index == 0 && listsNoMembers
 }

@@ -27,11 +27,12 @@ func (s *Set) findReset() *Risk {
 		return s.h.IsConnectedSince(n.member, x.start.At) || s.h.KnowsLeaderSince(n.member, x.start.At)
 	}
 	holders := s.filter(func(n *node) bool {
-		if n.member == nil || !n.isVoter || n.reset != nil || n.formerCluster != "" && n.ClusterID != first.ClusterID {
+		hasOtherData := n.reset != nil || n.formerCluster != "" && n.ClusterID != first.ClusterID
+		if n.member == nil || !n.isVoter || hasOtherData {
 			return false
 		}
 		if n.emptyStart != nil && n.emptyStart.At > x.before.At && !s.hasKnownLeaderBetween(n.member, n.emptyStart, x.start.Seq) {
-			return false // it has had no part in the old cluster since it was empty
+			return false // it has not taken part in the old cluster since it started empty
 		}
 		return n.member.FirstLineAt() < x.start.At || !hasRejoined(n) // a log that begins later does not show what it started with
 	})
@@ -39,7 +40,7 @@ func (s *Set) findReset() *Risk {
 		return s.describeEmptyRestart(reset, first)
 	}
 	if len(holders) == 0 || slices.ContainsFunc(holders, func(n *node) bool { return n.force != nil && n.force.line.Seq > x.start.Seq }) {
-		return nil // all were set up anew, or the cluster was rebuilt from the old data
+		return nil // all were bootstrapped again, or the cluster was rebuilt from the old data
 	}
 	how := "without data"
 	if x.start.Last > 0 {
@@ -77,7 +78,8 @@ func (s *Set) findReset() *Risk {
 	return r
 }
 
-// describeEmptyRestart is the risk where every member restarted without its data. That may be intended, so it is no violation.
+// describeEmptyRestart returns the risk for a restart of every member without data. That may be intended, so it is not a
+// violation.
 func (s *Set) describeEmptyRestart(reset []*node, first *node) *Risk {
 	x := first.reset
 	return &Risk{Cause: "log-lost", Certainty: raftdiag.Likely, Nodes: listNames(reset), Since: s.h.FormatStamp(x.start.At),
@@ -89,11 +91,12 @@ func (s *Set) describeEmptyRestart(reset []*node, first *node) *Risk {
 		Now:   checkDataDirectory}
 }
 
-// isOtherElection reports whether the leader after the start was elected anew. A node that only
-// follows its old leader again has lost nothing that the others lack.
+// isOtherElection reports whether the leader after the start won a new election. A node that merely follows its old leader
+// again has lost nothing that the others lack.
 func (x *reset) isOtherElection() bool {
 	now, before := x.reusedTerm, x.before
-	return now.Term < before.Term || now.View == history.Leads || before.View == history.Leads || now.About != before.About
+	followsSameLeader := now.View != history.Leads && before.View != history.Leads && now.About == before.About
+	return now.Term < before.Term || !followsSameLeader
 }
 
 // findEmptyMajority finds a majority of the voters that restarted without data before any of them could catch up, where
@@ -110,8 +113,9 @@ func (s *Set) findEmptyMajority() *Risk {
 	later := history.Between(s.h.Facts, last.At, history.Forever)
 	i := slices.IndexFunc(later, func(f *history.Fact) bool { return f.Group == s.group && f.View == history.Leads })
 	holders := s.filter(func(n *node) bool { return n.isVoter && !slices.Contains(empty, n) })
-	if len(empty) < max(2, s.h.Quorum(s.group)) || len(empty) <= len(holders) || i < 0 ||
-		!slices.ContainsFunc(empty, func(n *node) bool { return n.member == later[i].By }) {
+	areMajority := len(empty) >= max(2, s.h.Quorum(s.group)) && len(empty) > len(holders)
+	includeLeader := i >= 0 && slices.ContainsFunc(empty, func(n *node) bool { return n.member == later[i].By })
+	if !areMajority || !includeLeader {
 		return nil
 	}
 	r := &Risk{Cause: "log-lost", Certainty: raftdiag.Likely, Nodes: listNames(empty), Since: s.h.FormatStamp(last.At),

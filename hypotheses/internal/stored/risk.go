@@ -11,29 +11,28 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses/internal/serverlogs/history"
 )
 
-// A Risk is lost, diverged or forced data, in the terms of an answer.
+// A dataRisk describes lost, diverged or forced data, in the fields of an answer.
 type Risk struct {
 	Data      *raftdiag.Data
 	Cause     string
 	Violation string // the safety property that is broken; empty unless lines prove it
 	Certainty raftdiag.Certainty
-	Nodes     []string // that have the cause
+	Nodes     []string // that the cause applies to
 	Headline  string
 	Because   string
-	Now       string   // what cannot wait until the data is copied
-	Then      []string // what to do after the data is copied
+	Now       string   // the step that cannot wait until the data is copied
+	Then      []string // the steps after the data is copied
 	Since     *string
 	Proof     []raftdiag.Quote
 }
 
-// findRisk returns the gravest risk, or nil. isMismatch tells that the logs end with
-// members that refuse each other for their cluster ids.
+// findRisk returns the most serious risk, or nil. For isMismatch, see listClaims.
 func (s *Set) findRisk(isMismatch bool) *Risk {
 	return cmp.Or(s.findSoleLeaders(), s.findTakeover(), s.findReset(), s.findEmptyMajority(), s.findForce(), s.findConflict(),
 		s.findLeaderBehind(), s.findSharedLeaderID(), s.findOtherCluster(isMismatch), s.findCutLog())
 }
 
-// findForce finds a node that was forced to form a cluster while others held more.
+// findForce finds a node that was forced to form a new cluster while others had more entries.
 func (s *Set) findForce() *Risk {
 	for _, n := range s.filter(func(n *node) bool { return n.force != nil && n.force.commit > 0 }) {
 		x := n.force
@@ -75,7 +74,7 @@ func (s *Set) findForce() *Risk {
 	return nil
 }
 
-// hasRunForced reports whether a forced node's log goes on for some time, or another node is told that it was removed.
+// hasRunForced reports whether a forced node kept logging for some time, or another node learned that it was removed.
 func (s *Set) hasRunForced(n *node) bool {
 	at := n.force.line.At
 	return n.member.LastLineAt()-at >= s.h.Timeouts(history.Missed) ||
@@ -84,20 +83,24 @@ func (s *Set) hasRunForced(n *node) bool {
 		})
 }
 
-// isLeftBehind reports whether the figures of o are of the cluster that a forced node has left.
+// isLeftBehind reports whether o's data belongs to the cluster that the forced node has left.
 func (s *Set) isLeftBehind(o, forced *node) bool {
 	if o.ClusterID != "" && o.ClusterID != forced.ClusterID {
 		return false
 	}
 	if o.member == nil || !o.member.HasLog() {
-		return o.stored != nil && forced.stored != nil && lists(o.stored, forced.stored) && !lists(forced.stored, o.stored)
+		haveDirectories := o.stored != nil && forced.stored != nil
+		return haveDirectories && lists(o.stored, forced.stored) && !lists(forced.stored, o.stored)
 	}
 	at := forced.force.line.At
 	followsForced := slices.ContainsFunc(history.Between(s.h.FactsBy[o.member.Index], at, history.Forever), func(f *history.Fact) bool {
 		return knowsLeader(f) && f.About == forced.member
 	})
-	return s.h.IsAligned && !followsForced && (o.emptyStart == nil || o.emptyStart.At < at) && o.formerCluster == "" &&
-		(o.member.FirstLineAt() < at || !s.h.KnowsLeaderSince(o.member, at))
+	keptOldData := (o.emptyStart == nil || o.emptyStart.At < at) && o.formerCluster == ""
+	if !s.h.IsAligned || followsForced || !keptOldData {
+		return false
+	}
+	return o.member.FirstLineAt() < at || !s.h.KnowsLeaderSince(o.member, at)
 }
 
 // lists reports whether the members in one directory include the owner of another.
@@ -122,7 +125,7 @@ func (s *Set) findConflict() *Risk {
 				Proof: slices.Concat(s.quote(&raftdiag.Where{Source: a.stored.Pos.Source, Line: x.Line}, ""),
 					s.quote(&raftdiag.Where{Source: b.stored.Pos.Source, Line: y.Line}, "")),
 				Then: []string{"Compare the data to choose which side to keep, and replay the writes it lacks from a copy of the other."}}
-			if a.ClusterID == "" { // they may be of two clusters that have nothing to do with each other
+			if a.ClusterID == "" { // they may belong to unrelated clusters
 				r.Violation, r.Certainty = "", raftdiag.Likely
 			}
 			r.Data = s.newData(raftdiag.DataDiverged, nil, "Keep both sides. Each may hold writes that the other lacks.")
@@ -132,9 +135,8 @@ func (s *Set) findConflict() *Risk {
 	return nil
 }
 
-// findConflictingRuns returns entries of two directories that break the Log Matching or the
-// State Machine Safety property, and a sentence that says how. Term 1 is left out, since each
-// founder writes its entries by itself.
+// findConflictingRuns returns entries of two directories that violate Log Matching or State Machine Safety, with an
+// explanation. The content of term 1 is not compared, since each initial member writes those entries itself.
 func findConflictingRuns(a, b *node) (x, y raftdiag.TermRun, why string) {
 	committed := raftdiag.Index(min(max(generic.Deref(a.Commit), generic.Deref(a.Applied)),
 		max(generic.Deref(b.Commit), generic.Deref(b.Applied))))
@@ -143,8 +145,9 @@ func findConflictingRuns(a, b *node) (x, y raftdiag.TermRun, why string) {
 	}
 	for _, x := range a.stored.Status.Stored.Terms {
 		for _, y := range b.stored.Status.Stored.Terms {
+			isSameRun := x.Term == y.Term && x.First == y.First && x.Last == y.Last
 			switch first := max(x.First, y.First); {
-			case x.Term == y.Term && x.Term > 1 && x.First == y.First && x.Last == y.Last && x.Sum != y.Sum:
+			case isSameRun && x.Term > 1 && x.Sum != y.Sum:
 				return x, y, fmt.Sprintf("Their entries %d to %d have the same term but different content.", x.First, x.Last)
 			case x.Term != y.Term && first <= min(x.Last, y.Last, committed):
 				return x, y, fmt.Sprintf("Both have committed entry %d, but with term %d on %s and term %d on %s.",
@@ -155,8 +158,8 @@ func findConflictingRuns(a, b *node) (x, y raftdiag.TermRun, why string) {
 	return x, y, ""
 }
 
-// findOtherCluster finds members with different cluster ids. The larger side is not right for
-// being larger; only a node's own past shows that it is the one that left.
+// findOtherCluster finds members with different cluster IDs. The larger side need not be the original: only a node's own
+// history shows that it is the one that left.
 func (s *Set) findOtherCluster(isMismatch bool) *Risk {
 	sides := map[string][]*node{}
 	for _, n := range s.filter(func(n *node) bool { return n.ClusterID != "" && (isMismatch || n.answered) }) {
@@ -179,8 +182,9 @@ func (s *Set) findOtherCluster(isMismatch bool) *Risk {
 		r.Nodes = listNames(odd)
 	}
 	hasMoved := func(n *node) bool { return n.formerCluster != "" }
-	if len(ids) == 2 && len(odd) < len(most) && !slices.ContainsFunc(most, hasMoved) && !slices.ContainsFunc(odd,
-		func(n *node) bool { return n.formerCluster != ids[1] }) {
+	hasOneMinority := len(ids) == 2 && len(odd) < len(most)
+	cameFromMajority := !slices.ContainsFunc(odd, func(n *node) bool { return n.formerCluster != ids[1] })
+	if hasOneMinority && cameFromMajority && !slices.ContainsFunc(most, hasMoved) {
 		r.Headline = fmt.Sprintf("%s %s left the cluster of %s and started with different data.",
 			subject(odd...), verb(odd, "has", "have"), name(most...))
 		r.Data = s.newData(raftdiag.DataDiverged, most,
@@ -193,8 +197,8 @@ func (s *Set) findOtherCluster(isMismatch bool) *Risk {
 	return r
 }
 
-// findCutLog finds a cluster of one whose log ends before what its database has applied. With
-// other voters, a leader would send the entries again.
+// findTruncatedLog finds a single-voter cluster whose log ends before its database's applied index. With other voters, a
+// leader would send the entries again.
 func (s *Set) findCutLog() *Risk {
 	cut := s.filter(func(n *node) bool { return n.isCutShort && !n.Forced })
 	if len(cut) != 1 || !s.hasOneVoter() || len(s.filter(func(n *node) bool { return n.LastIndex != nil || n.ClusterID != "" })) > 1 {
@@ -218,8 +222,7 @@ func (s *Set) findForced() ([]string, []raftdiag.Quote) {
 	return listNames(forced), s.quote(locate(forced[0].force.line.Pos), "")
 }
 
-// findDamage returns the nodes whose data directories are damaged, what is wrong with the
-// first of them, and the lines that say so.
+// findDamage returns the nodes whose data directories are corrupt, a description for the first of them, and the evidence.
 func (s *Set) findDamage() (nodes []string, says string, proof []raftdiag.Quote) {
 	damaged := s.filter(func(n *node) bool { return n.IsStored && n.stored.Status.Stored.Damage != "" })
 	for _, n := range damaged {

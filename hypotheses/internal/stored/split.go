@@ -15,13 +15,14 @@ import (
 func (s *Set) newSplit(cause string, nodes, keep []*node) *Risk {
 	says := "Each side may have acknowledged writes that the others lack."
 	if len(keep) > 0 {
-		says = fmt.Sprintf("Only %s %s the earlier writes. Later writes may exist only on %s.", name(keep...), verb(keep, "has", "have"), name(nodes...))
+		says = fmt.Sprintf("Only %s %s the earlier writes. Later writes may exist only on %s.",
+			name(keep...), verb(keep, "has", "have"), name(nodes...))
 	}
 	return &Risk{Cause: cause, Violation: "committed-conflict", Certainty: raftdiag.Proven, Nodes: listNames(nodes),
 		Data: s.newData(raftdiag.DataDiverged, keep, says), Now: "Stop the clients first."}
 }
 
-// listLastRun returns what a running node has logged about the group since its last start.
+// listLastRun returns a running node's facts about the group since its last start.
 func (s *Set) listLastRun(n *node) []*history.Fact {
 	if n.member == nil || !n.isRunning || !s.h.IsAligned {
 		return nil
@@ -128,7 +129,7 @@ func findLeaderSwitch(run []*history.Fact, won *history.Fact) (before, after *hi
 	for _, f := range generic.Filter(run, (*history.Fact).ShowsLeader) {
 		followsWinner := f.View == history.KnowsLeader && f.About == won.By
 		switch {
-		case !f.HasSign(raftdiag.RoleTaken, raftdiag.LeaderKnown): // it does not say which
+		case !f.HasSign(raftdiag.RoleTaken, raftdiag.LeaderKnown): // the line does not identify the leader
 		case f.Seq < won.Seq && followsWinner:
 			before = nil
 		case f.Seq < won.Seq:

@@ -37,7 +37,8 @@ func (n *node) staysAheadOf(leader *raftdiag.Event) bool {
 		return false
 	}
 	first, last := n.statuses[0], n.statuses[len(n.statuses)-1]
-	follows := termOf(last) == termOf(leader) && slices.ContainsFunc(last.Status.Leader, func(w string) bool { return slices.Contains(leader.Status.Self, w) })
+	isLeaderAlias := func(w string) bool { return slices.Contains(leader.Status.Self, w) }
+	follows := termOf(last) == termOf(leader) && slices.ContainsFunc(last.Status.Leader, isLeaderAlias)
 	isEarlier := first.Time != raftdiag.NoStamp && first.Time < min(leader.Time, last.Time)
 	isAhead := first.Commit == last.Commit && first.Commit > max(leader.Last, leader.Commit)
 	return follows && isEarlier && isAhead

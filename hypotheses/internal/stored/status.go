@@ -7,12 +7,13 @@ import (
 	"github.com/raftdiag/raftdiag"
 )
 
-// AddStatus takes the figures of a status output or a data directory, which is of the node
-// with that name. A directory goes before all else, and an output before older lines.
+// addStatus records the terms and indexes from the named node's status output or data directory. A directory overrides all
+// other sources, and an output overrides older log lines.
 func (s *Set) AddStatus(nodeName string, e *raftdiag.Event) {
 	y := e.Status
 	i := slices.IndexFunc(s.nodes, func(n *node) bool { return n.Node == nodeName })
-	if i < 0 && y.Stored == nil && (y.Failed != "" || y.Cluster == "" && e.Set&(raftdiag.HasLast|raftdiag.HasCommit) == 0) {
+	showsData := y.Failed == "" && (y.Cluster != "" || e.Set&(raftdiag.HasLast|raftdiag.HasCommit) != 0)
+	if i < 0 && y.Stored == nil && !showsData {
 		return
 	}
 	if i >= 0 && y.Stored != nil && s.nodes[i].IsStored { // a second directory of one node, such as a copy
@@ -22,11 +23,13 @@ func (s *Set) AddStatus(nodeName string, e *raftdiag.Event) {
 		i, s.nodes = len(s.nodes), append(s.nodes, &node{NodeData: raftdiag.NodeData{Node: nodeName}, isVoter: true})
 	}
 	n := s.nodes[i]
-	if y.Stored == nil && (n.IsStored || y.Failed != "" || s.isOutdated(n, e)) {
-		return
-	}
-	if y.Stored == nil && e.Has(raftdiag.HasCommit) && termOf(e) > 0 {
-		n.statuses = append(n.statuses, e)
+	if y.Stored == nil {
+		if n.IsStored || y.Failed != "" || s.isOutdated(n, e) {
+			return
+		}
+		if e.Has(raftdiag.HasCommit) && termOf(e) > 0 {
+			n.statuses = append(n.statuses, e)
+		}
 	}
 	at := locate(e.Pos)
 	if y.Cluster != "" {
@@ -52,11 +55,12 @@ func (s *Set) AddStatus(nodeName string, e *raftdiag.Event) {
 		return
 	}
 	n.stored, n.IsStored, n.IsCurrent = e, true, e.Has(raftdiag.HasLast) && !y.Stored.IsPartial
-	n.Damage, n.damageLine, n.isCutShort = y.Stored.Damage, &raftdiag.Where{Source: e.Pos.Source, Line: cmp.Or(y.Stored.DamageLine, e.Pos.Line)}, false
+	n.Damage, n.isCutShort = y.Stored.Damage, false
+	n.damageLine = &raftdiag.Where{Source: e.Pos.Source, Line: cmp.Or(y.Stored.DamageLine, e.Pos.Line)}
 	n.compareWithDatabase(at)
 }
 
-// isOutdated reports whether the log of a node has a start, or a higher index, after an output.
+// isOutdated reports whether n's log shows a restart, an outage or a higher index after the output e.
 func (s *Set) isOutdated(n *node, e *raftdiag.Event) bool {
 	if n.member == nil || !n.member.HasLog() {
 		return false
@@ -65,5 +69,6 @@ func (s *Set) isOutdated(n *node, e *raftdiag.Event) bool {
 	if e.Time == raftdiag.NoStamp {
 		return n.LastIndex != nil && e.Has(raftdiag.HasLast) && uint64(e.Last) < *n.LastIndex
 	}
-	return len(runs) > 0 && runs[len(runs)-1].At > e.Time+s.h.Timeouts(1) || n.IsOut && n.member.LastLineAt() > e.Time
+	hasRestarted := len(runs) > 0 && runs[len(runs)-1].At > e.Time+s.h.Timeouts(1)
+	return hasRestarted || n.IsOut && n.member.LastLineAt() > e.Time
 }
