@@ -92,14 +92,14 @@ func findLaneExit(l *timeline.Lane, kind raftdiag.Kind) (timeline.Proof, bool) {
 func findLastMessage(l *timeline.Lane, d timeline.Direction, peer raftdiag.NodeID) int {
 	last := -1
 	for _, c := range l.Channels(d) {
-		var places []int32
+		var positions []int32
 		if d == timeline.In && c.From == peer {
-			places = l.Receives(c)
+			positions = l.Receives(c)
 		} else if d == timeline.Out && c.To == peer {
-			places = l.Sends(c)
+			positions = l.Sends(c)
 		}
-		if len(places) > 0 {
-			last = max(last, int(places[len(places)-1]))
+		if len(positions) > 0 {
+			last = max(last, int(positions[len(positions)-1]))
 		}
 	}
 	return last

@@ -82,10 +82,10 @@ func (l *Logs) isFatal(f *history.Fact) bool {
 // logsWhileMissed reports whether a member kept logging after its peers first failed to reach it, until shortly before their
 // last failure.
 func (l *Logs) logsWhileMissed(m *history.Member, failures []*history.Fact) bool {
-	var before, isRefusedBefore, isRefusedAfter bool
+	var hasEarlierFailure, isRefusedBefore, isRefusedAfter bool
 	for _, f := range failures {
 		isBefore := f.At < m.LastLineAt()-l.h.Timeouts(history.Around) && !l.h.StartsAgain(m, f.At)
-		before = before || isBefore
+		hasEarlierFailure = hasEarlierFailure || isBefore
 		isRefusedBefore = isRefusedBefore || isBefore && f.Trouble == raftdiag.Refused
 		isRefusedAfter = isRefusedAfter || f.End >= m.LastLineAt() && f.Trouble == raftdiag.Refused
 	}
@@ -93,7 +93,7 @@ func (l *Logs) logsWhileMissed(m *history.Member, failures []*history.Fact) bool
 		return false // its port closed when its log ended
 	}
 	isRecent := history.Latest(failures).End-m.LastLineAt() <= l.h.Timeouts(history.Quiet)
-	return m.HasLog() && before && isRecent
+	return m.HasLog() && hasEarlierFailure && isRecent
 }
 
 // findResponse returns the newest line that shows a message from a member, or nil. A node may name its
@@ -111,9 +111,9 @@ func (l *Logs) classifyFailures(m *history.Member, failures []*history.Fact,
 	seenAt raftdiag.Stamp) (raftdiag.MemberStatus, *raftdiag.LineTime) {
 	h := l.h
 	failures = generic.Filter(failures, func(f *history.Fact) bool { return f.What() != "gossip" })
-	lastWith := func(troubles ...raftdiag.Trouble) *history.Fact {
+	lastWith := func(classes ...raftdiag.Trouble) *history.Fact {
 		return history.Latest(generic.Filter(failures, func(f *history.Fact) bool {
-			return f.HasTrouble(troubles...) && f.End >= seenAt-h.Timeouts(history.AtOnce)
+			return f.HasTrouble(classes...) && f.End >= seenAt-h.Timeouts(history.AtOnce)
 		}))
 	}
 	exit := lastWith(raftdiag.Refused)
@@ -152,14 +152,14 @@ func (l *Logs) isDialledAfter(failure *history.Fact) bool {
 
 // isSealed reports whether a member's last run has not been unsealed. Its Raft port is then closed while the process runs.
 func (l *Logs) isSealed(m *history.Member) bool {
-	said := l.h.FactsBy[m.Index]
-	i := generic.LastIndex(said, func(f *history.Fact) bool {
+	facts := l.h.FactsBy[m.Index]
+	i := generic.LastIndex(facts, func(f *history.Fact) bool {
 		return f.Sign == raftdiag.StartedUp || f.Sign == raftdiag.Serving || f.View != history.NoView
 	})
-	if i < 0 || said[i].Symptom == nil {
+	if i < 0 || facts[i].Symptom == nil {
 		return false
 	}
-	c := l.h.Options.Packs.Condition(said[i].Symptom.Condition)
+	c := l.h.Options.Packs.Condition(facts[i].Symptom.Condition)
 	return c != nil && c.Cause == "sealed"
 }
 
