@@ -6,24 +6,24 @@ import (
 )
 
 // A statusCheck examines the status outputs of one group. statusChecks in judge.go has their order.
-type Check = check.Check[*Outputs, *Result]
+type statusCheck = check.Check[*Outputs, *result]
 
 var (
-	WaitingEntries = &Check{Name: "waiting-entries", Run: eachMember((*Outputs).judgeWaiting),
+	waitingEntries = &statusCheck{Name: "waiting-entries", Run: eachMember((*Outputs).judgeWaiting),
 		Doc: "A leader has entries beyond its commit index, which does not advance."}
-	NoLeader = &Check{Name: "no-leader-known", Run: func(s *Outputs) []*Result { return newResults(s.judgeVacancies()) },
+	noLeaderKnown = &statusCheck{Name: "no-leader-known", Run: func(s *Outputs) []*result { return newResults(s.judgeVacancies()) },
 		Doc: "No reachable member has a leader."}
-	ReportedTrouble = &Check{Name: "reported-trouble", Run: func(s *Outputs) []*Result { return newResults(s.judgeReported(), nil) },
+	reportedAlarm = &statusCheck{Name: "reported-trouble", Run: func(s *Outputs) []*result { return newResults(s.judgeReported(), nil) },
 		Doc: "A member reports an alarm, such as an exceeded quota."}
-	Unapplied = &Check{Name: "unapplied", Run: eachMember((*Outputs).judgeUnapplied),
+	unappliedEntries = &statusCheck{Name: "unapplied", Run: eachMember((*Outputs).judgeUnapplied),
 		Doc: "The applied index lags behind the commit index."}
-	SilentVoter = &Check{Name: "silent-voter", Run: func(s *Outputs) []*Result { return newResults(s.judgeSilent(), nil) },
+	silentVoter = &statusCheck{Name: "silent-voter", Run: func(s *Outputs) []*result { return newResults(s.judgeSilent(), nil) },
 		Doc: "A voter does not respond while the others are healthy."}
 )
 
 // eachMember turns a function of a single member into a check of all members.
-func eachMember(judge func(*Outputs, *history.Member) ([]draft, []Question)) func(*Outputs) []*Result {
-	return func(s *Outputs) (results []*Result) {
+func eachMember(judge func(*Outputs, *history.Member) ([]draft, []Question)) func(*Outputs) []*result {
+	return func(s *Outputs) (results []*result) {
 		for _, m := range s.members {
 			for _, r := range newResults(judge(s, m)) {
 				r.Order = m.Index

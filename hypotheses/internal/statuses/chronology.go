@@ -13,10 +13,10 @@ import (
 
 // Chronology returns a chronology row for each status output. If groups is not empty, outputs that name another group are
 // omitted.
-func Chronology(answers []*raftdiag.Event, groups []string) []raftdiag.Saying {
+func Chronology(outputs []*raftdiag.Event, groups []string) []raftdiag.Saying {
 	var out []raftdiag.Saying
-	s := Read(answers, nil, check.Options{})
-	for _, e := range answers {
+	s := Read(outputs, nil, check.Options{})
+	for _, e := range outputs {
 		if e.Group != "" && len(groups) > 0 && !slices.Contains(groups, e.Group) {
 			continue
 		}

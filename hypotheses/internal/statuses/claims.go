@@ -13,17 +13,17 @@ import (
 // JudgeEnd returns the claims of the newest outputs about a group's final state. logs is the result of the group's logs, or
 // nil. changedAt is the time of their last error, start, stop or leader line.
 func (s *Outputs) JudgeEnd(g *raftdiag.Group, logs *check.Result, changedAt raftdiag.Stamp) (results []*check.Result) {
-	all, since, isCalm := s.listStandings(), raftdiag.NoStamp, false
+	all, since, areLogsQuiet := s.listFinalStates(), raftdiag.NoStamp, false
 	if logs != nil {
-		since, isCalm = logs.Began, answer.IsCalm(&logs.Claim.Answer)
+		since, areLogsQuiet = logs.Began, answer.IsCalm(&logs.Claim.Answer)
 	}
-	recent := generic.Filter(all, func(x standing) bool {
-		if isCalm {
+	recent := generic.Filter(all, func(x finalState) bool {
+		if areLogsQuiet {
 			return x.At >= max(since, changedAt)
 		}
 		return x.At == raftdiag.NoStamp || x.At >= since
 	})
-	if sealed := generic.Filter(recent, func(x standing) bool { return x.IsSealed }); len(sealed) > 0 {
+	if sealed := generic.Filter(recent, func(x finalState) bool { return x.IsSealed }); len(sealed) > 0 {
 		return []*check.Result{claimSealed(sealed, len(g.Voters), len(all))}
 	}
 	if r := s.judgeLatency(g, logs, changedAt); r != nil {
@@ -32,22 +32,22 @@ func (s *Outputs) JudgeEnd(g *raftdiag.Group, logs *check.Result, changedAt raft
 	if logs == nil {
 		return results
 	}
-	if leaderless := generic.Filter(recent, func(x standing) bool { return x.LacksLeader != nil }); len(leaderless) > 0 {
+	if leaderless := generic.Filter(recent, func(x finalState) bool { return x.LacksLeader != nil }); len(leaderless) > 0 {
 		results = append(results, claimNoLeader(g, leaderless))
 	}
-	if i := slices.IndexFunc(all, func(x standing) bool { return x.NeverJoined != nil && !x.Answers }); i >= 0 {
+	if i := slices.IndexFunc(all, func(x finalState) bool { return x.NeverJoined != nil && !x.Responds }); i >= 0 {
 		results = append(results, check.NewClaim(answer.NeverJoined, raftdiag.Answer{
 			Cause: new("ghost-voters"), CauseNodes: []string{all[i].Node}, Proof: all[i].NeverJoined,
 			Because: "The member list has a voter that never started, " + phrase.Node(all[i].Node) + ". It still counts towards the quorum."}))
 	}
-	led := generic.Filter(all, func(x standing) bool { return x.HasLeader && x.At > changedAt && changedAt != raftdiag.NoStamp })
+	led := generic.Filter(all, func(x finalState) bool { return x.HasLeader && x.At > changedAt && changedAt != raftdiag.NoStamp })
 	if since != raftdiag.NoStamp && len(led) == len(all) && len(led) >= max(len(g.Voters), 1) {
 		results = append(results, claimRecovery(led))
 	}
 	blamed := answer.CauseNodes(&logs.Claim.Answer)
-	if running := generic.Filter(all, func(x standing) bool {
+	if running := generic.Filter(all, func(x finalState) bool {
 		isDuringIncident := x.At != raftdiag.NoStamp && since <= x.At && x.At <= changedAt
-		return x.Answers && isDuringIncident && slices.Contains(blamed, x.Node)
+		return x.Responds && isDuringIncident && slices.Contains(blamed, x.Node)
 	}); len(running) > 0 {
 		nodes, proof := listNodes(running)
 		verb := phrase.Plural(len(nodes), "responds", "respond")
@@ -57,14 +57,14 @@ func (s *Outputs) JudgeEnd(g *raftdiag.Group, logs *check.Result, changedAt raft
 	return results
 }
 
-func listNodes(list []standing) (nodes []string, proof []raftdiag.Quote) {
+func listNodes(list []finalState) (nodes []string, proof []raftdiag.Quote) {
 	for _, x := range list {
 		nodes, proof = append(nodes, x.Node), append(proof, x.Proof...)
 	}
 	return nodes, proof[:min(len(proof), 3)]
 }
 
-func claimSealed(sealed []standing, voters, listed int) *check.Result {
+func claimSealed(sealed []finalState, voters, listed int) *check.Result {
 	nodes, proof := listNodes(sealed)
 	a := raftdiag.Answer{State: raftdiag.Impaired, Nodes: nodes, Cause: new("sealed"), CauseNodes: nodes, Proof: proof}
 	a.Headline = phrase.Subject(nodes) +
@@ -78,7 +78,7 @@ func claimSealed(sealed []standing, voters, listed int) *check.Result {
 	return check.NewClaim(answer.Sealed, a)
 }
 
-func claimNoLeader(g *raftdiag.Group, leaderless []standing) *check.Result {
+func claimNoLeader(g *raftdiag.Group, leaderless []finalState) *check.Result {
 	a := raftdiag.Answer{State: raftdiag.Open, Since: phrase.Stamp(leaderless[0].At),
 		Unknown: []string{"One status output does not show whether this persists or was only an election."}}
 	for _, x := range leaderless {
@@ -91,7 +91,7 @@ func claimNoLeader(g *raftdiag.Group, leaderless []standing) *check.Result {
 	return check.NewClaim(answer.NoLeaderStatus, a)
 }
 
-func claimRecovery(led []standing) *check.Result {
+func claimRecovery(led []finalState) *check.Result {
 	until := led[0].At
 	for _, x := range led {
 		until = min(until, x.At)
@@ -101,4 +101,54 @@ func claimRecovery(led []standing) *check.Result {
 		Proof: proof, Headline: "The incident is over.", Detail: "Every member has since responded and reported a leader."})
 	r.To = check.Moment{Time: r.Claim.Until, Line: r.From.Line}
 	return r
+}
+
+// A finalState is the state of one member according to the newest outputs.
+type finalState struct {
+	Node        string
+	At          raftdiag.Stamp   // of its newest output; NoStamp if unknown
+	Responds    bool             // it responded to the last query
+	HasLeader   bool             // that output shows a leader, and no failure or alarm
+	Proof       []raftdiag.Quote // that output
+	LacksLeader []raftdiag.Quote // set if that output reports no leader
+	IsSealed    bool
+	NeverJoined []raftdiag.Quote // the newest list of members has it as a voter that never started
+}
+
+// listFinalStates returns the state of each member that was queried or is a voter.
+func (s *Outputs) listFinalStates() (list []finalState) {
+	for _, m := range s.members {
+		x := finalState{Node: m.Name}
+		isListed := slices.Contains(s.voters, m)
+		for _, l := range s.snapshots {
+			if l.by != m {
+				continue
+			}
+			isListed, x = true, finalState{Node: m.Name, At: l.at}
+			hasFault := l.silent != nil || l.noLeader != nil
+			for _, e := range l.outputs {
+				isSealed := slices.Contains(e.Status.Troubles, "sealed")
+				isBetterProof := !x.IsSealed && (x.Proof == nil || len(e.Status.Leader) > 0)
+				if isSealed || e.Status.Failed == "" && isBetterProof {
+					x.Responds, x.IsSealed, x.Proof = true, isSealed, s.quote(e, "%s responds", m.Name)
+				}
+				hasFault = hasFault || len(e.Status.Troubles) > 0
+			}
+			if l.noLeader != nil {
+				x.LacksLeader = s.quoteLeader(l.noLeader, m.Name+" has no leader")
+			}
+			x.HasLeader = !hasFault && l.hasLeader()
+		}
+		if s.listed != nil {
+			for _, p := range s.listed.Status.Peers {
+				if p.Unknown && !p.Learner && s.findMember(p.Words) == m {
+					x.NeverJoined = s.cite(s.listed.Pos.Source, p.Line, m.Name+" has never started")
+				}
+			}
+		}
+		if isListed {
+			list = append(list, x)
+		}
+	}
+	return list
 }

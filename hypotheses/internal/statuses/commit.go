@@ -14,7 +14,7 @@ import (
 )
 
 // findCommitPlateaus returns the runs of snapshots in which m leads with the same term and commit index.
-func (s *Outputs) findStandstills(m *history.Member) [][]*snapshot {
+func (s *Outputs) findCommitPlateaus(m *history.Member) [][]*snapshot {
 	var out [][]*snapshot
 	var run []*snapshot
 	for _, l := range s.snapshotsOf(m) {
@@ -40,7 +40,7 @@ func (l *snapshot) continuesPlateau(first *snapshot) bool {
 
 // judgeWaiting judges a leader's entries above its commit index.
 func (s *Outputs) judgeWaiting(m *history.Member) (out []draft, asks []Question) {
-	runs := s.findStandstills(m)
+	runs := s.findCommitPlateaus(m)
 	for i, run := range runs {
 		last := run[len(run)-1]
 		if !last.last.ok() && !last.waiting.ok() {
@@ -88,7 +88,7 @@ func (s *Outputs) findNextCommit(l *snapshot) *snapshot {
 }
 
 func (s *Outputs) askAgain(l *snapshot) Question {
-	what := l.answers[0].Status
+	what := l.outputs[0].Status
 	n := uint64(0)
 	if l.last.ok() {
 		n = l.last.n - l.commit.n
@@ -234,7 +234,7 @@ func (s *Outputs) decide(m *history.Member, first, last *snapshot, twice bool) (
 		r.causes = s.findCauses(last, t, lost)
 		r.behind = s.places(last, t)
 		if len(r.causes) == 0 {
-			s.leavePoint(&r, last, func(m *history.Member) bool { return t.match[m] > last.commit.n })
+			s.leavePointOpen(&r, last, func(m *history.Member) bool { return t.match[m] > last.commit.n })
 		} else if r.causes[0].name == "partition" {
 			r.point = catalogue.NoDelivery
 		}
@@ -245,7 +245,7 @@ func (s *Outputs) decide(m *history.Member, first, last *snapshot, twice bool) (
 
 // leavePointOpen makes H1 to H4 suspects, for lagging followers that are not known to be down. A status output has no
 // messages, so unsent, lost, unanswered and rejected appends all look the same.
-func (s *Outputs) leavePoint(r *draft, l *snapshot, has func(*history.Member) bool) {
+func (s *Outputs) leavePointOpen(r *draft, l *snapshot, has func(*history.Member) bool) {
 	var behind, unasked []*history.Member
 	for _, m := range s.voters {
 		if m == l.by || has(m) {
@@ -260,7 +260,7 @@ func (s *Outputs) leavePoint(r *draft, l *snapshot, has func(*history.Member) bo
 	r.summary += fmt.Sprintf("; %s %s not acknowledge it", history.JoinNames(behind), phrase.Plural(len(behind), "does", "do"))
 	if r.ask = "log the messages between " + l.by.Name +
 		" and the other members, since status output has none (see raftdiag explain logging)"; len(unasked) > 0 {
-		r.ask = "run the same command on " + history.JoinNames(unasked) + " too (" + commandOf(l.answers[0].Status) +
+		r.ask = "run the same command on " + history.JoinNames(unasked) + " too (" + commandOf(l.outputs[0].Status) +
 			") to see whether they are running and have a leader"
 		r.on = history.JoinNames(unasked)
 	}
@@ -316,7 +316,7 @@ func (s *Outputs) findLost(l *snapshot) []*history.Member {
 		if m == l.by || p == nil {
 			continue
 		}
-		isOverdue := p.Contact != nil && !p.Contact.Never && p.Contact.Ago >= s.silence(l)
+		isOverdue := p.Contact != nil && !p.Contact.Never && p.Contact.Ago >= s.maxSilence(l)
 		if p.Down || p.Unknown || isOverdue {
 			out = append(out, m)
 		}
@@ -329,8 +329,8 @@ func (s *Outputs) findLast(m *history.Member) (answered, silent *snapshot) {
 	return findLastIn(s.snapshots, m)
 }
 
-func findLastIn(looks []*snapshot, m *history.Member) (answered, silent *snapshot) {
-	for _, l := range looks {
+func findLastIn(snapshots []*snapshot, m *history.Member) (answered, silent *snapshot) {
+	for _, l := range snapshots {
 		if l.by != m {
 			continue
 		}
@@ -464,7 +464,7 @@ func (s *Outputs) decideStored(r draft, last *snapshot, twice bool, span string)
 			cause{"dead-voters", gone, fmt.Sprintf("%d of %d voters do not respond (%s)", len(gone), voters, history.JoinNames(gone)), lines})
 		return r, true
 	}
-	s.leavePoint(&r, last, func(m *history.Member) bool {
+	s.leavePointOpen(&r, last, func(m *history.Member) bool {
 		answered, _ := s.findLast(m)
 		return answered != nil && answered.last.n > last.commit.n
 	})

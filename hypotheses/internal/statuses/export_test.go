@@ -3,4 +3,7 @@ package statuses
 import "slices"
 
 // ListChecks returns all checks in the order in which they run.
-func ListChecks() []*Check { return append(slices.Concat(statusChecks...), SilentVoter) }
+func ListChecks() []*statusCheck { return append(slices.Concat(statusChecks...), silentVoter) }
+
+// Check is the type of the checks.
+type Check = statusCheck

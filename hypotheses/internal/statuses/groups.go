@@ -12,10 +12,10 @@ import (
 
 // SortByGroup returns the outputs by group name. A failed command names no group, so it counts for each group that lists its
 // host.
-func SortByGroup(answers []*raftdiag.Event) map[string][]*raftdiag.Event {
+func SortByGroup(outputs []*raftdiag.Event) map[string][]*raftdiag.Event {
 	byGroup := map[string][]*raftdiag.Event{}
-	hosts := groupsByHost(answers)
-	for _, e := range answers {
+	hosts := groupsByHost(outputs)
+	for _, e := range outputs {
 		names := []string{e.Group}
 		y := e.Status
 		isUngroupedFailure := e.Group == "" && y.Failed != ""
@@ -30,9 +30,9 @@ func SortByGroup(answers []*raftdiag.Event) map[string][]*raftdiag.Event {
 }
 
 // groupsByHost returns the named groups that list each host as a peer.
-func groupsByHost(answers []*raftdiag.Event) map[string]map[string]bool {
+func groupsByHost(outputs []*raftdiag.Event) map[string]map[string]bool {
 	hosts := map[string]map[string]bool{}
-	for _, e := range answers {
+	for _, e := range outputs {
 		if e.Group == "" {
 			continue
 		}
@@ -53,29 +53,29 @@ func hostIn(word string) string { return cmp.Or(hostOf(trimScheme(word)), word) 
 
 // FindGroup returns the index of the group that the outputs belong to, or -1. Outputs without a group name belong to the
 // only group, or to the one that contains their nodes.
-func FindGroup(groups []raftdiag.Group, name string, answers []*raftdiag.Event) int {
+func FindGroup(groups []raftdiag.Group, name string, outputs []*raftdiag.Event) int {
 	if i := slices.IndexFunc(groups, func(g raftdiag.Group) bool { return g.Group == name }); i >= 0 || name != "" {
 		return i
 	}
 	if len(groups) == 1 {
 		return 0
 	}
-	said := map[string]bool{}
-	for _, e := range answers {
+	aliases := map[string]bool{}
+	for _, e := range outputs {
 		for _, w := range e.Status.Self {
-			said[trimScheme(w)] = true
+			aliases[trimScheme(w)] = true
 		}
 	}
 	return slices.IndexFunc(groups, func(g raftdiag.Group) bool {
 		return slices.ContainsFunc(g.Nodes, func(n raftdiag.NodeState) bool {
-			return said[n.Node] || slices.ContainsFunc(n.Also, func(w string) bool { return said[trimScheme(w)] })
+			return aliases[n.Node] || slices.ContainsFunc(n.Also, func(w string) bool { return aliases[trimScheme(w)] })
 		})
 	})
 }
 
 // describe adds each member's last reported state to g. If the group has logs, it adds no member that neither responded nor
 // votes.
-func (s *Outputs) Describe(g *raftdiag.Group, hasLogs bool) {
+func (s *Outputs) describe(g *raftdiag.Group, hasLogs bool) {
 	newest := map[*history.Member]*snapshot{}
 	for _, l := range s.snapshots {
 		if l.by != nil && l.silent == nil {

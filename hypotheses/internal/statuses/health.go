@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/serverlogs/history"
 	"github.com/raftdiag/raftdiag/internal/phrase"
@@ -16,9 +17,9 @@ import (
 func (s *Outputs) findMovement() (movement, bool) {
 	var best movement
 	for _, m := range s.members {
-		looks := s.snapshotsOf(m)
-		for i := 1; i < len(looks); i++ {
-			a, b := looks[i-1], looks[i]
+		snapshots := s.snapshotsOf(m)
+		for i := 1; i < len(snapshots); i++ {
+			a, b := snapshots[i-1], snapshots[i]
 			if b.commit.exceeds(a.commit) && (best.b == nil || b.at >= best.b.at) {
 				best = movement{a, b}
 			}
@@ -65,7 +66,7 @@ func (s *Outputs) isHeldByMajority(l *snapshot) bool {
 // voters and the queried members.
 func (s *Outputs) quoteHealthy() []raftdiag.Quote {
 	var lines []raftdiag.Quote
-	asked, well := 0, 0
+	asked, healthy := 0, 0
 	for _, m := range s.members {
 		answered, silent := s.findLast(m)
 		if answered != nil || silent != nil {
@@ -73,11 +74,11 @@ func (s *Outputs) quoteHealthy() []raftdiag.Quote {
 		}
 		isResponding := answered != nil && (silent == nil || silent.at <= answered.at)
 		if isResponding && answered.healthy != nil {
-			well++
+			healthy++
 			lines = check.AddQuotes(lines, s.quote(answered.healthy, "%s is healthy", m.Name)...)
 		}
 	}
-	if 2*well <= max(asked, len(s.voters)) {
+	if 2*healthy <= max(asked, len(s.voters)) {
 		return nil
 	}
 	return lines
@@ -85,7 +86,7 @@ func (s *Outputs) quoteHealthy() []raftdiag.Quote {
 
 // judgeSilent judges voters that do not respond while the others keep working, which blocks no write.
 func (s *Outputs) judgeSilent() (out []draft) {
-	if _, moves := s.findMovement(); !moves && s.NoteIdle() == nil {
+	if _, moves := s.findMovement(); !moves && s.noteIdle() == nil {
 		return nil
 	}
 	for _, m := range s.voters {
@@ -108,26 +109,26 @@ func (s *Outputs) judgeSilent() (out []draft) {
 type movement struct{ a, b *snapshot }
 
 // A commitRise is the evidence that writes committed between two outputs.
-type Commits struct {
+type commitRise struct {
 	Since    check.Moment // the first of the two
 	From, To uint64       // the commit index in each
 	Note     raftdiag.Note
 }
 
-// FindCommits returns the newest rise of a commit index, or nil.
-func (s *Outputs) FindCommits() *Commits {
+// findCommits returns the newest rise of a commit index, or nil.
+func (s *Outputs) findCommits() *commitRise {
 	m, ok := s.findMovement()
 	if !ok {
 		return nil
 	}
 	a, b := m.a.commit, m.b.commit
-	return &Commits{Since: m.a.moment(), From: a.n, To: b.n, Note: raftdiag.Note{Name: "writes-commit",
+	return &commitRise{Since: m.a.moment(), From: a.n, To: b.n, Note: raftdiag.Note{Name: "writes-commit",
 		Summary:  fmt.Sprintf("writes commit between two outputs: the commit index of %s rises from %d to %d", m.b.by.Name, a.n, b.n),
 		Evidence: check.AddQuotes(s.quote(a.from, "commit %d", a.n), s.quote(b.from, "commit %d", b.n)...)}}
 }
 
-// NoteIdle returns a note if one output shows that the group works and nothing waits, or nil.
-func (s *Outputs) NoteIdle() *raftdiag.Note {
+// noteIdle returns a note if one output shows that the group works and nothing waits, or nil.
+func (s *Outputs) noteIdle() *raftdiag.Note {
 	if l := s.findIdleLeader(); l != nil {
 		return &raftdiag.Note{Name: "nothing-waits", Evidence: s.quoteIndexes(l),
 			Summary: fmt.Sprintf("leader %s has committed all its entries, and a majority has them: nothing is pending at that moment", l.by.Name)}
@@ -137,4 +138,37 @@ func (s *Outputs) NoteIdle() *raftdiag.Note {
 			Summary: "a majority of the members is healthy: they had a quorum at that moment"}
 	}
 	return nil
+}
+
+// judgeReported judges the alarms that members report.
+func (s *Outputs) judgeReported() (out []draft) {
+	seen := map[string]int{}
+	for _, l := range s.snapshots {
+		for _, e := range l.outputs {
+			for _, t := range e.Status.Troubles {
+				i, ok := seen[t]
+				if !ok {
+					i = len(out)
+					seen[t] = i
+					r := draft{from: l, point: catalogue.ProposalDropped,
+						summary: "writes are rejected before they reach Raft: the store has exceeded its quota"}
+					switch t {
+					case "quota-exceeded":
+					case "overloaded", "disk-full":
+						r.summary = "publishers are blocked before their messages reach Raft: " + catalogue.Title(t)
+					default:
+						r.point, r.summary = nil, "a member reports: "+catalogue.Title(t)
+					}
+					r.causes = []cause{{name: t, summary: r.summary}}
+					out = append(out, r)
+				}
+				ev := s.quote(e, "%s", catalogue.Title(t))
+				out[i].evidence, out[i].causes[0].evidence = check.AddQuotes(out[i].evidence, ev...), check.AddQuotes(out[i].causes[0].evidence, ev...)
+				if l.by != nil && !slices.Contains(out[i].causes[0].who, l.by) {
+					out[i].causes[0].who = append(out[i].causes[0].who, l.by)
+				}
+			}
+		}
+	}
+	return out
 }

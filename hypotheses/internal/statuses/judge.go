@@ -13,18 +13,18 @@ import (
 
 // statusChecks lists the checks, the most serious first. The results of one row are ordered by member. silentVoter runs
 // after them, if no write is blocked.
-var statusChecks = [][]*Check{
-	{WaitingEntries},
-	{NoLeader},
-	{ReportedTrouble},
-	{Unapplied},
+var statusChecks = [][]*statusCheck{
+	{waitingEntries},
+	{noLeaderKnown},
+	{reportedAlarm},
+	{unappliedEntries},
 }
 
 // Judge adds the findings from status outputs to the groups found in the logs, and appends the groups that have no logs. It
 // never retracts what the logs prove: an output describes only one moment, and looks healthy if it was taken after an
 // incident.
-func Judge(groups []raftdiag.Group, answers []*raftdiag.Event, o check.Options) []raftdiag.Group {
-	byGroup := SortByGroup(generic.Filter(answers, func(e *raftdiag.Event) bool { return e.Status.Stored == nil }))
+func Judge(groups []raftdiag.Group, outputs []*raftdiag.Event, o check.Options) []raftdiag.Group {
+	byGroup := SortByGroup(generic.Filter(outputs, func(e *raftdiag.Event) bool { return e.Status.Stored == nil }))
 	for _, name := range generic.SortedKeys(byGroup) {
 		isWanted := o.Groups == nil || slices.Contains(o.Groups, name)
 		at := FindGroup(groups, name, byGroup[name])
@@ -43,17 +43,17 @@ func Judge(groups []raftdiag.Group, answers []*raftdiag.Event, o check.Options) 
 
 // combineStatus adds the findings from one group's outputs to g.
 func combineStatus(g *raftdiag.Group, outputs *Outputs, hasLogs bool) {
-	outputs.Describe(g, hasLogs)
+	outputs.describe(g, hasLogs)
 	var questions []*Question
 	for _, row := range statusChecks {
 		questions = append(questions, runStatusChecks(g, outputs, row...)...)
 	}
-	commits := outputs.FindCommits()
+	commits := outputs.findCommits()
 	if commits != nil {
 		closeWithCommits(g, commits)
 	}
-	if !holdsUpWrites(g) {
-		runStatusChecks(g, outputs, SilentVoter)
+	if !hasBlockedWrites(g) {
+		runStatusChecks(g, outputs, silentVoter)
 	}
 	if hasLogs {
 		addQuestions(g, questions)
@@ -61,25 +61,25 @@ func combineStatus(g *raftdiag.Group, outputs *Outputs, hasLogs bool) {
 		return
 	}
 	activity := ""
-	switch idle := outputs.NoteIdle(); {
+	switch idle := outputs.noteIdle(); {
 	case commits != nil:
 		activity = fmt.Sprintf("the commit index rises from %d to %d between two outputs", commits.From, commits.To)
-	case holdsUpWrites(g):
+	case hasBlockedWrites(g):
 	case idle != nil:
 		g.Notes, activity = append(g.Notes, *idle), idle.Summary
 	default:
-		g.Episodes = append(g.Episodes, check.NewEpisode(append(questions, outputs.AskForSecondOutput())[0].Result()))
+		g.Episodes = append(g.Episodes, check.NewEpisode(append(questions, outputs.askForSecondOutput())[0].Result()))
 	}
 	check.SumUp(g, activity, nil)
 }
 
 // runStatusChecks adds the results of the checks to g, and returns their open questions.
-func runStatusChecks(g *raftdiag.Group, outputs *Outputs, checks ...*Check) (questions []*Question) {
-	var results []*Result
+func runStatusChecks(g *raftdiag.Group, outputs *Outputs, checks ...*statusCheck) (questions []*Question) {
+	var results []*result
 	for _, c := range checks {
 		results = append(results, c.Run(outputs)...)
 	}
-	slices.SortStableFunc(results, func(a, b *Result) int { return a.Order - b.Order })
+	slices.SortStableFunc(results, func(a, b *result) int { return a.Order - b.Order })
 	for _, r := range results {
 		if r.Question != nil {
 			questions = append(questions, r.Question)
@@ -90,7 +90,7 @@ func runStatusChecks(g *raftdiag.Group, outputs *Outputs, checks ...*Check) (que
 	return questions
 }
 
-func holdsUpWrites(g *raftdiag.Group) bool {
+func hasBlockedWrites(g *raftdiag.Group) bool {
 	return slices.ContainsFunc(g.Episodes, func(e raftdiag.Episode) bool { return e.Impact != raftdiag.NoImpact })
 }
 
@@ -101,7 +101,7 @@ func isOpenAtEnd(e *raftdiag.Episode) bool {
 
 // decideOpenEpisode gives the last episode that is open at the end of the logs the point and the
 // causes of r. It reports whether there was one.
-func decideOpenEpisode(g *raftdiag.Group, r *Result) bool {
+func decideOpenEpisode(g *raftdiag.Group, r *result) bool {
 	i := generic.LastIndex(g.Episodes, func(e raftdiag.Episode) bool { return isOpenAtEnd(&e) })
 	if i < 0 || r.State == check.Impaired {
 		return false
@@ -123,7 +123,7 @@ func decideOpenEpisode(g *raftdiag.Group, r *Result) bool {
 
 // supportEpisode adds the lines and causes of r to an ongoing episode whose failure point is the
 // same or explains it. It reports whether there was one.
-func supportEpisode(g *raftdiag.Group, r *Result) bool {
+func supportEpisode(g *raftdiag.Group, r *result) bool {
 	if r.About == nil {
 		return false
 	}
@@ -160,7 +160,7 @@ func explains(proven string, h *catalogue.Hypothesis) bool {
 
 // closeWithCommits notes that writes committed between two outputs, and ends the open episodes that began earlier. If no
 // write was blocked, it also rules out the open hypotheses that a commit disproves.
-func closeWithCommits(g *raftdiag.Group, commits *Commits) {
+func closeWithCommits(g *raftdiag.Group, commits *commitRise) {
 	note, since := commits.Note, commits.Since
 	g.Notes = append(g.Notes, note)
 	for i := range g.Episodes {
@@ -171,7 +171,7 @@ func closeWithCommits(g *raftdiag.Group, commits *Commits) {
 			e.Summary += "; " + note.Summary
 		}
 	}
-	if holdsUpWrites(g) {
+	if hasBlockedWrites(g) {
 		return
 	}
 	for i := range g.Hypotheses {

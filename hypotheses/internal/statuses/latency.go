@@ -76,7 +76,7 @@ func findScrapeHorizon(g *raftdiag.Group, logs *check.Result, changedAt raftdiag
 }
 
 func (s *Outputs) isAnyLeaderless() bool {
-	return slices.ContainsFunc(s.listStandings(), func(x standing) bool { return x.LacksLeader != nil })
+	return slices.ContainsFunc(s.listFinalStates(), func(x finalState) bool { return x.LacksLeader != nil })
 }
 
 // preferCurrent drops the means since the start for the disks and links that also have a current one.
@@ -231,7 +231,7 @@ func (s *Outputs) claimNormal(g *raftdiag.Group, disks, links []measure) raftdia
 func (s *Outputs) hasOnlyScrapes(g *raftdiag.Group) bool {
 	hasLogs := slices.ContainsFunc(g.Nodes, func(n raftdiag.NodeState) bool { return n.Logged })
 	return !hasLogs && !slices.ContainsFunc(s.snapshots, func(l *snapshot) bool {
-		return slices.ContainsFunc(l.answers, func(e *raftdiag.Event) bool { return len(e.Status.Timings) == 0 })
+		return slices.ContainsFunc(l.outputs, func(e *raftdiag.Event) bool { return len(e.Status.Timings) == 0 })
 	})
 }
 

@@ -50,20 +50,20 @@ func (s *Outputs) judgeVacancies() (out []draft, asks []Question) {
 func (l *snapshot) hasLeader() bool { return l.isLeader() || l.leader != nil || l.healthy != nil }
 
 // judgeLeaderless judges a run of snapshots without a leader. until is the next snapshot with one, or nil.
-func (s *Outputs) judgeLeaderless(looks []*snapshot, until *snapshot) (out []draft, asks []Question) {
+func (s *Outputs) judgeLeaderless(snapshots []*snapshot, until *snapshot) (out []draft, asks []Question) {
 	var none, gone []*history.Member
 	var lines, missing []raftdiag.Quote
 	refused := []*history.Member{}
 	var first *snapshot
 	again, rising, answered := true, false, 0
 	for _, m := range s.members {
-		last, silent := findLastIn(looks, m)
+		last, silent := findLastIn(snapshots, m)
 		switch {
 		case last != nil && last.noLeader != nil:
 			answered++
 			none = append(none, m)
 			lines = check.AddQuotes(lines, s.quoteLeader(last.noLeader, m.Name+" has no leader")...)
-			begins := looks[slices.IndexFunc(looks, func(l *snapshot) bool { return l.by == m && l.noLeader != nil })]
+			begins := snapshots[slices.IndexFunc(snapshots, func(l *snapshot) bool { return l.by == m && l.noLeader != nil })]
 			again = again && areApart(begins, last)
 			rising = rising || last.term.exceeds(begins.term)
 			if first == nil || begins.at < first.at {
@@ -109,7 +109,7 @@ func (s *Outputs) judgeLeaderless(looks []*snapshot, until *snapshot) (out []dra
 		history.JoinNames(none), phrase.Plural(len(none), "has", "have"))
 	return nil, []Question{{
 		Says:  summary,
-		Ask:   "run the same command on every voter, and repeat it after 5 seconds (date -u; " + commandOf(first.answers[0].Status) + ")",
+		Ask:   "run the same command on every voter, and repeat it after 5 seconds (date -u; " + commandOf(first.outputs[0].Status) + ")",
 		Lines: lines, About: []*catalogue.Hypothesis{catalogue.NoLeader},
 	}}
 }

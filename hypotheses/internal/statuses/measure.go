@@ -87,7 +87,7 @@ func (s *Outputs) findNamesake(m *history.Member) *history.Member {
 func (s *Outputs) listScrapes(m *history.Member) (scrapes []*raftdiag.Event) {
 	isTimed, files := true, map[string]bool{}
 	for _, l := range s.snapshots {
-		for _, e := range l.answers {
+		for _, e := range l.outputs {
 			if s.findNamesake(l.by) == m && (len(e.Status.Timings) > 0 || e.Status.Syncs != nil) {
 				scrapes, isTimed, files[e.Pos.Source] = append(scrapes, e), isTimed && e.Time != raftdiag.NoStamp, true
 			}

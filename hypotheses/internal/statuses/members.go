@@ -18,7 +18,7 @@ func (s *Outputs) ListMembers() raftdiag.Members {
 		indexes[m.Name] = i
 	}
 	for _, l := range s.snapshots {
-		for _, e := range l.answers {
+		for _, e := range l.outputs {
 			if l.by == nil {
 				continue
 			}
@@ -31,7 +31,7 @@ func (s *Outputs) ListMembers() raftdiag.Members {
 			case e.Status.Stored != nil:
 			case e.Status.Failed == "" || len(e.Status.Troubles) > 0:
 				row.Status, row.Role, row.Evidence = raftdiag.MemberRunning, members.NameRole(l.role), members.Locate(e.Pos, e.Time)
-			case slices.ContainsFunc(l.answers, func(o *raftdiag.Event) bool { return o.Status.Failed == "" && o.Status.Stored == nil }):
+			case slices.ContainsFunc(l.outputs, func(o *raftdiag.Event) bool { return o.Status.Failed == "" && o.Status.Stored == nil }):
 			case e.Status.Refused:
 				row.Status, row.Role, row.Evidence = raftdiag.MemberDown, nil, members.Locate(e.Pos, e.Time)
 			default:

@@ -3,7 +3,6 @@ package statuses
 import (
 	"cmp"
 	"fmt"
-	"net"
 	"slices"
 	"strings"
 	"time"
@@ -17,14 +16,14 @@ import (
 
 // Outputs holds the status outputs of one group, attributed to its members.
 type Outputs struct {
-	o         check.Options
-	system    raftdiag.System
-	logged    int // how many members have a log beside the outputs
-	members   []*history.Member
-	byAlias   map[string]*history.Member
-	whose     map[*raftdiag.Event][]string // the inferred aliases for outputs that do not name their member
-	paired    map[*history.Member]bool     // matched arbitrarily to one of several unresponsive addresses
-	snapshots []*snapshot                  // in order
+	o            check.Options
+	system       raftdiag.System
+	logged       int // how many members have a log beside the outputs
+	members      []*history.Member
+	byAlias      map[string]*history.Member
+	inferredSelf map[*raftdiag.Event][]string // the inferred aliases for outputs that do not name their member
+	paired       map[*history.Member]bool     // matched arbitrarily to one of several unresponsive addresses
+	snapshots    []*snapshot                  // in order
 	// voters are the voting members, as far as the outputs list them. unmarked is set if they may include learners.
 	voters   []*history.Member
 	unmarked bool
@@ -35,25 +34,25 @@ type Outputs struct {
 type snapshot struct {
 	by      *history.Member
 	at      raftdiag.Stamp
-	answers []*raftdiag.Event
+	outputs []*raftdiag.Event
 
-	role     raftdiag.Role
-	term     number
-	last     number
-	commit   number
-	applied  number
-	lastTerm number // of the entry at last
-	waiting  number
-	undone   number
-	leader   *history.Member
-	noLeader *raftdiag.Event
-	peers    map[*history.Member]*raftdiag.Standing
-	rows     *raftdiag.Event // the output that peers comes from
-	silent   *raftdiag.Event // the command that failed, if any
-	refused  bool
-	isHung   bool // see Outputs.isHung
-	healthy  *raftdiag.Event
-	election time.Duration
+	role      raftdiag.Role
+	term      number
+	last      number
+	commit    number
+	applied   number
+	lastTerm  number // of the entry at last
+	waiting   number
+	unapplied number
+	leader    *history.Member
+	noLeader  *raftdiag.Event
+	peers     map[*history.Member]*raftdiag.Standing
+	rows      *raftdiag.Event // the output that peers comes from
+	silent    *raftdiag.Event // the command that failed, if any
+	refused   bool
+	isHung    bool // see Outputs.isHung
+	healthy   *raftdiag.Event
+	election  time.Duration
 }
 
 // A number is an optional value with the output that it comes from. If it is unknown, from is nil and n is 0.
@@ -72,9 +71,9 @@ func (f number) exceeds(o number) bool     { return f.ok() && o.ok() && f.n > o.
 func (l *snapshot) isLeader() bool { return l.role == raftdiag.Leader }
 
 // addOutput merges an output into the snapshot.
-func (l *snapshot) addAnswer(s *Outputs, e *raftdiag.Event) {
+func (l *snapshot) addOutput(s *Outputs, e *raftdiag.Event) {
 	y := e.Status
-	l.answers = append(l.answers, e)
+	l.outputs = append(l.outputs, e)
 	set := func(f *number, bit raftdiag.Field, n uint64) {
 		if e.Has(bit) {
 			*f = number{n, e}
@@ -91,7 +90,7 @@ func (l *snapshot) addAnswer(s *Outputs, e *raftdiag.Event) {
 		l.waiting = number{*y.Waiting, e}
 	}
 	if y.Undone != nil {
-		l.undone = number{*y.Undone, e}
+		l.unapplied = number{*y.Undone, e}
 	}
 	if e.Has(raftdiag.HasRole) {
 		l.role = e.Role
@@ -112,7 +111,7 @@ func (l *snapshot) addAnswer(s *Outputs, e *raftdiag.Event) {
 			if m := s.findMember(y.Peers[i].Words); m != nil {
 				l.peers[m] = &y.Peers[i]
 				if old := was[m]; old != nil {
-					l.peers[m] = mergeStandings(old, &y.Peers[i])
+					l.peers[m] = mergePeerRows(old, &y.Peers[i])
 				}
 			}
 		}
@@ -131,7 +130,7 @@ func (l *snapshot) addAnswer(s *Outputs, e *raftdiag.Event) {
 }
 
 // mergePeerRows merges two outputs' rows for the same peer, preferring b.
-func mergeStandings(a, b *raftdiag.Standing) *raftdiag.Standing {
+func mergePeerRows(a, b *raftdiag.Standing) *raftdiag.Standing {
 	x := *b
 	x.Match, x.Next, x.Last, x.Contact = cmp.Or(b.Match, a.Match), cmp.Or(b.Next, a.Next), cmp.Or(b.Last, a.Last), cmp.Or(b.Contact, a.Contact)
 	x.Sent, x.Received, x.Down = cmp.Or(b.Sent, a.Sent), cmp.Or(b.Received, a.Received), a.Down || b.Down
@@ -143,8 +142,8 @@ const snapshotWithin = raftdiag.Stamp(1500 * time.Millisecond)
 
 // includes reports whether an output belongs to the snapshot: it comes from a different command, run at about the same time.
 func (l *snapshot) includes(e *raftdiag.Event) bool {
-	newest := l.answers[len(l.answers)-1]
-	if slices.ContainsFunc(l.answers, func(o *raftdiag.Event) bool { return o.Status.Format == e.Status.Format }) {
+	newest := l.outputs[len(l.outputs)-1]
+	if slices.ContainsFunc(l.outputs, func(o *raftdiag.Event) bool { return o.Status.Format == e.Status.Format }) {
 		return false
 	}
 	if e.Time != raftdiag.NoStamp && newest.Time != raftdiag.NoStamp {
@@ -153,31 +152,9 @@ func (l *snapshot) includes(e *raftdiag.Event) bool {
 	return e.Pos.Source == newest.Pos.Source
 }
 
-// trimScheme strips the URL scheme and the trailing slash from an alias.
-func trimScheme(w string) string {
-	for _, scheme := range []string{"https://", "http://", "tcp:", "ssl:", "unix://"} {
-		w = strings.TrimPrefix(w, scheme)
-	}
-	return strings.TrimSuffix(w, "/")
-}
-
-// hostOf returns the host part of an address or name, or "" for a loopback or wildcard address.
-func hostOf(w string) string {
-	host, _, err := net.SplitHostPort(w)
-	if err != nil {
-		host = w
-	}
-	ip := net.ParseIP(strings.Trim(host, "[]"))
-	isLocalIP := ip != nil && (ip.IsLoopback() || ip.IsUnspecified())
-	if host == "localhost" || isLocalIP {
-		return ""
-	}
-	return host
-}
-
 // Read attributes the outputs of one group to members, and merges them into snapshots. Members that are among known, the
 // nodes of the logs, keep their names from there.
-func Read(answers []*raftdiag.Event, known []raftdiag.NodeState, o check.Options) *Outputs {
+func Read(outputs []*raftdiag.Event, known []raftdiag.NodeState, o check.Options) *Outputs {
 	s := &Outputs{o: o, byAlias: map[string]*history.Member{}, paired: map[*history.Member]bool{}}
 	sets := history.NewAliasSets()
 	all := func(words []string) {
@@ -201,9 +178,9 @@ func Read(answers []*raftdiag.Event, known []raftdiag.NodeState, o check.Options
 			}
 		}
 	}
-	s.whose = identifyByCommand(answers)
-	s.identifyScrapes(answers, known, named)
-	for _, e := range answers {
+	s.inferredSelf = identifyByCommand(outputs)
+	s.identifyScrapes(outputs, known, named)
+	for _, e := range outputs {
 		all(s.self(e))
 		all(e.Status.Leader)
 		for _, p := range e.Status.Peers {
@@ -249,14 +226,14 @@ func Read(answers []*raftdiag.Event, known []raftdiag.NodeState, o check.Options
 		m.Index = i
 	}
 	newest := map[*history.Member]*snapshot{}
-	for _, e := range answers {
+	for _, e := range outputs {
 		by := s.findMember(s.self(e))
 		if l := newest[by]; by != nil && l != nil && l.includes(e) {
-			l.addAnswer(s, e)
+			l.addOutput(s, e)
 			continue
 		}
 		l := &snapshot{by: by}
-		l.addAnswer(s, e)
+		l.addOutput(s, e)
 		newest[by] = l
 		s.snapshots = append(s.snapshots, l)
 	}
@@ -296,137 +273,6 @@ func isUnresponsive(before, after *raftdiag.Standing) bool {
 	return *after.Sent > *before.Sent && *after.Received == *before.Received
 }
 
-// unnamedFile prefixes the alias of a node that is identified only by the file with its outputs.
-const unnamedFile = "\x00file "
-
-// identifyByCommand attributes the outputs that do not name their member. Within one file, the same curl command always
-// queries the same node, and so does a command that a loop repeats.
-func identifyByCommand(answers []*raftdiag.Event) map[*raftdiag.Event][]string {
-	key := make([]string, len(answers))
-	named := map[string]string{}
-	for i, e := range answers {
-		y := e.Status
-		switch {
-		case y.Command == "":
-			continue
-		case strings.Contains(y.Command, "curl ") && strings.Count(y.Command, "://") == 1:
-			key[i] = unnamedFile + e.Pos.Source + "\x00" + y.Command
-		case i > 0 && isAnonymousRepeat(answers[i-1], e):
-			if key[i-1] == "" {
-				key[i-1] = fmt.Sprintf("%s%s\x00%d", unnamedFile, e.Pos.Source, answers[i-1].Status.Begin)
-			}
-			key[i] = key[i-1]
-		}
-		if key[i] != "" && len(y.Self) > 0 && named[key[i]] == "" {
-			named[key[i]] = y.Self[0]
-		}
-	}
-	out := map[*raftdiag.Event][]string{}
-	for i, e := range answers {
-		if key[i] != "" && len(e.Status.Self) == 0 {
-			out[e] = []string{cmp.Or(named[key[i]], key[i])}
-		}
-	}
-	return out
-}
-
-// isAnonymousRepeat reports whether e comes from a loop's next run of the command of prev, and neither names its member.
-func isAnonymousRepeat(prev, e *raftdiag.Event) bool {
-	a, b := prev.Status, e.Status
-	isRerun := prev.Pos.Source == e.Pos.Source && a.Command == b.Command && a.Begin != b.Begin
-	areAnonymous := len(a.Self) == 0 && len(b.Self) == 0
-	return isRerun && areAnonymous && !b.Typed
-}
-
-// fileName returns the name of a file without its directory and extensions.
-func fileName(path string) string {
-	path = path[strings.LastIndexAny(path, "/\\")+1:]
-	name, _, _ := strings.Cut(path, ".")
-	return name
-}
-
-// inDecimal converts a hexadecimal member ID to decimal, as logs may print it. It returns "" if w is no such ID.
-func inDecimal(w string) string {
-	var n uint64
-	if len(w) < 8 || len(w) > 16 {
-		return ""
-	}
-	if _, err := fmt.Sscanf(w, "%x", &n); err != nil || fmt.Sprintf("%x", n) != w {
-		return ""
-	}
-	return fmt.Sprint(n)
-}
-
-// self returns the aliases of the node that produced e.
-func (s *Outputs) self(e *raftdiag.Event) []string {
-	if words := s.whose[e]; words != nil {
-		return words
-	}
-	words := selfOf(e)
-	if len(words) > 0 && len(withoutLocalAddresses(words)) == 0 {
-		return []string{unnamedFile + e.Pos.Source + "\x00" + words[0]} // a local address identifies a node only within its file
-	}
-	return words
-}
-
-// withoutLocalAddresses returns the aliases that are not loopback or wildcard addresses.
-func withoutLocalAddresses(words []string) []string {
-	return slices.DeleteFunc(slices.Clone(words), func(w string) bool { return w != "" && w[0] != 0 && hostOf(trimScheme(w)) == "" })
-}
-
-// selfOf returns the aliases that an output gives its own node. An unnamed leader is identified by its term, since a term
-// has only one.
-func selfOf(e *raftdiag.Event) []string {
-	switch {
-	case len(e.Status.Self) > 0:
-		return e.Status.Self
-	case e.Writer != "":
-		return []string{e.Writer}
-	case e.Role == raftdiag.Leader && e.Has(raftdiag.HasTerm):
-		return []string{fmt.Sprintf("%s of term %d", unnamedLeader, e.Term)}
-	}
-	return []string{fmt.Sprintf("\x00%s:%d", e.Pos.Source, e.Pos.Line)} // a unique alias, since it may be any node
-}
-
-// unnamedLeader begins the alias of a leader that no output names.
-const unnamedLeader = "\x00leader"
-
-// joinSameHost joins aliases of one host, unless it has several nodes.
-func (s *Outputs) joinSameHost(sets *history.AliasSets) {
-	hosts := map[string][]string{}
-	for w := range sets.Parent {
-		if host := hostOf(w); host != "" && w[0] != 0 {
-			hosts[host] = append(hosts[host], w)
-		}
-	}
-	for _, host := range generic.SortedKeys(hosts) {
-		ids := map[string]bool{}
-		for _, w := range hosts[host] {
-			for _, o := range sets.AliasesOf(w) {
-				if history.KindOf(o) == history.IDAlias {
-					ids[o] = true
-				}
-			}
-		}
-		if len(ids) > 1 {
-			continue
-		}
-		for _, w := range hosts[host][1:] {
-			sets.Join(hosts[host][0], w)
-		}
-	}
-}
-
-// findMember returns the member that has one of the aliases, or nil.
-func (s *Outputs) findMember(words []string) *history.Member {
-	for _, w := range words {
-		if m := s.byAlias[trimScheme(w)]; m != nil {
-			return m
-		}
-	}
-	return nil
-}
-
 // sortSnapshots sorts the snapshots by time. If any lacks a timestamp, it orders those of each member by term and indexes,
 // which only rise.
 func (s *Outputs) sortSnapshots() {
@@ -452,7 +298,7 @@ func (s *Outputs) sortSnapshots() {
 func (s *Outputs) findVoters() {
 	learners, lists := map[*history.Member]bool{}, map[*history.Member]bool{}
 	for _, l := range s.snapshots {
-		for _, e := range l.answers {
+		for _, e := range l.outputs {
 			for _, p := range e.Status.Peers {
 				if m := s.findMember(p.Words); m != nil && p.Learner {
 					learners[m] = true
@@ -494,41 +340,6 @@ func lagsBehindLeader(e, leader *raftdiag.Event) bool {
 	return isBehind && leader.Role == raftdiag.Leader && e.Term <= leader.Term
 }
 
-// identifySilent matches addresses that never respond to the voter IDs that have no output, if there are equally many. The
-// leader lists IDs, while failed commands show only addresses. With more than one of each, the pairing is arbitrary.
-func (s *Outputs) identifySilent() {
-	seen, silent := map[*history.Member]bool{}, []*history.Member{}
-	for _, l := range s.snapshots {
-		if l.by == nil || seen[l.by] {
-			continue
-		}
-		seen[l.by] = true
-		if len(s.snapshotsOf(l.by)) == 0 && !slices.Contains(s.voters, l.by) {
-			silent = append(silent, l.by)
-		}
-	}
-	var unheard []*history.Member
-	for _, m := range s.voters {
-		if !seen[m] {
-			unheard = append(unheard, m)
-		}
-	}
-	if len(silent) == 0 || len(silent) != len(unheard) {
-		return
-	}
-	for i, m := range unheard {
-		m.Aliases = append(m.Aliases, silent[i].Aliases...)
-		m.Name = silent[i].Name
-		for _, l := range s.snapshots {
-			if l.by == silent[i] {
-				l.by = m
-			}
-		}
-		s.paired[m] = len(unheard) > 1
-	}
-	s.members = slices.DeleteFunc(s.members, func(m *history.Member) bool { return slices.Contains(silent, m) })
-}
-
 // marksLearners reports whether a format distinguishes learners from voters.
 func marksLearners(format string) bool {
 	return format != "etcd /debug/vars" && format != "etcd /metrics" && format != "raft status"
@@ -564,7 +375,7 @@ func areApart(a, b *snapshot) bool {
 			return true
 		}
 	}
-	x, y := a.answers[0], b.answers[0]
+	x, y := a.outputs[0], b.outputs[0]
 	if x.Pos.Source == y.Pos.Source {
 		return x.Status.Typed && y.Status.Typed
 	}
@@ -572,7 +383,7 @@ func areApart(a, b *snapshot) bool {
 }
 
 // maxSilence returns how long a member may be out of contact before it counts as lost.
-func (s *Outputs) silence(l *snapshot) time.Duration {
+func (s *Outputs) maxSilence(l *snapshot) time.Duration {
 	switch {
 	case l.election > 0:
 		return 2 * l.election

@@ -12,7 +12,7 @@ import (
 )
 
 // A result is a check's finding, or else an open Question.
-type Result struct {
+type result struct {
 	check.Result
 	Question *Question
 
@@ -56,18 +56,18 @@ type cause struct {
 	evidence []raftdiag.Quote
 }
 
-func newResults(drafts []draft, questions []Question) (results []*Result) {
+func newResults(drafts []draft, questions []Question) (results []*result) {
 	for i := range drafts {
 		results = append(results, drafts[i].newResult())
 	}
 	for i := range questions {
-		results = append(results, &Result{Question: &questions[i]})
+		results = append(results, &result{Question: &questions[i]})
 	}
 	return results
 }
 
-func (d *draft) newResult() *Result {
-	r := &Result{Result: check.Result{State: check.Down, Says: d.summary, From: d.from.moment(), To: d.until.moment(), Followers: d.behind},
+func (d *draft) newResult() *result {
+	r := &result{Result: check.Result{State: check.Down, Says: d.summary, From: d.from.moment(), To: d.until.moment(), Followers: d.behind},
 		About: d.point, Lines: d.evidence}
 	switch {
 	case d.isHarmless || d.point == nil && len(d.among) == 0:
@@ -113,7 +113,7 @@ func (d *draft) newResult() *Result {
 
 // judgePoint sets the finding of one failure point. A status output shows no messages, so it cannot distinguish H1, H2 and
 // H3.
-func (d *draft) judgePoint(r *Result, h *catalogue.Hypothesis) {
+func (d *draft) judgePoint(r *result, h *catalogue.Hypothesis) {
 	switch {
 	case slices.Contains(d.among, h):
 		*r.Finding(h) = check.Finding{Says: d.summary, Proof: slices.Clone(d.evidence), Missing: check.MissingMessages, Ask: d.ask}
@@ -149,16 +149,16 @@ func (l *snapshot) moment() check.Moment {
 	if l == nil {
 		return check.Moment{}
 	}
-	first := l.answers[0].Pos
+	first := l.outputs[0].Pos
 	return check.Moment{Time: phrase.Stamp(l.at), Line: &raftdiag.Where{Source: first.Source, Line: first.Line}}
 }
 
 // askForSecondOutput returns the question for outputs that show neither a fault nor health.
-func (s *Outputs) AskForSecondOutput() *Question {
+func (s *Outputs) askForSecondOutput() *Question {
 	const ask = "repeat the command after 5 seconds, with the time before each output (date -u"
 	q := &Question{Says: "these outputs do not show whether writes commit", Ask: ask + ")", About: catalogue.Points}
 	if len(s.snapshots) > 0 {
-		first := s.snapshots[0].answers[0]
+		first := s.snapshots[0].outputs[0]
 		q.Ask, q.Lines = ask+"; "+commandOf(first.Status)+")", s.quote(first, "the first output")
 	}
 	for _, l := range slices.Backward(s.snapshots) {

@@ -15,8 +15,8 @@ import (
 
 // identifyScrapes attributes scrapes to members. Only etcd's metrics name their member, and grep often removes that line.
 // known are the nodes of the logs, and named has their names by alias.
-func (s *Outputs) identifyScrapes(answers []*raftdiag.Event, known []raftdiag.NodeState, named map[string]string) {
-	scrapes := slices.DeleteFunc(slices.Clone(answers), func(e *raftdiag.Event) bool { return len(e.Status.Timings) == 0 })
+func (s *Outputs) identifyScrapes(outputs []*raftdiag.Event, known []raftdiag.NodeState, named map[string]string) {
+	scrapes := slices.DeleteFunc(slices.Clone(outputs), func(e *raftdiag.Event) bool { return len(e.Status.Timings) == 0 })
 	nameOf := func(word string) string { return cmp.Or(named[word], named[inDecimal(word)], word) }
 	asked := s.findAsked(scrapes, nameOf)
 	var all []string
@@ -68,7 +68,7 @@ func (s *Outputs) identifyScrapes(answers []*raftdiag.Event, known []raftdiag.No
 		if hasOnlyID && isNameCredible {
 			words = append(words, name)
 		}
-		s.whose[e] = words
+		s.inferredSelf[e] = words
 	}
 }
 

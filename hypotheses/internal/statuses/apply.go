@@ -10,53 +10,20 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses/internal/serverlogs/history"
 )
 
-// judgeReported judges the alarms that members report.
-func (s *Outputs) judgeReported() (out []draft) {
-	seen := map[string]int{}
-	for _, l := range s.snapshots {
-		for _, e := range l.answers {
-			for _, t := range e.Status.Troubles {
-				i, ok := seen[t]
-				if !ok {
-					i = len(out)
-					seen[t] = i
-					r := draft{from: l, point: catalogue.ProposalDropped,
-						summary: "writes are rejected before they reach Raft: the store has exceeded its quota"}
-					switch t {
-					case "quota-exceeded":
-					case "overloaded", "disk-full":
-						r.summary = "publishers are blocked before their messages reach Raft: " + catalogue.Title(t)
-					default:
-						r.point, r.summary = nil, "a member reports: "+catalogue.Title(t)
-					}
-					r.causes = []cause{{name: t, summary: r.summary}}
-					out = append(out, r)
-				}
-				ev := s.quote(e, "%s", catalogue.Title(t))
-				out[i].evidence, out[i].causes[0].evidence = check.AddQuotes(out[i].evidence, ev...), check.AddQuotes(out[i].causes[0].evidence, ev...)
-				if l.by != nil && !slices.Contains(out[i].causes[0].who, l.by) {
-					out[i].causes[0].who = append(out[i].causes[0].who, l.by)
-				}
-			}
-		}
-	}
-	return out
-}
-
 // maxApplyLag is how many entries etcd's applied index may lag behind its commit index before it rejects writes.
-const refusesAt = 5000
+const maxApplyLag = 5000
 
 // busyQueue is how many batches may wait for a state machine that keeps up with new commits.
 const busyQueue = 16
 
 // judgeUnapplied judges a state machine that stays behind the commit.
 func (s *Outputs) judgeUnapplied(m *history.Member) ([]draft, []Question) {
-	looks := s.snapshotsOf(m)
+	snapshots := s.snapshotsOf(m)
 	var behind []*snapshot
-	for _, l := range looks {
-		if l.commit.exceeds(l.applied) || l.undone.n > 0 {
+	for _, l := range snapshots {
+		if l.commit.exceeds(l.applied) || l.unapplied.n > 0 {
 			behind = append(behind, l)
-		} else if l.commit.ok() && l.applied.ok() || l.undone.ok() {
+		} else if l.commit.ok() && l.applied.ok() || l.unapplied.ok() {
 			behind = nil
 		}
 	}
@@ -69,14 +36,14 @@ func (s *Outputs) judgeUnapplied(m *history.Member) ([]draft, []Question) {
 	isLasting := a != b && areApart(a, b)
 	switch {
 	case !b.applied.ok():
-		isJustBusy := b.commit.n > a.commit.n && b.undone.n < busyQueue
-		if !isLasting || b.undone.n == 0 || isJustBusy {
+		isJustBusy := b.commit.n > a.commit.n && b.unapplied.n < busyQueue
+		if !isLasting || b.unapplied.n == 0 || isJustBusy {
 			return nil, nil
 		}
 		words = fmt.Sprintf("in two outputs, committed entries are waiting to be applied on %s", m.Name)
 	case isLasting && a.applied.equals(b.applied):
 		words = fmt.Sprintf("%s has committed entry %d, but its applied index is stuck at %d", m.Name, b.commit.n, b.applied.n)
-	case isLasting && a.applied.ok() && b.applied.n < a.commit.n, s.system == raftdiag.Etcd && gap(b) > refusesAt:
+	case isLasting && a.applied.ok() && b.applied.n < a.commit.n, s.system == raftdiag.Etcd && gap(b) > maxApplyLag:
 		name, words = "slow-apply",
 			fmt.Sprintf("%s applies entries but lags behind: commit index %d, applied index %d", m.Name, b.commit.n, b.applied.n)
 		if a == b || a.applied.n == b.applied.n {
@@ -87,12 +54,12 @@ func (s *Outputs) judgeUnapplied(m *history.Member) ([]draft, []Question) {
 	default:
 		return nil, nil
 	}
-	ev := s.quote(b.answers[0], "%s: commit %d, applied %d", m.Name, b.commit.n, b.applied.n)
+	ev := s.quote(b.outputs[0], "%s: commit %d, applied %d", m.Name, b.commit.n, b.applied.n)
 	if !b.applied.ok() {
-		ev = s.quote(b.undone.from, "%s: %d waiting to be applied", m.Name, b.undone.n)
+		ev = s.quote(b.unapplied.from, "%s: %d waiting to be applied", m.Name, b.unapplied.n)
 	}
 	if a != b {
-		ev = check.AddQuotes(ev, s.quote(a.answers[0], "the earlier output")...)
+		ev = check.AddQuotes(ev, s.quote(a.outputs[0], "the earlier output")...)
 	}
 	r := draft{point: catalogue.ApplyStalled, summary: words, from: a, evidence: ev,
 		causes: []cause{{name, []*history.Member{m}, words, ev}}, isSlow: name == "slow-apply"}
