@@ -11,7 +11,7 @@ import (
 
 // listClaims returns a claim for the most serious risk, or else claims for any forced start, reverted reset and corruption.
 // isMismatch is true if the logs end with members that reject each other's cluster IDs.
-func (s *Set) Judge(isMismatch bool) (results []*check.Result) {
+func (s *replicaSet) listClaims(isMismatch bool) (results []*check.Result) {
 	copyFirst := []raftdiag.AnswerStep{answer.CopyFirst()}
 	if risk := s.findRisk(isMismatch); risk != nil {
 		a := raftdiag.Answer{State: raftdiag.Impaired, Scope: raftdiag.ClusterScope,

@@ -12,7 +12,7 @@ import (
 )
 
 // A replicaSet holds the copies of one group's data.
-type Set struct {
+type replicaSet struct {
 	h       *history.History // nil without logs
 	group   string
 	options check.Options
@@ -34,7 +34,7 @@ type node struct {
 	reset         *reset
 	hasReverted   bool // it served from another data directory after a reset, and is back on the former one
 	force         *force
-	isCutShort    bool // its log ends before its database's applied index
+	isTruncated   bool // its log ends before its database's applied index
 
 	stored   *raftdiag.Event   // the state of its data directory
 	statuses []*raftdiag.Event // its status outputs with a term and a commit index, in order
@@ -57,8 +57,8 @@ type force struct {
 }
 
 // newReplicaSet reads the terms and indexes of a group's nodes from their logs. h may be nil.
-func New(h *history.History, group string, table raftdiag.Members, o check.Options) *Set {
-	s := &Set{h: h, group: group, options: o}
+func newReplicaSet(h *history.History, group string, table raftdiag.Members, o check.Options) *replicaSet {
+	s := &replicaSet{h: h, group: group, options: o}
 	if h == nil {
 		return s
 	}
@@ -81,7 +81,7 @@ func New(h *history.History, group string, table raftdiag.Members, o check.Optio
 }
 
 // hasEvidence reports whether anything is known about any node's data.
-func (s *Set) HasFigures() bool {
+func (s *replicaSet) hasEvidence() bool {
 	return slices.ContainsFunc(s.nodes, func(n *node) bool {
 		hasIndex := n.LastIndex != nil || n.Commit != nil
 		hasUnusualStart := n.StartedEmpty || n.Forced
@@ -90,7 +90,7 @@ func (s *Set) HasFigures() bool {
 }
 
 // newData returns the report's table of copies, sorted by name, with those to keep.
-func (s *Set) newData(risk raftdiag.DataRisk, keep []*node, says string) *raftdiag.Data {
+func (s *replicaSet) newData(risk raftdiag.DataRisk, keep []*node, says string) *raftdiag.Data {
 	d := &raftdiag.Data{Risk: risk, Keep: listNames(keep), Says: says, Nodes: []raftdiag.NodeData{}}
 	for _, n := range s.nodes {
 		d.Nodes = append(d.Nodes, n.NodeData)
@@ -99,10 +99,10 @@ func (s *Set) newData(risk raftdiag.DataRisk, keep []*node, says string) *raftdi
 	return d
 }
 
-func (s *Set) filter(is func(*node) bool) []*node { return generic.Filter(s.nodes, is) }
+func (s *replicaSet) filter(is func(*node) bool) []*node { return generic.Filter(s.nodes, is) }
 
 // quote returns a line as proof, or nothing for nil.
-func (s *Set) quote(at *raftdiag.Where, says string) []raftdiag.Quote {
+func (s *replicaSet) quote(at *raftdiag.Where, says string) []raftdiag.Quote {
 	if at == nil {
 		return nil
 	}

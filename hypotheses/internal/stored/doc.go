@@ -1,11 +1,14 @@
-// Package stored says whose data to keep. It compares each node with its own past and with
-// the other nodes, and knows no system and no log text.
+// Package stored finds lost and diverged data, and decides whose copy to keep. It compares each node with its own
+// history and with the other nodes. [Judge] is the entry point, and [Data.Advise] adds the choice to an answer.
 //
-//	log.go     a node's figures from its log
-//	status.go  those from a status output or a data directory
-//	risk.go    lost, diverged and forced data
-//	keep.go    which copy has all that the others have
+//	judge.go, claims.go         the claims for each group, including those of its newest status outputs
+//	copy.go                     the model of each node's copy
+//	log.go, status.go           its terms and indexes, from a log, a status output or a data directory
+//	risk.go                     forced clusters, conflicting or truncated logs, different cluster IDs
+//	reset.go                    members that restarted without their data
+//	split.go, split_status.go   members that committed different entries
+//	keep.go                     which copy has every entry that the others have
 //
-// A figure from a log is a lower bound unless the node has had no leader since, because most
-// servers log nothing while they append.
+// An index from a log is a lower bound unless the node has had no leader since, because most servers log nothing while
+// they append.
 package stored

@@ -18,11 +18,11 @@ const mostCompared = 16
 
 // A Data holds the copies of one group's data, for advice on which to keep.
 type Data struct {
-	*Set
+	*replicaSet
 	HasDirectories bool
 }
 
-// Judge adds the claims from the newest status outputs and the stored data to ends. It appends a group for data directories
+// listClaims adds the claims from the newest status outputs and the stored data to ends. It appends a group for data directories
 // without logs, and returns the data by group index.
 func Judge(groups []raftdiag.Group, ends check.Endings, histories history.Histories, outputs []*raftdiag.Event,
 	o check.Options) ([]raftdiag.Group, map[int]Data) {
@@ -46,15 +46,15 @@ func Judge(groups []raftdiag.Group, ends check.Endings, histories history.Histor
 			continue
 		}
 		h, name := histories.FindGroup(g.Group)
-		set, outputs := New(h, name, g.Members, o), statuses.Read(own, g.Nodes, o)
+		set, outputs := newReplicaSet(h, name, g.Members, o), statuses.Read(own, g.Nodes, o)
 		for _, e := range own {
-			set.AddStatus(outputs.NameOf(e), e)
+			set.addStatus(outputs.NameOf(e), e)
 		}
 		if asked := generic.Filter(own, func(e *raftdiag.Event) bool { return !isStored(e) }); len(asked) > 0 {
 			ends[g.Group] = append(ends[g.Group], statuses.Read(asked, g.Nodes, o).JudgeEnd(g, logs, findLastChange(h))...)
 		}
 		isMismatch := logs != nil && answer.IsTrouble(&logs.Claim.Answer) && generic.Deref(logs.Claim.Cause) == "cluster-id-mismatch"
-		ends[g.Group] = append(ends[g.Group], set.Judge(isMismatch)...)
+		ends[g.Group] = append(ends[g.Group], set.listClaims(isMismatch)...)
 		data[i] = Data{set, slices.ContainsFunc(own, isStored)}
 	}
 	return groups, data
@@ -62,13 +62,13 @@ func Judge(groups []raftdiag.Group, ends check.Endings, histories history.Histor
 
 // Advise adds to an answer whose data to keep, where that may matter. a may be nil.
 func (s Data) Advise(a *raftdiag.Answer) {
-	if s.Set == nil || a == nil || a.Data != nil {
+	if s.replicaSet == nil || a == nil || a.Data != nil {
 		return
 	}
 	lacksQuorum := a.State == raftdiag.Down && causes.Has(generic.Deref(a.Cause), causes.LacksQuorum)
-	mayNeedRecovery := lacksQuorum || answer.IsTrouble(a) && s.HasFigures()
+	mayNeedRecovery := lacksQuorum || answer.IsTrouble(a) && s.hasEvidence()
 	if s.HasDirectories || mayNeedRecovery {
-		a.Data = s.Choose(a.State != raftdiag.Down && a.State != raftdiag.Open && a.Scope == raftdiag.ClusterScope)
+		a.Data = s.recommend(a.State != raftdiag.Down && a.State != raftdiag.Open && a.Scope == raftdiag.ClusterScope)
 	}
 }
 

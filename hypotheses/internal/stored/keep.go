@@ -13,12 +13,12 @@ const undecided = "The available data does not show which member is the most up 
 
 // recommend chooses whose data to keep when findRisk finds no risk. hasLeader is true if the group's last leader still
 // leads.
-func (s *Set) Choose(hasLeader bool) *raftdiag.Data {
+func (s *replicaSet) recommend(hasLeader bool) *raftdiag.Data {
 	keep, says := s.choose(hasLeader)
 	return s.newData(raftdiag.NoRisk, keep, says)
 }
 
-func (s *Set) choose(hasLeader bool) ([]*node, string) {
+func (s *replicaSet) choose(hasLeader bool) ([]*node, string) {
 	if hasLeader && s.h != nil && s.h.Groups[s.group] != nil {
 		if leaders := s.filter(func(n *node) bool {
 			isLeader := n.member != nil && n.member == s.h.Groups[s.group].Leader
@@ -28,12 +28,12 @@ func (s *Set) choose(hasLeader bool) ([]*node, string) {
 		}
 	}
 	// A node that is down or unreachable is compared only if its indexes are final.
-	var compared, left []*node
+	var compared, excluded []*node
 	for _, n := range s.nodes {
 		switch {
 		case n.IsEmpty() || !n.isVoter && !n.IsStored:
 		case n.IsOut && !n.IsCurrent, n.Damage != "" && !n.IsCurrent, n.member != nil && !n.IsStored && s.hasOnlyDirectories():
-			left = append(left, n)
+			excluded = append(excluded, n)
 		default:
 			compared = append(compared, n)
 		}
@@ -44,15 +44,15 @@ func (s *Set) choose(hasLeader bool) ([]*node, string) {
 	}
 	keep := generic.Filter(compared, func(n *node) bool {
 		return n.Damage == "" && !slices.ContainsFunc(compared, func(o *node) bool { return o != n && !n.Covers(&o.NodeData) }) &&
-			!slices.ContainsFunc(left, func(o *node) bool { return o.isAheadOf(n) })
+			!slices.ContainsFunc(excluded, func(o *node) bool { return o.isAheadOf(n) })
 	})
 	says := ""
 	switch {
 	case len(keep) == 0 && len(s.nodes) == 1 && s.nodes[0].Damage != "":
 		return nil, fmt.Sprintf("The only available copy is corrupt. On %s, %s.", name(s.nodes...), s.nodes[0].Damage)
-	case len(keep) == 0, len(compared) == 1 && !s.isConclusiveAlone(keep[0], left):
+	case len(keep) == 0, len(compared) == 1 && !s.isConclusiveAlone(keep[0], excluded):
 		return nil, undecided
-	case len(compared) == 1 && len(left) > 0 && !keep[0].IsStored:
+	case len(compared) == 1 && len(excluded) > 0 && !keep[0].IsStored:
 		says = fmt.Sprintf("Among the reachable voters, only %s has data.", name(keep...))
 	case len(compared) == 1:
 		says = fmt.Sprintf("These inputs show data only on %s.", name(keep...))
@@ -62,8 +62,8 @@ func (s *Set) choose(hasLeader bool) ([]*node, string) {
 		behind := generic.Filter(compared, func(n *node) bool { return !slices.Contains(keep, n) })
 		says = fmt.Sprintf("%s %s the newest data. Do not recover from %s.", subject(keep...), verb(keep, "has", "have"), name(behind...))
 	}
-	if len(left) > 0 {
-		says += fmt.Sprintf(" %s may hold newer entries.", subject(left...))
+	if len(excluded) > 0 {
+		says += fmt.Sprintf(" %s may hold newer entries.", subject(excluded...))
 	} else if n := s.countUnseenVoters(); n > 0 {
 		says += " Voters that are missing from these inputs may hold newer entries."
 	}
@@ -72,7 +72,7 @@ func (s *Set) choose(hasLeader bool) ([]*node, string) {
 
 // isConclusiveAlone reports whether n can be recommended although it is the only comparable copy. Without its data
 // directory, that takes its own log or output, and some knowledge of the other voters.
-func (s *Set) isConclusiveAlone(n *node, excluded []*node) bool {
+func (s *replicaSet) isConclusiveAlone(n *node, excluded []*node) bool {
 	if n.IsStored {
 		return true
 	}
@@ -93,13 +93,13 @@ func (n *node) isAheadOf(o *node) bool {
 }
 
 // hasOnlyDirectories reports whether there are several data directories, and no other source of final indexes.
-func (s *Set) hasOnlyDirectories() bool {
+func (s *replicaSet) hasOnlyDirectories() bool {
 	return len(s.filter(func(n *node) bool { return n.IsStored })) > 1 && !slices.ContainsFunc(s.nodes,
 		func(n *node) bool { return n.IsCurrent && !n.IsStored })
 }
 
 // countVoters returns how many voters the newest list has, or 0 if there is none.
-func (s *Set) countVoters() int {
+func (s *replicaSet) countVoters() int {
 	most := 0
 	for _, n := range s.nodes {
 		if n.stored != nil {
@@ -112,8 +112,8 @@ func (s *Set) countVoters() int {
 	return most
 }
 
-func (s *Set) hasOneVoter() bool { return s.countVoters() == 1 }
+func (s *replicaSet) hasOneVoter() bool { return s.countVoters() == 1 }
 
-func (s *Set) countUnseenVoters() int {
+func (s *replicaSet) countUnseenVoters() int {
 	return s.countVoters() - len(s.filter(func(n *node) bool { return n.isVoter }))
 }

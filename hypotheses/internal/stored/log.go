@@ -12,22 +12,22 @@ import (
 
 // A logReader follows the log of one node.
 type logReader struct {
-	*Set
+	*replicaSet
 	*node
-	id      string        // its member ID
-	led     *history.Fact // the line with the leader of its highest term
-	figure  *history.Fact // the line with its last index
-	applied *history.Fact // the line with its database's applied index at this start
-	started *history.Fact // the last start that logged its term and last index
-	file    *history.Fact // it found a recovery file, and has not finished starting yet
+	id            string        // its member ID
+	led           *history.Fact // the line with the leader of its highest term
+	lastIndexLine *history.Fact // the line with its last index
+	applied       *history.Fact // the line with its database's applied index at this start
+	started       *history.Fact // the last start that logged its term and last index
+	file          *history.Fact // it found a recovery file, and has not finished starting yet
 
 	dir, ledDir string // its data directory now, and when it logged led; empty if it does not log one
 }
 
 // readLog reads a node's newest term and indexes from its own log, or else from the vote requests that others received from
 // it.
-func (s *Set) readLog(n *node) {
-	r := &logReader{Set: s, node: n}
+func (s *replicaSet) readLog(n *node) {
+	r := &logReader{replicaSet: s, node: n}
 	for _, f := range s.h.FactsBy[n.member.Index] {
 		if f.Group == s.group {
 			r.read(f)
@@ -45,7 +45,7 @@ func (s *Set) readLog(n *node) {
 			break
 		}
 	}
-	n.IsCurrent = r.figure != nil && s.isFinal(n.member, r.figure)
+	n.IsCurrent = r.lastIndexLine != nil && s.isFinal(n.member, r.lastIndexLine)
 	if !n.IsCurrent && generic.Deref(n.LastIndex) == 0 {
 		n.LastIndex, n.Commit, n.Applied, n.From = nil, nil, nil, nil // any entries that it has arrived later
 	}
@@ -89,14 +89,14 @@ func (r *logReader) read(f *history.Fact) {
 }
 
 // wasMember reports whether a member took part in a cluster with a leader before the start that a line belongs to.
-func (s *Set) wasMember(m *history.Member, f *history.Fact) bool {
+func (s *replicaSet) wasMember(m *history.Member, f *history.Fact) bool {
 	before := f.At - s.h.Timeouts(history.AtOnce)
 	isLinked := slices.ContainsFunc(history.Between(s.h.FactsAbout[m.Index], 0, before), (*history.Fact).IsConnectionLoss)
 	return slices.ContainsFunc(history.Between(s.h.FactsBy[m.Index], 0, before), knowsLeader) || isLinked && s.h.FirstLeaderAt < before
 }
 
-func namesCluster(said []*history.Fact) bool {
-	return slices.ContainsFunc(said, func(f *history.Fact) bool { return f.What() == raftdiag.InCluster })
+func namesCluster(facts []*history.Fact) bool {
+	return slices.ContainsFunc(facts, func(f *history.Fact) bool { return f.What() == raftdiag.InCluster })
 }
 
 func knowsLeader(f *history.Fact) bool {
@@ -108,7 +108,7 @@ func (r *logReader) setLast(f *history.Fact, index raftdiag.Index, term *uint64)
 	if term != nil || r.LastIndex == nil || *r.LastIndex != uint64(index) {
 		r.LastTerm = term
 	}
-	r.figure, r.LastIndex, r.From = f, new(uint64(index)), locate(f.Pos)
+	r.lastIndexLine, r.LastIndex, r.From = f, new(uint64(index)), locate(f.Pos)
 }
 
 // readIdentity handles the line in which a starting node logs its member ID and cluster ID.
@@ -129,7 +129,7 @@ func (r *logReader) readIdentity(f *history.Fact) {
 	if f.Has(raftdiag.HasIndex) {
 		r.force.commit = uint64(f.Index)
 	}
-	if r.figure != nil && !r.hasKnownLeaderBetween(r.member, r.figure, f.Seq) {
+	if r.lastIndexLine != nil && !r.hasKnownLeaderBetween(r.member, r.lastIndexLine, f.Seq) {
 		r.force.last = *r.LastIndex
 	}
 }
@@ -168,7 +168,7 @@ func (r *logReader) readStart(f *history.Fact) {
 	if r.started = f; f.Has(raftdiag.HasCommit) {
 		r.Commit, r.commitLine = new(uint64(f.Commit)), locate(f.Pos)
 	}
-	r.Applied, r.Damage, r.isCutShort = nil, "", false
+	r.Applied, r.Damage, r.isTruncated = nil, "", false
 	if r.applied != nil {
 		r.Applied, r.applied = new(uint64(r.applied.Applied)), nil
 		r.compareWithDatabase(locate(f.Pos))
@@ -189,7 +189,7 @@ func (n *node) compareWithDatabase(at *raftdiag.Where) {
 	if last := generic.Deref(n.LastIndex); last == 0 || generic.Deref(n.Applied) <= last {
 		return
 	}
-	if n.isCutShort = true; n.Damage == "" {
+	if n.isTruncated = true; n.Damage == "" {
 		n.Damage, n.damageLine = fmt.Sprintf("the log ends at entry %d, but the database has applied entry %d", *n.LastIndex, *n.Applied), at
 	}
 }
@@ -201,7 +201,7 @@ func (r *logReader) noteEmptyStart(f *history.Fact) {
 }
 
 // hasKnownLeaderBetween reports whether m knows a leader between the line after and the sequence number until.
-func (s *Set) hasKnownLeaderBetween(m *history.Member, after *history.Fact, until int) bool {
+func (s *replicaSet) hasKnownLeaderBetween(m *history.Member, after *history.Fact, until int) bool {
 	return slices.ContainsFunc(history.Between(s.h.FactsBy[m.Index], after.At, history.Forever), func(f *history.Fact) bool {
 		isBetween := after.Seq < f.Seq && f.Seq < until
 		return isBetween && f.Group == s.group && knowsLeader(f)
@@ -210,7 +210,7 @@ func (s *Set) hasKnownLeaderBetween(m *history.Member, after *history.Fact, unti
 
 // isFinal reports whether m received no entry after f. Many followers do not log their leader, so silence is no evidence: f
 // must be among the member's last lines.
-func (s *Set) isFinal(m *history.Member, f *history.Fact) bool {
+func (s *replicaSet) isFinal(m *history.Member, f *history.Fact) bool {
 	h := s.h
 	soon := h.Timeouts(history.Missed)
 	later := generic.Filter(history.Between(h.FactsBy[m.Index], f.At, history.Forever), func(x *history.Fact) bool {

@@ -16,7 +16,7 @@ const checkDataDirectory = "Unless the reset was intended, " +
 
 // findReset finds members that lost their data and elected a leader among themselves, while
 // another voter may still have the old data.
-func (s *Set) findReset() *Risk {
+func (s *replicaSet) findReset() *dataRisk {
 	reset := s.filter(func(n *node) bool { return n.reset != nil && n.reset.reusedTerm != nil && n.isVoter })
 	if !slices.ContainsFunc(reset, func(n *node) bool { return n.reset.isOtherElection() }) || !s.h.IsAligned {
 		return nil
@@ -46,7 +46,7 @@ func (s *Set) findReset() *Risk {
 	if x.start.Last > 0 {
 		how = "with older data"
 	}
-	r := &Risk{Cause: "log-lost", Violation: "log-lost", Certainty: raftdiag.Proven,
+	r := &dataRisk{Cause: "log-lost", Violation: "log-lost", Certainty: raftdiag.Proven,
 		Nodes: listNames(reset), Since: s.h.FormatStamp(x.start.At),
 		Because: fmt.Sprintf("%s had reached term %d, then restarted at term %d with last index %d.",
 			subject(first), x.before.Term, x.start.Term, x.start.Last),
@@ -80,9 +80,9 @@ func (s *Set) findReset() *Risk {
 
 // describeEmptyRestart returns the risk for a restart of every member without data. That may be intended, so it is not a
 // violation.
-func (s *Set) describeEmptyRestart(reset []*node, first *node) *Risk {
+func (s *replicaSet) describeEmptyRestart(reset []*node, first *node) *dataRisk {
 	x := first.reset
-	return &Risk{Cause: "log-lost", Certainty: raftdiag.Likely, Nodes: listNames(reset), Since: s.h.FormatStamp(x.start.At),
+	return &dataRisk{Cause: "log-lost", Certainty: raftdiag.Likely, Nodes: listNames(reset), Since: s.h.FormatStamp(x.start.At),
 		Headline: subject(reset...) + " restarted without data and bootstrapped again, so the cluster lacks all earlier writes.",
 		Because: fmt.Sprintf("%s had reached term %d, then restarted at term %d with an empty log.",
 			subject(first), x.before.Term, x.start.Term),
@@ -101,7 +101,7 @@ func (x *reset) isOtherElection() bool {
 
 // findEmptyMajority finds a majority of the voters that restarted without data before any of them could catch up, where
 // one of them then became the leader. It serves logs without terms, in which findReset has nothing to compare.
-func (s *Set) findEmptyMajority() *Risk {
+func (s *replicaSet) findEmptyMajority() *dataRisk {
 	empty := s.filter(func(n *node) bool { return n.isVoter && n.lostState != nil })
 	if len(empty) < 2 || !s.h.IsAligned {
 		return nil
@@ -118,7 +118,7 @@ func (s *Set) findEmptyMajority() *Risk {
 	if !areMajority || !includeLeader {
 		return nil
 	}
-	r := &Risk{Cause: "log-lost", Certainty: raftdiag.Likely, Nodes: listNames(empty), Since: s.h.FormatStamp(last.At),
+	r := &dataRisk{Cause: "log-lost", Certainty: raftdiag.Likely, Nodes: listNames(empty), Since: s.h.FormatStamp(last.At),
 		Headline: subject(empty...) + " restarted without data and elected a leader, so the earlier writes are probably lost.",
 		Because:  "They lost their stored state together. Their leader lacks committed writes, and overwrites the other replicas.",
 		Data:     s.newData(raftdiag.DataLost, nil, "Only the previous data directories, or a backup, are sure to have the earlier writes."),

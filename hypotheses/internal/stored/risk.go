@@ -12,7 +12,7 @@ import (
 )
 
 // A dataRisk describes lost, diverged or forced data, in the fields of an answer.
-type Risk struct {
+type dataRisk struct {
 	Data      *raftdiag.Data
 	Cause     string
 	Violation string // the safety property that is broken; empty unless lines prove it
@@ -27,18 +27,18 @@ type Risk struct {
 }
 
 // findRisk returns the most serious risk, or nil. For isMismatch, see listClaims.
-func (s *Set) findRisk(isMismatch bool) *Risk {
+func (s *replicaSet) findRisk(isMismatch bool) *dataRisk {
 	return cmp.Or(s.findSoleLeaders(), s.findTakeover(), s.findReset(), s.findEmptyMajority(), s.findForce(), s.findConflict(),
-		s.findLeaderBehind(), s.findSharedLeaderID(), s.findOtherCluster(isMismatch), s.findCutLog())
+		s.findLeaderBehind(), s.findSharedLeaderID(), s.findOtherCluster(isMismatch), s.findTruncatedLog())
 }
 
 // findForce finds a node that was forced to form a new cluster while others had more entries.
-func (s *Set) findForce() *Risk {
+func (s *replicaSet) findForce() *dataRisk {
 	for _, n := range s.filter(func(n *node) bool { return n.force != nil && n.force.commit > 0 }) {
 		x := n.force
 		dropped := s.filter(func(o *node) bool { return o != n && s.isLeftBehind(o, n) })
 		ahead := generic.Filter(dropped, func(o *node) bool { return generic.Deref(o.Commit) > x.commit })
-		r := &Risk{Cause: "forced-new-cluster", Violation: "committed-conflict", Certainty: raftdiag.Proven,
+		r := &dataRisk{Cause: "forced-new-cluster", Violation: "committed-conflict", Certainty: raftdiag.Proven,
 			Nodes: []string{n.Node}, Since: s.h.FormatStamp(x.line.At), Proof: s.quote(locate(x.line.Pos), "")}
 		if len(ahead) > 0 {
 			most := slices.MaxFunc(ahead, func(a, b *node) int { return cmp.Compare(*a.Commit, *b.Commit) })
@@ -75,7 +75,7 @@ func (s *Set) findForce() *Risk {
 }
 
 // hasRunForced reports whether a forced node kept logging for some time, or another node learned that it was removed.
-func (s *Set) hasRunForced(n *node) bool {
+func (s *replicaSet) hasRunForced(n *node) bool {
 	at := n.force.line.At
 	return n.member.LastLineAt()-at >= s.h.Timeouts(history.Missed) ||
 		slices.ContainsFunc(history.Between(s.h.Facts, at, history.Forever), func(f *history.Fact) bool {
@@ -84,7 +84,7 @@ func (s *Set) hasRunForced(n *node) bool {
 }
 
 // isLeftBehind reports whether o's data belongs to the cluster that the forced node has left.
-func (s *Set) isLeftBehind(o, forced *node) bool {
+func (s *replicaSet) isLeftBehind(o, forced *node) bool {
 	if o.ClusterID != "" && o.ClusterID != forced.ClusterID {
 		return false
 	}
@@ -111,7 +111,7 @@ func lists(dir, other *raftdiag.Event) bool {
 }
 
 // findConflict finds two data directories of one cluster that cannot both be right.
-func (s *Set) findConflict() *Risk {
+func (s *replicaSet) findConflict() *dataRisk {
 	stored := s.filter(func(n *node) bool { return n.stored != nil })
 	for i, a := range stored {
 		for _, b := range stored[i+1:] {
@@ -119,7 +119,7 @@ func (s *Set) findConflict() *Risk {
 			if why == "" || a.ClusterID != b.ClusterID {
 				continue
 			}
-			r := &Risk{Cause: "committed-conflict", Violation: "committed-conflict", Certainty: raftdiag.Proven,
+			r := &dataRisk{Cause: "committed-conflict", Violation: "committed-conflict", Certainty: raftdiag.Proven,
 				Nodes: listNames([]*node{a, b}), Because: why,
 				Headline: fmt.Sprintf("%s hold different data, and a higher term or index does not show which is correct.", subject(a, b)),
 				Proof: slices.Concat(s.quote(&raftdiag.Where{Source: a.stored.Pos.Source, Line: x.Line}, ""),
@@ -140,7 +140,7 @@ func (s *Set) findConflict() *Risk {
 func findConflictingRuns(a, b *node) (x, y raftdiag.TermRun, why string) {
 	committed := raftdiag.Index(min(max(generic.Deref(a.Commit), generic.Deref(a.Applied)),
 		max(generic.Deref(b.Commit), generic.Deref(b.Applied))))
-	if a.isCutShort || b.isCutShort {
+	if a.isTruncated || b.isTruncated {
 		committed = 0
 	}
 	for _, x := range a.stored.Status.Stored.Terms {
@@ -160,7 +160,7 @@ func findConflictingRuns(a, b *node) (x, y raftdiag.TermRun, why string) {
 
 // findOtherCluster finds members with different cluster IDs. The larger side need not be the original: only a node's own
 // history shows that it is the one that left.
-func (s *Set) findOtherCluster(isMismatch bool) *Risk {
+func (s *replicaSet) findOtherCluster(isMismatch bool) *dataRisk {
 	sides := map[string][]*node{}
 	for _, n := range s.filter(func(n *node) bool { return n.ClusterID != "" && (isMismatch || n.answered) }) {
 		sides[n.ClusterID] = append(sides[n.ClusterID], n)
@@ -170,25 +170,25 @@ func (s *Set) findOtherCluster(isMismatch bool) *Risk {
 	}
 	ids := generic.SortedKeys(sides)
 	slices.SortStableFunc(ids, func(a, b string) int { return len(sides[a]) - len(sides[b]) })
-	odd, most := sides[ids[0]], sides[ids[len(ids)-1]]
-	r := &Risk{Cause: "cluster-id-mismatch", Certainty: raftdiag.Proven,
-		Proof: slices.Concat(s.quote(odd[0].clusterLine, ""), s.quote(most[0].clusterLine, ""))}
+	smallest, most := sides[ids[0]], sides[ids[len(ids)-1]]
+	r := &dataRisk{Cause: "cluster-id-mismatch", Certainty: raftdiag.Proven,
+		Proof: slices.Concat(s.quote(smallest[0].clusterLine, ""), s.quote(most[0].clusterLine, ""))}
 	var parts []string
 	for _, id := range ids {
 		parts = append(parts, fmt.Sprintf("%s %s in cluster %s.", subject(sides[id]...), verb(sides[id], "is", "are"), id))
 	}
 	r.Headline, r.Because = "The members belong to different clusters, and each side has its own data.", strings.Join(parts, " ")
-	if len(odd) < len(most) {
-		r.Nodes = listNames(odd)
+	if len(smallest) < len(most) {
+		r.Nodes = listNames(smallest)
 	}
 	hasMoved := func(n *node) bool { return n.formerCluster != "" }
-	hasOneMinority := len(ids) == 2 && len(odd) < len(most)
-	cameFromMajority := !slices.ContainsFunc(odd, func(n *node) bool { return n.formerCluster != ids[1] })
+	hasOneMinority := len(ids) == 2 && len(smallest) < len(most)
+	cameFromMajority := !slices.ContainsFunc(smallest, func(n *node) bool { return n.formerCluster != ids[1] })
 	if hasOneMinority && cameFromMajority && !slices.ContainsFunc(most, hasMoved) {
 		r.Headline = fmt.Sprintf("%s %s left the cluster of %s and started with different data.",
-			subject(odd...), verb(odd, "has", "have"), name(most...))
+			subject(smallest...), verb(smallest, "has", "have"), name(most...))
 		r.Data = s.newData(raftdiag.DataDiverged, most,
-			fmt.Sprintf("%s still have the cluster's data. Writes that %s accepted since then exist only there.", subject(most...), name(odd...)))
+			fmt.Sprintf("%s still have the cluster's data. Writes that %s accepted since then exist only there.", subject(most...), name(smallest...)))
 		return r
 	}
 	r.Data = s.newData(raftdiag.DataDiverged, nil,
@@ -199,13 +199,13 @@ func (s *Set) findOtherCluster(isMismatch bool) *Risk {
 
 // findTruncatedLog finds a single-voter cluster whose log ends before its database's applied index. With other voters, a
 // leader would send the entries again.
-func (s *Set) findCutLog() *Risk {
-	cut := s.filter(func(n *node) bool { return n.isCutShort && !n.Forced })
+func (s *replicaSet) findTruncatedLog() *dataRisk {
+	cut := s.filter(func(n *node) bool { return n.isTruncated && !n.Forced })
 	if len(cut) != 1 || !s.hasOneVoter() || len(s.filter(func(n *node) bool { return n.LastIndex != nil || n.ClusterID != "" })) > 1 {
 		return nil
 	}
 	n := cut[0]
-	return &Risk{Cause: "log-corrupt", Certainty: raftdiag.Proven, Nodes: []string{n.Node}, Proof: s.quote(n.damageLine, ""),
+	return &dataRisk{Cause: "log-corrupt", Certainty: raftdiag.Proven, Nodes: []string{n.Node}, Proof: s.quote(n.damageLine, ""),
 		Headline: fmt.Sprintf("The log of %s is truncated, and no other member has the lost entries.", name(n)),
 		Because: fmt.Sprintf("The log ends at entry %d, but the database has applied entry %d. "+
 			"New writes reuse the indexes in between and may never be applied.", *n.LastIndex, *n.Applied),
@@ -214,7 +214,7 @@ func (s *Set) findCutLog() *Risk {
 }
 
 // findForced returns the nodes that were forced to form a cluster, with the first such line.
-func (s *Set) findForced() ([]string, []raftdiag.Quote) {
+func (s *replicaSet) findForced() ([]string, []raftdiag.Quote) {
 	forced := s.filter(func(n *node) bool { return n.force != nil && n.force.commit > 0 })
 	if len(forced) == 0 {
 		return nil, nil
@@ -223,7 +223,7 @@ func (s *Set) findForced() ([]string, []raftdiag.Quote) {
 }
 
 // findDamage returns the nodes whose data directories are corrupt, a description for the first of them, and the evidence.
-func (s *Set) findDamage() (nodes []string, says string, proof []raftdiag.Quote) {
+func (s *replicaSet) findDamage() (nodes []string, says string, proof []raftdiag.Quote) {
 	damaged := s.filter(func(n *node) bool { return n.IsStored && n.stored.Status.Stored.Damage != "" })
 	for _, n := range damaged {
 		says, proof = cmp.Or(says, fmt.Sprintf("On %s, %s.", name(n), n.Damage)), append(proof, s.quote(n.damageLine, "")...)

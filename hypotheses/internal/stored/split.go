@@ -12,29 +12,29 @@ import (
 // Data is split when members of one cluster have each committed entries that the others lack. This file finds that in logs.
 
 // newSplit returns the risk of split data. keep is the side with the cluster's history, if there is one.
-func (s *Set) newSplit(cause string, nodes, keep []*node) *Risk {
+func (s *replicaSet) newSplit(cause string, nodes, keep []*node) *dataRisk {
 	says := "Each side may have acknowledged writes that the others lack."
 	if len(keep) > 0 {
 		says = fmt.Sprintf("Only %s %s the earlier writes. Later writes may exist only on %s.",
 			name(keep...), verb(keep, "has", "have"), name(nodes...))
 	}
-	return &Risk{Cause: cause, Violation: "committed-conflict", Certainty: raftdiag.Proven, Nodes: listNames(nodes),
+	return &dataRisk{Cause: cause, Violation: "committed-conflict", Certainty: raftdiag.Proven, Nodes: listNames(nodes),
 		Data: s.newData(raftdiag.DataDiverged, keep, says), Now: "Stop the clients first."}
 }
 
 // listLastRun returns a running node's facts about the group since its last start.
-func (s *Set) listLastRun(n *node) []*history.Fact {
+func (s *replicaSet) listLastRun(n *node) []*history.Fact {
 	if n.member == nil || !n.isRunning || !s.h.IsAligned {
 		return nil
 	}
-	said := s.h.FactsBy[n.member.Index]
-	start := generic.LastIndex(said, func(f *history.Fact) bool { return f.BeginsRun })
-	return generic.Filter(said[max(start, 0):], func(f *history.Fact) bool { return f.Group == s.group })
+	facts := s.h.FactsBy[n.member.Index]
+	start := generic.LastIndex(facts, func(f *history.Fact) bool { return f.BeginsRun })
+	return generic.Filter(facts[max(start, 0):], func(f *history.Fact) bool { return f.Group == s.group })
 }
 
 // findSoleElection returns the line in which a run became the leader as the only voter, and the lines after it.
 // It returns nil if the node has since followed another.
-func (s *Set) findSoleElection(run []*history.Fact) (won *history.Fact, later []*history.Fact) {
+func (s *replicaSet) findSoleElection(run []*history.Fact) (won *history.Fact, later []*history.Fact) {
 	voters := 0
 	for i, f := range run {
 		if _, size := s.h.ListedVoters(f); size > 0 {
@@ -51,7 +51,7 @@ func (s *Set) findSoleElection(run []*history.Fact) (won *history.Fact, later []
 }
 
 // findSoleLeaders finds former members of one cluster that each lead a cluster of one, and have committed in it.
-func (s *Set) findSoleLeaders() *Risk {
+func (s *replicaSet) findSoleLeaders() *dataRisk {
 	var sides []*node
 	var elections []*history.Fact
 	for _, n := range s.nodes {
@@ -76,7 +76,7 @@ func (s *Set) findSoleLeaders() *Risk {
 }
 
 // wereOneCluster reports whether some line lists all of the nodes as voters.
-func (s *Set) wereOneCluster(nodes []*node) bool {
+func (s *replicaSet) wereOneCluster(nodes []*node) bool {
 	return slices.ContainsFunc(s.h.Facts, func(f *history.Fact) bool {
 		voters, _ := s.h.ListedVoters(f)
 		return f.Group == s.group && !slices.ContainsFunc(nodes, func(n *node) bool { return !slices.Contains(voters, n.member) })
@@ -85,7 +85,7 @@ func (s *Set) wereOneCluster(nodes []*node) bool {
 
 // shareOneEntry reports whether the nodes have one cluster ID and a stored address that is not their own, as after
 // a restore without a member list.
-func (s *Set) shareOneEntry(nodes []*node) bool {
+func (s *replicaSet) shareOneEntry(nodes []*node) bool {
 	return !slices.ContainsFunc(nodes, func(n *node) bool {
 		start, _ := s.h.FindOutdatedEntry(n.member)
 		return start == nil || n.ClusterID == "" || n.ClusterID != nodes[0].ClusterID
@@ -94,7 +94,7 @@ func (s *Set) shareOneEntry(nodes []*node) bool {
 
 // findTakeover finds a node that elected itself as the only voter while the others had a leader, and that this leader
 // then followed without a restart. Their logs have no common history, and Raft does not notice if the terms match.
-func (s *Set) findTakeover() *Risk {
+func (s *replicaSet) findTakeover() *dataRisk {
 	for _, n := range s.filter(func(n *node) bool { return !n.Forced }) {
 		run := s.listLastRun(n)
 		won, _ := s.findSoleElection(run)

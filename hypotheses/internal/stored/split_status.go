@@ -12,7 +12,7 @@ import (
 )
 
 // findLeaderBehind finds a leader whose status, taken after that of its followers, lacks entries that they have committed.
-func (s *Set) findLeaderBehind() *Risk {
+func (s *replicaSet) findLeaderBehind() *dataRisk {
 	for _, n := range s.filter(func(n *node) bool { return len(n.statuses) > 0 }) {
 		leader := n.statuses[len(n.statuses)-1]
 		ahead := s.filter(func(o *node) bool { return o != n && o.ClusterID == n.ClusterID && o.staysAheadOf(leader) })
@@ -52,7 +52,7 @@ const defaultEtcdID = "8e9e05c52164694d"
 
 // findSharedLeaderID finds endpoints that lead under one member ID. They are several processes if the commit index
 // decreases within one output, and probably so if the ID is the default.
-func (s *Set) findSharedLeaderID() (likely *Risk) {
+func (s *replicaSet) findSharedLeaderID() (likely *dataRisk) {
 	for _, n := range s.nodes {
 		led := generic.Filter(n.statuses, func(e *raftdiag.Event) bool { return e.Role == raftdiag.Leader && findHost(e) != "" })
 		for i := 1; i < len(led); i++ {

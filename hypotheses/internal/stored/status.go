@@ -9,7 +9,7 @@ import (
 
 // addStatus records the terms and indexes from the named node's status output or data directory. A directory overrides all
 // other sources, and an output overrides older log lines.
-func (s *Set) AddStatus(nodeName string, e *raftdiag.Event) {
+func (s *replicaSet) addStatus(nodeName string, e *raftdiag.Event) {
 	y := e.Status
 	i := slices.IndexFunc(s.nodes, func(n *node) bool { return n.Node == nodeName })
 	showsData := y.Failed == "" && (y.Cluster != "" || e.Set&(raftdiag.HasLast|raftdiag.HasCommit) != 0)
@@ -55,13 +55,13 @@ func (s *Set) AddStatus(nodeName string, e *raftdiag.Event) {
 		return
 	}
 	n.stored, n.IsStored, n.IsCurrent = e, true, e.Has(raftdiag.HasLast) && !y.Stored.IsPartial
-	n.Damage, n.isCutShort = y.Stored.Damage, false
+	n.Damage, n.isTruncated = y.Stored.Damage, false
 	n.damageLine = &raftdiag.Where{Source: e.Pos.Source, Line: cmp.Or(y.Stored.DamageLine, e.Pos.Line)}
 	n.compareWithDatabase(at)
 }
 
 // isOutdated reports whether n's log shows a restart, an outage or a higher index after the output e.
-func (s *Set) isOutdated(n *node, e *raftdiag.Event) bool {
+func (s *replicaSet) isOutdated(n *node, e *raftdiag.Event) bool {
 	if n.member == nil || !n.member.HasLog() {
 		return false
 	}
