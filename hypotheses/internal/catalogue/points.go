@@ -52,5 +52,6 @@ type kinds = []raftdiag.Kind
 
 func newPoint(name string, needs kinds, gates ...timeline.Gate) *Hypothesis {
 	r := causes.Get(name)
-	return &Hypothesis{ID: r.ID, Name: name, Title: r.Title, Doc: r.Doc, Needs: needs, Lines: r.Needs, Gates: gates, Remedy: r.Remedy, Ask: r.Ask}
+	return &Hypothesis{ID: r.ID, Name: name, Title: r.Title, Doc: r.Doc, Needs: needs, Lines: r.Needs,
+		Gates: gates, Remedy: r.Remedy, Ask: r.Ask}
 }

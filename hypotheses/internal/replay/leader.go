@@ -49,7 +49,7 @@ func (f *follower) store(i index, at line) {
 // lead notes that n acts as the leader of the term t. It returns nil if that term is over for n.
 func (r *replay) lead(n *node, t term, action Part) *leadership {
 	if t < n.term {
-		if n.raised.handler != "" && r.now-n.raised.time > minTimeout { // within that time, the request may have been built before the term changed
+		if n.raised.handler != "" && r.now-n.raised.time > minTimeout { // until then, the request may predate the new term
 			r.deviate(n, oldTermKept, deviation{also: n.raised.handler, got: entry{term: t}, want: entry{term: n.term},
 				because: n.raised.at, site: n.raised.at, isIdle: n.shown.term > t})
 		}

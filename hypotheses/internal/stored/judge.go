@@ -22,7 +22,7 @@ type Data struct {
 	HasDirectories bool
 }
 
-// listClaims adds the claims from the newest status outputs and the stored data to ends. It appends a group for data directories
+// Judge adds the claims from the newest status outputs and the stored data to ends. It appends a group for data directories
 // without logs, and returns the data by group index.
 func Judge(groups []raftdiag.Group, ends check.Endings, histories history.Histories, outputs []*raftdiag.Event,
 	o check.Options) ([]raftdiag.Group, map[int]Data) {

@@ -47,7 +47,7 @@ func (s *replicaSet) readLog(n *node) {
 	}
 	n.IsCurrent = r.lastIndexLine != nil && s.isFinal(n.member, r.lastIndexLine)
 	if !n.IsCurrent && generic.Deref(n.LastIndex) == 0 {
-		n.LastIndex, n.Commit, n.Applied, n.From = nil, nil, nil, nil // any entries that it has arrived later
+		n.LastIndex, n.Commit, n.Applied, n.From = nil, nil, nil, nil // it may have received entries since it was empty
 	}
 	if f := s.h.FindDeath(n.member); f != nil && f.Trouble == raftdiag.Corrupted {
 		n.Damage, n.damageLine = "the process exited because it cannot read its data", locate(f.Pos)

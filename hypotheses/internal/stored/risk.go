@@ -188,7 +188,8 @@ func (s *replicaSet) findOtherCluster(isMismatch bool) *dataRisk {
 		r.Headline = fmt.Sprintf("%s %s left the cluster of %s and started with different data.",
 			subject(smallest...), verb(smallest, "has", "have"), name(most...))
 		r.Data = s.newData(raftdiag.DataDiverged, most,
-			fmt.Sprintf("%s still have the cluster's data. Writes that %s accepted since then exist only there.", subject(most...), name(smallest...)))
+			fmt.Sprintf("%s still have the cluster's data. Writes that %s accepted since then exist only there.",
+				subject(most...), name(smallest...)))
 		return r
 	}
 	r.Data = s.newData(raftdiag.DataDiverged, nil,
