@@ -50,18 +50,18 @@ type Change struct {
 }
 
 // Compare compares two runs. A stage counts as slower from least on.
-func Compare(good, bad *Run, least time.Duration) *Result {
+func Compare(good, bad *Run, minSlowdown time.Duration) *Result {
 	r := &Result{Schema: Schema, Good: side(good), Bad: side(bad), Groups: []Group{}, Notes: []string{}}
 	measured := false
 	for _, p := range pairs(good.report.Groups, bad.report.Groups) {
 		g := Group{Group: cmp.Or(p.bad, p.good).Group, Verdicts: changes(p.good, p.bad), Slower: []Stage{}}
 		if p.bad != nil {
-			a, b := &way{}, bad.ways[p.bad.Group]
+			a, b := &groupStats{}, bad.stats[p.bad.Group]
 			if p.good != nil {
-				a = good.ways[p.good.Group]
+				a = good.stats[p.good.Group]
 			}
 			measured = measured || a.entries > 0 && b.entries > 0
-			g.Slower = slower(a, b, least)
+			g.Slower = slower(a, b, minSlowdown)
 			g.First = diverges(p, a, b)
 		}
 		if len(g.Verdicts) > 0 || len(g.Slower) > 0 || g.First != nil {
@@ -89,15 +89,15 @@ type pair struct{ good, bad *raftdiag.Group }
 // pairs matches groups by name. Where no name is in both runs, groups are matched in
 // their order: names may be made anew for each run.
 func pairs(good, bad []raftdiag.Group) []pair {
-	places := make(map[string]int, len(good))
+	indexes := make(map[string]int, len(good))
 	for i, g := range good {
-		places[g.Group] = i
+		indexes[g.Group] = i
 	}
-	renamed := !slices.ContainsFunc(bad, func(g raftdiag.Group) bool { _, ok := places[g.Group]; return ok })
+	renamed := !slices.ContainsFunc(bad, func(g raftdiag.Group) bool { _, ok := indexes[g.Group]; return ok })
 	var out []pair
 	taken := make([]bool, len(good))
 	for i := range bad {
-		k, ok := places[bad[i].Group]
+		k, ok := indexes[bad[i].Group]
 		if renamed {
 			k, ok = i, i < len(good)
 		}

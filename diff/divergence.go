@@ -28,17 +28,17 @@ type Passed struct {
 
 // diverges finds the first incident of BAD that GOOD does not have. One that cost
 // writes comes before one that did not.
-func diverges(p pair, good, bad *way) *Divergence {
+func diverges(p pair, good, bad *groupStats) *Divergence {
 	if p.bad.Verdict == raftdiag.Healthy {
 		return nil
 	}
-	known, well := findings(p.good), p.good == nil || p.good.Verdict == raftdiag.Healthy
+	known, isGoodHealthy := findings(p.good), p.good == nil || p.good.Verdict == raftdiag.Healthy
 	var first *raftdiag.Episode
 	for i := range p.bad.Episodes {
 		e := &p.bad.Episodes[i]
-		fresh := slices.ContainsFunc(names(e), func(n string) bool { return !slices.Contains(known, n) }) ||
-			len(names(e)) == 0 && well // an undecided one
-		if fresh && (first == nil || first.Impact == raftdiag.NoImpact && e.Impact != raftdiag.NoImpact) {
+		isNew := slices.ContainsFunc(names(e), func(n string) bool { return !slices.Contains(known, n) }) ||
+			len(names(e)) == 0 && isGoodHealthy // an undecided one
+		if isNew && (first == nil || first.Impact == raftdiag.NoImpact && e.Impact != raftdiag.NoImpact) {
 			first = e
 		}
 	}
@@ -49,7 +49,7 @@ func diverges(p pair, good, bad *way) *Divergence {
 		Bad: first.Summary, Followers: passed(first.Followers)}
 	if first.Index != nil && *first.Index > 0 {
 		d.Index = first.Index
-		d.Good = good.entry(raftdiag.Index(*d.Index), bad.place(d.Term))
+		d.Good = good.entry(raftdiag.Index(*d.Index), bad.ordinal(d.Term))
 	}
 	if d.Good == "" && p.good != nil {
 		d.Good = leadership(p, d.Term)
@@ -79,16 +79,16 @@ func passed(places []raftdiag.Place) []Passed {
 }
 
 // place is the number of a term among those with entries, or -1.
-func (w *way) place(term *uint64) int {
+func (w *groupStats) ordinal(term *uint64) int {
 	return slices.IndexFunc(w.terms, func(s span) bool { return term != nil && s.term == *term })
 }
 
 // entry says what became of the entry at an index in the term at a place.
-func (w *way) entry(i raftdiag.Index, place int) string {
-	if place < 0 || place >= len(w.terms) {
+func (w *groupStats) entry(i raftdiag.Index, ordinal int) string {
+	if ordinal < 0 || ordinal >= len(w.terms) {
 		return ""
 	}
-	switch s := w.terms[place]; {
+	switch s := w.terms[ordinal]; {
 	case s.committed >= i:
 		return fmt.Sprintf("entry %d of term %d committed", i, s.term)
 	case s.committed > 0:
@@ -104,12 +104,12 @@ func leadership(p pair, term *uint64) string {
 		return slices.DeleteFunc(slices.Clone(rows), func(t raftdiag.TermRow) bool { return t.Leader == nil })
 	}
 	good, bad := led(p.good.Ledgers.Leadership), led(p.bad.Ledgers.Leadership)
-	place := slices.IndexFunc(bad, func(t raftdiag.TermRow) bool { return term != nil && t.Term == *term })
-	if place < 0 || place >= len(good) {
-		place = len(good) - 1
+	ordinal := slices.IndexFunc(bad, func(t raftdiag.TermRow) bool { return term != nil && t.Term == *term })
+	if ordinal < 0 || ordinal >= len(good) {
+		ordinal = len(good) - 1
 	}
-	if place >= 0 && good[place].Ended == raftdiag.LogEnd {
-		return fmt.Sprintf("the leader of term %d served until the end of the logs", good[place].Term)
+	if ordinal >= 0 && good[ordinal].Ended == raftdiag.LogEnd {
+		return fmt.Sprintf("the leader of term %d served until the end of the logs", good[ordinal].Term)
 	}
 	return ""
 }

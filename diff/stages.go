@@ -45,18 +45,18 @@ type sample struct {
 	stride, seen int
 }
 
-const largest = 1 << 16 // of a sample
+const maxSamples = 1 << 16 // of a sample
 
 func (s *sample) add(d time.Duration) {
 	s.stride = max(s.stride, 1)
 	if s.seen++; s.seen%s.stride != 0 {
 		return
 	}
-	if len(s.times) == largest {
-		for i := range largest / 2 {
+	if len(s.times) == maxSamples {
+		for i := range maxSamples / 2 {
 			s.times[i] = s.times[2*i+1]
 		}
-		s.times = s.times[:largest/2]
+		s.times = s.times[:maxSamples/2]
 		s.stride *= 2
 		if s.seen%s.stride != 0 {
 			return
@@ -76,7 +76,7 @@ func (s *sample) sum() Times {
 }
 
 // grain is how fine the stamps are that times were measured with.
-func grain(list []time.Duration) time.Duration {
+func resolution(list []time.Duration) time.Duration {
 	for _, unit := range []time.Duration{time.Second, time.Millisecond, time.Microsecond} {
 		if !slices.ContainsFunc(list, func(d time.Duration) bool { return d%unit != 0 }) {
 			return unit
@@ -86,22 +86,22 @@ func grain(list []time.Duration) time.Duration {
 }
 
 const (
-	fewest = 8  // entries that make a median worth comparing
-	many   = 30 // that make the slowest tenth worth comparing
-	factor = 2  // from which a stage counts as slower
+	minForMedian = 8  // entries that make a median worth comparing
+	minForP90    = 30 // that make the slowest tenth worth comparing
+	factor       = 2  // from which a stage counts as slower
 )
 
 // slower lists the stages that took at least twice as long in BAD, and longer by
 // least: half of all entries, or a tenth of them.
-func slower(good, bad *way, least time.Duration) []Stage {
+func slower(good, bad *groupStats, minSlowdown time.Duration) []Stage {
 	out := []Stage{}
 	for _, s := range stages {
 		a, b := good.took[s], bad.took[s]
 		longer := func(was, is time.Duration) bool {
-			return is >= factor*was && is-was >= max(least, 2*good.grain, 2*bad.grain)
+			return is >= factor*was && is-was >= max(minSlowdown, 2*good.resolution, 2*bad.resolution)
 		}
-		if min(a.Count, b.Count) >= fewest && longer(a.Median, b.Median) && b.Median > a.Most ||
-			min(a.Count, b.Count) >= many && longer(a.Most, b.Most) {
+		if min(a.Count, b.Count) >= minForMedian && longer(a.Median, b.Median) && b.Median > a.Most ||
+			min(a.Count, b.Count) >= minForP90 && longer(a.Most, b.Most) {
 			out = append(out, Stage{s.role, s.from, s.to, a, b})
 		}
 	}

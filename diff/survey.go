@@ -12,28 +12,28 @@ import (
 // A Run is what one run of a cluster comes to. It holds no logs.
 type Run struct {
 	report *raftdiag.Report
-	ways   map[string]*way // by group
-	commit Times           // of all groups, from the proposal on
+	stats  map[string]*groupStats // by group
+	commit Times                  // of all groups, from the proposal on
 }
 
 // Survey sums up a run. It walks the entries of each group once, in their order;
 // entries yields none where the logs do not show them.
 func Survey(r *raftdiag.Report, entries func(group string) iter.Seq[raftdiag.ProposalPath]) *Run {
-	run := &Run{report: r, ways: map[string]*way{}}
+	run := &Run{report: r, stats: map[string]*groupStats{}}
 	var commits sample
 	for _, g := range r.Groups {
-		run.ways[g.Group] = walk(entries(g.Group), &commits)
+		run.stats[g.Group] = walk(entries(g.Group), &commits)
 	}
 	run.commit = commits.sum()
 	return run
 }
 
 // A way is what a group did with its entries.
-type way struct {
-	entries int
-	terms   []span
-	took    map[stage]Times
-	grain   time.Duration // how fine the stamps are
+type groupStats struct {
+	entries    int
+	terms      []span
+	took       map[stage]Times
+	resolution time.Duration // how fine the stamps are
 }
 
 // A span is the entries of one term.
@@ -43,8 +43,8 @@ type span struct {
 }
 
 // walk sums up the entries of a group, and adds to commits how long each took.
-func walk(entries iter.Seq[raftdiag.ProposalPath], commits *sample) *way {
-	w := &way{took: map[stage]Times{}, grain: time.Second}
+func walk(entries iter.Seq[raftdiag.ProposalPath], commits *sample) *groupStats {
+	w := &groupStats{took: map[stage]Times{}, resolution: time.Second}
 	took := map[stage]*sample{}
 	for p := range entries {
 		w.entries++
@@ -70,7 +70,7 @@ func walk(entries iter.Seq[raftdiag.ProposalPath], commits *sample) *way {
 	}
 	for s, list := range took {
 		w.took[s] = list.sum()
-		w.grain = min(w.grain, grain(list.times))
+		w.resolution = min(w.resolution, resolution(list.times))
 	}
 	return w
 }

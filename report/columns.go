@@ -29,7 +29,7 @@ const (
 )
 
 // A topicLook is how a topic is called and drawn.
-type topicLook struct {
+type topicStyle struct {
 	topic Topic
 	name  string
 	glyph string
@@ -37,7 +37,7 @@ type topicLook struct {
 }
 
 // topics are in the order in which they decide the look of an event.
-var topics = []topicLook{
+var topics = []topicStyle{
 	{Trouble, "errors", "✗", bad},
 	{Elections, "elections", "●", warn},
 	{Commits, "commits", "=", good},
@@ -105,11 +105,11 @@ type cell struct {
 	topics       Topic
 	text         string
 	times        int
-	place        int // among the node's cells, from 0
+	index        int // among the node's cells, from 0
 }
 
 // near is within how many cells of a node a repetition is folded into the first.
-const near = 8
+const mergeWindow = 8
 
 // Add appends the events of a node's lane. Fate is what became of the message whose
 // line stands at a position, or empty where it arrived or nothing is known.
@@ -207,16 +207,16 @@ func (c *Columns) addCell(n *columnNode, at cell, s statement) {
 		return
 	}
 	if i, ok := n.recent[s.text]; ok {
-		if x := &c.cells[i]; (s.steady || n.shown-x.place <= near) && !x.pausedBefore(at.time) {
+		if x := &c.cells[i]; (s.isPeriodic || n.shown-x.index <= mergeWindow) && !x.pausedBefore(at.time) {
 			x.times += at.times
 			x.until = max(x.until, at.until)
 			return
 		}
 	}
-	if s.turn {
+	if s.isRoleChange {
 		clear(n.recent) // what comes after a change of roles is told anew
 	}
-	at.topics, at.text, at.place = s.topics, s.text, n.shown
+	at.topics, at.text, at.index = s.topics, s.text, n.shown
 	n.shown++
 	n.recent[s.text] = len(c.cells)
 	c.cells = append(c.cells, at)
@@ -227,7 +227,7 @@ func (x *cell) pausedBefore(t raftdiag.Stamp) bool {
 	if x.times < 3 || t == raftdiag.NoStamp || x.time == raftdiag.NoStamp {
 		return false
 	}
-	return t-x.until > near*max((x.until-x.time)/raftdiag.Stamp(x.times-1), 1e6)
+	return t-x.until > mergeWindow*max((x.until-x.time)/raftdiag.Stamp(x.times-1), 1e6)
 }
 
 // compare orders two cells by position.
@@ -253,11 +253,11 @@ func (c *Columns) Write(w io.Writer, o Options) error {
 }
 
 const (
-	clockWidth  = 13 // of a time and the space behind it
-	cellWidth   = 30 // the least of a column's text; a narrower column runs into the next ones
-	headEvery   = 60 // lines between two headings
-	mostInCell  = 4  // lines
-	cellsMargin = 4  // a bar, a space, a glyph and a space
+	clockWidth   = 13 // of a time and the space behind it
+	cellWidth    = 30 // the least of a column's text; a narrower column runs into the next ones
+	headEvery    = 60 // lines between two headings
+	maxCellLines = 4  // lines
+	cellsMargin  = 4  // a bar, a space, a glyph and a space
 )
 
 // columnOffsets returns where each column starts, and the width of a cell.
@@ -366,19 +366,19 @@ func (p *page) writeCell(x *cell, clock string, at []int, column, width int, cro
 	if crowded {
 		text = name + ": " + text
 	}
-	said := []span{styled(look.tone, text)}
+	spans := []span{styled(look.tone, text)}
 	if x.times > 1 {
 		often := phrase.Count(x.times) + " times"
 		if x.until > x.time {
 			often += " until " + x.until.Time().Format("15:04:05.000")
 		}
-		said = append(said, keepTogether(faint, often))
+		spans = append(spans, keepTogether(faint, often))
 	}
 	room := max(width-cellsMargin-1, 8)
-	lines := p.breakLines(room, said)
-	if len(lines) > mostInCell {
-		lines = lines[:mostInCell]
-		lines[mostInCell-1] = p.cutWords(lines[mostInCell-1], room)
+	lines := p.breakLines(room, spans)
+	if len(lines) > maxCellLines {
+		lines = lines[:maxCellLines]
+		lines[maxCellLines-1] = p.cutWords(lines[maxCellLines-1], room)
 	}
 	for i, l := range lines {
 		runs := []span{{text: pad(clock, clockWidth), tone: faint}}
@@ -427,9 +427,9 @@ type progressCell struct {
 
 // A progressRow is what a leader holds of its followers at one time.
 type progressRow struct {
-	at    cell // its node leads
-	peers map[raftdiag.NodeID]progressCell
-	fell  map[raftdiag.NodeID]bool // match is lower than in the row before
+	at        cell // its node leads
+	peers     map[raftdiag.NodeID]progressCell
+	regressed map[raftdiag.NodeID]bool // match is lower than in the row before
 }
 
 // addProgress collects a leader's progress lines, with one row each time the numbers change.
@@ -462,14 +462,14 @@ func (c *Columns) closeRow(n *columnNode) {
 	if maps.Equal(n.progress, n.before) || !c.isInRange(n.at.order, n.at.order) {
 		return
 	}
-	row := progressRow{at: n.at, peers: maps.Clone(n.progress), fell: map[raftdiag.NodeID]bool{}}
+	row := progressRow{at: n.at, peers: maps.Clone(n.progress), regressed: map[raftdiag.NodeID]bool{}}
 	for peer, now := range n.progress {
 		if was, ok := n.before[peer]; ok && now.has&was.has&raftdiag.HasMatch != 0 && now.match < was.match && n.role == raftdiag.Leader {
-			row.fell[peer] = true
+			row.regressed[peer] = true
 		}
 	}
 	n.before = row.peers
-	if k := len(c.rows) - 1; k >= 0 && len(row.fell)+len(c.rows[k].fell) == 0 && c.rows[k].at.node == row.at.node &&
+	if k := len(c.rows) - 1; k >= 0 && len(row.regressed)+len(c.rows[k].regressed) == 0 && c.rows[k].at.node == row.at.node &&
 		row.at.time != raftdiag.NoStamp && row.at.time/1e6 == c.rows[k].at.time/1e6 {
 		c.rows[k] = row // the same millisecond
 		return
@@ -481,7 +481,7 @@ func (c *Columns) closeRow(n *columnNode) {
 // each other as fit.
 func (c *Columns) drawProgress(p *page) {
 	slices.SortStableFunc(c.rows, func(a, b progressRow) int { return a.at.compare(&b.at) })
-	peers, leaders, width, fell := map[raftdiag.NodeID]bool{}, len("leader"), 0, false
+	peers, leaders, width, regressed := map[raftdiag.NodeID]bool{}, len("leader"), 0, false
 	name := func(id raftdiag.NodeID) string {
 		if k := slices.IndexFunc(c.nodes, func(n *columnNode) bool { return n.id == id && n.name != id.String() }); k >= 0 {
 			return p.displayText(c.nodes[k].name)
@@ -497,7 +497,7 @@ func (c *Columns) drawProgress(p *page) {
 		if x.state != raftdiag.UnknownProgress && x.state != raftdiag.Replicate {
 			t += " " + strings.ToLower(x.state.String())
 		}
-		if r.fell[peer] {
+		if r.regressed[peer] {
 			t += " ✗"
 		}
 		return p.displayText(t)
@@ -505,18 +505,18 @@ func (c *Columns) drawProgress(p *page) {
 	for i := range c.rows {
 		r := &c.rows[i]
 		leaders = max(leaders, lipgloss.Width(p.displayText(c.nodes[r.at.node].name)))
-		fell = fell || len(r.fell) > 0
+		regressed = regressed || len(r.regressed) > 0
 		for peer := range r.peers {
 			peers[peer] = true
 			width = max(width, lipgloss.Width(text(r, peer)), lipgloss.Width(name(peer)))
 		}
 	}
 	p.section("Match and next of each follower")
-	if fell {
+	if regressed {
 		p.wrap([]span{styled(normal, "  ")}, styled(bad, "✗ match decreased, which Raft forbids within a term"))
 	}
-	many := max((p.width-clockWidth-leaders)/(width+2), 1)
-	for list := range slices.Chunk(slices.Sorted(maps.Keys(peers)), many) {
+	perTable := max((p.width-clockWidth-leaders)/(width+2), 1)
+	for list := range slices.Chunk(slices.Sorted(maps.Keys(peers)), perTable) {
 		p.blank()
 		runs := []span{{text: strings.Repeat(" ", clockWidth) + pad("leader", leaders), tone: strong}}
 		for _, peer := range list {
@@ -531,7 +531,7 @@ func (c *Columns) drawProgress(p *page) {
 			runs := []span{{text: pad(p.displayText(c.nodes[r.at.node].name), leaders)}}
 			for _, peer := range list {
 				t := normal
-				if r.fell[peer] {
+				if r.regressed[peer] {
 					t = bad
 				}
 				runs = appendRun(runs, t, "  "+pad(text(r, peer), width))

@@ -9,10 +9,10 @@ import (
 
 // A statement is what a column says of an event.
 type statement struct {
-	topics Topic
-	text   string
-	steady bool // healthy nodes repeat it all the time
-	turn   bool // the node's role, term or leader changed
+	topics       Topic
+	text         string
+	isPeriodic   bool // healthy nodes repeat it all the time
+	isRoleChange bool // the node's role, term or leader changed
 }
 
 // describeEvent describes an event and the state changes that it shows. An event with nothing new
@@ -36,7 +36,7 @@ func (n *columnNode) describeEvent(e *raftdiag.Event, fate func(raftdiag.Positio
 				text += fmt.Sprintf(", %s %d", f.name, f.n)
 			}
 		}
-		return []statement{{topics: Nodes, text: text, turn: true}}
+		return []statement{{topics: Nodes, text: text, isRoleChange: true}}
 	case raftdiag.Stopped:
 		add(Nodes, "stops%s", reasonSuffix(e))
 	case raftdiag.Panicked:
@@ -53,13 +53,13 @@ func (n *columnNode) describeEvent(e *raftdiag.Event, fate func(raftdiag.Positio
 	case raftdiag.Received:
 		out = append(out, n.describeMessage(e, "←", e.From, e.Has(raftdiag.HasFrom), ""))
 	case raftdiag.SendFailed, raftdiag.StepFailed:
-		way, peer, failed := "→", e.To, "send failed"
+		arrow, peer, failed := "→", e.To, "send failed"
 		if e.Kind == raftdiag.StepFailed {
-			way, peer, failed = "←", e.From, "step failed"
+			arrow, peer, failed = "←", e.From, "step failed"
 		} else if !e.Has(raftdiag.HasTo) {
 			peer = e.Peer
 		}
-		s := n.describeMessage(e, way, peer, true, "")
+		s := n.describeMessage(e, arrow, peer, true, "")
 		add(s.topics|Trouble, "%s %s%s", s.text, failed, reasonSuffix(e))
 	case raftdiag.Appended:
 		if last := max(e.Index, e.Last); last > 0 {
@@ -147,7 +147,7 @@ func (n *columnNode) describeState(e *raftdiag.Event) []statement {
 				text += fmt.Sprintf(", term %d", term)
 			}
 		}
-		out = append(out, statement{topics: Elections, text: text, turn: true})
+		out = append(out, statement{topics: Elections, text: text, isRoleChange: true})
 	}
 	if e.Has(raftdiag.HasVote) && e.Vote != 0 && e.Vote != n.vote {
 		who := e.Vote.String()
@@ -181,7 +181,7 @@ func (n *columnNode) describeCommit(to raftdiag.Index, sample bool) []statement 
 }
 
 // describeMessage describes a message, with an arrow to or from its peer.
-func (n *columnNode) describeMessage(e *raftdiag.Event, way string, peer raftdiag.NodeID, known bool, f raftdiag.Fate) statement {
+func (n *columnNode) describeMessage(e *raftdiag.Event, arrow string, peer raftdiag.NodeID, known bool, f raftdiag.Fate) statement {
 	s := statement{topics: Replication}
 	term := e.Has(raftdiag.HasTerm) && e.Term != 0 && n.term != 0 && e.Term != n.term
 	entries := e.Has(raftdiag.HasEntries)
@@ -214,9 +214,9 @@ func (n *columnNode) describeMessage(e *raftdiag.Event, way string, peer raftdia
 			s.text += fmt.Sprintf(" (hint %d)", e.Hint)
 		}
 	case raftdiag.MsgHeartbeat:
-		s.text, s.steady = "heartbeat", true
+		s.text, s.isPeriodic = "heartbeat", true
 	case raftdiag.MsgHeartbeatResp:
-		s.text, s.steady = "heartbeat ack", true
+		s.text, s.isPeriodic = "heartbeat ack", true
 	case raftdiag.MsgSnap:
 		s.text = "snapshot"
 		if e.Has(raftdiag.HasSnapshot) {
@@ -240,7 +240,7 @@ func (n *columnNode) describeMessage(e *raftdiag.Event, way string, peer raftdia
 		}
 	}
 	if known && peer != 0 {
-		s.text = way + peer.String() + " " + s.text
+		s.text = arrow + peer.String() + " " + s.text
 	}
 	if term {
 		s.text += fmt.Sprintf(", term %d", e.Term)

@@ -32,8 +32,8 @@ func TestAccuracy(t *testing.T) {
 		t.Fatal(err)
 	}
 	none, _ := lab.DamageByName("none")
-	e := exam{parts: []part{{cases: cases, first: 1, last: 2, damages: []lab.Damage{none}}}, parallel: 2, plain: true}
-	tally, err := e.hold(t.Context())
+	e := grader{matrices: []matrix{{cases: cases, first: 1, last: 2, damages: []lab.Damage{none}}}, parallel: 2, noBaselines: true}
+	tally, err := e.run(t.Context())
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -103,14 +103,14 @@ func TestDamaged(t *testing.T) {
 			if !ok {
 				t.Fatal("no such damage")
 			}
-			e := exam{parts: []part{{cases: cases, first: x.seed, last: x.seed, damages: []lab.Damage{d}}}, parallel: 1, plain: true}
-			tally, err := e.hold(t.Context())
+			e := grader{matrices: []matrix{{cases: cases, first: x.seed, last: x.seed, damages: []lab.Damage{d}}}, parallel: 1, noBaselines: true}
+			tally, err := e.run(t.Context())
 			if err != nil {
 				t.Fatal(err)
 			}
 			for _, m := range tally.Marks {
 				if m.Grade == lab.Wrong || m.Grade == lab.Missed || m.Grade == lab.Unknown && !m.Ask {
-					t.Errorf("%s: %s, verdict %s, asks %t", m.Word, m.Why, m.Verdict, m.Ask)
+					t.Errorf("%s: %s, verdict %s, asks %t", m.GradeName, m.Why, m.Verdict, m.Ask)
 				}
 			}
 		})

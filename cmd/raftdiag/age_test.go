@@ -125,7 +125,7 @@ func diagnoseAged(t *testing.T, logs []txtar.File, fault time.Time) (whole, bann
 			return append([]byte("            Build Date: '2024-10-29 19:04:05 +0000 UTC'\n"), log...)
 		}),
 		diagnose(func(log []byte) []byte {
-			return moveStamps(log, fault.Add(-3*time.Second).Truncate(time.Second), -7*24*time.Hour)
+			return shiftTimestamps(log, fault.Add(-3*time.Second).Truncate(time.Second), -7*24*time.Hour)
 		})
 }
 
@@ -152,8 +152,8 @@ func headlineOf(t *testing.T, d diagnosis) headline {
 
 var wholeSeconds = regexp.MustCompile(`20\d\d[-/]\d\d[-/]\d\d[T ]\d\d:\d\d:\d\d`)
 
-// moveStamps moves the stamps of a log that lie before until.
-func moveStamps(log []byte, until time.Time, by time.Duration) []byte {
+// shiftTimestamps moves the stamps of a log that lie before until.
+func shiftTimestamps(log []byte, until time.Time, by time.Duration) []byte {
 	return wholeSeconds.ReplaceAllFunc(log, func(s []byte) []byte {
 		layout := "2006" + string(s[4]) + "01" + string(s[7]) + "02" + string(s[10]) + "15:04:05"
 		at, err := time.Parse(layout, string(s))

@@ -28,17 +28,17 @@ import (
 func newAnalyze() *cobra.Command {
 	analyzeFormats := slices.Concat(formatNames(), exportNames())
 	var (
-		q       question
-		w       window
-		specs   []string
-		formats []string
-		proof   string
-		failOn  string
-		color   string
-		quiet   bool
-		full    bool
-		hide    bool
-		key     string
+		q           query
+		w           window
+		specs       []string
+		formats     []string
+		evidenceOut string
+		failOn      string
+		color       string
+		quiet       bool
+		full        bool
+		redacts     bool
+		key         string
 	)
 	cmd := &cobra.Command{
 		Use:   "analyze [INPUT...]",
@@ -97,14 +97,14 @@ interrupt during the analysis terminates it.`,
 					outs[i].format = "summary"
 				}
 			}
-			least, err := parseFailLevel(failOn)
+			threshold, err := parseFailLevel(failOn)
 			if err != nil {
 				return err
 			}
 			if q.inputs, err = inputsOr(cmd, args); err != nil {
 				return err
 			}
-			if err := spareInputs(outs, q.inputs); err != nil {
+			if err := refuseOverwritingInputs(outs, q.inputs); err != nil {
 				return err
 			}
 			if q.patience < 0 || q.jobs < 0 {
@@ -119,19 +119,19 @@ interrupt during the analysis terminates it.`,
 			if err := w.check(); err != nil {
 				return err
 			}
-			if proof != "" {
-				if err := evidenceDir(proof); err != nil {
+			if evidenceOut != "" {
+				if err := checkEvidenceDir(evidenceOut); err != nil {
 					return err
 				}
 			}
-			if q.redactor, err = newRedactor(hide, cmd.Flags().Changed("redact-key"), key); err != nil {
+			if q.redactor, err = newRedactor(redacts, cmd.Flags().Changed("redact-key"), key); err != nil {
 				return err
 			}
 			q.stdin, q.formatFiles, q.module = cmd.InOrStdin(), formats, gotest.FindModule(".")
 			if err := q.takeTestOutput(); err != nil {
 				return err
 			}
-			return runAnalyze(cmd.Context(), q, w, outs, proof, least, cmd.OutOrStdout(), cmd.ErrOrStderr(), quiet, color)
+			return runAnalyze(cmd.Context(), q, w, outs, evidenceOut, threshold, cmd.OutOrStdout(), cmd.ErrOrStderr(), quiet, color)
 		},
 	}
 	outputFlag(cmd, &specs, analyzeFormats)
@@ -146,8 +146,8 @@ interrupt during the analysis terminates it.`,
 	flags.StringVar(&w.since, "since", "", "ignore incidents that ended before `TIME` (12:00:00, RFC 3339, or 5m before the end of the logs)")
 	flags.StringVar(&w.until, "until", "", "ignore incidents that began after `TIME`")
 	flags.IntVar(&q.jobs, "jobs", 0, "use `N` CPUs (default all)")
-	flags.StringVar(&proof, "evidence-out", "", "write the fewest log lines that reproduce the verdict to `DIR`")
-	flags.BoolVar(&hide, "redact", false, "replace addresses, names, IDs, keys and values with pseudonyms")
+	flags.StringVar(&evidenceOut, "evidence-out", "", "write the fewest log lines that reproduce the verdict to `DIR`")
+	flags.BoolVar(&redacts, "redact", false, "replace addresses, names, IDs, keys and values with pseudonyms")
 	flags.StringVar(&key, "redact-key", "",
 		"redact with the same pseudonyms in every run that uses this `SECRET`; set $"+redactKeyVariable+
 			" instead to hide it from other local users (default random)")
@@ -162,13 +162,13 @@ interrupt during the analysis terminates it.`,
 const redactKeyVariable = "RAFTDIAG_REDACT_KEY"
 
 // newRedactor returns nil if neither --redact nor --redact-key is given.
-func newRedactor(hide, keyed bool, key string) (*redact.Redactor, error) {
+func newRedactor(redacts, keyed bool, key string) (*redact.Redactor, error) {
 	switch {
 	case keyed && key == "":
 		return nil, usagef("--redact-key: the secret is empty (hint: is a variable unset? --redact alone uses a random secret)")
 	case keyed:
 		return redact.New(key), nil
-	case hide:
+	case redacts:
 		return redact.New(os.Getenv(redactKeyVariable)), nil
 	}
 	return nil, nil
@@ -177,11 +177,11 @@ func newRedactor(hide, keyed bool, key string) (*redact.Redactor, error) {
 // testOutcomes are the values of --test-outcome.
 var testOutcomes = []string{string(raftdiag.TestFailed), string(raftdiag.TestPassed), string(raftdiag.TestUnfinished)}
 
-func runAnalyze(ctx context.Context, q question, w window, outs []output, proof string, least failLevel,
+func runAnalyze(ctx context.Context, q query, w window, outs []output, evidenceOut string, threshold failLevel,
 	stdout, stderr io.Writer, quiet bool, color string) error {
 	m := newMeter(stderr, quiet).announce(q.inputs, analysisCost)
 	q.progress = m.progress()
-	var few *evidence.Slice
+	var minimal *evidence.Slice
 	var drawn *picture.Model
 	var traffic iter.Seq[export.Traffic]
 	draws := slices.ContainsFunc(outs, func(o output) bool { return o.format == "html" || slices.Contains(exportNames(), o.format) })
@@ -190,31 +190,31 @@ func runAnalyze(ctx context.Context, q question, w window, outs []output, proof 
 		q.recorder = &picture.Recorder{}
 	}
 	pods := loadPods(q, stderr)
-	var fewErr error
+	var minimalErr error
 	var r *raftdiag.Report
-	tests, release, err := diagnoseTests(ctx, &q, proof)
+	tests, release, err := diagnoseTests(ctx, &q, evidenceOut)
 	defer release()
 	switch {
 	case err != nil:
 	case tests != nil:
 		r, drawn = tests.report, picture.Build(picture.Input{Report: tests.report})
 		if !quiet {
-			fmt.Fprint(stderr, tests.kept)
+			fmt.Fprint(stderr, tests.evidenceNotes)
 		}
 	default:
-		r, err = diagnoseThen(ctx, q, func(r *reading, rep *raftdiag.Report) error {
+		r, err = diagnoseThen(ctx, q, func(r *openedLogs, rep *raftdiag.Report) error {
 			if q.unreadFailure != "" {
 				rep.Notes = slices.Insert(rep.Notes, 0, q.unreadFailure)
 			}
-			if proof != "" && rep.Verdict != nil {
-				few, fewErr = r.evidence(ctx, q, rep, proof, evidence.Usual)
+			if evidenceOut != "" && rep.Verdict != nil {
+				minimal, minimalErr = r.evidence(ctx, q, rep, evidenceOut, evidence.Usual)
 			}
 			if lanes {
 				r.Lanes(rep, q.recorder)
 				r.Messages(rep)
 			}
 			if draws {
-				since, until, err := w.stamps(end(rep.Inputs))
+				since, until, err := w.resolve(end(rep.Inputs))
 				if err != nil {
 					return err
 				}
@@ -230,7 +230,7 @@ func runAnalyze(ctx context.Context, q question, w window, outs []output, proof 
 	if err != nil {
 		return err
 	}
-	since, until, err := w.stamps(end(r.Inputs))
+	since, until, err := w.resolve(end(r.Inputs))
 	if err != nil {
 		return err
 	}
@@ -242,10 +242,10 @@ func runAnalyze(ctx context.Context, q question, w window, outs []output, proof 
 		r, drawn = redact.Copy(q.redactor, r), redact.Copy(q.redactor, drawn)
 	}
 	switch {
-	case fewErr != nil:
-		fmt.Fprintf(stderr, "raftdiag: warning: --evidence-out: %s\n", report.Safe(fewErr.Error()))
-	case few != nil && !quiet:
-		fmt.Fprintf(stderr, "raftdiag: %s\n", report.Safe(reproduce(few, q, proof)))
+	case minimalErr != nil:
+		fmt.Fprintf(stderr, "raftdiag: warning: --evidence-out: %s\n", report.Safe(minimalErr.Error()))
+	case minimal != nil && !quiet:
+		fmt.Fprintf(stderr, "raftdiag: %s\n", report.Safe(reproduce(minimal, q, evidenceOut)))
 	}
 	absent := r.Verdict == nil && allAbsent(q.inputs)
 	switch {
@@ -259,7 +259,7 @@ func runAnalyze(ctx context.Context, q question, w window, outs []output, proof 
 		}
 		warn(stderr, r.Inputs, notes)
 	}
-	o := look(stdout, color)
+	o := renderOptions(stdout, color)
 	o.Command, o.Arguments = programName()+" analyze", q.arguments(w)
 	o.SourceRoot = q.module.Root
 	if q.redactor != nil {
@@ -283,11 +283,11 @@ func runAnalyze(ctx context.Context, q question, w window, outs []output, proof 
 	case err != nil:
 		return err
 	case absent:
-		return coded{exitNoEvent, fmt.Errorf("no such file: %s", report.Safe(strings.Join(q.inputs, ", ")))}
+		return exitError{exitNoEvent, fmt.Errorf("no such file: %s", report.Safe(strings.Join(q.inputs, ", ")))}
 	case r.Verdict == nil:
 		return noEvent()
 	}
-	return exit(least.exitCode(r))
+	return exit(threshold.exitCode(r))
 }
 
 // allAbsent reports whether every input is the name of a file that is not there.
@@ -304,7 +304,7 @@ func allAbsent(inputs []string) bool {
 
 // noEvent is the error of a run that read nothing of Raft.
 func noEvent() error {
-	return coded{exitNoEvent,
+	return exitError{exitNoEvent,
 		fmt.Errorf("no Raft events found in the input (hint: raftdiag formats lists the supported formats; " +
 			"raftdiag explain logging shows what to log)")}
 }
@@ -312,19 +312,19 @@ func noEvent() error {
 // warn says which inputs could not be read, the first few by name, and writes
 // the notes on the inputs.
 func warn(w io.Writer, inputs []raftdiag.Input, notes []string) {
-	const most = 3
+	const maxListed = 3
 	bad := 0
 	for _, in := range inputs {
 		if in.Error == nil || in.IsPassedOver {
 			continue
 		}
-		if bad++; bad <= most {
+		if bad++; bad <= maxListed {
 			text, _, _ := strings.Cut(report.Safe(*in.Error), " (hint: ") // the report has the hints
 			fmt.Fprintf(w, "raftdiag: warning: %s\n", text)
 		}
 	}
-	if bad > most {
-		fmt.Fprintf(w, "raftdiag: warning: %d more inputs have errors (analyze --full lists them)\n", bad-most)
+	if bad > maxListed {
+		fmt.Fprintf(w, "raftdiag: warning: %d more inputs have errors (analyze --full lists them)\n", bad-maxListed)
 	}
 	for _, n := range notes {
 		fmt.Fprintf(w, "raftdiag: warning: %s\n", report.Safe(n))

@@ -18,7 +18,7 @@ func TestAnswersOfFixtures(t *testing.T) {
 		if err != nil || len(logs) == 0 {
 			t.Fatalf("%s has no logs: %v", f.name, err)
 		}
-		r, err := diagnose(t.Context(), question{inputs: logs})
+		r, err := diagnose(t.Context(), query{inputs: logs})
 		if err != nil {
 			t.Fatal(err)
 		}

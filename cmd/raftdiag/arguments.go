@@ -10,7 +10,7 @@ import (
 
 // arguments returns what makes raftdiag analyze read the same again, quoted for a shell. It is
 // empty if an input cannot be read twice, or if names are redacted.
-func (q question) arguments(w window) string {
+func (q query) arguments(w window) string {
 	isStream := func(name string) bool {
 		return name == "-" || strings.HasSuffix(name, "=-") || strings.Contains(name, "/dev/") || strings.Contains(name, "/proc/self/")
 	}

@@ -81,7 +81,7 @@ func (c *child) run() (code int, err error) {
 	}
 	// We ignore SIGPIPE, and a child inherits that, but not that we handle it.
 	signals := make(chan os.Signal, 16)
-	signal.Notify(signals, passedOn...)
+	signal.Notify(signals, forwardedSignals...)
 	signal.Notify(make(chan os.Signal, 1), syscall.SIGPIPE)
 	defer signal.Ignore(syscall.SIGPIPE)
 	defer signal.Stop(signals)

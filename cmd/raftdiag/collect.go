@@ -15,7 +15,7 @@ import (
 
 func newCollect() *cobra.Command {
 	var o collect.Options
-	var way string
+	var method string
 	var files []string
 	cmd := &cobra.Command{
 		Use:   "collect SYSTEM [NODE...]",
@@ -63,10 +63,10 @@ archive's missed.md.
 			if err != nil {
 				return err
 			}
-			if way != "" && !slices.Contains(collect.Ways(), way) {
-				return usagef("--by must be one of %s, not %q%s", strings.Join(collect.Ways(), ", "), way, didYouMean(way, collect.Ways()))
+			if method != "" && !slices.Contains(collect.Ways(), method) {
+				return usagef("--by must be one of %s, not %q%s", strings.Join(collect.Ways(), ", "), method, didYouMean(method, collect.Ways()))
 			}
-			o.Packs, o.Way, o.Nodes = packs, collect.Way(way), args[1:]
+			o.Packs, o.Way, o.Nodes = packs, collect.Way(method), args[1:]
 			for _, n := range o.Nodes {
 				if strings.HasPrefix(n, "-") || strings.ContainsAny(n, " \t\n") {
 					return usagef("invalid node name %q", n)
@@ -104,7 +104,7 @@ archive's missed.md.
 	}
 	formatFileFlag(cmd, &files)
 	f := cmd.Flags()
-	f.StringVar(&way, "by", "", "reach the nodes by `METHOD`: ssh, local, docker or kubectl (default depends on the system)")
+	f.StringVar(&method, "by", "", "reach the nodes by `METHOD`: ssh, local, docker or kubectl (default depends on the system)")
 	addRequestFlags(cmd, &o)
 	f.StringVar(&o.Unit, "unit", "", "systemd `UNIT` to read the log from")
 	f.StringVarP(&o.Namespace, "namespace", "n", "", "`NAMESPACE` of the pods")

@@ -24,7 +24,7 @@ func newGrid(topics []string) (*grid, error) {
 		if !ok {
 			hint := didYouMean(name, report.TopicNames())
 			if hint == "" {
-				hint = " (hint: choose from " + some(report.TopicNames()) + ")"
+				hint = " (hint: choose from " + quoteFirstFew(report.TopicNames()) + ")"
 			}
 			return nil, usagef("unknown topic %q%s", name, hint)
 		}
@@ -34,7 +34,7 @@ func newGrid(topics []string) (*grid, error) {
 }
 
 // of is the columns of a group.
-func (g *grid) of(group string, f timeline.Filter) *report.Columns {
+func (g *grid) forGroup(group string, f timeline.Filter) *report.Columns {
 	k := slices.IndexFunc(g.groups, func(c *report.Columns) bool { return c.Group == group })
 	if k < 0 {
 		k = len(g.groups)
@@ -51,7 +51,7 @@ func (g *grid) add(t *timeline.Timeline, x *raftdiag.Transcript, f timeline.Filt
 			lost[m.Sent.Pos] = m.Fate
 		}
 	}
-	c := g.of(t.Group, f)
+	c := g.forGroup(t.Group, f)
 	for _, l := range t.Lanes {
 		c.Add(l.Node, laneEvents(l), func(p raftdiag.Position) raftdiag.Fate { return lost[p] })
 	}
@@ -69,10 +69,10 @@ func laneEvents(l *timeline.Lane) iter.Seq[raftdiag.Event] {
 }
 
 // say adds what logs say beside messages. What names no group stands with each.
-func (g *grid) say(sayings []raftdiag.Saying, f timeline.Filter) {
+func (g *grid) addChronology(sayings []raftdiag.Saying, f timeline.Filter) {
 	for i := range sayings {
 		if name := sayings[i].Event.Group; name != "" || len(g.groups) == 0 {
-			g.of(name, f)
+			g.forGroup(name, f)
 		}
 	}
 	for _, c := range g.groups {

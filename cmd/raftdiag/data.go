@@ -35,14 +35,14 @@ host. Stop the server first if you need final figures.`,
 				dirs, _ := datadir.Find(arg)
 				if len(dirs) == 0 {
 					if _, err := os.Stat(arg); err != nil {
-						return coded{exitNoEvent, err}
+						return exitError{exitNoEvent, err}
 					}
-					return coded{exitNoEvent, errNoDirectory(arg)}
+					return exitError{exitNoEvent, errNoDirectory(arg)}
 				}
 				for _, dir := range dirs {
 					d, err := datadir.Read(cmd.Context(), dir)
 					if err != nil {
-						return coded{exitNoEvent, err}
+						return exitError{exitNoEvent, err}
 					}
 					d.Host, _ = os.Hostname()
 					if _, err := io.WriteString(cmd.OutOrStdout(), d.String()+"\n"); err != nil && !isClosed(err) {

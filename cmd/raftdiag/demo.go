@@ -186,7 +186,7 @@ func (d *demo) run(ctx context.Context, stdout, stderr io.Writer) (err error) {
 	}
 	differs := difference(r, d.info)
 	err = buffered(stdout, func(w io.Writer) error {
-		o, footer := look(stdout, d.color), d.verdict(differs)
+		o, footer := renderOptions(stdout, d.color), d.verdict(differs)
 		if o.Rows = demoRows - strings.Count(footer, "\n"); d.keep != "" {
 			o.Arguments = shell.Files(d.keep)
 		}
@@ -223,7 +223,7 @@ func (d *demo) diagnose(ctx context.Context, dir string) (r *raftdiag.Report, er
 	if err != nil {
 		return nil, err
 	}
-	return diagnose(ctx, question{inputs: logs})
+	return diagnose(ctx, query{inputs: logs})
 }
 
 // demoRows is the height of the screen and the verdict together.
@@ -240,12 +240,12 @@ func (d *demo) verdict(differs []string) string {
 		other = "H2"
 	}
 	injected := fmt.Sprintf("Injected: %s (%s). %s", d.config.Faults[0], strings.TrimSuffix(d.info.Doc, "."), result)
-	return fmt.Sprintf("\n%s\nTry next: %s demo %s\n", strings.ReplaceAll(ansi.Wordwrap(injected, 78, ""), "\n", "\n  "), called(), other)
+	return fmt.Sprintf("\n%s\nTry next: %s demo %s\n", strings.ReplaceAll(ansi.Wordwrap(injected, 78, ""), "\n", "\n  "), invocation(), other)
 }
 
 // called is how this program was started: go run builds it in a directory that is
 // gone afterwards.
-func called() string {
+func invocation() string {
 	if exe, err := os.Executable(); err == nil && strings.Contains(filepath.ToSlash(exe), "/go-build") {
 		return "go run ./cmd/raftdiag"
 	}

@@ -28,11 +28,11 @@ const slowerBy = 50 * time.Millisecond
 
 func newDiff() *cobra.Command {
 	var (
-		q       question
-		specs   []string
-		formats []string
-		quiet   bool
-		least   time.Duration
+		q           query
+		specs       []string
+		formats     []string
+		quiet       bool
+		minSlowdown time.Duration
 	)
 	cmd := &cobra.Command{
 		Use:   "diff GOOD BAD",
@@ -68,10 +68,10 @@ diff exits with 0 if nothing differs, 1 if something does, 64 for a usage error 
 			if args[0] == "-" && args[1] == "-" {
 				return usagef("only one of the two runs can be read from standard input")
 			}
-			if err := spareInputs(outs, args); err != nil {
+			if err := refuseOverwritingInputs(outs, args); err != nil {
 				return err
 			}
-			if least < 0 {
+			if minSlowdown < 0 {
 				return usagef("--slower must not be negative")
 			}
 			if q.jobs < 0 {
@@ -81,7 +81,7 @@ diff exits with 0 if nothing differs, 1 if something does, 64 for a usage error 
 				return err
 			}
 			q.stdin, q.formatFiles = cmd.InOrStdin(), formats
-			r, err := compare(cmd.Context(), q, args[0], args[1], least, cmd.ErrOrStderr(), quiet)
+			r, err := compare(cmd.Context(), q, args[0], args[1], minSlowdown, cmd.ErrOrStderr(), quiet)
 			if err != nil {
 				return err
 			}
@@ -102,19 +102,19 @@ diff exits with 0 if nothing differs, 1 if something does, 64 for a usage error 
 	flags := cmd.Flags()
 	flags.StringArrayVar(&q.groups, "group", nil, "compare only this `GROUP` (repeatable)")
 	flags.IntVar(&q.jobs, "jobs", 0, "use `N` CPUs (default all)")
-	flags.DurationVar(&least, "slower", slowerBy, "minimum extra `TIME` for a stage to count as slower")
+	flags.DurationVar(&minSlowdown, "slower", slowerBy, "minimum extra `TIME` for a stage to count as slower")
 	flags.BoolVarP(&quiet, "quiet", "q", false, "suppress progress and warnings")
 	return cmd
 }
 
 // compare reads both runs, one after the other, so that the logs of only one are
 // in memory.
-func compare(ctx context.Context, q question, good, bad string, least time.Duration, stderr io.Writer, quiet bool) (*diff.Result, error) {
+func compare(ctx context.Context, q query, good, bad string, minSlowdown time.Duration, stderr io.Writer, quiet bool) (*diff.Result, error) {
 	var runs [2]*diff.Run
 	for i, input := range []string{good, bad} {
 		m := newMeter(stderr, quiet)
 		q.inputs, q.progress = []string{input}, m.progress()
-		r, err := diagnoseThen(ctx, q, func(l *reading, r *raftdiag.Report) error {
+		r, err := diagnoseThen(ctx, q, func(l *openedLogs, r *raftdiag.Report) error {
 			runs[i] = diff.Survey(r, l.proposals)
 			return nil
 		})
@@ -126,14 +126,14 @@ func compare(ctx context.Context, q question, good, bad string, least time.Durat
 			warn(stderr, r.Inputs, r.Notes)
 		}
 		if r.Verdict == nil {
-			return nil, coded{exitNoEvent, fmt.Errorf("%s: no Raft log lines found (hint: raftdiag analyze %[1]s shows why)", report.Safe(input))}
+			return nil, exitError{exitNoEvent, fmt.Errorf("%s: no Raft log lines found (hint: raftdiag analyze %[1]s shows why)", report.Safe(input))}
 		}
 	}
-	return diff.Compare(runs[0], runs[1], least), nil
+	return diff.Compare(runs[0], runs[1], minSlowdown), nil
 }
 
 // proposals yields the entries of a group over all lives of the cluster.
-func (r *reading) proposals(group string) iter.Seq[raftdiag.ProposalPath] {
+func (r *openedLogs) proposals(group string) iter.Seq[raftdiag.ProposalPath] {
 	return func(yield func(raftdiag.ProposalPath) bool) {
 		for _, life := range r.timelines.Build(group) {
 			for p := range life.Proposals(timeline.Filter{}) {

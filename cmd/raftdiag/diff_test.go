@@ -29,7 +29,7 @@ func staged(t *testing.T, name string, seed uint64) string {
 
 func differ(t *testing.T, good, bad string) *diff.Result {
 	t.Helper()
-	r, err := compare(t.Context(), question{}, good, bad, slowerBy, io.Discard, true)
+	r, err := compare(t.Context(), query{}, good, bad, slowerBy, io.Discard, true)
 	if err != nil {
 		t.Fatal(err)
 	}

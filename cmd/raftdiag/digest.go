@@ -46,9 +46,9 @@ stall. It makes no diagnosis and works on any log. If the page would exceed
 			m.clear()
 			switch {
 			case errors.As(err, &digest.OptionError{}):
-				return coded{exitUsage, err}
+				return exitError{exitUsage, err}
 			case errors.Is(err, digest.ErrNoLines):
-				return coded{exitNoEvent, errors.New(report.Safe(err.Error()))}
+				return exitError{exitNoEvent, errors.New(report.Safe(err.Error()))}
 			case err != nil:
 				return err
 			}

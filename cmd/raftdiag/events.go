@@ -71,7 +71,7 @@ func events(ctx context.Context, inputs []string, o parser.Options, m *meter, st
 	o.Open = func(source string, order int) func(*raftdiag.Event) {
 		mu.Lock()
 		defer mu.Unlock()
-		s := &spool{source: source, order: order, voices: map[voice]uint64{}}
+		s := &spool{source: source, order: order, writers: map[writerKey]uint64{}}
 		spools = append(spools, s)
 		return s.add
 	}
@@ -105,22 +105,22 @@ func events(ctx context.Context, inputs []string, o parser.Options, m *meter, st
 }
 
 // A voice is who speaks in a source, when the line names no node.
-type voice struct{ writer, group string }
+type writerKey struct{ writer, group string }
 
 // A spool keeps the events of one source as JSON until the whole input is read:
 // only then is it known which node wrote the lines that name none. A record is
 // the number of its voice (0: the line names its node), the length of the JSON
 // and the JSON. Large spools go to a temporary file.
 type spool struct {
-	source string
-	order  int
-	count  int64
-	voices map[voice]uint64
-	list   []voice
-	buf    bytes.Buffer
-	file   *os.File
-	line   []byte
-	err    error
+	source  string
+	order   int
+	count   int64
+	writers map[writerKey]uint64
+	list    []writerKey
+	buf     bytes.Buffer
+	file    *os.File
+	line    []byte
+	err     error
 }
 
 const spoolInMemory = 4 << 20
@@ -132,11 +132,11 @@ func (s *spool) add(e *raftdiag.Event) {
 	s.count++
 	var who uint64
 	if e.Node == 0 {
-		v := voice{e.Writer, e.Group}
-		if who = s.voices[v]; who == 0 {
+		v := writerKey{e.Writer, e.Group}
+		if who = s.writers[v]; who == 0 {
 			s.list = append(s.list, v)
 			who = uint64(len(s.list))
-			s.voices[v] = who
+			s.writers[v] = who
 		}
 	}
 	s.line = e.AppendJSON(s.line[:0])
@@ -152,7 +152,7 @@ func (s *spool) add(e *raftdiag.Event) {
 
 func (s *spool) spill() (err error) {
 	if s.file == nil {
-		if s.file, err = unnamed(""); err != nil {
+		if s.file, err = createUnlinked(""); err != nil {
 			return err
 		}
 	}
@@ -190,7 +190,7 @@ func (s *spool) writeTo(w io.Writer, node func(source, writer, group string) raf
 		if _, err := io.ReadFull(in, s.line); err != nil {
 			return err
 		}
-		if _, err := w.Write(append(report.Harmless(named(s.line, nodes[who])), '\n')); err != nil {
+		if _, err := w.Write(append(report.Harmless(insertNode(s.line, nodes[who])), '\n')); err != nil {
 			return err
 		}
 	}
@@ -199,7 +199,7 @@ func (s *spool) writeTo(w io.Writer, node func(source, writer, group string) raf
 
 // named puts the node where AppendJSON has it: after the time, which holds no
 // comma and comes first.
-func named(line []byte, n raftdiag.NodeID) []byte {
+func insertNode(line []byte, n raftdiag.NodeID) []byte {
 	if n == 0 {
 		return line
 	}

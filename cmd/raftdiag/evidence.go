@@ -20,7 +20,7 @@ import (
 
 // evidence writes into dir the fewest lines of the inputs that it finds to give
 // the report's verdict alone, with pseudonyms where q has a redactor.
-func (r *reading) evidence(ctx context.Context, q question, rep *raftdiag.Report, dir string, e evidence.Effort) (*evidence.Slice, error) {
+func (r *openedLogs) evidence(ctx context.Context, q query, rep *raftdiag.Report, dir string, e evidence.Effort) (*evidence.Slice, error) {
 	search := evidence.Search{Inputs: q.inputs, Held: q.held, Options: q.options(), Dir: dir, Effort: e}
 	if q.redactor == nil {
 		return evidence.Cut(ctx, r.Logs, rep, search)
@@ -31,19 +31,19 @@ func (r *reading) evidence(ctx context.Context, q question, rep *raftdiag.Report
 		return nil, err
 	}
 	defer abort.RemoveAll(search.Dir)
-	few, err := evidence.Cut(ctx, r.Logs, rep, search)
+	minimal, err := evidence.Cut(ctx, r.Logs, rep, search)
 	if err != nil {
 		return nil, err
 	}
 	q.redactor.LearnReport(rep)
-	if err := few.Learn(search.Dir, q.redactor); err != nil {
+	if err := minimal.Learn(search.Dir, q.redactor); err != nil {
 		return nil, err
 	}
-	return few, few.Rewrite(ctx, search.Dir, dir, q.redactor, redact.Copy(q.redactor, rep), search.Options)
+	return minimal, minimal.Rewrite(ctx, search.Dir, dir, q.redactor, redact.Copy(q.redactor, rep), search.Options)
 }
 
-// evidenceDir refuses a directory that holds something.
-func evidenceDir(dir string) error {
+// checkEvidenceDir refuses a directory that holds something.
+func checkEvidenceDir(dir string) error {
 	list, err := os.ReadDir(dir)
 	switch {
 	case errors.Is(err, fs.ErrNotExist):
@@ -57,7 +57,7 @@ func evidenceDir(dir string) error {
 }
 
 // reproduce says what was written, and the command that analyses it.
-func reproduce(s *evidence.Slice, q question, dir string) string {
+func reproduce(s *evidence.Slice, q query, dir string) string {
 	command := "raftdiag analyze"
 	if q.complete {
 		command += " --complete"

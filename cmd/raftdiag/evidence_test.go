@@ -29,7 +29,7 @@ func TestEvidence(t *testing.T) {
 				t.Run(f.name+"/"+part, func(t *testing.T) {
 					t.Parallel()
 					n := evidenceOf(t, f, part)
-					if part == "all" && !f.calm() {
+					if part == "all" && !f.isHarmless() {
 						mu.Lock()
 						sizes = append(sizes, n)
 						mu.Unlock()
@@ -74,9 +74,9 @@ func evidenceOf(t *testing.T, f fixture, part string) int {
 		}
 	}
 	few := filepath.Join(dir, "few")
-	q := question{inputs: []string{logs}}
+	q := query{inputs: []string{logs}}
 	var cut *evidence.Slice
-	whole, err := diagnoseThen(context.Background(), q, func(r *reading, rep *raftdiag.Report) (err error) {
+	whole, err := diagnoseThen(context.Background(), q, func(r *openedLogs, rep *raftdiag.Report) (err error) {
 		if rep.Verdict != nil {
 			cut, err = r.evidence(context.Background(), q, rep, few, evidence.Usual)
 		}
@@ -88,7 +88,7 @@ func evidenceOf(t *testing.T, f fixture, part string) int {
 	if cut == nil {
 		return 0
 	}
-	alone, err := diagnose(context.Background(), question{inputs: cut.Files(few)})
+	alone, err := diagnose(context.Background(), query{inputs: cut.Files(few)})
 	if err != nil {
 		t.Fatal(err)
 	}

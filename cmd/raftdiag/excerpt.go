@@ -22,7 +22,7 @@ type excerpt struct {
 
 // copyRun returns the lines of a test run. They must be closed.
 func copyRun(o commandOutput, r *gotest.Run, withSubtests bool) (*excerpt, error) {
-	file, err := unnamed("")
+	file, err := createUnlinked("")
 	if err != nil {
 		return nil, err
 	}
@@ -71,8 +71,8 @@ type nopCloser struct{ *io.SectionReader }
 func (nopCloser) Close() error { return nil }
 
 // eachEvent calls hear with the events of a log, in order.
-func eachEvent(ctx context.Context, log parser.Held, formats *parser.Described, hear func(*raftdiag.Event)) (*parser.Result, error) {
-	open := func(string, int) func(*raftdiag.Event) { return hear }
+func eachEvent(ctx context.Context, log parser.Held, formats *parser.Described, visit func(*raftdiag.Event)) (*parser.Result, error) {
+	open := func(string, int) func(*raftdiag.Event) { return visit }
 	return parser.Read(ctx, nil, parser.Options{Workers: 1, Formats: formats, Held: []parser.Held{log}, Open: open})
 }
 

@@ -38,23 +38,23 @@ var exitCodes = []struct {
 
 // A coded is an error with the exit code that it asks for. Without an error it
 // is a result to be told by the code alone.
-type coded struct {
+type exitError struct {
 	code int
 	err  error
 }
 
-func (c coded) Error() string {
+func (c exitError) Error() string {
 	if c.err == nil {
 		return fmt.Sprintf("exit code %d", c.code)
 	}
 	return c.err.Error()
 }
 
-func (c coded) Unwrap() error { return c.err }
+func (c exitError) Unwrap() error { return c.err }
 
 // usagef returns a usage error.
 func usagef(format string, args ...any) error {
-	return coded{exitUsage, fmt.Errorf(format, args...)}
+	return exitError{exitUsage, fmt.Errorf(format, args...)}
 }
 
 // exit returns an error that sets the exit code and prints nothing.
@@ -62,7 +62,7 @@ func exit(code int) error {
 	if code == 0 {
 		return nil
 	}
-	return coded{code: code}
+	return exitError{code: code}
 }
 
 // exitCode prints the error, if there is one to print, and returns its exit code.
@@ -70,7 +70,7 @@ func exitCode(err error, errOut io.Writer) int {
 	if err == nil {
 		return exitHealthy
 	}
-	c := coded{code: exitInternal, err: err}
+	c := exitError{code: exitInternal, err: err}
 	errors.As(err, &c)
 	if c.err != nil {
 		fmt.Fprintf(errOut, "raftdiag: %v\n", err)

@@ -52,7 +52,7 @@ Other topics:
 				return helperLanguages(), cobra.ShellCompDirectiveNoFileComp
 			}
 			if len(args) == 1 && args[0] == "commands" {
-				return askable(), cobra.ShellCompDirectiveNoFileComp
+				return systemsWithCommands(), cobra.ShellCompDirectiveNoFileComp
 			}
 			if len(args) > 0 {
 				return nil, cobra.ShellCompDirectiveNoFileComp
@@ -234,7 +234,7 @@ type page struct {
 // pageWidth is the width of running text on w: that of the terminal, though not
 // wider than is good to read.
 func pageWidth(w io.Writer) int {
-	if n := look(w, colorNever).Width; n > 0 {
+	if n := renderOptions(w, colorNever).Width; n > 0 {
 		return min(n, 100)
 	}
 	return 80

@@ -10,7 +10,7 @@ import (
 )
 
 // askable are the systems that have commands of their own.
-func askable() []string {
+func systemsWithCommands() []string {
 	var names []string
 	for _, s := range raftdiag.Systems() {
 		if len(remedies.Commands(s.System)) > 0 {

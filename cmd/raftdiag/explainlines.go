@@ -13,8 +13,8 @@ import (
 	"github.com/raftdiag/raftdiag/internal/lookup"
 )
 
-// mostPiped is how many kinds of lines are explained from a pipe.
-const mostPiped = 20
+// maxPipedKinds is how many kinds of lines are explained from a pipe.
+const maxPipedKinds = 20
 
 // explainText explains a log line or a part of one. It reports false if nothing matches.
 func (p *page) explainText(x *lookup.Index, text string) bool {
@@ -52,7 +52,7 @@ func (p *page) explainPiped(x *lookup.Index, in io.Reader) error {
 			found = slices.DeleteFunc(found, func(e lookup.Entry) bool {
 				return slices.ContainsFunc(entries, func(o lookup.Entry) bool { return o.Text == e.Text && o.Cause == e.Cause })
 			})
-			if len(entries) < mostPiped {
+			if len(entries) < maxPipedKinds {
 				entries = append(entries, found...)
 			} else if len(found) > 0 {
 				more++

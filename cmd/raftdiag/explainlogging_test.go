@@ -107,9 +107,9 @@ func TestLoggingHelpers(t *testing.T) {
 			if err := os.WriteFile(log, out, 0o600); err != nil {
 				t.Fatal(err)
 			}
-			var read, told bytes.Buffer
-			if err := events(t.Context(), []string{log}, parser.Options{}, newMeter(io.Discard, true), &read, &told); err != nil || told.Len() > 0 {
-				t.Fatalf("%v, %s\n%s", err, &told, out)
+			var read, warnings bytes.Buffer
+			if err := events(t.Context(), []string{log}, parser.Options{}, newMeter(io.Discard, true), &read, &warnings); err != nil || warnings.Len() > 0 {
+				t.Fatalf("%v, %s\n%s", err, &warnings, out)
 			}
 			lines := strings.Split(strings.TrimSpace(read.String()), "\n")
 			if len(lines) != len(want) {
@@ -120,7 +120,7 @@ func TestLoggingHelpers(t *testing.T) {
 					t.Errorf("line %d is read as\n%v, not\n%v", i+1, got, want)
 				}
 			}
-			rep, err := diagnose(t.Context(), question{inputs: []string{log}})
+			rep, err := diagnose(t.Context(), query{inputs: []string{log}})
 			if err != nil || rep.Inputs[0].Events != int64(len(want)) {
 				t.Errorf("analyze: %v, %+v", err, rep)
 			}

@@ -43,7 +43,7 @@ func writeExport(name string, w io.Writer, r *export.Run) (ok bool, err error) {
 }
 
 // traffic yields the messages of the wanted groups, or of all, between two times.
-func (r *reading) traffic(wanted []string, since, until raftdiag.Stamp) iter.Seq[export.Traffic] {
+func (r *openedLogs) traffic(wanted []string, since, until raftdiag.Stamp) iter.Seq[export.Traffic] {
 	f := timeline.Filter{Since: since, Until: until}
 	return func(yield func(export.Traffic) bool) {
 		for _, g := range r.timelines.Groups() {

@@ -52,7 +52,7 @@ type expectedGroup struct {
 }
 
 // calm reports whether nothing went wrong that cost a write.
-func (f fixture) calm() bool {
+func (f fixture) isHarmless() bool {
 	return !slices.ContainsFunc(f.expect.Verdict, func(v raftdiag.RunVerdict) bool {
 		return v != raftdiag.Healthy && v != raftdiag.Degraded
 	})
@@ -122,7 +122,7 @@ func TestFixtures(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			r, err := diagnose(context.Background(), question{inputs: inputs})
+			r, err := diagnose(context.Background(), query{inputs: inputs})
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -282,7 +282,7 @@ func groupGist(g *raftdiag.Group, d detail) string {
 	for _, e := range g.Episodes {
 		fmt.Fprintf(&b, "\n  episode point %s, gate %s, leader %s, term %s, index %s, impact %s, open %t; causes", value(e.FailurePoint), value(e.Gate), value(e.Leader), value(e.Term), value(e.Index), e.Impact, e.EndAt == nil)
 		for _, c := range e.Causes {
-			if d >= findings || !timely[c.Name] {
+			if d >= findings || !timingCauses[c.Name] {
 				fmt.Fprintf(&b, " %s%v", c.Name, slices.Sorted(slices.Values(c.Nodes)))
 			}
 		}
@@ -307,7 +307,7 @@ func groupGist(g *raftdiag.Group, d detail) string {
 }
 
 // timely are the causes that are about time: a change of clocks may change them.
-var timely = map[string]bool{
+var timingCauses = map[string]bool{
 	"clock-step": true, "slow-network": true, "slow-disk": true, "slow-apply": true, "overloaded": true, "process-paused": true,
 }
 
@@ -350,7 +350,7 @@ func TestCauses(t *testing.T) {
 			if err != nil || len(inputs) == 0 {
 				t.Fatalf("no logs: %v", err)
 			}
-			r, err := diagnose(t.Context(), question{inputs: inputs})
+			r, err := diagnose(t.Context(), query{inputs: inputs})
 			if err != nil {
 				t.Fatal(err)
 			}

@@ -109,7 +109,7 @@ has its expected meaning, and with 1 if one does not or a file is invalid.`,
 			}
 			f, err := readFormats(args)
 			if err != nil {
-				return coded{exitFault, errors.New(safeLines(err))}
+				return exitError{exitFault, errors.New(safeLines(err))}
 			}
 			out := cmd.OutOrStdout()
 			p := page{width: pageWidth(out)}
@@ -186,7 +186,7 @@ Unrecognised lines about Raft are included as comments.`,
 			}
 			text, err := parser.Learn(cmd.Context(), name, args, parser.Options{Stdin: cmd.InOrStdin()})
 			if err != nil {
-				return coded{exitNoEvent, errors.New(safeLines(err))}
+				return exitError{exitNoEvent, errors.New(safeLines(err))}
 			}
 			_, err = io.WriteString(cmd.OutOrStdout(), text)
 			return err

@@ -169,11 +169,11 @@ func TestHomeGrown(t *testing.T) {
 					t.Fatal(err)
 				}
 				original := filepath.Join(dir, "original")
-				told := filepath.Join(dir, "told")
+				rendered := filepath.Join(dir, "told")
 				if err := os.Mkdir(original, 0o700); err != nil {
 					t.Fatal(err)
 				}
-				if err := os.Mkdir(told, 0o700); err != nil {
+				if err := os.Mkdir(rendered, 0o700); err != nil {
 					t.Fatal(err)
 				}
 				for _, file := range f.files {
@@ -195,15 +195,15 @@ func TestHomeGrown(t *testing.T) {
 				}
 				res.Close()
 				for name, b := range logs {
-					if err := os.WriteFile(filepath.Join(told, name), []byte(b.String()), 0o600); err != nil {
+					if err := os.WriteFile(filepath.Join(rendered, name), []byte(b.String()), 0o600); err != nil {
 						t.Fatal(err)
 					}
 				}
-				want, err := diagnose(context.Background(), question{inputs: []string{original}})
+				want, err := diagnose(context.Background(), query{inputs: []string{original}})
 				if err != nil {
 					t.Fatal(err)
 				}
-				got, err := diagnose(context.Background(), question{inputs: []string{told}, formats: described})
+				got, err := diagnose(context.Background(), query{inputs: []string{rendered}, formats: described})
 				if err != nil {
 					t.Fatal(err)
 				}

@@ -35,7 +35,7 @@ func FuzzAnalyze(f *testing.F) {
 	}
 	f.Fuzz(func(t *testing.T, text []byte) {
 		a, b, _ := bytes.Cut(text, parting)
-		accountedBy(t, []logFile{{"node1.log", a}, {"node2.log", b}}, linesOfAny)
+		checkLineCountsBy(t, []logFile{{"node1.log", a}, {"node2.log", b}}, linesOfAny)
 	})
 }
 

@@ -28,7 +28,7 @@ import (
 
 func newGrade() *cobra.Command {
 	var (
-		e        exam
+		e        grader
 		seeds    string
 		names    []string
 		damages  []string
@@ -64,7 +64,7 @@ Damages: ` + damageNames() + `.`,
 			if err != nil {
 				return err
 			}
-			var p part
+			var p matrix
 			if p.first, p.last, err = parseSeeds(seeds); err != nil {
 				return err
 			}
@@ -81,30 +81,30 @@ Damages: ` + damageNames() + `.`,
 				}
 			}
 			p.evidence = evidence
-			if e.parts = []part{p}; full {
-				e.parts = fullExam()
+			if e.matrices = []matrix{p}; full {
+				e.matrices = fullMatrices()
 			}
 			if e.parallel < 1 {
 				return usagef("--parallel must be at least 1")
 			}
-			e.watch(cmd.ErrOrStderr(), verbose, quiet)
-			t, err := e.hold(cmd.Context())
+			e.reportProgress(cmd.ErrOrStderr(), verbose, quiet)
+			t, err := e.run(cmd.Context())
 			if err != nil {
 				return err
 			}
-			said := t.Tables()
+			tables := t.Tables()
 			stdout := cmd.OutOrStdout()
-			return writeAll(outs, stdout, look(stdout, colorNever), func(format string, w io.Writer, _ report.Options) error {
+			return writeAll(outs, stdout, renderOptions(stdout, colorNever), func(format string, w io.Writer, _ report.Options) error {
 				switch format {
 				case "json":
 					enc := json.NewEncoder(w)
 					enc.SetIndent("", " ")
 					return enc.Encode(t)
 				case "markdown":
-					_, err := io.WriteString(w, lab.Markdown(said))
+					_, err := io.WriteString(w, lab.Markdown(tables))
 					return err
 				}
-				_, err := io.WriteString(w, lab.Text(said))
+				_, err := io.WriteString(w, lab.Text(tables))
 				return err
 			})
 		},
@@ -125,7 +125,7 @@ Damages: ` + damageNames() + `.`,
 	cmd.MarkFlagsMutuallyExclusive("full", "from-boot")
 	flags.IntVar(&e.parallel, "parallel", runtime.NumCPU(), "number of concurrent runs")
 	flags.StringVar(&e.keep, "keep", "", "keep the logs and truth of each misdiagnosed run in `DIR`")
-	flags.BoolVar(&e.plain, "no-baselines", false, "grade raftdiag only")
+	flags.BoolVar(&e.noBaselines, "no-baselines", false, "grade raftdiag only")
 	flags.BoolVarP(&verbose, "verbose", "v", false, "print each misdiagnosed run")
 	flags.BoolVarP(&quiet, "quiet", "q", false, "suppress progress")
 	complete(cmd, "faults", faultNames())
@@ -191,18 +191,18 @@ func parseDamages(names []string) ([]lab.Damage, error) {
 }
 
 // An exam is a number of matrices of cases, seeds and damages.
-type exam struct {
-	parts    []part
-	parallel int
-	keep     string // directory for the logs of what is not right
-	plain    bool   // without baselines
-	fromBoot bool   // each fault is NAME:at=0s
-	told     func(done, all int, marks []*lab.Mark)
+type grader struct {
+	matrices    []matrix
+	parallel    int
+	keep        string // directory for the logs of what is not right
+	noBaselines bool   // without baselines
+	fromBoot    bool   // each fault is NAME:at=0s
+	onProgress  func(done, all int, marks []*lab.Mark)
 }
 
 // A part of an exam is each of its cases with each of its seeds, under each of
 // its damages.
-type part struct {
+type matrix struct {
 	cases       []cluster.FaultInfo
 	first, last uint64
 	damages     []lab.Damage
@@ -210,20 +210,20 @@ type part struct {
 }
 
 // runs is how many runs the part stages.
-func (p *part) runs() int { return len(p.cases) * int(p.last-p.first+1) }
+func (p *matrix) runs() int { return len(p.cases) * int(p.last-p.first+1) }
 
-// fullExam is what make accuracy prints: 50 seeds of all cases, the first
+// fullMatrices is what make accuracy prints: 50 seeds of all cases, the first
 // of them under all damages, so many seeds of what is harmless that there are
 // more than 2,000 calm runs, and the seeds that are held out.
-func fullExam() []part {
+func fullMatrices() []matrix {
 	all := lab.Cases()
-	calm := slices.DeleteFunc(slices.Clone(all), func(c cluster.FaultInfo) bool { return !lab.Harmless(c) })
+	harmlessCases := slices.DeleteFunc(slices.Clone(all), func(c cluster.FaultInfo) bool { return !lab.Harmless(c) })
 	none := lab.Damages()[:1]
-	last := 1 + uint64(2000/len(calm))
-	return []part{
+	last := 1 + uint64(2000/len(harmlessCases))
+	return []matrix{
 		{cases: all, first: 1, last: fullDamaged, damages: lab.Damages(), evidence: true},
 		{cases: all, first: fullDamaged + 1, last: 50, damages: none},
-		{cases: calm, first: 51, last: max(last, 51), damages: none},
+		{cases: harmlessCases, first: 51, last: max(last, 51), damages: none},
 		{cases: all, first: lab.HeldOutSeeds, last: lab.HeldOutSeeds + 9, damages: none},
 	}
 }
@@ -233,10 +233,10 @@ const fullDamaged = 3
 
 // watch tells on w how far the exam is, on a terminal all the time and else at
 // each tenth.
-func (e *exam) watch(w io.Writer, verbose, quiet bool) {
+func (e *grader) reportProgress(w io.Writer, verbose, quiet bool) {
 	start, tenth := time.Now(), 0
 	terminal := isTerminal(w)
-	e.told = func(done, all int, marks []*lab.Mark) {
+	e.onProgress = func(done, all int, marks []*lab.Mark) {
 		if verbose {
 			for _, m := range marks {
 				if m.Tool == "raftdiag" && m.Grade != lab.Right {
@@ -262,15 +262,15 @@ func (e *exam) watch(w io.Writer, verbose, quiet bool) {
 }
 
 // hold runs the exam.
-func (e *exam) hold(ctx context.Context) (*lab.Tally, error) {
+func (e *grader) run(ctx context.Context) (*lab.Tally, error) {
 	type task struct {
-		*part
+		*matrix
 		c    cluster.FaultInfo
 		seed uint64
 	}
 	all := 0
-	for i := range e.parts {
-		all += e.parts[i].runs()
+	for i := range e.matrices {
+		all += e.matrices[i].runs()
 	}
 	ctx, cancel := context.WithCancelCause(ctx)
 	defer cancel(nil)
@@ -282,22 +282,22 @@ func (e *exam) hold(ctx context.Context) (*lab.Tally, error) {
 		wg.Go(func() {
 			defer abort.ExitOnPanic()
 			for k := range tasks {
-				r, marks, err := e.grade(ctx, k.part, k.c, k.seed)
+				r, marks, err := e.grade(ctx, k.matrix, k.c, k.seed)
 				if err != nil {
 					cancel(fmt.Errorf("grade %s with seed %d: %w", k.c.Name, k.seed, err))
 					continue
 				}
 				mu.Lock()
 				t.Add(r, marks)
-				if e.told != nil {
-					e.told(t.Runs, all, marks)
+				if e.onProgress != nil {
+					e.onProgress(t.Runs, all, marks)
 				}
 				mu.Unlock()
 			}
 		})
 	}
-	for i := range e.parts {
-		p := &e.parts[i]
+	for i := range e.matrices {
+		p := &e.matrices[i]
 		for seed := p.first; seed <= p.last && ctx.Err() == nil; seed++ {
 			for _, c := range p.cases {
 				select {
@@ -313,7 +313,7 @@ func (e *exam) hold(ctx context.Context) (*lab.Tally, error) {
 }
 
 // grade stages one run and judges its logs under each damage.
-func (e *exam) grade(ctx context.Context, p *part, c cluster.FaultInfo, seed uint64) (*lab.Run, []*lab.Mark, error) {
+func (e *grader) grade(ctx context.Context, p *matrix, c cluster.FaultInfo, seed uint64) (*lab.Run, []*lab.Mark, error) {
 	plan, err := lab.Draw(c, seed)
 	if err != nil {
 		return nil, nil, err
@@ -328,14 +328,14 @@ func (e *exam) grade(ctx context.Context, p *part, c cluster.FaultInfo, seed uin
 	var marks []*lab.Mark
 	for _, d := range p.damages {
 		files := run.Logs(d)
-		got, err := examine(ctx, files, seed%5 == 1, p.evidence && d.Name == "none")
+		got, err := diagnoseFiles(ctx, files, seed%5 == 1, p.evidence && d.Name == "none")
 		if err != nil {
 			return nil, nil, err
 		}
 		m := run.Judge(files, d, got)
 		marks = append(marks, m)
 		for _, b := range lab.Baselines() {
-			if d.Name == "none" && !e.plain {
+			if d.Name == "none" && !e.noBaselines {
 				marks = append(marks, run.Compare(b, files, d))
 			}
 		}
@@ -362,7 +362,7 @@ func store(dir string, files []lab.File, run *lab.Run) error {
 			return err
 		}
 	}
-	truth, err := json.MarshalIndent(run.Story(), "", "  ")
+	truth, err := json.MarshalIndent(run.GroundTruth(), "", "  ")
 	if err != nil {
 		return err
 	}
@@ -372,11 +372,11 @@ func store(dir string, files []lab.File, run *lab.Run) error {
 // examine diagnoses files as analyze would, a panic included, which is graded as
 // what it is. Pairing them once more for the grade costs as much as the
 // diagnosis, and looking for few lines that are enough a hundred times of it.
-func examine(ctx context.Context, files []lab.File, pairs, few bool) (got lab.Diagnosis, err error) {
+func diagnoseFiles(ctx context.Context, files []lab.File, pairs, minimize bool) (got lab.Diagnosis, err error) {
 	defer func() {
 		if r := recover(); r != nil {
 			first, _, _ := strings.Cut(fmt.Sprint(r), "\n")
-			got = lab.Diagnosis{Broke: "panic: " + first}
+			got = lab.Diagnosis{Crash: "panic: " + first}
 		}
 	}()
 	dir, err := abort.MkdirTemp("raftdiag-grade-*")
@@ -398,7 +398,7 @@ func examine(ctx context.Context, files []lab.File, pairs, few bool) (got lab.Di
 	if len(inputs) == 0 {
 		return got, nil
 	}
-	q := question{inputs: inputs, jobs: 1}
+	q := query{inputs: inputs, jobs: 1}
 	r, err := read(ctx, q)
 	if err != nil {
 		return got, err
@@ -408,8 +408,8 @@ func examine(ctx context.Context, files []lab.File, pairs, few bool) (got lab.Di
 	if got.Paired = pairs; pairs {
 		got.Pairs = pairsOf(r.timelines, dir)
 	}
-	if few && got.Report.Verdict != nil && *got.Report.Verdict != raftdiag.Healthy {
-		got.Few, err = r.few(ctx, q, got.Report)
+	if minimize && got.Report.Verdict != nil && *got.Report.Verdict != raftdiag.Healthy {
+		got.Evidence, err = r.minimize(ctx, q, got.Report)
 	}
 	return got, err
 }
@@ -419,13 +419,13 @@ func examine(ctx context.Context, files []lab.File, pairs, few bool) (got lab.Di
 var labEffort = evidence.Effort{Analyses: 300, Time: 24 * time.Hour}
 
 // few looks for the fewest lines that give the report's verdict.
-func (r *reading) few(ctx context.Context, q question, rep *raftdiag.Report) (*lab.Few, error) {
+func (r *openedLogs) minimize(ctx context.Context, q query, rep *raftdiag.Report) (*lab.Evidence, error) {
 	dir, err := abort.MkdirTemp("raftdiag-few-*")
 	if err != nil {
 		return nil, err
 	}
 	defer abort.RemoveAll(dir)
-	f := &lab.Few{}
+	f := &lab.Evidence{}
 	for _, in := range rep.Inputs {
 		f.Of += int(in.Lines)
 	}
@@ -441,7 +441,7 @@ func (r *reading) few(ctx context.Context, q question, rep *raftdiag.Report) (*l
 
 // pairsOf lists the sends and receives that the timelines hold for one message.
 func pairsOf(all *timeline.Timelines, dir string) (list []lab.Pair) {
-	place := func(l *timeline.Lane, i int32) raftdiag.Position {
+	position := func(l *timeline.Lane, i int32) raftdiag.Position {
 		p := l.Event(int(i)).Pos
 		p.Source = filepath.ToSlash(strings.TrimPrefix(strings.TrimPrefix(p.Source, dir), string(filepath.Separator)))
 		return p
@@ -453,7 +453,7 @@ func pairsOf(all *timeline.Timelines, dir string) (list []lab.Pair) {
 					p := t.Pair(c)
 					for k, r := range p.ReceiveOf {
 						if r >= 0 {
-							list = append(list, lab.Pair{Send: place(p.From, p.Sends[k]), Receive: place(p.To, p.Receives[r])})
+							list = append(list, lab.Pair{Send: position(p.From, p.Sends[k]), Receive: position(p.To, p.Receives[r])})
 						}
 					}
 				}

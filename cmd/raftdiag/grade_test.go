@@ -22,8 +22,8 @@ func TestGradeIsDeterministic(t *testing.T) {
 	}
 	var texts []string
 	for _, parallel := range []int{1, 3} {
-		e := exam{parts: []part{{cases: cases, first: 3, last: 3, damages: damages}}, parallel: parallel}
-		tally, err := e.hold(t.Context())
+		e := grader{matrices: []matrix{{cases: cases, first: 3, last: 3, damages: damages}}, parallel: parallel}
+		tally, err := e.run(t.Context())
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -96,9 +96,9 @@ running them. The exit code is that of analyze for the worst affected cluster.`,
 			clusters, err := k.findClusters(cmd.Context())
 			switch {
 			case errors.Is(err, errAPIDown), errors.Is(err, errEtcdDown):
-				return coded{exitNoEvent, fmt.Errorf("%w.\n%s", err, fmt.Sprintf(adviceWithoutAPI, k.program))}
+				return exitError{exitNoEvent, fmt.Errorf("%w.\n%s", err, fmt.Sprintf(adviceWithoutAPI, k.program))}
 			case err != nil:
-				return coded{exitNoEvent, err}
+				return exitError{exitNoEvent, err}
 			case k.isDryRun:
 				return k.printPlans(cmd.Context(), clusters)
 			}
@@ -118,7 +118,7 @@ running them. The exit code is that of analyze for the worst affected cluster.`,
 	f.String("as", "", "`USER` or service account to impersonate")
 	f.StringArray("as-group", nil, "`GROUP` to impersonate (repeatable)")
 	f.String("as-uid", "", "`UID` to impersonate")
-	f.DurationVar(&k.kubectl.patience, "request-timeout", 7*time.Second, "give up if the API server is not ready within this `DURATION`")
+	f.DurationVar(&k.kubectl.timeout, "request-timeout", 7*time.Second, "give up if the API server is not ready within this `DURATION`")
 	f.BoolVar(&k.isFull, "full", false, "print every finding, not just the first screen")
 	f.StringVar(&k.dir, "dir", "", "new `DIR` for the collected files (default raftdiag-TIME)")
 	addRequestFlags(cmd, &k.options)
@@ -152,7 +152,7 @@ func (k *kubeRun) configure(cmd *cobra.Command, args []string) (err error) {
 	if k.options.URL, err = withoutUser(k.options.URL); err != nil {
 		return err
 	}
-	if k.kubectl.patience <= 0 {
+	if k.kubectl.timeout <= 0 {
 		return usagef("--request-timeout must be positive (hint: --request-timeout 30s)")
 	}
 	if k.isAll {
@@ -280,7 +280,7 @@ func (k *kubeRun) answerAll(ctx context.Context, clusters []collect.Cluster) err
 		fmt.Fprintf(k.out, "== %s\n", describeCluster(c))
 		worst = max(worst, slices.Index(mildestFirst, exitCode(k.answer(ctx, c), k.errOut)))
 		if ctx.Err() != nil {
-			return coded{mildestFirst[max(worst, 1)], errors.New("interrupted")}
+			return exitError{mildestFirst[max(worst, 1)], errors.New("interrupted")}
 		}
 	}
 	return exit(mildestFirst[worst])
@@ -295,7 +295,7 @@ func (k *kubeRun) answer(ctx context.Context, c collect.Cluster) error {
 	cmd := exec.CommandContext(ctx, "sh", "-c", script)
 	cmd.Stderr, cmd.WaitDelay = k.errOut, time.Second
 	if err := cmd.Run(); err != nil { // logs that end early would look like dead nodes
-		return coded{exitNoEvent, fmt.Errorf("collect into %s, which is incomplete: %w", shell.Files(c.Folder), err)}
+		return exitError{exitNoEvent, fmt.Errorf("collect into %s, which is incomplete: %w", shell.Files(c.Folder), err)}
 	}
 	if err := c.Target().Save(c.Folder); err != nil {
 		return err
@@ -308,7 +308,7 @@ func (k *kubeRun) answer(ctx context.Context, c collect.Cluster) error {
 		format = "text"
 	}
 	const quiet = true // the script has listed what gave no answer
-	return runAnalyze(ctx, question{inputs: []string{c.Folder}}, window{}, []output{{format: format}}, "",
+	return runAnalyze(ctx, query{inputs: []string{c.Folder}}, window{}, []output{{format: format}}, "",
 		failLevel(raftdiag.Undecided), k.out, k.errOut, quiet, k.color)
 }
 
@@ -330,7 +330,7 @@ func (k *kubeRun) checkCollected(ctx context.Context, c collect.Cluster) error {
 	}
 	if logs, _ := fs.Glob(os.DirFS(c.Folder), "*/*.log"); len(logs) == 0 {
 		if _, err := library.Files(ctx, c.Folder); errors.Is(err, library.ErrNothingRead) {
-			return coded{exitNoEvent, errors.New("no log or status was collected: " + why)}
+			return exitError{exitNoEvent, errors.New("no log or status was collected: " + why)}
 		}
 	}
 	if len(denied) > 0 {
@@ -340,7 +340,7 @@ func (k *kubeRun) checkCollected(ctx context.Context, c collect.Cluster) error {
 }
 
 // loadPods returns the pods that the only input was collected from by kube, or nil. A redacted report must not name them.
-func loadPods(q question, stderr io.Writer) *inpod.Target {
+func loadPods(q query, stderr io.Writer) *inpod.Target {
 	if len(q.inputs) != 1 || q.redactor != nil {
 		return nil
 	}

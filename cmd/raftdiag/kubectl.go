@@ -20,10 +20,10 @@ import (
 
 // A kubectl is the user's own program, with the flags that choose the cluster.
 type kubectl struct {
-	flags    []string
-	patience time.Duration // for the API server to list the pods, or to report that it is ready
-	in       io.Reader     // a login may ask the user
-	errOut   io.Writer
+	flags   []string
+	timeout time.Duration // for the API server to list the pods, or to report that it is ready
+	in      io.Reader     // a login may ask the user
+	errOut  io.Writer
 }
 
 // listLimit is how long the list of pods may take beyond the patience, once the API server is known to be ready.
@@ -60,19 +60,19 @@ func (k kubectl) command(ctx context.Context, args ...string) *exec.Cmd {
 func (k kubectl) listPods(ctx context.Context, args []string) ([]collect.Pod, error) {
 	limited, cancel := context.WithCancelCause(ctx)
 	var list bytes.Buffer
-	said := &transcript{w: k.errOut}
+	stderr := &transcript{w: k.errOut}
 	var watcher sync.WaitGroup
 	watcher.Go(func() {
 		defer abort.ExitOnPanic()
-		cancel(k.watchServer(limited, said))
+		cancel(k.watchServer(limited, stderr))
 	})
 	cmd := k.command(limited, args...)
-	cmd.Stdin, cmd.Stdout, cmd.Stderr = k.in, &list, said
+	cmd.Stdin, cmd.Stdout, cmd.Stderr = k.in, &list, stderr
 	err := cmd.Run()
 	gaveUp := context.Cause(limited)
 	cancel(nil)
 	watcher.Wait()
-	switch text := said.String(); {
+	switch text := stderr.String(); {
 	case err == nil || errors.Is(err, exec.ErrWaitDelay):
 		return collect.ReadPods(&list)
 	case ctx.Err() != nil:
@@ -92,7 +92,7 @@ func (k kubectl) listPods(ctx context.Context, args []string) ([]collect.Pod, er
 
 // watchServer returns why to give up on a list of pods, or nil once ctx ends. An API server without etcd accepts a request and
 // hangs, and so does a healthy one with many pods. /readyz tells them apart, and needs no permission.
-func (k kubectl) watchServer(ctx context.Context, said *transcript) error {
+func (k kubectl) watchServer(ctx context.Context, stderr *transcript) error {
 	pause := func(d time.Duration) bool {
 		select {
 		case <-ctx.Done():
@@ -101,11 +101,11 @@ func (k kubectl) watchServer(ctx context.Context, said *transcript) error {
 			return true
 		}
 	}
-	deadline := time.Now().Add(k.patience)
-	if !pause(min(k.patience/4, 2*time.Second)) {
+	deadline := time.Now().Add(k.timeout)
+	if !pause(min(k.timeout/4, 2*time.Second)) {
 		return nil
 	}
-	said.note("no response yet; checking whether the API server is ready")
+	stderr.note("no response yet; checking whether the API server is ready")
 	limited, cancel := context.WithDeadline(ctx, deadline)
 	defer cancel()
 	out, err := k.command(limited, "get", "--raw", "/readyz").CombinedOutput()
@@ -113,19 +113,19 @@ func (k kubectl) watchServer(ctx context.Context, said *transcript) error {
 	if !pause(time.Until(deadline)) {
 		return nil
 	}
-	switch text := said.String(); {
+	switch text := stderr.String(); {
 	case bytes.Contains(out, []byte("[-]etcd")):
 		return errEtcdDown
 	case isResponding:
-		said.note("the API server is ready; waiting for the list of pods")
+		stderr.note("the API server is ready; waiting for the list of pods")
 	case text != "" && !apiDownPattern.MatchString(text): // a login waits for the user
 	default:
-		return fmt.Errorf("%w (waited %s; for a slow link or a login, raise --request-timeout)", errAPIDown, k.patience)
+		return fmt.Errorf("%w (waited %s; for a slow link or a login, raise --request-timeout)", errAPIDown, k.timeout)
 	}
 	if !pause(listLimit) {
 		return nil
 	}
-	return fmt.Errorf("listing the pods timed out after %s (hint: list fewer with -n, or raise --request-timeout)", k.patience+listLimit)
+	return fmt.Errorf("listing the pods timed out after %s (hint: list fewer with -n, or raise --request-timeout)", k.timeout+listLimit)
 }
 
 // A transcript passes on kubectl's standard error and keeps a copy. It is safe for concurrent use.

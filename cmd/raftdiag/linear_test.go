@@ -39,7 +39,7 @@ func repeatHourly(logs []txtar.File, fault time.Time, n int) []txtar.File {
 	for i, log := range logs {
 		out[i].Data = nil
 		for hour := range time.Duration(n) {
-			out[i].Data = append(out[i].Data, moveStamps(log.Data, fault.Add(time.Hour), hour*time.Hour)...)
+			out[i].Data = append(out[i].Data, shiftTimestamps(log.Data, fault.Add(time.Hour), hour*time.Hour)...)
 		}
 	}
 	return out

@@ -53,7 +53,7 @@ func interruptible() (ctx context.Context, stop func()) {
 		for s := range signals {
 			if signalOwner.Load() == owner {
 				abort.RemoveTemporary()
-				dieBy(s)
+				exitBySignal(s)
 			}
 		}
 	}()
@@ -80,14 +80,14 @@ func killOnInterrupt(ctx context.Context) (stop func() bool) {
 	return context.AfterFunc(ctx, func() {
 		if i, ok := context.Cause(ctx).(interruption); ok && i.signal != nil && i.at.After(notBefore) {
 			abort.RemoveTemporary()
-			dieBy(i.signal)
+			exitBySignal(i.signal)
 		}
 	})
 }
 
-// dieBy ends the process by the signal, so that a shell leaves its loop too. Where the
+// exitBySignal ends the process by the signal, so that a shell leaves its loop too. Where the
 // signal cannot be sent or is ignored, the exit code tells of it.
-func dieBy(s os.Signal) {
+func exitBySignal(s os.Signal) {
 	signal.Reset(s)
 	if self, err := os.FindProcess(os.Getpid()); err == nil && self.Signal(s) == nil {
 		time.Sleep(time.Second) // another thread may take the signal

@@ -14,8 +14,8 @@ import (
 
 func newMCP() *cobra.Command {
 	var (
-		files []string
-		hide  bool
+		files   []string
+		redacts bool
 	)
 	cmd := &cobra.Command{
 		Use:   "mcp FOLDER...",
@@ -37,13 +37,13 @@ addresses, names, IDs, keys and values with pseudonyms, as it does for analyze.`
 			if o.Formats, err = formatFiles(files); err != nil {
 				return err
 			}
-			if o.Redactor, err = newRedactor(hide, false, ""); err != nil {
+			if o.Redactor, err = newRedactor(redacts, false, ""); err != nil {
 				return err
 			}
 			o.Explain = func(text, system string) (string, error) { return explainToString(text, system, o.Formats) }
 			server, err := mcpserver.New(o)
 			if err != nil {
-				return coded{exitUsage, err}
+				return exitError{exitUsage, err}
 			}
 			defer server.Close()
 			err = server.Run(cmd.Context(), &mcp.IOTransport{Reader: io.NopCloser(cmd.InOrStdin()), Writer: unclosed{cmd.OutOrStdout()}})
@@ -54,7 +54,7 @@ addresses, names, IDs, keys and values with pseudonyms, as it does for analyze.`
 		},
 	}
 	formatFileFlag(cmd, &files)
-	cmd.Flags().BoolVar(&hide, "redact",
+	cmd.Flags().BoolVar(&redacts, "redact",
 		false, "replace addresses, names, IDs, keys and values with pseudonyms in all responses; set $"+
 			redactKeyVariable+" to keep them stable across runs")
 	return cmd

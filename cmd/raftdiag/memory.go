@@ -10,8 +10,8 @@ import (
 // softLimit keeps the process below 1 GiB as long as its live data allows.
 const softLimit = 900 << 20
 
-// leastGrowth is how much garbage a small heap may gather before it is collected.
-const leastGrowth = 48 << 20
+// minHeapGrowth is how much garbage a small heap may gather before it is collected.
+const minHeapGrowth = 48 << 20
 
 // limitMemory makes the garbage collector work harder near softLimit; by default the
 // heap grows to twice its live data. The limit rises with the live data, so that larger
@@ -25,6 +25,6 @@ func limitMemory() {
 	metrics.Read(heap)
 	size, scanned := int64(heap[0].Value.Uint64()), int64(heap[1].Value.Uint64())
 	debug.SetMemoryLimit(max(softLimit, size+size/10+min(scanned, size)/4))
-	debug.SetGCPercent(int(min(max(100*leastGrowth/(size+1), 100), 800)))
+	debug.SetGCPercent(int(min(max(100*minHeapGrowth/(size+1), 100), 800)))
 	runtime.AddCleanup(new(*int), func(struct{}) { limitMemory() }, struct{}{}) // after the next collection
 }

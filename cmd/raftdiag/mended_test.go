@@ -10,7 +10,7 @@ import (
 )
 
 // Runs of the lab that once were graded otherwise stay right.
-func TestMended(t *testing.T) {
+func TestLabRegressions(t *testing.T) {
 	none, _ := lab.DamageByName("none")
 	for _, run := range []struct {
 		name string
@@ -69,8 +69,8 @@ func TestMended(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			e := exam{parts: []part{{cases: cases, first: run.seed, last: run.seed, damages: []lab.Damage{none}}}, parallel: 1, plain: true}
-			tally, err := e.hold(t.Context())
+			e := grader{matrices: []matrix{{cases: cases, first: run.seed, last: run.seed, damages: []lab.Damage{none}}}, parallel: 1, noBaselines: true}
+			tally, err := e.run(t.Context())
 			if err != nil {
 				t.Fatal(err)
 			}

@@ -54,10 +54,10 @@ they have moved.`,
 					outs[i].format = "summary"
 				}
 			}
-			if err := spareInputs(outs, args); err != nil {
+			if err := refuseOverwritingInputs(outs, args); err != nil {
 				return err
 			}
-			least, err := parseFailLevel(failOn)
+			threshold, err := parseFailLevel(failOn)
 			if err != nil {
 				return err
 			}
@@ -81,7 +81,7 @@ they have moved.`,
 			if err != nil {
 				return err
 			}
-			since, until, err := w.stamps(end(r.Inputs))
+			since, until, err := w.resolve(end(r.Inputs))
 			if err != nil {
 				return err
 			}
@@ -93,7 +93,7 @@ they have moved.`,
 				}
 				warn(cmd.ErrOrStderr(), r.Inputs, notes)
 			}
-			how := look(cmd.OutOrStdout(), color)
+			how := renderOptions(cmd.OutOrStdout(), color)
 			how.Command = "raftdiag merge"
 			err = writeAll(outs, cmd.OutOrStdout(), how, func(format string, w io.Writer, o report.Options) error {
 				if format == "html" {
@@ -107,7 +107,7 @@ they have moved.`,
 			case r.Verdict == nil:
 				return noEvent()
 			}
-			return exit(least.exitCode(r))
+			return exit(threshold.exitCode(r))
 		},
 	}
 	outputFlag(cmd, &specs, formatNames())

@@ -9,23 +9,23 @@ import (
 // best first.
 func nearest(word string, names []string) []string {
 	type scored struct {
-		name string
-		far  int
+		name  string
+		edits int
 	}
 	word = strings.ToLower(word)
 	var list []scored
 	for _, n := range names {
 		low := strings.ToLower(n)
-		far := distance(word, low)
+		edits := distance(word, low)
 		switch {
 		case word != "" && strings.Contains(low, word): // a part of the name, however short
-			far = min(far, 1)
-		case far > max(2, len(n)/3):
+			edits = min(edits, 1)
+		case edits > max(2, len(n)/3):
 			continue
 		}
-		list = append(list, scored{n, far})
+		list = append(list, scored{n, edits})
 	}
-	slices.SortStableFunc(list, func(a, b scored) int { return a.far - b.far })
+	slices.SortStableFunc(list, func(a, b scored) int { return a.edits - b.edits })
 	var out []string
 	for _, s := range list[:min(3, len(list))] {
 		out = append(out, s.name)

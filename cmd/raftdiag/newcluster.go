@@ -11,8 +11,8 @@ import (
 // several tests printed into it one after the other: each begins with nodes that
 // start without a log. It is 1 where only one cluster, or none, is seen to start.
 func newestCluster(ctx context.Context, log parser.Held, formats *parser.Described) (int64, error) {
-	var c starts
-	res, err := eachEvent(ctx, log, formats, c.hear)
+	var c clusterStarts
+	res, err := eachEvent(ctx, log, formats, c.observe)
 	if err != nil {
 		return 0, err
 	}
@@ -20,14 +20,14 @@ func newestCluster(ctx context.Context, log parser.Held, formats *parser.Describ
 }
 
 // starts follows the starts of nodes without a log.
-type starts struct {
-	from  int64 // the first line of the newest cluster
-	nodes map[string]bool
-	again int64 // where a node of it started anew; others may follow
-	more  map[string]bool
+type clusterStarts struct {
+	from      int64 // the first line of the newest cluster
+	nodes     map[string]bool
+	nextFrom  int64 // where a node of it started anew; others may follow
+	nextNodes map[string]bool
 }
 
-func (c *starts) hear(e *raftdiag.Event) {
+func (c *clusterStarts) observe(e *raftdiag.Event) {
 	if e.Kind != raftdiag.Booted || !e.Set.Has(raftdiag.HasTerm) || e.Term != 0 || e.Last != 0 {
 		return
 	}
@@ -39,12 +39,12 @@ func (c *starts) hear(e *raftdiag.Event) {
 	case node == "":
 	case c.nodes == nil:
 		c.from, c.nodes = e.Pos.Line, map[string]bool{node: true}
-	case c.more == nil && !c.nodes[node]:
+	case c.nextNodes == nil && !c.nodes[node]:
 		c.nodes[node] = true
-	case c.more == nil || c.more[node]: // alone it may have lost its disk
-		c.again, c.more = e.Pos.Line, map[string]bool{node: true}
+	case c.nextNodes == nil || c.nextNodes[node]: // alone it may have lost its disk
+		c.nextFrom, c.nextNodes = e.Pos.Line, map[string]bool{node: true}
 	default:
-		c.from, c.nodes, c.more = c.again, c.more, nil
+		c.from, c.nodes, c.nextNodes = c.nextFrom, c.nextNodes, nil
 		c.nodes[node] = true
 	}
 }

@@ -38,13 +38,13 @@ func runInShells(t *testing.T, lines []string, check func(shell string, calls []
 	script := strings.Join(slices.Compact(lines), "\n") + "\n"
 	script = redirections.ReplaceAllString(script, "$1 $2") // the shell itself would write these files
 	bin := t.TempDir()
-	standIn := filepath.Join(bin, "pwned")
-	if err := os.WriteFile(standIn, []byte("#!/bin/sh\nIFS='|'\nprintf '%s\\n' \"${0##*/}|$*\" >>\"$HOME/calls\"\n"), 0o700); err != nil {
+	stub := filepath.Join(bin, "pwned")
+	if err := os.WriteFile(stub, []byte("#!/bin/sh\nIFS='|'\nprintf '%s\\n' \"${0##*/}|$*\" >>\"$HOME/calls\"\n"), 0o700); err != nil {
 		t.Fatal(err)
 	}
 	for line := range strings.Lines(script) {
 		for _, m := range programs.FindAllStringSubmatch(line, -1) {
-			if err := os.Symlink(standIn, filepath.Join(bin, m[1])); err != nil && !os.IsExist(err) {
+			if err := os.Symlink(stub, filepath.Join(bin, m[1])); err != nil && !os.IsExist(err) {
 				t.Fatal(err)
 			}
 		}

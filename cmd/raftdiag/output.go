@@ -127,8 +127,8 @@ func writable(spec, path string) error {
 	return nil
 }
 
-// spareInputs refuses to write a report over a log that is to be read.
-func spareInputs(outs []output, inputs []string) error {
+// refuseOverwritingInputs refuses to write a report over a log that is to be read.
+func refuseOverwritingInputs(outs []output, inputs []string) error {
 	for _, o := range outs {
 		target, err := os.Stat(o.path)
 		if o.path == "" || err != nil || !target.Mode().IsRegular() {
@@ -156,14 +156,14 @@ func toStdout(outs []output, name string) bool {
 // writeAll writes every output. It goes on after a failure, so that one full
 // disk does not cost the others, and answers the first failure. A reader of
 // stdout who went away is none.
-func writeAll(outs []output, stdout io.Writer, look report.Options, write func(format string, w io.Writer, o report.Options) error) error {
-	plain := look
+func writeAll(outs []output, stdout io.Writer, styled report.Options, write func(format string, w io.Writer, o report.Options) error) error {
+	plain := styled
 	plain.Color, plain.Links = false, nil
 	var first error
 	for _, o := range outs {
 		var err error
 		if o.path == "" {
-			err = buffered(stdout, func(w io.Writer) error { return write(o.format, w, look) })
+			err = buffered(stdout, func(w io.Writer) error { return write(o.format, w, styled) })
 			if isClosed(err) {
 				err = nil
 			}
@@ -171,7 +171,7 @@ func writeAll(outs []output, stdout io.Writer, look report.Options, write func(f
 			err = writeFile(o.path, func(w io.Writer) error { return write(o.format, w, plain) })
 		}
 		if err != nil && first == nil {
-			first = coded{exitInternal, fmt.Errorf("write %s: %w", o.format, err)}
+			first = exitError{exitInternal, fmt.Errorf("write %s: %w", o.format, err)}
 		}
 	}
 	return first
@@ -281,8 +281,8 @@ func colored(when string, terminal bool) bool {
 	return terminal && os.Getenv("TERM") != "dumb" && os.Getenv("CLICOLOR") != "0"
 }
 
-// knowsLinks reports whether the terminal is known to make links of positions.
-func knowsLinks() bool {
+// supportsLinks reports whether the terminal is known to make links of positions.
+func supportsLinks() bool {
 	if os.Getenv("TMUX") != "" {
 		return false
 	}
@@ -310,14 +310,14 @@ func (l fileLinks) Link(source string, _ int64) string {
 // look finds out how text is to appear on w: in colour where --color or the
 // terminal say so, as wide as the terminal or COLUMNS say. What goes through a
 // pipe is most likely read at the terminal that warnings go to.
-func look(w io.Writer, color string) report.Options {
-	o := report.Options{Version: versionString(), Color: colored(color, false), ASCII: logtext.NeedsASCII(os.Getenv), Files: checkedOut()}
+func renderOptions(w io.Writer, color string) report.Options {
+	o := report.Options{Version: versionString(), Color: colored(color, false), ASCII: logtext.NeedsASCII(os.Getenv), Files: findRepository()}
 	if n, err := strconv.Atoi(os.Getenv("COLUMNS")); err == nil && n > 0 {
 		o.Width = n
 	}
 	f, ok := w.(*os.File)
 	if ok && o.Width == 0 && isPipe(f) {
-		o.Width = paged()
+		o.Width = pagerWidth()
 	}
 	if !ok || !term.IsTerminal(int(f.Fd())) {
 		return o
@@ -325,7 +325,7 @@ func look(w io.Writer, color string) report.Options {
 	if n, _, err := term.GetSize(int(f.Fd())); err == nil && n > 0 && o.Width == 0 {
 		o.Width = n
 	}
-	if o.Color = colored(color, true); o.Color && knowsLinks() {
+	if o.Color = colored(color, true); o.Color && supportsLinks() {
 		host, _ := os.Hostname()
 		o.Links = fileLinks{host}
 	}
@@ -340,7 +340,7 @@ func isPipe(f *os.File) bool {
 
 // paged is the width for a pager at the terminal that stderr is on: no wider
 // than text that goes anywhere else.
-func paged() int {
+func pagerWidth() int {
 	if n, _, err := term.GetSize(int(os.Stderr.Fd())); err == nil && n > 0 {
 		return min(n, 100)
 	}
@@ -354,7 +354,7 @@ func isTerminal(stream any) bool {
 }
 
 // some lists names, and counts those beyond the fifth.
-func some(names []string) string {
+func quoteFirstFew(names []string) string {
 	quoted := make([]string, 0, 5)
 	for _, n := range names[:min(5, len(names))] {
 		quoted = append(quoted, strconv.Quote(n))

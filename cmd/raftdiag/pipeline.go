@@ -17,7 +17,7 @@ import (
 )
 
 // A question is what to read and how to judge it.
-type question struct {
+type query struct {
 	inputs   []string
 	held     []parser.Held // read beside the inputs
 	stdin    io.Reader
@@ -42,7 +42,7 @@ type question struct {
 }
 
 // options are what package diagnose needs of a question.
-func (q question) options() library.Options {
+func (q query) options() library.Options {
 	o := library.Options{
 		Stdin:    q.stdin,
 		Groups:   q.groups,
@@ -56,10 +56,10 @@ func (q question) options() library.Options {
 	if q.recorder != nil {
 		o.Tap = q.recorder.Tap
 	}
-	if hear := o.Tap; q.redactor != nil {
+	if record := o.Tap; q.redactor != nil {
 		o.Tap = func(source string, order int, next func(*raftdiag.Event)) func(*raftdiag.Event) {
-			if hear != nil {
-				next = hear(source, order, next)
+			if record != nil {
+				next = record(source, order, next)
 			}
 			return q.redactor.Tap(next)
 		}
@@ -68,39 +68,39 @@ func (q question) options() library.Options {
 }
 
 // A reading is logs that were read.
-type reading struct {
+type openedLogs struct {
 	*library.Logs
 	timelines *timeline.Timelines
 }
 
 // read takes the inputs in. When ctx ends, it stops reading and what was read
 // counts. The reading must be closed.
-func read(ctx context.Context, q question) (*reading, error) {
+func read(ctx context.Context, q query) (*openedLogs, error) {
 	logs, held, notes := readDirectories(ctx, q.inputs)
 	held = append(held, q.held...)
 	o := q.options()
 	o.Held = held
 	if len(logs)+len(held) == 0 && len(notes) > 0 {
-		return nil, coded{exitNoEvent, errors.New(notes[0])}
+		return nil, exitError{exitNoEvent, errors.New(notes[0])}
 	}
 	l, err := library.Open(ctx, logs, o)
 	if err != nil {
 		return nil, err
 	}
 	l.Notes = slices.Concat(l.Notes, notes, q.notes)
-	return &reading{l, l.Timelines}, nil
+	return &openedLogs{l, l.Timelines}, nil
 }
 
 // judge weighs the hypotheses on what was read.
-func (r *reading) judge(q question) *raftdiag.Report { return r.Judge(q.options()) }
+func (r *openedLogs) judge(q query) *raftdiag.Report { return r.Judge(q.options()) }
 
 // diagnose is the whole way from inputs to the report.
-func diagnose(ctx context.Context, q question) (*raftdiag.Report, error) {
-	return diagnoseThen(ctx, q, func(*reading, *raftdiag.Report) error { return nil })
+func diagnose(ctx context.Context, q query) (*raftdiag.Report, error) {
+	return diagnoseThen(ctx, q, func(*openedLogs, *raftdiag.Report) error { return nil })
 }
 
 // diagnoseThen does something with the report while the inputs are still open.
-func diagnoseThen(ctx context.Context, q question, then func(*reading, *raftdiag.Report) error) (*raftdiag.Report, error) {
+func diagnoseThen(ctx context.Context, q query, then func(*openedLogs, *raftdiag.Report) error) (*raftdiag.Report, error) {
 	r, err := read(ctx, q)
 	if err != nil {
 		return nil, err
@@ -111,7 +111,7 @@ func diagnoseThen(ctx context.Context, q question, then func(*reading, *raftdiag
 	unknown := (*library.GroupError)(nil)
 	switch {
 	case errors.As(err, &unknown):
-		return nil, knownGroups(q.groups, unknown.Groups)
+		return nil, checkGroups(q.groups, unknown.Groups)
 	case err != nil && !errors.Is(err, library.ErrNothingRead): // which the report says too
 		return nil, err
 	}
@@ -119,9 +119,9 @@ func diagnoseThen(ctx context.Context, q question, then func(*reading, *raftdiag
 	return rep, then(r, rep)
 }
 
-// knownGroups refuses a wanted group that no line names. Without any group
+// checkGroups refuses a wanted group that no line names. Without any group
 // there is nothing to choose from, and the report says so.
-func knownGroups(wanted, groups []string) error {
+func checkGroups(wanted, groups []string) error {
 	if len(groups) == 0 {
 		return nil
 	}
@@ -136,7 +136,7 @@ func knownGroups(wanted, groups []string) error {
 		if !known[g] {
 			hint := didYouMean(g, groups)
 			if hint == "" {
-				hint = " (hint: choose from " + some(groups) + ")"
+				hint = " (hint: choose from " + quoteFirstFew(groups) + ")"
 			}
 			return usagef("group %q not found in the logs%s", g, hint)
 		}

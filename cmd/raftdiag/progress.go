@@ -24,10 +24,10 @@ type meter struct {
 }
 
 const (
-	largeInput = 64 << 20
-	hugeInput  = 1 << 30
-	mostPacked = 32 // logs hardly compress better
-	meterEvery = 200 * time.Millisecond
+	largeInput     = 64 << 20
+	hugeInput      = 1 << 30
+	maxCompression = 32 // logs hardly compress better
+	meterEvery     = 200 * time.Millisecond
 )
 
 // newMeter makes a meter, or nil where none is to be seen.
@@ -50,7 +50,7 @@ func (m *meter) announce(inputs []string, cost func(text int64) string) *meter {
 			paths, size = append(paths, f.Name), size+f.Info.Size()
 		}
 	}
-	if size < hugeInput/mostPacked {
+	if size < hugeInput/maxCompression {
 		return m
 	}
 	if text := intake.TextSize(paths); text >= hugeInput {
@@ -59,15 +59,15 @@ func (m *meter) announce(inputs []string, cost func(text int64) string) *meter {
 	return m
 }
 
-// eventShare is how much smaller than plain logs their events are, at least; see
+// eventCompression is how much smaller than plain logs their events are, at least; see
 // docs/SCALE.md.
-const eventShare = 6
+const eventCompression = 6
 
 // analysisCost says what the analysis of so many bytes takes.
 func analysisCost(total int64) string {
 	return fmt.Sprintf("%s of logs need about 1 GB of memory and up to %s in %s (TMPDIR); "+
 		"more memory if one group has millions of messages or thousands of groups have findings",
-		gigabytes(total), gigabytes(total/eventShare), os.TempDir())
+		gigabytes(total), gigabytes(total/eventCompression), os.TempDir())
 }
 
 func gigabytes(n int64) string { return fmt.Sprintf("%.1f GB", float64(n)/(1<<30)) }

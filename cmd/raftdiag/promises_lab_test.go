@@ -40,7 +40,7 @@ type trial struct {
 	Promise string
 	Case    string
 	Seed    uint64
-	Look    lab.Look
+	Look    lab.Style
 	// What is done to the logs; each promise reads its own.
 	How    string   `json:",omitempty"`
 	File   int      `json:",omitempty"` // which file or node, from 0
@@ -81,26 +81,26 @@ type promise struct {
 	name   string
 	checks int
 	// fits says which runs it is about; nil: all.
-	fits func(*lab.Plan) bool
-	draw func(t *rapid.T, tr *trial, r *lab.Run)
-	hold func(t tester, tr *trial, r *lab.Run)
+	fits  func(*lab.Plan) bool
+	draw  func(t *rapid.T, tr *trial, r *lab.Run)
+	check func(t tester, tr *trial, r *lab.Run)
 }
 
 var promised = []promise{
-	{"order", 3, nil, drawOrder, holdOrder},
-	{"interleaving", 3, nil, drawInterleaving, holdInterleaving},
-	{"clocks", 4, nil, drawClocks, holdClocks},
-	{"repetition", 4, nil, drawRepetition, holdRepetition},
-	{"partition", 3, func(p *lab.Plan) bool { return p.Config.Groups > 1 }, nil, holdPartition},
-	{"chunks", 3, nil, drawChunks, holdChunks},
-	{"cutting", 8, nil, drawCutting, holdCutting},
-	{"silence", 8, nil, drawSilence, holdSilence},
-	{"truth", 4, nil, nil, holdTruth},
-	{"round-trip", 2, nil, nil, holdRoundTrip},
-	{"any-bytes", 6, nil, drawAnyBytes, holdAnyBytes},
-	{"quiet", 6, func(p *lab.Plan) bool { return calmCase(p.Case) }, drawQuiet, holdQuiet},
-	{"hostile", 3, nil, drawHostile, holdHostile},
-	{"nothing", 3, nil, drawNothing, holdNothing},
+	{"order", 3, nil, drawOrder, checkOrder},
+	{"interleaving", 3, nil, drawInterleaving, checkInterleaving},
+	{"clocks", 4, nil, drawClocks, checkClocks},
+	{"repetition", 4, nil, drawRepetition, checkRepetition},
+	{"partition", 3, func(p *lab.Plan) bool { return p.Config.Groups > 1 }, nil, checkPartition},
+	{"chunks", 3, nil, drawChunks, checkChunks},
+	{"cutting", 8, nil, drawCutting, checkCutting},
+	{"silence", 8, nil, drawSilence, checkSilence},
+	{"truth", 4, nil, nil, checkTruth},
+	{"round-trip", 2, nil, nil, checkRoundTrip},
+	{"any-bytes", 6, nil, drawAnyBytes, checkAnyBytes},
+	{"quiet", 6, func(p *lab.Plan) bool { return isHarmless(p.Case) }, drawQuiet, checkQuiet},
+	{"hostile", 3, nil, drawHostile, checkHostile},
+	{"nothing", 3, nil, drawNothing, checkNothing},
 }
 
 // A labKey names a run.
@@ -156,8 +156,8 @@ func labRun(t tester, name string, seed uint64) *lab.Run {
 	return r
 }
 
-// calmCase reports whether a case must not be blamed for anything.
-func calmCase(c cluster.FaultInfo) bool {
+// isHarmless reports whether a case must not be blamed for anything.
+func isHarmless(c cluster.FaultInfo) bool {
 	return c.Hypothesis == "" && len(c.Causes) == 0 && len(c.OrHypothesis) == 0
 }
 
@@ -178,7 +178,7 @@ func labCases(short bool) (names []string, seeds []uint64) {
 	return names, seeds
 }
 
-func drawLook(t *rapid.T) (l lab.Look) {
+func drawLook(t *rapid.T) (l lab.Style) {
 	of := func(name string, words ...string) string { return rapid.SampledFrom(words).Draw(t, name) }
 	l.Voice = of("voice", "text", "plain", "slog", "slogtext", "spaced", "shuffled")
 	l.Layout = of("layout", "files", "files", "compose", "pods", "merged")
@@ -202,7 +202,7 @@ func drawLook(t *rapid.T) (l lab.Look) {
 func TestPromiseLab(t *testing.T) {
 	OnlyLong(t)
 	t.Parallel()
-	names, seeds := labCases(drawsFew)
+	names, seeds := labCases(usesDefaultDraws)
 	for _, p := range promised {
 		t.Run(p.name, func(t *testing.T) {
 			law(t, p.checks, func(t *rapid.T) {
@@ -221,7 +221,7 @@ func TestPromiseLab(t *testing.T) {
 					p.draw(t, &tr, r)
 				}
 				t.Logf("to keep it, add to testdata/promises.jsonl: %#v", tr)
-				p.hold(t, &tr, r)
+				p.check(t, &tr, r)
 			})
 		})
 	}
@@ -249,7 +249,7 @@ func TestPromiseKept(t *testing.T) {
 			t.Fatalf("testdata/promises.jsonl:%d: no promise is called %q", n, tr.Promise)
 		}
 		t.Run(fmt.Sprintf("%s/%s-%d", tr.Promise, tr.Case, tr.Seed), func(t *testing.T) {
-			promised[i].hold(t, &tr, labRun(t, tr.Case, tr.Seed).In(tr.Look))
+			promised[i].check(t, &tr, labRun(t, tr.Case, tr.Seed).In(tr.Look))
 		})
 	}
 	if err := lines.Err(); err != nil {
@@ -259,7 +259,7 @@ func TestPromiseKept(t *testing.T) {
 
 // written are the logs of lines.
 func written(r *lab.Run, lines []lab.Line) (files []logFile) {
-	laid := r.Look.Lay(lines)
+	laid := r.Style.Lay(lines)
 	for i := range laid {
 		laid[i].Bytes("\n")
 		files = append(files, logFile{laid[i].Name, laid[i].Data})
@@ -279,7 +279,7 @@ func printed(r *lab.Run) []logFile {
 	newest.Lock()
 	defer newest.Unlock()
 	if newest.run != r {
-		newest.run, newest.files = r, written(r, r.Look.Print(r.Said))
+		newest.run, newest.files = r, written(r, r.Style.Print(r.Events))
 	}
 	return slices.Clone(newest.files)
 }
@@ -299,8 +299,8 @@ func drawOrder(t *rapid.T, tr *trial, r *lab.Run) {
 	tr.Order = rapid.Permutation(tr.Order).Draw(t, "order")
 }
 
-func holdOrder(t tester, tr *trial, r *lab.Run) {
-	stow(t, printed(r), func(inputs []string) {
+func checkOrder(t tester, tr *trial, r *lab.Run) {
+	withFiles(t, printed(r), func(inputs []string) {
 		var other []string
 		for _, i := range tr.Order {
 			other = append(other, inputs[i])
@@ -322,10 +322,10 @@ func drawInterleaving(t *rapid.T, tr *trial, _ *lab.Run) {
 	}
 }
 
-func holdInterleaving(t tester, tr *trial, r *lab.Run) {
+func checkInterleaving(t tester, tr *trial, r *lab.Run) {
 	tr.Look.Layout = tr.How
 	r = r.In(tr.Look)
-	lines := r.Look.Print(r.Said)
+	lines := r.Style.Print(r.Events)
 	var nodes []uint64
 	rest := map[uint64][][]lab.Line{}
 	for _, l := range lines {
@@ -380,13 +380,13 @@ func drawClocks(t *rapid.T, tr *trial, r *lab.Run) {
 	}
 }
 
-func holdClocks(t tester, tr *trial, r *lab.Run) {
+func checkClocks(t tester, tr *trial, r *lab.Run) {
 	node := r.Config.IDs[tr.File]
-	grain := int64(r.Look.Grain)
+	grain := int64(r.Style.Grain)
 	seen := map[int64]bool{}
-	shown := func(w *lab.Word) int64 { return w.Time.Time().Truncate(r.Look.Grain).UnixNano() }
-	for i := range r.Said {
-		if w := &r.Said[i]; w.Node == node {
+	shown := func(w *lab.NodeEvent) int64 { return w.Time.Time().Truncate(r.Style.Grain).UnixNano() }
+	for i := range r.Events {
+		if w := &r.Events[i]; w.Node == node {
 			seen[shown(w)] = true
 		}
 	}
@@ -413,13 +413,13 @@ func holdClocks(t tester, tr *trial, r *lab.Run) {
 		}
 		now[at], last = moved, moved
 	}
-	said := slices.Clone(r.Said)
+	said := slices.Clone(r.Events)
 	for i := range said {
 		if w := &said[i]; w.Node == node {
 			w.Time = raftdiag.Stamp(now[shown(w)])
 		}
 	}
-	before, after := printed(r), written(r, r.Look.Print(said))
+	before, after := printed(r), written(r, r.Style.Print(said))
 	was, is := eventsByFile(t, before), eventsByFile(t, after)
 	for _, f := range before {
 		for _, list := range [][]raftdiag.Event{was[f.name], is[f.name]} {
@@ -427,18 +427,18 @@ func holdClocks(t tester, tr *trial, r *lab.Run) {
 				list[i].Time = 0
 			}
 		}
-		if a, b := told(was[f.name]), told(is[f.name]); a != b {
+		if a, b := eventText(was[f.name]), eventText(is[f.name]); a != b {
 			t.Fatalf("a changed clock changes the events of %s: %s", f.name, around(a, b))
 		}
 	}
-	same(t, fmt.Sprintf("a changed clock of node %d", node), gist(timeless(diagnosed(t, before)), untimed), gist(timeless(diagnosed(t, after)), untimed))
+	same(t, fmt.Sprintf("a changed clock of node %d", node), gist(withoutTimingCauses(diagnosed(t, before)), untimed), gist(withoutTimingCauses(diagnosed(t, after)), untimed))
 }
 
 // eventsByFile are the events of each file.
 func eventsByFile(t tester, files []logFile) map[string][]raftdiag.Event {
 	t.Helper()
 	events := map[string][]raftdiag.Event{}
-	stow(t, files, func(inputs []string) {
+	withFiles(t, files, func(inputs []string) {
 		name := map[string]string{}
 		for i, in := range inputs {
 			name[in] = files[i].name
@@ -479,7 +479,7 @@ func drawRepetition(t *rapid.T, tr *trial, r *lab.Run) {
 	tr.Every = rapid.IntRange(2, 50).Draw(t, "every")
 }
 
-func holdRepetition(t tester, tr *trial, r *lab.Run) {
+func checkRepetition(t tester, tr *trial, r *lab.Run) {
 	whole := printed(r)
 	files := slices.Clone(whole)
 	f := &files[tr.File]
@@ -513,8 +513,8 @@ func holdRepetition(t tester, tr *trial, r *lab.Run) {
 // Promise 4: the findings of several groups in the same logs are those of each
 // group's lines alone.
 
-func holdPartition(t tester, _ *trial, r *lab.Run) {
-	lines := r.Look.Print(r.Said)
+func checkPartition(t tester, _ *trial, r *lab.Run) {
+	lines := r.Style.Print(r.Events)
 	whole := diagnosed(t, written(r, lines))
 	for _, name := range r.Config.Names {
 		alone := slices.Clone(lines)
@@ -545,21 +545,21 @@ func drawChunks(t *rapid.T, tr *trial, r *lab.Run) {
 	tr.How = rapid.SampledFrom([]string{"oldest first", "newest first"}).Draw(t, "rotated files")
 }
 
-func holdChunks(t tester, tr *trial, r *lab.Run) {
+func checkChunks(t tester, tr *trial, r *lab.Run) {
 	whole := printed(r)
 	log := whole[tr.File]
-	want := told(eventsByFile(t, []logFile{log})[log.name])
+	want := eventText(eventsByFile(t, []logFile{log})[log.name])
 	piped := func(what string, data []byte) {
-		m, _ := eventsOf(t, []string{"-"}, &dribble{data: data, sizes: tr.Sizes})
+		m, _ := eventsOf(t, []string{"-"}, &chunkedReader{data: data, sizes: tr.Sizes})
 		for _, got := range m {
-			if got := told(got); got != want {
+			if got := eventText(got); got != want {
 				t.Fatalf("%s changes the events of %s: %s", what, log.name, around(want, got))
 			}
 		}
 	}
 	packed := func(what, ending string, data []byte) {
 		name := log.name + ending
-		if got := told(eventsByFile(t, []logFile{{name, data}})[name]); got != want {
+		if got := eventText(eventsByFile(t, []logFile{{name, data}})[name]); got != want {
 			t.Fatalf("%s changes the events of %s: %s", what, log.name, around(want, got))
 		}
 	}
@@ -594,7 +594,7 @@ func holdChunks(t tester, tr *trial, r *lab.Run) {
 	events := eventsByFile(t, rotated)
 	var got strings.Builder
 	for _, f := range rotated {
-		got.WriteString(told(events[f.name]))
+		got.WriteString(eventText(events[f.name]))
 	}
 	if got.String() != want {
 		t.Fatalf("rotation changes the events of %s: %s", log.name, around(want, got.String()))
@@ -631,7 +631,7 @@ func drawCutting(t *rapid.T, tr *trial, r *lab.Run) {
 	}
 }
 
-func holdCutting(t tester, tr *trial, r *lab.Run) {
+func checkCutting(t tester, tr *trial, r *lab.Run) {
 	whole := printed(r)
 	var files []logFile
 	var what []string
@@ -652,7 +652,7 @@ func holdCutting(t tester, tr *trial, r *lab.Run) {
 	if len(files) == 0 {
 		return
 	}
-	created(t, strings.Join(what, ", "), diagnosed(t, whole), diagnosed(t, files))
+	checkNothingNew(t, strings.Join(what, ", "), diagnosed(t, whole), diagnosed(t, files))
 }
 
 // Promise 6: logs that print no lines of one kind (for messages, of one type)
@@ -673,7 +673,7 @@ func kindOf(e *raftdiag.Event) string {
 
 func drawSilence(t *rapid.T, tr *trial, r *lab.Run) {
 	kinds := map[string]bool{}
-	for _, l := range r.Look.Print(r.Said) {
+	for _, l := range r.Style.Print(r.Events) {
 		kinds[kindOf(l.Event)] = true
 	}
 	delete(kinds, "")
@@ -681,8 +681,8 @@ func drawSilence(t *rapid.T, tr *trial, r *lab.Run) {
 	tr.File = rapid.IntRange(-1, r.Config.Nodes-1).Draw(t, "node") // -1: all
 }
 
-func holdSilence(t tester, tr *trial, r *lab.Run) {
-	lines := r.Look.Print(r.Said)
+func checkSilence(t tester, tr *trial, r *lab.Run) {
+	lines := r.Style.Print(r.Events)
 	what := "that no node prints " + tr.Kind
 	if tr.File >= 0 {
 		what = fmt.Sprintf("that node %d prints no %s", r.Config.IDs[tr.File], tr.Kind)
@@ -690,13 +690,13 @@ func holdSilence(t tester, tr *trial, r *lab.Run) {
 	less := slices.DeleteFunc(slices.Clone(lines), func(l lab.Line) bool {
 		return kindOf(l.Event) == tr.Kind && (tr.File < 0 || l.Node == r.Config.IDs[tr.File])
 	})
-	created(t, what, diagnosed(t, written(r, lines)), diagnosed(t, written(r, less)))
+	checkNothingNew(t, what, diagnosed(t, written(r, lines)), diagnosed(t, written(r, less)))
 }
 
 // Promise 7: what is read back from each line is what the node said.
 
-func holdTruth(t tester, _ *trial, r *lab.Run) {
-	laid := r.Look.Lay(r.Look.Print(r.Said))
+func checkTruth(t tester, _ *trial, r *lab.Run) {
+	laid := r.Style.Lay(r.Style.Print(r.Events))
 	var files []logFile
 	for i := range laid {
 		laid[i].Bytes("\n")
@@ -710,15 +710,15 @@ func holdTruth(t tester, _ *trial, r *lab.Run) {
 		}
 		for i, l := range f.Lines {
 			got := at[int64(i+1)]
-			if problem := untrue(&r.Look, l, got); problem != "" {
-				t.Fatalf("%s:%d: %s\nline:  %s\nsaid:  %s\nread:  %s", f.Name, i+1, problem, l.Text, l.Event.AppendJSON(nil), told(got))
+			if problem := findMismatch(&r.Style, l, got); problem != "" {
+				t.Fatalf("%s:%d: %s\nline:  %s\nsaid:  %s\nread:  %s", f.Name, i+1, problem, l.Text, l.Event.AppendJSON(nil), eventText(got))
 			}
 		}
 	}
 }
 
 // untrue says what is wrong with the events of a line.
-func untrue(look *lab.Look, l lab.Line, got []raftdiag.Event) string {
+func findMismatch(look *lab.Style, l lab.Line, got []raftdiag.Event) string {
 	if l.Number == 0 {
 		for _, e := range got {
 			if e.Kind != raftdiag.Outgoing || e.Group != l.Event.Group {
@@ -773,7 +773,7 @@ func untrue(look *lab.Look, l lab.Line, got []raftdiag.Event) string {
 // published schemas; the canonical events of all logs, read as a log, give the
 // same findings.
 
-func holdRoundTrip(t tester, _ *trial, r *lab.Run) {
+func checkRoundTrip(t tester, _ *trial, r *lab.Run) {
 	files := printed(r)
 	for name, list := range eventsByFile(t, files) {
 		for _, e := range list {
@@ -789,8 +789,8 @@ func holdRoundTrip(t tester, _ *trial, r *lab.Run) {
 			}
 		}
 	}
-	stow(t, files, func(inputs []string) {
-		whole, err := diagnose(context.Background(), question{inputs: inputs})
+	withFiles(t, files, func(inputs []string) {
+		whole, err := diagnose(context.Background(), query{inputs: inputs})
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -828,10 +828,10 @@ func drawAnyBytes(t *rapid.T, tr *trial, r *lab.Run) {
 	tr.Bytes = drawChanges(t, len(f.data))
 }
 
-func holdAnyBytes(t tester, tr *trial, r *lab.Run) {
+func checkAnyBytes(t tester, tr *trial, r *lab.Run) {
 	files := printed(r)
 	files[tr.File].data = changed(files[tr.File].data, tr.Bytes)
-	accounted(t, files)
+	checkLineCounts(t, files)
 }
 
 // Promise 10: runs in which nothing is wrong confirm nothing and are never
@@ -846,7 +846,7 @@ func drawQuiet(t *rapid.T, tr *trial, r *lab.Run) {
 	tr.Order = rapid.Permutation(tr.Order).Draw(t, "which")[:n]
 }
 
-func holdQuiet(t tester, tr *trial, r *lab.Run) {
+func checkQuiet(t tester, tr *trial, r *lab.Run) {
 	all := printed(r)
 	var files []logFile
 	for _, i := range tr.Order {
@@ -871,9 +871,9 @@ func drawHostile(t *rapid.T, tr *trial, _ *lab.Run) {
 	tr.To = rapid.IntRange(40, 160).Draw(t, "width")
 }
 
-func holdHostile(t tester, tr *trial, r *lab.Run) {
+func checkHostile(t tester, tr *trial, r *lab.Run) {
 	in := func(where string) bool { return tr.How == where || tr.How == "all" }
-	said := slices.Clone(r.Said)
+	said := slices.Clone(r.Events)
 	for i := range said {
 		w := &said[i]
 		if in("group") && w.Group == r.Config.Names[0] {
@@ -888,7 +888,7 @@ func holdHostile(t tester, tr *trial, r *lab.Run) {
 		last.Event = raftdiag.Event{Kind: raftdiag.Panicked, Set: raftdiag.HasText, Node: last.Event.Node, Group: last.Group, Time: last.Time, Text: tr.Texts[1]}
 		said = append(said, last)
 	}
-	files := written(r, r.Look.Print(said))
+	files := written(r, r.Style.Print(said))
 	for k := range files {
 		if in("end") {
 			var b bytes.Buffer
@@ -911,8 +911,8 @@ func holdHostile(t tester, tr *trial, r *lab.Run) {
 			}, tr.Texts[2]) + name
 		}
 	}
-	stow(t, files, func(inputs []string) {
-		unharmed(t, inputs, strings.TrimSuffix(strings.TrimSuffix(inputs[0], files[0].name), string(filepath.Separator)), tr.To)
+	withFiles(t, files, func(inputs []string) {
+		checkSafeOutputs(t, inputs, strings.TrimSuffix(strings.TrimSuffix(inputs[0], files[0].name), string(filepath.Separator)), tr.To)
 	})
 }
 
@@ -928,7 +928,7 @@ func drawNothing(t *rapid.T, tr *trial, r *lab.Run) {
 	}
 }
 
-func holdNothing(t tester, tr *trial, r *lab.Run) {
+func checkNothing(t tester, tr *trial, r *lab.Run) {
 	files := printed(r)
 	strange := func(s string) string {
 		return strings.Map(func(r rune) rune {
@@ -964,7 +964,7 @@ func holdNothing(t tester, tr *trial, r *lab.Run) {
 			files[k].data = []byte(b.String())
 		}
 	}
-	stow(t, files, func(inputs []string) {
+	withFiles(t, files, func(inputs []string) {
 		unread(t, inputs, files[tr.File].data, schema(t, "../../docs/report.schema.json"))
 	})
 }

@@ -38,12 +38,12 @@ import (
 // report says. Without -rapid.checks each law tries a few draws for each
 // fixture; with it, that many.
 
-// drawsFew says that no flag asks for other draws: each law tries a few, the
+// usesDefaultDraws says that no flag asks for other draws: each law tries a few, the
 // same on every machine. Tests run side by side, so the flags are set once.
-var drawsFew bool
+var usesDefaultDraws bool
 
-// mostDraws is the largest number of checks that a law asks for.
-const mostDraws = 30
+// maxDraws is the largest number of checks that a law asks for.
+const maxDraws = 30
 
 // setDraws sets the flags of the short run.
 func setDraws() error {
@@ -52,24 +52,24 @@ func setDraws() error {
 	if checks.Value.String() != checks.DefValue {
 		return nil
 	}
-	drawsFew = true
+	usesDefaultDraws = true
 	if seed.Value.String() == seed.DefValue {
 		if err := seed.Value.Set("20261125"); err != nil {
 			return err
 		}
 	}
-	return checks.Value.Set(strconv.Itoa(mostDraws))
+	return checks.Value.Set(strconv.Itoa(maxDraws))
 }
 
 // law tries a property checks times, or as often as -rapid.checks says.
 func law(t *testing.T, checks int, property func(t *rapid.T)) {
 	t.Helper()
-	if !drawsFew {
+	if !usesDefaultDraws {
 		rapid.Check(t, property)
 		return
 	}
-	if checks > mostDraws {
-		t.Fatalf("%d draws: more than %d", checks, mostDraws)
+	if checks > maxDraws {
+		t.Fatalf("%d draws: more than %d", checks, maxDraws)
 	}
 	tried, broken := 0, false
 	rapid.Check(t, func(t *rapid.T) {
@@ -83,7 +83,7 @@ func law(t *testing.T, checks int, property func(t *rapid.T)) {
 }
 
 // lawful runs a law on each fixture.
-func lawful(t *testing.T, checks int, property func(t *rapid.T, f fixture)) {
+func checkLawOnFixtures(t *testing.T, checks int, property func(t *rapid.T, f fixture)) {
 	for _, f := range fixtures(t) {
 		t.Run(f.name, func(t *testing.T) {
 			law(t, checks, func(t *rapid.T) { property(t, f) })
@@ -99,7 +99,7 @@ type tester interface {
 }
 
 // stow writes files into a directory that lasts as long as use.
-func stow(t tester, files []logFile, use func(inputs []string)) {
+func withFiles(t tester, files []logFile, use func(inputs []string)) {
 	t.Helper()
 	dir, err := os.MkdirTemp("", "raftdiag-promise-")
 	if err != nil {
@@ -123,9 +123,9 @@ func stow(t tester, files []logFile, use func(inputs []string)) {
 // diagnosed is the report on files.
 func diagnosed(t tester, files []logFile) (r *raftdiag.Report) {
 	t.Helper()
-	stow(t, files, func(inputs []string) {
+	withFiles(t, files, func(inputs []string) {
 		var err error
-		if r, err = diagnose(context.Background(), question{inputs: inputs, jobs: 1}); err != nil {
+		if r, err = diagnose(context.Background(), query{inputs: inputs, jobs: 1}); err != nil {
 			t.Fatal(err)
 		}
 	})
@@ -150,8 +150,8 @@ func (f fixture) whole(t tester) *raftdiag.Report {
 	once := recorded.reports[f.name]
 	if once == nil {
 		once = sync.OnceValues(func() (r *raftdiag.Report, err error) {
-			stow(t, f.files, func(inputs []string) {
-				r, err = diagnose(context.Background(), question{inputs: inputs, jobs: 1})
+			withFiles(t, f.files, func(inputs []string) {
+				r, err = diagnose(context.Background(), query{inputs: inputs, jobs: 1})
 			})
 			return r, err
 		})
@@ -166,7 +166,7 @@ func (f fixture) whole(t tester) *raftdiag.Report {
 }
 
 // told are the events of the unchanged log k of the fixture as text.
-func (f fixture) told(t tester, k int) string {
+func (f fixture) eventText(t tester, k int) string {
 	t.Helper()
 	recorded.Lock()
 	if recorded.events == nil {
@@ -176,9 +176,9 @@ func (f fixture) told(t tester, k int) string {
 	once := recorded.events[name]
 	if once == nil {
 		once = sync.OnceValue(func() (text string) {
-			stow(t, f.files[k:k+1], func(inputs []string) {
+			withFiles(t, f.files[k:k+1], func(inputs []string) {
 				m, _ := eventsOf(t, inputs, nil)
-				text = told(m[f.files[k].name])
+				text = eventText(m[f.files[k].name])
 			})
 			return text
 		})
@@ -221,7 +221,7 @@ func eventsOf(t tester, inputs []string, stdin io.Reader) (events map[string][]r
 }
 
 // told are the events of one log as text, without their place.
-func told(list []raftdiag.Event) string {
+func eventText(list []raftdiag.Event) string {
 	var b strings.Builder
 	for _, e := range list {
 		e.Pos = raftdiag.Position{}
@@ -272,7 +272,7 @@ func firstDifference(was, is string) string {
 }
 
 // created fails if a report confirms what the whole logs do not confirm.
-func created(t tester, what string, whole, part *raftdiag.Report) {
+func checkNothingNew(t tester, what string, whole, part *raftdiag.Report) {
 	t.Helper()
 	was := everConfirmed(whole)
 	for _, name := range sortedKeys(everConfirmed(part)) {
@@ -300,8 +300,8 @@ func everConfirmed(r *raftdiag.Report) map[string]bool {
 
 // Promise 1: any order of the inputs gives the same report, word by word.
 func TestPromiseOrder(t *testing.T) {
-	lawful(t, 2, func(t *rapid.T, f fixture) {
-		stow(t, f.files, func(inputs []string) {
+	checkLawOnFixtures(t, 2, func(t *rapid.T, f fixture) {
+		withFiles(t, f.files, func(inputs []string) {
 			was, is := whole(t, inputs), whole(t, rapid.Permutation(inputs).Draw(t, "order"))
 			if was != is {
 				t.Fatalf("the order of the inputs changes the report: %s", around(was, is))
@@ -313,7 +313,7 @@ func TestPromiseOrder(t *testing.T) {
 // whole is the report on inputs as JSON, with what follows their order in one of
 // its own.
 func whole(t tester, inputs []string) string {
-	r, err := diagnose(context.Background(), question{inputs: inputs})
+	r, err := diagnose(context.Background(), query{inputs: inputs})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -342,7 +342,7 @@ func around(was, is string) string {
 // their node, give the same findings.
 func TestPromiseInterleaving(t *testing.T) {
 	t.Parallel()
-	lawful(t, 2, func(t *rapid.T, f fixture) {
+	checkLawOnFixtures(t, 2, func(t *rapid.T, f fixture) {
 		var woven bytes.Buffer
 		weave(t, f.files, func(k int, block string) {
 			for _, line := range lines([]byte(block)) {
@@ -377,22 +377,22 @@ func weave(t *rapid.T, files []logFile, put func(k int, block string)) {
 	}
 }
 
-var stampText = regexp.MustCompile(`\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d\.\d+Z`)
+var timestampPattern = regexp.MustCompile(`\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d\.\d+Z`)
 
 // Promise 2: a strictly increasing change of one node's clock changes neither
 // its events, but for their time, nor the findings, but for causes about time.
 func TestPromiseClocks(t *testing.T) {
 	t.Parallel()
-	lawful(t, 2, func(t *rapid.T, f fixture) {
+	checkLawOnFixtures(t, 2, func(t *rapid.T, f fixture) {
 		k := rapid.IntRange(0, len(f.files)-1).Draw(t, "node")
 		ahead := time.Duration(rapid.Int64Range(-int64(100*time.Hour), int64(100*time.Hour)).Draw(t, "ahead"))
 		rate := rapid.Float64Range(0.7, 1.5).Draw(t, "rate")
 		jitter := rapid.SampledFrom([]int64{0, 1000, int64(30 * time.Millisecond)}).Draw(t, "jitter")
 		seed := rapid.Uint64().Draw(t, "seed")
 		files := slices.Clone(f.files)
-		files[k].data = clocked(t, files[k].data, ahead, rate, jitter, seed)
-		stow(t, f.files[k:k+1], func(before []string) {
-			stow(t, files[k:k+1], func(after []string) {
+		files[k].data = distortClock(t, files[k].data, ahead, rate, jitter, seed)
+		withFiles(t, f.files[k:k+1], func(before []string) {
+			withFiles(t, files[k:k+1], func(after []string) {
 				was, _ := eventsOf(t, before, nil)
 				is, _ := eventsOf(t, after, nil)
 				for _, m := range []map[string][]raftdiag.Event{was, is} {
@@ -402,25 +402,25 @@ func TestPromiseClocks(t *testing.T) {
 						}
 					}
 				}
-				if a, b := told(was[files[k].name]), told(is[files[k].name]); a != b {
+				if a, b := eventText(was[files[k].name]), eventText(is[files[k].name]); a != b {
 					t.Fatalf("a changed clock changes the events: %s", around(a, b))
 				}
 			})
 		})
-		same(t, "a changed clock of "+files[k].name, gist(timeless(f.whole(t)), untimed), gist(timeless(diagnosed(t, files)), untimed))
+		same(t, "a changed clock of "+files[k].name, gist(withoutTimingCauses(f.whole(t)), untimed), gist(withoutTimingCauses(diagnosed(t, files)), untimed))
 	})
 }
 
 // timeless is a report without the episodes that cost nothing and have no cause
 // but those about time, and without what is degraded by them alone.
-func timeless(whole *raftdiag.Report) *raftdiag.Report {
+func withoutTimingCauses(whole *raftdiag.Report) *raftdiag.Report {
 	r := *whole
 	r.Groups = slices.Clone(r.Groups)
 	for i := range r.Groups {
 		g := &r.Groups[i]
 		had := len(g.Episodes)
 		g.Episodes = slices.DeleteFunc(slices.Clone(g.Episodes), func(e raftdiag.Episode) bool {
-			return e.Impact == raftdiag.NoImpact && len(e.Causes) > 0 && !slices.ContainsFunc(e.Causes, func(c raftdiag.Cause) bool { return !timely[c.Name] })
+			return e.Impact == raftdiag.NoImpact && len(e.Causes) > 0 && !slices.ContainsFunc(e.Causes, func(c raftdiag.Cause) bool { return !timingCauses[c.Name] })
 		})
 		if had > 0 && len(g.Episodes) == 0 && g.Verdict == raftdiag.Degraded {
 			g.Verdict = raftdiag.Healthy
@@ -440,10 +440,10 @@ func timeless(whole *raftdiag.Report) *raftdiag.Report {
 
 // clocked changes the stamps of a log: ahead, at another rate, and by jitter at
 // each, strictly increasing.
-func clocked(t tester, data []byte, ahead time.Duration, rate float64, jitter int64, seed uint64) []byte {
+func distortClock(t tester, data []byte, ahead time.Duration, rate float64, jitter int64, seed uint64) []byte {
 	old := map[int64]bool{}
-	for _, s := range stampText.FindAll(data, -1) {
-		old[stampAt(t, s).UnixNano()] = true
+	for _, s := range timestampPattern.FindAll(data, -1) {
+		old[parseTimestamp(t, s).UnixNano()] = true
 	}
 	now := map[int64]int64{}
 	last, first := int64(0), int64(0)
@@ -459,8 +459,8 @@ func clocked(t tester, data []byte, ahead time.Duration, rate float64, jitter in
 		moved = max(moved/1000*1000, last+1000) // the text voice prints microseconds
 		now[at], last = moved, moved
 	}
-	return stampText.ReplaceAllFunc(data, func(s []byte) []byte {
-		return []byte(time.Unix(0, now[stampAt(t, s).UnixNano()]).UTC().Format("2006-01-02T15:04:05.000000000Z"))
+	return timestampPattern.ReplaceAllFunc(data, func(s []byte) []byte {
+		return []byte(time.Unix(0, now[parseTimestamp(t, s).UnixNano()]).UTC().Format("2006-01-02T15:04:05.000000000Z"))
 	})
 }
 
@@ -468,7 +468,7 @@ func clocked(t tester, data []byte, ahead time.Duration, rate float64, jitter in
 // no verdict.
 func TestPromiseRepetition(t *testing.T) {
 	t.Parallel()
-	lawful(t, 3, func(t *rapid.T, f fixture) {
+	checkLawOnFixtures(t, 3, func(t *rapid.T, f fixture) {
 		files := slices.Clone(f.files)
 		k := rapid.IntRange(0, len(files)-1).Draw(t, "node")
 		how := rapid.SampledFrom([]string{"the log beside itself", "the log behind itself", "each line twice", "some lines twice", "a stretch twice", "a part beside the whole"}).Draw(t, "how")
@@ -547,7 +547,7 @@ func renamed(data []byte) []byte {
 	return bytes.ReplaceAll(data, []byte("topic=orders partition=0"), []byte("topic=audit partition=7"))
 }
 
-func stampAt(t tester, text []byte) time.Time {
+func parseTimestamp(t tester, text []byte) time.Time {
 	at, err := time.Parse(time.RFC3339Nano, string(text))
 	if err != nil {
 		t.Fatal(err)
@@ -558,8 +558,8 @@ func stampAt(t tester, text []byte) time.Time {
 // start is the first moment of a fixture's logs.
 func start(t tester, f fixture) (first time.Time) {
 	for _, file := range f.files {
-		if at := stampText.Find(file.data); at != nil && (first.IsZero() || stampAt(t, at).Before(first)) {
-			first = stampAt(t, at)
+		if at := timestampPattern.Find(file.data); at != nil && (first.IsZero() || parseTimestamp(t, at).Before(first)) {
+			first = parseTimestamp(t, at)
 		}
 	}
 	return first
@@ -567,8 +567,8 @@ func start(t tester, f fixture) (first time.Time) {
 
 // moved adds to every stamp.
 func moved(t tester, data []byte, by time.Duration) []byte {
-	return stampText.ReplaceAllFunc(data, func(s []byte) []byte {
-		return []byte(stampAt(t, s).Add(by).Format("2006-01-02T15:04:05.000000000Z"))
+	return timestampPattern.ReplaceAllFunc(data, func(s []byte) []byte {
+		return []byte(parseTimestamp(t, s).Add(by).Format("2006-01-02T15:04:05.000000000Z"))
 	})
 }
 
@@ -578,8 +578,8 @@ func merged(t tester, a, b []byte) []byte {
 	x, y := blocks(a), blocks(b)
 	at := func(list []string) time.Time {
 		for _, block := range list {
-			if s := stampText.FindString(block); s != "" {
-				return stampAt(t, []byte(s))
+			if s := timestampPattern.FindString(block); s != "" {
+				return parseTimestamp(t, []byte(s))
 			}
 		}
 		return time.Time{}
@@ -638,13 +638,13 @@ func groupIn(r *raftdiag.Report, name string) *raftdiag.Group {
 }
 
 // A dribble gives what it holds in pieces of drawn sizes.
-type dribble struct {
+type chunkedReader struct {
 	data  []byte
 	sizes []int
 	n     int
 }
 
-func (d *dribble) Read(p []byte) (int, error) {
+func (d *chunkedReader) Read(p []byte) (int, error) {
 	if len(d.data) == 0 {
 		return 0, io.EOF
 	}
@@ -660,22 +660,22 @@ func (d *dribble) Read(p []byte) (int, error) {
 func TestPromiseChunks(t *testing.T) {
 	OnlyLong(t)
 	t.Parallel()
-	lawful(t, 2, func(t *rapid.T, f fixture) {
+	checkLawOnFixtures(t, 2, func(t *rapid.T, f fixture) {
 		k := rapid.IntRange(0, len(f.files)-1).Draw(t, "node")
 		log := f.files[k]
 		if len(log.data) == 0 {
 			return
 		}
-		want := f.told(t, k)
+		want := f.eventText(t, k)
 		try := func(what string, files []logFile, stdin io.Reader) {
-			stow(t, files, func(inputs []string) {
+			withFiles(t, files, func(inputs []string) {
 				if stdin != nil {
 					inputs = []string{"-"}
 				}
 				m, sources := eventsOf(t, inputs, stdin)
 				var got strings.Builder
 				for _, source := range sources {
-					got.WriteString(told(m[source]))
+					got.WriteString(eventText(m[source]))
 				}
 				if got.String() != want {
 					t.Fatalf("%s changes the events of %s: %s", what, log.name, around(want, got.String()))
@@ -684,7 +684,7 @@ func TestPromiseChunks(t *testing.T) {
 		}
 		sizes := rapid.SliceOfN(rapid.IntRange(1, 5000), 2, 5).Draw(t, "sizes")
 		sizes = append(sizes, 3000) // a pipe of single bytes would take its time
-		try("reading from a pipe", nil, &dribble{data: log.data, sizes: sizes})
+		try("reading from a pipe", nil, &chunkedReader{data: log.data, sizes: sizes})
 		var packed bytes.Buffer
 		z := gzip.NewWriter(&packed)
 		_, err := z.Write(log.data)
@@ -692,7 +692,7 @@ func TestPromiseChunks(t *testing.T) {
 			t.Fatal(err)
 		}
 		try("gzip", []logFile{{log.name + ".gz", packed.Bytes()}}, nil)
-		try("gzip in a pipe", nil, &dribble{data: packed.Bytes(), sizes: sizes})
+		try("gzip in a pipe", nil, &chunkedReader{data: packed.Bytes(), sizes: sizes})
 		zs, err := zstd.NewWriter(nil)
 		if err != nil {
 			t.Fatal(err)
@@ -728,7 +728,7 @@ func TestPromiseChunks(t *testing.T) {
 // confirmed verdict.
 func TestPromiseCutting(t *testing.T) {
 	t.Parallel()
-	lawful(t, 4, func(t *rapid.T, f fixture) {
+	checkLawOnFixtures(t, 4, func(t *rapid.T, f fixture) {
 		whole := f.whole(t)
 		files := slices.Clone(f.files)
 		var what []string
@@ -757,7 +757,7 @@ func TestPromiseCutting(t *testing.T) {
 		if len(files) == 0 {
 			return
 		}
-		created(t, strings.Join(what, ", "), whole, diagnosed(t, files))
+		checkNothingNew(t, strings.Join(what, ", "), whole, diagnosed(t, files))
 	})
 }
 
@@ -776,7 +776,7 @@ func TestPromiseCuttingKept(t *testing.T) {
 			files := slices.Clone(f.files)
 			k := slices.IndexFunc(files, func(file logFile) bool { return file.name == c.file })
 			files[k].data = files[k].data[:c.to]
-			created(t, fmt.Sprintf("%s of %s cut after %d bytes", c.file, c.fixture, c.to), f.whole(t), diagnosed(t, files))
+			checkNothingNew(t, fmt.Sprintf("%s of %s cut after %d bytes", c.file, c.fixture, c.to), f.whole(t), diagnosed(t, files))
 		}
 	}
 }
@@ -798,7 +798,7 @@ func TestPromiseSilence(t *testing.T) {
 			whole := f.whole(t)
 			kinds := map[string]bool{}
 			printed := make([]map[int64]map[string]bool, len(f.files)) // line, kinds
-			stow(t, f.files, func(inputs []string) {
+			withFiles(t, f.files, func(inputs []string) {
 				m, _ := eventsOf(t, inputs, nil)
 				for k, file := range f.files {
 					printed[k] = map[int64]map[string]bool{}
@@ -836,7 +836,7 @@ func TestPromiseSilence(t *testing.T) {
 						what = "that " + files[k].name + " prints no " + kind
 					}
 				}
-				created(t, what, whole, diagnosed(t, files))
+				checkNothingNew(t, what, whole, diagnosed(t, files))
 			}
 			for _, kind := range sortedKeys(kinds) {
 				t.Run(strings.ReplaceAll(kind, " ", "-"), func(t *testing.T) { silenced(t, kind, -1) })
@@ -891,7 +891,7 @@ func TestPromiseRoundTrip(t *testing.T) {
 	eventSchema, reportSchema := schema(t, "../../docs/event.schema.json"), schema(t, "../../docs/report.schema.json")
 	for _, f := range fixtures(t) {
 		t.Run(f.name, func(t *testing.T) {
-			stow(t, f.files, func(inputs []string) {
+			withFiles(t, f.files, func(inputs []string) {
 				m, _ := eventsOf(t, inputs, nil)
 				for name, list := range m {
 					for i, e := range list {
@@ -914,7 +914,7 @@ func TestPromiseRoundTrip(t *testing.T) {
 						}
 					}
 				}
-				r, err := diagnose(context.Background(), question{inputs: inputs})
+				r, err := diagnose(context.Background(), query{inputs: inputs})
 				if err != nil {
 					t.Fatal(err)
 				}
@@ -954,12 +954,12 @@ func TestPromiseRoundTrip(t *testing.T) {
 func TestPromiseAnyBytes(t *testing.T) {
 	OnlyLong(t)
 	t.Parallel()
-	lawful(t, 4, func(t *rapid.T, f fixture) {
+	checkLawOnFixtures(t, 4, func(t *rapid.T, f fixture) {
 		files := slices.Clone(f.files)
 		k := rapid.IntRange(0, len(files)-1).Draw(t, "node")
 		data := changed(files[k].data, drawChanges(t, len(files[k].data)))
 		files[k].data = data
-		accounted(t, files)
+		checkLineCounts(t, files)
 	})
 }
 
@@ -1018,13 +1018,13 @@ func changed(whole []byte, list []change) []byte {
 
 // accounted fails unless each line of the files is counted, and what is written
 // about them is bounded by them.
-func accounted(t tester, files []logFile) {
+func checkLineCounts(t tester, files []logFile) {
 	t.Helper()
-	accountedBy(t, files, func(_ *raftdiag.Report, _ raftdiag.Input, data []byte) int64 { return int64(len(lines(data))) })
+	checkLineCountsBy(t, files, func(_ *raftdiag.Report, _ raftdiag.Input, data []byte) int64 { return int64(len(lines(data))) })
 }
 
-// accountedBy is accounted with another count of a file's lines.
-func accountedBy(t tester, files []logFile, count func(r *raftdiag.Report, in raftdiag.Input, data []byte) int64) {
+// checkLineCountsBy is accounted with another count of a file's lines.
+func checkLineCountsBy(t tester, files []logFile, count func(r *raftdiag.Report, in raftdiag.Input, data []byte) int64) {
 	t.Helper()
 	r := diagnosed(t, files)
 	for _, in := range r.Inputs {
@@ -1058,7 +1058,7 @@ func accountedBy(t tester, files []logFile, count func(r *raftdiag.Report, in ra
 // Promise 9: lines that are cut in two are counted as garbled, and the first is
 // reported with its place.
 func TestPromiseGarbled(t *testing.T) {
-	lawful(t, 2, func(t *rapid.T, f fixture) {
+	checkLawOnFixtures(t, 2, func(t *rapid.T, f fixture) {
 		if f.text() {
 			return // half a line of text may be a line
 		}
@@ -1091,7 +1091,7 @@ func TestPromiseGarbled(t *testing.T) {
 // unsafe, from all logs or from some.
 func TestPromiseQuiet(t *testing.T) {
 	for _, f := range fixtures(t) {
-		if !f.calm() {
+		if !f.isHarmless() {
 			continue
 		}
 		t.Run(f.name, func(t *testing.T) {
@@ -1126,7 +1126,7 @@ var tricks = []string{
 func TestPromiseHostile(t *testing.T) {
 	OnlyLong(t)
 	t.Parallel()
-	lawful(t, 2, func(t *rapid.T, f fixture) {
+	checkLawOnFixtures(t, 2, func(t *rapid.T, f fixture) {
 		if len(f.expect.Groups) != 1 {
 			return
 		}
@@ -1194,8 +1194,8 @@ func TestPromiseHostile(t *testing.T) {
 			}
 			files[k].data = b.Bytes()
 		}
-		stow(t, files, func(inputs []string) {
-			unharmed(t, inputs, filepath.Dir(inputs[0]), rapid.IntRange(40, 160).Draw(t, "width"))
+		withFiles(t, files, func(inputs []string) {
+			checkSafeOutputs(t, inputs, filepath.Dir(inputs[0]), rapid.IntRange(40, 160).Draw(t, "width"))
 		})
 	})
 }
@@ -1208,9 +1208,9 @@ var annotation = regexp.MustCompile(`(?m)^::(error|warning|notice) (file=[^:,]+,
 
 // unharmed fails if what is said about files of a directory does anything but
 // inform.
-func unharmed(t tester, inputs []string, dir string, width int) {
+func checkSafeOutputs(t tester, inputs []string, dir string, width int) {
 	t.Helper()
-	r, err := diagnose(context.Background(), question{inputs: inputs})
+	r, err := diagnose(context.Background(), query{inputs: inputs})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -1383,7 +1383,7 @@ func TestPromiseNeverWithoutReading(t *testing.T) {
 		for i, data := range rapid.SliceOfN(nothing, 1, 3).Draw(rt, "inputs") {
 			files = append(files, logFile{fmt.Sprintf("node%d.log", i+1), data})
 		}
-		stow(rt, files, func(inputs []string) {
+		withFiles(rt, files, func(inputs []string) {
 			var piped []byte
 			if rapid.Bool().Draw(rt, "piped") {
 				piped = append([]byte{}, files[0].data...)

@@ -20,7 +20,7 @@ import (
 
 // telltales find the words of a log that tell whose it is, without the help of package
 // redact. Each group of a pattern is such a word, or all of it if it has none.
-var telltales = []*regexp.Regexp{
+var identifyingPatterns = []*regexp.Regexp{
 	regexp.MustCompile(`\b[0-9]{1,3}(?:\.[0-9]{1,3}){3}\b`),
 	regexp.MustCompile(`\[([0-9a-f]*:[0-9a-f:]*:[0-9a-f]*)\]`),
 	regexp.MustCompile(`\b[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}\b`),
@@ -36,20 +36,20 @@ var telltales = []*regexp.Regexp{
 // common are words that telltales find and --redact leaves: they are the same everywhere.
 var common = regexp.MustCompile(`^(?i:0\.0\.0\.0|localhost(:\d+)?|default|true|false|0*|go\.etcd\.io.*|node|server|cluster|leader|follower|_*(etcd|raft|meta|db)[-_]*\d*|consul|nomad|k3s|keeper|nats|rabbit|agent|RabbitMQ metadata store|OVN_(North|South)bound|ovsdb-server(-[ns]b)?|::1)$|^([nsr]|(store|broker|region|tikv-peer|space-\d+-part)-)\d+(/\d+)?$|^([A-Z][a-z]+){2,}$|^[A-Z]+(_[A-Z]+)+$|^\d{1,15}$|^\d{5}:\d{5}$`)
 
-// restOnForm are cases whose verdict rests on the form of a name or an address.
-var restOnForm = []string{"one-of-many-groups-deposed", "ovsdb-follower-disk-full", "peer-at-loopback", "status-cockroach-in-error"}
+// dependOnNameSyntax are cases whose verdict rests on the form of a name or an address.
+var dependOnNameSyntax = []string{"one-of-many-groups-deposed", "ovsdb-follower-disk-full", "peer-at-loopback", "status-cockroach-in-error"}
 
 // A sharing is a set of logs that somebody wants to show to others.
-type sharing struct {
+type redactCase struct {
 	caseFile
 	secrets []string // words that must not be seen, besides those that telltales find
 }
 
 // sharings are logs of fixtures and of cases; every is how many of the cases there are for one
 // that is taken.
-func sharings(t *testing.T, fixtures []string, every int) (list []sharing) {
+func redactCases(t *testing.T, fixtures []string, every int) (list []redactCase) {
 	for _, dir := range fixtures {
-		s := sharing{caseFile: caseFile{name: filepath.Base(dir)}}
+		s := redactCase{caseFile: caseFile{name: filepath.Base(dir)}}
 		logs, err := filepath.Glob(filepath.Join(dir, "*.log*"))
 		if err != nil || len(logs) == 0 {
 			t.Fatalf("%s has no logs: %v", dir, err)
@@ -70,8 +70,8 @@ func sharings(t *testing.T, fixtures []string, every int) (list []sharing) {
 		t.Fatalf("no cases: %v", err)
 	}
 	for i, path := range paths {
-		if i%every == 0 || slices.Contains(restOnForm, strings.TrimSuffix(filepath.Base(path), ".txtar")) {
-			list = append(list, sharing{caseFile: readCase(t, path)})
+		if i%every == 0 || slices.Contains(dependOnNameSyntax, strings.TrimSuffix(filepath.Base(path), ".txtar")) {
+			list = append(list, redactCase{caseFile: readCase(t, path)})
 		}
 	}
 	return list
@@ -100,7 +100,7 @@ func TestRedact(t *testing.T) {
 		slices.Sort(fixtures)
 		fixtures = slices.Compact(fixtures)
 	}
-	for _, s := range sharings(t, fixtures, every) {
+	for _, s := range redactCases(t, fixtures, every) {
 		t.Run(s.name, func(t *testing.T) {
 			t.Parallel()
 			s.check(t)
@@ -108,7 +108,7 @@ func TestRedact(t *testing.T) {
 	}
 }
 
-func (s sharing) check(t *testing.T) {
+func (s redactCase) check(t *testing.T) {
 	dir := s.write(t)
 	open := analyze(t, dir, s.stdin, s.args...)
 	if open.report == nil || open.report.Verdict == nil {
@@ -150,7 +150,7 @@ func (s sharing) check(t *testing.T) {
 	}
 	if _, command, ok := strings.Cut(string(hidden.Err), ": raftdiag analyze "); !ok {
 		t.Logf("no evidence: %s", hidden.Err)
-		if strings.HasSuffix(s.name, "-two-killed") || slices.Contains(restOnForm, s.name) {
+		if strings.HasSuffix(s.name, "-two-killed") || slices.Contains(dependOnNameSyntax, s.name) {
 			t.Error("the evidence must keep its verdict under pseudonyms")
 		}
 	} else {
@@ -170,7 +170,7 @@ func (s sharing) check(t *testing.T) {
 	}
 	text = strings.ReplaceAll(text, `"event":{"name":`, "")             // of a state trace of Raft
 	text = strings.ReplaceAll(text, `"__REALTIME_TIMESTAMP":"`, "time") // its 16 digits are no ID
-	for _, find := range telltales {
+	for _, find := range identifyingPatterns {
 		for _, m := range find.FindAllStringSubmatch(text, -1) {
 			for _, w := range m[min(1, len(m)-1):] {
 				secret[w] = true

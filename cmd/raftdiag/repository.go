@@ -9,9 +9,9 @@ import (
 // A repository is the directory that a CI platform calls files by.
 type repository struct{ root string }
 
-// checkedOut finds the repository: where the platform says it is, else around the
+// findRepository finds the repository: where the platform says it is, else around the
 // current directory.
-func checkedOut() repository {
+func findRepository() repository {
 	if root := cmp.Or(os.Getenv("GITHUB_WORKSPACE"), os.Getenv("CI_PROJECT_DIR")); root != "" {
 		return repository{root}
 	}

@@ -22,8 +22,8 @@ import (
 )
 
 const (
-	spooled    = 1 << 30 // bytes of output that are kept on disk, at most
-	mostProofs = 20      // test runs whose evidence is written
+	maxKeptOutput   = 1 << 30 // bytes of output that are kept on disk, at most
+	maxEvidenceRuns = 20      // test runs whose evidence is written
 
 	artifactsVariable = "RAFTDIAG_ARTIFACTS" // where logs of failed tests are kept
 	programVariable   = "RAFTDIAG"           // the program that package rafttrace calls
@@ -93,8 +93,8 @@ through a pipe, so the command may turn off colour.`,
 			if r.q.formats, err = formatFiles(formats); err != nil {
 				return err
 			}
-			if r.proof != "" {
-				if err := evidenceDir(r.proof); err != nil {
+			if r.evidenceOut != "" {
+				if err := checkEvidenceDir(r.evidenceOut); err != nil {
 					return err
 				}
 			}
@@ -115,7 +115,7 @@ through a pipe, so the command may turn off colour.`,
 	flags.Lookup("output").Usage = "write the report of a failure, as `FORMAT=PATH`: " + strings.Join(formatNames(), ", ") + "; repeatable"
 	flags.StringArrayVar(&r.logs, "logs", nil,
 		"read the logs from `INPUT` (file, directory or glob) instead of the command's output; repeatable")
-	flags.StringVar(&r.proof, "evidence-out", "", "write the fewest log lines that reproduce the verdict to `DIR`")
+	flags.StringVar(&r.evidenceOut, "evidence-out", "", "write the fewest log lines that reproduce the verdict to `DIR`")
 	flags.StringVar(&failOn, "fail-on", "never",
 		"fail a successful command whose logs have this `VERDICT`: "+strings.Join(runFailNames, ", "))
 	complete(cmd, "fail-on", runFailNames)
@@ -164,7 +164,7 @@ func (r *runner) run(c *child) error {
 		if code == 0 {
 			code = exitInternal
 		}
-		return coded{code, fmt.Errorf("run: %w", err)}
+		return exitError{code, fmt.Errorf("run: %w", err)}
 	}
 	if code == 0 && !r.checksSafety || code == exitSignal+int(syscall.SIGPIPE) { // a closed output is no failure
 		r.writePassed(code)
@@ -202,7 +202,7 @@ func (r *runner) watch(c *child) (release func(), err error) {
 	if base, err = filepath.Abs(base); err != nil { // tests run in the directories of their packages
 		return nil, err
 	}
-	if c.copy, err = newTail("", spooled); err != nil {
+	if c.copy, err = newTail("", maxKeptOutput); err != nil {
 		return nil, err
 	}
 	dir, err := os.MkdirTemp(base, "raftdiag-run-*")
@@ -266,7 +266,7 @@ func (r *runner) analyze(ctx context.Context) error {
 
 func (d *runDiagnosis) files(ctx context.Context, logs []string) error {
 	d.q.inputs = logs
-	r, err := d.diagnose(ctx, d.q, d.proof)
+	r, err := d.diagnose(ctx, d.q, d.evidenceOut)
 	if err == nil && r.Verdict != nil {
 		d.report = r
 	}
@@ -306,7 +306,7 @@ func (r *runner) hasSummary() bool {
 
 // write writes the diagnosis of a command that exited with code, and the reports that were asked for.
 func (r *runner) write(code int) error {
-	rep, o, write := r.report, look(r.stderr, r.color), report.Brief
+	rep, o, write := r.report, renderOptions(r.stderr, r.color), report.Brief
 	o.SourceRoot = r.q.module.Root
 	if o.Command = "raftdiag run"; r.full {
 		write = report.Text
@@ -343,7 +343,7 @@ func (r *runner) write(code int) error {
 	if w := r.watcher; w != nil && len(r.results) < len(w.kept) {
 		fmt.Fprintf(r.stderr, "raftdiag: warning: %s not analyzed\n", phrase.CountOf(len(w.kept)-len(r.results), "more failed run"))
 	}
-	fmt.Fprint(r.stderr, r.kept)
+	fmt.Fprint(r.stderr, r.evidenceNotes)
 	if rep == nil {
 		rep = &raftdiag.Report{Schema: raftdiag.ReportSchema, Summary: "no Raft events found in the input"}
 		hypotheses.Decide(rep)

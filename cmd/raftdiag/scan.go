@@ -71,7 +71,7 @@ docs/SCALE.md shows how to run the steps on several machines, and what they cost
 			}
 			o.Stdin = cmd.InOrStdin()
 			m := newMeter(cmd.ErrOrStderr(), quiet).announce(inputs, func(total int64) string {
-				return fmt.Sprintf("%s of logs need up to %s in %s; more with --keep-lines", gigabytes(total), gigabytes(total/eventShare), out)
+				return fmt.Sprintf("%s of logs need up to %s in %s; more with --keep-lines", gigabytes(total), gigabytes(total/eventCompression), out)
 			})
 			o.Progress = m.progress()
 			err = steps.Scan(cmd.Context(), inputs, steps.Dir(out), o)

@@ -112,8 +112,8 @@ func stageSituations(t *testing.T, seed uint64, list ...situation) *lab.Run {
 	check(err)
 	drawn, err := lab.Draw(healthy, seed)
 	check(err)
-	plan.Look = drawn.Look
-	plan.Look.File = "node%d.log"
+	plan.Style = drawn.Style
+	plan.Style.File = "node%d.log"
 	c := &plan.Config
 	c.Faults, c.IDs, c.Names, c.Groups, c.Virtual.Streams = nil, nil, nil, len(list), true
 	c.Rate *= float64(len(list))
@@ -180,8 +180,8 @@ func stageSituations(t *testing.T, seed uint64, list ...situation) *lab.Run {
 // rule would print them. The real library cannot be made to behave so.
 func freezeCommit(r *lab.Run, from, until time.Time) {
 	limit := raftdiag.Index(1)
-	var said []lab.Word
-	for _, w := range r.Said {
+	var kept []lab.NodeEvent
+	for _, w := range r.Events {
 		switch at := w.Time.Time(); {
 		case w.Group != r.Config.Names[0] || at.After(until):
 		case at.Before(from):
@@ -195,9 +195,9 @@ func freezeCommit(r *lab.Run, from, until time.Time) {
 				w.Count = 0
 			}
 		}
-		said = append(said, w)
+		kept = append(kept, w)
 	}
-	r.Said = said
+	r.Events = kept
 }
 
 // diagnoseRun returns the report on the run's logs under a damage.
@@ -213,9 +213,9 @@ func diagnoseRun(t *testing.T, r *lab.Run, damage string) *raftdiag.Report {
 			t.Fatal(err)
 		}
 	}
-	got, err := examine(t.Context(), files, false, false)
-	if err != nil || got.Broke != "" {
-		t.Fatalf("%s: %v %s", damage, err, got.Broke)
+	got, err := diagnoseFiles(t.Context(), files, false, false)
+	if err != nil || got.Crash != "" {
+		t.Fatalf("%s: %v %s", damage, err, got.Crash)
 	}
 	return got.Report
 }
@@ -355,10 +355,10 @@ func TestSituationPairs(t *testing.T) {
 	marked := func(word string) []situation {
 		return slices.DeleteFunc(readSituations(t), func(s situation) bool { return !slices.Contains(s.setup, word) })
 	}
-	calm := marked("beside")
+	harmlessCases := marked("beside")
 	for _, round := range listSeeds() {
 		for i, s := range marked("pair") {
-			pair := []situation{s, calm[(int(round)+i)%len(calm)]}
+			pair := []situation{s, harmlessCases[(int(round)+i)%len(harmlessCases)]}
 			t.Run(fmt.Sprint(s.name, "-", pair[1].name, "-", round), func(t *testing.T) {
 				run := stageSituations(t, 100*round+uint64(i), pair...)
 				report := diagnoseRun(t, run, "none")

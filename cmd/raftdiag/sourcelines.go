@@ -8,7 +8,7 @@ import (
 )
 
 // quoteSource adds the source lines of the module under test to the locations in a report.
-func (q question) quoteSource(r *raftdiag.Report) {
+func (q query) quoteSource(r *raftdiag.Report) {
 	if q.module.Root == "" || q.redactor != nil {
 		return
 	}
@@ -29,7 +29,7 @@ func (q question) quoteSource(r *raftdiag.Report) {
 
 // tracedAt returns the time after which a change of the source makes the line numbers in some evidence stale,
 // or zero if it is unknown. Timestamps do not tell: under testing/synctest they are in the year 2000.
-func (q question) tracedAt(proof ...raftdiag.Quote) time.Time {
+func (q query) tracedAt(proof ...raftdiag.Quote) time.Time {
 	const slack = 2 * time.Second // files that are copied together get their times in any order
 	if !q.started.IsZero() || len(proof) == 0 {
 		return q.started

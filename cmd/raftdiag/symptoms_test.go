@@ -33,7 +33,7 @@ func symptomCases(t *testing.T) (list []caseFile) {
 
 // creates fails if a changed case confirms what the whole does not, but for the
 // consequences that the case allows, or finds a fault where there is none.
-func creates(t *testing.T, c caseFile, whole diagnosis, what string, files []txtar.File) {
+func checkNothingNew(t *testing.T, c caseFile, whole diagnosis, what string, files []txtar.File) {
 	t.Helper()
 	d := analyze(t, caseFile{files: files}.write(t), nil, c.args...)
 	for name := range confirmedIn(d) {
@@ -46,13 +46,13 @@ func creates(t *testing.T, c caseFile, whole diagnosis, what string, files []txt
 	}
 }
 
-var anyStamp = regexp.MustCompile(`(20\d\d)([-/])(\d\d)[-/](\d\d)([T ])(\d\d:\d\d:\d\d\.)(\d+)`)
+var anyTimestamp = regexp.MustCompile(`(20\d\d)([-/])(\d\d)[-/](\d\d)([T ])(\d\d:\d\d:\d\d\.)(\d+)`)
 
 // ahead sets the stamps of a log ahead, in the form in which they stand.
 func ahead(t *testing.T, data []byte, by time.Duration) []byte {
 	t.Helper()
-	return anyStamp.ReplaceAllFunc(data, func(s []byte) []byte {
-		m := anyStamp.FindSubmatch(s)
+	return anyTimestamp.ReplaceAllFunc(data, func(s []byte) []byte {
+		m := anyTimestamp.FindSubmatch(s)
 		layout := "2006" + string(m[2]) + "01" + string(m[2]) + "02" + string(m[5]) + "15:04:05." + strings.Repeat("0", len(m[7]))
 		at, err := time.Parse(layout, string(s))
 		if err != nil {
@@ -74,7 +74,7 @@ func TestSymptomClocks(t *testing.T) {
 				for _, by := range []time.Duration{-1900 * time.Millisecond, -600 * time.Millisecond, 600 * time.Millisecond, 1900 * time.Millisecond} {
 					files := slices.Clone(c.files)
 					files[i].Data = ahead(t, f.Data, by)
-					creates(t, c, whole, fmt.Sprintf("the clock of %s %s ahead", f.Name, by), files)
+					checkNothingNew(t, c, whole, fmt.Sprintf("the clock of %s %s ahead", f.Name, by), files)
 				}
 			}
 		})
@@ -85,7 +85,7 @@ func TestSymptomClocks(t *testing.T) {
 // lines and those of an orderly stop are printed by every program at every
 // level: without them a restart looks like a pause, and a stop like a crash. In
 // one case, the links alone give away who wrote a log.
-var telling = map[string]bool{"started": true, "stopping": true, "symptoms-hraft-leader-killed link_up": true}
+var requiredSigns = map[string]bool{"started": true, "stopping": true, "symptoms-hraft-leader-killed link_up": true}
 
 // Promise 6: without all lines of one sign, nothing new is confirmed.
 func TestSymptomSilence(t *testing.T) {
@@ -111,7 +111,7 @@ func TestSymptomSilence(t *testing.T) {
 					t.Fatal(err)
 				}
 				s := e.Symptom.Sign
-				if s == "" || s == "other" || telling[s] || telling[c.name+" "+s] {
+				if s == "" || s == "other" || requiredSigns[s] || requiredSigns[c.name+" "+s] {
 					continue
 				}
 				if lines[s] == nil {
@@ -137,7 +137,7 @@ func TestSymptomSilence(t *testing.T) {
 					}
 					files[i].Data = kept
 				}
-				creates(t, c, whole, "no line of the sign "+s, files)
+				checkNothingNew(t, c, whole, "no line of the sign "+s, files)
 			}
 		})
 	}
@@ -157,8 +157,8 @@ func slower(t *testing.T, data []byte, from time.Time, by float64) []byte {
 		}
 		return fmt.Appendf(nil, "%s%v", m[1], time.Duration(float64(d)*by))
 	})
-	return anyStamp.ReplaceAllFunc(data, func(s []byte) []byte {
-		m := anyStamp.FindSubmatch(s)
+	return anyTimestamp.ReplaceAllFunc(data, func(s []byte) []byte {
+		m := anyTimestamp.FindSubmatch(s)
 		layout := "2006" + string(m[2]) + "01" + string(m[2]) + "02" + string(m[5]) + "15:04:05." + strings.Repeat("0", len(m[7]))
 		at, err := time.Parse(layout, string(s))
 		if err != nil {

@@ -18,7 +18,7 @@ type tail struct {
 	mu      sync.Mutex
 	old     *os.File // what was written before now; may be nil
 	oldSize int64
-	now     *os.File
+	current *os.File
 	size    int64 // of now
 	cut     bool  // the beginning is gone
 	dropped int64 // how many bytes of it
@@ -26,11 +26,11 @@ type tail struct {
 }
 
 func newTail(dir string, size int64) (*tail, error) {
-	f, err := unnamed(dir)
+	f, err := createUnlinked(dir)
 	if err != nil {
 		return nil, err
 	}
-	return &tail{dir: dir, half: size / 2, now: f}, nil
+	return &tail{dir: dir, half: size / 2, current: f}, nil
 }
 
 // add appends whole lines.
@@ -44,7 +44,7 @@ func (s *tail) add(lines []byte) {
 		return
 	}
 	if s.size+int64(len(lines)) > s.half && s.size > 0 {
-		f, err := unnamed(s.dir)
+		f, err := createUnlinked(s.dir)
 		if err != nil {
 			s.err = err
 			return
@@ -53,9 +53,9 @@ func (s *tail) add(lines []byte) {
 			s.cut, s.dropped = true, s.dropped+s.oldSize
 			remove(s.old)
 		}
-		s.old, s.oldSize, s.now, s.size = s.now, s.size, f, 0
+		s.old, s.oldSize, s.current, s.size = s.current, s.size, f, 0
 	}
-	n, err := s.now.Write(lines)
+	n, err := s.current.Write(lines)
 	s.size += int64(n)
 	s.err = errors.Join(s.err, err)
 }
@@ -80,12 +80,12 @@ func (s *tail) ReadAt(b []byte, at int64) (n int, err error) {
 			return n, err
 		}
 	}
-	more, err := s.now.ReadAt(b[n:], max(at-s.oldSize, 0))
+	more, err := s.current.ReadAt(b[n:], max(at-s.oldSize, 0))
 	return n + more, err
 }
 
 func (s *tail) close() {
-	for _, f := range []*os.File{s.old, s.now} {
+	for _, f := range []*os.File{s.old, s.current} {
 		if f != nil {
 			remove(f)
 		}
@@ -94,7 +94,7 @@ func (s *tail) close() {
 
 // unnamed creates a file that is gone with the process, however that ends, where an
 // open file can be removed. Elsewhere remove does it.
-func unnamed(dir string) (*os.File, error) {
+func createUnlinked(dir string) (*os.File, error) {
 	f, err := os.CreateTemp(dir, "raftdiag-output-*")
 	if err == nil {
 		_ = os.Remove(f.Name())
@@ -114,7 +114,7 @@ type lineWriter struct {
 	rest []byte // of a line that has not ended
 }
 
-const mostRest = 256 << 10
+const maxPartialLine = 256 << 10
 
 func (w *lineWriter) add(text []byte) {
 	end := bytes.LastIndexByte(text, '\n') + 1
@@ -127,7 +127,7 @@ func (w *lineWriter) add(text []byte) {
 			w.to.add(text[:end])
 		}
 	}
-	if w.rest = append(w.rest, text[end:]...); len(w.rest) > mostRest {
+	if w.rest = append(w.rest, text[end:]...); len(w.rest) > maxPartialLine {
 		w.end()
 	}
 }

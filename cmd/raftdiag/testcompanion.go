@@ -15,7 +15,7 @@ import (
 
 // takeTestOutput handles inputs that are traces and one output of go test. The output is no node's log:
 // it leaves the inputs, and gives the name, the outcome and the failure of the test.
-func (q *question) takeTestOutput() error {
+func (q *query) takeTestOutput() error {
 	traces, output := splitTestOutput(q.inputs)
 	if len(traces) == 0 || output == "" {
 		return nil
@@ -54,7 +54,7 @@ func splitTestOutput(inputs []string) (traces []string, output string) {
 			return nil, ""
 		}
 		head, tail := sniff(f.Name)
-		switch isOutput, hasEvents := isOfGoTest(head, tail), hasEventLine(head); {
+		switch isOutput, hasEvents := isGoTestOutput(head, tail), hasEventLine(head); {
 		case hasEvents && !isOutput:
 			traces = append(traces, f.Name)
 		case isOutput && !hasEvents && output == "":
@@ -84,7 +84,7 @@ func runOfTrace(runs []*gotest.Run, trace string) *gotest.Run {
 		}
 	}
 	if dir, ok := parseTraceDir(filepath.Dir(trace)); ok {
-		runs = slices.DeleteFunc(gotest.All(runs), func(r *gotest.Run) bool { return !dir.mayBeOf(r) })
+		runs = slices.DeleteFunc(gotest.All(runs), func(r *gotest.Run) bool { return !dir.mayBelongTo(r) })
 	}
 	if len(runs) > 1 {
 		runs = slices.DeleteFunc(runs, func(r *gotest.Run) bool { return r.Outcome != raftdiag.TestFailed && !r.Aborted })
@@ -96,7 +96,7 @@ func runOfTrace(runs []*gotest.Run, trace string) *gotest.Run {
 }
 
 // readFailure returns why a run failed, or nil.
-func (q question) readFailure(o commandOutput, r *gotest.Run) *raftdiag.TestFailure {
+func (q query) readFailure(o commandOutput, r *gotest.Run) *raftdiag.TestFailure {
 	f := r.ReadFailure(o.text, o.name)
 	if f != nil && f.Location != nil {
 		f.Location.File = q.module.Relative(f.Location.File)

@@ -19,7 +19,7 @@ import (
 // diagnoseTests diagnoses each test run by itself, if all inputs are outputs of go test.
 // It returns nil for other inputs, and where no run has lines about Raft; then q.stdin may
 // be another reader of the same text. release must be called when nothing reads it any more.
-func diagnoseTests(ctx context.Context, q *question, proof string) (d *runDiagnosis, release func(), err error) {
+func diagnoseTests(ctx context.Context, q *query, evidenceOut string) (d *runDiagnosis, release func(), err error) {
 	var outputs []commandOutput
 	var closers []func()
 	release = func() {
@@ -45,7 +45,7 @@ func diagnoseTests(ctx context.Context, q *question, proof string) (d *runDiagno
 			outputs, closers = append(outputs, commandOutput{name, text}), append(closers, closeText)
 		}
 	}
-	d = &runDiagnosis{q: *q, proof: proof}
+	d = &runDiagnosis{q: *q, evidenceOut: evidenceOut}
 	d.q.groups, d.q.recorder, d.q.progress = nil, nil, nil
 	if _, err := d.tests(ctx, outputs); err != nil || d.report == nil {
 		q.unreadFailure = d.firstFailure
@@ -54,11 +54,11 @@ func diagnoseTests(ctx context.Context, q *question, proof string) (d *runDiagno
 	if isCut {
 		d.report.Notes = slices.Insert(d.report.Notes, 0, cutNote)
 	}
-	return d, release, only(d.report, q.groups)
+	return d, release, filterGroups(d.report, q.groups)
 }
 
 // only leaves the wanted groups in a report; nil wants all.
-func only(r *raftdiag.Report, wanted []string) error {
+func filterGroups(r *raftdiag.Report, wanted []string) error {
 	if len(wanted) == 0 {
 		return nil
 	}
@@ -66,7 +66,7 @@ func only(r *raftdiag.Report, wanted []string) error {
 	for _, g := range r.Groups {
 		names = append(names, g.Group)
 	}
-	if err := knownGroups(wanted, names); err != nil {
+	if err := checkGroups(wanted, names); err != nil {
 		return err
 	}
 	r.Groups = slices.DeleteFunc(r.Groups, func(g raftdiag.Group) bool { return !slices.Contains(wanted, g.Group) })
@@ -86,7 +86,7 @@ func testOutputs(inputs []string) []string {
 	files := parser.Find(inputs)
 	slices.SortStableFunc(files, func(a, b parser.File) int { return a.Place - b.Place })
 	for _, f := range files {
-		if f.Err != nil || f.Pipe || f.Label != "" || !isOfGoTest(sniff(f.Name)) {
+		if f.Err != nil || f.Pipe || f.Label != "" || !isGoTestOutput(sniff(f.Name)) {
 			return nil
 		}
 		names = append(names, f.Name)
@@ -95,12 +95,12 @@ func testOutputs(inputs []string) []string {
 }
 
 // sniffed is how many bytes at each end of an input are searched for the lines of go test.
-const sniffed = 16 << 10
+const sniffSize = 16 << 10
 
-// mostUnpacked is how much of a compressed file is unpacked in search of its end.
-const mostUnpacked = 1 << 20
+// maxUnpacked is how much of a compressed file is unpacked in search of its end.
+const maxUnpacked = 1 << 20
 
-func isOfGoTest(head, tail []byte) bool { return gotest.Begins(head) || gotest.Ends(tail) }
+func isGoTestOutput(head, tail []byte) bool { return gotest.Begins(head) || gotest.Ends(tail) }
 
 // sniff returns the beginning of a file and, unless it is large and compressed, its end.
 // It returns nothing for an archive or an unreadable file.
@@ -110,7 +110,7 @@ func sniff(name string) (head, tail []byte) {
 		return nil, nil
 	}
 	defer f.Close()
-	part := make([]byte, sniffed)
+	part := make([]byte, sniffSize)
 	n, _ := f.ReadAt(part, 0)
 	head = part[:n]
 	if packing := intake.PackingOf(head); packing != intake.Unpacked {
@@ -119,13 +119,13 @@ func sniff(name string) (head, tail []byte) {
 			return nil, nil
 		}
 		defer text.Close()
-		data, _ := io.ReadAll(io.LimitReader(text, mostUnpacked))
-		if head = data[:min(len(data), sniffed)]; len(data) < mostUnpacked {
-			tail = data[max(len(data)-sniffed, 0):]
+		data, _ := io.ReadAll(io.LimitReader(text, maxUnpacked))
+		if head = data[:min(len(data), sniffSize)]; len(data) < maxUnpacked {
+			tail = data[max(len(data)-sniffSize, 0):]
 		}
 	} else {
 		size, _ := f.Seek(0, io.SeekEnd)
-		tail = make([]byte, min(size, sniffed))
+		tail = make([]byte, min(size, sniffSize))
 		_, _ = f.ReadAt(tail, size-int64(len(tail))) // an error shows when the file is read in full
 	}
 	if intake.IsArchive(head) {
@@ -149,7 +149,7 @@ func openUnpacked(name string) (*io.SectionReader, func(), error) {
 			return nil, nil, err
 		}
 		defer text.Close()
-		copied, err := unnamed("")
+		copied, err := createUnlinked("")
 		if err != nil {
 			return nil, nil, err
 		}
@@ -170,7 +170,7 @@ func openUnpacked(name string) (*io.SectionReader, func(), error) {
 
 // pipedTests copies the standard input, up to its end or that of ctx, if it begins as
 // the output of go test does. Otherwise it returns nil, and q.stdin still has all.
-func (q *question) pipedTests(ctx context.Context) (*tail, error) {
+func (q *query) pipedTests(ctx context.Context) (*tail, error) {
 	in := q.stdin
 	if in == nil {
 		return nil, nil
@@ -180,7 +180,7 @@ func (q *question) pipedTests(ctx context.Context) (*tail, error) {
 	go func() {
 		defer abort.ExitOnPanic()
 		defer close(read)
-		head := make([]byte, sniffed)
+		head := make([]byte, sniffSize)
 		n, err := io.ReadAtLeast(in, head, len("=== RUN "))
 		for err == nil && n < len(head) && gotest.IsPreamble(head[:n]) {
 			var more int
@@ -201,7 +201,7 @@ func (q *question) pipedTests(ctx context.Context) (*tail, error) {
 		q.stdin = io.MultiReader(bytes.NewReader(head), in)
 		return nil, nil
 	}
-	s, err := newTail("", spooled)
+	s, err := newTail("", maxKeptOutput)
 	if err != nil {
 		return nil, err
 	}

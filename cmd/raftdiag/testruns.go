@@ -20,18 +20,18 @@ import (
 
 // A runDiagnosis diagnoses the output of a command, each run of a Go test by itself.
 type runDiagnosis struct {
-	q      question
-	proof  string // directory for evidence; empty for none
-	stderr io.Writer
+	q           query
+	evidenceOut string // directory for evidence; empty for none
+	stderr      io.Writer
 
-	report   *raftdiag.Report // nil if no line is about Raft
-	reported int              // failed tests that printed a report of their own
-	kept     string           // what to say of the evidence
+	report        *raftdiag.Report // nil if no line is about Raft
+	reported      int              // failed tests that printed a report of their own
+	evidenceNotes string           // what to say of the evidence
 
 	runs         []judgedRun
 	failed       []*gotest.Run   // see gotest.Failed
 	names        map[string]bool // of the runs so far
-	proofs       int             // runs whose evidence was written
+	evidenceRuns int             // runs whose evidence was written
 	firstFailure string          // the first failed run and its message, for an output without Raft lines
 	isAlone      bool            // the output has one run that counts
 
@@ -193,16 +193,16 @@ func (d *runDiagnosis) test(ctx context.Context, o commandOutput, r *gotest.Run)
 // judge adds the report on a run, if its logs have lines about Raft.
 func (d *runDiagnosis) judge(ctx context.Context, run judgedRun, inputs []string, held []parser.Held) (err error) {
 	run.name = d.name(run.TestRun)
-	proof := d.proof
+	evidenceOut := d.evidenceOut
 	switch {
-	case d.proofs == mostProofs, len(d.failed) > 0 && run.Outcome != raftdiag.TestFailed:
-		proof = ""
-	case proof != "" && !d.isAlone:
-		proof = filepath.Join(proof, fileName(run.name))
+	case d.evidenceRuns == maxEvidenceRuns, len(d.failed) > 0 && run.Outcome != raftdiag.TestFailed:
+		evidenceOut = ""
+	case evidenceOut != "" && !d.isAlone:
+		evidenceOut = filepath.Join(evidenceOut, fileName(run.name))
 	}
 	q := d.q
 	q.inputs, q.held, q.test = inputs, held, run.TestRun
-	if run.report, err = d.diagnose(ctx, q, proof); err != nil || run.report.Verdict == nil {
+	if run.report, err = d.diagnose(ctx, q, evidenceOut); err != nil || run.report.Verdict == nil {
 		return err
 	}
 	if run.isMixed && run.isUnsafe() && !run.hasOwnViolation() { // as the merged logs of two correct clusters are
@@ -231,23 +231,23 @@ func (d *runDiagnosis) interleaved(ctx context.Context, outputs []commandOutput,
 }
 
 // diagnose answers q and writes the evidence into the directory proof, if it is not empty.
-func (d *runDiagnosis) diagnose(ctx context.Context, q question, proof string) (*raftdiag.Report, error) {
-	return diagnoseThen(ctx, q, func(r *reading, rep *raftdiag.Report) error {
-		if proof == "" || rep.Verdict == nil || *rep.Verdict == raftdiag.Healthy {
+func (d *runDiagnosis) diagnose(ctx context.Context, q query, evidenceOut string) (*raftdiag.Report, error) {
+	return diagnoseThen(ctx, q, func(r *openedLogs, rep *raftdiag.Report) error {
+		if evidenceOut == "" || rep.Verdict == nil || *rep.Verdict == raftdiag.Healthy {
 			return nil
 		}
-		if err := os.MkdirAll(filepath.Dir(proof), 0o777); err != nil {
+		if err := os.MkdirAll(filepath.Dir(evidenceOut), 0o777); err != nil {
 			return err
 		}
-		d.proofs++
-		few, err := r.evidence(ctx, q, rep, proof, evidence.Usual)
+		d.evidenceRuns++
+		minimal, err := r.evidence(ctx, q, rep, evidenceOut, evidence.Usual)
 		if err != nil {
-			d.kept += fmt.Sprintf("raftdiag: warning: --evidence-out: %s\n", report.Safe(err.Error()))
+			d.evidenceNotes += fmt.Sprintf("raftdiag: warning: --evidence-out: %s\n", report.Safe(err.Error()))
 			return nil
 		}
-		d.kept += fmt.Sprintf("raftdiag: %s\n", report.Safe(reproduce(few, q, proof)))
-		if d.proofs == mostProofs {
-			d.kept += fmt.Sprintf("raftdiag: --evidence-out stops after %d test runs\n", mostProofs)
+		d.evidenceNotes += fmt.Sprintf("raftdiag: %s\n", report.Safe(reproduce(minimal, q, evidenceOut)))
+		if d.evidenceRuns == maxEvidenceRuns {
+			d.evidenceNotes += fmt.Sprintf("raftdiag: --evidence-out stops after %d test runs\n", maxEvidenceRuns)
 		}
 		return nil
 	})

@@ -47,8 +47,8 @@ func (d traceDir) pkg() string {
 	return strings.TrimSpace(string(text))
 }
 
-// mayBeOf reports whether the directory fits what is known of a run's name and package.
-func (d traceDir) mayBeOf(r *gotest.Run) bool {
+// mayBelongTo reports whether the directory fits what is known of a run's name and package.
+func (d traceDir) mayBelongTo(r *gotest.Run) bool {
 	name := notInTraceName.ReplaceAllString(r.Name, "_")
 	if !slices.Contains([]string{"", d.test}, name[:min(len(name), 100)]) && name != d.test {
 		return false
@@ -82,7 +82,7 @@ func adoptTraces(dir string, runs []*gotest.Run) {
 		if hasCrashed := r.Aborted || r.Name == ""; !hasCrashed || len(r.Logs) > 0 {
 			continue
 		}
-		found := listTraceDirs(dir, func(d traceDir) bool { return !d.isOverlay() && d.mayBeOf(r) && !isClaimed(d.path) })
+		found := listTraceDirs(dir, func(d traceDir) bool { return !d.isOverlay() && d.mayBelongTo(r) && !isClaimed(d.path) })
 		if len(found) == 1 {
 			r.Logs, r.Name, r.Aborted = []string{found[0].path}, cmp.Or(r.Name, found[0].test), true
 		}
@@ -115,7 +115,7 @@ func newOverlayTraces(dir string, finish func(string)) *overlayTraces {
 }
 
 func (t *overlayTraces) unclaimed(r *gotest.Run) []traceDir {
-	return listTraceDirs(t.dir, func(d traceDir) bool { return d.isOverlay() && !t.claimed[d.path] && d.mayBeOf(r) })
+	return listTraceDirs(t.dir, func(d traceDir) bool { return d.isOverlay() && !t.claimed[d.path] && d.mayBelongTo(r) })
 }
 
 // claim sets TraceDir in a run that has just ended, and in its subtests, if the output shows every run in order.

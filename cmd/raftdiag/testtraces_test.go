@@ -36,7 +36,7 @@ func TestOverlayTracesAreAssigned(t *testing.T) {
 				t.Fatal(err)
 			}
 		}
-		output, err := newTail(t.TempDir(), spooled)
+		output, err := newTail(t.TempDir(), maxKeptOutput)
 		if err != nil {
 			t.Fatal(err)
 		}

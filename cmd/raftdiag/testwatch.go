@@ -165,7 +165,7 @@ type safetyChecker struct {
 	err     error
 }
 
-func newSafetyChecker(q question, traces *overlayTraces) *safetyChecker {
+func newSafetyChecker(q query, traces *overlayTraces) *safetyChecker {
 	c := &safetyChecker{queue: make(chan savedRun, 64)}
 	q.jobs = 1
 	c.done.Go(func() {

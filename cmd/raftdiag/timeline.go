@@ -26,7 +26,7 @@ const timelineSchema = "raftdiag/timeline/v1"
 
 func newTimeline() *cobra.Command {
 	var (
-		q            question
+		q            query
 		specs        []string
 		formats      []string
 		index        uint64
@@ -87,7 +87,7 @@ on the last day of the logs (12:00:00, UTC) or a duration before their end (30s)
 			if q.inputs, err = inputsOr(cmd, args); err != nil {
 				return err
 			}
-			if err := spareInputs(outs, q.inputs); err != nil {
+			if err := refuseOverwritingInputs(outs, q.inputs); err != nil {
 				return err
 			}
 			if q.formats, err = formatFiles(formats); err != nil {
@@ -101,11 +101,11 @@ on the last day of the logs (12:00:00, UTC) or a duration before their end (30s)
 			filter := timeline.Filter{Index: raftdiag.Index(index), From: parseNode(from), To: parseNode(to)}
 			stderr := cmd.ErrOrStderr()
 			m := newMeter(stderr, quiet)
-			told := stderr
+			warnings := stderr
 			if quiet {
-				told = io.Discard
+				warnings = io.Discard
 			}
-			list, sayings, err := transcripts(cmd.Context(), q, filter, window, m, told, grid)
+			list, sayings, err := transcripts(cmd.Context(), q, filter, window, m, warnings, grid)
 			if err != nil {
 				return err
 			}
@@ -113,10 +113,10 @@ on the last day of the logs (12:00:00, UTC) or a duration before their end (30s)
 				return err
 			}
 			if grid != nil {
-				grid.say(sayings, timeline.Filter{})
+				grid.addChronology(sayings, timeline.Filter{})
 			}
 			stdout := cmd.OutOrStdout()
-			return writeAll(outs, stdout, look(stdout, color), func(format string, w io.Writer, o report.Options) error {
+			return writeAll(outs, stdout, renderOptions(stdout, color), func(format string, w io.Writer, o report.Options) error {
 				if format == "json" {
 					return writeTranscripts(w, list, sayings)
 				}
@@ -177,7 +177,7 @@ var timelineFormats = []string{"text", "json"}
 // transcript for each life of each group, and what the logs say beside messages
 // unless it asks for some messages only. Grid takes the events of the same groups;
 // it may be nil.
-func transcripts(ctx context.Context, q question, f timeline.Filter, w window, m *meter, stderr io.Writer,
+func transcripts(ctx context.Context, q query, f timeline.Filter, w window, m *meter, stderr io.Writer,
 	grid *grid) ([]raftdiag.Transcript, []raftdiag.Saying, error) {
 	q.progress = m.progress()
 	r, err := read(ctx, q)
@@ -188,14 +188,14 @@ func transcripts(ctx context.Context, q question, f timeline.Filter, w window, m
 	defer r.Close()
 	defer killOnInterrupt(ctx)()
 	warn(stderr, r.Inputs, r.Notes)
-	groups, speakers, answers := r.timelines.Groups(), r.timelines.Speakers(), r.timelines.Answers()
-	if len(groups) == 0 && len(speakers) == 0 && len(answers) == 0 {
+	groups, processes, statuses := r.timelines.Groups(), r.timelines.Speakers(), r.timelines.Answers()
+	if len(groups) == 0 && len(processes) == 0 && len(statuses) == 0 {
 		return nil, nil, noEvent()
 	}
-	if err := knownGroups(q.groups, slices.Concat(groups, r.timelines.SymptomGroups(), hypotheses.StatusGroups(answers))); err != nil {
+	if err := checkGroups(q.groups, slices.Concat(groups, r.timelines.SymptomGroups(), hypotheses.StatusGroups(statuses))); err != nil {
 		return nil, nil, err
 	}
-	if f.Since, f.Until, err = w.stamps(end(r.Inputs)); err != nil {
+	if f.Since, f.Until, err = w.resolve(end(r.Inputs)); err != nil {
 		return nil, nil, err
 	}
 	chosen := q.groups
@@ -206,7 +206,7 @@ func transcripts(ctx context.Context, q question, f timeline.Filter, w window, m
 			chosen = []string{worst.Group}
 			others := slices.DeleteFunc(slices.Clone(groups), func(g string) bool { return g == worst.Group })
 			fmt.Fprintf(stderr, "raftdiag: group %s (%s); other groups: %s (hint: --group)\n",
-				report.Safe(strconv.Quote(worst.Group)), worst.Verdict, report.Safe(some(others)))
+				report.Safe(strconv.Quote(worst.Group)), worst.Verdict, report.Safe(quoteFirstFew(others)))
 		}
 	}
 	list := []raftdiag.Transcript{}
@@ -222,7 +222,7 @@ func transcripts(ctx context.Context, q question, f timeline.Filter, w window, m
 		}
 	}
 	silent := func(t raftdiag.Transcript) bool { return len(t.Passages) == 0 && len(t.Proposals) == 0 }
-	if len(speakers) == 0 && len(answers) == 0 {
+	if len(processes) == 0 && len(statuses) == 0 {
 		return list, nil, nil
 	}
 	if f.Index != 0 || f.From != 0 || f.To != 0 {
@@ -236,9 +236,9 @@ func transcripts(ctx context.Context, q question, f timeline.Filter, w window, m
 	if len(groups) > 1 {
 		of = chosen // as of the messages
 	}
-	told := append(hypotheses.Chronology(speakers, of), hypotheses.StatusSayings(answers, of)...)
-	slices.SortStableFunc(told, func(a, b raftdiag.Saying) int { return cmp.Compare(a.Event.Time, b.Event.Time) })
-	sayings := slices.DeleteFunc(told, func(s raftdiag.Saying) bool {
+	chronology := append(hypotheses.Chronology(processes, of), hypotheses.StatusSayings(statuses, of)...)
+	slices.SortStableFunc(chronology, func(a, b raftdiag.Saying) int { return cmp.Compare(a.Event.Time, b.Event.Time) })
+	sayings := slices.DeleteFunc(chronology, func(s raftdiag.Saying) bool {
 		return f.Since != raftdiag.NoStamp && s.Until < f.Since || f.Until != raftdiag.NoStamp && s.Event.Time > f.Until
 	})
 	if len(sayings) > 0 {
@@ -248,7 +248,7 @@ func transcripts(ctx context.Context, q question, f timeline.Filter, w window, m
 }
 
 // worst is the group with the worst verdict, the first of several.
-func (r *reading) worst(q question) raftdiag.Group {
+func (r *openedLogs) worst(q query) raftdiag.Group {
 	groups := r.judge(q).Groups
 	worst := groups[0]
 	for _, g := range groups {
@@ -298,17 +298,17 @@ type window struct{ since, until string }
 
 // check finds mistakes that need no log to be seen.
 func (w window) check() error {
-	_, _, err := w.stamps(time.Unix(0, 1))
+	_, _, err := w.resolve(time.Unix(0, 1))
 	return err
 }
 
 // stamps works the window out for a log that ends at end.
-func (w window) stamps(end time.Time) (since, until raftdiag.Stamp, err error) {
+func (w window) resolve(end time.Time) (since, until raftdiag.Stamp, err error) {
 	if since, err = moment.Parse("--since", w.since, end); err == nil {
 		until, err = moment.Parse("--until", w.until, end)
 	}
 	if err != nil {
-		return 0, 0, coded{exitUsage, err}
+		return 0, 0, exitError{exitUsage, err}
 	}
 	return since, until, nil
 }

@@ -60,7 +60,7 @@ func TestParseOutputs(t *testing.T) {
 	} {
 		got, err := parseOutputs(c.specs, formatNames())
 		if c.err != "" {
-			var code coded
+			var code exitError
 			if err == nil || !strings.Contains(err.Error(), c.err) || !errors.As(err, &code) || code.code != exitUsage {
 				t.Errorf("%q: error %v, want a usage error with %q", c.specs, err, c.err)
 			}
@@ -79,11 +79,11 @@ func TestSpareInputs(t *testing.T) {
 		t.Fatal(err)
 	}
 	for _, in := range []string{log, "1=" + log} {
-		if err := spareInputs([]output{{"text", dir + "/./node1.log"}}, []string{in}); err == nil {
+		if err := refuseOverwritingInputs([]output{{"text", dir + "/./node1.log"}}, []string{in}); err == nil {
 			t.Errorf("a report over the input %s was allowed", in)
 		}
 	}
-	if err := spareInputs([]output{{"text", ""}, {"json", filepath.Join(dir, "new")}}, []string{log, "-"}); err != nil {
+	if err := refuseOverwritingInputs([]output{{"text", ""}, {"json", filepath.Join(dir, "new")}}, []string{log, "-"}); err != nil {
 		t.Error(err)
 	}
 }
@@ -299,7 +299,7 @@ func TestSpool(t *testing.T) {
 		return 0
 	}
 	for _, spill := range []bool{false, true} {
-		s := &spool{source: "x.log", voices: map[voice]uint64{}}
+		s := &spool{source: "x.log", writers: map[writerKey]uint64{}}
 		var want strings.Builder
 		for _, e := range events {
 			s.add(&e)

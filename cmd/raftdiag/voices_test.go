@@ -15,7 +15,7 @@ func TestVoices(t *testing.T) {
 	t.Parallel()
 	names := []string{"quorum-lost", "forward-lost", "dropped-before-send", "progress-paused", "step-error", "answer-not-sent",
 		"drop-requests", "drop-responses", "dead-voters", "stale-answer", "wrong-quorum", "healthy", "idle", "leader-restart"}
-	p := part{first: 2, last: 2, damages: lab.VoiceDamages()}
+	p := matrix{first: 2, last: 2, damages: lab.VoiceDamages()}
 	if IsWide {
 		names, p.first = nil, 1
 	}
@@ -23,13 +23,13 @@ func TestVoices(t *testing.T) {
 	if p.cases, err = parseCases(names); err != nil {
 		t.Fatal(err)
 	}
-	e := exam{parts: []part{p}, parallel: 2, plain: true}
-	tally, err := e.hold(t.Context())
+	e := grader{matrices: []matrix{p}, parallel: 2, noBaselines: true}
+	tally, err := e.run(t.Context())
 	if err != nil {
 		t.Fatal(err)
 	}
 	for _, v := range []cluster.Voice{cluster.Transport, cluster.Mixed} {
-		if s := tally.ScoreVoice(v); s.Shown < 10 || s.Calm == 0 || s.Right*10 < s.Shown*9 || s.FalseAlarms > 0 {
+		if s := tally.ScoreVoice(v); s.Shown < 10 || s.Healthy == 0 || s.Right*10 < s.Shown*9 || s.FalseAlarms > 0 {
 			t.Errorf("%s: %+v (hint: raftdiag grade --damage %[1]s --seeds %[3]d-%d -v)", v, s, p.first, p.last)
 		}
 	}

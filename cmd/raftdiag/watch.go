@@ -99,10 +99,10 @@ exit-codes").`,
 				return err
 			}
 			if allAbsent(o.Inputs) {
-				return coded{exitNoEvent, fmt.Errorf("no such file: %s", report.Safe(strings.Join(o.Inputs, ", ")))}
+				return exitError{exitNoEvent, fmt.Errorf("no such file: %s", report.Safe(strings.Join(o.Inputs, ", ")))}
 			}
 			o.Stdin, o.Hold = cmd.InOrStdin(), int64(keep)<<20
-			s := &sentry{until: until, groups: o.Groups, out: cmd.OutOrStdout(), warn: cmd.ErrOrStderr(), told: map[string]bool{}}
+			s := &watchReporter{until: until, groups: o.Groups, out: cmd.OutOrStdout(), warn: cmd.ErrOrStderr(), printed: map[string]bool{}}
 			if quiet {
 				s.warn = io.Discard
 			}
@@ -177,33 +177,33 @@ var untilNames = []string{string(raftdiag.Unsafe), string(raftdiag.Fault),
 	string(raftdiag.Undecided), string(raftdiag.Degraded), string(raftdiag.Healthy)}
 
 // A sentry tells of updates and knows when to end.
-type sentry struct {
+type watchReporter struct {
 	until     string
 	groups    []string
 	out, warn io.Writer
 	worst     raftdiag.RunVerdict // of the incidents that were told
-	told      map[string]bool     // warnings
+	printed   map[string]bool     // warnings
 	reached   bool                // what --until waits for
 
 	isJSON   bool           // alerts are printed in place of lines
 	notifier *notifier      // nil without --exec
 	server   *watch.Server  // nil without --serve
 	screen   *watch.Screen  // nil where lines are printed
-	later    []watch.Change // for when the screen is closed
+	deferred []watch.Change // for when the screen is closed
 }
 
 // close gives the terminal back.
-func (s *sentry) close() {
+func (s *watchReporter) close() {
 	if s.screen != nil {
 		s.screen.Close()
 	}
 }
 
-// mostLater is how many lines follow a screen.
-const mostLater = 100
+// maxDeferred is how many lines follow a screen.
+const maxDeferred = 100
 
 // show prints an update and reports whether to go on.
-func (s *sentry) show(u watch.Update) bool {
+func (s *watchReporter) show(u watch.Update) bool {
 	if s.server != nil {
 		s.server.Show(u)
 	}
@@ -215,8 +215,8 @@ func (s *sentry) show(u watch.Update) bool {
 		news = nil
 	}
 	if s.screen != nil {
-		s.later = append(s.later, news...)
-		s.later, news = s.later[max(0, len(s.later)-mostLater):], nil
+		s.deferred = append(s.deferred, news...)
+		s.deferred, news = s.deferred[max(0, len(s.deferred)-maxDeferred):], nil
 		s.screen.Show(u)
 	}
 	for _, c := range news {
@@ -230,7 +230,7 @@ func (s *sentry) show(u watch.Update) bool {
 		}
 	}
 	if s.screen == nil {
-		s.state(u)
+		s.printNotices(u)
 	}
 	switch s.until {
 	case "":
@@ -243,7 +243,7 @@ func (s *sentry) show(u watch.Update) bool {
 }
 
 // alert passes an alert on and reports whether to go on.
-func (s *sentry) alert(a *watch.Alert) bool {
+func (s *watchReporter) alert(a *watch.Alert) bool {
 	line, err := json.Marshal(a)
 	if err != nil { // its types always have a form in JSON
 		panic(err)
@@ -259,13 +259,13 @@ func (s *sentry) alert(a *watch.Alert) bool {
 }
 
 // state says once what is watched, and what cannot be read.
-func (s *sentry) state(u watch.Update) {
+func (s *watchReporter) printNotices(u watch.Update) {
 	once := func(key, format string, args ...any) {
-		if len(s.told) > 1000 { // over days, files come and go
-			clear(s.told)
+		if len(s.printed) > 1000 { // over days, files come and go
+			clear(s.printed)
 		}
-		if !s.told[key] {
-			s.told[key] = true
+		if !s.printed[key] {
+			s.printed[key] = true
 			fmt.Fprintf(s.warn, "raftdiag: %s\n", report.Safe(fmt.Sprintf(format, args...)))
 		}
 	}
@@ -302,16 +302,16 @@ func (s *sentry) state(u watch.Update) {
 }
 
 // result is the exit code after the last update.
-func (s *sentry) result(u watch.Update) error {
+func (s *watchReporter) result(u watch.Update) error {
 	s.show(u)
 	s.close()
-	for _, c := range s.later {
+	for _, c := range s.deferred {
 		fmt.Fprintln(s.out, c)
 	}
 	unknown := (*library.GroupError)(nil)
 	switch {
 	case u.Look != nil && errors.As(u.Err, &unknown):
-		return knownGroups(s.groups, unknown.Groups)
+		return checkGroups(s.groups, unknown.Groups)
 	case u.Look == nil || u.Report == nil || u.Report.Verdict == nil:
 		return noEvent()
 	case s.until == "":

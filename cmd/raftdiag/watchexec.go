@@ -23,8 +23,8 @@ type notifier struct {
 }
 
 const (
-	notifierLimit = time.Minute
-	mostWaiting   = 16 // alerts
+	notifierLimit   = time.Minute
+	maxQueuedAlerts = 16 // alerts
 )
 
 // startNotifier returns an error if there is no such program.
@@ -33,7 +33,7 @@ func startNotifier(program string, args []string, limit time.Duration, errOut io
 		return nil, usagef("--exec: %w (hint: it is not run by a shell; pass only the program, and each argument with --exec-arg)", err)
 	}
 	n := &notifier{program: program, args: args, limit: limit, errOut: errOut,
-		waiting: make(chan []byte, mostWaiting), done: make(chan struct{})}
+		waiting: make(chan []byte, maxQueuedAlerts), done: make(chan struct{})}
 	go func() {
 		defer abort.ExitOnPanic()
 		defer close(n.done)

@@ -21,8 +21,8 @@ const (
 	branchPage, leafPage, freelistPage = 0x01, 0x02, 0x10
 	bucketElement                      = 0x01
 
-	deepestTree = 64
-	largestPage = 1 << 28 // with its overflow
+	maxTreeDepth = 64
+	maxPageSize  = 1 << 28 // with its overflow
 )
 
 var le = binary.LittleEndian
@@ -104,7 +104,7 @@ func (b *boltFile) readPage(id uint64) ([]byte, error) {
 		return nil, err
 	}
 	more := uint64(le.Uint32(page[12:]))
-	if le.Uint64(page) != id || more >= b.pages-id || more*b.pageSize > largestPage {
+	if le.Uint64(page) != id || more >= b.pages-id || more*b.pageSize > maxPageSize {
 		return nil, damagef("page %d, at byte %d, has an invalid header", id, id*b.pageSize)
 	}
 	for n := id; n <= id+more; n++ {
@@ -135,7 +135,7 @@ func (b *boltFile) walkTree(id uint64, path []string, depth int) error {
 }
 
 func (b *boltFile) walkPage(id uint64, page []byte, path []string, depth int) error {
-	if len(page) < pageHeader || depth > deepestTree {
+	if len(page) < pageHeader || depth > maxTreeDepth {
 		return damagef("page %d has a corrupt bucket", id)
 	}
 	flags, count := le.Uint16(page[8:]), int(le.Uint16(page[10:]))

@@ -147,8 +147,8 @@ func isFile(path ...string) bool {
 	return err == nil && info.Mode().IsRegular()
 }
 
-// mostTerms is how many of a log's terms the text lists: the newest.
-const mostTerms = 32
+// maxTerms is how many of a log's terms the text lists: the newest.
+const maxTerms = 32
 
 // String returns the lines that package status reads.
 func (d *Directory) String() string {
@@ -184,7 +184,7 @@ func (d *Directory) String() string {
 		runs, rest = append(runs,
 			fmt.Sprintf("entries: %d to %d, term %d, checksum %08x", rest[0].Index, rest[n-1].Index, rest[0].Term, sum)), rest[n:]
 	}
-	for _, run := range runs[max(len(runs)-mostTerms, 0):] {
+	for _, run := range runs[max(len(runs)-maxTerms, 0):] {
 		line(true, "%s", run)
 	}
 	for _, m := range d.Members {

@@ -52,7 +52,7 @@ func readEtcd(ctx context.Context, d *Directory) error {
 
 // checkEtcdSnapshot checks a snapshot file, which is a checksum and a Raft snapshot.
 func checkEtcdSnapshot(path string) error {
-	if info, err := os.Stat(path); err != nil || info.Size() > largestRecord { // a large one is of the v2 store
+	if info, err := os.Stat(path); err != nil || info.Size() > maxRecordSize { // a large one is of the v2 store
 		return err
 	}
 	content, err := os.ReadFile(path)

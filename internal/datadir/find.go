@@ -20,7 +20,7 @@ func isEtcd(dir string) bool {
 func hasRaftWAL(dir string) bool { return isFile(dir, "wal", "wal-meta.db") }
 
 // deepest is how many folders below an input a data directory is looked for.
-const deepest = 6
+const maxSearchDepth = 6
 
 // companions stand beside a data directory, belong to it and are no logs.
 var companions = []string{"vault.db", "node-id", "serf", "keystore", "checkpoint-signature", "server_metadata.json"}
@@ -29,7 +29,7 @@ var companions = []string{"vault.db", "node-id", "serf", "keystore", "checkpoint
 // that may be logs. Without a data directory it returns nothing.
 func Find(path string) (dirs, others []string) {
 	if !isFile(path) {
-		return findBelow(path, deepest)
+		return findBelow(path, maxSearchDepth)
 	}
 	dir := filepath.Dir(path)
 	switch base := filepath.Base(path); {

@@ -33,9 +33,9 @@ func (d *msgpackDecoder) takeNumber(size uint64) (n uint64) {
 }
 
 func (d *msgpackDecoder) decode(depth int) any {
-	const deepest = 8
+	const maxDepth = 8
 	switch c := d.takeNumber(1); {
-	case d.isBroken || depth > deepest:
+	case d.isBroken || depth > maxDepth:
 	case c < 0x80:
 		return c
 	case c < 0x90:

@@ -24,7 +24,7 @@ const (
 	snapshotRecord
 )
 
-const largestRecord = 1 << 28
+const maxRecordSize = 1 << 28
 
 // A walReader reads the files of a write-ahead log in order. One checksum runs through all.
 type walReader struct {
@@ -95,7 +95,7 @@ func (r *walReader) readFile(ctx context.Context, name string, isLast bool) erro
 		if head[7]&0x80 != 0 {
 			padding = uint64(head[7] & 7)
 		}
-		if size > largestRecord {
+		if size > maxRecordSize {
 			return r.checkEnd(at, false)
 		}
 		frame.Reset()
@@ -117,8 +117,8 @@ func (r *walReader) readFile(ctx context.Context, name string, isLast bool) erro
 }
 
 // checkEnd returns the damage at an offset, unless the file may end there.
-func (r *walReader) checkEnd(at uint64, isSound bool) error {
-	if isSound {
+func (r *walReader) checkEnd(at uint64, isCleanEnd bool) error {
+	if isCleanEnd {
 		return nil
 	}
 	return damagef("from byte %d on, after entry %d", at, r.Last().Index)

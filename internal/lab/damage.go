@@ -19,21 +19,21 @@ import (
 type Damage struct {
 	Name string
 	Doc  string
-	// Part says that facts are missing: then unknown is as right as the fault.
-	Part bool
+	// IsLossy says that facts are missing: then unknown is as right as the fault.
+	IsLossy bool
 
 	// library says that the nodes print what their Raft library prints, and
 	// hardly more.
 	library bool
 	own     *ownStyle // the nodes print in this style
 	// voice, if set, prints the run in another voice of the cluster.
-	voice func(r *Run, rng *rand.Rand) (*Look, []Line)
+	voice func(r *Run, rng *rand.Rand) (*Style, []Line)
 
-	look  func(rng *rand.Rand, l Look) Look
-	words func(rng *rand.Rand, r *Run, said []Word) []Word
-	lines func(rng *rand.Rand, r *Run, lines []Line) []Line
-	files func(rng *rand.Rand, r *Run, files []File) []File
-	end   string // of lines
+	style  func(rng *rand.Rand, l Style) Style
+	events func(rng *rand.Rand, r *Run, events []NodeEvent) []NodeEvent
+	lines  func(rng *rand.Rand, r *Run, lines []Line) []Line
+	files  func(rng *rand.Rand, r *Run, files []File) []File
+	end    string // of lines
 }
 
 // Damages lists them; the first is none.
@@ -41,32 +41,32 @@ func Damages() []Damage {
 	list := []Damage{
 		{Name: "none", Doc: "the logs of all nodes as they were written"},
 		{Name: "no-leader-log", Doc: "the log of the node that was the leader when the fault started is missing",
-			Part: true, lines: without(func(*rand.Rand, *Run) string { return "leader" })},
+			IsLossy: true, lines: without(func(*rand.Rand, *Run) string { return "leader" })},
 		{Name: "no-follower-log", Doc: "the log of one other node is missing",
-			Part: true, lines: without(func(*rand.Rand, *Run) string { return "follower" })},
-		{Name: "one-log", Doc: "only one node's log is available", Part: true, lines: without(func(*rand.Rand, *Run) string { return "others" })},
-		{Name: "kind", Doc: "all lines of one kind of one node are missing", Part: true, lines: withoutKind(false)},
-		{Name: "kind-all", Doc: "no node prints one kind of line", Part: true, lines: withoutKind(true)},
-		{Name: "level", Doc: "only warnings and errors are kept", Part: true, lines: func(_ *rand.Rand, _ *Run, lines []Line) []Line {
-			return slices.DeleteFunc(lines, func(l Line) bool { return !trouble(l.Kind) })
+			IsLossy: true, lines: without(func(*rand.Rand, *Run) string { return "follower" })},
+		{Name: "one-log", Doc: "only one node's log is available", IsLossy: true, lines: without(func(*rand.Rand, *Run) string { return "others" })},
+		{Name: "kind", Doc: "all lines of one kind of one node are missing", IsLossy: true, lines: withoutKind(false)},
+		{Name: "kind-all", Doc: "no node prints one kind of line", IsLossy: true, lines: withoutKind(true)},
+		{Name: "level", Doc: "only warnings and errors are kept", IsLossy: true, lines: func(_ *rand.Rand, _ *Run, lines []Line) []Line {
+			return slices.DeleteFunc(lines, func(l Line) bool { return !survivesLevelFilter(l.Kind) })
 		}},
-		{Name: "window", Doc: "a period of one node's log is missing", Part: true, lines: window},
-		{Name: "head", Doc: "the first lines of one node's log are missing", Part: true, lines: ends(true)},
-		{Name: "tail", Doc: "the last lines of one node's log are missing", Part: true, lines: ends(false)},
+		{Name: "window", Doc: "a period of one node's log is missing", IsLossy: true, lines: window},
+		{Name: "head", Doc: "the first lines of one node's log are missing", IsLossy: true, lines: ends(true)},
+		{Name: "tail", Doc: "the last lines of one node's log are missing", IsLossy: true, lines: ends(false)},
 		{Name: "twice", Doc: "a tenth of the lines is duplicated", lines: twice},
-		{Name: "shuffled", Doc: "a collector puts the nodes' lines into one stream, some of them late", look: oneStream, lines: shuffled},
-		{Name: "swapped", Doc: "lines that a node logged at almost the same time are reordered", Part: true, lines: swapped},
+		{Name: "shuffled", Doc: "a collector puts the nodes' lines into one stream, some of them late", style: oneStream, lines: shuffled},
+		{Name: "swapped", Doc: "lines that a node logged at almost the same time are reordered", IsLossy: true, lines: swapped},
 		{Name: "library", Doc: "no messages and no states: what go.etcd.io/raft prints through its logger, and a few lines of the application",
-			Part: true, library: true},
+			IsLossy: true, library: true},
 		{Name: "thin",
-			Doc:  "an application that prints less: no heartbeats, no hand-over, no Ready or proposal lines, fields or a kind left out",
-			Part: true, look: rare, words: thinned, files: cutShort},
-		{Name: "clocks", Doc: "each node's clock drifts at a varying rate and is off by hours", words: warp},
-		{Name: "coarse", Doc: "timestamps have whole seconds only", words: func(_ *rand.Rand, _ *Run, said []Word) []Word {
-			for i := range said {
-				said[i].Time = raftdiag.Stamp(said[i].Time.Time().Truncate(time.Second).UnixNano())
+			Doc:     "an application that prints less: no heartbeats, no hand-over, no Ready or proposal lines, fields or a kind left out",
+			IsLossy: true, style: unusualStyle, events: thinned, files: cutShort},
+		{Name: "clocks", Doc: "each node's clock drifts at a varying rate and is off by hours", events: warp},
+		{Name: "coarse", Doc: "timestamps have whole seconds only", events: func(_ *rand.Rand, _ *Run, events []NodeEvent) []NodeEvent {
+			for i := range events {
+				events[i].Time = raftdiag.Stamp(events[i].Time.Time().Truncate(time.Second).UnixNano())
 			}
-			return said
+			return events
 		}},
 		{Name: "copies", Doc: "each file is duplicated", files: func(_ *rand.Rand, _ *Run, files []File) []File {
 			n := len(files)
@@ -86,7 +86,7 @@ func Damages() []Damage {
 		{Name: "crlf", Doc: "lines have Windows line endings", end: "\r\n"},
 	}
 	for _, n := range []int{5, 10, 20, 30, 50} {
-		list = append(list, Damage{Name: "drop" + strconv.Itoa(n), Doc: fmt.Sprintf("%d %% of all lines are lost at random", n), Part: true,
+		list = append(list, Damage{Name: "drop" + strconv.Itoa(n), Doc: fmt.Sprintf("%d %% of all lines are lost at random", n), IsLossy: true,
 			lines: func(rng *rand.Rand, _ *Run, lines []Line) []Line {
 				return slices.DeleteFunc(lines, func(Line) bool { return rng.IntN(100) < n })
 			}})
@@ -108,30 +108,30 @@ func DamageByName(name string) (Damage, bool) {
 // bytes.
 func (r *Run) Logs(d Damage) []File {
 	rng := source(r.Seed, "damage "+d.Name+" "+r.Case.Name)
-	said := slices.Clone(r.Said)
-	if d.words != nil {
-		said = d.words(rng, r, said)
+	events := slices.Clone(r.Events)
+	if d.events != nil {
+		events = d.events(rng, r, events)
 	}
-	look := &r.Look
-	if d.look != nil {
-		drawn := d.look(rng, *look)
-		look = &drawn
+	style := &r.Style
+	if d.style != nil {
+		drawn := d.style(rng, *style)
+		style = &drawn
 	}
 	var lines []Line
 	switch {
 	case d.library:
-		look, lines = r.library(rng)
+		style, lines = r.library(rng)
 	case d.voice != nil:
-		look, lines = d.voice(r, rng)
+		style, lines = d.voice(r, rng)
 	case d.own != nil:
-		look, lines = r.own(d.own)
+		style, lines = r.own(d.own)
 	default:
-		lines = look.Print(said)
+		lines = style.Print(events)
 	}
 	if d.lines != nil {
 		lines = d.lines(rng, r, lines)
 	}
-	files := look.Lay(lines)
+	files := style.Lay(lines)
 	if d.files != nil {
 		files = d.files(rng, r, files)
 	}
@@ -224,7 +224,7 @@ func withoutKind(all bool) func(*rand.Rand, *Run, []Line) []Line {
 }
 
 // trouble reports whether applications print the kind as a warning or an error.
-func trouble(k raftdiag.Kind) bool {
+func survivesLevelFilter(k raftdiag.Kind) bool {
 	switch k {
 	case raftdiag.SendFailed, raftdiag.StepFailed, raftdiag.StorageFailed, raftdiag.ApplyFailed, raftdiag.Panicked,
 		raftdiag.ProposalDropped, raftdiag.ProposalTimedOut, raftdiag.Slow, raftdiag.Misconfigured, raftdiag.Booted, raftdiag.Stopped:
@@ -234,7 +234,7 @@ func trouble(k raftdiag.Kind) bool {
 }
 
 // of lists the places of a node's lines.
-func of(lines []Line, node uint64) (list []int) {
+func indexesOf(lines []Line, node uint64) (list []int) {
 	for i, l := range lines {
 		if l.Node == node {
 			list = append(list, i)
@@ -244,9 +244,9 @@ func of(lines []Line, node uint64) (list []int) {
 }
 
 // strike takes out the lines at the places.
-func strike(lines []Line, places []int) []Line {
-	gone := make(map[int]bool, len(places))
-	for _, i := range places {
+func deleteLines(lines []Line, indexes []int) []Line {
+	gone := make(map[int]bool, len(indexes))
+	for _, i := range indexes {
 		gone[i] = true
 	}
 	i := -1
@@ -254,23 +254,23 @@ func strike(lines []Line, places []int) []Line {
 }
 
 func window(rng *rand.Rand, r *Run, lines []Line) []Line {
-	mine := of(lines, pick(rng, r.Config.IDs...))
+	mine := indexesOf(lines, pick(rng, r.Config.IDs...))
 	if len(mine) < 10 {
 		return lines
 	}
 	n := len(mine) / (4 + rng.IntN(8))
 	at := rng.IntN(len(mine) - n)
-	return strike(lines, mine[at:at+n])
+	return deleteLines(lines, mine[at:at+n])
 }
 
 func ends(head bool) func(*rand.Rand, *Run, []Line) []Line {
 	return func(rng *rand.Rand, r *Run, lines []Line) []Line {
-		mine := of(lines, pick(rng, r.Config.IDs...))
+		mine := indexesOf(lines, pick(rng, r.Config.IDs...))
 		n := len(mine) * (10 + rng.IntN(60)) / 100
 		if head {
-			return strike(lines, mine[:n])
+			return deleteLines(lines, mine[:n])
 		}
-		return strike(lines, mine[len(mine)-n:])
+		return deleteLines(lines, mine[len(mine)-n:])
 	}
 }
 
@@ -287,7 +287,7 @@ func twice(rng *rand.Rand, _ *Run, lines []Line) []Line {
 
 // oneStream lays all lines into one file in which something names who wrote
 // each.
-func oneStream(rng *rand.Rand, l Look) Look {
+func oneStream(rng *rand.Rand, l Style) Style {
 	if l.Layout == "files" {
 		l.Layout = pick(rng, "compose", "pods")
 	}
@@ -302,14 +302,14 @@ func shuffled(rng *rand.Rand, r *Run, lines []Line) []Line {
 	due := make([]int, len(lines))
 	for _, id := range r.Config.IDs {
 		late, left := 0, 0
-		for _, i := range of(lines, id) {
+		for _, i := range indexesOf(lines, id) {
 			if left--; left < 0 {
 				late, left = rng.IntN(reach), rng.IntN(1+reach/4)
 			}
 			due[i] = i + late
 		}
 		at := 0
-		for _, i := range of(lines, id) {
+		for _, i := range indexesOf(lines, id) {
 			at = max(at, due[i])
 			due[i] = at
 		}
@@ -323,7 +323,7 @@ func shuffled(rng *rand.Rand, r *Run, lines []Line) []Line {
 func swapped(rng *rand.Rand, r *Run, lines []Line) []Line {
 	due := make([]int, len(lines))
 	for _, id := range r.Config.IDs {
-		mine := of(lines, id)
+		mine := indexesOf(lines, id)
 		for from := 0; from < len(mine); {
 			to := from + 1
 			for to < len(mine) && to < from+4 && lines[mine[to]].Event.Time.Time().Sub(lines[mine[from]].Event.Time.Time()) < time.Millisecond {
@@ -360,24 +360,24 @@ func byDue(lines []Line, due []int) []Line {
 }
 
 // warp bends each node's time: it stays strictly increasing.
-func warp(rng *rand.Rand, r *Run, said []Word) []Word {
-	type bend struct {
+func warp(rng *rand.Rand, r *Run, events []NodeEvent) []NodeEvent {
+	type distortion struct {
 		offset time.Duration
 		pace   []float64
 	}
-	bends := map[uint64]bend{}
+	distortions := map[uint64]distortion{}
 	for _, id := range r.Config.IDs {
-		b := bend{offset: time.Duration(rng.Int64N(int64(20*time.Hour))) - 10*time.Hour}
+		b := distortion{offset: time.Duration(rng.Int64N(int64(20*time.Hour))) - 10*time.Hour}
 		for range 8 {
 			b.pace = append(b.pace, between(rng, 0.05, 20))
 		}
-		bends[id] = b
+		distortions[id] = b
 	}
 	piece := r.Config.Duration/8 + 1
 	last, shown := map[uint64]time.Time{}, map[uint64]time.Time{}
-	for i := range said {
-		w := &said[i]
-		b := bends[w.Node]
+	for i := range events {
+		w := &events[i]
+		b := distortions[w.Node]
 		at := w.Time.Time()
 		if was, ok := last[w.Node]; ok {
 			k := int(at.Sub(r.Truth.Start)/piece) % len(b.pace)
@@ -388,7 +388,7 @@ func warp(rng *rand.Rand, r *Run, said []Word) []Word {
 		last[w.Node] = at
 		w.Time = raftdiag.Stamp(shown[w.Node].UnixNano())
 	}
-	return said
+	return events
 }
 
 func rotate(rng *rand.Rand, _ *Run, files []File) []File {

@@ -12,13 +12,13 @@ import (
 // lines, a dozen to an excerpt.
 func (r *Run) Excerpts() (list [][]byte) {
 	few := r.few(2)
-	var looks []Look
+	var looks []Style
 	for _, prefix := range []string{"bare", "tracing", "ansi", "lost", "thread", "json", "docker"} {
 		n := len(looks)
-		looks = append(looks, Look{Voice: "text", Prefix: prefix, Types: []string{"rs", "etcd", "number"}[n%3], Msg: n%2 > 0, Total: n%3 > 0, Under: n%2 == 0, Topics: n%2 > 0})
+		looks = append(looks, Style{Voice: "text", Prefix: prefix, Types: []string{"rs", "etcd", "number"}[n%3], Msg: n%2 > 0, Total: n%3 > 0, Under: n%2 == 0, Topics: n%2 > 0})
 	}
 	for i, voice := range []string{"slog", "slogtext", "plain", "spaced", "shuffled"} {
-		looks = append(looks, Look{Voice: voice, Bare: i%2 > 0})
+		looks = append(looks, Style{Voice: voice, Bare: i%2 > 0})
 	}
 	const dozen = 12
 	for i := range looks {
@@ -28,7 +28,7 @@ func (r *Run) Excerpts() (list [][]byte) {
 		l.File = "%s.log"
 		at := i * dozen % max(1, len(few))
 		out := r.In(*l)
-		for _, f := range out.Look.Lay(out.Look.Print(few[at:min(at+dozen, len(few))])) {
+		for _, f := range out.Style.Lay(out.Style.Print(few[at:min(at+dozen, len(few))])) {
 			f.Bytes("\n")
 			list = append(list, f.Data)
 		}
@@ -47,15 +47,15 @@ func (r *Run) Few(each int) []byte {
 	return b.Bytes()
 }
 
-func (r *Run) few(each int) (few []Word) {
+func (r *Run) few(each int) (few []NodeEvent) {
 	type sort struct {
 		kind raftdiag.Kind
 		of   raftdiag.MessageType
 		role raftdiag.Role
 	}
 	seen := map[sort]int{}
-	for i := range r.Said {
-		w := &r.Said[i]
+	for i := range r.Events {
+		w := &r.Events[i]
 		s := sort{w.Kind, w.Type, w.Role}
 		if seen[s]++; seen[s] <= each {
 			few = append(few, *w)

@@ -12,18 +12,18 @@ import (
 
 // A Diagnosis is what raftdiag said about files, and which messages it paired.
 type Diagnosis struct {
-	Report *raftdiag.Report
-	Broke  string // what stopped it without a report
-	Paired bool   // Pairs were asked for
-	Pairs  []Pair
-	Few    *Few // lines that give the same verdict alone, if they were asked for
+	Report   *raftdiag.Report
+	Crash    string // what stopped it without a report
+	Paired   bool   // Pairs were asked for
+	Pairs    []Pair
+	Evidence *Evidence // lines that give the same verdict alone, if they were asked for
 	// Alike tells whether no log can tell one cause from another, where the
 	// fault healed or not. Nil: any two can be told apart.
 	Alike func(a, b string, healed bool) bool
 }
 
 // A Few is how few lines were found to give the verdict of all.
-type Few struct {
+type Evidence struct {
 	Lines int  `json:"lines"`
 	Of    int  `json:"of"`
 	Same  bool `json:"same"` // alone they do give it
@@ -50,85 +50,85 @@ func (g Grade) String() string { return [...]string{"right", "near", "unknown", 
 
 // A Mark is one graded diagnosis.
 type Mark struct {
-	Tool    string   `json:"tool"` // raftdiag, or a baseline
-	Case    string   `json:"case"`
-	Seed    uint64   `json:"seed"`
-	Damage  string   `json:"damage"`
-	Plan    string   `json:"plan"`
-	Voice   string   `json:"voice"`
-	Impact  Impact   `json:"-"`
-	Calm    bool     `json:"calm"` // graded as healthy
-	Grade   Grade    `json:"-"`
-	Word    string   `json:"grade"`
-	Effect  string   `json:"impact"`
-	CauseOK bool     `json:"cause_ok"` // a right cause within the first three, or none is asked for
-	AlikeOK bool     `json:"alike_ok"` // the same, up to the published classes of causes that no log can tell apart
-	Why     string   `json:"why"`
-	Verdict string   `json:"verdict"`
-	Expect  string   `json:"expect"`   // the failure point of the case; empty where nothing is wrong
-	Point   string   `json:"point"`    // the first failure point that is confirmed
-	Points  []string `json:"points"`   // all that are
-	First   string   `json:"first"`    // the first suspect
-	Rank    int      `json:"rank"`     // of the right point among the suspects; 0: not among the first three
-	Cause   int      `json:"cause"`    // rank of a right cause; 0: not among the first three
-	Alike   int      `json:"alike"`    // rank of the first cause that no log can tell from a right one; 0: not among the first three
-	Named   string   `json:"named"`    // the first cause
-	Certain bool     `json:"certain"`  // something was confirmed
-	Ask     bool     `json:"ask"`      // it says what would decide
-	AskLog  bool     `json:"ask_log"`  // and that is a log
-	AskGone bool     `json:"ask_gone"` // which is one that is missing
-	Gone    int      `json:"gone"`     // nodes whose logs are missing
-	Lacks   bool     `json:"lacks"`    // the report says that it has no log of one of them
+	Tool          string   `json:"tool"` // raftdiag, or a baseline
+	Case          string   `json:"case"`
+	Seed          uint64   `json:"seed"`
+	Damage        string   `json:"damage"`
+	Plan          string   `json:"plan"`
+	Voice         string   `json:"voice"`
+	Impact        Impact   `json:"-"`
+	ExpectHealthy bool     `json:"calm"` // graded as healthy
+	Grade         Grade    `json:"-"`
+	GradeName     string   `json:"grade"`
+	Effect        string   `json:"impact"`
+	CauseOK       bool     `json:"cause_ok"` // a right cause within the first three, or none is asked for
+	AlikeOK       bool     `json:"alike_ok"` // the same, up to the published classes of causes that no log can tell apart
+	Why           string   `json:"why"`
+	Verdict       string   `json:"verdict"`
+	Expect        string   `json:"expect"`   // the failure point of the case; empty where nothing is wrong
+	Point         string   `json:"point"`    // the first failure point that is confirmed
+	Points        []string `json:"points"`   // all that are
+	First         string   `json:"first"`    // the first suspect
+	Rank          int      `json:"rank"`     // of the right point among the suspects; 0: not among the first three
+	Cause         int      `json:"cause"`    // rank of a right cause; 0: not among the first three
+	Alike         int      `json:"alike"`    // rank of the first cause that no log can tell from a right one; 0: not among the first three
+	Named         string   `json:"named"`    // the first cause
+	Certain       bool     `json:"certain"`  // something was confirmed
+	Ask           bool     `json:"ask"`      // it says what would decide
+	AskLog        bool     `json:"ask_log"`  // and that is a log
+	AskMissing    bool     `json:"ask_gone"` // which is one that is missing
+	MissingLogs   int      `json:"gone"`     // nodes whose logs are missing
+	NamesMissing  bool     `json:"lacks"`    // the report says that it has no log of one of them
 
-	Paired  int     `json:"paired"`  // pairs that are right
-	Pairs   int     `json:"pairs"`   // that there are
-	Mine    int     `json:"mine"`    // that were found
-	Covered int     `json:"covered"` // clock intervals that hold the truth
-	Clocks  int     `json:"clocks"`
-	Score   float64 `json:"score"` // of the first suspect
-	Few     *Few    `json:"few,omitempty"`
+	Paired   int       `json:"paired"`  // pairs that are right
+	Pairs    int       `json:"pairs"`   // that there are
+	Reported int       `json:"mine"`    // that were found
+	Covered  int       `json:"covered"` // clock intervals that hold the truth
+	Clocks   int       `json:"clocks"`
+	Score    float64   `json:"score"` // of the first suspect
+	Evidence *Evidence `json:"few,omitempty"`
 }
 
-var calm = []raftdiag.RunVerdict{raftdiag.Healthy, raftdiag.Degraded}
+var quietVerdicts = []raftdiag.RunVerdict{raftdiag.Healthy, raftdiag.Degraded}
 
 // Judge holds a diagnosis against the run. With part, facts are missing from
 // the logs, and an honest unknown is right.
 func (r *Run) Judge(files []File, d Damage, got Diagnosis) *Mark {
-	m := &Mark{Tool: "raftdiag", Case: r.Case.Name, Seed: r.Seed, Damage: d.Name, Voice: r.Look.Voice, Impact: r.Impact}
+	m := &Mark{Tool: "raftdiag", Case: r.Case.Name, Seed: r.Seed, Damage: d.Name, Voice: r.Style.Voice, Impact: r.Impact}
 	r.handover = slices.ContainsFunc(files, func(f File) bool {
 		return slices.ContainsFunc(f.Lines, func(l Line) bool { return l.Kind == raftdiag.HandedOver })
 	})
 	r.fill(m, d, got)
-	r.asks(m, files, got.Report)
+	r.gradeRequests(m, files, got.Report)
 	if got.Paired && d.Name != cluster.Transport.String() { // the truth has no line numbers for that voice
 		r.pairs(m, files, got.Pairs)
 	}
 	r.clocks(m, got.Report)
-	m.Few = got.Few
+	m.Evidence = got.Evidence
 	return m
 }
 
 // fill judges the report.
 func (r *Run) fill(m *Mark, d Damage, got Diagnosis) {
 	m.Plan, m.Effect, m.Expect = r.Plan.String(), r.Impact.String(), r.Case.Hypothesis
-	m.Calm = Harmless(r.Case) || r.Impact == NoImpact
-	if m.Calm {
+	m.ExpectHealthy = Harmless(r.Case) || r.Impact == NoImpact
+	if m.ExpectHealthy {
 		m.Expect = ""
 	}
-	m.Grade, m.Why = r.judge(m, d.Part, got)
-	m.Word = m.Grade.String()
-	m.CauseOK = m.Calm || m.Cause > 0 || len(r.Case.Causes) == 0 || m.Grade == Right
+	m.Grade, m.Why = r.judge(m, d.IsLossy, got)
+	m.GradeName = m.Grade.String()
+	m.CauseOK = m.ExpectHealthy || m.Cause > 0 || len(r.Case.Causes) == 0 || m.Grade == Right
 	m.AlikeOK = m.CauseOK || m.Alike > 0
 }
 
 // judge fills the mark in.
-func (r *Run) judge(m *Mark, part bool, got Diagnosis) (Grade, string) {
+func (r *Run) judge(m *Mark, isLossy bool, got Diagnosis) (Grade, string) {
 	report := got.Report
-	if got.Broke != "" {
-		return Wrong, got.Broke
+	if got.Crash != "" {
+		return Wrong, got.Crash
 	}
 	if report == nil || report.Verdict == nil {
-		if part {
+		if isLossy {
 			return Unknown, "no verdict"
 		}
 		return Missed, "no verdict"
@@ -136,7 +136,7 @@ func (r *Run) judge(m *Mark, part bool, got Diagnosis) (Grade, string) {
 	verdict := *report.Verdict
 	m.Verdict = string(verdict)
 	allowed := append([]string{r.Case.Hypothesis}, r.Case.OrHypothesis...)
-	quiet := m.Calm || r.Case.Hypothesis == "" || slices.Contains(r.Case.OrHypothesis, "")
+	quiet := m.ExpectHealthy || r.Case.Hypothesis == "" || slices.Contains(r.Case.OrHypothesis, "")
 	var violations, causes []string
 	for _, g := range report.Groups {
 		for _, v := range g.Violations {
@@ -192,18 +192,18 @@ func (r *Run) judge(m *Mark, part bool, got Diagnosis) (Grade, string) {
 
 	// What is confirmed must be so.
 	for _, p := range m.Points {
-		if slices.Contains(allowed, p) && !m.Calm {
+		if slices.Contains(allowed, p) && !m.ExpectHealthy {
 			continue
 		}
 		if why := r.refutes(p); why != "" {
 			return Wrong, "confirmed " + p + ": " + why
 		}
-		if m.Calm {
+		if m.ExpectHealthy {
 			return Wrong, "confirmed " + p
 		}
 	}
 	for _, v := range violations {
-		if !r.shows(v) {
+		if !r.mayViolate(v) {
 			return Wrong, "violation " + v
 		}
 	}
@@ -211,9 +211,9 @@ func (r *Run) judge(m *Mark, part bool, got Diagnosis) (Grade, string) {
 	if r.Impact >= Slow && r.Case.Verdict == raftdiag.Degraded {
 		right = append(right, raftdiag.Fault) // it did cost a write
 	}
-	if m.Calm {
+	if m.ExpectHealthy {
 		switch {
-		case slices.Contains(calm, verdict):
+		case slices.Contains(quietVerdicts, verdict):
 			return Right, ""
 		case slices.Contains(right, verdict) && verdict != raftdiag.Fault:
 			return Right, ""
@@ -222,7 +222,7 @@ func (r *Run) judge(m *Mark, part bool, got Diagnosis) (Grade, string) {
 				return Right, ""
 			}
 			return Wrong, m.Verdict + " " + strings.Join(violations, " ")
-		case part:
+		case isLossy:
 			return Right, ""
 		}
 		return Unknown, m.Verdict
@@ -242,8 +242,8 @@ func (r *Run) judge(m *Mark, part bool, got Diagnosis) (Grade, string) {
 		return Right, "by its cause"
 	case slices.Contains(right, verdict):
 		return Near, "cause " + strings.Join(causes, " ")
-	case slices.Contains(calm, verdict):
-		if part {
+	case slices.Contains(quietVerdicts, verdict):
+		if isLossy {
 			return Unknown, m.Verdict
 		}
 		return Missed, m.Verdict
@@ -254,38 +254,38 @@ func (r *Run) judge(m *Mark, part bool, got Diagnosis) (Grade, string) {
 var namesLog = regexp.MustCompile(`'s log\b|\blogs? of\b`)
 
 // asks tells whether the report asks for logs, and for those that are missing.
-func (r *Run) asks(m *Mark, files []File, report *raftdiag.Report) {
-	there := map[uint64]bool{}
+func (r *Run) gradeRequests(m *Mark, files []File, report *raftdiag.Report) {
+	present := map[uint64]bool{}
 	for _, f := range files {
 		for _, l := range f.Lines {
-			there[l.Node] = true
+			present[l.Node] = true
 		}
 	}
-	var gone []string
+	var missing []string
 	for _, id := range r.Config.IDs {
-		if !there[id] {
-			m.Gone++
-			gone = append(gone, r.Look.words(id)...)
+		if !present[id] {
+			m.MissingLogs++
+			missing = append(missing, r.Style.aliases(id)...)
 		}
 	}
 	if report == nil {
 		return
 	}
-	hear := func(text string) {
+	inspect := func(text string) {
 		if !namesLog.MatchString(text) {
 			return
 		}
 		m.AskLog = true
-		for _, name := range gone {
-			m.AskGone = m.AskGone || hasWord(text, name)
+		for _, name := range missing {
+			m.AskMissing = m.AskMissing || hasWord(text, name)
 		}
 	}
 	findings := func(list []raftdiag.Finding) {
 		for _, f := range list {
 			if f.Verdict == raftdiag.Unknown {
-				hear(f.Ask)
+				inspect(f.Ask)
 				for _, text := range f.Missing {
-					hear(text)
+					inspect(text)
 				}
 			}
 		}
@@ -296,7 +296,7 @@ func (r *Run) asks(m *Mark, files []File, report *raftdiag.Report) {
 			findings(e.Hypotheses)
 		}
 		for _, n := range g.Nodes {
-			m.Lacks = m.Lacks || !n.Logged && slices.ContainsFunc(append(n.Also, n.Node), func(s string) bool { return slices.Contains(gone, s) })
+			m.NamesMissing = m.NamesMissing || !n.Logged && slices.ContainsFunc(append(n.Also, n.Node), func(s string) bool { return slices.Contains(missing, s) })
 		}
 	}
 }
@@ -318,7 +318,7 @@ func hasWord(text, word string) bool {
 }
 
 // shows reports whether the run may show the impossible state.
-func (r *Run) shows(violation string) bool {
+func (r *Run) mayViolate(violation string) bool {
 	if slices.Contains(r.Case.Causes, violation) {
 		return true
 	}

@@ -25,7 +25,7 @@ func Plain(c cluster.FaultInfo, seed uint64) (*Plan, error) {
 	election := time.Duration(conf.Election) * conf.Tick
 	at := 3 * election
 	conf.Duration = at + 7*election
-	if err := p.strike(at, election); err != nil {
+	if err := p.inject(at, election); err != nil {
 		return nil, err
 	}
 	if f := conf.Faults[0]; f.For > 0 {
@@ -34,9 +34,9 @@ func Plain(c cluster.FaultInfo, seed uint64) (*Plan, error) {
 	if err := conf.Check(); err != nil {
 		return nil, fmt.Errorf("lab: %s: %w", p, err)
 	}
-	p.Look = Look{Voice: "slog", Grain: time.Microsecond, Layout: "files", File: "node%d.log"}
+	p.Style = Style{Voice: "slog", Grain: time.Microsecond, Layout: "files", File: "node%d.log"}
 	if source(seed, "voice "+c.Name).IntN(3) == 0 {
-		p.Look.Voice, p.Look.Prefix, p.Look.Types = "text", "tracing", "rs"
+		p.Style.Voice, p.Style.Prefix, p.Style.Types = "text", "tracing", "rs"
 	}
 	return p, nil
 }
@@ -76,7 +76,7 @@ func (r *Run) Expect() Expected {
 		}
 	}
 	for _, v := range violationNames {
-		if r.shows(v) {
+		if r.mayViolate(v) {
 			g.MayViolate = append(g.MayViolate, v)
 		}
 	}

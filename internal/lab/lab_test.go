@@ -74,7 +74,7 @@ func TestDrawSet(t *testing.T) {
 		return r
 	}
 	a, b := outcome(), outcome()
-	if !reflect.DeepEqual(a.Truth, b.Truth) || !reflect.DeepEqual(a.Said, b.Said) {
+	if !reflect.DeepEqual(a.Truth, b.Truth) || !reflect.DeepEqual(a.Events, b.Events) {
 		t.Error("the outcomes differ")
 	}
 	if len(a.Truth.States) < 200 {
@@ -83,13 +83,13 @@ func TestDrawSet(t *testing.T) {
 }
 
 // Whether anybody listens to the nodes changes nothing of what they do.
-func TestListeningChangesNothing(t *testing.T) {
+func TestRecordingChangesNothing(t *testing.T) {
 	r := run(t, "partition", 5)
-	deaf, err := stage(t.Context(), r.Config, nil)
+	unrecorded, err := runCluster(t.Context(), r.Config, nil)
 	if err != nil {
 		t.Fatal(err)
 	}
-	if !reflect.DeepEqual(deaf.Proposals, r.Truth.Proposals) || len(deaf.Messages) != len(r.Truth.Messages) {
+	if !reflect.DeepEqual(unrecorded.Proposals, r.Truth.Proposals) || len(unrecorded.Messages) != len(r.Truth.Messages) {
 		t.Error("a cluster that nobody listens to does something else")
 	}
 }
@@ -106,17 +106,17 @@ func TestImpact(t *testing.T) {
 // The truth names the line of each message at both ends.
 func TestTruthHasLines(t *testing.T) {
 	r := run(t, "healthy", 4)
-	said := map[uint64]map[int]Word{}
-	for _, w := range r.Said {
-		if said[w.Node] == nil {
-			said[w.Node] = map[int]Word{}
+	events := map[uint64]map[int]NodeEvent{}
+	for _, w := range r.Events {
+		if events[w.Node] == nil {
+			events[w.Node] = map[int]NodeEvent{}
 		}
-		said[w.Node][w.Number] = w
+		events[w.Node][w.Number] = w
 	}
 	n := 0
 	for _, m := range r.Truth.Messages {
 		for _, a := range m.Arrivals {
-			s, got := said[m.From][m.Line], said[m.To][a.Line]
+			s, got := events[m.From][m.Line], events[m.To][a.Line]
 			if s.Kind.String() != "sent" || got.Kind.String() != "received" || s.Type != got.Type || s.Index != got.Index || uint64(s.To) != m.To || uint64(got.From) != m.From {
 				t.Fatalf("%+v: sent as %v, received as %v", m, s.Event.Line(), got.Event.Line())
 			}

@@ -15,7 +15,7 @@ import (
 
 // A Heard is a line that the Raft library printed, and how many words of all
 // nodes came before it.
-type Heard struct {
+type LoggerLine struct {
 	Node  uint64
 	After int
 	cluster.LibraryLine
@@ -24,36 +24,36 @@ type Heard struct {
 // A libraryLook is how an application prints that says next to nothing of its
 // own and gives the Raft library a logger: the library's lines, and a few about
 // the process and its transport.
-type libraryLook struct {
+type libraryStyle struct {
 	form    string // default, log, capnslog, zap, epoch, console, logrus, slog, fabric, bare
 	debug   bool   // the library's debug lines too
 	node    bool   // it is on raft.Node, which says whom it takes for the leader
-	words   string // of the application: plain, fields, fabric, none
+	wording string // of the application: plain, fields, fabric, none
 	every   int    // of the failures of one link, each how manieth is printed
 	clients bool   // it tells what becomes of requests
 	layout  string
 	group   string // name of the field that names the group
 }
 
-func drawLibraryLook(rng *rand.Rand, groups int) libraryLook {
+func drawLibraryStyle(rng *rand.Rand, groups int) libraryStyle {
 	forms := []string{"zap", "zap", "epoch", "console", "logrus", "slog", "fabric"}
 	if groups == 1 { // nothing would say whose a line is
 		forms = append(forms, "default", "default", "default", "capnslog", "bare")
 	}
-	l := libraryLook{
+	l := libraryStyle{
 		form:    pick(rng, forms...),
 		debug:   rng.IntN(2) == 0,
 		node:    rng.IntN(2) == 0,
-		words:   pick(rng, "plain", "plain", "fields", "fabric", "none"),
+		wording: pick(rng, "plain", "plain", "fields", "fabric", "none"),
 		every:   pick(rng, 1, 1, 20),
 		clients: rng.IntN(3) > 0,
 		layout:  pick(rng, "files", "files", "files", "compose", "pods"),
 		group:   pick(rng, "group", "group_id", "shard"),
 	}
 	if l.form == "fabric" {
-		l.words = "fabric"
-	} else if l.words == "fields" && (l.form == "default" || l.form == "capnslog" || l.form == "bare") {
-		l.words = "plain"
+		l.wording = "fabric"
+	} else if l.wording == "fields" && (l.form == "default" || l.form == "capnslog" || l.form == "bare") {
+		l.wording = "plain"
 	}
 	return l
 }
@@ -62,30 +62,30 @@ func drawLibraryLook(rng *rand.Rand, groups int) libraryLook {
 type field struct{ key, value string }
 
 // library renders the run as such an application prints it.
-func (r *Run) library(rng *rand.Rand) (*Look, []Line) {
-	look := r.Look
-	lib := drawLibraryLook(rng, len(r.Config.Names))
-	look.Layout = lib.layout
-	p := &libraryPrinter{run: r, look: lib, lead: map[string]uint64{}, failed: map[string]int{}}
-	heard := r.Heard
-	for i := 0; i <= len(r.Said); i++ {
-		for len(heard) > 0 && (i == len(r.Said) || heard[0].After <= i) {
+func (r *Run) library(rng *rand.Rand) (*Style, []Line) {
+	style := r.Style
+	lib := drawLibraryStyle(rng, len(r.Config.Names))
+	style.Layout = lib.layout
+	p := &libraryPrinter{run: r, style: lib, lead: map[string]uint64{}, failed: map[string]int{}}
+	heard := r.Library
+	for i := 0; i <= len(r.Events); i++ {
+		for len(heard) > 0 && (i == len(r.Events) || heard[0].After <= i) {
 			h := heard[0]
 			heard = heard[1:]
 			if h.Level > slog.LevelDebug || lib.debug {
 				p.print(h.Node, raftdiag.NoKind, h.Time, h.Level, h.Group, "raft", h.Text)
 			}
 		}
-		if i < len(r.Said) {
-			p.say(&r.Said[i])
+		if i < len(r.Events) {
+			p.printEvent(&r.Events[i])
 		}
 	}
-	return &look, p.lines
+	return &style, p.lines
 }
 
 type libraryPrinter struct {
 	run    *Run
-	look   libraryLook
+	style  libraryStyle
 	lines  []Line
 	lead   map[string]uint64 // by node and group
 	failed map[string]int    // by node and peer
@@ -93,19 +93,19 @@ type libraryPrinter struct {
 }
 
 // say prints what such an application says of an event, mostly nothing.
-func (p *libraryPrinter) say(w *Word) {
+func (p *libraryPrinter) printEvent(w *NodeEvent) {
 	e := &w.Event
 	app := func(level slog.Level, text string, fields ...field) {
-		if p.look.words != "none" {
+		if p.style.wording != "none" {
 			p.print(w.Node, e.Kind, e.Time, level, e.Group, "app", text, fields...)
 		}
 	}
-	by := p.look.words == "fields"
+	by := p.style.wording == "fields"
 	hex := func(n raftdiag.NodeID) string { return strconv.FormatUint(uint64(n), 16) }
 	switch e.Kind {
 	case raftdiag.State:
-		if p.look.node && e.Has(raftdiag.HasLead|raftdiag.HasTerm) {
-			p.elects(w)
+		if p.style.node && e.Has(raftdiag.HasLead|raftdiag.HasTerm) {
+			p.printLeaderChange(w)
 		}
 	case raftdiag.Booted:
 		app(slog.LevelInfo, "starting raft node "+hex(e.Node))
@@ -117,13 +117,13 @@ func (p *libraryPrinter) say(w *Word) {
 			peer = e.Peer
 		}
 		link := fmt.Sprint(w.Node, peer)
-		if p.failed[link]++; (p.failed[link]-1)%p.look.every != 0 {
+		if p.failed[link]++; (p.failed[link]-1)%p.style.every != 0 {
 			return
 		}
 		switch {
 		case by:
 			app(slog.LevelWarn, "failed to send raft message", field{"to", hex(peer)}, field{"type", e.Type.String()}, field{"error", e.Text})
-		case p.look.words == "fabric":
+		case p.style.wording == "fabric":
 			app(slog.LevelError, fmt.Sprintf("Failed to send StepRequest to %d, because: %s", uint64(peer), e.Text))
 		default:
 			app(slog.LevelWarn, fmt.Sprintf("failed to send message to %s: %s", hex(peer), e.Text))
@@ -141,15 +141,15 @@ func (p *libraryPrinter) say(w *Word) {
 	case raftdiag.Slow:
 		app(slog.LevelWarn, fmt.Sprintf("slow %s: took %s", e.Text, e.Duration.Round(time.Microsecond)))
 	case raftdiag.ProposalTimedOut:
-		if p.look.clients {
+		if p.style.clients {
 			app(slog.LevelWarn, "request timed out after "+e.Duration.Round(time.Millisecond).String())
 		}
 	case raftdiag.ProposalDropped:
-		if p.look.clients {
+		if p.style.clients {
 			app(slog.LevelWarn, "failed to propose: "+e.Text)
 		}
 	case raftdiag.Panicked:
-		if p.look.form != "bare" {
+		if p.style.form != "bare" {
 			level := slog.LevelError + 4
 			p.print(w.Node, e.Kind, e.Time, level, e.Group, "raft", e.Text)
 		}
@@ -161,7 +161,7 @@ func (p *libraryPrinter) say(w *Word) {
 }
 
 // elects prints what raft.Node prints when the leader that it knows of changes.
-func (p *libraryPrinter) elects(w *Word) {
+func (p *libraryPrinter) printLeaderChange(w *NodeEvent) {
 	e := &w.Event
 	key := fmt.Sprint(w.Node, " ", e.Group)
 	was, now := p.lead[key], uint64(e.Lead)
@@ -187,11 +187,11 @@ func (p *libraryPrinter) print(node uint64, kind raftdiag.Kind, stamp raftdiag.S
 	if panics {
 		name = "panic"
 	}
-	if len(p.run.Config.Names) > 1 && p.look.form != "fabric" {
-		fields = append([]field{{p.look.group, group}}, fields...)
+	if len(p.run.Config.Names) > 1 && p.style.form != "fabric" {
+		fields = append([]field{{p.style.group, group}}, fields...)
 	}
 	var s string
-	switch p.look.form {
+	switch p.style.form {
 	case "default":
 		s = "raft" + at.Format("2006/01/02 15:04:05 ")
 		if logger != "raft" {
@@ -210,7 +210,7 @@ func (p *libraryPrinter) print(node uint64, kind raftdiag.Kind, stamp raftdiag.S
 		s = fmt.Sprintf("%s %s | %s: %s", at.Format("2006-01-02 15:04:05.000000"), letter, map[string]string{"raft": "raft", "app": "server"}[logger], text)
 	case "zap", "epoch":
 		ts := strconv.Quote(at.Format("2006-01-02T15:04:05.000Z"))
-		if p.look.form == "epoch" {
+		if p.style.form == "epoch" {
 			ts = strconv.FormatFloat(float64(at.UnixNano())/1e9, 'f', 6, 64)
 		}
 		s = fmt.Sprintf(`{"level":%q,"ts":%s,"logger":%q,"caller":"raft/logger.go:42","msg":%s`, name, ts, logger, quoted(text))

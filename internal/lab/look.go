@@ -20,7 +20,7 @@ import (
 
 // A Look is how one application prints and keeps its logs: the same on all
 // nodes. It leaves no fact out; that is what damage does.
-type Look struct {
+type Style struct {
 	Voice  string // text, slog, slogtext, plain, spaced, shuffled
 	Prefix string // of text lines: bare, tracing, ansi, lost, thread, json, docker, doc
 	Grain  time.Duration
@@ -38,8 +38,8 @@ type Look struct {
 
 // Drawn looks print the kinds of one dialect in one way, which many
 // applications do.
-func drawLook(rng *rand.Rand, ids []uint64, _ time.Time) Look {
-	l := Look{
+func drawStyle(rng *rand.Rand, ids []uint64, _ time.Time) Style {
+	l := Style{
 		Voice:  pick(rng, "text", "text", "text", "slog", "slog", "slogtext", "plain", "spaced", "shuffled"),
 		Prefix: pick(rng, "bare", "tracing", "tracing", "tracing", "ansi", "lost", "thread", "json", "docker"),
 		Grain:  pick(rng, time.Microsecond, time.Microsecond, time.Microsecond, time.Millisecond, time.Millisecond, time.Second),
@@ -73,17 +73,17 @@ type Line struct {
 }
 
 // words are what a report may call a node by.
-func (l *Look) words(node uint64) []string {
+func (l *Style) aliases(node uint64) []string {
 	return []string{raftdiag.NodeID(node).String(), strconv.FormatUint(node, 16), l.names[node]}
 }
 
 // Print renders what was said. Lines are in the order in which they were
 // written, over all nodes.
-func (l *Look) Print(said []Word) []Line {
+func (l *Style) Print(events []NodeEvent) []Line {
 	var lines []Line
 	voices := map[uint64]*printer{}
-	for i := range said {
-		w := &said[i]
+	for i := range events {
+		w := &events[i]
 		p := voices[w.Node]
 		if p == nil {
 			p = l.printer(w.Node)
@@ -104,14 +104,14 @@ func (l *Look) Print(said []Word) []Line {
 
 // A printer prints one node's lines.
 type printer struct {
-	look *Look
-	buf  bytes.Buffer
-	sink raftlog.Sink
-	rng  *rand.Rand
+	style *Style
+	buf   bytes.Buffer
+	sink  raftlog.Sink
+	rng   *rand.Rand
 }
 
-func (l *Look) printer(node uint64) *printer {
-	p := &printer{look: l, rng: source(l.seed, fmt.Sprint(node))}
+func (l *Style) printer(node uint64) *printer {
+	p := &printer{style: l, rng: source(l.seed, fmt.Sprint(node))}
 	switch l.Voice {
 	case "text":
 		p.sink = raftlog.Text(&p.buf, raftlog.Bare())
@@ -123,11 +123,11 @@ func (l *Look) printer(node uint64) *printer {
 	return p
 }
 
-func (p *printer) print(lines []Line, w *Word) []Line {
+func (p *printer) print(lines []Line, w *NodeEvent) []Line {
 	e := w.Event
-	e.Time = raftdiag.Stamp(e.Time.Time().Truncate(p.look.Grain).UnixNano())
+	e.Time = raftdiag.Stamp(e.Time.Time().Truncate(p.style.Grain).UnixNano())
 	p.buf.Reset()
-	switch p.look.Voice {
+	switch p.style.Voice {
 	case "plain":
 		p.buf.Write(e.AppendJSON(nil))
 	case "spaced", "shuffled":
@@ -139,7 +139,7 @@ func (p *printer) print(lines []Line, w *Word) []Line {
 	if text == "" {
 		return lines // this voice has no line for it
 	}
-	if p.look.Voice != "text" && p.look.Bare {
+	if p.style.Voice != "text" && p.style.Bare {
 		text = numbers(text)
 	}
 	parts := strings.Split(text, "\n")
@@ -163,7 +163,7 @@ func (p *printer) json(e *raftdiag.Event) {
 		return true
 	})
 	slices.SortFunc(fields, func(a, b field) int { return strings.Compare(a.key, b.key) })
-	if p.look.Voice == "shuffled" {
+	if p.style.Voice == "shuffled" {
 		p.rng.Shuffle(len(fields), func(i, j int) { fields[i], fields[j] = fields[j], fields[i] })
 	}
 	p.buf.WriteByte('{')
@@ -215,7 +215,7 @@ var (
 )
 
 // prefix puts a text line into the words and behind the prefix of the look.
-func (l *Look) prefix(line Line) string {
+func (l *Style) prefix(line Line) string {
 	text := line.Text
 	if l.Types != "rs" {
 		text = typeField.ReplaceAllStringFunc(text, func(s string) string {
@@ -257,7 +257,7 @@ func (l *Look) prefix(line Line) string {
 }
 
 // wrap puts a text into the record of the look's logger.
-func (l *Look) wrap(node uint64, when raftdiag.Stamp, level, target, text string) string {
+func (l *Style) wrap(node uint64, when raftdiag.Stamp, level, target, text string) string {
 	at := when.Time().Truncate(l.Grain)
 	layout := "2006-01-02T15:04:05.000000Z"
 	switch l.Grain {
@@ -301,7 +301,7 @@ type File struct {
 }
 
 // Lay puts lines into files.
-func (l *Look) Lay(lines []Line) []File {
+func (l *Style) Lay(lines []Line) []File {
 	name := func(node uint64) string {
 		if strings.Contains(l.File, "%s") {
 			return fmt.Sprintf(l.File, l.names[node])
@@ -352,9 +352,9 @@ func (f *File) Bytes(end string) {
 
 // In is the run as another application would have printed it. What the nodes
 // are called in names of files stays.
-func (r *Run) In(l Look) *Run {
+func (r *Run) In(l Style) *Run {
 	p, other := *r.Plan, *r
-	l.seed, l.names = p.Look.seed, p.Look.names
-	p.Look, other.Plan = l, &p
+	l.seed, l.names = p.Style.seed, p.Style.names
+	p.Style, other.Plan = l, &p
 	return &other
 }

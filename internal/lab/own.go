@@ -15,7 +15,7 @@ type ownStyle struct {
 	name, doc string
 	layout    string // as in Look; empty for the run's
 	// say prints what the program says of an event, mostly one line.
-	say func(p *ownPrinter, e *raftdiag.Event)
+	logf func(p *ownPrinter, e *raftdiag.Event)
 }
 
 // ownStyles are the styles. None prints all that raftlog does: terms, addressees
@@ -23,14 +23,14 @@ type ownStyle struct {
 var ownStyles = []ownStyle{
 	{"own-counter",
 		"a custom Raft, logged as in university labs: all nodes in one file, a counter as the timestamp, nodes numbered from S0, free text",
-		"one", counterWords},
-	{"own-record", "a custom Raft in Java: times without a date, messages as records, responses without a recipient", "", recordWords},
-	{"own-debug", "a custom Raft in Rust: no timestamps, messages in multi-line Debug format", "", debugWords},
+		"one", printCounter},
+	{"own-record", "a custom Raft in Java: times without a date, messages as records, responses without a recipient", "", printRecord},
+	{"own-debug", "a custom Raft in Rust: no timestamps, messages in multi-line Debug format", "", printDebug},
 }
 
 func ownDamages() (list []Damage) {
 	for _, s := range ownStyles {
-		list = append(list, Damage{Name: s.name, Doc: s.doc, Part: true, own: &s})
+		list = append(list, Damage{Name: s.name, Doc: s.doc, IsLossy: true, own: &s})
 	}
 	return list
 }
@@ -39,7 +39,7 @@ func ownDamages() (list []Damage) {
 type ownPrinter struct {
 	run    *Run
 	lines  []Line
-	word   *Word
+	event  *NodeEvent
 	begin  map[uint64]raftdiag.Stamp // of each node's log, by its own clock
 	now    time.Duration             // since then, on the clock that all share
 	state  map[string]raftdiag.Event // the newest printed one, by node and group
@@ -48,29 +48,29 @@ type ownPrinter struct {
 }
 
 // own renders the run in a style.
-func (r *Run) own(s *ownStyle) (*Look, []Line) {
-	look := r.Look
-	look.Voice = s.name
+func (r *Run) own(s *ownStyle) (*Style, []Line) {
+	style := r.Style
+	style.Voice = s.name
 	if s.layout != "" {
-		look.Layout = s.layout
-	} else if look.Layout == "merged" {
-		look.Layout = "files" // nothing would say who wrote a line
+		style.Layout = s.layout
+	} else if style.Layout == "merged" {
+		style.Layout = "files" // nothing would say who wrote a line
 	}
 	p := &ownPrinter{run: r, begin: map[uint64]raftdiag.Stamp{}, state: map[string]raftdiag.Event{}, last: map[string]raftdiag.Index{}}
-	for i := range r.Said {
-		p.word = &r.Said[i]
-		s.say(p, &p.word.Event)
+	for i := range r.Events {
+		p.event = &r.Events[i]
+		s.logf(p, &p.event.Event)
 	}
-	return &look, p.lines
+	return &style, p.lines
 }
 
 // line prints one line, or several with line ends between.
 func (p *ownPrinter) line(format string, args ...any) {
 	parts := strings.Split(fmt.Sprintf(format, args...), "\n")
 	for i, text := range parts {
-		l := Line{Node: p.word.Node, Kind: p.word.Kind, Event: &p.word.Event, Text: text}
+		l := Line{Node: p.event.Node, Kind: p.event.Kind, Event: &p.event.Event, Text: text}
 		if i == 0 { // an event has the position of its first line
-			l.Number = p.word.Number
+			l.Number = p.event.Number
 		}
 		p.lines = append(p.lines, l)
 	}
@@ -78,10 +78,10 @@ func (p *ownPrinter) line(format string, args ...any) {
 
 // changed reports what of a state is new since the last one that was printed.
 func (p *ownPrinter) changed(e *raftdiag.Event) (role, commit bool, was raftdiag.Event) {
-	key := fmt.Sprint(p.word.Node, " ", e.Group)
-	was, told := p.state[key]
+	key := fmt.Sprint(p.event.Node, " ", e.Group)
+	was, seen := p.state[key]
 	p.state[key] = *e
-	return !told || e.Role != was.Role || e.Term != was.Term, told && e.Commit != was.Commit, was
+	return !seen || e.Role != was.Role || e.Term != was.Term, seen && e.Commit != was.Commit, was
 }
 
 // ordinal is the node's place among all, from 0. Voters that never were come last.
@@ -103,7 +103,7 @@ func (p *ownPrinter) several() bool { return len(p.run.Config.Names) > 1 }
 // grown reports whether a log's end is another one than the last that was
 // printed.
 func (p *ownPrinter) grown(e *raftdiag.Event) bool {
-	key := fmt.Sprint(p.word.Node, " ", e.Group)
+	key := fmt.Sprint(p.event.Node, " ", e.Group)
 	was := p.last[key]
 	p.last[key] = e.Last
 	return was != e.Last
@@ -112,10 +112,10 @@ func (p *ownPrinter) grown(e *raftdiag.Event) bool {
 // since is the time since the run began, on one clock for all nodes, as those of
 // one process have it.
 func (p *ownPrinter) since(e *raftdiag.Event) time.Duration {
-	begin, ok := p.begin[p.word.Node]
+	begin, ok := p.begin[p.event.Node]
 	if !ok {
 		begin = e.Time
-		p.begin[p.word.Node] = begin
+		p.begin[p.event.Node] = begin
 	}
 	p.now = max(p.now, time.Duration(e.Time-begin))
 	return p.now
@@ -129,7 +129,7 @@ func (t *Tally) ownStyles() Table {
 		Head: []string{"style", "runs", "point right", "another point", "undecided", "nothing found", "wrong confirmed"}}
 	exact := map[string]bool{}
 	for _, m := range t.Marks {
-		if m.Tool == "raftdiag" && m.Damage == "none" && hurt(m) && develops(m) && m.Grade <= Near {
+		if m.Tool == "raftdiag" && m.Damage == "none" && hasImpact(m) && isDevelopment(m) && m.Grade <= Near {
 			exact[m.Plan] = true
 		}
 	}
@@ -146,7 +146,7 @@ func (t *Tally) ownStyles() Table {
 				right++
 			case m.Point != "":
 				other++
-			case slices.Contains(calm, raftdiag.RunVerdict(m.Verdict)):
+			case slices.Contains(quietVerdicts, raftdiag.RunVerdict(m.Verdict)):
 				quiet++
 			default:
 				open++

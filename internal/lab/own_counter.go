@@ -7,14 +7,14 @@ import (
 	"github.com/raftdiag/raftdiag"
 )
 
-// counterWords print as those do who follow a Raft course: a counter of 100 µs,
+// printCounter print as those do who follow a Raft course: a counter of 100 µs,
 // a topic, the server and a sentence.
 //
 //	012345 VOTE S2 -> S0 RequestVote T2, last log at 4 term 1
 //	012347 LOG2 S2 <- S0 AppendEntries reply: accepted up to 5
-func counterWords(p *ownPrinter, e *raftdiag.Event) {
-	self := p.ordinal(raftdiag.NodeID(p.word.Node))
-	say := func(topic, format string, args ...any) {
+func printCounter(p *ownPrinter, e *raftdiag.Event) {
+	self := p.ordinal(raftdiag.NodeID(p.event.Node))
+	logf := func(topic, format string, args ...any) {
 		group := ""
 		if p.several() && e.Group != "" {
 			group = " group=" + e.Group
@@ -23,9 +23,9 @@ func counterWords(p *ownPrinter, e *raftdiag.Event) {
 	}
 	switch e.Kind {
 	case raftdiag.Booted:
-		say("INFO", "starts at T%d, log ends at %d, commitIndex %d", e.Term, e.Last, e.Commit)
+		logf("INFO", "starts at T%d, log ends at %d, commitIndex %d", e.Term, e.Last, e.Commit)
 	case raftdiag.Stopped:
-		say("INFO", "killed")
+		logf("INFO", "killed")
 	case raftdiag.State:
 		role, commit, was := p.changed(e)
 		if role {
@@ -33,32 +33,32 @@ func counterWords(p *ownPrinter, e *raftdiag.Event) {
 			if e.Role == raftdiag.Leader {
 				topic = "LEAD"
 			}
-			say(topic, "becomes %s at T%d", strings.ToLower(e.Role.String()), e.Term)
+			logf(topic, "becomes %s at T%d", strings.ToLower(e.Role.String()), e.Term)
 		}
 		if commit {
-			say("CMIT", "commitIndex %d => %d", was.Commit, e.Commit)
+			logf("CMIT", "commitIndex %d => %d", was.Commit, e.Commit)
 		}
 	case raftdiag.ProgressRow:
 		if e.Peer != e.Node {
 			peer := p.ordinal(e.Peer)
-			say("LEAD", "nextIndex[%d]: %d, matchIndex[%d]: %d", peer, e.Next, peer, e.Match)
+			logf("LEAD", "nextIndex[%d]: %d, matchIndex[%d]: %d", peer, e.Next, peer, e.Match)
 		}
 	case raftdiag.LogRow:
 		if p.grown(e) {
-			say("LOG1", "log ends at %d", e.Last)
+			logf("LOG1", "log ends at %d", e.Last)
 		}
 	case raftdiag.Applied:
-		say("CMIT", "applied up to %d", e.Index)
+		logf("CMIT", "applied up to %d", e.Index)
 	case raftdiag.Proposed:
-		say("CLNT", "new command at index %d T%d", e.Index, e.Term)
+		logf("CLNT", "new command at index %d T%d", e.Index, e.Term)
 	case raftdiag.ProposalDropped:
-		say("CLNT", "command refused: %s", e.Text)
+		logf("CLNT", "command refused: %s", e.Text)
 	case raftdiag.ProposalTimedOut:
-		say("CLNT", "command timed out after %s", e.Duration)
+		logf("CLNT", "command timed out after %s", e.Duration)
 	case raftdiag.SendFailed:
-		say("DROP", "could not send to S%d: %s", p.ordinal(e.To), e.Text)
+		logf("DROP", "could not send to S%d: %s", p.ordinal(e.To), e.Text)
 	case raftdiag.StorageFailed:
-		say("PERS", "could not persist the log: %s", e.Text)
+		logf("PERS", "could not persist the log: %s", e.Text)
 	case raftdiag.Panicked:
 		p.line("panic: %s", e.Text)
 	case raftdiag.Sent, raftdiag.Received:
@@ -68,7 +68,7 @@ func counterWords(p *ownPrinter, e *raftdiag.Event) {
 		}
 		topic, text := counterMessage(e)
 		if text != "" {
-			say(topic, "%s S%d %s", arrow, peer, text)
+			logf(topic, "%s S%d %s", arrow, peer, text)
 		}
 	}
 }

@@ -7,7 +7,7 @@ import (
 	"github.com/raftdiag/raftdiag"
 )
 
-// debugWords print as a program in Rust does that knows println! and {:#?}: no
+// printDebug print as a program in Rust does that knows println! and {:#?}: no
 // stamps, and a message over several lines.
 //
 //	[node 3] send to 1: AppendEntries {
@@ -16,48 +16,48 @@ import (
 //	    ...
 //	}
 //	[node 3] state=Leader term=2 commit_index=4
-func debugWords(p *ownPrinter, e *raftdiag.Event) {
-	say := func(format string, args ...any) {
+func printDebug(p *ownPrinter, e *raftdiag.Event) {
+	logf := func(format string, args ...any) {
 		group := ""
 		if p.several() && e.Group != "" {
 			group = "[group " + e.Group + "] "
 		}
-		p.line("[node %d] %s%s", p.word.Node, group, fmt.Sprintf(format, args...))
+		p.line("[node %d] %s%s", p.event.Node, group, fmt.Sprintf(format, args...))
 	}
 	switch e.Kind {
 	case raftdiag.Booted:
-		say("starting with term=%d last_log_index=%d commit_index=%d", e.Term, e.Last, e.Commit)
+		logf("starting with term=%d last_log_index=%d commit_index=%d", e.Term, e.Last, e.Commit)
 	case raftdiag.Stopped:
-		say("shutting down")
+		logf("shutting down")
 	case raftdiag.State:
 		if role, commit, _ := p.changed(e); role || commit {
-			say("state=%s term=%d commit_index=%d", e.Role, e.Term, e.Commit)
+			logf("state=%s term=%d commit_index=%d", e.Role, e.Term, e.Commit)
 		}
 	case raftdiag.ProgressRow:
 		if e.Peer != e.Node {
-			say("progress of peer %d: match_index=%d next_index=%d", e.Peer, e.Match, e.Next)
+			logf("progress of peer %d: match_index=%d next_index=%d", e.Peer, e.Match, e.Next)
 		}
 	case raftdiag.LogRow:
 		if p.grown(e) {
-			say("last_log_index=%d last_applied=%d", e.Last, e.Applied)
+			logf("last_log_index=%d last_applied=%d", e.Last, e.Applied)
 		}
 	case raftdiag.ProposalDropped:
-		say("proposal rejected: %s", e.Text)
+		logf("proposal rejected: %s", e.Text)
 	case raftdiag.ProposalTimedOut:
-		say("proposal timed out after %s", e.Duration)
+		logf("proposal timed out after %s", e.Duration)
 	case raftdiag.SendFailed:
-		say("error sending to peer %d: %s", e.To, e.Text)
+		logf("error sending to peer %d: %s", e.To, e.Text)
 	case raftdiag.StorageFailed:
-		say("error writing log: %s", e.Text)
+		logf("error writing log: %s", e.Text)
 	case raftdiag.Panicked:
 		p.line("thread 'main' panicked at src/raft/node.rs:214:9:\n%s", e.Text)
 	case raftdiag.Sent:
 		if m := debugMessage(e); m != "" {
-			say("send to %d: %s", e.To, m)
+			logf("send to %d: %s", e.To, m)
 		}
 	case raftdiag.Received:
 		if m := debugMessage(e); m != "" {
-			say("recv from %d: %s", e.From, m)
+			logf("recv from %d: %s", e.From, m)
 		}
 	}
 }

@@ -7,13 +7,13 @@ import (
 	"github.com/raftdiag/raftdiag"
 )
 
-// recordWords print as a program in Java does: logback's pattern, and messages
+// printRecord print as a program in Java does: logback's pattern, and messages
 // as records print themselves. An answer that is sent names nobody.
 //
 //	14:12:51.224 [raft-worker] DEBUG c.ferry.raft.Replicator - Sending AppendEntriesRequest[term=2, leaderId=3, ...] to 1
 //	14:12:51.229 [raft-worker] DEBUG c.ferry.raft.Acceptor - Sending AppendEntriesResponse[term=2, success=true, matchIndex=2]
-func recordWords(p *ownPrinter, e *raftdiag.Event) {
-	say := func(level, class, format string, args ...any) {
+func printRecord(p *ownPrinter, e *raftdiag.Event) {
+	logf := func(level, class, format string, args ...any) {
 		group := ""
 		if p.several() && e.Group != "" {
 			group = "[group=" + e.Group + "] "
@@ -22,9 +22,9 @@ func recordWords(p *ownPrinter, e *raftdiag.Event) {
 	}
 	switch e.Kind {
 	case raftdiag.Booted:
-		say("INFO", "Server", "Server %d started: currentTerm=%d, lastLogIndex=%d, commitIndex=%d", e.Node, e.Term, e.Last, e.Commit)
+		logf("INFO", "Server", "Server %d started: currentTerm=%d, lastLogIndex=%d, commitIndex=%d", e.Node, e.Term, e.Last, e.Commit)
 	case raftdiag.Stopped:
-		say("INFO", "Server", "Server %d shutting down", p.word.Node)
+		logf("INFO", "Server", "Server %d shutting down", p.event.Node)
 	case raftdiag.State:
 		role, commit, was := p.changed(e)
 		if role {
@@ -32,45 +32,45 @@ func recordWords(p *ownPrinter, e *raftdiag.Event) {
 			if from == raftdiag.UnknownRole {
 				from = raftdiag.Follower
 			}
-			say("INFO", "RoleKeeper", "Role changed from %s to %s in term %d", strings.ToUpper(from.String()), strings.ToUpper(e.Role.String()), e.Term)
+			logf("INFO", "RoleKeeper", "Role changed from %s to %s in term %d", strings.ToUpper(from.String()), strings.ToUpper(e.Role.String()), e.Term)
 		}
 		if commit {
-			say("DEBUG", "RoleKeeper", "Advanced commitIndex from %d to %d", was.Commit, e.Commit)
+			logf("DEBUG", "RoleKeeper", "Advanced commitIndex from %d to %d", was.Commit, e.Commit)
 		}
 	case raftdiag.ProgressRow:
 		if e.Peer != e.Node {
-			say("DEBUG", "Replicator", "Peer[id=%d, nextIndex=%d, matchIndex=%d]", e.Peer, e.Next, e.Match)
+			logf("DEBUG", "Replicator", "Peer[id=%d, nextIndex=%d, matchIndex=%d]", e.Peer, e.Next, e.Match)
 		}
 	case raftdiag.Appended:
-		say("DEBUG", "LogStore", "Appended entries up to lastLogIndex=%d", e.Index)
+		logf("DEBUG", "LogStore", "Appended entries up to lastLogIndex=%d", e.Index)
 	case raftdiag.Applied:
-		say("DEBUG", "StateMachine", "lastApplied=%d", e.Index)
+		logf("DEBUG", "StateMachine", "lastApplied=%d", e.Index)
 	case raftdiag.ProposalDropped:
-		say("WARN", "Client", "Rejected client command: %s", e.Text)
+		logf("WARN", "Client", "Rejected client command: %s", e.Text)
 	case raftdiag.ProposalTimedOut:
-		say("WARN", "Client", "Client command timed out after %d ms", e.Duration.Milliseconds())
+		logf("WARN", "Client", "Client command timed out after %d ms", e.Duration.Milliseconds())
 	case raftdiag.SendFailed:
-		say("WARN", "Transport", "Failed to send %s to %d: %s", recordName(e.Type), e.To, e.Text)
+		logf("WARN", "Transport", "Failed to send %s to %d: %s", recordName(e.Type), e.To, e.Text)
 	case raftdiag.StorageFailed:
-		say("ERROR", "LogStore", "Failed to append to the log: %s", e.Text)
+		logf("ERROR", "LogStore", "Failed to append to the log: %s", e.Text)
 	case raftdiag.Panicked:
-		say("ERROR", "Server", "Uncaught exception, terminating: java.lang.IllegalStateException: %s", e.Text)
+		logf("ERROR", "Server", "Uncaught exception, terminating: java.lang.IllegalStateException: %s", e.Text)
 	case raftdiag.Sent:
 		if m := recordMessage(e); m != "" {
 			to := ""
-			if !isAnswer(e.Type) {
+			if !isResponse(e.Type) {
 				to = fmt.Sprintf(" to %d", e.To)
 			}
-			say("DEBUG", "Replicator", "Sending %s%s", m, to)
+			logf("DEBUG", "Replicator", "Sending %s%s", m, to)
 		}
 	case raftdiag.Received:
 		if m := recordMessage(e); m != "" {
-			say("DEBUG", "Acceptor", "Received %s from %d", m, e.From)
+			logf("DEBUG", "Acceptor", "Received %s from %d", m, e.From)
 		}
 	}
 }
 
-func isAnswer(t raftdiag.MessageType) bool {
+func isResponse(t raftdiag.MessageType) bool {
 	switch t {
 	case raftdiag.MsgAppResp, raftdiag.MsgVoteResp, raftdiag.MsgPreVoteResp, raftdiag.MsgHeartbeatResp:
 		return true

@@ -18,7 +18,7 @@ type Plan struct {
 	Case   cluster.FaultInfo
 	Seed   uint64
 	Config cluster.Config
-	Look   Look
+	Style  Style
 }
 
 // String names the plan: the fault's text form and the seed.
@@ -68,7 +68,7 @@ func Draw(c cluster.FaultInfo, seed uint64, set ...func(*cluster.Config)) (*Plan
 	if Harmless(c) && rng.IntN(6) == 0 {
 		conf.Nodes = pick(rng, 1, 2)
 	}
-	if least := leastNodes(c.Name); conf.Nodes < least {
+	if least := minNodes(c.Name); conf.Nodes < least {
 		conf.Nodes = least
 	}
 	conf.Groups = pick(rng, 1, 1, 1, 1, 2, 3)
@@ -90,7 +90,7 @@ func Draw(c cluster.FaultInfo, seed uint64, set ...func(*cluster.Config)) (*Plan
 	conf.Timeout = times(election, between(rng, 1.5, 5))
 	conf.IDs = ids(rng, conf.Nodes)
 	conf.Names = names(rng, conf.Groups)
-	if conf.Nodes > 3 && rng.IntN(4) == 0 && !moves(c.Name) {
+	if conf.Nodes > 3 && rng.IntN(4) == 0 && !forbidsLearners(c.Name) {
 		conf.Learners = 1
 	}
 	if c.Name == "learner-promoted" {
@@ -104,7 +104,7 @@ func Draw(c cluster.FaultInfo, seed uint64, set ...func(*cluster.Config)) (*Plan
 	if v.Streams && rng.IntN(3) == 0 {
 		v.Stray = times(conf.Latency, 2*rng.Float64())
 	}
-	v.Refused, v.Late = errorWords(rng)
+	v.Refused, v.Late = networkErrors(rng)
 	v.Clock = clocks(source(seed, "clocks"), conf.IDs, v.Start)
 	v.Pace = paces(rng, conf.IDs)
 	if storage := source(seed, "storage"); storage.IntN(5) == 0 {
@@ -118,7 +118,7 @@ func Draw(c cluster.FaultInfo, seed uint64, set ...func(*cluster.Config)) (*Plan
 		f(conf)
 	}
 	if c.Name != "healthy" {
-		if err := p.strike(at, election); err != nil {
+		if err := p.inject(at, election); err != nil {
 			return nil, err
 		}
 	}
@@ -134,12 +134,12 @@ func Draw(c cluster.FaultInfo, seed uint64, set ...func(*cluster.Config)) (*Plan
 	if err := conf.Check(); err != nil {
 		return nil, fmt.Errorf("lab: %s: %w", p, err)
 	}
-	p.Look = drawLook(source(seed, "look"), conf.IDs, v.Start)
+	p.Style = drawStyle(source(seed, "look"), conf.IDs, v.Start)
 	return p, nil
 }
 
 // strike gives the plan its fault, at a time.
-func (p *Plan) strike(at, election time.Duration) error {
+func (p *Plan) inject(at, election time.Duration) error {
 	text, err := p.fault(source(p.Seed, "fault "+p.Case.Name), at, election)
 	if err != nil {
 		return err
@@ -183,7 +183,7 @@ func (p *Plan) fault(rng *rand.Rand, at, election time.Duration) (string, error)
 	switch {
 	case c.For > 0:
 		parts = append(parts, "for="+times(c.For, scale*between(rng, 0.9, 1.4)).Round(time.Millisecond).String())
-	case c.At > 0 && rng.IntN(3) == 0 && !lasts(c.Name):
+	case c.At > 0 && rng.IntN(3) == 0 && !isPermanent(c.Name):
 		parts = append(parts, "for="+times(rest, 0.5+0.2*rng.Float64()).Round(time.Millisecond).String())
 	}
 	switch c.Name {
@@ -213,9 +213,9 @@ func Harmless(c cluster.FaultInfo) bool {
 	return c.Hypothesis == "" && len(c.Causes) == 0 && len(c.OrHypothesis) == 0
 }
 
-// leastNodes is how many nodes a case needs so that its words mean what its
+// minNodes is how many nodes a case needs so that its words mean what its
 // documentation says.
-func leastNodes(name string) int {
+func minNodes(name string) int {
 	switch name {
 	case "healthy", "idle", "burst", "log-ends":
 		return 1
@@ -225,7 +225,7 @@ func leastNodes(name string) int {
 
 // moves reports whether a case changes who is a member, which learners would
 // get in the way of.
-func moves(name string) bool {
+func forbidsLearners(name string) bool {
 	switch name {
 	case "joint-change", "learner-promoted", "leader-flapping", "vain-campaign", "leader-restart", "late-addresses", "votes-lost", "leader-isolated", "member-removed", "snapshot-pending", "ghost-voters", "joint-half", "ghost-bootstrap", "one-node-groups", "empty-voters",
 		"leader-transfer", "transfer-in-progress", "not-a-voter", "wrong-quorum", "disruptive-node", "split-vote", "term-mismatch", "duplicate-id", "log-lost", "disk-wiped":
@@ -235,7 +235,7 @@ func moves(name string) bool {
 }
 
 // lasts reports whether a case is only itself when it does not heal.
-func lasts(name string) bool {
+func isPermanent(name string) bool {
 	switch name {
 	case "joint-change", "learner-promoted", "skewed-clock", "leader-transfer", "log-lost", "disk-wiped", "hardstate-unpersisted", "wrong-quorum", "log-corrupt", "quorum-lost", "snapshot-pending", "ghost-voters", "joint-half", "clock-step":
 		return true
@@ -270,8 +270,8 @@ func names(rng *rand.Rand, n int) []string {
 	return list
 }
 
-// errorWords are the errors of one application's network.
-func errorWords(rng *rand.Rand) (refused, late string) {
+// networkErrors are the errors of one application's network.
+func networkErrors(rng *rand.Rand) (refused, late string) {
 	switch rng.IntN(4) {
 	case 0:
 		return "dial tcp %s: connect: connection refused", "context deadline exceeded"
@@ -289,17 +289,17 @@ func clocks(rng *rand.Rand, ids []uint64, start time.Time) func(uint64, time.Tim
 	if rng.IntN(3) == 0 {
 		return nil
 	}
-	type face struct {
+	type skew struct {
 		offset time.Duration
 		drift  float64
 	}
-	faces := map[uint64]face{}
+	skews := map[uint64]skew{}
 	reach := pick(rng, 20*time.Millisecond, 2*time.Second, 10*time.Minute)
 	for _, id := range ids {
-		faces[id] = face{times(reach, 2*rng.Float64()-1), 300e-6 * (2*rng.Float64() - 1)}
+		skews[id] = skew{times(reach, 2*rng.Float64()-1), 300e-6 * (2*rng.Float64() - 1)}
 	}
 	return func(id uint64, t time.Time) time.Time {
-		f := faces[id]
+		f := skews[id]
 		return t.Add(f.offset + times(t.Sub(start), f.drift))
 	}
 }

@@ -16,12 +16,12 @@ import (
 // A Run is what happened: what each node said, and the truth.
 type Run struct {
 	*Plan
-	Said  []Word  // in the order in which it was said
-	Heard []Heard // what the Raft library printed
+	Events  []NodeEvent  // in the order in which it was said
+	Library []LoggerLine // what the Raft library printed
 	// Transport is what the nodes printed in the voice cluster.Transport.
-	Transport []Heard
+	Transport []LoggerLine
 	Truth     *cluster.Outcome
-	Twin      *cluster.Outcome // of the same run without the fault
+	Control   *cluster.Outcome // of the same run without the fault
 	// Impact is what the fault did, by comparison with the twin.
 	Impact Impact
 
@@ -30,7 +30,7 @@ type Run struct {
 
 // A Word is one event that a node stated, with its number among those of the
 // node, from 1.
-type Word struct {
+type NodeEvent struct {
 	Node   uint64
 	Number int
 	raftdiag.Event
@@ -69,25 +69,25 @@ func (p *Plan) Do(ctx context.Context) (*Run, error) {
 	var err error
 	conf := p.Config
 	conf.Library = func(node uint64, l cluster.LibraryLine) {
-		r.Heard = append(r.Heard, Heard{node, len(r.Said), l})
+		r.Library = append(r.Library, LoggerLine{node, len(r.Events), l})
 	}
 	conf.Transport = func(node uint64, l cluster.LibraryLine) {
-		r.Transport = append(r.Transport, Heard{node, len(r.Said), l})
+		r.Transport = append(r.Transport, LoggerLine{node, len(r.Events), l})
 	}
-	if r.Truth, err = stage(ctx, conf, &r.Said); err != nil {
+	if r.Truth, err = runCluster(ctx, conf, &r.Events); err != nil {
 		return nil, err
 	}
 	if len(p.Config.Faults) == 0 {
-		r.Twin = r.Truth
+		r.Control = r.Truth
 		return r, nil
 	}
 	r.expectNoLeader()
-	calm := p.Config
-	calm.Faults = nil
-	if r.Twin, err = stage(ctx, calm, nil); err != nil {
+	faultless := p.Config
+	faultless.Faults = nil
+	if r.Control, err = runCluster(ctx, faultless, nil); err != nil {
 		return nil, err
 	}
-	r.Impact = impact(r.Truth, r.Twin, &p.Config)
+	r.Impact = impact(r.Truth, r.Control, &p.Config)
 	return r, nil
 }
 
@@ -105,44 +105,44 @@ func (r *Run) expectNoLeader() {
 
 // stage runs a cluster. Its nodes' words go to said, unless that is nil; whether
 // anybody listens changes nothing there.
-func stage(ctx context.Context, conf cluster.Config, said *[]Word) (*cluster.Outcome, error) {
-	ears := map[uint64]*ear{}
+func runCluster(ctx context.Context, conf cluster.Config, events *[]NodeEvent) (*cluster.Outcome, error) {
+	recorders := map[uint64]*eventRecorder{}
 	conf.Log = func(node uint64) io.Writer {
-		ears[node] = &ear{node: node, said: said}
-		return ears[node]
+		recorders[node] = &eventRecorder{node: node, events: events}
+		return recorders[node]
 	}
-	conf.Sink = func(node uint64, w io.Writer) raftlog.Sink { return mouth{ears[node], w, said != nil} }
+	conf.Sink = func(node uint64, w io.Writer) raftlog.Sink { return eventSink{recorders[node], w, events != nil} }
 	return cluster.Run(ctx, conf)
 }
 
 // A mouth says one line for each event to the cluster, which lets it through to
 // the ear unless the process has ended.
-type mouth struct {
-	ear  *ear
-	w    io.Writer
-	open bool
+type eventSink struct {
+	eventRecorder *eventRecorder
+	w             io.Writer
+	open          bool
 }
 
-func (m mouth) Enabled() bool { return m.open }
+func (m eventSink) Enabled() bool { return m.open }
 
-func (m mouth) Emit(e *raftdiag.Event) {
-	m.ear.event = e
+func (m eventSink) Emit(e *raftdiag.Event) {
+	m.eventRecorder.event = e
 	_, _ = m.w.Write(newline) // the ear's Write never fails
 }
 
 var newline = []byte{'\n'}
 
 // An ear keeps what a node says.
-type ear struct {
-	node  uint64
-	said  *[]Word
-	event *raftdiag.Event
-	count int
+type eventRecorder struct {
+	node   uint64
+	events *[]NodeEvent
+	event  *raftdiag.Event
+	count  int
 }
 
-func (e *ear) Write(b []byte) (int, error) {
+func (e *eventRecorder) Write(b []byte) (int, error) {
 	e.count++
-	*e.said = append(*e.said, Word{e.node, e.count, *e.event})
+	*e.events = append(*e.events, NodeEvent{e.node, e.count, *e.event})
 	return len(b), nil
 }
 

@@ -12,7 +12,7 @@ import (
 )
 
 // A standpoint is what a node last said of one group, up to a moment.
-type standpoint struct {
+type nodeState struct {
 	at     raftdiag.Stamp
 	alive  bool
 	state  *raftdiag.Event
@@ -39,10 +39,10 @@ func (r *Run) Status(at time.Time) string {
 	}
 	patience := raftdiag.Stamp(time.Duration(4*r.Config.Heartbeat+4) * r.Config.Tick)
 	now := raftdiag.Stamp(at.UnixNano())
-	look := map[uint64]*standpoint{}
+	states := map[uint64]*nodeState{}
 	for _, id := range r.Config.IDs {
-		p := r.standpoint(id, now)
-		look[id] = p
+		p := r.nodeState(id, now)
+		states[id] = p
 		fmt.Fprintf(&b, "$ date -u +%%FT%%TZ; curl -Sm2 %s/debug/vars | jq -c '.\"raft.status\"'\n%s\n", address(id), at.UTC().Format(time.RFC3339Nano))
 		switch {
 		case !p.alive || p.state == nil:
@@ -56,7 +56,7 @@ func (r *Run) Status(at time.Time) string {
 	fmt.Fprintf(&b, "$ date -u +%%FT%%TZ; etcdctl --endpoints=%s endpoint status\n%s\n", strings.Join(endpoints, ","), at.UTC().Format(time.RFC3339Nano))
 	table := ""
 	for _, id := range r.Config.IDs {
-		p := look[id]
+		p := states[id]
 		if !p.alive || p.state == nil || now-p.at > patience {
 			fmt.Fprintf(&b, "Failed to get the status of endpoint %s (context deadline exceeded)\n", address(id))
 			continue
@@ -74,7 +74,7 @@ func (r *Run) Status(at time.Time) string {
 // Led reports whether a node that runs leads the first group at a moment.
 func (r *Run) Led(at time.Time) bool {
 	return slices.ContainsFunc(r.Config.IDs, func(id uint64) bool {
-		p := r.standpoint(id, raftdiag.Stamp(at.UnixNano()))
+		p := r.nodeState(id, raftdiag.Stamp(at.UnixNano()))
 		return p.alive && p.state != nil && p.state.Role == raftdiag.Leader
 	})
 }
@@ -82,10 +82,10 @@ func (r *Run) Led(at time.Time) bool {
 func hexID(n uint64) string { return strconv.FormatUint(n, 16) }
 
 // standpoint finds what a node said last.
-func (r *Run) standpoint(node uint64, until raftdiag.Stamp) *standpoint {
-	p := &standpoint{rows: map[uint64]*raftdiag.Event{}, heard: map[uint64]raftdiag.Stamp{}}
-	for i := range r.Said {
-		w := &r.Said[i]
+func (r *Run) nodeState(node uint64, until raftdiag.Stamp) *nodeState {
+	p := &nodeState{rows: map[uint64]*raftdiag.Event{}, heard: map[uint64]raftdiag.Stamp{}}
+	for i := range r.Events {
+		w := &r.Events[i]
 		if w.Node != node || w.Time > until {
 			continue
 		}
@@ -122,7 +122,7 @@ func (r *Run) standpoint(node uint64, until raftdiag.Stamp) *standpoint {
 }
 
 // vars is the Status of the library, as /debug/vars has it.
-func (p *standpoint) vars(id uint64) []byte {
+func (p *nodeState) vars(id uint64) []byte {
 	type row struct {
 		Match uint64 `json:"match"`
 		Next  uint64 `json:"next"`

@@ -28,14 +28,14 @@ var statusStyles = map[raftdiag.System]statusStyle{
 type moment struct {
 	now   raftdiag.Stamp
 	ids   []uint64
-	nodes map[uint64]*standpoint // those that answer
+	nodes map[uint64]*nodeState // those that answer
 }
 
 // StatusOf is Status as another system answers: Consul, NATS, OVN, RabbitMQ or Kafka.
 func (r *Run) StatusOf(system raftdiag.System, at time.Time) string {
-	s := &moment{now: raftdiag.Stamp(at.UnixNano()), ids: slices.Clone(r.Config.IDs), nodes: map[uint64]*standpoint{}}
+	s := &moment{now: raftdiag.Stamp(at.UnixNano()), ids: slices.Clone(r.Config.IDs), nodes: map[uint64]*nodeState{}}
 	for i := 0; i < len(s.ids); i++ { // the list grows by the members that were added later
-		if p := r.standpoint(s.ids[i], s.now); p.alive && p.state != nil {
+		if p := r.nodeState(s.ids[i], s.now); p.alive && p.state != nil {
 			s.nodes[s.ids[i]] = p
 			for _, n := range p.voters {
 				if !slices.Contains(s.ids, uint64(n)) {
@@ -70,7 +70,7 @@ func (s *moment) silence(id, peer uint64) time.Duration {
 }
 
 // role is Leader, Follower or Candidate.
-func (p *standpoint) role() string { return strings.TrimPrefix(p.state.Role.String(), "Pre") }
+func (p *nodeState) role() string { return strings.TrimPrefix(p.state.Role.String(), "Pre") }
 
 func consulInfo(b *strings.Builder, s *moment, id uint64) {
 	p := s.nodes[id]

@@ -8,15 +8,15 @@ import (
 )
 
 // A Story is the truth about a run, in words that anybody can read.
-type Story struct {
-	Plan      string         `json:"plan"`
-	Seed      uint64         `json:"seed"`
-	Impact    string         `json:"impact"`
-	Settings  Settings       `json:"settings"`
-	Faults    []StoryFault   `json:"faults"`
-	Proposals []StoryAsk     `json:"proposals"`
-	Messages  []StoryMessage `json:"messages"`
-	States    []StoryState   `json:"states"`
+type GroundTruth struct {
+	Plan      string          `json:"plan"`
+	Seed      uint64          `json:"seed"`
+	Impact    string          `json:"impact"`
+	Settings  Settings        `json:"settings"`
+	Faults    []TruthFault    `json:"faults"`
+	Proposals []TruthProposal `json:"proposals"`
+	Messages  []TruthMessage  `json:"messages"`
+	States    []TruthState    `json:"states"`
 }
 
 // Settings are how the cluster was set up.
@@ -39,7 +39,7 @@ type Settings struct {
 }
 
 // A StoryFault is a fault that struck. Times are since the start, in seconds.
-type StoryFault struct {
+type TruthFault struct {
 	Fault string              `json:"fault"`
 	Nodes map[string][]uint64 `json:"nodes"`
 	At    float64             `json:"at"`
@@ -47,7 +47,7 @@ type StoryFault struct {
 }
 
 // A StoryAsk is what became of a proposal.
-type StoryAsk struct {
+type TruthProposal struct {
 	Node  uint64  `json:"node"`
 	Group string  `json:"group"`
 	At    float64 `json:"at"`
@@ -58,7 +58,7 @@ type StoryAsk struct {
 
 // A StoryMessage is what became of a message. Events count from 1 in each
 // node's log.
-type StoryMessage struct {
+type TruthMessage struct {
 	From    uint64  `json:"from"`
 	To      uint64  `json:"to"`
 	Group   string  `json:"group"`
@@ -78,7 +78,7 @@ type StoryMessage struct {
 }
 
 // A StoryState is a state that a replica came to.
-type StoryState struct {
+type TruthState struct {
 	At      float64 `json:"at"`
 	Node    uint64  `json:"node"`
 	Group   string  `json:"group"`
@@ -90,17 +90,17 @@ type StoryState struct {
 	Applied uint64  `json:"applied"`
 }
 
-// Story tells the run's truth.
-func (r *Run) Story() *Story {
+// GroundTruth tells the run's truth.
+func (r *Run) GroundTruth() *GroundTruth {
 	o, c := r.Truth, &r.Config
 	since := func(t time.Time) float64 { return float64(t.Sub(o.Start).Microseconds()) / 1e6 }
-	s := &Story{
+	s := &GroundTruth{
 		Plan: r.Plan.String(), Seed: r.Seed, Impact: r.Impact.String(),
 		Settings: Settings{c.IDs, c.Learners, c.Names, c.Tick.String(), c.Heartbeat, c.Election, c.PreVote, c.CheckQuorum, c.AsyncWrites,
-			c.Latency.String(), c.Virtual.Jitter.String(), c.Virtual.Streams, c.Rate, r.Look.Voice, r.Look.Layout},
+			c.Latency.String(), c.Virtual.Jitter.String(), c.Virtual.Streams, c.Rate, r.Style.Voice, r.Style.Layout},
 	}
 	for _, f := range o.Faults {
-		sf := StoryFault{Fault: f.Fault.String(), Nodes: f.Nodes, At: since(f.At)}
+		sf := TruthFault{Fault: f.Fault.String(), Nodes: f.Nodes, At: since(f.At)}
 		if !f.Until.IsZero() {
 			until := since(f.Until)
 			sf.Until = &until
@@ -108,11 +108,11 @@ func (r *Run) Story() *Story {
 		s.Faults = append(s.Faults, sf)
 	}
 	for _, p := range o.Proposals {
-		s.Proposals = append(s.Proposals, StoryAsk{p.Node, p.Group, since(p.At), p.Fate.String(), p.Index, p.Took.Seconds()})
+		s.Proposals = append(s.Proposals, TruthProposal{p.Node, p.Group, since(p.At), p.Fate.String(), p.Index, p.Took.Seconds()})
 	}
 	for i := range o.Messages {
 		m := &o.Messages[i]
-		sm := StoryMessage{From: m.From, To: m.To, Group: m.Group, Type: m.Type.String(), Term: m.Term, Index: m.Index,
+		sm := TruthMessage{From: m.From, To: m.To, Group: m.Group, Type: m.Type.String(), Term: m.Term, Index: m.Index,
 			Entries: m.Entries, Reject: m.Reject, At: since(m.Made), Event: m.Line, Fate: m.Fate.String(), Why: m.Why}
 		for _, a := range m.Arrivals {
 			sm.Arrived = append(sm.Arrived, struct {
@@ -123,7 +123,7 @@ func (r *Run) Story() *Story {
 		s.Messages = append(s.Messages, sm)
 	}
 	for _, m := range o.States {
-		s.States = append(s.States, StoryState{since(m.At), m.Node, m.Group, role(m), m.Term, m.Lead, m.Commit, m.Last, m.Applied})
+		s.States = append(s.States, TruthState{since(m.At), m.Node, m.Group, role(m), m.Term, m.Lead, m.Commit, m.Last, m.Applied})
 	}
 	return s
 }

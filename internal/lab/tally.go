@@ -12,21 +12,21 @@ import (
 type Tally struct {
 	Marks []*Mark `json:"marks"`
 	Runs  int     `json:"runs"` // plans that were run
-	// Moot counts, by case, the faults without impact; Faults all of them.
-	Moot   map[string]int `json:"moot"`
-	Faults map[string]int `json:"faults"`
+	// NoImpact counts, by case, the faults without impact; Faults all of them.
+	NoImpact map[string]int `json:"moot"`
+	Faults   map[string]int `json:"faults"`
 }
 
 // Add takes the marks of one run.
 func (t *Tally) Add(r *Run, marks []*Mark) {
-	if t.Moot == nil {
-		t.Moot, t.Faults = map[string]int{}, map[string]int{}
+	if t.NoImpact == nil {
+		t.NoImpact, t.Faults = map[string]int{}, map[string]int{}
 	}
 	t.Runs++
 	if !Harmless(r.Case) {
 		t.Faults[r.Case.Name]++
 		if r.Impact == NoImpact {
-			t.Moot[r.Case.Name]++
+			t.NoImpact[r.Case.Name]++
 		}
 	}
 	t.Marks = append(t.Marks, marks...)
@@ -85,9 +85,9 @@ func (s *Score) add(m *Mark) {
 // the right point, how many confirm what is not so; the calm ones, and how many
 // of them raise a false alarm.
 func (t *Tally) Small() [5]int {
-	is := func(m *Mark) bool { return m.Tool == "raftdiag" && m.Damage == "none" && develops(m) }
-	s := t.score(func(m *Mark) bool { return is(m) && hurt(m) })
-	c := t.score(func(m *Mark) bool { return is(m) && m.Calm })
+	is := func(m *Mark) bool { return m.Tool == "raftdiag" && m.Damage == "none" && isDevelopment(m) }
+	s := t.score(func(m *Mark) bool { return is(m) && hasImpact(m) })
+	c := t.score(func(m *Mark) bool { return is(m) && m.ExpectHealthy })
 	return [5]int{s.N, s.Point(), s.Wrong, c.N, c.Wrong}
 }
 
@@ -106,7 +106,7 @@ func (t *Tally) score(want func(m *Mark) bool) *Score {
 }
 
 // develops reports whether the mark is of those that mending may look at.
-func develops(m *Mark) bool { return !HeldOut(m.Case) && m.Seed < HeldOutSeeds }
+func isDevelopment(m *Mark) bool { return !HeldOut(m.Case) && m.Seed < HeldOutSeeds }
 
 func share(n, of int) string {
 	if of == 0 {
@@ -155,12 +155,12 @@ func (t *Tally) damages() []string {
 func (t *Tally) Tables() []Table {
 	t.Sort()
 	var list []Table
-	list = append(list, t.tools(), t.calm(), t.heldOut(), t.byDamage(), t.curve(), t.oneLog(), t.library(), t.ownStyles(),
-		t.voices(), t.hiddenFaults(), t.points(), t.confusion(), t.messages(), t.evidence(), t.calibration(), t.byCase(), t.moot())
+	list = append(list, t.tools(), t.falseAlarms(), t.heldOut(), t.byDamage(), t.curve(), t.oneLog(), t.library(), t.ownStyles(),
+		t.voices(), t.hiddenFaults(), t.points(), t.confusion(), t.messages(), t.evidence(), t.calibration(), t.byCase(), t.withoutImpact())
 	return slices.DeleteFunc(list, func(x Table) bool { return len(x.Rows) == 0 })
 }
 
-func hurt(m *Mark) bool { return !m.Calm }
+func hasImpact(m *Mark) bool { return !m.ExpectHealthy }
 
 func (t *Tally) tools() Table {
 	x := Table{Title: "Undamaged logs of all nodes",
@@ -174,9 +174,9 @@ func (t *Tally) tools() Table {
 		tools = append(tools, b.Name)
 	}
 	for _, tool := range tools {
-		is := func(m *Mark) bool { return m.Tool == tool && m.Damage == "none" && develops(m) }
-		s := t.score(func(m *Mark) bool { return is(m) && hurt(m) })
-		c := t.score(func(m *Mark) bool { return is(m) && m.Calm })
+		is := func(m *Mark) bool { return m.Tool == tool && m.Damage == "none" && isDevelopment(m) }
+		s := t.score(func(m *Mark) bool { return is(m) && hasImpact(m) })
+		c := t.score(func(m *Mark) bool { return is(m) && m.ExpectHealthy })
 		if s.N+c.N == 0 {
 			continue
 		}
@@ -187,16 +187,16 @@ func (t *Tally) tools() Table {
 }
 
 // calm sums up the runs in which nothing must be blamed.
-func (t *Tally) calm() Table {
+func (t *Tally) falseAlarms() Table {
 	x := Table{Title: "Healthy and distractor runs",
 		Note: "Runs with nothing to blame, and the number in which a fault or violation was reported, or anything confirmed.",
 		Head: []string{"", "undamaged", "false alarms", "undecided", "damaged", "false alarms", "per 1,000"}}
-	calm := map[string]bool{}
+	harmless := map[string]bool{}
 	for _, c := range Cases() {
-		calm[c.Name] = Harmless(c)
+		harmless[c.Name] = Harmless(c)
 	}
 	row := func(name string, of func(m *Mark) bool) {
-		is := func(m *Mark) bool { return m.Tool == "raftdiag" && m.Calm && develops(m) && of(m) }
+		is := func(m *Mark) bool { return m.Tool == "raftdiag" && m.ExpectHealthy && isDevelopment(m) && of(m) }
 		whole := t.score(func(m *Mark) bool { return is(m) && m.Damage == "none" })
 		part := t.score(func(m *Mark) bool { return is(m) && m.Damage != "none" })
 		if whole.N+part.N > 0 {
@@ -204,8 +204,8 @@ func (t *Tally) calm() Table {
 		}
 	}
 	row("healthy", func(m *Mark) bool { return m.Case == "healthy" })
-	row("distractors", func(m *Mark) bool { return m.Case != "healthy" && calm[m.Case] })
-	row("faults without impact", func(m *Mark) bool { return !calm[m.Case] })
+	row("distractors", func(m *Mark) bool { return m.Case != "healthy" && harmless[m.Case] })
+	row("faults without impact", func(m *Mark) bool { return !harmless[m.Case] })
 	row("all", func(*Mark) bool { return true })
 	return x
 }
@@ -228,11 +228,11 @@ func (t *Tally) heldOut() Table {
 	}
 	for _, name := range t.keys(func(m *Mark) string { return m.Case }) {
 		if HeldOut(name) {
-			add(name, func(m *Mark) bool { return m.Case == name && hurt(m) })
+			add(name, func(m *Mark) bool { return m.Case == name && hasImpact(m) })
 		}
 	}
-	add("seeds, with impact", func(m *Mark) bool { return m.Seed >= HeldOutSeeds && !HeldOut(m.Case) && hurt(m) })
-	add("seeds, healthy", func(m *Mark) bool { return m.Seed >= HeldOutSeeds && !HeldOut(m.Case) && m.Calm })
+	add("seeds, with impact", func(m *Mark) bool { return m.Seed >= HeldOutSeeds && !HeldOut(m.Case) && hasImpact(m) })
+	add("seeds, healthy", func(m *Mark) bool { return m.Seed >= HeldOutSeeds && !HeldOut(m.Case) && m.ExpectHealthy })
 	return x
 }
 
@@ -241,9 +241,9 @@ func (t *Tally) byDamage() Table {
 		Note: "Runs with an impact; how many of the unknown ones say what would decide them; then the healthy runs.",
 		Head: []string{"damage", "runs", "right", "near", "unknown", "that ask", "missed", "wrong confirmed", "healthy runs", "wrong"}}
 	for _, d := range t.damages() {
-		is := func(m *Mark) bool { return m.Tool == "raftdiag" && m.Damage == d && develops(m) }
-		s := t.score(func(m *Mark) bool { return is(m) && hurt(m) })
-		c := t.score(func(m *Mark) bool { return is(m) && m.Calm })
+		is := func(m *Mark) bool { return m.Tool == "raftdiag" && m.Damage == d && isDevelopment(m) }
+		s := t.score(func(m *Mark) bool { return is(m) && hasImpact(m) })
+		c := t.score(func(m *Mark) bool { return is(m) && m.ExpectHealthy })
 		x.row(d, s.N, share(s.Right, s.N), share(s.Near, s.N), share(s.Unknown, s.N), share(s.Asks, s.Unknown),
 			share(s.Missed, s.N), share(s.Wrong, s.N), c.N, c.Wrong)
 	}
@@ -266,11 +266,11 @@ func (t *Tally) curve() Table {
 	if len(columns) < 2 {
 		return x
 	}
-	row := func(name string, calm bool, of func(s *Score) string) {
+	row := func(name string, noImpact bool, of func(s *Score) string) {
 		cells := []any{name}
 		for _, d := range columns {
 			cells = append(cells, of(t.score(func(m *Mark) bool {
-				return m.Tool == "raftdiag" && m.Damage == d && m.Calm == calm && develops(m)
+				return m.Tool == "raftdiag" && m.Damage == d && m.ExpectHealthy == noImpact && isDevelopment(m)
 			})))
 		}
 		x.row(cells...)
@@ -291,7 +291,9 @@ func (t *Tally) library() Table {
 			"Quiet: the lines do not show the fault, or it is reported as delaying no write. Neither counts as wrong.",
 		Head: []string{"failure point", "runs", "right", "near", "undecided", "quiet", "wrong confirmed"}}
 	row := func(name string, want func(m *Mark) bool) {
-		is := func(m *Mark) bool { return m.Tool == "raftdiag" && m.Damage == "library" && develops(m) && want(m) }
+		is := func(m *Mark) bool {
+			return m.Tool == "raftdiag" && m.Damage == "library" && isDevelopment(m) && want(m)
+		}
 		s := t.score(is)
 		undecided := t.score(func(m *Mark) bool { return is(m) && m.Grade == Unknown && m.Verdict == "undecided" })
 		if s.N > 0 {
@@ -301,8 +303,8 @@ func (t *Tally) library() Table {
 	for _, p := range pointNames {
 		row(p, func(m *Mark) bool { return m.Expect == p })
 	}
-	row("elsewhere", func(m *Mark) bool { return m.Expect == "" && !m.Calm })
-	row("calm", func(m *Mark) bool { return m.Calm })
+	row("elsewhere", func(m *Mark) bool { return m.Expect == "" && !m.ExpectHealthy })
+	row("calm", func(m *Mark) bool { return m.ExpectHealthy })
 	return x
 }
 
@@ -330,7 +332,7 @@ func (t *Tally) oneLog() Table {
 		var runs, right, wrong, open, ask, log, gone, given, quiet, named, namedGiven int
 		for _, m := range t.Marks {
 			full := whole[run{m.Case, m.Seed}]
-			if m.Tool != "raftdiag" || m.Damage != d || m.Calm || m.Gone == 0 || full == nil || !develops(m) {
+			if m.Tool != "raftdiag" || m.Damage != d || m.ExpectHealthy || m.MissingLogs == 0 || full == nil || !isDevelopment(m) {
 				continue
 			}
 			runs++
@@ -346,14 +348,14 @@ func (t *Tally) oneLog() Table {
 				wrong++
 			case slices.Contains([]string{"healthy", "degraded"}, m.Verdict) && !m.Ask:
 				quiet++
-				count(&named, m.Lacks)
-				count(&namedGiven, m.Lacks && decided(full))
+				count(&named, m.NamesMissing)
+				count(&namedGiven, m.NamesMissing && decided(full))
 			default:
 				open++
 				count(&ask, m.Ask)
 				count(&log, m.AskLog)
-				count(&gone, m.AskGone)
-				count(&given, m.AskGone && decided(full))
+				count(&gone, m.AskMissing)
+				count(&given, m.AskMissing && decided(full))
 			}
 		}
 		if runs > 0 {
@@ -372,15 +374,15 @@ func (t *Tally) points() Table {
 			"the fraction of the hypothesis's runs in which the right failure point was reported.",
 		Head: []string{"hypothesis", "confirmed", "precision", "runs", "recall"}}
 	for _, p := range pointNames {
-		said, so, runs, found := 0, 0, 0, 0
+		confirmed, correct, runs, found := 0, 0, 0, 0
 		for _, m := range t.Marks {
-			if m.Tool != "raftdiag" || m.Damage != "none" || !develops(m) {
+			if m.Tool != "raftdiag" || m.Damage != "none" || !isDevelopment(m) {
 				continue
 			}
 			if slices.Contains(m.Points, p) {
-				said++
+				confirmed++
 				if m.Grade != Wrong {
-					so++
+					correct++
 				}
 			}
 			if m.Expect == p {
@@ -390,8 +392,8 @@ func (t *Tally) points() Table {
 				}
 			}
 		}
-		if said+runs > 0 {
-			x.row(p, said, share(so, said), runs, share(found, runs))
+		if confirmed+runs > 0 {
+			x.row(p, confirmed, share(correct, confirmed), runs, share(found, runs))
 		}
 	}
 	return x
@@ -404,7 +406,7 @@ func (t *Tally) confusion() Table {
 		counts := map[string]int{}
 		n := 0
 		for _, m := range t.Marks {
-			if m.Tool == "raftdiag" && m.Damage == "none" && m.Expect == p && develops(m) {
+			if m.Tool == "raftdiag" && m.Damage == "none" && m.Expect == p && isDevelopment(m) {
 				counts[m.Point]++
 				n++
 			}
@@ -429,8 +431,8 @@ func (t *Tally) messages() Table {
 	for _, d := range t.damages() {
 		var pairs, mine, right, clocks, covered int
 		for _, m := range t.Marks {
-			if m.Tool == "raftdiag" && m.Damage == d && develops(m) {
-				pairs, mine, right, clocks, covered = pairs+m.Pairs, mine+m.Mine, right+m.Paired, clocks+m.Clocks, covered+m.Covered
+			if m.Tool == "raftdiag" && m.Damage == d && isDevelopment(m) {
+				pairs, mine, right, clocks, covered = pairs+m.Pairs, mine+m.Reported, right+m.Paired, clocks+m.Clocks, covered+m.Covered
 			}
 		}
 		x.row(d, pairs, share(right, pairs), share(right, mine), clocks, share(covered, clocks))
@@ -447,13 +449,13 @@ func (t *Tally) evidence() Table {
 	var shares []float64
 	same := 0
 	for _, m := range t.Marks {
-		if m.Few == nil || !develops(m) {
+		if m.Evidence == nil || !isDevelopment(m) {
 			continue
 		}
-		if m.Few.Same {
+		if m.Evidence.Same {
 			same++
 		}
-		sizes, shares = append(sizes, m.Few.Lines), append(shares, float64(m.Few.Lines)/float64(max(m.Few.Of, 1)))
+		sizes, shares = append(sizes, m.Evidence.Lines), append(shares, float64(m.Evidence.Lines)/float64(max(m.Evidence.Of, 1)))
 	}
 	if n := len(sizes); n > 0 {
 		slices.Sort(sizes)
@@ -467,14 +469,14 @@ func (t *Tally) calibration() Table {
 	x := Table{Title: "Calibration",
 		Note: "How often a statement is true: a confirmed failure point, and the first suspect of an undecided run by its score. All damages.",
 		Head: []string{"said", "runs", "so"}}
-	type bin struct{ n, so int }
+	type bin struct{ n, correct int }
 	bins := map[string]*bin{}
 	order := []string{"confirmed", "suspect 0.8 to 1", "suspect 0.6 to 0.8", "suspect 0.4 to 0.6", "suspect 0.2 to 0.4", "suspect below 0.2"}
 	for _, k := range order {
 		bins[k] = &bin{}
 	}
 	for _, m := range t.Marks {
-		if m.Tool != "raftdiag" || !develops(m) {
+		if m.Tool != "raftdiag" || !isDevelopment(m) {
 			continue
 		}
 		switch {
@@ -482,19 +484,19 @@ func (t *Tally) calibration() Table {
 			b := bins["confirmed"]
 			b.n++
 			if m.Grade != Wrong {
-				b.so++
+				b.correct++
 			}
 		case m.First != "" && m.Expect != "":
 			b := bins[order[1+min(4, int((1-m.Score)*5))]]
 			b.n++
 			if m.Rank == 1 {
-				b.so++
+				b.correct++
 			}
 		}
 	}
 	for _, k := range order {
 		if b := bins[k]; b.n > 0 {
-			x.row(k, b.n, share(b.so, b.n))
+			x.row(k, b.n, share(b.correct, b.n))
 		}
 	}
 	return x
@@ -505,7 +507,7 @@ func (t *Tally) byCase() Table {
 		Head: []string{"case", "runs", "right", "near", "unknown", "missed", "wrong"}}
 	for _, name := range t.keys(func(m *Mark) string { return m.Case }) {
 		s := t.score(func(m *Mark) bool {
-			return m.Tool == "raftdiag" && m.Damage == "none" && m.Case == name && develops(m)
+			return m.Tool == "raftdiag" && m.Damage == "none" && m.Case == name && isDevelopment(m)
 		})
 		if s.N > 0 {
 			x.row(name, s.N, s.Right, s.Near, s.Unknown, s.Missed, s.Wrong)
@@ -514,19 +516,19 @@ func (t *Tally) byCase() Table {
 	return x
 }
 
-func (t *Tally) moot() Table {
+func (t *Tally) withoutImpact() Table {
 	x := Table{Title: "Faults without impact", Note: "By comparison with the same run without the fault; they are graded as healthy.",
 		Head: []string{"case", "runs", "without impact"}}
-	all, moot := 0, 0
+	all, withoutImpact := 0, 0
 	for _, n := range t.Faults {
 		all += n
 	}
-	for _, name := range slices.Sorted(maps.Keys(t.Moot)) {
-		moot += t.Moot[name]
-		x.row(name, t.Faults[name], share(t.Moot[name], t.Faults[name]))
+	for _, name := range slices.Sorted(maps.Keys(t.NoImpact)) {
+		withoutImpact += t.NoImpact[name]
+		x.row(name, t.Faults[name], share(t.NoImpact[name], t.Faults[name]))
 	}
 	if all > 0 {
-		x.row("all", all, share(moot, all))
+		x.row("all", all, share(withoutImpact, all))
 	}
 	return x
 }

@@ -13,78 +13,78 @@ import (
 // kinds of lines and fields that it never prints, rather than lines that got
 // lost.
 type thin struct {
-	beats     bool     // heartbeats are printed
-	proposals bool     // what clients want, and get
-	extract   bool     // the numbers of each Ready
-	handover  bool     // messages that go to the transport
-	own       bool     // the leader's own row among its peers'
-	leaders   bool     // only a leader prints what it sends
-	errors    bool     // states, and what is a warning or an error
-	silent    []string // kinds that it does not print, with their rows
-	short     raftdiag.Field
+	heartbeats    bool     // heartbeats are printed
+	proposals     bool     // what clients want, and get
+	ready         bool     // the numbers of each Ready
+	handover      bool     // messages that go to the transport
+	ownProgress   bool     // the leader's own row among its peers'
+	leaderOnly    bool     // only a leader prints what it sends
+	errorsOnly    bool     // states, and what is a warning or an error
+	omittedKinds  []string // kinds that it does not print, with their rows
+	omittedFields raftdiag.Field
 }
 
 func drawThin(rng *rand.Rand) thin {
 	t := thin{
-		beats:     rng.IntN(4) > 0,
-		proposals: rng.IntN(3) > 0,
-		extract:   rng.IntN(2) == 0,
-		handover:  rng.IntN(3) == 0,
-		own:       rng.IntN(2) == 0,
-		leaders:   rng.IntN(6) == 0,
-		errors:    rng.IntN(10) == 0,
+		heartbeats:  rng.IntN(4) > 0,
+		proposals:   rng.IntN(3) > 0,
+		ready:       rng.IntN(2) == 0,
+		handover:    rng.IntN(3) == 0,
+		ownProgress: rng.IntN(2) == 0,
+		leaderOnly:  rng.IntN(6) == 0,
+		errorsOnly:  rng.IntN(10) == 0,
 	}
 	if rng.IntN(4) == 0 {
-		t.silent = pick(rng, []string{"progress"}, []string{"sent"}, []string{"received"}, []string{"state"}, []string{"log"}, []string{"committed", "entry"})
+		t.omittedKinds = pick(rng, []string{"progress"}, []string{"sent"}, []string{"received"}, []string{"state"}, []string{"log"}, []string{"committed", "entry"})
 	}
 	if rng.IntN(4) == 0 {
-		t.short = pick(rng, raftdiag.HasLogTerm, raftdiag.HasCommit, raftdiag.HasLogTerm|raftdiag.HasCommit)
+		t.omittedFields = pick(rng, raftdiag.HasLogTerm, raftdiag.HasCommit, raftdiag.HasLogTerm|raftdiag.HasCommit)
 	}
 	return t
 }
 
 // thinned leaves out what such an application does not print.
-func thinned(rng *rand.Rand, _ *Run, said []Word) []Word {
+func thinned(rng *rand.Rand, _ *Run, events []NodeEvent) []NodeEvent {
 	t := drawThin(rng)
 	roles := map[string]raftdiag.Role{} // by node and group
-	said = slices.DeleteFunc(said, func(w Word) bool {
+	events = slices.DeleteFunc(events, func(w NodeEvent) bool {
 		key := raftdiag.NodeID(w.Node).String() + " " + w.Group
 		if w.Kind == raftdiag.State {
 			roles[key] = w.Role
 		}
 		return !t.prints(&w.Event, roles[key])
 	})
-	for i := range said {
-		switch said[i].Kind {
+	for i := range events {
+		switch events[i].Kind {
 		case raftdiag.Sent, raftdiag.Received, raftdiag.HandedOver:
-			said[i].Set &^= t.short
+			events[i].Set &^= t.omittedFields
 		}
 	}
-	return said
+	return events
 }
 
 // prints reports whether there is a line for the event, of a node in the role.
 func (t *thin) prints(e *raftdiag.Event, role raftdiag.Role) bool {
-	if slices.Contains(t.silent, e.Kind.String()) || t.errors && e.Kind != raftdiag.State && !trouble(e.Kind) {
+	if slices.Contains(t.omittedKinds, e.Kind.String()) || t.errorsOnly && e.Kind != raftdiag.State && !survivesLevelFilter(e.Kind) {
 		return false
 	}
 	switch e.Kind {
 	case raftdiag.Sent, raftdiag.Received, raftdiag.HandedOver:
-		return (t.beats || e.Type != raftdiag.MsgHeartbeat && e.Type != raftdiag.MsgHeartbeatResp) &&
-			(t.handover || e.Kind != raftdiag.HandedOver) && (!t.leaders || e.Kind == raftdiag.Received || role == raftdiag.Leader)
+		return (t.heartbeats || e.Type != raftdiag.MsgHeartbeat && e.Type != raftdiag.MsgHeartbeatResp) &&
+			(t.handover || e.Kind != raftdiag.HandedOver) && (!t.leaderOnly || e.Kind == raftdiag.Received || role == raftdiag.Leader)
 	case raftdiag.Proposing, raftdiag.Proposed, raftdiag.Waiting, raftdiag.Replied, raftdiag.ProposalDropped, raftdiag.ProposalTimedOut:
 		return t.proposals
 	case raftdiag.Ready:
-		return t.extract
+		return t.ready
 	case raftdiag.ProgressRow:
-		return t.own || e.Peer != e.Node
+		return t.ownProgress || e.Peer != e.Node
 	}
 	return true
 }
 
 // rare draws what is rare about an application's prefixes and layouts, and that
 // its stamps are coarse.
-func rare(rng *rand.Rand, l Look) Look {
+func unusualStyle(rng *rand.Rand, l Style) Style {
 	if l.Voice == "text" && rng.IntN(6) == 0 {
 		l.Prefix = "doc"
 	}

@@ -34,13 +34,13 @@ func (r *Run) refutes(point string) string {
 				return ""
 			}
 		}
-		if r.standsStill() {
+		if r.ignoredForwardedProposal() {
 			return ""
 		}
 		return "no append was withheld"
 	case "no-delivery":
 		for _, m := range o.Messages {
-			if !carries(m.Type) {
+			if !isReplication(m.Type) {
 				continue
 			}
 			if m.Fate == cluster.LostOnWay || m.Fate == cluster.Refused {
@@ -86,7 +86,7 @@ func (r *Run) refutes(point string) string {
 	return ""
 }
 
-func carries(t raftpb.MessageType) bool {
+func isReplication(t raftpb.MessageType) bool {
 	return t == raftpb.MsgApp || t == raftpb.MsgAppResp || t == raftpb.MsgSnap
 }
 
@@ -98,15 +98,15 @@ func (r *Run) election() time.Duration {
 // no answer to that leader was made, in its term, for an election timeout. What
 // a node says in a later term passes no gate: it deposes the leader.
 func (r *Run) unanswered() bool {
-	type way struct {
+	type channel struct {
 		from, to uint64
 		group    string
 		term     uint64
 	}
-	answers := map[way][]time.Time{}
+	answers := map[channel][]time.Time{}
 	for _, m := range r.Truth.Messages {
 		if m.Type == raftpb.MsgAppResp {
-			w := way{m.From, m.To, m.Group, m.Term}
+			w := channel{m.From, m.To, m.Group, m.Term}
 			answers[w] = append(answers[w], m.Made)
 		}
 	}
@@ -119,7 +119,7 @@ func (r *Run) unanswered() bool {
 			continue
 		}
 		answered := false
-		for _, t := range answers[way{m.To, m.From, m.Group, m.Term}] {
+		for _, t := range answers[channel{m.To, m.From, m.Group, m.Term}] {
 			if !t.Before(at) && t.Before(at.Add(r.election())) {
 				answered = true
 				break
@@ -132,9 +132,9 @@ func (r *Run) unanswered() bool {
 	return false
 }
 
-// standsStill reports whether a node got a proposal that was forwarded to it and
+// ignoredForwardedProposal reports whether a node got a proposal that was forwarded to it and
 // made nothing for an election timeout: then no append was ever made of it.
-func (r *Run) standsStill() bool {
+func (r *Run) ignoredForwardedProposal() bool {
 	type replica struct {
 		node  uint64
 		group string
@@ -201,36 +201,36 @@ func (r *Run) leaderless() time.Duration {
 
 // pairs counts which pairs are right.
 func (r *Run) pairs(m *Mark, files []File, found []Pair) {
-	type place struct {
+	type lineID struct {
 		node uint64
 		line int
 	}
 	at := map[string][]Line{}
-	kept := map[place]bool{}
+	kept := map[lineID]bool{}
 	for _, f := range files {
 		at[f.Name] = f.Lines
 		for _, l := range f.Lines {
-			kept[place{l.Node, l.Number}] = true
+			kept[lineID{l.Node, l.Number}] = true
 		}
 	}
-	type pair struct{ a, b place }
+	type pair struct{ a, b lineID }
 	truth := map[pair]bool{}
 	for _, msg := range r.Truth.Messages {
 		for _, a := range msg.Arrivals {
-			p := pair{place{msg.From, msg.Line}, place{msg.To, a.Line}}
+			p := pair{lineID{msg.From, msg.Line}, lineID{msg.To, a.Line}}
 			if kept[p.a] && kept[p.b] && msg.Line > 0 && a.Line > 0 {
 				truth[p] = true
 				break // the first arrival is its pair; the others are copies
 			}
 		}
 	}
-	resolve := func(p raftdiag.Position) place {
+	resolve := func(p raftdiag.Position) lineID {
 		lines := at[p.Source]
 		if p.Line < 1 || int(p.Line) > len(lines) {
-			return place{}
+			return lineID{}
 		}
 		l := lines[p.Line-1]
-		return place{l.Node, l.Number}
+		return lineID{l.Node, l.Number}
 	}
 	m.Pairs = len(truth)
 	seen := map[pair]bool{}
@@ -240,7 +240,7 @@ func (r *Run) pairs(m *Mark, files []File, found []Pair) {
 			continue
 		}
 		seen[p] = true
-		m.Mine++
+		m.Reported++
 		if truth[p] {
 			m.Paired++
 		}
@@ -272,7 +272,7 @@ func (r *Run) clocks(m *Mark, report *raftdiag.Report) {
 			// Drift within the run widens what is true.
 			first := clock(to, r.Truth.Start).Sub(clock(from, r.Truth.Start)).Nanoseconds()
 			last := clock(to, r.Truth.End).Sub(clock(from, r.Truth.End)).Nanoseconds()
-			slack := max(ahead, first, last) - min(ahead, first, last) + r.Look.Grain.Nanoseconds()
+			slack := max(ahead, first, last) - min(ahead, first, last) + r.Style.Grain.Nanoseconds()
 			ahead += (skew[to] - skew[from]).Nanoseconds()
 			m.Clocks++
 			if *c.Low-slack <= ahead && ahead <= *c.High+slack {

@@ -16,20 +16,20 @@ import (
 // and have their names.
 func VoiceDamages() []Damage {
 	return []Damage{
-		{Name: cluster.Transport.String(), Doc: "each message where it is sent and received, and the errors there; no Ready loop and no progress", Part: true, voice: (*Run).printTransport},
+		{Name: cluster.Transport.String(), Doc: "each message where it is sent and received, and the errors there; no Ready loop and no progress", IsLossy: true, voice: (*Run).printTransport},
 		{Name: cluster.Mixed.String(), Doc: "the Ready loop with the lines of the library's logger, start lines included", voice: (*Run).printMixed},
 	}
 }
 
 // printTransport prints the transport's lines through one of the common Go loggers.
-func (r *Run) printTransport(rng *rand.Rand) (*Look, []Line) {
-	look := r.Look
-	look.Layout = pick(rng, "files", "files", "files", "compose", "pods")
+func (r *Run) printTransport(rng *rand.Rand) (*Style, []Line) {
+	style := r.Style
+	style.Layout = pick(rng, "files", "files", "files", "compose", "pods")
 	forms := []string{"zap", "console", "logrus", "slog"}
 	if len(r.Config.Names) == 1 { // the standard logger has no field for the group
 		forms = append(forms, "log", "log", "log", "log")
 	}
-	p := &libraryPrinter{run: r, look: libraryLook{form: pick(rng, forms...), group: "group"}}
+	p := &libraryPrinter{run: r, style: libraryStyle{form: pick(rng, forms...), group: "group"}}
 	for _, h := range r.Transport {
 		kind := raftdiag.NoKind
 		if strings.HasPrefix(h.Text, "send ") {
@@ -43,21 +43,21 @@ func (r *Run) printTransport(rng *rand.Rand) (*Look, []Line) {
 			lines = append(lines, Line{Node: l.Node, Kind: l.Kind, Text: text})
 		}
 	}
-	return &look, lines
+	return &style, lines
 }
 
 // printMixed prints the Ready loop, and between its lines those of the library:
 // as go.etcd.io/raft wrote them, or in the words of raft-rs.
-func (r *Run) printMixed(rng *rand.Rand) (*Look, []Line) {
-	look := r.Look
-	look.Voice = "text"
-	if look.Layout == "merged" {
-		look.Layout = "files" // nothing would say who wrote a line
+func (r *Run) printMixed(rng *rand.Rand) (*Style, []Line) {
+	style := r.Style
+	style.Voice = "text"
+	if style.Layout == "merged" {
+		style.Layout = "files" // nothing would say who wrote a line
 	}
 	isRust, hasDebug := rng.IntN(2) == 0, rng.IntN(3) == 0
-	loop, heard := look.Print(r.Said), r.Heard
+	loop, heard := style.Print(r.Events), r.Library
 	var lines []Line
-	for i := 0; i <= len(r.Said); i++ {
+	for i := 0; i <= len(r.Events); i++ {
 		for ; len(heard) > 0 && heard[0].After <= i; heard = heard[1:] {
 			h := heard[0]
 			text, target, group := h.Text, "raft", "group="+h.Group+" %s"
@@ -70,13 +70,13 @@ func (r *Run) printMixed(rng *rand.Rand) (*Look, []Line) {
 			if len(r.Config.Names) > 1 {
 				text = fmt.Sprintf(group, text)
 			}
-			lines = append(lines, Line{Node: h.Node, Text: look.wrap(h.Node, h.Time, h.Level.String(), target, text)})
+			lines = append(lines, Line{Node: h.Node, Text: style.wrap(h.Node, h.Time, h.Level.String(), target, text)})
 		}
-		for ; len(loop) > 0 && loop[0].Event == &r.Said[i].Event; loop = loop[1:] {
+		for ; len(loop) > 0 && loop[0].Event == &r.Events[i].Event; loop = loop[1:] {
 			lines = append(lines, loop[0])
 		}
 	}
-	return &look, lines
+	return &style, lines
 }
 
 // rustLines pairs lines of go.etcd.io/raft with those that raft-rs prints at the

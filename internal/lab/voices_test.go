@@ -64,13 +64,13 @@ func TestScoreVoice(t *testing.T) {
 		{Case: "drop-requests", Expect: "no-delivery", Grade: Near},
 		{Case: "drop-requests", Expect: "no-delivery", Grade: Wrong, Points: []string{"no-delivery", "no-leader"}},
 		{Case: "slow-apply", Expect: "apply-stalled", Grade: Unknown},
-		{Case: "healthy", Calm: true, Grade: Wrong},
-		{Case: "healthy", Calm: true, Verdict: "undecided"},
+		{Case: "healthy", ExpectHealthy: true, Grade: Wrong},
+		{Case: "healthy", ExpectHealthy: true, Verdict: "undecided"},
 	}}
 	for _, m := range tally.Marks {
 		m.Tool, m.Damage = "raftdiag", "transport"
 	}
-	want := VoiceScore{Shown: 3, Right: 1, Others: 1, Wrong: 1, Calm: 2, FalseAlarms: 1, Undecided: 1}
+	want := VoiceScore{Shown: 3, Right: 1, Others: 1, Wrong: 1, Healthy: 2, FalseAlarms: 1, Undecided: 1}
 	if got := tally.ScoreVoice(cluster.Transport); got != want {
 		t.Errorf("got %+v, want %+v", got, want)
 	}

@@ -14,7 +14,7 @@ type VoiceScore struct {
 	Right       int // of those, the runs in which it was confirmed
 	Others      int // runs with an impact and no such point
 	Wrong       int // runs with an impact in which something false was confirmed
-	Calm        int // runs that are healthy, harmless or without impact
+	Healthy     int // runs that are healthy, harmless or without impact
 	FalseAlarms int // of the calm runs
 	Undecided   int // of the calm runs
 }
@@ -28,11 +28,11 @@ func (t *Tally) ScoreVoice(v cluster.Voice) VoiceScore {
 		}
 	}
 	for _, m := range t.Marks {
-		if m.Tool != "raftdiag" || m.Damage != v.String() || !develops(m) {
+		if m.Tool != "raftdiag" || m.Damage != v.String() || !isDevelopment(m) {
 			continue
 		}
-		if m.Calm {
-			s.Calm++
+		if m.ExpectHealthy {
+			s.Healthy++
 			count(&s.FalseAlarms, m.Grade == Wrong)
 			count(&s.Undecided, m.Verdict == string(raftdiag.Undecided))
 			continue
@@ -65,7 +65,7 @@ func (t *Tally) voices() Table {
 			"wrong confirmed", "healthy runs", "false alarms", "healthy and undecided"}}
 	for _, v := range gradedVoices {
 		if s := t.ScoreVoice(v); s != (VoiceScore{}) {
-			x.row(v, s.Shown, share(s.Right, s.Shown), s.Others, s.Wrong, s.Calm, s.FalseAlarms, s.Undecided)
+			x.row(v, s.Shown, share(s.Right, s.Shown), s.Others, s.Wrong, s.Healthy, s.FalseAlarms, s.Undecided)
 		}
 	}
 	return x
