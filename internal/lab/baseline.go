@@ -3,6 +3,7 @@ package lab
 import (
 	"cmp"
 	"fmt"
+	"maps"
 	"math/rand/v2"
 	"slices"
 	"strings"
@@ -10,14 +11,14 @@ import (
 	"github.com/raftdiag/raftdiag"
 )
 
-// A Baseline is a simple way to a diagnosis, to which raftdiag is compared.
+// A Baseline is a naive diagnosis method that raftdiag is compared with.
 type Baseline struct {
 	Name string
 	Doc  string
 	Ask  func(r *Run, files []File, rng *rand.Rand) *raftdiag.Report
 }
 
-// Baselines lists them.
+// Baselines returns all baselines.
 func Baselines() []Baseline {
 	return []Baseline{
 		{"grep", "counts lines with known messages; the most frequent one determines the failure point",
@@ -31,14 +32,14 @@ func Baselines() []Baseline {
 	}
 }
 
-// Compare judges a baseline's guess as raftdiag's would be.
+// Compare grades a baseline's guess by the same rules as raftdiag's diagnosis.
 func (r *Run) Compare(b Baseline, files []File, d Damage) *Mark {
 	m := &Mark{Tool: b.Name, Case: r.Case.Name, Seed: r.Seed, Damage: d.Name, Voice: r.Style.Voice, Impact: r.Impact}
 	r.fill(m, d, Diagnosis{Report: b.Ask(r, files, source(r.Seed, b.Name+" "+r.Case.Name))})
 	return m
 }
 
-// A known message, and what it is said to mean.
+// A known message maps a substring to the diagnosis that the grep baseline gives for it.
 type known struct{ words, point, cause string }
 
 var knownMessages = []known{
@@ -108,7 +109,7 @@ func grep(files []File) *raftdiag.Report {
 	return r
 }
 
-// merge looks at the first entry that does not commit, in the order of stamps.
+// merge sorts all events by timestamp and examines the first entry that does not commit.
 func merge(files []File) *raftdiag.Report {
 	var events []*raftdiag.Event
 	for _, f := range files {
@@ -123,12 +124,7 @@ func merge(files []File) *raftdiag.Report {
 	for _, e := range events {
 		groups[e.Group] = append(groups[e.Group], e)
 	}
-	names := make([]string, 0, len(groups))
-	for g := range groups {
-		names = append(names, g)
-	}
-	slices.Sort(names)
-	for _, g := range names {
+	for _, g := range slices.Sorted(maps.Keys(groups)) {
 		if p := firstMissing(groups[g]); p != "" {
 			return guess(p)
 		}
@@ -204,8 +200,7 @@ func firstMissing(events []*raftdiag.Event) string {
 	return "no-commit-advance"
 }
 
-// guess is a report that confirms the first point and suspects the others, or
-// one that finds nothing.
+// guess returns a report that confirms point and suspects the others. If point is empty, the report is healthy.
 func guess(point string, others ...string) *raftdiag.Report {
 	verdict := raftdiag.Healthy
 	g := raftdiag.Group{}
@@ -222,5 +217,5 @@ func guess(point string, others ...string) *raftdiag.Report {
 	return &raftdiag.Report{Verdict: &verdict, Groups: []raftdiag.Group{g}}
 }
 
-// String names the baseline and what it does.
+// String returns the baseline's name and description.
 func (b Baseline) String() string { return fmt.Sprintf("%s: %s", b.Name, b.Doc) }

@@ -15,15 +15,14 @@ import (
 	"go.etcd.io/raft/v3"
 )
 
-// A Damage is what happens to logs on their way to the reader.
+// A Damage is a way in which logs are degraded or reformatted before they are analyzed.
 type Damage struct {
 	Name string
 	Doc  string
-	// IsLossy says that facts are missing: then unknown is as right as the fault.
+	// IsLossy is set if information is lost, so that an undecided diagnosis is acceptable.
 	IsLossy bool
 
-	// library says that the nodes print what their Raft library prints, and
-	// hardly more.
+	// library restricts the logs to the Raft library's own lines and a few from the application.
 	library bool
 	own     *ownStyle // the nodes print in this style
 	// voice, if set, prints the run in another voice of the cluster.
@@ -33,18 +32,17 @@ type Damage struct {
 	events func(rng *rand.Rand, r *Run, events []NodeEvent) []NodeEvent
 	lines  func(rng *rand.Rand, r *Run, lines []Line) []Line
 	files  func(rng *rand.Rand, r *Run, files []File) []File
-	end    string // of lines
+	end    string // line terminator
 }
 
-// Damages lists them; the first is none.
+// Damages returns all damages. The first is "none".
 func Damages() []Damage {
 	list := []Damage{
 		{Name: "none", Doc: "the logs of all nodes as they were written"},
 		{Name: "no-leader-log", Doc: "the log of the node that was the leader when the fault started is missing",
-			IsLossy: true, lines: without(func(*rand.Rand, *Run) string { return "leader" })},
-		{Name: "no-follower-log", Doc: "the log of one other node is missing",
-			IsLossy: true, lines: without(func(*rand.Rand, *Run) string { return "follower" })},
-		{Name: "one-log", Doc: "only one node's log is available", IsLossy: true, lines: without(func(*rand.Rand, *Run) string { return "others" })},
+			IsLossy: true, lines: without("leader")},
+		{Name: "no-follower-log", Doc: "the log of one other node is missing", IsLossy: true, lines: without("follower")},
+		{Name: "one-log", Doc: "only one node's log is available", IsLossy: true, lines: without("others")},
 		{Name: "kind", Doc: "all lines of one kind of one node are missing", IsLossy: true, lines: withoutKind(false)},
 		{Name: "kind-all", Doc: "no node prints one kind of line", IsLossy: true, lines: withoutKind(true)},
 		{Name: "level", Doc: "only warnings and errors are kept", IsLossy: true, lines: func(_ *rand.Rand, _ *Run, lines []Line) []Line {
@@ -144,7 +142,7 @@ func (r *Run) Logs(d Damage) []File {
 		if strings.HasSuffix(files[i].Name, ".gz") {
 			var b bytes.Buffer
 			z := gzip.NewWriter(&b)
-			_, _ = z.Write(files[i].Data) // a buffer takes everything
+			_, _ = z.Write(files[i].Data) // writing to a buffer cannot fail
 			_ = z.Close()
 			files[i].Data = b.Bytes()
 		}
@@ -152,7 +150,7 @@ func (r *Run) Logs(d Damage) []File {
 	return files
 }
 
-// leader is the node that led as the fault struck, or first of all.
+// leader returns the leader at the time of the fault, falling back to the first leader.
 func (r *Run) leader() uint64 {
 	for _, f := range r.Truth.Faults {
 		for _, s := range f.Then {
@@ -169,8 +167,8 @@ func (r *Run) leader() uint64 {
 	return r.Config.IDs[0]
 }
 
-// without takes logs away: the leader's, another one's, or all but one.
-func without(which func(*rand.Rand, *Run) string) func(*rand.Rand, *Run, []Line) []Line {
+// without removes logs: that of the "leader", that of one "follower", or those of all "others" but a random node.
+func without(which string) func(*rand.Rand, *Run, []Line) []Line {
 	return func(rng *rand.Rand, r *Run, lines []Line) []Line {
 		lead := r.leader()
 		var others []uint64
@@ -180,7 +178,7 @@ func without(which func(*rand.Rand, *Run) string) func(*rand.Rand, *Run, []Line)
 			}
 		}
 		gone := map[uint64]bool{}
-		switch which(rng, r) {
+		switch which {
 		case "leader":
 			gone[lead] = true
 		case "follower":
@@ -197,7 +195,7 @@ func without(which func(*rand.Rand, *Run) string) func(*rand.Rand, *Run, []Line)
 	}
 }
 
-// kindOf is what kind of line it is: for messages, of which type.
+// kindOf returns the kind of a line, including the type of a message.
 func kindOf(l Line) string {
 	switch l.Kind {
 	case raftdiag.Sent, raftdiag.HandedOver, raftdiag.SendFailed, raftdiag.Received, raftdiag.StepFailed:
@@ -223,7 +221,7 @@ func withoutKind(all bool) func(*rand.Rand, *Run, []Line) []Line {
 	}
 }
 
-// trouble reports whether applications print the kind as a warning or an error.
+// survivesLevelFilter reports whether applications still log the kind at the warning level.
 func survivesLevelFilter(k raftdiag.Kind) bool {
 	switch k {
 	case raftdiag.SendFailed, raftdiag.StepFailed, raftdiag.StorageFailed, raftdiag.ApplyFailed, raftdiag.Panicked,
@@ -233,7 +231,7 @@ func survivesLevelFilter(k raftdiag.Kind) bool {
 	return false
 }
 
-// of lists the places of a node's lines.
+// indexesOf returns the indexes of a node's lines.
 func indexesOf(lines []Line, node uint64) (list []int) {
 	for i, l := range lines {
 		if l.Node == node {
@@ -243,7 +241,6 @@ func indexesOf(lines []Line, node uint64) (list []int) {
 	return list
 }
 
-// strike takes out the lines at the places.
 func deleteLines(lines []Line, indexes []int) []Line {
 	gone := make(map[int]bool, len(indexes))
 	for _, i := range indexes {
@@ -285,8 +282,7 @@ func twice(rng *rand.Rand, _ *Run, lines []Line) []Line {
 	return out
 }
 
-// oneStream lays all lines into one file in which something names who wrote
-// each.
+// oneStream switches to a single-file layout in which each line identifies its node.
 func oneStream(rng *rand.Rand, l Style) Style {
 	if l.Layout == "files" {
 		l.Layout = pick(rng, "compose", "pods")
@@ -294,11 +290,10 @@ func oneStream(rng *rand.Rand, l Style) Style {
 	return l
 }
 
-// shuffled brings the lines in as a collector does. It reads a piece of one
-// node's log, then of another's, and is now and then late with one: each
-// node's lines stay in order, and the nodes' among each other do not.
+// shuffled interleaves the lines like a collector that reads each node's log in batches, with varying delays. The order is
+// preserved within a node, but not across nodes.
 func shuffled(rng *rand.Rand, r *Run, lines []Line) []Line {
-	reach := int(between(rng, 4, 400)) // lines by which a piece may be late
+	reach := int(between(rng, 4, 400)) // maximum delay of a batch, in lines
 	due := make([]int, len(lines))
 	for _, id := range r.Config.IDs {
 		late, left := 0, 0
@@ -317,9 +312,8 @@ func shuffled(rng *rand.Rand, r *Run, lines []Line) []Line {
 	return byDue(lines, due)
 }
 
-// swapped lets lines of one node change places within a few of its lines, if
-// they are of one moment: a store that sorts by stamps of milliseconds does not
-// keep the order of those that are equal.
+// swapped reorders up to four lines that a node logged within one millisecond, like a log store that sorts unstably by
+// millisecond timestamps.
 func swapped(rng *rand.Rand, r *Run, lines []Line) []Line {
 	due := make([]int, len(lines))
 	for _, id := range r.Config.IDs {
@@ -359,7 +353,7 @@ func byDue(lines []Line, due []int) []Line {
 	return out
 }
 
-// warp bends each node's time: it stays strictly increasing.
+// warp distorts each node's clock, keeping it strictly increasing.
 func warp(rng *rand.Rand, r *Run, events []NodeEvent) []NodeEvent {
 	type distortion struct {
 		offset time.Duration

@@ -1,19 +1,13 @@
-// Package lab makes runs of the reference cluster whose diagnosis is known, and
-// grades diagnoses.
+// Package lab simulates runs of the reference cluster with known faults, and grades diagnoses of them.
 //
 //	seed, case -> Plan -> Run (events, truth) -> Damage -> files -> diagnosis -> Mark -> Tally
 //
-// A [Plan] is drawn from a seed: how many nodes and groups, which timers,
-// latencies, clocks and election settings, what the lines look like and how
-// the files are laid out. Its [Case] says what goes wrong, or what only looks
-// as if it did. The run is deterministic, and so is everything that is made of
-// it; it carries the truth: the fate of every message and proposal, the states
-// that each replica came to, and whether the fault had an impact, by comparison
-// with its twin, the same run without the fault.
+// A seed determines a [Plan]: the number of nodes and groups, the timers, latencies, clocks and election settings, the log
+// format and the file layout. The plan's case is a fault or a harmless look-alike. A [Run] and everything derived from it
+// are deterministic. It carries the ground truth: the outcome of every message and proposal, each replica's states, and the
+// fault's impact relative to a control run without it.
 //
-// raftdiag grade runs it over seeds, cases and damages; raftdiag cluster
-// --virtual writes one such run with its truth.
+// raftdiag grade iterates over seeds, cases and damages; raftdiag cluster --virtual writes one run with its ground truth.
 //
-// The package knows nothing of the parser or the judges. It is given reports
-// and holds them against the truth.
+// The package is independent of the parser and the judges. It only compares their reports with the ground truth.
 package lab

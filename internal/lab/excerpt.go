@@ -7,9 +7,8 @@ import (
 	"github.com/raftdiag/raftdiag"
 )
 
-// Excerpts are some lines of the run in every voice and behind every prefix,
-// what fuzzing starts from: of each kind and type of what is said the first two
-// lines, a dozen to an excerpt.
+// Excerpts returns a seed corpus for fuzzing, covering every voice and prefix. Each excerpt has up to a dozen events, taken
+// from the first two of each kind and message type.
 func (r *Run) Excerpts() (list [][]byte) {
 	few := r.few(2)
 	var looks []Style
@@ -36,8 +35,7 @@ func (r *Run) Excerpts() (list [][]byte) {
 	return list
 }
 
-// Few are the words of each kind and type that are said first on any node, as
-// raftdiag's own events, one to a line.
+// Few returns the first few events of each kind, message type and role, as JSON lines.
 func (r *Run) Few(each int) []byte {
 	var b bytes.Buffer
 	for _, w := range r.few(each) {

@@ -1,6 +1,7 @@
 package lab
 
 import (
+	"cmp"
 	"fmt"
 	"regexp"
 	"slices"
@@ -10,42 +11,42 @@ import (
 	"github.com/raftdiag/raftdiag/cluster"
 )
 
-// A Diagnosis is what raftdiag said about files, and which messages it paired.
+// A Diagnosis is raftdiag's result for a set of files.
 type Diagnosis struct {
 	Report   *raftdiag.Report
-	Crash    string // what stopped it without a report
-	Paired   bool   // Pairs were asked for
+	Crash    string // the panic that prevented a report
+	Paired   bool   // Pairs was computed
 	Pairs    []Pair
-	Evidence *Evidence // lines that give the same verdict alone, if they were asked for
-	// Alike tells whether no log can tell one cause from another, where the
-	// fault healed or not. Nil: any two can be told apart.
+	Evidence *Evidence // nil unless minimisation was requested
+	// Alike reports whether two causes are indistinguishable in logs, given whether the fault healed. If it is nil, all
+	// causes are distinguishable.
 	Alike func(a, b string, healed bool) bool
 }
 
-// A Few is how few lines were found to give the verdict of all.
+// Evidence is the size of the minimised evidence for a verdict.
 type Evidence struct {
 	Lines int  `json:"lines"`
 	Of    int  `json:"of"`
-	Same  bool `json:"same"` // alone they do give it
+	Same  bool `json:"same"` // these lines alone reproduce the verdict
 }
 
-// A Pair is a send and its receive, as places in files.
+// A Pair holds the positions of a send and its receive.
 type Pair struct{ Send, Receive raftdiag.Position }
 
-// A Grade is what a diagnosis is worth.
+// A Grade rates a diagnosis against the ground truth.
 type Grade int
 
 // The grades.
 const (
-	Right   Grade = iota // the failure point and a right cause first, or quiet where nothing was wrong
-	Near                 // the right failure point, another cause first
-	Unknown              // undecided, or a fault whose point is not named
-	Missed               // nothing was seen
-	Wrong                // something was confirmed that is not so
+	Right   Grade = iota // correct failure point and top cause, or no alarm in a healthy run
+	Near                 // correct failure point, but another cause ranks first
+	Unknown              // undecided, or a fault without a failure point
+	Missed               // the fault went unnoticed
+	Wrong                // something false was confirmed
 	grades
 )
 
-// String is the grade in a word.
+// String returns the grade's name.
 func (g Grade) String() string { return [...]string{"right", "near", "unknown", "missed", "wrong"}[g] }
 
 // A Mark is one graded diagnosis.
@@ -57,33 +58,33 @@ type Mark struct {
 	Plan          string   `json:"plan"`
 	Voice         string   `json:"voice"`
 	Impact        Impact   `json:"-"`
-	ExpectHealthy bool     `json:"calm"` // graded as healthy
+	ExpectHealthy bool     `json:"calm"` // the case is harmless, or its fault had no impact
 	Grade         Grade    `json:"-"`
 	GradeName     string   `json:"grade"`
 	Effect        string   `json:"impact"`
-	CauseOK       bool     `json:"cause_ok"` // a right cause within the first three, or none is asked for
-	AlikeOK       bool     `json:"alike_ok"` // the same, up to the published classes of causes that no log can tell apart
+	CauseOK       bool     `json:"cause_ok"` // a correct cause is in the top three, or none is required
+	AlikeOK       bool     `json:"alike_ok"` // like CauseOK, but also accepts indistinguishable causes
 	Why           string   `json:"why"`
 	Verdict       string   `json:"verdict"`
-	Expect        string   `json:"expect"`   // the failure point of the case; empty where nothing is wrong
+	Expect        string   `json:"expect"`   // the case's failure point; empty if ExpectHealthy
 	Point         string   `json:"point"`    // the first failure point that is confirmed
-	Points        []string `json:"points"`   // all that are
+	Points        []string `json:"points"`   // all confirmed failure points
 	First         string   `json:"first"`    // the first suspect
-	Rank          int      `json:"rank"`     // of the right point among the suspects; 0: not among the first three
-	Cause         int      `json:"cause"`    // rank of a right cause; 0: not among the first three
-	Alike         int      `json:"alike"`    // rank of the first cause that no log can tell from a right one; 0: not among the first three
+	Rank          int      `json:"rank"`     // of the correct point among the suspects; 0 if not in the top three
+	Cause         int      `json:"cause"`    // likewise for a correct cause
+	Alike         int      `json:"alike"`    // likewise for a cause indistinguishable from the correct one
 	Named         string   `json:"named"`    // the first cause
 	Certain       bool     `json:"certain"`  // something was confirmed
-	Ask           bool     `json:"ask"`      // it says what would decide
-	AskLog        bool     `json:"ask_log"`  // and that is a log
-	AskMissing    bool     `json:"ask_gone"` // which is one that is missing
+	Ask           bool     `json:"ask"`      // the report asks for more evidence
+	AskLog        bool     `json:"ask_log"`  // it asks for a log
+	AskMissing    bool     `json:"ask_gone"` // it asks for a log that is in fact missing
 	MissingLogs   int      `json:"gone"`     // nodes whose logs are missing
-	NamesMissing  bool     `json:"lacks"`    // the report says that it has no log of one of them
+	NamesMissing  bool     `json:"lacks"`    // the report lists one of those nodes as having no log
 
-	Paired   int       `json:"paired"`  // pairs that are right
-	Pairs    int       `json:"pairs"`   // that there are
-	Reported int       `json:"mine"`    // that were found
-	Covered  int       `json:"covered"` // clock intervals that hold the truth
+	Paired   int       `json:"paired"`  // correctly matched send/receive pairs
+	Pairs    int       `json:"pairs"`   // true pairs
+	Reported int       `json:"mine"`    // pairs that raftdiag matched
+	Covered  int       `json:"covered"` // clock intervals that contain the true offset
 	Clocks   int       `json:"clocks"`
 	Score    float64   `json:"score"` // of the first suspect
 	Evidence *Evidence `json:"few,omitempty"`
@@ -91,8 +92,7 @@ type Mark struct {
 
 var quietVerdicts = []raftdiag.RunVerdict{raftdiag.Healthy, raftdiag.Degraded}
 
-// Judge holds a diagnosis against the run. With part, facts are missing from
-// the logs, and an honest unknown is right.
+// Judge grades a diagnosis of files, which are the run's logs under damage d.
 func (r *Run) Judge(files []File, d Damage, got Diagnosis) *Mark {
 	m := &Mark{Tool: "raftdiag", Case: r.Case.Name, Seed: r.Seed, Damage: d.Name, Voice: r.Style.Voice, Impact: r.Impact}
 	r.handover = slices.ContainsFunc(files, func(f File) bool {
@@ -108,7 +108,7 @@ func (r *Run) Judge(files []File, d Damage, got Diagnosis) *Mark {
 	return m
 }
 
-// fill judges the report.
+// fill sets the mark's expectation and grade.
 func (r *Run) fill(m *Mark, d Damage, got Diagnosis) {
 	m.Plan, m.Effect, m.Expect = r.Plan.String(), r.Impact.String(), r.Case.Hypothesis
 	m.ExpectHealthy = Harmless(r.Case) || r.Impact == NoImpact
@@ -117,11 +117,15 @@ func (r *Run) fill(m *Mark, d Damage, got Diagnosis) {
 	}
 	m.Grade, m.Why = r.judge(m, d.IsLossy, got)
 	m.GradeName = m.Grade.String()
-	m.CauseOK = m.ExpectHealthy || m.Cause > 0 || len(r.Case.Causes) == 0 || m.Grade == Right
+	needsCause := !m.ExpectHealthy && len(r.Case.Causes) > 0
+	m.CauseOK = !needsCause || m.Cause > 0 || m.Grade == Right
 	m.AlikeOK = m.CauseOK || m.Alike > 0
 }
 
-// judge fills the mark in.
+// bestRank returns the better of rank, where 0 means unranked, and the rank of the element at index i.
+func bestRank(rank, i int) int { return min(cmp.Or(rank, i+1), i+1) }
+
+// judge records the report's findings in m, and returns the grade with its reason.
 func (r *Run) judge(m *Mark, isLossy bool, got Diagnosis) (Grade, string) {
 	report := got.Report
 	if got.Crash != "" {
@@ -150,20 +154,20 @@ func (r *Run) judge(m *Mark, isLossy bool, got Diagnosis) (Grade, string) {
 		}
 		for _, e := range g.Episodes {
 			for _, h := range e.Hypotheses {
-				if h.Verdict == raftdiag.Confirmed && !slices.Contains(m.Points, h.Name) && e.FailurePoint != nil && h.Name == *e.FailurePoint {
+				isFailurePoint := e.FailurePoint != nil && h.Name == *e.FailurePoint
+				if isFailurePoint && h.Verdict == raftdiag.Confirmed && !slices.Contains(m.Points, h.Name) {
 					m.Points = append(m.Points, h.Name)
 				}
 			}
 			if e.FailurePoint != nil && m.Point == "" {
 				m.Point = *e.FailurePoint
 			}
-			// The rank of the right point, in the episode where it stands best.
 			if len(e.Suspects) > 0 && m.Score == 0 {
 				m.Score, m.First = e.Suspects[0].Score, e.Suspects[0].Name
 			}
 			for i, s := range e.Suspects[:min(3, len(e.Suspects))] {
-				if slices.Contains(allowed, s.Name) && s.Name != "" && (m.Rank == 0 || i+1 < m.Rank) {
-					m.Rank = i + 1
+				if slices.Contains(allowed, s.Name) && s.Name != "" {
+					m.Rank = bestRank(m.Rank, i)
 				}
 			}
 			if e.FailurePoint != nil && slices.Contains(allowed, *e.FailurePoint) {
@@ -173,11 +177,11 @@ func (r *Run) judge(m *Mark, isLossy bool, got Diagnosis) (Grade, string) {
 				if i == 0 {
 					causes = append(causes, c.Name)
 				}
-				if slices.Contains(r.Case.Causes, c.Name) && (m.Cause == 0 || i+1 < m.Cause) {
-					m.Cause = i + 1
+				if slices.Contains(r.Case.Causes, c.Name) {
+					m.Cause = bestRank(m.Cause, i)
 				}
-				if got.Alike != nil && len(r.Case.Causes) > 0 && got.Alike(r.Case.Causes[0], c.Name, r.heals()) && (m.Alike == 0 || i+1 < m.Alike) {
-					m.Alike = i + 1
+				if got.Alike != nil && len(r.Case.Causes) > 0 && got.Alike(r.Case.Causes[0], c.Name, r.heals()) {
+					m.Alike = bestRank(m.Alike, i)
 				}
 			}
 		}
@@ -190,7 +194,7 @@ func (r *Run) judge(m *Mark, isLossy bool, got Diagnosis) (Grade, string) {
 	}
 	m.Certain = len(m.Points) > 0 || verdict == raftdiag.Unsafe || verdict == raftdiag.Fault
 
-	// What is confirmed must be so.
+	// Every confirmed point must be consistent with the ground truth.
 	for _, p := range m.Points {
 		if slices.Contains(allowed, p) && !m.ExpectHealthy {
 			continue
@@ -207,10 +211,7 @@ func (r *Run) judge(m *Mark, isLossy bool, got Diagnosis) (Grade, string) {
 			return Wrong, "violation " + v
 		}
 	}
-	right := append([]raftdiag.RunVerdict{r.Case.Verdict}, r.Case.OrVerdict...)
-	if r.Impact >= Slow && r.Case.Verdict == raftdiag.Degraded {
-		right = append(right, raftdiag.Fault) // it did cost a write
-	}
+	right := r.acceptedVerdicts()
 	if m.ExpectHealthy {
 		switch {
 		case slices.Contains(quietVerdicts, verdict):
@@ -227,16 +228,18 @@ func (r *Run) judge(m *Mark, isLossy bool, got Diagnosis) (Grade, string) {
 		}
 		return Unknown, m.Verdict
 	}
+	hasAcceptableCause := len(r.Case.Causes) == 0 || m.Cause > 0 || verdict == raftdiag.Healthy
+	hasCorrectPoint := m.Rank == 1 && len(m.Points) > 0
 	switch {
 	case verdict == raftdiag.Unsafe && !slices.Contains(right, verdict):
 		return Wrong, "unsafe"
 	case verdict == raftdiag.Undecided:
 		return Unknown, fmt.Sprint("undecided, suspects rank ", m.Rank)
-	case quiet && slices.Contains(right, verdict) && (len(r.Case.Causes) == 0 || m.Cause > 0 || verdict == raftdiag.Healthy):
+	case quiet && slices.Contains(right, verdict) && hasAcceptableCause:
 		return Right, ""
-	case m.Rank == 1 && len(m.Points) > 0 && (m.Cause == 1 || len(r.Case.Causes) == 0):
+	case hasCorrectPoint && (m.Cause == 1 || len(r.Case.Causes) == 0):
 		return Right, ""
-	case m.Rank == 1 && len(m.Points) > 0:
+	case hasCorrectPoint:
 		return Near, "cause " + strings.Join(causes, " ")
 	case verdict == raftdiag.Fault && m.Cause == 1:
 		return Right, "by its cause"
@@ -251,9 +254,18 @@ func (r *Run) judge(m *Mark, isLossy bool, got Diagnosis) (Grade, string) {
 	return Unknown, m.Verdict + " points " + strings.Join(m.Points, " ") + " causes " + strings.Join(causes, " ")
 }
 
+// acceptedVerdicts returns the case's verdicts, and Fault if a normally degrading fault affected a write in this run.
+func (r *Run) acceptedVerdicts() []raftdiag.RunVerdict {
+	verdicts := append([]raftdiag.RunVerdict{r.Case.Verdict}, r.Case.OrVerdict...)
+	if r.Impact >= Slow && r.Case.Verdict == raftdiag.Degraded {
+		verdicts = append(verdicts, raftdiag.Fault)
+	}
+	return verdicts
+}
+
 var namesLog = regexp.MustCompile(`'s log\b|\blogs? of\b`)
 
-// asks tells whether the report asks for logs, and for those that are missing.
+// gradeRequests records whether the report asks for logs, and whether it names the missing ones.
 func (r *Run) gradeRequests(m *Mark, files []File, report *raftdiag.Report) {
 	present := map[uint64]bool{}
 	for _, f := range files {
@@ -296,28 +308,18 @@ func (r *Run) gradeRequests(m *Mark, files []File, report *raftdiag.Report) {
 			findings(e.Hypotheses)
 		}
 		for _, n := range g.Nodes {
-			m.NamesMissing = m.NamesMissing || !n.Logged && slices.ContainsFunc(append(n.Also, n.Node), func(s string) bool { return slices.Contains(missing, s) })
+			isMissing := slices.ContainsFunc(append(n.Also, n.Node), func(s string) bool { return slices.Contains(missing, s) })
+			m.NamesMissing = m.NamesMissing || !n.Logged && isMissing
 		}
 	}
 }
 
-// hasWord reports whether the word stands in the text by itself.
+// hasWord reports whether text contains word, a node's ID or name, as a whole word.
 func hasWord(text, word string) bool {
-	part := func(c byte) bool { return c == '_' || c >= '0' && c <= '9' || c|32 >= 'a' && c|32 <= 'z' }
-	for at := 0; ; {
-		i := strings.Index(text[at:], word)
-		if i < 0 {
-			return false
-		}
-		from, to := at+i, at+i+len(word)
-		if (from == 0 || !part(text[from-1])) && (to == len(text) || !part(text[to])) {
-			return true
-		}
-		at = to
-	}
+	return regexp.MustCompile(`\b` + regexp.QuoteMeta(word) + `\b`).MatchString(text)
 }
 
-// shows reports whether the run may show the impossible state.
+// mayViolate reports whether the run's fault can cause the violation.
 func (r *Run) mayViolate(violation string) bool {
 	if slices.Contains(r.Case.Causes, violation) {
 		return true

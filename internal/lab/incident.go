@@ -10,9 +10,8 @@ import (
 	"github.com/raftdiag/raftdiag/cluster"
 )
 
-// Plain is the plan of a small run: three nodes, one group, a few seconds,
-// clocks that are right and logs without oddities. It is for people to read,
-// and for tests; the seed still draws when and how much.
+// Plain returns the plan of a small, readable run for examples and tests: three nodes, one group, a few seconds, accurate
+// clocks and ordinary logs. The seed still varies the fault's parameters.
 func Plain(c cluster.FaultInfo, seed uint64) (*Plan, error) {
 	p := &Plan{Case: c, Seed: seed}
 	conf := &p.Config
@@ -41,15 +40,13 @@ func Plain(c cluster.FaultInfo, seed uint64) (*Plan, error) {
 	return p, nil
 }
 
-// An Expected is what a right diagnosis says of a run, in the form of the
-// fixtures' expect.json.
+// An Expected is the correct diagnosis of a run, in the format of the fixtures' expect.json.
 type Expected struct {
 	Verdict []raftdiag.RunVerdict    `json:"verdict"`
 	Groups  map[string]ExpectedGroup `json:"groups"`
 }
 
-// An ExpectedGroup is what is expected of one group. Of a list with several
-// names, each is right.
+// An ExpectedGroup holds the expectations for one group. FailurePoint and Causes list acceptable alternatives.
 type ExpectedGroup struct {
 	FailurePoint []string `json:"failure_point"`
 	Causes       []string `json:"causes,omitempty"`
@@ -57,10 +54,9 @@ type ExpectedGroup struct {
 	MayViolate   []string `json:"may_violate,omitempty"`
 }
 
-// Expect is what must be said of the run, by its case, and what must not, by
-// its truth alone.
+// Expect returns the findings that the run's case requires and those that its ground truth forbids.
 func (r *Run) Expect() Expected {
-	r.handover = true // a plain look prints it
+	r.handover = true // the style of Plain logs hand-overs
 	c := r.Case
 	allowed := append([]string{c.Hypothesis}, c.OrHypothesis...)
 	g := ExpectedGroup{FailurePoint: []string{}, NotConfirmed: []string{}, Causes: c.Causes}
@@ -80,18 +76,13 @@ func (r *Run) Expect() Expected {
 			g.MayViolate = append(g.MayViolate, v)
 		}
 	}
-	verdict := append([]raftdiag.RunVerdict{c.Verdict}, c.OrVerdict...)
-	if r.Impact >= Slow && c.Verdict == raftdiag.Degraded {
-		verdict = append(verdict, raftdiag.Fault) // it did cost a write
-	}
-	return Expected{Verdict: verdict, Groups: map[string]ExpectedGroup{r.Config.Names[0]: g}}
+	return Expected{Verdict: r.acceptedVerdicts(), Groups: map[string]ExpectedGroup{r.Config.Names[0]: g}}
 }
 
-// violationNames are the impossible states.
 var violationNames = []string{"two-leaders", "committed-conflict", "double-vote", "term-regressed", "commit-regressed", "log-regressed",
 	"log-lost", "leader-unmatched", "progress-broken", "applied-ahead", "wrong-peer-address", "duplicate-id"}
 
-// JSON is the file's text.
+// JSON returns the content of expect.json.
 func (e Expected) JSON() ([]byte, error) {
 	b, err := json.MarshalIndent(e, "", "  ")
 	return append(b, '\n'), err

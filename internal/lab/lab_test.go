@@ -35,8 +35,7 @@ func TestLogsAreDeterministic(t *testing.T) {
 	}
 }
 
-// Every case has a plan for every seed, and a fault whose text form is read
-// back.
+// Every case has a plan for every seed, and its fault round-trips through the text form.
 func TestDraw(t *testing.T) {
 	for _, c := range Cases() {
 		for seed := range uint64(12) {
@@ -55,8 +54,7 @@ func TestDraw(t *testing.T) {
 	}
 }
 
-// What is said counts, and the seed draws the rest: so too for many groups, one
-// outcome each time.
+// Explicit settings override the seed, and a run with many groups is still deterministic.
 func TestDrawSet(t *testing.T) {
 	c, _ := cluster.Lookup("healthy")
 	outcome := func() *Run {
@@ -82,7 +80,7 @@ func TestDrawSet(t *testing.T) {
 	}
 }
 
-// Whether anybody listens to the nodes changes nothing of what they do.
+// Recording events does not change the nodes' behaviour.
 func TestRecordingChangesNothing(t *testing.T) {
 	r := run(t, "partition", 5)
 	unrecorded, err := runCluster(t.Context(), r.Config, nil)
@@ -103,7 +101,7 @@ func TestImpact(t *testing.T) {
 	}
 }
 
-// The truth names the line of each message at both ends.
+// The ground truth has the event number of each message at both ends.
 func TestTruthHasLines(t *testing.T) {
 	r := run(t, "healthy", 4)
 	events := map[uint64]map[int]NodeEvent{}
@@ -128,8 +126,7 @@ func TestTruthHasLines(t *testing.T) {
 	}
 }
 
-// Each fault has a small run to be shown by, which is the same each time; what
-// must not be confirmed of it never holds what must be said.
+// Each fault has a small, deterministic run, whose required and forbidden findings do not overlap.
 func TestPlain(t *testing.T) {
 	for _, c := range Cases() {
 		if _, err := Plain(c, 1); err != nil && !Harmless(c) {

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"log/slog"
 	"math/rand/v2"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -13,31 +14,30 @@ import (
 	"github.com/raftdiag/raftdiag/cluster"
 )
 
-// A Heard is a line that the Raft library printed, and how many words of all
-// nodes came before it.
+// A LoggerLine is a line from the logger of the Raft library or the transport. After is the number of Run.Events that
+// precede it.
 type LoggerLine struct {
 	Node  uint64
 	After int
 	cluster.LibraryLine
 }
 
-// A libraryLook is how an application prints that says next to nothing of its
-// own and gives the Raft library a logger: the library's lines, and a few about
-// the process and its transport.
+// A libraryStyle describes an application that gives the Raft library a logger and itself logs only a few lines about the
+// process and its transport.
 type libraryStyle struct {
 	form    string // default, log, capnslog, zap, epoch, console, logrus, slog, fabric, bare
 	debug   bool   // the library's debug lines too
-	node    bool   // it is on raft.Node, which says whom it takes for the leader
+	node    bool   // it uses raft.Node, which logs leader changes
 	wording string // of the application: plain, fields, fabric, none
-	every   int    // of the failures of one link, each how manieth is printed
-	clients bool   // it tells what becomes of requests
+	every   int    // log every nth failure of a link
+	clients bool   // it logs failed requests
 	layout  string
 	group   string // name of the field that names the group
 }
 
 func drawLibraryStyle(rng *rand.Rand, groups int) libraryStyle {
 	forms := []string{"zap", "zap", "epoch", "console", "logrus", "slog", "fabric"}
-	if groups == 1 { // nothing would say whose a line is
+	if groups == 1 { // these formats have no field for the group
 		forms = append(forms, "default", "default", "default", "capnslog", "bare")
 	}
 	l := libraryStyle{
@@ -52,16 +52,15 @@ func drawLibraryStyle(rng *rand.Rand, groups int) libraryStyle {
 	}
 	if l.form == "fabric" {
 		l.wording = "fabric"
-	} else if l.wording == "fields" && (l.form == "default" || l.form == "capnslog" || l.form == "bare") {
+	} else if l.wording == "fields" && slices.Contains([]string{"default", "capnslog", "bare"}, l.form) {
 		l.wording = "plain"
 	}
 	return l
 }
 
-// A field is a key with its value.
 type field struct{ key, value string }
 
-// library renders the run as such an application prints it.
+// library renders the run in a random libraryStyle.
 func (r *Run) library(rng *rand.Rand) (*Style, []Line) {
 	style := r.Style
 	lib := drawLibraryStyle(rng, len(r.Config.Names))
@@ -92,7 +91,7 @@ type libraryPrinter struct {
 	seq    int
 }
 
-// say prints what such an application says of an event, mostly nothing.
+// printEvent prints the application's line for an event. Most events have none.
 func (p *libraryPrinter) printEvent(w *NodeEvent) {
 	e := &w.Event
 	app := func(level slog.Level, text string, fields ...field) {
@@ -160,7 +159,7 @@ func (p *libraryPrinter) printEvent(w *NodeEvent) {
 	}
 }
 
-// elects prints what raft.Node prints when the leader that it knows of changes.
+// printLeaderChange prints raft.Node's line for a change of leader.
 func (p *libraryPrinter) printLeaderChange(w *NodeEvent) {
 	e := &w.Event
 	key := fmt.Sprint(w.Node, " ", e.Group)
@@ -179,7 +178,7 @@ func (p *libraryPrinter) printLeaderChange(w *NodeEvent) {
 	p.print(w.Node, raftdiag.NoKind, e.Time, slog.LevelInfo, e.Group, "raft", text)
 }
 
-// print puts a message into the form of the application's logger.
+// print formats a message with the application's logger.
 func (p *libraryPrinter) print(node uint64, kind raftdiag.Kind, stamp raftdiag.Stamp, level slog.Level, group, logger, text string, fields ...field) {
 	at := stamp.Time().UTC()
 	panics := level > slog.LevelError
@@ -257,16 +256,16 @@ func (p *libraryPrinter) print(node uint64, kind raftdiag.Kind, stamp raftdiag.S
 	p.lines = append(p.lines, Line{Node: node, Kind: kind, Text: s})
 }
 
-// quoted is a string as JSON has it.
+// quoted returns s as a JSON string.
 func quoted(s string) string {
 	b, err := json.Marshal(s)
 	if err != nil {
-		panic(err) // a string has a JSON form
+		panic(err) // a string always marshals
 	}
 	return string(b)
 }
 
-// logfmt is a value as slog's text handler has it: quoted if it must be.
+// logfmt quotes s if slog's text handler would.
 func logfmt(s string) string {
 	if s == "" || strings.ContainsAny(s, " =\"\n\t") {
 		return strconv.Quote(s)

@@ -9,17 +9,15 @@ import (
 	"github.com/raftdiag/raftdiag"
 )
 
-// An ownStyle is how a program whose Raft is its own prints: its words, its
-// notation and its stamps. No configuration and no dialect describes it.
+// An ownStyle is the log format of a hand-written Raft, which no format file or built-in dialect describes.
 type ownStyle struct {
 	name, doc string
-	layout    string // as in Look; empty for the run's
-	// say prints what the program says of an event, mostly one line.
+	layout    string // as in Style; empty for the run's
+	// logf prints an event, usually as one line.
 	logf func(p *ownPrinter, e *raftdiag.Event)
 }
 
-// ownStyles are the styles. None prints all that raftlog does: terms, addressees
-// and Readys are left out where such programs leave them out.
+// ownStyles all log less than raftlog: like real programs, they omit some terms, recipients and Readys.
 var ownStyles = []ownStyle{
 	{"own-counter",
 		"a custom Raft, logged as in university labs: all nodes in one file, a counter as the timestamp, nodes numbered from S0, free text",
@@ -43,8 +41,8 @@ type ownPrinter struct {
 	begin  map[uint64]raftdiag.Stamp // of each node's log, by its own clock
 	now    time.Duration             // since then, on the clock that all share
 	state  map[string]raftdiag.Event // the newest printed one, by node and group
-	last   map[string]raftdiag.Index // of the log, as it was printed last
-	others []raftdiag.NodeID         // that are named, and have no log
+	last   map[string]raftdiag.Index // the last log index that was printed
+	others []raftdiag.NodeID         // nodes that are mentioned but have no log
 }
 
 // own renders the run in a style.
@@ -54,7 +52,7 @@ func (r *Run) own(s *ownStyle) (*Style, []Line) {
 	if s.layout != "" {
 		style.Layout = s.layout
 	} else if style.Layout == "merged" {
-		style.Layout = "files" // nothing would say who wrote a line
+		style.Layout = "files" // merged lines would not identify their node
 	}
 	p := &ownPrinter{run: r, begin: map[uint64]raftdiag.Stamp{}, state: map[string]raftdiag.Event{}, last: map[string]raftdiag.Index{}}
 	for i := range r.Events {
@@ -64,7 +62,7 @@ func (r *Run) own(s *ownStyle) (*Style, []Line) {
 	return &style, p.lines
 }
 
-// line prints one line, or several with line ends between.
+// line prints a record, which may span several lines.
 func (p *ownPrinter) line(format string, args ...any) {
 	parts := strings.Split(fmt.Sprintf(format, args...), "\n")
 	for i, text := range parts {
@@ -76,7 +74,7 @@ func (p *ownPrinter) line(format string, args ...any) {
 	}
 }
 
-// changed reports what of a state is new since the last one that was printed.
+// changed reports whether the role or term, and whether the commit index, differ from the previous state.
 func (p *ownPrinter) changed(e *raftdiag.Event) (role, commit bool, was raftdiag.Event) {
 	key := fmt.Sprint(p.event.Node, " ", e.Group)
 	was, seen := p.state[key]
@@ -84,7 +82,7 @@ func (p *ownPrinter) changed(e *raftdiag.Event) (role, commit bool, was raftdiag
 	return !seen || e.Role != was.Role || e.Term != was.Term, seen && e.Commit != was.Commit, was
 }
 
-// ordinal is the node's place among all, from 0. Voters that never were come last.
+// ordinal returns the node's zero-based index. Nonexistent voters come last.
 func (p *ownPrinter) ordinal(n raftdiag.NodeID) int {
 	if i := slices.Index(p.run.Config.IDs, uint64(n)); i >= 0 {
 		return i
@@ -100,8 +98,7 @@ func (p *ownPrinter) ordinal(n raftdiag.NodeID) int {
 // several reports whether lines must name their group.
 func (p *ownPrinter) several() bool { return len(p.run.Config.Names) > 1 }
 
-// grown reports whether a log's end is another one than the last that was
-// printed.
+// grown reports whether the last log index has changed since it was printed.
 func (p *ownPrinter) grown(e *raftdiag.Event) bool {
 	key := fmt.Sprint(p.event.Node, " ", e.Group)
 	was := p.last[key]
@@ -109,8 +106,7 @@ func (p *ownPrinter) grown(e *raftdiag.Event) bool {
 	return was != e.Last
 }
 
-// since is the time since the run began, on one clock for all nodes, as those of
-// one process have it.
+// since returns the time since the run began on a shared clock, as if all nodes ran in one process.
 func (p *ownPrinter) since(e *raftdiag.Event) time.Duration {
 	begin, ok := p.begin[p.event.Node]
 	if !ok {
@@ -121,7 +117,7 @@ func (p *ownPrinter) since(e *raftdiag.Event) time.Duration {
 	return p.now
 }
 
-// ownStyles compares the logs that are read by their words with the same runs in a known format.
+// ownStyles compares heuristically parsed logs with the same runs in a known format.
 func (t *Tally) ownStyles() Table {
 	x := Table{Title: "Programs with their own log lines",
 		Note: "Runs with an impact whose failure point is right in a known format, read without configuration. " +
@@ -129,7 +125,7 @@ func (t *Tally) ownStyles() Table {
 		Head: []string{"style", "runs", "point right", "another point", "undecided", "nothing found", "wrong confirmed"}}
 	exact := map[string]bool{}
 	for _, m := range t.Marks {
-		if m.Tool == "raftdiag" && m.Damage == "none" && hasImpact(m) && isDevelopment(m) && m.Grade <= Near {
+		if m.isUnder("none") && hasImpact(m) && m.Grade <= Near {
 			exact[m.Plan] = true
 		}
 	}

@@ -7,8 +7,7 @@ import (
 	"github.com/raftdiag/raftdiag"
 )
 
-// printCounter print as those do who follow a Raft course: a counter of 100 µs,
-// a topic, the server and a sentence.
+// printCounter logs like a solution to a Raft course: a counter in units of 100 µs, a topic, the server and a sentence.
 //
 //	012345 VOTE S2 -> S0 RequestVote T2, last log at 4 term 1
 //	012347 LOG2 S2 <- S0 AppendEntries reply: accepted up to 5

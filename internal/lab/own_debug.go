@@ -7,8 +7,7 @@ import (
 	"github.com/raftdiag/raftdiag"
 )
 
-// printDebug print as a program in Rust does that knows println! and {:#?}: no
-// stamps, and a message over several lines.
+// printDebug logs like a Rust program that uses println! and {:#?}: no timestamps, and multi-line messages.
 //
 //	[node 3] send to 1: AppendEntries {
 //	    term: 2,

@@ -7,8 +7,7 @@ import (
 	"github.com/raftdiag/raftdiag"
 )
 
-// printRecord print as a program in Java does: logback's pattern, and messages
-// as records print themselves. An answer that is sent names nobody.
+// printRecord logs like a Java program: logback's pattern, with messages formatted as records. A sent response has no recipient.
 //
 //	14:12:51.224 [raft-worker] DEBUG c.ferry.raft.Replicator - Sending AppendEntriesRequest[term=2, leaderId=3, ...] to 1
 //	14:12:51.229 [raft-worker] DEBUG c.ferry.raft.Acceptor - Sending AppendEntriesResponse[term=2, success=true, matchIndex=2]

@@ -5,8 +5,7 @@ import (
 	"testing"
 )
 
-// Each style of a program's own prints messages both ways, and the nodes of one
-// process share a clock.
+// Each hand-written style logs both sends and receives, and the nodes of one process share a clock.
 func TestOwnStyles(t *testing.T) {
 	r := run(t, "drop-responses", 1)
 	for name, want := range map[string][]string{

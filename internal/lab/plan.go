@@ -13,7 +13,7 @@ import (
 	"github.com/raftdiag/raftdiag/cluster"
 )
 
-// A Plan is one run to be: a case and everything that a seed varies.
+// A Plan specifies a run: a case and everything that the seed varies.
 type Plan struct {
 	Case   cluster.FaultInfo
 	Seed   uint64
@@ -21,7 +21,7 @@ type Plan struct {
 	Style  Style
 }
 
-// String names the plan: the fault's text form and the seed.
+// String returns the fault's text form and the seed.
 func (p *Plan) String() string {
 	name := "healthy"
 	if len(p.Config.Faults) > 0 {
@@ -30,36 +30,33 @@ func (p *Plan) String() string {
 	return fmt.Sprintf("%s seed %d", name, p.Seed)
 }
 
-// Cases lists what the lab can stage: the faults of the cluster, with what is
-// harmless among them.
+// Cases lists the faults that the lab can simulate, including the harmless ones.
 func Cases() []cluster.FaultInfo { return cluster.Faults() }
 
-// HeldOut reports whether a case is kept from those who mend what the grades
-// show to be wrong: it is graded at the end, and reported apart.
+// HeldOut reports whether a case is excluded from development. Such cases are graded last and reported separately.
 func HeldOut(name string) bool { return name == "votes-lost" || name == "big-appends-lost" }
 
-// HeldOutSeeds are the seeds that are kept from them.
+// HeldOutSeeds is the first seed that is excluded from development.
 const HeldOutSeeds = 9001
 
 func pick[T any](rng *rand.Rand, list ...T) T { return list[rng.IntN(len(list))] }
 
-// between draws a number from a range, small and large ones alike.
+// between draws a log-uniform number from a range.
 func between(rng *rand.Rand, lo, hi float64) float64 {
 	return lo * math.Exp(rng.Float64()*math.Log(hi/lo))
 }
 
 func times(d time.Duration, x float64) time.Duration { return time.Duration(float64(d) * x) }
 
-// source is the chance of one aspect of a plan, so that a change to one leaves
-// the others as they are.
+// source returns an independent random stream for one aspect of a plan, so that changing one aspect does not affect the
+// others.
 func source(seed uint64, aspect string) *rand.Rand {
 	h := fnv.New64a()
 	h.Write([]byte(aspect))
 	return rand.New(rand.NewPCG(seed, h.Sum64()))
 }
 
-// Draw makes the plan of a case and a seed. One case and one seed give one plan.
-// What is set counts, and not what the seed would draw.
+// Draw derives a plan deterministically from a case and a seed. The set functions override the drawn settings.
 func Draw(c cluster.FaultInfo, seed uint64, set ...func(*cluster.Config)) (*Plan, error) {
 	p := &Plan{Case: c, Seed: seed}
 	rng := source(seed, "cluster")
@@ -74,9 +71,9 @@ func Draw(c cluster.FaultInfo, seed uint64, set ...func(*cluster.Config)) (*Plan
 	conf.Groups = pick(rng, 1, 1, 1, 1, 2, 3)
 	switch c.Name {
 	case "leader-restart", "snapshot-catch-up", "late-apply", "vain-campaign", "joint-change":
-		conf.Groups = 1 // for each group another node would be hit, and together too many
+		conf.Groups = 1 // each group would hit a different node, too many in total
 	}
-	for _, f := range set { // ids and names follow
+	for _, f := range set { // IDs and names depend on the overrides
 		f(conf)
 	}
 	conf.Tick = times(time.Millisecond, between(rng, 15, 120)).Round(time.Millisecond)
@@ -123,7 +120,7 @@ func Draw(c cluster.FaultInfo, seed uint64, set ...func(*cluster.Config)) (*Plan
 		}
 	}
 	if c.Name == "not-a-voter" {
-		conf.PreVote, conf.CheckQuorum = true, true // the fault has it so
+		conf.PreVote, conf.CheckQuorum = true, true // the fault requires both
 	}
 	if conf.Check() != nil { // some faults need clusters without these
 		conf.PreVote, conf.CheckQuorum = false, false
@@ -138,7 +135,7 @@ func Draw(c cluster.FaultInfo, seed uint64, set ...func(*cluster.Config)) (*Plan
 	return p, nil
 }
 
-// strike gives the plan its fault, at a time.
+// inject adds the case's fault to the plan, starting at the given time.
 func (p *Plan) inject(at, election time.Duration) error {
 	text, err := p.fault(source(p.Seed, "fault "+p.Case.Name), at, election)
 	if err != nil {
@@ -157,8 +154,8 @@ func (p *Plan) FromBoot() {
 	p.Config.Faults = []cluster.Fault{{Name: p.Case.Name, For: p.Case.For}}
 }
 
-// fault is the text form of the plan's fault, with what the seed varies: when
-// it strikes and heals, and how strong it is. Times go with the cluster's.
+// fault returns the text form of the plan's fault. The seed varies its duration and severity, and durations scale with the
+// election timeout.
 func (p *Plan) fault(rng *rand.Rand, at, election time.Duration) (string, error) {
 	c := p.Case
 	scale := election.Seconds() / 0.5
@@ -213,8 +210,7 @@ func Harmless(c cluster.FaultInfo) bool {
 	return c.Hypothesis == "" && len(c.Causes) == 0 && len(c.OrHypothesis) == 0
 }
 
-// minNodes is how many nodes a case needs so that its words mean what its
-// documentation says.
+// minNodes returns the number of nodes that a case needs to behave as documented.
 func minNodes(name string) int {
 	switch name {
 	case "healthy", "idle", "burst", "log-ends":
@@ -223,8 +219,7 @@ func minNodes(name string) int {
 	return 3
 }
 
-// moves reports whether a case changes who is a member, which learners would
-// get in the way of.
+// forbidsLearners reports whether learners would interfere with a case, such as one that changes the membership.
 func forbidsLearners(name string) bool {
 	switch name {
 	case "joint-change", "learner-promoted", "leader-flapping", "vain-campaign", "leader-restart", "late-addresses", "votes-lost", "leader-isolated", "member-removed", "snapshot-pending", "ghost-voters", "joint-half", "ghost-bootstrap", "one-node-groups", "empty-voters",
@@ -234,7 +229,7 @@ func forbidsLearners(name string) bool {
 	return false
 }
 
-// lasts reports whether a case is only itself when it does not heal.
+// isPermanent reports whether a case must not heal, because it would then be a different case.
 func isPermanent(name string) bool {
 	switch name {
 	case "joint-change", "learner-promoted", "skewed-clock", "leader-transfer", "log-lost", "disk-wiped", "hardstate-unpersisted", "wrong-quorum", "log-corrupt", "quorum-lost", "snapshot-pending", "ghost-voters", "joint-half", "clock-step":
@@ -270,7 +265,7 @@ func names(rng *rand.Rand, n int) []string {
 	return list
 }
 
-// networkErrors are the errors of one application's network.
+// networkErrors picks the application's error messages for a refused connection and a timeout.
 func networkErrors(rng *rand.Rand) (refused, late string) {
 	switch rng.IntN(4) {
 	case 0:
@@ -283,8 +278,7 @@ func networkErrors(rng *rand.Rand) (refused, late string) {
 	return "", "" // gRPC's
 }
 
-// clocks are the clocks of the nodes: right, or off by up to ten minutes and
-// running fast or slow by up to 300 ppm.
+// clocks returns the nodes' clocks: accurate (nil), or with an offset of up to ten minutes and a drift of up to 300 ppm.
 func clocks(rng *rand.Rand, ids []uint64, start time.Time) func(uint64, time.Time) time.Time {
 	if rng.IntN(3) == 0 {
 		return nil
@@ -304,7 +298,7 @@ func clocks(rng *rand.Rand, ids []uint64, start time.Time) func(uint64, time.Tim
 	}
 }
 
-// paces are how fast the nodes tick.
+// paces returns each node's relative tick rate.
 func paces(rng *rand.Rand, ids []uint64) func(uint64) float64 {
 	list := map[uint64]float64{}
 	for _, id := range ids {

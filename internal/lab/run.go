@@ -13,30 +13,29 @@ import (
 	"go.etcd.io/raft/v3"
 )
 
-// A Run is what happened: what each node said, and the truth.
+// A Run is the result of a simulation: the nodes' events and the ground truth.
 type Run struct {
 	*Plan
-	Events  []NodeEvent  // in the order in which it was said
-	Library []LoggerLine // what the Raft library printed
-	// Transport is what the nodes printed in the voice cluster.Transport.
+	Events  []NodeEvent  // in the order of emission
+	Library []LoggerLine // the Raft library's own lines
+	// Transport holds the lines of the voice cluster.Transport.
 	Transport []LoggerLine
 	Truth     *cluster.Outcome
 	Control   *cluster.Outcome // of the same run without the fault
-	// Impact is what the fault did, by comparison with the twin.
+	// Impact is the effect of the fault, relative to Control.
 	Impact Impact
 
-	handover bool // the logs that are judged show what goes to the transport
+	handover bool // the graded logs show hand-overs to the transport
 }
 
-// A Word is one event that a node stated, with its number among those of the
-// node, from 1.
+// A NodeEvent is an event with its node and its one-based sequence number on that node.
 type NodeEvent struct {
 	Node   uint64
 	Number int
 	raftdiag.Event
 }
 
-// An Impact is how far a fault's run differs from its twin.
+// An Impact is how much a run differs from its control run.
 type Impact int
 
 // The impacts.
@@ -44,13 +43,13 @@ const (
 	NoImpact Impact = iota
 	Harm            // a node or its lag differs, and every client was served
 	Slow            // clients waited longer
-	Blocked         // clients were refused, gave up or wait
+	Blocked         // requests were rejected, timed out or are still pending
 )
 
-// String is the impact in a word.
+// String returns the impact's name.
 func (i Impact) String() string { return [...]string{"none", "harm", "slow", "blocked"}[i] }
 
-// Stage runs the plan of a case, by its name, and a seed.
+// Stage draws and runs the plan for the named case and a seed.
 func Stage(ctx context.Context, name string, seed uint64) (*Run, error) {
 	c, ok := cluster.Lookup(name)
 	if !ok {
@@ -63,7 +62,7 @@ func Stage(ctx context.Context, name string, seed uint64) (*Run, error) {
 	return p.Do(ctx)
 }
 
-// Do runs the plan, and its twin if it has a fault.
+// Do runs the plan, and a control run if it has a fault.
 func (p *Plan) Do(ctx context.Context) (*Run, error) {
 	r := &Run{Plan: p}
 	var err error
@@ -103,8 +102,7 @@ func (r *Run) expectNoLeader() {
 	r.Plan = &plan
 }
 
-// stage runs a cluster. Its nodes' words go to said, unless that is nil; whether
-// anybody listens changes nothing there.
+// runCluster runs a cluster and appends its events to events, unless that is nil. Recording does not affect the outcome.
 func runCluster(ctx context.Context, conf cluster.Config, events *[]NodeEvent) (*cluster.Outcome, error) {
 	recorders := map[uint64]*eventRecorder{}
 	conf.Log = func(node uint64) io.Writer {
@@ -115,8 +113,8 @@ func runCluster(ctx context.Context, conf cluster.Config, events *[]NodeEvent) (
 	return cluster.Run(ctx, conf)
 }
 
-// A mouth says one line for each event to the cluster, which lets it through to
-// the ear unless the process has ended.
+// An eventSink writes one line per event through the cluster's log writer, which forwards it to the recorder unless the
+// process has exited.
 type eventSink struct {
 	eventRecorder *eventRecorder
 	w             io.Writer
@@ -127,12 +125,12 @@ func (m eventSink) Enabled() bool { return m.open }
 
 func (m eventSink) Emit(e *raftdiag.Event) {
 	m.eventRecorder.event = e
-	_, _ = m.w.Write(newline) // the ear's Write never fails
+	_, _ = m.w.Write(newline) // eventRecorder.Write never fails
 }
 
 var newline = []byte{'\n'}
 
-// An ear keeps what a node says.
+// An eventRecorder records a node's pending event on each Write.
 type eventRecorder struct {
 	node   uint64
 	events *[]NodeEvent
@@ -146,11 +144,11 @@ func (e *eventRecorder) Write(b []byte) (int, error) {
 	return len(b), nil
 }
 
-// impact compares a run with its twin.
+// impact compares run a with its control run b.
 func impact(a, b *cluster.Outcome, conf *cluster.Config) Impact {
 	served := func(o *cluster.Outcome) (bad int, waits []time.Duration) {
-		// Who asked shortly before the end may wait in a healthy run as well,
-		// and who asked a process that then ended waits for nobody.
+		// Two kinds of pending proposal do not count: those made just before the end, which a healthy run has too, and those
+		// whose process exited.
 		last := o.End.Add(-conf.Timeout / 2)
 		for _, p := range o.Proposals {
 			switch {
@@ -187,7 +185,8 @@ func impact(a, b *cluster.Outcome, conf *cluster.Config) Impact {
 		for _, r := range n.Replicas {
 			s := b.Replica(n.Node, r.Group)
 			lead := a.Replica(r.Lead, r.Group)
-			if s == nil || !slices.Equal(r.Voters, s.Voters) || lead != nil && r.Applied+10 < lead.Commit {
+			isLagging := lead != nil && r.Applied+10 < lead.Commit
+			if s == nil || !slices.Equal(r.Voters, s.Voters) || isLagging {
 				return Harm
 			}
 		}
@@ -203,7 +202,7 @@ func (r *Run) heals() bool {
 	return len(r.Config.Faults) > 0 && r.Config.Faults[0].For > 0
 }
 
-// terms is the highest term of an outcome.
+// terms returns the highest term of an outcome.
 func terms(o *cluster.Outcome) (t uint64) {
 	for _, n := range o.Nodes {
 		for _, r := range n.Replicas {

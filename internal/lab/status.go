@@ -11,12 +11,12 @@ import (
 	"github.com/raftdiag/raftdiag"
 )
 
-// A standpoint is what a node last said of one group, up to a moment.
+// A nodeState is a node's latest logged state in one group at some time.
 type nodeState struct {
 	at     raftdiag.Stamp
 	alive  bool
 	state  *raftdiag.Event
-	voters []raftdiag.NodeID // of its newest configuration; the other systems have no joint ones, so only the new half
+	voters []raftdiag.NodeID // of the latest configuration; only the incoming half, since the other systems have no joint ones
 	rows   map[uint64]*raftdiag.Event
 	heard  map[uint64]raftdiag.Stamp // by peer
 
@@ -24,10 +24,9 @@ type nodeState struct {
 	lastTerm raftdiag.Term // in which the log last grew
 }
 
-// Status is what an operator sees who asks every node for the status of the first group
-// at a moment of the run, as etcd answers: /debug/vars and endpoint status. A node whose
-// Raft loop stands still gives no answer, and one that ended refuses connections. Clocks
-// must go right in the run.
+// Status simulates querying every node for the first group's status at a given time, in the formats of etcd's /debug/vars
+// and endpoint status. A node with a hung Raft loop times out, and one that exited refuses connections. The run's clocks
+// must be accurate.
 func (r *Run) Status(at time.Time) string {
 	var b strings.Builder
 	address := func(node uint64) string {
@@ -37,7 +36,7 @@ func (r *Run) Status(at time.Time) string {
 	for _, id := range r.Config.IDs {
 		endpoints = append(endpoints, address(id))
 	}
-	patience := raftdiag.Stamp(time.Duration(4*r.Config.Heartbeat+4) * r.Config.Tick)
+	patience := r.silenceLimit()
 	now := raftdiag.Stamp(at.UnixNano())
 	states := map[uint64]*nodeState{}
 	for _, id := range r.Config.IDs {
@@ -71,7 +70,7 @@ func (r *Run) Status(at time.Time) string {
 	return b.String()
 }
 
-// Led reports whether a node that runs leads the first group at a moment.
+// Led reports whether the first group has a live leader at the given time.
 func (r *Run) Led(at time.Time) bool {
 	return slices.ContainsFunc(r.Config.IDs, func(id uint64) bool {
 		p := r.nodeState(id, raftdiag.Stamp(at.UnixNano()))
@@ -81,7 +80,12 @@ func (r *Run) Led(at time.Time) bool {
 
 func hexID(n uint64) string { return strconv.FormatUint(n, 16) }
 
-// standpoint finds what a node said last.
+// silenceLimit is how long a node may go without logging its state before it counts as unresponsive.
+func (r *Run) silenceLimit() raftdiag.Stamp {
+	return raftdiag.Stamp(time.Duration(4*r.Config.Heartbeat+4) * r.Config.Tick)
+}
+
+// nodeState replays a node's events up to until.
 func (r *Run) nodeState(node uint64, until raftdiag.Stamp) *nodeState {
 	p := &nodeState{rows: map[uint64]*raftdiag.Event{}, heard: map[uint64]raftdiag.Stamp{}}
 	for i := range r.Events {
@@ -112,16 +116,17 @@ func (r *Run) nodeState(node uint64, until raftdiag.Stamp) *nodeState {
 			p.rows[uint64(e.Peer)] = e
 		}
 	}
-	// Who is killed says nothing of it.
+	// A killed node does not log its exit.
+	isSilent := p.state != nil && until-p.at > r.silenceLimit()
 	for _, n := range r.Truth.Nodes {
-		if n.Node == node && !n.Alive && p.state != nil && until-p.at > raftdiag.Stamp(time.Duration(4*r.Config.Heartbeat+4)*r.Config.Tick) {
+		if n.Node == node && !n.Alive && isSilent {
 			p.alive = false
 		}
 	}
 	return p
 }
 
-// vars is the Status of the library, as /debug/vars has it.
+// vars returns the library's Status in the format of /debug/vars.
 func (p *nodeState) vars(id uint64) []byte {
 	type row struct {
 		Match uint64 `json:"match"`

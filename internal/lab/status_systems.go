@@ -13,7 +13,7 @@ import (
 // A statusStyle is the status command of a system other than etcd.
 type statusStyle struct {
 	command string                                         // %d is the node's number
-	print   func(b *strings.Builder, s *moment, id uint64) // the answer of a node that runs
+	print   func(b *strings.Builder, s *moment, id uint64) // the output for a live node
 }
 
 var statusStyles = map[raftdiag.System]statusStyle{
@@ -24,14 +24,14 @@ var statusStyles = map[raftdiag.System]statusStyle{
 	raftdiag.Kafka:    {"kafka-metadata-quorum.sh --bootstrap-controller node%d:9093 describe --replication", kafkaReplication},
 }
 
-// A moment is where all nodes of a run stand at one time.
+// A moment holds the state of all nodes at one time.
 type moment struct {
 	now   raftdiag.Stamp
 	ids   []uint64
-	nodes map[uint64]*nodeState // those that answer
+	nodes map[uint64]*nodeState // only those that respond
 }
 
-// StatusOf is Status as another system answers: Consul, NATS, OVN, RabbitMQ or Kafka.
+// StatusOf is like Status for Consul, NATS, OVN, RabbitMQ or Kafka.
 func (r *Run) StatusOf(system raftdiag.System, at time.Time) string {
 	s := &moment{now: raftdiag.Stamp(at.UnixNano()), ids: slices.Clone(r.Config.IDs), nodes: map[uint64]*nodeState{}}
 	for i := 0; i < len(s.ids); i++ { // the list grows by the members that were added later
@@ -64,7 +64,7 @@ func (s *moment) votersOf(id uint64) []uint64 {
 	return slices.DeleteFunc(slices.Clone(s.ids), func(n uint64) bool { return !slices.Contains(s.nodes[id].voters, raftdiag.NodeID(n)) })
 }
 
-// silence is how long a node has not heard a peer.
+// silence returns the time since a node last received a message from a peer.
 func (s *moment) silence(id, peer uint64) time.Duration {
 	return min(time.Duration(s.now-s.nodes[id].heard[peer]), time.Hour)
 }

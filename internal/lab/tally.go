@@ -8,16 +8,16 @@ import (
 	"strings"
 )
 
-// A Tally is the sum of many marks.
+// A Tally aggregates the marks of many runs.
 type Tally struct {
 	Marks []*Mark `json:"marks"`
 	Runs  int     `json:"runs"` // plans that were run
-	// NoImpact counts, by case, the faults without impact; Faults all of them.
+	// By case, NoImpact counts the runs whose fault had no impact, and Faults all runs with a fault.
 	NoImpact map[string]int `json:"moot"`
 	Faults   map[string]int `json:"faults"`
 }
 
-// Add takes the marks of one run.
+// Add records the marks of one run.
 func (t *Tally) Add(r *Run, marks []*Mark) {
 	if t.NoImpact == nil {
 		t.NoImpact, t.Faults = map[string]int{}, map[string]int{}
@@ -32,25 +32,25 @@ func (t *Tally) Add(r *Run, marks []*Mark) {
 	t.Marks = append(t.Marks, marks...)
 }
 
-// Sort puts the marks in order, whatever order they came in.
+// Sort orders the marks, so that the output does not depend on scheduling.
 func (t *Tally) Sort() {
 	slices.SortFunc(t.Marks, func(a, b *Mark) int {
 		return cmp.Or(cmp.Compare(a.Tool, b.Tool), cmp.Compare(a.Damage, b.Damage), cmp.Compare(a.Case, b.Case), cmp.Compare(a.Seed, b.Seed))
 	})
 }
 
-// A Score is how some marks went.
+// A Score counts a set of marks by Grade.
 type Score struct {
 	N       int `json:"n"`
-	Right   int `json:"right"` // the point, and a right cause first
-	Near    int `json:"near"`  // the point, and another cause first
+	Right   int `json:"right"`
+	Near    int `json:"near"`
 	Unknown int `json:"unknown"`
 	Missed  int `json:"missed"`
 	Wrong   int `json:"wrong"`
 	Rank3   int `json:"rank3"`  // the right point confirmed, or among the first three suspects
 	Cause3  int `json:"cause3"` // a right cause among the first three
-	Alike3  int `json:"alike3"` // the same, up to causes that no log can tell apart
-	Asks    int `json:"asks"`   // of the unknown, those that say what would decide
+	Alike3  int `json:"alike3"` // like Cause3, but also accepts indistinguishable causes
+	Asks    int `json:"asks"`   // unknown diagnoses that ask for more evidence
 }
 
 func (s *Score) add(m *Mark) {
@@ -81,17 +81,14 @@ func (s *Score) add(m *Mark) {
 	}
 }
 
-// Small sums the undamaged runs up: those with an impact, how many of them have
-// the right point, how many confirm what is not so; the calm ones, and how many
-// of them raise a false alarm.
+// Small summarises the undamaged runs as five counts: runs with an impact, correct failure points and false findings among
+// them, healthy runs, and false alarms among those.
 func (t *Tally) Small() [5]int {
-	is := func(m *Mark) bool { return m.Tool == "raftdiag" && m.Damage == "none" && isDevelopment(m) }
-	s := t.score(func(m *Mark) bool { return is(m) && hasImpact(m) })
-	c := t.score(func(m *Mark) bool { return is(m) && m.ExpectHealthy })
+	s, c := t.scoreByImpact(func(m *Mark) bool { return m.isUnder("none") })
 	return [5]int{s.N, s.Point(), s.Wrong, c.N, c.Wrong}
 }
 
-// Point is how many have the right failure point.
+// Point returns the number of marks with the correct failure point.
 func (s *Score) Point() int { return s.Right + s.Near }
 
 // score sums the marks that are wanted.
@@ -105,8 +102,26 @@ func (t *Tally) score(want func(m *Mark) bool) *Score {
 	return s
 }
 
-// develops reports whether the mark is of those that mending may look at.
+// scoreByImpact scores the wanted marks separately for runs with an impact and healthy runs.
+func (t *Tally) scoreByImpact(want func(m *Mark) bool) (impacted, healthy *Score) {
+	impacted = t.score(func(m *Mark) bool { return want(m) && hasImpact(m) })
+	return impacted, t.score(func(m *Mark) bool { return want(m) && m.ExpectHealthy })
+}
+
+// isUnder reports whether m grades raftdiag on a development run under the named damage.
+func (m *Mark) isUnder(damage string) bool {
+	return m.Tool == "raftdiag" && m.Damage == damage && isDevelopment(m)
+}
+
+// isDevelopment reports whether neither the mark's case nor its seed is held out.
 func isDevelopment(m *Mark) bool { return !HeldOut(m.Case) && m.Seed < HeldOutSeeds }
+
+// count increments n if ok is set.
+func count(n *int, ok bool) {
+	if ok {
+		*n++
+	}
+}
 
 func share(n, of int) string {
 	if of == 0 {
@@ -131,7 +146,7 @@ func (t *Table) row(cells ...any) {
 	t.Rows = append(t.Rows, row)
 }
 
-// keys are the values of one aspect of the marks, in order.
+// keys returns the sorted, distinct values of one attribute of the marks.
 func (t *Tally) keys(of func(m *Mark) string) []string {
 	set := map[string]bool{}
 	for _, m := range t.Marks {
@@ -151,7 +166,7 @@ func (t *Tally) damages() []string {
 	return list
 }
 
-// Tables are the report.
+// Tables returns the non-empty tables of the accuracy report.
 func (t *Tally) Tables() []Table {
 	t.Sort()
 	var list []Table
@@ -174,9 +189,7 @@ func (t *Tally) tools() Table {
 		tools = append(tools, b.Name)
 	}
 	for _, tool := range tools {
-		is := func(m *Mark) bool { return m.Tool == tool && m.Damage == "none" && isDevelopment(m) }
-		s := t.score(func(m *Mark) bool { return is(m) && hasImpact(m) })
-		c := t.score(func(m *Mark) bool { return is(m) && m.ExpectHealthy })
+		s, c := t.scoreByImpact(func(m *Mark) bool { return m.Tool == tool && m.Damage == "none" && isDevelopment(m) })
 		if s.N+c.N == 0 {
 			continue
 		}
@@ -186,7 +199,7 @@ func (t *Tally) tools() Table {
 	return x
 }
 
-// calm sums up the runs in which nothing must be blamed.
+// falseAlarms summarises the runs that should be diagnosed as healthy.
 func (t *Tally) falseAlarms() Table {
 	x := Table{Title: "Healthy and distractor runs",
 		Note: "Runs with nothing to blame, and the number in which a fault or violation was reported, or anything confirmed.",
@@ -195,10 +208,10 @@ func (t *Tally) falseAlarms() Table {
 	for _, c := range Cases() {
 		harmless[c.Name] = Harmless(c)
 	}
+	isHealthyRun := func(m *Mark) bool { return m.Tool == "raftdiag" && m.ExpectHealthy && isDevelopment(m) }
 	row := func(name string, of func(m *Mark) bool) {
-		is := func(m *Mark) bool { return m.Tool == "raftdiag" && m.ExpectHealthy && isDevelopment(m) && of(m) }
-		whole := t.score(func(m *Mark) bool { return is(m) && m.Damage == "none" })
-		part := t.score(func(m *Mark) bool { return is(m) && m.Damage != "none" })
+		whole := t.score(func(m *Mark) bool { return isHealthyRun(m) && of(m) && m.Damage == "none" })
+		part := t.score(func(m *Mark) bool { return isHealthyRun(m) && of(m) && m.Damage != "none" })
 		if whole.N+part.N > 0 {
 			x.row(name, whole.N, whole.Wrong, whole.Unknown, part.N, part.Wrong, perThousand(part.Wrong, part.N))
 		}
@@ -241,16 +254,14 @@ func (t *Tally) byDamage() Table {
 		Note: "Runs with an impact; how many of the unknown ones say what would decide them; then the healthy runs.",
 		Head: []string{"damage", "runs", "right", "near", "unknown", "that ask", "missed", "wrong confirmed", "healthy runs", "wrong"}}
 	for _, d := range t.damages() {
-		is := func(m *Mark) bool { return m.Tool == "raftdiag" && m.Damage == d && isDevelopment(m) }
-		s := t.score(func(m *Mark) bool { return is(m) && hasImpact(m) })
-		c := t.score(func(m *Mark) bool { return is(m) && m.ExpectHealthy })
+		s, c := t.scoreByImpact(func(m *Mark) bool { return m.isUnder(d) })
 		x.row(d, s.N, share(s.Right, s.N), share(s.Near, s.N), share(s.Unknown, s.N), share(s.Asks, s.Unknown),
 			share(s.Missed, s.N), share(s.Wrong, s.N), c.N, c.Wrong)
 	}
 	return x
 }
 
-// curve shows how diagnoses fare as more lines are lost.
+// curve shows how accuracy degrades as more lines are lost.
 func (t *Tally) curve() Table {
 	x := Table{Title: "Degradation",
 		Note: "Runs with an impact, by the fraction of lines lost at random; the last row counts false alarms in healthy runs.",
@@ -269,9 +280,7 @@ func (t *Tally) curve() Table {
 	row := func(name string, noImpact bool, of func(s *Score) string) {
 		cells := []any{name}
 		for _, d := range columns {
-			cells = append(cells, of(t.score(func(m *Mark) bool {
-				return m.Tool == "raftdiag" && m.Damage == d && m.ExpectHealthy == noImpact && isDevelopment(m)
-			})))
+			cells = append(cells, of(t.score(func(m *Mark) bool { return m.isUnder(d) && m.ExpectHealthy == noImpact })))
 		}
 		x.row(cells...)
 	}
@@ -283,7 +292,7 @@ func (t *Tally) curve() Table {
 	return x
 }
 
-// library tells what can be said of logs in which only the Raft library speaks.
+// library summarises the logs that contain little but the Raft library's own lines.
 func (t *Tally) library() Table {
 	x := Table{Title: "The library's own logger",
 		Note: "The logs contain what go.etcd.io/raft prints through its logger and a few application lines: no messages, " +
@@ -291,9 +300,7 @@ func (t *Tally) library() Table {
 			"Quiet: the lines do not show the fault, or it is reported as delaying no write. Neither counts as wrong.",
 		Head: []string{"failure point", "runs", "right", "near", "undecided", "quiet", "wrong confirmed"}}
 	row := func(name string, want func(m *Mark) bool) {
-		is := func(m *Mark) bool {
-			return m.Tool == "raftdiag" && m.Damage == "library" && isDevelopment(m) && want(m)
-		}
+		is := func(m *Mark) bool { return m.isUnder("library") && want(m) }
 		s := t.score(is)
 		undecided := t.score(func(m *Mark) bool { return is(m) && m.Grade == Unknown && m.Verdict == "undecided" })
 		if s.N > 0 {
@@ -308,8 +315,8 @@ func (t *Tally) library() Table {
 	return x
 }
 
-// oneLog shows whether what a report asks for decides: the same run with all
-// logs is there to see.
+// oneLog shows whether the log that a report asks for would settle the diagnosis, by comparing with the same run with all
+// logs.
 func (t *Tally) oneLog() Table {
 	x := Table{Title: "One log missing",
 		Note: "Runs with an impact. Open: neither right nor wrong. The next columns count the open runs whose report asks for anything, " +
@@ -332,15 +339,11 @@ func (t *Tally) oneLog() Table {
 		var runs, right, wrong, open, ask, log, gone, given, quiet, named, namedGiven int
 		for _, m := range t.Marks {
 			full := whole[run{m.Case, m.Seed}]
-			if m.Tool != "raftdiag" || m.Damage != d || m.ExpectHealthy || m.MissingLogs == 0 || full == nil || !isDevelopment(m) {
+			isIncompleteIncident := m.isUnder(d) && hasImpact(m) && m.MissingLogs > 0
+			if !isIncompleteIncident || full == nil {
 				continue
 			}
 			runs++
-			count := func(n *int, is bool) {
-				if is {
-					*n++
-				}
-			}
 			switch {
 			case decided(m):
 				right++
@@ -376,7 +379,7 @@ func (t *Tally) points() Table {
 	for _, p := range pointNames {
 		confirmed, correct, runs, found := 0, 0, 0, 0
 		for _, m := range t.Marks {
-			if m.Tool != "raftdiag" || m.Damage != "none" || !isDevelopment(m) {
+			if !m.isUnder("none") {
 				continue
 			}
 			if slices.Contains(m.Points, p) {
@@ -406,7 +409,7 @@ func (t *Tally) confusion() Table {
 		counts := map[string]int{}
 		n := 0
 		for _, m := range t.Marks {
-			if m.Tool == "raftdiag" && m.Damage == "none" && m.Expect == p && isDevelopment(m) {
+			if m.isUnder("none") && m.Expect == p {
 				counts[m.Point]++
 				n++
 			}
@@ -431,7 +434,7 @@ func (t *Tally) messages() Table {
 	for _, d := range t.damages() {
 		var pairs, mine, right, clocks, covered int
 		for _, m := range t.Marks {
-			if m.Tool == "raftdiag" && m.Damage == d && isDevelopment(m) {
+			if m.isUnder(d) {
 				pairs, mine, right, clocks, covered = pairs+m.Pairs, mine+m.Reported, right+m.Paired, clocks+m.Clocks, covered+m.Covered
 			}
 		}
@@ -440,7 +443,7 @@ func (t *Tally) messages() Table {
 	return x
 }
 
-// evidence sums up how few lines are enough.
+// evidence summarises the size of the minimised evidence.
 func (t *Tally) evidence() Table {
 	x := Table{Title: "Minimal evidence",
 		Note: "Undamaged runs whose verdict is neither healthy nor missing: what --evidence-out writes, analysed alone.",
@@ -506,9 +509,7 @@ func (t *Tally) byCase() Table {
 	x := Table{Title: "By case", Note: "Undamaged logs. Runs without impact count as healthy.",
 		Head: []string{"case", "runs", "right", "near", "unknown", "missed", "wrong"}}
 	for _, name := range t.keys(func(m *Mark) string { return m.Case }) {
-		s := t.score(func(m *Mark) bool {
-			return m.Tool == "raftdiag" && m.Damage == "none" && m.Case == name && isDevelopment(m)
-		})
+		s := t.score(func(m *Mark) bool { return m.isUnder("none") && m.Case == name })
 		if s.N > 0 {
 			x.row(name, s.N, s.Right, s.Near, s.Unknown, s.Missed, s.Wrong)
 		}

@@ -9,18 +9,17 @@ import (
 	"github.com/raftdiag/raftdiag"
 )
 
-// A thin look is how an application prints that tells less than raftlog does:
-// kinds of lines and fields that it never prints, rather than lines that got
-// lost.
+// A thin style describes an application that logs less than raftlog. It omits kinds of lines and fields consistently, as
+// opposed to losing lines at random.
 type thin struct {
-	heartbeats    bool     // heartbeats are printed
-	proposals     bool     // what clients want, and get
-	ready         bool     // the numbers of each Ready
-	handover      bool     // messages that go to the transport
-	ownProgress   bool     // the leader's own row among its peers'
-	leaderOnly    bool     // only a leader prints what it sends
-	errorsOnly    bool     // states, and what is a warning or an error
-	omittedKinds  []string // kinds that it does not print, with their rows
+	heartbeats    bool
+	proposals     bool // client requests and their results
+	ready         bool // the numbers of each Ready
+	handover      bool // messages that go to the transport
+	ownProgress   bool // the leader's progress row for itself
+	leaderOnly    bool // only the leader logs its sends
+	errorsOnly    bool // only states, warnings and errors
+	omittedKinds  []string
 	omittedFields raftdiag.Field
 }
 
@@ -43,7 +42,7 @@ func drawThin(rng *rand.Rand) thin {
 	return t
 }
 
-// thinned leaves out what such an application does not print.
+// thinned removes the events and fields that a random thin style omits.
 func thinned(rng *rand.Rand, _ *Run, events []NodeEvent) []NodeEvent {
 	t := drawThin(rng)
 	roles := map[string]raftdiag.Role{} // by node and group
@@ -63,15 +62,18 @@ func thinned(rng *rand.Rand, _ *Run, events []NodeEvent) []NodeEvent {
 	return events
 }
 
-// prints reports whether there is a line for the event, of a node in the role.
+// prints reports whether a node with the given role logs the event.
 func (t *thin) prints(e *raftdiag.Event, role raftdiag.Role) bool {
-	if slices.Contains(t.omittedKinds, e.Kind.String()) || t.errorsOnly && e.Kind != raftdiag.State && !survivesLevelFilter(e.Kind) {
+	isBelowLevel := t.errorsOnly && e.Kind != raftdiag.State && !survivesLevelFilter(e.Kind)
+	if isBelowLevel || slices.Contains(t.omittedKinds, e.Kind.String()) {
 		return false
 	}
 	switch e.Kind {
 	case raftdiag.Sent, raftdiag.Received, raftdiag.HandedOver:
-		return (t.heartbeats || e.Type != raftdiag.MsgHeartbeat && e.Type != raftdiag.MsgHeartbeatResp) &&
-			(t.handover || e.Kind != raftdiag.HandedOver) && (!t.leaderOnly || e.Kind == raftdiag.Received || role == raftdiag.Leader)
+		printsType := t.heartbeats || e.Type != raftdiag.MsgHeartbeat && e.Type != raftdiag.MsgHeartbeatResp
+		printsKind := t.handover || e.Kind != raftdiag.HandedOver
+		printsInRole := !t.leaderOnly || e.Kind == raftdiag.Received || role == raftdiag.Leader
+		return printsType && printsKind && printsInRole
 	case raftdiag.Proposing, raftdiag.Proposed, raftdiag.Waiting, raftdiag.Replied, raftdiag.ProposalDropped, raftdiag.ProposalTimedOut:
 		return t.proposals
 	case raftdiag.Ready:
@@ -82,8 +84,7 @@ func (t *thin) prints(e *raftdiag.Event, role raftdiag.Role) bool {
 	return true
 }
 
-// rare draws what is rare about an application's prefixes and layouts, and that
-// its stamps are coarse.
+// unusualStyle sometimes switches to a rare prefix, a rare layout or one-second timestamps.
 func unusualStyle(rng *rand.Rand, l Style) Style {
 	if l.Voice == "text" && rng.IntN(6) == 0 {
 		l.Prefix = "doc"
@@ -97,7 +98,7 @@ func unusualStyle(rng *rand.Rand, l Style) Style {
 	return l
 }
 
-// cutShort lets one file in some runs end within a line.
+// cutShort sometimes truncates one file in mid-line.
 func cutShort(rng *rand.Rand, _ *Run, files []File) []File {
 	if len(files) == 0 || rng.IntN(4) != 0 {
 		return files

@@ -10,10 +10,9 @@ import (
 	"go.etcd.io/raft/v3/raftpb"
 )
 
-// refutes says why a confirmed failure point cannot be so, by the truth alone,
-// or nothing if it can. A fault may lead to more than its own failure point: a
-// cut that heals by an election also leaves the group without a leader for a
-// while. Such a consequence is no wrong verdict.
+// refutes returns why the ground truth contradicts a confirmed failure point, or "" if it does not. A fault can have
+// consequences beyond its own failure point: a partition that ends with an election also leaves the group leaderless for a
+// while. Confirming such a consequence is not wrong.
 func (r *Run) refutes(point string) string {
 	o := r.Truth
 	switch point {
@@ -23,7 +22,8 @@ func (r *Run) refutes(point string) string {
 		}
 	case "proposal-dropped":
 		for _, p := range o.Proposals {
-			if p.Fate == cluster.Dropped || p.Fate != cluster.Committed && p.Index == 0 && !p.Applied {
+			wasNeverAppended := p.Fate != cluster.Committed && p.Index == 0 && !p.Applied
+			if p.Fate == cluster.Dropped || wasNeverAppended {
 				return ""
 			}
 		}
@@ -46,13 +46,15 @@ func (r *Run) refutes(point string) string {
 			if m.Fate == cluster.LostOnWay || m.Fate == cluster.Refused {
 				return ""
 			}
-			// Where no hand-over is printed, what was printed as sent counts as sent.
+			// If hand-overs are not logged, a withheld message that was logged as sent looks lost.
 			if m.Fate == cluster.Withheld && m.Line > 0 && !r.handover {
 				return ""
 			}
-			// Late beyond patience is as good as lost.
-			if patience := 3 * time.Duration(r.Config.Heartbeat) * r.Config.Tick; len(m.Arrivals) > 0 &&
-				m.Arrivals[0].At.Sub(m.Made) > patience/2 || len(m.Arrivals) == 0 && m.Fate == cluster.InFlight && o.End.Sub(m.Made) > patience {
+			// A long delay is equivalent to a loss.
+			patience := 3 * time.Duration(r.Config.Heartbeat) * r.Config.Tick
+			arrivedLate := len(m.Arrivals) > 0 && m.Arrivals[0].At.Sub(m.Made) > patience/2
+			isOverdue := len(m.Arrivals) == 0 && m.Fate == cluster.InFlight && o.End.Sub(m.Made) > patience
+			if arrivedLate || isOverdue {
 				return ""
 			}
 		}
@@ -94,9 +96,8 @@ func (r *Run) election() time.Duration {
 	return time.Duration(r.Config.Election) * r.Config.Tick
 }
 
-// unanswered reports whether some append arrived, at a node that lived on, and
-// no answer to that leader was made, in its term, for an election timeout. What
-// a node says in a later term passes no gate: it deposes the leader.
+// unanswered reports whether a delivered append got no response in its term within an election timeout. A response in a
+// later term does not count, since it only deposes the leader.
 func (r *Run) unanswered() bool {
 	type channel struct {
 		from, to uint64
@@ -132,8 +133,8 @@ func (r *Run) unanswered() bool {
 	return false
 }
 
-// ignoredForwardedProposal reports whether a node got a proposal that was forwarded to it and
-// made nothing for an election timeout: then no append was ever made of it.
+// ignoredForwardedProposal reports whether a node received a forwarded proposal and then created no message, and hence no
+// append, for an election timeout.
 func (r *Run) ignoredForwardedProposal() bool {
 	type replica struct {
 		node  uint64
@@ -199,7 +200,7 @@ func (r *Run) leaderless() time.Duration {
 	return worst
 }
 
-// pairs counts which pairs are right.
+// pairs counts the correctly matched sends and receives.
 func (r *Run) pairs(m *Mark, files []File, found []Pair) {
 	type lineID struct {
 		node uint64
@@ -218,9 +219,10 @@ func (r *Run) pairs(m *Mark, files []File, found []Pair) {
 	for _, msg := range r.Truth.Messages {
 		for _, a := range msg.Arrivals {
 			p := pair{lineID{msg.From, msg.Line}, lineID{msg.To, a.Line}}
-			if kept[p.a] && kept[p.b] && msg.Line > 0 && a.Line > 0 {
+			wereLogged := msg.Line > 0 && a.Line > 0
+			if wereLogged && kept[p.a] && kept[p.b] {
 				truth[p] = true
-				break // the first arrival is its pair; the others are copies
+				break // later arrivals are duplicates
 			}
 		}
 	}
@@ -247,7 +249,7 @@ func (r *Run) pairs(m *Mark, files []File, found []Pair) {
 	}
 }
 
-// clocks counts the clock intervals that hold the truth.
+// clocks counts the reported clock intervals that contain the true offset.
 func (r *Run) clocks(m *Mark, report *raftdiag.Report) {
 	if report == nil || m.Damage != "none" {
 		return
@@ -265,11 +267,12 @@ func (r *Run) clocks(m *Mark, report *raftdiag.Report) {
 		for _, c := range g.Ledgers.Clocks {
 			from, ok1 := r.id(c.From)
 			to, ok2 := r.id(c.To)
-			if c.Low == nil || c.High == nil || !ok1 || !ok2 || c.Steps > 0 {
+			isSingleInterval := c.Low != nil && c.High != nil && c.Steps <= 0
+			if !isSingleInterval || !ok1 || !ok2 {
 				continue
 			}
 			ahead := clock(to, at).Sub(clock(from, at)).Nanoseconds()
-			// Drift within the run widens what is true.
+			// With drift, the true offset is itself a range.
 			first := clock(to, r.Truth.Start).Sub(clock(from, r.Truth.Start)).Nanoseconds()
 			last := clock(to, r.Truth.End).Sub(clock(from, r.Truth.End)).Nanoseconds()
 			slack := max(ahead, first, last) - min(ahead, first, last) + r.Style.Grain.Nanoseconds()

@@ -12,8 +12,8 @@ import (
 	"github.com/raftdiag/raftdiag/cluster"
 )
 
-// VoiceDamages print a run in the voices cluster.Transport and cluster.Mixed,
-// and have their names.
+// VoiceDamages returns the damages that render a run in the voices cluster.Transport and cluster.Mixed. Each is named after
+// its voice.
 func VoiceDamages() []Damage {
 	return []Damage{
 		{Name: cluster.Transport.String(), Doc: "each message where it is sent and received, and the errors there; no Ready loop and no progress", IsLossy: true, voice: (*Run).printTransport},
@@ -46,13 +46,12 @@ func (r *Run) printTransport(rng *rand.Rand) (*Style, []Line) {
 	return &style, lines
 }
 
-// printMixed prints the Ready loop, and between its lines those of the library:
-// as go.etcd.io/raft wrote them, or in the words of raft-rs.
+// printMixed interleaves the Ready loop's lines with the library's, in the wording of either go.etcd.io/raft or raft-rs.
 func (r *Run) printMixed(rng *rand.Rand) (*Style, []Line) {
 	style := r.Style
 	style.Voice = "text"
 	if style.Layout == "merged" {
-		style.Layout = "files" // nothing would say who wrote a line
+		style.Layout = "files" // merged text lines would not identify their node
 	}
 	isRust, hasDebug := rng.IntN(2) == 0, rng.IntN(3) == 0
 	loop, heard := style.Print(r.Events), r.Library

@@ -15,20 +15,15 @@ type VoiceScore struct {
 	Others      int // runs with an impact and no such point
 	Wrong       int // runs with an impact in which something false was confirmed
 	Healthy     int // runs that are healthy, harmless or without impact
-	FalseAlarms int // of the calm runs
-	Undecided   int // of the calm runs
+	FalseAlarms int // among the healthy runs
+	Undecided   int // among the healthy runs
 }
 
 // ScoreVoice counts the marks of a voice of VoiceDamages.
 func (t *Tally) ScoreVoice(v cluster.Voice) VoiceScore {
 	var s VoiceScore
-	count := func(n *int, is bool) {
-		if is {
-			*n++
-		}
-	}
 	for _, m := range t.Marks {
-		if m.Tool != "raftdiag" || m.Damage != v.String() || !isDevelopment(m) {
+		if !m.isUnder(v.String()) {
 			continue
 		}
 		if m.ExpectHealthy {
@@ -51,7 +46,8 @@ func (t *Tally) ScoreVoice(v cluster.Voice) VoiceScore {
 func hasRightPoint(m *Mark) bool {
 	c, _ := cluster.Lookup(m.Case)
 	isRight := func(point string) bool { return point == c.Hypothesis || slices.Contains(c.OrHypothesis, point) }
-	return m.Grade != Wrong && slices.ContainsFunc(m.Points, isRight) || m.Grade <= Near && isRight("")
+	isConfirmed := m.Grade != Wrong && slices.ContainsFunc(m.Points, isRight)
+	return isConfirmed || m.Grade <= Near && isRight("")
 }
 
 var gradedVoices = []cluster.Voice{cluster.Transport, cluster.Mixed}

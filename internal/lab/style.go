@@ -18,8 +18,7 @@ import (
 	"github.com/raftdiag/raftdiag/raftlog"
 )
 
-// A Look is how one application prints and keeps its logs: the same on all
-// nodes. It leaves no fact out; that is what damage does.
+// A Style is an application's log format and file layout, shared by all its nodes. Unlike a Damage, it loses no information.
 type Style struct {
 	Voice  string // text, slog, slogtext, plain, spaced, shuffled
 	Prefix string // of text lines: bare, tracing, ansi, lost, thread, json, docker, doc
@@ -31,13 +30,12 @@ type Style struct {
 	Topics bool   // Committed entries ready for application, with topic and partition
 	Bare   bool   // ids are JSON numbers
 	Layout string // files, compose, pods, grep, merged
-	File   string // name of a file; the verb is the id, or the letter of a node
+	File   string // file name format: %d is the node's ID, %s its name
 	seed   uint64
 	names  map[uint64]string
 }
 
-// Drawn looks print the kinds of one dialect in one way, which many
-// applications do.
+// drawStyle picks a random style. Like many applications, it formats each kind of line in one way throughout.
 func drawStyle(rng *rand.Rand, ids []uint64, _ time.Time) Style {
 	l := Style{
 		Voice:  pick(rng, "text", "text", "text", "slog", "slog", "slogtext", "plain", "spaced", "shuffled"),
@@ -55,7 +53,7 @@ func drawStyle(rng *rand.Rand, ids []uint64, _ time.Time) Style {
 		names:  map[uint64]string{},
 	}
 	if l.Layout == "merged" && (l.Voice == "text") {
-		l.Layout = "files" // nothing would say who wrote a line
+		l.Layout = "files" // merged text lines would not identify their node
 	}
 	for i, id := range ids {
 		l.names[id] = string(rune('a'+i)) + pick(rng, "", "-east", "lpha")
@@ -63,22 +61,21 @@ func drawStyle(rng *rand.Rand, ids []uint64, _ time.Time) Style {
 	return l
 }
 
-// A Line is a line of a log, with what it says and who wrote it.
+// A Line is a log line with its node and the event that it renders.
 type Line struct {
 	Node   uint64
-	Number int // of the event that it states; 0 for a header
+	Number int // see NodeEvent; 0 for a header
 	Kind   raftdiag.Kind
 	Event  *raftdiag.Event
 	Text   string
 }
 
-// words are what a report may call a node by.
+// aliases returns the names that a report may use for a node.
 func (l *Style) aliases(node uint64) []string {
 	return []string{raftdiag.NodeID(node).String(), strconv.FormatUint(node, 16), l.names[node]}
 }
 
-// Print renders what was said. Lines are in the order in which they were
-// written, over all nodes.
+// Print renders the events of all nodes, preserving their order.
 func (l *Style) Print(events []NodeEvent) []Line {
 	var lines []Line
 	voices := map[uint64]*printer{}
@@ -183,7 +180,7 @@ var quotedID = regexp.MustCompile(`("(?:node|from|to|peer|lead|vote)": ?)"(\d+)"
 // numbers prints ids as JSON numbers.
 func numbers(text string) string { return quotedID.ReplaceAllString(text, "$1$2") }
 
-// totals tells in each header how many messages follow.
+// totals appends the number of following messages to each header.
 func totals(lines []Line) {
 	for i := range lines {
 		h := &lines[i]
@@ -214,7 +211,7 @@ var (
 	}
 )
 
-// prefix puts a text line into the words and behind the prefix of the look.
+// prefix applies the style's vocabulary and line prefix to a text line.
 func (l *Style) prefix(line Line) string {
 	text := line.Text
 	if l.Types != "rs" {
@@ -256,7 +253,7 @@ func (l *Style) prefix(line Line) string {
 	return l.wrap(line.Node, line.Event.Time, level, target, text)
 }
 
-// wrap puts a text into the record of the look's logger.
+// wrap formats text as a record of the style's logger.
 func (l *Style) wrap(node uint64, when raftdiag.Stamp, level, target, text string) string {
 	at := when.Time().Truncate(l.Grain)
 	layout := "2006-01-02T15:04:05.000000Z"
@@ -300,7 +297,7 @@ type File struct {
 	Data  []byte
 }
 
-// Lay puts lines into files.
+// Lay distributes lines over files according to the layout.
 func (l *Style) Lay(lines []Line) []File {
 	name := func(node uint64) string {
 		if strings.Contains(l.File, "%s") {
@@ -350,8 +347,7 @@ func (f *File) Bytes(end string) {
 	}
 }
 
-// In is the run as another application would have printed it. What the nodes
-// are called in names of files stays.
+// In returns a copy of the run with another style. The nodes keep their names.
 func (r *Run) In(l Style) *Run {
 	p, other := *r.Plan, *r
 	l.seed, l.names = p.Style.seed, p.Style.names

@@ -7,7 +7,7 @@ import (
 	"github.com/raftdiag/raftdiag/cluster"
 )
 
-// A Story is the truth about a run, in words that anybody can read.
+// A GroundTruth is the content of truth.json.
 type GroundTruth struct {
 	Plan      string          `json:"plan"`
 	Seed      uint64          `json:"seed"`
@@ -19,7 +19,7 @@ type GroundTruth struct {
 	States    []TruthState    `json:"states"`
 }
 
-// Settings are how the cluster was set up.
+// Settings is the cluster's configuration.
 type Settings struct {
 	Nodes       []uint64 `json:"nodes"`
 	Learners    int      `json:"learners"`
@@ -32,13 +32,13 @@ type Settings struct {
 	AsyncWrites bool     `json:"async_writes"`
 	Latency     string   `json:"latency"`
 	Jitter      string   `json:"jitter"`
-	Streams     bool     `json:"streams"` // messages are not answered by the network
+	Streams     bool     `json:"streams"` // the transport does not acknowledge messages
 	Rate        float64  `json:"proposals_a_second"`
 	Voice       string   `json:"voice"`
 	Layout      string   `json:"layout"`
 }
 
-// A StoryFault is a fault that struck. Times are since the start, in seconds.
+// A TruthFault is an injected fault. Times are in seconds since the start.
 type TruthFault struct {
 	Fault string              `json:"fault"`
 	Nodes map[string][]uint64 `json:"nodes"`
@@ -46,18 +46,17 @@ type TruthFault struct {
 	Until *float64            `json:"until"` // null: to the end
 }
 
-// A StoryAsk is what became of a proposal.
+// A TruthProposal is the outcome of a proposal.
 type TruthProposal struct {
 	Node  uint64  `json:"node"`
 	Group string  `json:"group"`
 	At    float64 `json:"at"`
 	Fate  string  `json:"fate"`
-	Index uint64  `json:"index"` // 0: none that is known
+	Index uint64  `json:"index"` // 0 if unknown
 	Took  float64 `json:"took"`
 }
 
-// A StoryMessage is what became of a message. Events count from 1 in each
-// node's log.
+// A TruthMessage is the outcome of a message. Events are numbered from 1 in each node's log.
 type TruthMessage struct {
 	From    uint64  `json:"from"`
 	To      uint64  `json:"to"`
@@ -77,7 +76,7 @@ type TruthMessage struct {
 	} `json:"arrived,omitempty"`
 }
 
-// A StoryState is a state that a replica came to.
+// A TruthState is a state that a replica reached.
 type TruthState struct {
 	At      float64 `json:"at"`
 	Node    uint64  `json:"node"`
@@ -90,7 +89,7 @@ type TruthState struct {
 	Applied uint64  `json:"applied"`
 }
 
-// GroundTruth tells the run's truth.
+// GroundTruth returns the run's outcome in serialisable form.
 func (r *Run) GroundTruth() *GroundTruth {
 	o, c := r.Truth, &r.Config
 	since := func(t time.Time) float64 { return float64(t.Sub(o.Start).Microseconds()) / 1e6 }
