@@ -1,9 +1,8 @@
-// Package diff compares a run of a cluster with one in which all was well: where
-// the second one first went another way, which stages of a write became slower, and
-// what is found in one of them only.
+// Package diff compares a bad run of a cluster with a good one. It reports where the bad run first diverged, which stages of
+// a write became slower, and which findings appear in only one run.
 //
-// Runs are aligned by what Raft numbers (terms in their order, and indexes) and by
-// roles. Times of day, names of nodes and the length of the logs are no difference.
+// Runs are aligned by the order of their terms, by index and by role. Wall-clock times, node names and the length of the
+// logs are ignored.
 package diff
 
 import (
@@ -17,7 +16,7 @@ import (
 // Schema is the version of the JSON form of a Result.
 const Schema = "raftdiag/diff/v1"
 
-// A Result is how BAD differs from GOOD.
+// A Result describes how BAD differs from GOOD.
 type Result struct {
 	Schema string   `json:"schema"`
 	Same   bool     `json:"same"` // no difference was found
@@ -27,14 +26,14 @@ type Result struct {
 	Notes  []string `json:"notes"`  // what could not be compared
 }
 
-// A Side is what one run comes to.
+// A Side summarises one run.
 type Side struct {
 	Verdict  raftdiag.RunVerdict `json:"verdict"`
 	Headline string              `json:"headline"`
-	Commit   Times               `json:"commit"` // from the proposal on; all 0 where the logs do not show entries
+	Commit   Times               `json:"commit"` // latency from proposal to commit; zero if the logs show no entries
 }
 
-// A Group is how one Raft group differs.
+// A Group holds the differences in one Raft group.
 type Group struct {
 	Group    string      `json:"group"`
 	Verdicts []Change    `json:"verdicts"`
@@ -44,12 +43,12 @@ type Group struct {
 
 // A Change is a verdict or a finding that is not the same in both runs.
 type Change struct {
-	Name string `json:"name"` // verdict, or the name of a failure point, cause or impossible state
+	Name string `json:"name"` // "verdict", or the name of a failure point, cause or violation
 	Good string `json:"good"` // empty if absent
 	Bad  string `json:"bad"`
 }
 
-// Compare compares two runs. A stage counts as slower from least on.
+// Compare compares two runs. A stage counts as slower only if its latency grew by at least minSlowdown.
 func Compare(good, bad *Run, minSlowdown time.Duration) *Result {
 	r := &Result{Schema: Schema, Good: side(good), Bad: side(bad), Groups: []Group{}, Notes: []string{}}
 	measured := false
@@ -86,8 +85,8 @@ func side(r *Run) Side {
 // A pair is one group in both runs; one side may lack it.
 type pair struct{ good, bad *raftdiag.Group }
 
-// pairs matches groups by name. Where no name is in both runs, groups are matched in
-// their order: names may be made anew for each run.
+// pairs matches groups by name. If the runs share no name, it matches them by position, since names may be generated for
+// each run.
 func pairs(good, bad []raftdiag.Group) []pair {
 	indexes := make(map[string]int, len(good))
 	for i, g := range good {
@@ -116,8 +115,7 @@ func pairs(good, bad []raftdiag.Group) []pair {
 	return out
 }
 
-// changes lists the verdicts and findings that only one side has. A group that one
-// run lacks differs if something is wrong with it in the other.
+// changes lists the verdicts and findings that only one side has. A missing group counts as healthy.
 func changes(good, bad *raftdiag.Group) []Change {
 	out := []Change{}
 	a, b := raftdiag.Healthy, raftdiag.Healthy
@@ -144,7 +142,7 @@ func changes(good, bad *raftdiag.Group) []Change {
 	return out
 }
 
-// findings names what is wrong with a group.
+// findings returns the names of a group's violations, failure points and causes.
 func findings(g *raftdiag.Group) []string {
 	if g == nil || g.Verdict == raftdiag.Healthy {
 		return nil
@@ -166,7 +164,7 @@ func findings(g *raftdiag.Group) []string {
 	return out
 }
 
-// names are the failure point of an episode and its causes.
+// names returns the failure point and the causes of an episode.
 func names(e *raftdiag.Episode) []string {
 	var out []string
 	if e.FailurePoint != nil {

@@ -7,27 +7,26 @@ import (
 	"github.com/raftdiag/raftdiag"
 )
 
-// A Divergence is where BAD first went another way than GOOD.
+// A Divergence is the first point at which BAD behaved differently from GOOD.
 type Divergence struct {
 	Term         *uint64         `json:"term"`          // of BAD; nil if unknown
-	Index        *uint64         `json:"index"`         // of the entry; nil if it is not about one
+	Index        *uint64         `json:"index"`         // nil if no particular entry is involved
 	Gate         *string         `json:"gate"`          // at which the entry stopped, or was late
 	FailurePoint *string         `json:"failure_point"` // nil if none is confirmed
 	At           *raftdiag.Where `json:"at"`            // in the logs of BAD
 	Bad          string          `json:"bad"`           // what happened
 	Good         string          `json:"good"`          // what GOOD did there; empty if nothing corresponds
-	Followers    []Passed        `json:"followers"`     // how far the entry came; empty where the logs do not show it
+	Followers    []Passed        `json:"followers"`     // the entry's progress; empty if the logs do not show it
 }
 
-// Passed counts the followers with a vote at which an entry passed a gate.
+// Passed counts the voting followers for which an entry passed a gate.
 type Passed struct {
 	Gate   string `json:"gate"`
 	Passed int    `json:"passed"`
 	Of     int    `json:"of"`
 }
 
-// diverges finds the first incident of BAD that GOOD does not have. One that cost
-// writes comes before one that did not.
+// diverges finds the first incident of BAD that GOOD does not have, preferring one that affected writes.
 func diverges(p pair, good, bad *groupStats) *Divergence {
 	if p.bad.Verdict == raftdiag.Healthy {
 		return nil
@@ -38,7 +37,8 @@ func diverges(p pair, good, bad *groupStats) *Divergence {
 		e := &p.bad.Episodes[i]
 		isNew := slices.ContainsFunc(names(e), func(n string) bool { return !slices.Contains(known, n) }) ||
 			len(names(e)) == 0 && isGoodHealthy // an undecided one
-		if isNew && (first == nil || first.Impact == raftdiag.NoImpact && e.Impact != raftdiag.NoImpact) {
+		isPreferred := first == nil || first.Impact == raftdiag.NoImpact && e.Impact != raftdiag.NoImpact
+		if isNew && isPreferred {
 			first = e
 		}
 	}
@@ -78,12 +78,12 @@ func passed(places []raftdiag.Place) []Passed {
 	return out
 }
 
-// place is the number of a term among those with entries, or -1.
+// ordinal returns the position of term among the terms that have entries, or -1.
 func (w *groupStats) ordinal(term *uint64) int {
 	return slices.IndexFunc(w.terms, func(s span) bool { return term != nil && s.term == *term })
 }
 
-// entry says what became of the entry at an index in the term at a place.
+// entry describes the outcome of entry i in the term with the given ordinal.
 func (w *groupStats) entry(i raftdiag.Index, ordinal int) string {
 	if ordinal < 0 || ordinal >= len(w.terms) {
 		return ""
@@ -97,8 +97,8 @@ func (w *groupStats) entry(i raftdiag.Index, ordinal int) string {
 	return ""
 }
 
-// leadership says how long GOOD's leader served in the term that corresponds to
-// term of BAD. Terms without a leader do not count.
+// leadership describes GOOD's leader in the term that corresponds to term in BAD, if it served until the end of the logs.
+// Terms without a leader are skipped.
 func leadership(p pair, term *uint64) string {
 	led := func(rows []raftdiag.TermRow) []raftdiag.TermRow {
 		return slices.DeleteFunc(slices.Clone(rows), func(t raftdiag.TermRow) bool { return t.Leader == nil })

@@ -5,8 +5,7 @@ import (
 	"time"
 )
 
-// A Stage is a part of a write's way that takes longer. Each is measured by the
-// clock of one node.
+// A Stage is a step of the write path that became slower. Each is measured on a single node's clock.
 type Stage struct {
 	Role string `json:"role"` // leader or follower
 	From string `json:"from"` // gates
@@ -15,14 +14,14 @@ type Stage struct {
 	Bad  Times  `json:"bad"`
 }
 
-// Times are how long a stage took.
+// Times summarises the latency of a stage.
 type Times struct {
 	Median time.Duration `json:"median_ns"`
-	Most   time.Duration `json:"p90_ns"` // nine of ten took no longer
+	Most   time.Duration `json:"p90_ns"` // 90th percentile
 	Count  int           `json:"count"`
 }
 
-// A stage names a part of the way.
+// A stage is the interval between two gates.
 type stage struct{ role, from, to string }
 
 var (
@@ -30,22 +29,23 @@ var (
 	proposedToSent      = stage{"leader", "proposed", "sent"}
 	sentToHeard         = stage{"leader", "sent", "heard"}
 	receivedToAnswered  = stage{"follower", "received", "answered"}
-	heardToCommitted    = stage{"leader", "heard", "committed"} // from the answer that completes a majority
+	heardToCommitted    = stage{"leader", "heard", "committed"} // from the response that completes a majority
 	committedToApplied  = stage{"leader", "committed", "applied"}
 	appliedToReplied    = stage{"leader", "applied", "replied"}
 )
 
-// stages are all, the whole first and then its parts in order.
-var stages = []stage{proposedToCommitted, proposedToSent, sentToHeard, receivedToAnswered, heardToCommitted, committedToApplied, appliedToReplied}
+// stages lists the overall commit latency, then each step in order.
+var stages = []stage{
+	proposedToCommitted, proposedToSent, sentToHeard, receivedToAnswered, heardToCommitted, committedToApplied, appliedToReplied,
+}
 
-// A sample is times that were measured: every strideth, so that it stays small
-// however long a run is.
+// A sample keeps one in every stride latencies. The stride doubles as needed to bound memory.
 type sample struct {
 	times        []time.Duration
 	stride, seen int
 }
 
-const maxSamples = 1 << 16 // of a sample
+const maxSamples = 1 << 16
 
 func (s *sample) add(d time.Duration) {
 	s.stride = max(s.stride, 1)
@@ -65,7 +65,7 @@ func (s *sample) add(d time.Duration) {
 	s.times = append(s.times, d)
 }
 
-// sum sorts the sample and sums it up.
+// sum sorts the sample and returns its percentiles.
 func (s *sample) sum() Times {
 	slices.Sort(s.times)
 	n := len(s.times)
@@ -75,7 +75,7 @@ func (s *sample) sum() Times {
 	return Times{s.times[n/2], s.times[n*9/10], s.seen}
 }
 
-// grain is how fine the stamps are that times were measured with.
+// resolution infers the timestamp resolution from measured latencies.
 func resolution(list []time.Duration) time.Duration {
 	for _, unit := range []time.Duration{time.Second, time.Millisecond, time.Microsecond} {
 		if !slices.ContainsFunc(list, func(d time.Duration) bool { return d%unit != 0 }) {
@@ -86,13 +86,12 @@ func resolution(list []time.Duration) time.Duration {
 }
 
 const (
-	minForMedian = 8  // entries that make a median worth comparing
-	minForP90    = 30 // that make the slowest tenth worth comparing
-	factor       = 2  // from which a stage counts as slower
+	minForMedian = 8  // samples needed to compare medians
+	minForP90    = 30 // samples needed to compare 90th percentiles
+	factor       = 2  // the ratio at which a stage counts as slower
 )
 
-// slower lists the stages that took at least twice as long in BAD, and longer by
-// least: half of all entries, or a tenth of them.
+// slower lists the stages whose median or 90th percentile at least doubled in BAD, and grew by at least minSlowdown.
 func slower(good, bad *groupStats, minSlowdown time.Duration) []Stage {
 	out := []Stage{}
 	for _, s := range stages {
@@ -100,8 +99,10 @@ func slower(good, bad *groupStats, minSlowdown time.Duration) []Stage {
 		longer := func(was, is time.Duration) bool {
 			return is >= factor*was && is-was >= max(minSlowdown, 2*good.resolution, 2*bad.resolution)
 		}
-		if min(a.Count, b.Count) >= minForMedian && longer(a.Median, b.Median) && b.Median > a.Most ||
-			min(a.Count, b.Count) >= minForP90 && longer(a.Most, b.Most) {
+		samples := min(a.Count, b.Count)
+		isMedianSlower := samples >= minForMedian && longer(a.Median, b.Median) && b.Median > a.Most
+		isTailSlower := samples >= minForP90 && longer(a.Most, b.Most)
+		if isMedianSlower || isTailSlower {
 			out = append(out, Stage{s.role, s.from, s.to, a, b})
 		}
 	}

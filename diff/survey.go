@@ -9,15 +9,15 @@ import (
 	"github.com/raftdiag/raftdiag"
 )
 
-// A Run is what one run of a cluster comes to. It holds no logs.
+// A Run is the summary of one run of a cluster. It does not retain the logs.
 type Run struct {
 	report *raftdiag.Report
 	stats  map[string]*groupStats // by group
-	commit Times                  // of all groups, from the proposal on
+	commit Times                  // latency from proposal to commit, across all groups
 }
 
-// Survey sums up a run. It walks the entries of each group once, in their order;
-// entries yields none where the logs do not show them.
+// Survey summarises a run. It iterates once over each group's entries, in order. entries yields nothing for a group whose
+// logs show none.
 func Survey(r *raftdiag.Report, entries func(group string) iter.Seq[raftdiag.ProposalPath]) *Run {
 	run := &Run{report: r, stats: map[string]*groupStats{}}
 	var commits sample
@@ -28,12 +28,12 @@ func Survey(r *raftdiag.Report, entries func(group string) iter.Seq[raftdiag.Pro
 	return run
 }
 
-// A way is what a group did with its entries.
+// groupStats summarises the entries of one group.
 type groupStats struct {
 	entries    int
 	terms      []span
 	took       map[stage]Times
-	resolution time.Duration // how fine the stamps are
+	resolution time.Duration // of the timestamps
 }
 
 // A span is the entries of one term.
@@ -42,7 +42,7 @@ type span struct {
 	last, committed raftdiag.Index // the highest, and the highest that committed; 0 if none did
 }
 
-// walk sums up the entries of a group, and adds to commits how long each took.
+// walk summarises the entries of a group, and adds their commit latencies to commits.
 func walk(entries iter.Seq[raftdiag.ProposalPath], commits *sample) *groupStats {
 	w := &groupStats{took: map[stage]Times{}, resolution: time.Second}
 	took := map[stage]*sample{}
@@ -99,7 +99,7 @@ func times(p *raftdiag.ProposalPath, yield func(stage, time.Duration)) {
 	if len(sent) > 0 {
 		between(proposedToSent, proposed, slices.Min(sent))
 	}
-	// With the leader itself, so many answers are a majority.
+	// The leader itself counts towards the majority.
 	if needed := (len(p.Peers) + 1) / 2; needed > 0 && len(heard) >= needed {
 		slices.SortFunc(heard, cmp.Compare[raftdiag.Stamp])
 		between(heardToCommitted, heard[needed-1], committed)

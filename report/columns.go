@@ -15,8 +15,7 @@ import (
 	"github.com/raftdiag/raftdiag/internal/phrase"
 )
 
-// A Topic is what an event is about. Topics are bits: an append that was lost is
-// about replication and trouble.
+// A Topic is a category of events. Topics form a bit set: a lost append is both a replication event and an error.
 type Topic uint8
 
 // The topics.
@@ -28,7 +27,7 @@ const (
 	Nodes
 )
 
-// A topicLook is how a topic is called and drawn.
+// A topicStyle is the name and appearance of a topic.
 type topicStyle struct {
 	topic Topic
 	name  string
@@ -36,7 +35,7 @@ type topicStyle struct {
 	tone  tone
 }
 
-// topics are in the order in which they decide the look of an event.
+// topics is in order of precedence: an event is drawn in the style of its first topic.
 var topics = []topicStyle{
 	{Trouble, "errors", "✗", bad},
 	{Elections, "elections", "●", warn},
@@ -63,12 +62,12 @@ func TopicByName(name string) (Topic, bool) {
 	return 0, false
 }
 
-// Columns are the events of one group's nodes, one column a node. Events are added
-// lane by lane, in the order of each log, and kept as the lines that they become.
+// Columns shows the events of one group with a column for each node. Events are added lane by lane, in log order, and only
+// their rendered text is kept.
 type Columns struct {
 	Group        string
 	Topics       Topic          // only events about one of these; 0 means all
-	Since, Until raftdiag.Stamp // only events in this time; NoStamp leaves an end open
+	Since, Until raftdiag.Stamp // only events in this range; NoStamp means unbounded
 
 	nodes   []*columnNode
 	cells   []cell
@@ -77,12 +76,12 @@ type Columns struct {
 	rows    []progressRow
 }
 
-// A columnNode is a column, and what its node's log has said last.
+// A columnNode is a column and the latest logged state of its node.
 type columnNode struct {
 	id     raftdiag.NodeID // 0 for a node that is known by a name only
 	name   string
-	last   raftdiag.Stamp // of the newest event, so that the order of the log stays
-	recent map[string]int // by what was said, its place in cells
+	last   raftdiag.Stamp // the latest timestamp, used to preserve log order
+	recent map[string]int // index into cells, by text
 	shown  int            // how many cells the node has
 
 	role             raftdiag.Role
@@ -93,12 +92,12 @@ type columnNode struct {
 	sends            bool // its log prints the messages that Raft generates
 	progress, before map[raftdiag.NodeID]progressCell
 	touched          map[raftdiag.NodeID]bool // since the progress row began
-	at               cell                     // where that row stands
+	at               cell                     // the position of that row
 }
 
-// A cell is one event, or several that say the same.
+// A cell is one event, or several with the same text.
 type cell struct {
-	order        raftdiag.Stamp // time, or that of the line before where the clock went back
+	order        raftdiag.Stamp // sort key: the time, clamped so that it never decreases within a log
 	source, line int
 	node         int
 	time, until  raftdiag.Stamp
@@ -108,11 +107,11 @@ type cell struct {
 	index        int // among the node's cells, from 0
 }
 
-// near is within how many cells of a node a repetition is folded into the first.
+// mergeWindow is how many of a node's cells may separate a repeated event from the cell that it is merged into.
 const mergeWindow = 8
 
-// Add appends the events of a node's lane. Fate is what became of the message whose
-// line stands at a position, or empty where it arrived or nothing is known.
+// Add appends the events of a node's lane. fate returns the outcome of the message logged at a position, or "" if it was
+// delivered or its outcome is unknown.
 func (c *Columns) Add(id raftdiag.NodeID, events iter.Seq[raftdiag.Event], fate func(raftdiag.Position) raftdiag.Fate) {
 	k := slices.IndexFunc(c.nodes, func(n *columnNode) bool { return n.id == id })
 	if k < 0 {
@@ -134,15 +133,17 @@ func (c *Columns) Add(id raftdiag.NodeID, events iter.Seq[raftdiag.Event], fate 
 	c.closeRow(n)
 }
 
-// Say adds what logs say beside messages. A log whose messages are shown already
-// adds to the column of its node.
+// Say adds the events that are not messages. If a log already has a column, its events go there.
 func (c *Columns) Say(list []raftdiag.Saying) {
 	for i := range list {
 		s := &list[i]
 		k, read := c.writers[c.sourceIndex(s.Event)]
-		if id := s.Event.Node; s.Event.Symptom == nil && (id == 0 && read ||
-			id != 0 && slices.ContainsFunc(c.nodes, func(n *columnNode) bool { return n.id == id })) {
-			continue // it is an event of a lane
+		hasLane := read
+		if id := s.Event.Node; id != 0 {
+			hasLane = slices.ContainsFunc(c.nodes, func(n *columnNode) bool { return n.id == id })
+		}
+		if s.Event.Symptom == nil && hasLane {
+			continue // Add has already handled it
 		}
 		if !read || k < 0 {
 			k = slices.IndexFunc(c.nodes, func(n *columnNode) bool { return n.name == s.Node })
@@ -150,7 +151,7 @@ func (c *Columns) Say(list []raftdiag.Saying) {
 		if k < 0 {
 			k = c.addColumn(0, s.Node)
 		}
-		c.nodes[k].name = s.Node // its log has a better name than an id
+		c.nodes[k].name = s.Node // prefer the name to the numeric ID
 		at := c.newCell(k, s.Event)
 		at.times, at.until = max(s.Times, 1), max(s.Until, s.Event.Time)
 		text := s.Says
@@ -183,7 +184,7 @@ func (c *Columns) sourceIndex(e *raftdiag.Event) int {
 func (c *Columns) newCell(node int, e *raftdiag.Event) cell {
 	source := c.sourceIndex(e)
 	order := e.Time
-	if e.Symptom == nil { // symptoms are added behind the lanes
+	if e.Symptom == nil { // symptoms are added after the lanes
 		n := c.nodes[node]
 		order = max(e.Time, n.last)
 		n.last = order
@@ -198,7 +199,9 @@ func (c *Columns) newCell(node int, e *raftdiag.Event) cell {
 
 // isInRange reports whether a time span is in the requested range.
 func (c *Columns) isInRange(from, to raftdiag.Stamp) bool {
-	return (c.Since == raftdiag.NoStamp || to >= c.Since) && (c.Until == raftdiag.NoStamp || from <= c.Until)
+	endsBefore := c.Since != raftdiag.NoStamp && to < c.Since
+	startsAfter := c.Until != raftdiag.NoStamp && from > c.Until
+	return !endsBefore && !startsAfter
 }
 
 // addCell adds a cell, or merges it into an earlier one with the same text.
@@ -214,7 +217,7 @@ func (c *Columns) addCell(n *columnNode, at cell, s statement) {
 		}
 	}
 	if s.isRoleChange {
-		clear(n.recent) // what comes after a change of roles is told anew
+		clear(n.recent) // never merge events across a role change
 	}
 	at.topics, at.text, at.index = s.topics, s.text, n.shown
 	n.shown++
@@ -253,11 +256,11 @@ func (c *Columns) Write(w io.Writer, o Options) error {
 }
 
 const (
-	clockWidth   = 13 // of a time and the space behind it
-	cellWidth    = 30 // the least of a column's text; a narrower column runs into the next ones
+	clockWidth   = 13 // a time and a trailing space
+	cellWidth    = 30 // minimum text width; text in narrower columns overlaps the next ones
 	headEvery    = 60 // lines between two headings
-	maxCellLines = 4  // lines
-	cellsMargin  = 4  // a bar, a space, a glyph and a space
+	maxCellLines = 4
+	cellsMargin  = 4 // a bar, a space, a glyph and a space
 )
 
 // columnOffsets returns where each column starts, and the width of a cell.
@@ -275,7 +278,7 @@ func columnOffsets(width, columns int) (at []int, cell int) {
 }
 
 func (c *Columns) draw(w io.Writer, p *page) error {
-	order := make([]int, len(c.nodes)) // columns by name, and behind them those that have an id only
+	order := make([]int, len(c.nodes)) // named nodes first, then those with only an ID
 	for i := range order {
 		order[i] = i
 	}
@@ -352,8 +355,8 @@ func (c *Columns) writeHeader(p *page, order, at []int) {
 	p.writeRuns(runs)
 }
 
-// writeCell writes one event in its column, with bars for the columns that its text
-// leaves free. Where columns are too near to be told apart, the text names the node.
+// writeCell writes one event in its column, with bars for the columns that its text leaves free. If the columns are too
+// crowded to distinguish, the text is prefixed with the node's name.
 func (p *page) writeCell(x *cell, clock string, at []int, column, width int, crowded bool, name string) {
 	look := topics[len(topics)-1]
 	for _, t := range topics {
@@ -418,27 +421,28 @@ func (p *page) writeCell(x *cell, clock string, at []int, column, width int, cro
 	}
 }
 
-// A progressCell is what a leader holds of a follower.
+// A progressCell is a leader's view of one follower.
 type progressCell struct {
 	match, next raftdiag.Index
 	has         raftdiag.Field
 	state       raftdiag.ProgressState
 }
 
-// A progressRow is what a leader holds of its followers at one time.
+// A progressRow is a leader's view of its followers at one time.
 type progressRow struct {
-	at        cell // its node leads
+	at        cell // its node is the leader
 	peers     map[raftdiag.NodeID]progressCell
 	regressed map[raftdiag.NodeID]bool // match is lower than in the row before
 }
 
 // addProgress collects a leader's progress lines, with one row each time the numbers change.
 func (c *Columns) addProgress(n *columnNode, at cell, e *raftdiag.Event) {
-	if e.Kind != raftdiag.ProgressRow || e.Peer == n.id || !e.Has(raftdiag.HasMatch) && !e.Has(raftdiag.HasNext) {
+	hasIndexes := e.Has(raftdiag.HasMatch) || e.Has(raftdiag.HasNext)
+	if e.Kind != raftdiag.ProgressRow || e.Peer == n.id || !hasIndexes {
 		return
 	}
 	if n.role != raftdiag.Leader && n.role != raftdiag.UnknownRole {
-		return // what another than the leader holds is old
+		return // progress is stale on any node but the leader
 	}
 	if n.touched[e.Peer] || n.touched != nil && at.time != n.at.time {
 		c.closeRow(n)
@@ -453,7 +457,13 @@ func (c *Columns) addProgress(n *columnNode, at cell, e *raftdiag.Event) {
 	n.progress[e.Peer] = progressCell{e.Match, e.Next, e.Set & (raftdiag.HasMatch | raftdiag.HasNext), e.State}
 }
 
-// closeRow ends the progress row of a node, and keeps it if it says something new.
+// supersedes reports whether r may replace prev: the same leader logged both in one millisecond, and neither shows a regression.
+func (r *progressRow) supersedes(prev *progressRow) bool {
+	isSameMillisecond := r.at.time != raftdiag.NoStamp && r.at.time/1e6 == prev.at.time/1e6
+	return isSameMillisecond && r.at.node == prev.at.node && len(r.regressed)+len(prev.regressed) == 0
+}
+
+// closeRow ends the progress row of a node, and keeps it if it differs from the previous one.
 func (c *Columns) closeRow(n *columnNode) {
 	if n.touched == nil {
 		return
@@ -464,14 +474,15 @@ func (c *Columns) closeRow(n *columnNode) {
 	}
 	row := progressRow{at: n.at, peers: maps.Clone(n.progress), regressed: map[raftdiag.NodeID]bool{}}
 	for peer, now := range n.progress {
-		if was, ok := n.before[peer]; ok && now.has&was.has&raftdiag.HasMatch != 0 && now.match < was.match && n.role == raftdiag.Leader {
+		was := n.before[peer]
+		bothHaveMatch := now.has&was.has&raftdiag.HasMatch != 0
+		if bothHaveMatch && now.match < was.match && n.role == raftdiag.Leader {
 			row.regressed[peer] = true
 		}
 	}
 	n.before = row.peers
-	if k := len(c.rows) - 1; k >= 0 && len(row.regressed)+len(c.rows[k].regressed) == 0 && c.rows[k].at.node == row.at.node &&
-		row.at.time != raftdiag.NoStamp && row.at.time/1e6 == c.rows[k].at.time/1e6 {
-		c.rows[k] = row // the same millisecond
+	if k := len(c.rows) - 1; k >= 0 && row.supersedes(&c.rows[k]) {
+		c.rows[k] = row
 		return
 	}
 	c.rows = append(c.rows, row)
@@ -537,7 +548,7 @@ func (c *Columns) drawProgress(p *page) {
 				runs = appendRun(runs, t, "  "+pad(text(r, peer), width))
 			}
 			if now := fmt.Sprint(runs); now == before {
-				continue // what changed stands in another part of the table
+				continue // the change concerns a follower in another part of the table
 			} else {
 				before = now
 			}

@@ -12,7 +12,7 @@ import (
 	"github.com/raftdiag/raftdiag/report"
 )
 
-// columnsOf is a leader whose appends to node 3 are lost, after an election.
+// columnsOf builds an election followed by appends, of which those to node 3 are lost.
 func columnsOf(topics report.Topic) *report.Columns {
 	const ms = 1_000_000
 	start := raftdiag.Stamp(1_760_961_600_000 * ms)

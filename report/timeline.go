@@ -74,7 +74,7 @@ func Timeline(w io.Writer, transcripts []raftdiag.Transcript, sayings []raftdiag
 			p.blank()
 		}
 		p.line(styled(strong, "Events"))
-		// Nodes' names stand in a column, which leaves room for what they say.
+		// Cap the column of node names to leave room for the event text.
 		names, several, day := 0, false, ""
 		for i := range sayings {
 			names = max(names, lipgloss.Width(p.displayText(sayings[i].Node)))
@@ -90,7 +90,7 @@ func Timeline(w io.Writer, transcripts []raftdiag.Transcript, sayings []raftdiag
 	return flush(0)
 }
 
-// writeChronologyLine writes a line of the chronology. names is how wide the nodes' names are.
+// writeChronologyLine writes a line of the chronology. names is the width of the node column.
 func (p *page) writeChronologyLine(s *raftdiag.Saying, names int, groups bool, day *string) {
 	p.writeDateChange(s.Event, day)
 	glyph, t, text := "·", faint, normal
@@ -176,8 +176,7 @@ func (p *page) messageText(e *raftdiag.Event) string {
 	return p.displayText(strings.TrimPrefix(e.String(), e.Kind.String()+" "))
 }
 
-// messageWidth is how wide the column of messages is, so that the fates stand
-// below each other where there is room for them.
+// messageWidth returns the width of the message column, so that the fates line up if there is room.
 func (p *page) messageWidth(list []raftdiag.Passage) int {
 	most := p.width - 18 - 24
 	n := 0
@@ -221,7 +220,7 @@ func (p *page) writePassage(x *raftdiag.Passage, messages int, day *string) {
 	}
 	end := word
 	if x.Fate == raftdiag.Delivered {
-		end = "" // the rule; the glyph says it
+		end = "" // the normal case needs only the glyph
 	}
 	if l := formatLatency(x.Low, x.High); l != "" {
 		end = strings.TrimSpace(end + " " + l)
@@ -261,7 +260,7 @@ func (p *page) writeDateChange(e *raftdiag.Event, day *string) {
 	}
 }
 
-// timeOf is the time of day in twelve columns.
+// timeOf formats the time of day in twelve columns.
 func timeOf(e *raftdiag.Event) string {
 	if e == nil || e.Time == raftdiag.NoStamp {
 		return "            "

@@ -32,10 +32,10 @@ type boltFile struct {
 	ctx      context.Context
 	r        io.ReaderAt
 	pageSize uint64
-	pages    uint64 // that are in use and in the file
+	pages    uint64 // allocated pages, capped at the file's size
 	seen     []bool // by page
 	visit    func(bucket string, key, value []byte) error
-	damage   error // the first; the walk goes on beside it
+	damage   error // the first corruption found; the walk continues past it
 }
 
 // walkBolt checks every page of a bbolt file, and calls visit for the keys of its top-level
@@ -71,8 +71,8 @@ func walkBolt(ctx context.Context, path string, visit func(bucket string, key, v
 	return b.damage
 }
 
-// findMeta returns the valid meta page with the higher transaction id, without its header, or
-// nil. The place of the second depends on the page size, which the first may not tell.
+// findMeta returns the valid meta page with the higher transaction ID, without its header, or nil. The offset of the second
+// is the page size, which is unknown if the first is corrupt, so every size is tried.
 func (b *boltFile) findMeta() (best []byte) {
 	for at := int64(0); at <= 1<<16; at = max(2*at, 1024) {
 		meta := make([]byte, metaSize)
@@ -82,16 +82,20 @@ func (b *boltFile) findMeta() (best []byte) {
 		sum := fnv.New64a()
 		sum.Write(meta[:56])
 		size := int64(le.Uint32(meta[8:]))
-		isValid := le.Uint32(meta) == boltMagic && le.Uint32(meta[4:]) == 2 && sum.Sum64() == le.Uint64(meta[56:]) &&
-			size >= 512 && size <= 1<<16 && (at == 0 || at == size)
-		if isValid && (best == nil || le.Uint64(meta[48:]) > le.Uint64(best[48:])) {
+		isValid := le.Uint32(meta) == boltMagic && le.Uint32(meta[4:]) == 2 && sum.Sum64() == le.Uint64(meta[56:])
+		hasValidSize := size >= 512 && size <= 1<<16
+		isFirstOrSecondPage := at == 0 || at == size
+		if !isValid || !hasValidSize || !isFirstOrSecondPage {
+			continue
+		}
+		if best == nil || le.Uint64(meta[48:]) > le.Uint64(best[48:]) {
 			best = meta
 		}
 	}
 	return best
 }
 
-// readPage returns a page with its overflow. Each page may be read once, so no walk is endless.
+// readPage returns a page with its overflow. It rejects a page that was already read, so a cycle cannot hang the walk.
 func (b *boltFile) readPage(id uint64) ([]byte, error) {
 	if err := b.ctx.Err(); err != nil {
 		return nil, err
@@ -118,8 +122,8 @@ func (b *boltFile) readPage(id uint64) ([]byte, error) {
 	return page, err
 }
 
-// walkTree walks the tree below a page. path names its bucket. It notes damage and goes on
-// with the next page, and returns any other error.
+// walkTree walks the subtree of a page in the bucket at path. It records corruption in b.damage so that the walk can
+// continue, and returns any other error.
 func (b *boltFile) walkTree(id uint64, path []string, depth int) error {
 	page, err := b.readPage(id)
 	if err == nil {

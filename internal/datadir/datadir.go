@@ -1,12 +1,11 @@
-// Package datadir reads what the data directory of a Raft server shows: its hard state, the
-// ends and terms of its log, its members, and where damage begins. It knows etcd's member/
-// and the raft.db of hashicorp/raft, Vault's included.
+// Package datadir inspects the data directory of a Raft server: its hard state, the bounds and terms of its log, its
+// members, and where corruption begins. It supports etcd's member/ and the raft.db of hashicorp/raft, including Vault's.
 //
-// Files are opened read-only, and are neither locked nor mapped. That is why the package has its
-// own reader of bbolt files: bbolt's takes a lock that keeps a server from starting, and
-// faults on a damaged page. Of the entries and of the application's buckets it keeps only checksums.
+// Files are opened read-only, and are neither locked nor mapped. That is why the package has its own reader of bbolt files:
+// bbolt's takes a lock that keeps a server from starting, and faults on a corrupt page. Only checksums of the application's
+// data are retained.
 //
-// [Directory.String] is the result as text, which package status reads like the output of a command.
+// [Directory.String] formats the result as text, which package status parses like the output of a command.
 package datadir
 
 import (
@@ -25,13 +24,13 @@ import (
 	"unicode"
 )
 
-// A Directory is what one data directory shows.
+// A Directory is the Raft state found in one data directory.
 type Directory struct {
 	Path    string
-	Label   string // what the user calls its node; may be empty
-	Host    string // the machine that holds it, if its text is to be read on another
+	Label   string // the user's name for the node; may be empty
+	Host    string // the host name, set if the text may be analyzed on another machine
 	System  string // etcd, vault or hashicorp/raft
-	Self    string // its id; empty if the directory does not hold it
+	Self    string // the node's ID; empty if the directory does not record it
 	Cluster string
 	Members []Member
 
@@ -40,8 +39,8 @@ type Directory struct {
 	Snapshot              Entry // the last entry that its newest snapshot covers
 	Log                   Log
 
-	Damage    []string // what cannot be read, each a clause
-	IsPartial bool     // the log may go on after its last entry here
+	Damage    []string // one clause for each corrupt or missing file
+	IsPartial bool     // the log may have entries beyond those that were read
 	IsInUse   bool     // its files changed while they were read
 }
 
@@ -51,7 +50,7 @@ type Member struct {
 	IsLearner         bool
 }
 
-// An Entry is the place of an entry in a log, with a checksum of its content.
+// An Entry is the position of a log entry and the checksum of its content.
 type Entry struct {
 	Index, Term uint64
 	Sum         uint32
@@ -60,8 +59,8 @@ type Entry struct {
 // A Log holds entries with consecutive indexes.
 type Log []Entry
 
-// add appends an entry. As in Raft, it replaces those from its index on. After a gap, which a
-// snapshot leaves, the log begins anew.
+// add appends an entry. As in Raft, it first truncates any entries at or after its index. After a gap, which a snapshot
+// leaves, the earlier entries are discarded.
 func (l *Log) add(e Entry) {
 	if n := uint64(len(*l)); n > 0 && e.Index >= (*l)[0].Index && e.Index-(*l)[0].Index <= n {
 		*l = append((*l)[:e.Index-(*l)[0].Index], e)
@@ -80,14 +79,14 @@ func (d *Directory) Last() Entry {
 	return d.Snapshot
 }
 
-// A damageError says what is wrong with the content of a file. Any other error is of the reading.
+// A damageError reports corrupt file content, as opposed to an I/O error.
 type damageError string
 
 func (e damageError) Error() string { return string(e) }
 
 func damagef(format string, args ...any) error { return damageError(fmt.Sprintf(format, args...)) }
 
-// note keeps the damage of a file, and returns any other error.
+// note records a damageError for file, and returns any other error.
 func (d *Directory) note(file string, err error) error {
 	if damage := damageError(""); errors.As(err, &damage) {
 		d.Damage = append(d.Damage, fmt.Sprintf("%s is damaged (%s)", file, damage))
@@ -96,7 +95,7 @@ func (d *Directory) note(file string, err error) error {
 	return err
 }
 
-// Read reads a directory for which [Is] holds. Damage is a result and no error.
+// Read reads a directory that [Is] accepts. Corruption is reported in Damage, not as an error.
 func Read(ctx context.Context, path string) (*Directory, error) {
 	read := readHashicorp
 	if isEtcd(path) {
@@ -106,8 +105,9 @@ func Read(ctx context.Context, path string) (*Directory, error) {
 		d, before := &Directory{Path: path}, listTimes(path)
 		err := read(ctx, d)
 		d.IsInUse = !maps.EqualFunc(before, listTimes(path), time.Time.Equal)
+		mayHaveRaced := d.IsInUse && (len(d.Damage) > 0 || errors.Is(err, fs.ErrNotExist))
 		switch {
-		case d.IsInUse && tries < 3 && ctx.Err() == nil && (len(d.Damage) > 0 || errors.Is(err, fs.ErrNotExist)):
+		case mayHaveRaced && tries < 3 && ctx.Err() == nil:
 			continue
 		case errors.Is(err, fs.ErrPermission):
 			return nil, fmt.Errorf("read the data directory %s: %w (hint: run raftdiag as the server's user)", path, err)
@@ -120,7 +120,7 @@ func Read(ctx context.Context, path string) (*Directory, error) {
 	}
 }
 
-// listTimes returns when each file of a directory that is read was last written.
+// listTimes returns the modification times of the log and database files.
 func listTimes(path string) map[string]time.Time {
 	times := map[string]time.Time{}
 	for _, name := range slices.Concat(listFiles(path, "wal", ".wal"), []string{"snap/db", "raft.db", "../vault.db"}) {
@@ -131,7 +131,7 @@ func listTimes(path string) map[string]time.Time {
 	return times
 }
 
-// listFiles returns the regular files of a folder of dir with an ending, sorted, as paths from dir.
+// listFiles returns the sorted paths, relative to dir, of the regular files in folder that have the given ending.
 func listFiles(dir, folder, ending string) (names []string) {
 	entries, _ := os.ReadDir(filepath.Join(dir, folder))
 	for _, e := range entries {
@@ -147,7 +147,7 @@ func isFile(path ...string) bool {
 	return err == nil && info.Mode().IsRegular()
 }
 
-// maxTerms is how many of a log's terms the text lists: the newest.
+// maxTerms limits String to the newest terms of a log.
 const maxTerms = 32
 
 // String returns the lines that package status reads.
@@ -198,13 +198,14 @@ func (d *Directory) String() string {
 	return b.String()
 }
 
-// listOwnWords returns the id, the name and the address of the directory's node. Without a file
-// that holds the id, a folder may be called as a member is; else host and path stand for the node.
+// listOwnWords returns the ID, name and address of the directory's node. If no file records the ID, it looks for a member
+// named like the label or a folder in the path, and falls back to HOST@PATH.
 func (d *Directory) listOwnWords() []string {
 	self := Member{ID: d.Self}
 	folders := strings.Split(filepath.ToSlash(d.Path), "/")
 	if i := slices.IndexFunc(d.Members, func(m Member) bool {
-		return m.ID == d.Self || d.Self == "" && (m.ID == d.Label || d.Label == "" && slices.Contains(folders, m.ID))
+		isNamedByUser := m.ID == d.Label || d.Label == "" && slices.Contains(folders, m.ID)
+		return m.ID == d.Self || d.Self == "" && isNamedByUser
 	}); i >= 0 {
 		self = d.Members[i]
 	}
@@ -223,7 +224,7 @@ func (m Member) listWords() (words []string) {
 	return words
 }
 
-// toWord makes one printable word of a name, which may come from a damaged file.
+// toWord turns a name, which may come from a corrupt file, into a single printable word.
 func toWord(s string) string {
 	return strings.ReplaceAll(strings.Map(toPrintable, s[:min(len(s), 255)]), " ", "_")
 }

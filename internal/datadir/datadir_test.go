@@ -130,7 +130,8 @@ func TestWalksBranchesAndOverflowPages(t *testing.T) {
 	}
 }
 
-// Vault's state machine is its snapshot, and may be ahead of raft.db. A folder names a node that has no file for its id.
+// Vault's state machine is its snapshot, and may be ahead of raft.db. Without a node-id file, the folder identifies the
+// node.
 func TestReadsVaultWhileItIsLocked(t *testing.T) {
 	dir := filepath.Join(t.TempDir(), "vault-1")
 	if err := os.MkdirAll(filepath.Join(dir, "raft"), 0o700); err != nil {
@@ -166,7 +167,7 @@ func TestStopsWithItsContext(t *testing.T) {
 	}
 }
 
-// FuzzRead writes bytes over a real file and cuts it. Whatever they are, the result is no error and no panic.
+// FuzzRead overwrites part of a real file and truncates it. Read must neither fail nor panic.
 func FuzzRead(f *testing.F) {
 	files := []struct{ dir, name string }{{copyOf(f, "old/member"), walFile}, {copyOf(f, "old/member"), "snap/db"}, {copyOf(f, "consul/raft"), "raft.db"}}
 	var originals [][]byte

@@ -30,7 +30,7 @@ func readEtcd(ctx context.Context, d *Directory) error {
 		}
 	}
 	if !isFile(d.Path, "snap", "db") {
-		if d.Snapshot.Index > 0 { // without a snapshot, etcd makes it again from the log
+		if d.Snapshot.Index > 0 { // without a snapshot, etcd rebuilds it from the log
 			d.Damage = append(d.Damage, "snap/db is missing")
 		}
 		return nil
@@ -52,7 +52,7 @@ func readEtcd(ctx context.Context, d *Directory) error {
 
 // checkEtcdSnapshot checks a snapshot file, which is a checksum and a Raft snapshot.
 func checkEtcdSnapshot(path string) error {
-	if info, err := os.Stat(path); err != nil || info.Size() > maxRecordSize { // a large one is of the v2 store
+	if info, err := os.Stat(path); err != nil || info.Size() > maxRecordSize { // a large one holds the v2 store
 		return err
 	}
 	content, err := os.ReadFile(path)
@@ -60,13 +60,14 @@ func checkEtcdSnapshot(path string) error {
 		return err
 	}
 	m, ok := parseMessage(content)
-	if !ok || len(m.bytes[2]) == 0 || uint64(crc32.Checksum(m.bytes[2], castagnoli)) != m.numbers[1] || new(raftpb.Snapshot).Unmarshal(m.bytes[2]) != nil {
+	hasValidChecksum := ok && len(m.bytes[2]) > 0 && uint64(crc32.Checksum(m.bytes[2], castagnoli)) == m.numbers[1]
+	if !hasValidChecksum || new(raftpb.Snapshot).Unmarshal(m.bytes[2]) != nil {
 		return damagef("its checksum is wrong")
 	}
 	return nil
 }
 
-// parseEtcdMember returns the member that a value of the database or a change of members describes, if it does.
+// parseEtcdMember decodes a member from a database value or a configuration change. It returns nil for invalid input.
 func parseEtcdMember(value []byte) []Member {
 	var m struct {
 		ID        uint64

@@ -9,24 +9,24 @@ import (
 	"github.com/raftdiag/raftdiag/intake"
 )
 
-// Is reports whether a directory is etcd's member/, or holds a raft.db, whatever it is called.
+// Is reports whether dir has the contents of etcd's member/ or contains a raft.db. Its name is irrelevant.
 func Is(dir string) bool { return isEtcd(dir) || isFile(dir, "raft.db") }
 
 func isEtcd(dir string) bool {
 	return isFile(dir, "snap", "db") || len(listFiles(dir, "wal", ".wal")) > 0 && !hasRaftWAL(dir)
 }
 
-// hasRaftWAL reports whether a directory is of HashiCorp's raft-wal, whose files also end in .wal.
+// hasRaftWAL reports whether dir uses HashiCorp's raft-wal, whose files also end in .wal.
 func hasRaftWAL(dir string) bool { return isFile(dir, "wal", "wal-meta.db") }
 
-// deepest is how many folders below an input a data directory is looked for.
+// maxSearchDepth limits how many levels below an input are searched for data directories.
 const maxSearchDepth = 6
 
-// companions stand beside a data directory, belong to it and are no logs.
+// companions are server files next to a data directory, which must not be parsed as logs.
 var companions = []string{"vault.db", "node-id", "serf", "keystore", "checkpoint-signature", "server_metadata.json"}
 
-// Find returns the data directories that a path is, holds or is a file of, and the paths below it
-// that may be logs. Without a data directory it returns nothing.
+// Find returns the data directories at or below path, or the one that contains it, and the other paths below it that may be
+// logs. If there is no data directory, both results are nil.
 func Find(path string) (dirs, others []string) {
 	if !isFile(path) {
 		return findBelow(path, maxSearchDepth)
@@ -50,7 +50,7 @@ func findBelow(dir string, depth int) (dirs, others []string) {
 	if Is(dir) || hasRaftWAL(dir) {
 		return []string{dir}, nil
 	}
-	entries, _ := os.ReadDir(dir) // the reader of logs reports what cannot be read
+	entries, _ := os.ReadDir(dir) // the log reader reports unreadable directories
 	for _, e := range entries {
 		path := filepath.Join(dir, e.Name())
 		switch {
@@ -59,7 +59,7 @@ func findBelow(dir string, depth int) (dirs, others []string) {
 			if !intake.NoLog(filepath.Ext(path)) {
 				others = append(others, path)
 			}
-		case !e.IsDir() && !isDirectory(path) && !isFile(path): // a socket, a pipe or a link to nothing
+		case !e.IsDir() && !isDirectory(path) && !isFile(path): // a socket, a pipe or a dangling link
 		case depth == 0:
 			others = append(others, path)
 		default:

@@ -17,11 +17,11 @@ const configurationEntry = 5
 // A hashicorpReader reads a raft.db and the snapshots beside it.
 type hashicorpReader struct {
 	*Directory
-	membersAt uint64 // the index of the list of members
+	membersAt uint64 // the log index at which Members is valid
 }
 
 func readHashicorp(ctx context.Context, d *Directory) error {
-	if hasRaftWAL(d.Path) { // a raft.db beside it is from before the change of the backend
+	if hasRaftWAL(d.Path) { // any raft.db is left over from the previous backend
 		return errors.New("its log is in raft-wal format, but only raft.db is supported (hint: pass the server's log instead)")
 	}
 	r := &hashicorpReader{Directory: d}
@@ -38,7 +38,7 @@ func readHashicorp(ctx context.Context, d *Directory) error {
 	return d.note("raft.db", err)
 }
 
-// readSmallFile returns the content of a file, or nil if it is missing or too large to be the one that is meant.
+// readSmallFile returns the content of a metadata file, or nil if it is missing or implausibly large.
 func readSmallFile(path string) []byte {
 	if info, err := os.Stat(path); err != nil || !info.Mode().IsRegular() || info.Size() > 1<<20 {
 		return nil
@@ -47,7 +47,7 @@ func readSmallFile(path string) []byte {
 	return content
 }
 
-// readSnapshots takes the place and the members of the newest snapshot.
+// readSnapshots records the index, term and members of the newest snapshot.
 func (r *hashicorpReader) readSnapshots() {
 	folders, _ := os.ReadDir(filepath.Join(r.Path, "snapshots"))
 	for _, folder := range folders {
@@ -61,8 +61,10 @@ func (r *hashicorpReader) readSnapshots() {
 			}
 		}
 		content := readSmallFile(filepath.Join(r.Path, "snapshots", folder.Name(), "meta.json"))
-		if strings.HasSuffix(folder.Name(), ".tmp") || json.Unmarshal(content, &meta) != nil || meta.Index < r.Snapshot.Index ||
-			meta.Index == r.Snapshot.Index && meta.Term < r.Snapshot.Term {
+		if strings.HasSuffix(folder.Name(), ".tmp") || json.Unmarshal(content, &meta) != nil {
+			continue
+		}
+		if meta.Index < r.Snapshot.Index || meta.Index == r.Snapshot.Index && meta.Term < r.Snapshot.Term {
 			continue
 		}
 		r.Snapshot, r.membersAt, r.Members = Entry{Index: meta.Index, Term: meta.Term}, meta.Index, nil
@@ -72,7 +74,7 @@ func (r *hashicorpReader) readSnapshots() {
 	}
 }
 
-// readVaultState takes a key of vault.db. That file is Vault's state machine and serves as its snapshot.
+// readVaultState handles one key of vault.db. That file is Vault's state machine and serves as its snapshot.
 func (r *hashicorpReader) readVaultState(bucket string, key, value []byte) error {
 	if bucket != "config" {
 		return nil
@@ -90,7 +92,7 @@ func (r *hashicorpReader) readVaultState(bucket string, key, value []byte) error
 	return nil
 }
 
-// readLogStore takes a key of raft.db.
+// readLogStore handles one key of raft.db.
 func (r *hashicorpReader) readLogStore(bucket string, key, value []byte) error {
 	switch {
 	case bucket == "conf" && string(key) == "CurrentTerm" && len(value) == 8:

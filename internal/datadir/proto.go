@@ -2,15 +2,15 @@ package datadir
 
 import "google.golang.org/protobuf/encoding/protowire"
 
-// A message holds the fields of a protocol buffer that have the numbers 1 to 4, which are all
-// that the files' small messages have. Their generated types would bring in the servers' modules.
+// A message holds fields 1 to 4 of a protocol buffer, which covers the small messages in these files. Using the generated
+// types would add the servers' modules as dependencies.
 type message struct {
 	numbers [5]uint64
 	bytes   [5][]byte
 	lists   [5][][]byte // every value of a repeated field
 }
 
-// parseMessage reads a message. It reports whether the bytes are one.
+// parseMessage decodes b and reports whether it is well-formed.
 func parseMessage(b []byte) (m message, ok bool) {
 	for len(b) > 0 {
 		field, kind, n := protowire.ConsumeField(b)

@@ -26,7 +26,7 @@ const (
 
 const maxRecordSize = 1 << 28
 
-// A walReader reads the files of a write-ahead log in order. One checksum runs through all.
+// A walReader reads the files of a write-ahead log in order. The checksum is chained across files.
 type walReader struct {
 	*Directory
 	sum       uint32
@@ -34,7 +34,7 @@ type walReader struct {
 	changes   []change
 }
 
-// A change is an entry that changes the members.
+// A change is a membership change entry.
 type change struct {
 	index uint64
 	raftpb.ConfChange
@@ -64,7 +64,7 @@ func readWAL(ctx context.Context, d *Directory) error {
 		}
 	}
 	for _, s := range r.snapshots {
-		if d.Commit != nil && s.Index <= *d.Commit { // etcd notes a snapshot before the state that makes it valid
+		if d.Commit != nil && s.Index <= *d.Commit { // etcd records a snapshot before the hard state that makes it valid
 			d.Snapshot = s
 		}
 	}
@@ -74,8 +74,8 @@ func readWAL(ctx context.Context, d *Directory) error {
 	return nil
 }
 
-// readFile reads records until the zeros with which etcd fills a new file. The last file may end
-// with a record that a crash has torn; that is no damage, since nobody was told that it is stored.
+// readFile reads records up to the zeros that etcd preallocates. The last file may end with a record torn by a crash. That
+// is not corruption, since the write was never acknowledged.
 func (r *walReader) readFile(ctx context.Context, name string, isLast bool) error {
 	f, err := os.Open(filepath.Join(r.Path, name))
 	if err != nil {
@@ -109,14 +109,17 @@ func (r *walReader) readFile(ctx context.Context, name string, isLast bool) erro
 			if err != nil {
 				return err
 			}
-			return r.checkEnd(at, isBlank && at > 0 && (size == 0 || isLast && isTorn(frame.Bytes(), at+8)))
+			if !isBlank || at == 0 {
+				return r.checkEnd(at, false)
+			}
+			return r.checkEnd(at, size == 0 || isLast && isTorn(frame.Bytes(), at+8))
 		}
 		at += 8 + size + padding
 	}
 	return ctx.Err()
 }
 
-// checkEnd returns the damage at an offset, unless the file may end there.
+// checkEnd reports corruption at an offset, unless the log ends cleanly there.
 func (r *walReader) checkEnd(at uint64, isCleanEnd bool) error {
 	if isCleanEnd {
 		return nil
@@ -139,8 +142,8 @@ func isTorn(record []byte, at uint64) bool {
 	return false
 }
 
-// hasLongZeros reports whether a record that the file cuts off reaches into the zeros after the
-// log. Then its length is wrong.
+// hasLongZeros reports whether a record that runs past the end of the file covers the preallocated zeros, which means that
+// its length field is corrupt.
 func hasLongZeros(b []byte) bool { return len(b) > 1<<16 && isZero(b[len(b)-1<<16:]) }
 
 func isZero(b []byte) bool { return bytes.Count(b, []byte{0}) == len(b) }
@@ -159,11 +162,11 @@ func hasOnlyZeros(in io.Reader) (bool, error) {
 	}
 }
 
-// readRecord takes a record: its type, the checksum so far, and its data. It reports whether it is sound.
+// readRecord applies a record (type, running checksum and data) and reports whether it is valid.
 func (r *walReader) readRecord(record []byte) bool {
 	m, ok := parseMessage(record)
 	kind, sum, data := m.numbers[1], uint32(m.numbers[2]), m.bytes[3]
-	if ok && kind == checksumRecord && r.sum == 0 { // the first file that is left says where the checksum stands
+	if ok && kind == checksumRecord && r.sum == 0 { // the oldest remaining file seeds the checksum
 		r.sum = sum
 	}
 	if r.sum = crc32.Update(r.sum, castagnoli, data); !ok || r.sum != sum {
@@ -203,7 +206,7 @@ func (r *walReader) readEntry(data []byte) bool {
 	return true
 }
 
-// replayChanges finds the members in a log that is whole, for a directory whose database cannot be read.
+// replayChanges derives the members from an uncompacted log, in case the database is unreadable.
 func (r *walReader) replayChanges() {
 	for _, c := range r.changes {
 		if r.Commit == nil || c.index > *r.Commit {

@@ -7,7 +7,7 @@ import (
 	"github.com/raftdiag/raftdiag"
 )
 
-// A statement is what a column says of an event.
+// A statement is the description of an event in a column.
 type statement struct {
 	topics       Topic
 	text         string
@@ -31,7 +31,11 @@ func (n *columnNode) describeEvent(e *raftdiag.Event, fate func(raftdiag.Positio
 			has  raftdiag.Field
 			name string
 			n    uint64
-		}{{raftdiag.HasTerm, "term", uint64(e.Term)}, {raftdiag.HasLast, "last", uint64(e.Last)}, {raftdiag.HasCommit, "commit", uint64(e.Commit)}} {
+		}{
+			{raftdiag.HasTerm, "term", uint64(e.Term)},
+			{raftdiag.HasLast, "last", uint64(e.Last)},
+			{raftdiag.HasCommit, "commit", uint64(e.Commit)},
+		} {
 			if e.Has(f.has) {
 				text += fmt.Sprintf(", %s %d", f.name, f.n)
 			}
@@ -160,7 +164,7 @@ func (n *columnNode) describeState(e *raftdiag.Event) []statement {
 		n.vote = e.Vote
 	}
 	if e.Has(raftdiag.HasCommit) {
-		// What is stored or taken from Raft may be older than the last sample.
+		// A saved hard state or a Ready may be older than the last state sample.
 		out = append(out, n.describeCommit(e.Commit, e.Kind == raftdiag.State || e.Kind == raftdiag.LogRow)...)
 	}
 	return out
@@ -183,7 +187,8 @@ func (n *columnNode) describeCommit(to raftdiag.Index, sample bool) []statement 
 // describeMessage describes a message, with an arrow to or from its peer.
 func (n *columnNode) describeMessage(e *raftdiag.Event, arrow string, peer raftdiag.NodeID, known bool, f raftdiag.Fate) statement {
 	s := statement{topics: Replication}
-	term := e.Has(raftdiag.HasTerm) && e.Term != 0 && n.term != 0 && e.Term != n.term
+	areTermsKnown := e.Has(raftdiag.HasTerm) && e.Term != 0 && n.term != 0
+	term := areTermsKnown && e.Term != n.term
 	entries := e.Has(raftdiag.HasEntries)
 	answer := func(yes, no string) string {
 		if e.Reject {
@@ -253,7 +258,7 @@ func (n *columnNode) describeMessage(e *raftdiag.Event, arrow string, peer raftd
 	return s
 }
 
-// signTopics are the signs that are about more than their mood says.
+// signTopics gives the topics of signs beyond those implied by their Mood.
 var signTopics = map[raftdiag.Sign]Topic{
 	raftdiag.QuorumLost: Elections, raftdiag.NoLeaderKnown: Elections, raftdiag.TransferFailed: Elections,
 	raftdiag.ContactLost: Replication, raftdiag.SendDropped: Replication, raftdiag.AppendSlow: Replication,
@@ -264,7 +269,6 @@ var signTopics = map[raftdiag.Sign]Topic{
 	raftdiag.Died: Nodes, raftdiag.SelfRemoved: Nodes, raftdiag.MembershipRefused: Nodes, raftdiag.JoinFailed: Nodes, raftdiag.IDConflict: Nodes,
 }
 
-// sayingTopics is what a saying is about.
 func sayingTopics(s *raftdiag.Saying) Topic {
 	var t Topic
 	if s.Event.Symptom != nil {
