@@ -15,8 +15,8 @@ import (
 	"github.com/raftdiag/raftdiag/internal/abort"
 )
 
-// stuckMain holds a temporary folder and never ends by itself. It prints a line whenever it
-// waits for an interrupt. With STUCK=panic a goroutine panics; with STUCK=judging the reading is over.
+// stuckMain creates a temporary folder and blocks forever. It prints a line whenever it waits for an interrupt. STUCK=panic
+// makes a goroutine panic; STUCK=judging simulates the phase after the input is read.
 func stuckMain() {
 	ctx := prepareProcess()
 	if _, err := abort.MkdirTemp("stuck-*"); err != nil {

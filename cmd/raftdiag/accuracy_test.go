@@ -12,8 +12,7 @@ import (
 	"github.com/raftdiag/raftdiag/internal/lab"
 )
 
-// A small run of the lab is no worse than docs/ACCURACY.md says: all cases but
-// those held out, with seeds 1 and 2.
+// A small lab run (seeds 1 and 2, no held-out cases) is at least as accurate as docs/ACCURACY.md states.
 func TestAccuracy(t *testing.T) {
 	doc, err := os.ReadFile("../../docs/ACCURACY.md")
 	if err != nil {
@@ -52,46 +51,45 @@ func TestAccuracy(t *testing.T) {
 	}
 }
 
-// What damaged logs once made wrong: nothing is confirmed that is not so, and what
-// cannot be told says what to fetch.
+// Regression cases for damaged logs: nothing false is confirmed, and an undecided report asks for more evidence.
 func TestDamaged(t *testing.T) {
 	for _, x := range []struct {
 		fault, damage string
 		seed          uint64
 	}{
-		// A piece of the leader's log is missing: what was forwarded to it then is not lost.
+		// A gap in the leader's log does not mean that proposals forwarded during it were lost.
 		{"leader-transfer", "window", 1}, {"vain-campaign", "window", 1}, {"burst", "window", 2},
-		// The line of an append, of a hand-over, of an answer is lost, and not the message.
+		// The log line of an append, hand-over or response is lost, but the message is not.
 		{"tls-failure", "drop50", 1}, {"dead-voters", "drop50", 2}, {"answers-late", "drop20", 2}, {"answers-late", "drop50", 2},
-		// So is the line with the leader's newest configuration.
+		// The line with the leader's latest configuration is lost.
 		{"joint-half", "drop20", 1}, {"ghost-voters", "drop50", 2},
 		// Fourteen lines of the state machine are missing in a row.
 		{"forward-lost", "drop50", 1},
-		// All processes stop, and the log of one ends before.
+		// All processes stop, and one log ends early.
 		{"sender-blocked", "tail", 2}, {"one-way-partition", "drop20", 3},
-		// The head of a list is lost, and its rows are another group's than that of the head above.
+		// A list's header is lost, so its rows follow the header of another group.
 		{"healthy", "drop20", 4}, {"leader-transfer", "drop20", 4}, {"burst", "drop50", 4},
-		// As many proposals are missing as lines are.
+		// Proposals are missing at the same rate as other lines.
 		{"disk-full", "drop20", 3},
-		// Who accepts an entry and goes on long after is alive while it waits.
+		// A node that accepts an entry and resumes much later was alive in between.
 		{"buffer-full", "thin", 2},
-		// A loop that appends or saves what is ready takes it, though no line shows what it sends.
+		// A loop that appends or persists a Ready has consumed it, even if no send is logged.
 		{"dead-voters", "thin", 2}, {"disruptive-node", "thin", 1},
-		// An answer is made, and its loop stands still, or the entry stays unstable.
+		// A response is created, but the loop hangs or the entry stays unstable.
 		{"disk-hangs", "thin", 4}, {"disk-hangs", "thin", 10},
-		// Stamps of whole seconds do not say whose hand-over stands before an answer.
+		// With one-second timestamps, a hand-over cannot be attributed to a response.
 		{"answer-not-sent", "coarse", 1}, {"disk-hangs", "coarse", 1},
-		// A follower hears its leader alone: the others are no ghosts, for entries were committed.
+		// A follower receives messages only from its leader. The other voters must exist, since entries committed.
 		{"no-address", "one-log", 3}, {"no-address", "one-log", 4},
-		// The clock was set back within a piece of a log that was rotated.
+		// The clock stepped back within a rotated file.
 		{"clock-step", "rotated", 3},
-		// Half of the voters do not exist, and the logs of the other half go on without a leader.
+		// Half of the voters do not exist, and the rest keep logging without a leader.
 		{"ghost-bootstrap", "library", 4}, {"ghost-bootstrap", "library", 6},
-		// Stamps of whole seconds, and stamps that are a moment out of order all round, are compared.
+		// Timestamps are comparable even with one-second resolution or slight reordering.
 		{"answers-late", "library", 11}, {"progress-paused", "library", 12},
-		// Who takes over from a leader that ended deposes nobody, and who comes up refuses before.
+		// Succeeding a leader that exited is not disruptive, and a node refuses connections until it has started.
 		{"leader-restart", "library", 10},
-		// What is given shows no trouble, and is not all.
+		// The logs show no failure, but are incomplete.
 		{"forwarding-disabled", "one-log", 1}, {"partition", "one-log", 1}, {"forwarding-disabled", "level", 1}, {"tls-failure", "level", 1}, {"followers-paused", "tail", 1},
 	} {
 		t.Run(fmt.Sprintf("%s %s %d", x.fault, x.damage, x.seed), func(t *testing.T) {

@@ -18,7 +18,7 @@ import (
 	"go.yaml.in/yaml/v4"
 )
 
-// An action is what we need of action.yml.
+// An action holds the fields of action.yml that the test uses.
 type action struct {
 	Inputs map[string]struct{ Default string }
 	Runs   struct {
@@ -58,8 +58,8 @@ func (a action) step(t *testing.T, name string, inputs, env map[string]string) (
 	return "", nil
 }
 
-// The GitHub Action installs a release whose checksum fits, writes the job summary and
-// the annotations, and fails as raftdiag does.
+// The GitHub Action installs a release with a matching checksum, writes the job summary and the annotations, and exits with
+// raftdiag's code.
 func TestAction(t *testing.T) {
 	for _, tool := range []string{"bash", "curl", "tar", "awk"} {
 		if _, err := exec.LookPath(tool); err != nil {
@@ -132,7 +132,7 @@ func TestAction(t *testing.T) {
 		t.Errorf("healthy: %v\n%s", err, out)
 	}
 
-	// The jobs of a matrix name their artifacts apart, unless the user does.
+	// Matrix jobs get distinct artifact names, unless the user sets one.
 	if !strings.Contains(outputs, "artifact=raftdiag\n") {
 		t.Errorf("outside a matrix: outputs %s", outputs)
 	}
@@ -144,7 +144,7 @@ func TestAction(t *testing.T) {
 		}
 	}
 
-	// At a tag, the action installs that release. This mirror names no latest one.
+	// At a tag, the action installs that release. This mirror has no "latest" redirect.
 	releases.HandleFunc("GET /tagged/download/", func(w http.ResponseWriter, r *http.Request) {
 		http.Redirect(w, r, strings.Replace(r.URL.Path, "/tagged/", "/releases/", 1), http.StatusFound)
 	})
@@ -170,7 +170,7 @@ func exists(name string) bool {
 	return err == nil
 }
 
-// packed is an archive with a program.
+// packed returns a release archive that contains program.
 func packed(t *testing.T, program string) []byte {
 	var b bytes.Buffer
 	z := gzip.NewWriter(&b)

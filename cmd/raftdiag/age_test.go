@@ -21,8 +21,8 @@ import (
 
 const recordings = "../../fixtures/real"
 
-// Neither a date in a banner nor a week of calm before the fault changes a diagnosis.
-// The sample has recordings of systems that do not print their election timeout.
+// Neither a date in a banner nor a quiet week before the fault changes a diagnosis. The sample has recordings of systems
+// that do not log their election timeout.
 func TestAge(t *testing.T) {
 	for _, name := range []string{"consul-leader-killed", "consul-follower-paused", "hraft-leader-killed", "nats-leader-paused",
 		"nomad-leader-killed", "ovsdb-crash-loop", "rabbitmq-two-killed"} {
@@ -37,8 +37,8 @@ func TestAge(t *testing.T) {
 	}
 }
 
-// The same on all recordings of a fault. Moving the first lines by a week also moves trouble
-// that some recordings have before the fault, so one in twenty may differ; none turns healthy.
+// TestAge for all recordings of a fault. Shifting the first lines by a week also shifts errors that precede the fault in
+// some recordings, so 5 % may differ, but none may become healthy.
 func TestAgeOfAllRecordings(t *testing.T) {
 	program.OnlyLong(t)
 	paths, err := filepath.Glob(filepath.Join(recordings, "*", "truth.json"))
@@ -109,8 +109,8 @@ type headline struct {
 	cause   string
 }
 
-// diagnoseAged diagnoses logs as they are, behind a banner with an old date, and with all
-// lines up to three seconds before the fault dated a week earlier.
+// diagnoseAged diagnoses logs three ways: unchanged, after a banner with an old date, and with all lines up to three seconds
+// before the fault dated a week earlier.
 func diagnoseAged(t *testing.T, logs []txtar.File, fault time.Time) (whole, banner, week headline) {
 	t.Helper()
 	diagnose := func(change func([]byte) []byte) headline {
@@ -152,7 +152,7 @@ func headlineOf(t *testing.T, d diagnosis) headline {
 
 var wholeSeconds = regexp.MustCompile(`20\d\d[-/]\d\d[-/]\d\d[T ]\d\d:\d\d:\d\d`)
 
-// shiftTimestamps moves the stamps of a log that lie before until.
+// shiftTimestamps shifts the timestamps that precede until.
 func shiftTimestamps(log []byte, until time.Time, by time.Duration) []byte {
 	return wholeSeconds.ReplaceAllFunc(log, func(s []byte) []byte {
 		layout := "2006" + string(s[4]) + "01" + string(s[7]) + "02" + string(s[10]) + "15:04:05"

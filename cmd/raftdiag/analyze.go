@@ -158,7 +158,7 @@ interrupt during the analysis terminates it.`,
 	return cmd
 }
 
-// redactKeyVariable holds the secret of --redact where --redact-key is not given.
+// redactKeyVariable supplies the secret for --redact when --redact-key is not set.
 const redactKeyVariable = "RAFTDIAG_REDACT_KEY"
 
 // newRedactor returns nil if neither --redact nor --redact-key is given.
@@ -218,7 +218,7 @@ func runAnalyze(ctx context.Context, q query, w window, outs []output, evidenceO
 				if err != nil {
 					return err
 				}
-				library.Between(rep, since, until) // the page shows the answer that the report has
+				library.Between(rep, since, until) // the page must show the same answer as the report
 				pods.Rewrite(rep)
 				drawn = r.Picture(rep, q.recorder)
 				traffic = r.traffic(q.groups, since, until)
@@ -249,9 +249,9 @@ func runAnalyze(ctx context.Context, q query, w window, outs []output, evidenceO
 	}
 	absent := r.Verdict == nil && allAbsent(q.inputs)
 	switch {
-	case absent: // one line on stderr says it all
+	case absent: // the error on stderr is enough
 		outs = slices.DeleteFunc(outs, func(o output) bool { return o == output{format: "summary"} })
-	case r.Verdict == nil && toStdout(outs, "summary"): // which lists the inputs
+	case r.Verdict == nil && toStdout(outs, "summary"): // the summary already lists the inputs
 	case !quiet:
 		notes := r.Notes
 		if toStdout(outs, "text") || toStdout(outs, "summary") {
@@ -263,7 +263,7 @@ func runAnalyze(ctx context.Context, q query, w window, outs []output, evidenceO
 	o.Command, o.Arguments = programName()+" analyze", q.arguments(w)
 	o.SourceRoot = q.module.Root
 	if q.redactor != nil {
-		o.Links, o.Files, o.SourceRoot = nil, nil, "" // they would lead to the logs
+		o.Links, o.Files, o.SourceRoot = nil, nil, "" // these would reveal the paths of the logs
 	}
 	err = writeAll(outs, stdout, o, func(format string, w io.Writer, o report.Options) error {
 		if format == "html" {
@@ -290,7 +290,7 @@ func runAnalyze(ctx context.Context, q query, w window, outs []output, evidenceO
 	return exit(threshold.exitCode(r))
 }
 
-// allAbsent reports whether every input is the name of a file that is not there.
+// allAbsent reports whether every input names a file that does not exist.
 func allAbsent(inputs []string) bool {
 	return !slices.ContainsFunc(inputs, func(in string) bool {
 		if _, file, ok := strings.Cut(in, "="); ok {
@@ -302,15 +302,14 @@ func allAbsent(inputs []string) bool {
 	})
 }
 
-// noEvent is the error of a run that read nothing of Raft.
+// noEvent returns the error for inputs without any Raft event.
 func noEvent() error {
 	return exitError{exitNoEvent,
 		fmt.Errorf("no Raft events found in the input (hint: raftdiag formats lists the supported formats; " +
 			"raftdiag explain logging shows what to log)")}
 }
 
-// warn says which inputs could not be read, the first few by name, and writes
-// the notes on the inputs.
+// warn prints the first few input errors, a count of the rest, and the notes.
 func warn(w io.Writer, inputs []raftdiag.Input, notes []string) {
 	const maxListed = 3
 	bad := 0
@@ -338,7 +337,7 @@ func outputFlag(cmd *cobra.Command, specs *[]string, names []string) {
 	complete(cmd, "output", names)
 }
 
-// complete offers fixed words for a flag.
+// complete registers a fixed list of shell completions for a flag.
 func complete(cmd *cobra.Command, flag string, words []string) {
 	err := cmd.RegisterFlagCompletionFunc(flag, func(*cobra.Command, []string, string) ([]string, cobra.ShellCompDirective) {
 		return words, cobra.ShellCompDirectiveNoFileComp
@@ -348,7 +347,7 @@ func complete(cmd *cobra.Command, flag string, words []string) {
 	}
 }
 
-// inputsOr answers the inputs, or stdin where something is piped in.
+// inputsOr returns the validated args, or "-" if there are none and stdin is not a terminal.
 func inputsOr(cmd *cobra.Command, args []string) ([]string, error) {
 	for _, arg := range args {
 		if label, file, ok := strings.Cut(arg, "="); arg == "" || ok && file == "" {

@@ -10,8 +10,8 @@ import (
 	"github.com/raftdiag/raftdiag/report"
 )
 
-// On every recording with Raft messages, a stall that lasts is down, with its failure
-// point, its rule, proof and a step for the program's author, on one screen.
+// For every recording with Raft messages, an ongoing stall is reported as DOWN on one screen, with its failure point, rule,
+// evidence and a next step for the program's author.
 func TestAnswersOfFixtures(t *testing.T) {
 	for _, f := range fixtures(t) {
 		logs, err := filepath.Glob(filepath.Join("..", "..", "fixtures", f.name, "node*.log*"))

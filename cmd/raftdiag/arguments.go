@@ -8,11 +8,12 @@ import (
 	"github.com/raftdiag/raftdiag/internal/shell"
 )
 
-// arguments returns what makes raftdiag analyze read the same again, quoted for a shell. It is
-// empty if an input cannot be read twice, or if names are redacted.
+// arguments returns the shell-quoted arguments with which raftdiag analyze repeats the query. It returns "" if an input
+// cannot be read twice, or if names are redacted.
 func (q query) arguments(w window) string {
 	isStream := func(name string) bool {
-		return name == "-" || strings.HasSuffix(name, "=-") || strings.Contains(name, "/dev/") || strings.Contains(name, "/proc/self/")
+		isStdin := name == "-" || strings.HasSuffix(name, "=-")
+		return isStdin || strings.Contains(name, "/dev/") || strings.Contains(name, "/proc/self/")
 	}
 	if len(q.inputs) == 0 || q.redactor != nil || slices.ContainsFunc(q.inputs, isStream) {
 		return ""

@@ -14,8 +14,7 @@ import (
 	"github.com/raftdiag/raftdiag/remedies"
 )
 
-// Where logs leave a stall open, the command that the report asks for first decides at
-// least 80 % of what any of the commands decides.
+// Among the undecided stalls that some status command can decide, the first suggested command decides at least 80 %.
 func TestFirstAskDecides(t *testing.T) {
 	program.OnlyLong(t)
 	seeds := uint64(2)
@@ -31,7 +30,7 @@ func TestFirstAskDecides(t *testing.T) {
 			if before.report == nil || run.Impact != lab.Blocked || len(pointsOf(before)) > 0 {
 				continue
 			}
-			remedies.Advise(before.report, func(string) raftdiag.System { return raftdiag.Etcd }) // the lab writes no line by which etcd is known
+			remedies.Advise(before.report, func(string) raftdiag.System { return raftdiag.Etcd }) // the lab's logs do not identify the system
 			first, last := moments(run)
 			all := run.Status(first) + run.Status(last)
 			with := func(text string) bool {
@@ -79,8 +78,8 @@ func mustCase(t *testing.T, name string) cluster.FaultInfo {
 	return cluster.FaultInfo{}
 }
 
-// answersTo are the outputs of one command among those of the lab. What /metrics has of
-// a member, endpoint status has too.
+// answersTo selects the outputs of one command from the lab's status text. It synthesises /metrics from endpoint status,
+// which has the same figures.
 func answersTo(text, command string) string {
 	var out strings.Builder
 	for _, part := range strings.Split("\n"+text, "\n$ ") {

@@ -11,8 +11,7 @@ import (
 	"github.com/raftdiag/raftdiag/internal/dev/loggen"
 )
 
-// BenchmarkAnalyze is the whole way from logs to report. Its profile is what
-// the command is built with, see make profile.
+// BenchmarkAnalyze measures analyze end to end. make profile uses it to generate the PGO profile.
 func BenchmarkAnalyze(b *testing.B) {
 	for _, form := range []loggen.Form{loggen.Events, loggen.ReadyLoop, loggen.UnknownPrefix, loggen.EtcdInfo, loggen.EtcdDebug, loggen.Consul, loggen.NATS} {
 		b.Run(strings.ReplaceAll(form.String(), " ", "-"), func(b *testing.B) {

@@ -22,7 +22,7 @@ import (
 	program "github.com/raftdiag/raftdiag/cmd/raftdiag"
 )
 
-// A case is a txtar file: a comment that tells the story, the logs as the nodes
+// A case is a txtar file: a comment that describes the scenario, the logs as the nodes
 // printed them, perhaps "args" (what follows "analyze -o json"; by default all
 // logs, in their order) and "stdin", and "want", one expectation a line:
 //
@@ -32,32 +32,32 @@ import (
 //	                             has this line, or "answer none" if there is no answer
 //	known wrong                  the expected answer is true, and raftdiag does not give it yet
 //	groups __meta-0, orders-0    the names of all groups, in any order
-//	input node1.log node 1       whose log it is; ? if that cannot be told
+//	input node1.log node 1       the node that wrote it; ? if unknown
 //	input node1.log garbled 2    how many lines were garbled
 //	input node1.log runs 2       how many incarnations it holds
 //	input node1.log error TEXT   its error contains TEXT
-//	cut no-leader                a part of the logs may confirm this besides: it is
-//	                             a consequence that the whole files under its point
-//	clocks untied                no line ties the logs' clocks together, so shifting one may leave less to say
+//	cut no-leader                truncated logs may also confirm this: it is a
+//	                             consequence of the failure point of the full logs
+//	clocks untied                no line relates the logs' clocks, so shifting one may weaken the diagnosis
 //	says TEXT                    the report contains TEXT somewhere, in any case
 //	lacks TEXT                   the report does not contain TEXT
 //	stderr TEXT                  stderr contains TEXT
 //
-//	in __meta-0                  what follows is about this group; at first, the only one
+//	in __meta-0                  selects the group for the following lines; by default the only one
 //	group verdict degraded
-//	episodes 1                   how many cost or slowed a write (impact not none);
+//	episodes 1                   how many blocked or slowed a write (impact not none);
 //	                             "episodes >= 1" and "episodes 0 | 1" too
 //	confirmed no-delivery        confirmed over the whole log
 //	not confirmed no-quorum      neither over the whole log nor in an episode;
-//	                             "not confirmed any" stands for every hypothesis
+//	                             "not confirmed any" covers every hypothesis
 //	violation log-regressed 2    present, and these are its nodes, where given
 //	no violation two-leaders     "no violation" alone: there is none
 //	note old-term-entries        present
 //	whole unknown no-broadcast   over the whole log; "whole ruled out ..." too
 //	whole asks TEXT              an ask over the whole log, or what is missing, contains TEXT
 //
-//	episode 2                    what follows is about this one of them; at first, the
-//	                             first, or of all episodes the first if none cost a write
+//	episode 2                    selects one of those episodes; by default the first, or
+//	                             the first of all if none affected a write
 //	point no-delivery            the failure point; none if none is confirmed
 //	gate heard
 //	leader 2
@@ -98,10 +98,10 @@ func analyze(t testing.TB, dir string, stdin []byte, args ...string) diagnosis {
 	return d
 }
 
-// wholes are the diagnoses of unchanged cases, by name.
+// wholes caches the diagnoses of unmodified cases by name.
 var wholes sync.Map
 
-// whole is the diagnosis of the case as it stands, made once for all tests.
+// whole returns the cached diagnosis of the unmodified case.
 func (c caseFile) whole(t testing.TB) diagnosis {
 	t.Helper()
 	once, _ := wholes.LoadOrStore(c.name, sync.OnceValue(func() diagnosis { return analyze(t, c.write(t), c.stdin, c.args...) }))
@@ -161,9 +161,8 @@ func readCase(t testing.TB, path string) caseFile {
 	return c
 }
 
-// unescape turns <ESC>, <NUL>, <CR> and <BAD> (no UTF-8) into the bytes that
-// they name, so that cases stay readable text. <CUT> takes the rest away, with
-// the newline before the end: a file cut in the middle of a line.
+// unescape expands <ESC>, <NUL>, <CR> and <BAD> (invalid UTF-8), so that cases stay readable text. <CUT> drops the rest of
+// the file, including the final newline, to simulate truncation in mid-line.
 func unescape(b []byte) []byte {
 	b = bytes.ReplaceAll(b, []byte("<ESC>"), []byte{0x1b})
 	b = bytes.ReplaceAll(b, []byte("<NUL>"), []byte{0})
@@ -205,7 +204,7 @@ func TestCases(t *testing.T) {
 			}
 			checkClaims(t, d.report)
 			checkScreen(t, d.report)
-			// The order of the inputs changes nothing, nor does a log given twice.
+			// The order of the inputs must not matter.
 			if len(c.args) > 1 && len(c.stdin) == 0 {
 				back := slices.Clone(c.args)
 				slices.Reverse(back)
@@ -217,9 +216,8 @@ func TestCases(t *testing.T) {
 	}
 }
 
-// TestCasesCut holds promise 6 on every case: taking a log away, or cutting
-// the head or tail off one, confirms nothing that the whole did not confirm.
-// RAFTDIAG_CUTS=n cuts at n places of each log (by default 2).
+// TestCasesCut checks promise 6 on every case: removing a log, or its head or tail, confirms nothing new. RAFTDIAG_CUTS=n
+// cuts each log at n positions (default 2).
 func TestCasesCut(t *testing.T) {
 	program.OnlyLong(t)
 	places := 2
@@ -232,7 +230,7 @@ func TestCasesCut(t *testing.T) {
 	}
 	for _, path := range paths {
 		c := readCase(t, path)
-		if len(c.stdin) > 0 || slices.Contains(c.args, "--complete") { // that takes a cut as the end
+		if len(c.stdin) > 0 || slices.Contains(c.args, "--complete") { // it would treat a cut as the real end
 			continue
 		}
 		t.Run(c.name, func(t *testing.T) {
@@ -266,8 +264,7 @@ func TestCasesCut(t *testing.T) {
 
 var stamped = regexp.MustCompile(`\d{4}-\d\d-\d\dT(\d\d):\d\d:\d\d`)
 
-// TestCasesLaws holds what else must not change a diagnosis: a log given twice
-// and a line that stands twice (promise 3), a clock that goes ahead (promise 2),
+// TestCasesLaws checks that a diagnosis is invariant under duplicate logs and lines (promise 3), a clock offset (promise 2)
 // and compression (promise 5).
 func TestCasesLaws(t *testing.T) {
 	program.OnlyLong(t)
@@ -293,8 +290,8 @@ func TestCasesLaws(t *testing.T) {
 					t.Errorf("%s:\n%s\nbecame\n%s", what, sketch(whole), sketch(d))
 				}
 			}
-			// Logs of symptoms pair no messages: where no election ties two clocks
-			// together, hours between them leave less to say, and nothing new.
+			// Server logs have no messages to pair. Unless an election relates two clocks, an offset of hours may weaken the
+			// diagnosis, but must add nothing.
 			weaker := func(what string, files []txtar.File) {
 				was := confirmedIn(whole)
 				for name := range confirmedIn(analyze(t, caseFile{files: files}.write(t), nil, c.args...)) {
@@ -337,7 +334,7 @@ func TestCasesLaws(t *testing.T) {
 			}
 			if all && len(c.files) > 1 {
 				ahead := slices.Clone(c.files)
-				ahead[k].Data = stamped.ReplaceAllFunc(ahead[k].Data, func(m []byte) []byte { // hours that stay two digits, and grow
+				ahead[k].Data = stamped.ReplaceAllFunc(ahead[k].Data, func(m []byte) []byte { // five hours later, capped at 23
 					m = slices.Clone(m)
 					hour := int(m[11]-'0')*10 + int(m[12]-'0')
 					copy(m[11:], fmt.Sprintf("%02d", min(hour+5, 23)))
@@ -353,7 +350,7 @@ func TestCasesLaws(t *testing.T) {
 	}
 }
 
-// gist is what stays of a diagnosis under any law: the verdicts and what is confirmed.
+// gist returns the part of a diagnosis that every law preserves: the verdicts and the confirmed findings.
 func gist(d diagnosis) string {
 	s := fmt.Sprintf("exit %d %v", d.exit, keys(confirmedIn(d)))
 	if d.report != nil {
@@ -364,9 +361,8 @@ func gist(d diagnosis) string {
 	return s
 }
 
-// confirms reports whether a report confirms what another one does, as "group point".
-// Where no messages are logged, one row may stand for groups that fare alike, and a
-// group without a quorum has no leader: a log that is missing makes that more general.
+// confirms reports whether whole confirms name, given as "group point". Without logged messages, a missing log can make a
+// finding less specific, so one row may represent similar groups, and no-quorum implies no-leader.
 func confirms(whole diagnosis, name string) bool {
 	was := confirmedIn(whole)
 	if was[name] {
@@ -412,7 +408,7 @@ func keys(m map[string]bool) []string {
 	return list
 }
 
-// sketch is a report in a few lines: what must not depend on the order of inputs.
+// sketch summarises the parts of a report that must not depend on the order of inputs.
 func sketch(d diagnosis) string {
 	var b strings.Builder
 	fmt.Fprintf(&b, "exit %d", d.exit)
@@ -448,8 +444,8 @@ func sketch(d diagnosis) string {
 	return b.String()
 }
 
-// firstFrame is the first line of stderr, and of a panic the first place in the
-// packages below the command, without addresses: they differ between runs.
+// firstFrame returns the first line of stderr and, for a panic, the first frame outside the standard library. It omits
+// addresses, which differ between runs.
 func firstFrame(stderr string) string {
 	first, rest, _ := strings.Cut(stderr, "\n")
 	for line := range strings.Lines(rest) {
@@ -468,7 +464,7 @@ func str[T any](p *T) string {
 	return fmt.Sprint(*p)
 }
 
-// check returns what a report does not keep of a case's want.
+// check returns the expectations of a case that the diagnosis does not meet.
 func check(c caseFile, d diagnosis) (problems []string) {
 	bad := func(line, format string, args ...any) {
 		problems = append(problems, fmt.Sprintf("want %q: ", line)+fmt.Sprintf(format, args...))
@@ -653,7 +649,7 @@ func checkInput(r *raftdiag.Report, words []string) string {
 	return "no such input"
 }
 
-// costly lists the episodes that cost or slowed a write.
+// costly lists the episodes that blocked or slowed a write.
 func costly(g *raftdiag.Group) (list []raftdiag.Episode) {
 	for _, e := range g.Episodes {
 		if e.Impact != raftdiag.NoImpact {

@@ -14,27 +14,26 @@ import (
 	"github.com/raftdiag/raftdiag/internal/abort"
 )
 
-// Exit codes of shells for a command that did not run, and for signals.
+// The exit codes that shells use for a command that could not start or was killed by a signal.
 const (
 	exitNotRun   = 126
 	exitNotFound = 127
 	exitSignal   = 128 // plus the signal's number
 )
 
-// lateOutput is how long output is waited for after the command has ended: another
-// process may have its streams.
+// lateOutput is how long to wait for output after the command exits. A process that it started may keep the pipes open.
 const lateOutput = 2 * time.Second
 
-// A child is a command that runs as if it had been started without us: it has our
-// standard input, its output is passed on at once, and it gets our signals.
+// A child is a command that is wrapped transparently: it inherits our standard input, and its output and our signals are
+// forwarded immediately.
 type child struct {
 	args           []string
 	stdin          io.Reader
 	stdout, stderr io.Writer
 	env            []string // added to ours
-	copy           *tail    // of its output; may be nil
+	copy           *tail    // receives a copy of the output; may be nil
 	isCaptured     bool     // its standard output goes only to copy, and its standard error only to stderr
-	betweenLines   func()   // is called when the output that was passed on ends with a whole line; may be nil
+	betweenLines   func()   // called when the forwarded output is at a line boundary; may be nil
 }
 
 // run runs the command and returns the exit code that a shell would.
@@ -72,14 +71,14 @@ func (c *child) run() (code int, err error) {
 			return 0, err
 		}
 		cmd.Stdout, cmd.Stderr = out, out
-		if !sameFile(c.stdout, c.stderr) { // else one pipe keeps the order
+		if !sameFile(c.stdout, c.stderr) { // otherwise a shared pipe preserves the order
 			if cmd.Stderr, err = open(c.stderr); err != nil {
 				out.Close()
 				return 0, err
 			}
 		}
 	}
-	// We ignore SIGPIPE, and a child inherits that, but not that we handle it.
+	// A child would inherit our ignored SIGPIPE. Installing a handler gives it the default action instead.
 	signals := make(chan os.Signal, 16)
 	signal.Notify(signals, forwardedSignals...)
 	signal.Notify(make(chan os.Signal, 1), syscall.SIGPIPE)
@@ -103,7 +102,7 @@ func (c *child) run() (code int, err error) {
 		for {
 			select {
 			case s := <-signals:
-				if !fromTerminal(s) { // which has sent it to the child, too
+				if !fromTerminal(s) { // the terminal signals the child itself
 					_ = cmd.Process.Signal(s)
 				}
 			case <-ended:
@@ -117,7 +116,7 @@ func (c *child) run() (code int, err error) {
 	err = cmd.Wait()
 	for _, s := range streams {
 		s.over.Store(true)
-		_ = s.in.SetReadDeadline(time.Now().Add(lateOutput)) // where pipes have none we wait for their end
+		_ = s.in.SetReadDeadline(time.Now().Add(lateOutput)) // without deadline support, wait for EOF
 	}
 	for _, s := range streams {
 		<-s.done
@@ -131,18 +130,18 @@ func (c *child) run() (code int, err error) {
 	return cmd.ProcessState.ExitCode(), nil
 }
 
-// A stream passes on one output of a child.
+// A stream forwards a child's stdout or stderr.
 type stream struct {
-	in, out      *os.File // of the pipe: where we read, where the child writes
+	in, out      *os.File // the pipe's read end and the child's write end
 	to           io.Writer
 	lines        lineWriter
 	betweenLines func()
-	over         atomic.Bool // the child has ended
+	over         atomic.Bool // the child has exited
 	done         chan struct{}
 }
 
-// pass copies until the output ends. Where nobody reads what we write, the child's
-// next write fails, as it would without us.
+// pass copies until EOF. If our own output is closed, it closes the pipe, so the child's next write fails just as it would
+// unwrapped.
 func (s *stream) pass() {
 	defer abort.ExitOnPanic()
 	defer close(s.done)
@@ -162,7 +161,7 @@ func (s *stream) pass() {
 		if err != nil {
 			return
 		}
-		if s.over.Load() { // writing may have taken longer
+		if s.over.Load() { // the write may have used up the deadline
 			_ = s.in.SetReadDeadline(time.Now().Add(lateOutput))
 		}
 	}

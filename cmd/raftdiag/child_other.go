@@ -4,8 +4,7 @@ package main
 
 import "os"
 
-// passedOn are the signals that a child gets when we do.
-var passedOn = []os.Signal{os.Interrupt}
+var forwardedSignals = []os.Signal{os.Interrupt}
 
 // fromTerminal reports whether the child got a signal, too: the console sends it to
 // all of its processes.

@@ -9,7 +9,6 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// forwardedSignals are the signals that a child gets when we do.
 var forwardedSignals = []os.Signal{syscall.SIGINT, syscall.SIGTERM, syscall.SIGHUP, syscall.SIGQUIT, syscall.SIGUSR1, syscall.SIGUSR2}
 
 // fromTerminal reports whether a signal most likely came from the terminal, which

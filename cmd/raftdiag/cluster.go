@@ -69,7 +69,7 @@ receives truth.json, which records what happened to every message and proposal.`
 			if c.Faults, err = parseFaults(faults); err != nil {
 				return err
 			}
-			if c.Nodes < 1 || c.Groups < 1 || c.Rate <= 0 || c.Timeout <= 0 {
+			if !hasPositiveSettings(&c) {
 				return usagef("--nodes, --groups, --rate and --timeout must be greater than 0")
 			}
 			if c.Duration <= 0 {
@@ -101,6 +101,11 @@ receives truth.json, which records what happened to every message and proposal.`
 	complete(cmd, "fault", faultNames())
 	complete(cmd, "voice", voiceNames())
 	return cmd
+}
+
+// hasPositiveSettings validates --nodes, --groups, --rate and --timeout.
+func hasPositiveSettings(c *cluster.Config) bool {
+	return !(min(c.Nodes, c.Groups) < 1 || c.Rate <= 0 || c.Timeout <= 0)
 }
 
 func voiceNames() []string {
@@ -156,7 +161,7 @@ func parseFault(text string) (cluster.Fault, error) {
 	return f, usagef("unknown fault %q%s", name, hint)
 }
 
-// warnLateFaults names the faults with at=0s that cannot begin at boot.
+// warnLateFaults warns about faults with at=0s that cannot start at boot.
 func warnLateFaults(w io.Writer, texts []string) {
 	for _, text := range texts {
 		f, err := cluster.ParseFault(text)
@@ -166,8 +171,7 @@ func warnLateFaults(w io.Writer, texts []string) {
 	}
 }
 
-// runCluster runs until the time is over or somebody interrupts, which both are
-// good ends.
+// runCluster runs the cluster until its duration has elapsed or ctx is cancelled. Neither is an error.
 func runCluster(ctx context.Context, c cluster.Config, dir string, stdout io.Writer) error {
 	logs, err := openLogs(dir, stdout)
 	if err != nil {
@@ -186,7 +190,7 @@ func runCluster(ctx context.Context, c cluster.Config, dir string, stdout io.Wri
 type clusterLogs struct {
 	dir    string
 	out    io.Writer
-	broken func() // called when nobody reads the stream any more
+	broken func() // called when a log cannot be created or the stream is closed
 
 	mu    sync.Mutex
 	files []*os.File
@@ -242,12 +246,11 @@ func (l *clusterLogs) close() error {
 	return errors.Join(l.errs...)
 }
 
-// A prefixed writer puts whole lines on the common stream, each behind its
-// node's name.
+// A prefixed writer writes whole lines to the shared stream, each prefixed with its node's name.
 type prefixed struct {
 	logs   *clusterLogs
 	prefix string
-	rest   []byte // a line that has not ended
+	rest   []byte // an unterminated line
 	out    []byte
 }
 
@@ -276,7 +279,7 @@ func (p *prefixed) Write(b []byte) (int, error) {
 	return n, nil
 }
 
-// finish writes the line that has not ended.
+// finish flushes an unterminated last line.
 func (p *prefixed) finish() {
 	if len(p.rest) == 0 {
 		return
@@ -310,7 +313,7 @@ func listFaults(w io.Writer) error {
 	return p.print(w)
 }
 
-// expectation says what the analysis of such a cluster's logs must find.
+// expectation describes the correct diagnosis of a fault.
 func expectation(f cluster.FaultInfo) string {
 	verdicts := []string{string(f.Verdict)}
 	for _, v := range f.OrVerdict {
@@ -333,8 +336,8 @@ func expectation(f cluster.FaultInfo) string {
 	return s
 }
 
-// points are the failure points that are right for a fault, among them "" where
-// there may be none; it is empty if there must be none.
+// points returns the acceptable failure points of a fault. It includes "" if reporting none is acceptable too, and is empty
+// if none may be reported.
 func points(f cluster.FaultInfo) []string {
 	if f.Hypothesis == "" {
 		return nil

@@ -114,7 +114,7 @@ archive's missed.md.
 	return cmd
 }
 
-// addRequestFlags adds the flags that say what the nodes are asked.
+// addRequestFlags adds the flags that control the queries to the nodes.
 func addRequestFlags(cmd *cobra.Command, o *collect.Options) {
 	f := cmd.Flags()
 	f.IntVar(&o.Minutes, "minutes", 60, "collect the last `N` minutes of logs, if the source can filter by time")
@@ -125,14 +125,13 @@ func addRequestFlags(cmd *cobra.Command, o *collect.Options) {
 	f.StringVar(&o.TLS.Key, "key", "", "client key `FILE` on the nodes; used but never copied")
 }
 
-// withoutUser is an address without a user and password: the script is for others to
-// read too.
+// withoutUser strips the credentials from a URL, because the script may be shared.
 func withoutUser(address string) (string, error) {
 	if address == "" {
 		return "", nil
 	}
 	u, err := url.Parse(address)
-	if err != nil || u.Host == "" || u.Scheme != "http" && u.Scheme != "https" {
+	if err != nil || u.Host == "" || !slices.Contains([]string{"http", "https"}, u.Scheme) {
 		return "", usagef("--url must be a URL such as http://127.0.0.1:2379")
 	}
 	u.User = nil

@@ -16,7 +16,7 @@ type grid struct {
 	groups []*report.Columns
 }
 
-// newGrid reads the names of the topics; none means all.
+// newGrid returns a grid for the named topics, or for all if there are none.
 func newGrid(topics []string) (*grid, error) {
 	g := &grid{}
 	for _, name := range topics {
@@ -33,7 +33,7 @@ func newGrid(topics []string) (*grid, error) {
 	return g, nil
 }
 
-// of is the columns of a group.
+// forGroup returns the columns of a group, creating them if needed.
 func (g *grid) forGroup(group string, f timeline.Filter) *report.Columns {
 	k := slices.IndexFunc(g.groups, func(c *report.Columns) bool { return c.Group == group })
 	if k < 0 {
@@ -43,7 +43,7 @@ func (g *grid) forGroup(group string, f timeline.Filter) *report.Columns {
 	return g.groups[k]
 }
 
-// add takes the events of one life of a group, and which of its messages were lost.
+// add adds the events of one incarnation of a group. x identifies the lost messages.
 func (g *grid) add(t *timeline.Timeline, x *raftdiag.Transcript, f timeline.Filter) {
 	lost := map[raftdiag.Position]raftdiag.Fate{}
 	for i := range x.Passages {
@@ -68,7 +68,7 @@ func laneEvents(l *timeline.Lane) iter.Seq[raftdiag.Event] {
 	}
 }
 
-// say adds what logs say beside messages. What names no group stands with each.
+// addChronology adds the events that are not messages. An event without a group appears in every group.
 func (g *grid) addChronology(sayings []raftdiag.Saying, f timeline.Filter) {
 	for i := range sayings {
 		if name := sayings[i].Event.Group; name != "" || len(g.groups) == 0 {
@@ -76,7 +76,9 @@ func (g *grid) addChronology(sayings []raftdiag.Saying, f timeline.Filter) {
 		}
 	}
 	for _, c := range g.groups {
-		c.Say(slices.DeleteFunc(slices.Clone(sayings), func(s raftdiag.Saying) bool { return s.Event.Group != "" && s.Event.Group != c.Group }))
+		c.Say(slices.DeleteFunc(slices.Clone(sayings), func(s raftdiag.Saying) bool {
+			return s.Event.Group != "" && s.Event.Group != c.Group
+		}))
 	}
 }
 

@@ -59,8 +59,8 @@ func errNoDirectory(path string) error {
 	return fmt.Errorf("%s contains neither etcd's member/ nor a raft.db (hint: check its permissions)", report.Safe(path))
 }
 
-// readDirectories replaces the data directories among the inputs by what they show. It returns
-// the other inputs, and a note for each directory that cannot be read.
+// readDirectories converts the data directories among the inputs to the text that raftdiag data prints. It also returns the
+// remaining inputs, and a note for each unreadable directory.
 func readDirectories(ctx context.Context, inputs []string) (logs []string, held []parser.Held, notes []string) {
 	var seen []string
 	for _, in := range inputs {

@@ -22,8 +22,7 @@ import (
 	"github.com/raftdiag/raftdiag/report"
 )
 
-// demoTime is long enough for a leader, a few commits, the fault and the
-// patience that makes a wait a stall.
+// demoTime leaves time for an election, a few commits, the fault, and a wait long enough to count as a stall.
 const demoTime = 6 * time.Second
 
 func newDemo() *cobra.Command {
@@ -100,7 +99,7 @@ type demo struct {
 	color  string
 }
 
-// demoNames are what demo takes: faults, then hypotheses that a fault shows.
+// demoNames returns the valid arguments of demo: the faults, then the hypotheses that some fault causes.
 func demoNames() []string {
 	names := faultNames()
 	for _, d := range hypotheses.Catalogue() {
@@ -117,7 +116,7 @@ func demoNames() []string {
 	return names
 }
 
-// showcases are faults that show a hypothesis and no other.
+// showcases maps a hypothesis to a fault that causes only that hypothesis.
 var showcases = map[string]string{
 	"no-response":       "answer-not-sent",
 	"no-delivery":       "drop-responses",
@@ -125,8 +124,8 @@ var showcases = map[string]string{
 	"no-commit-advance": "log-regressed",
 }
 
-// faultFor is a fault that shows the hypothesis. Who asks for a hypothesis wants
-// no other, though the fault may lead to more.
+// faultFor returns a fault that causes the hypothesis. It drops the fault's alternative failure points, since the user asked
+// to see this one.
 func faultFor(hypothesis string) (cluster.FaultInfo, bool) {
 	list := cluster.Faults()
 	i := slices.IndexFunc(list, func(f cluster.FaultInfo) bool {
@@ -205,8 +204,8 @@ func (d *demo) run(ctx context.Context, stdout, stderr io.Writer) (err error) {
 	return nil
 }
 
-// diagnose reads the nodes' logs. Logs that are not kept are called by their
-// names alone: their directory is gone when the report is read.
+// diagnose analyzes the nodes' logs. Without --keep the report uses bare file names, because the directory is deleted before
+// the user sees it.
 func (d *demo) diagnose(ctx context.Context, dir string) (r *raftdiag.Report, err error) {
 	if d.keep == "" {
 		home, err := os.Getwd()
@@ -229,7 +228,7 @@ func (d *demo) diagnose(ctx context.Context, dir string) (r *raftdiag.Report, er
 // demoRows is the height of the screen and the verdict together.
 const demoRows = 22
 
-// verdict says what was injected and whether it was found.
+// verdict returns the footer, which compares the diagnosis with the injected fault.
 func (d *demo) verdict(differs []string) string {
 	result := "The diagnosis matches."
 	if len(differs) > 0 {
@@ -243,8 +242,7 @@ func (d *demo) verdict(differs []string) string {
 	return fmt.Sprintf("\n%s\nTry next: %s demo %s\n", strings.ReplaceAll(ansi.Wordwrap(injected, 78, ""), "\n", "\n  "), invocation(), other)
 }
 
-// called is how this program was started: go run builds it in a directory that is
-// gone afterwards.
+// invocation returns the command that starts this program again. Under go run the binary is temporary.
 func invocation() string {
 	if exe, err := os.Executable(); err == nil && strings.Contains(filepath.ToSlash(exe), "/go-build") {
 		return "go run ./cmd/raftdiag"
@@ -252,7 +250,7 @@ func invocation() string {
 	return "raftdiag"
 }
 
-// tick shows on a terminal that the cluster is running, and for how long yet.
+// tick shows a countdown while the cluster runs, if w is a terminal.
 func (d *demo) tick(w io.Writer) (done func()) {
 	if !isTerminal(w) {
 		return func() {}
@@ -278,12 +276,10 @@ func (d *demo) tick(w io.Writer) (done func()) {
 	return func() { close(quit); <-gone }
 }
 
-// difference says in what a diagnosis differs from what a fault must lead to;
-// empty when they are equal.
+// difference lists the mismatches between a report and the expected diagnosis of a fault.
 //
-// They are equal when the verdict is right, the episodes have a failure point
-// that is right and no other, and a right cause stands first in one of these
-// episodes, or is an impossible state of the group.
+// They match if the verdict and every failure point are acceptable, and an expected cause either ranks first in one of those
+// episodes or is reported as a violation.
 func difference(r *raftdiag.Report, want cluster.FaultInfo) []string {
 	var out []string
 	wrong := func(what string, got []string, want ...string) {
@@ -311,7 +307,7 @@ func difference(r *raftdiag.Report, want cluster.FaultInfo) []string {
 		}
 		for _, e := range g.Episodes {
 			if e.FailurePoint == nil {
-				if e.Impact == raftdiag.NoImpact { // degraded: its causes are all it has
+				if e.Impact == raftdiag.NoImpact { // a degraded episode has only causes
 					for _, c := range e.Causes {
 						causes = append(causes, c.Name)
 					}

@@ -17,13 +17,11 @@ import (
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
-// diffFormats are the ways to write a comparison.
 var diffFormats = []string{"text", "json"}
 
 const exitDiffers = 1
 
-// slowerBy is the default of --slower. The round trips of healthy clusters differ by
-// less.
+// slowerBy is the default of --slower. It exceeds the variation in round-trip time between healthy clusters.
 const slowerBy = 50 * time.Millisecond
 
 func newDiff() *cobra.Command {
@@ -132,7 +130,7 @@ func compare(ctx context.Context, q query, good, bad string, minSlowdown time.Du
 	return diff.Compare(runs[0], runs[1], minSlowdown), nil
 }
 
-// proposals yields the entries of a group over all lives of the cluster.
+// proposals yields the entries of a group across all its incarnations.
 func (r *openedLogs) proposals(group string) iter.Seq[raftdiag.ProposalPath] {
 	return func(yield func(raftdiag.ProposalPath) bool) {
 		for _, life := range r.timelines.Build(group) {
@@ -154,7 +152,6 @@ func diffJSON(w io.Writer, r *diff.Result) error {
 	return err
 }
 
-// diffText prints a comparison for people.
 func diffText(w io.Writer, r *diff.Result) error {
 	var b strings.Builder
 	line := func(format string, args ...any) { fmt.Fprintf(&b, format+"\n", args...) }
@@ -196,7 +193,7 @@ func diffText(w io.Writer, r *diff.Result) error {
 	return err
 }
 
-// side is what one run comes to, in a line.
+// side summarises one run in a line.
 func side(s diff.Side) string {
 	text := fmt.Sprintf("%s: %s", s.Verdict, report.Safe(s.Headline))
 	if s.Commit.Count > 0 {
@@ -233,7 +230,7 @@ func divergence(line func(string, ...any), d *diff.Divergence) {
 	}
 }
 
-// short prints a time with three digits.
+// short formats a duration with at most two decimals.
 func short(d time.Duration) string {
 	for unit := time.Second; unit > 1; unit /= 1000 {
 		if d >= unit {

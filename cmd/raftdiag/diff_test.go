@@ -36,7 +36,7 @@ func differ(t *testing.T, good, bad string) *diff.Result {
 	return r
 }
 
-// Healthy clusters of other sizes, names, latencies and run times do not differ.
+// Healthy clusters compare as equal despite different sizes, names, latencies and durations.
 func TestDiffOfHealthyRuns(t *testing.T) {
 	OnlyLong(t)
 	t.Parallel()

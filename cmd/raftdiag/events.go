@@ -104,13 +104,12 @@ func events(ctx context.Context, inputs []string, o parser.Options, m *meter, st
 	return nil
 }
 
-// A voice is who speaks in a source, when the line names no node.
+// A writerKey identifies the origin, within a source, of a line that has no node ID.
 type writerKey struct{ writer, group string }
 
-// A spool keeps the events of one source as JSON until the whole input is read:
-// only then is it known which node wrote the lines that name none. A record is
-// the number of its voice (0: the line names its node), the length of the JSON
-// and the JSON. Large spools go to a temporary file.
+// A spool buffers the events of one source as JSON, because lines without a node ID can be attributed only after all input
+// has been read. Each record is a writer number (0 if the line has a node ID), the length of the JSON, and the JSON. Large
+// spools spill to a temporary file.
 type spool struct {
 	source  string
 	order   int
@@ -160,7 +159,7 @@ func (s *spool) spill() (err error) {
 	return err
 }
 
-// writeTo writes the events as lines, with the nodes that node knows.
+// writeTo writes one event per line, calling node to fill in missing node IDs.
 func (s *spool) writeTo(w io.Writer, node func(source, writer, group string) raftdiag.NodeID) error {
 	if s.err != nil {
 		return s.err
@@ -197,8 +196,7 @@ func (s *spool) writeTo(w io.Writer, node func(source, writer, group string) raf
 	return nil
 }
 
-// named puts the node where AppendJSON has it: after the time, which holds no
-// comma and comes first.
+// insertNode adds the node field where AppendJSON would: after the time, which comes first and contains no comma.
 func insertNode(line []byte, n raftdiag.NodeID) []byte {
 	if n == 0 {
 		return line
@@ -214,6 +212,6 @@ func (s *spool) close() error {
 	if s.file == nil {
 		return nil
 	}
-	defer os.Remove(s.file.Name()) // where an open file cannot be removed
+	defer os.Remove(s.file.Name()) // for systems that cannot unlink an open file
 	return s.file.Close()
 }

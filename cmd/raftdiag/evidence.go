@@ -18,14 +18,14 @@ import (
 	"github.com/raftdiag/raftdiag/internal/shell"
 )
 
-// evidence writes into dir the fewest lines of the inputs that it finds to give
-// the report's verdict alone, with pseudonyms where q has a redactor.
+// evidence searches for a minimal set of input lines that reproduces the report's verdict, and writes it to dir. The lines
+// are redacted if q has a redactor.
 func (r *openedLogs) evidence(ctx context.Context, q query, rep *raftdiag.Report, dir string, e evidence.Effort) (*evidence.Slice, error) {
 	search := evidence.Search{Inputs: q.inputs, Held: q.held, Options: q.options(), Dir: dir, Effort: e}
 	if q.redactor == nil {
 		return evidence.Cut(ctx, r.Logs, rep, search)
 	}
-	// The lines as they are must not get into the directory, not even for a moment.
+	// Unredacted lines must never be written to dir, even temporarily.
 	var err error
 	if search.Dir, err = abort.MkdirTemp("raftdiag-redact-*"); err != nil {
 		return nil, err
@@ -42,7 +42,7 @@ func (r *openedLogs) evidence(ctx context.Context, q query, rep *raftdiag.Report
 	return minimal, minimal.Rewrite(ctx, search.Dir, dir, q.redactor, redact.Copy(q.redactor, rep), search.Options)
 }
 
-// checkEvidenceDir refuses a directory that holds something.
+// checkEvidenceDir rejects a directory that is not empty.
 func checkEvidenceDir(dir string) error {
 	list, err := os.ReadDir(dir)
 	switch {
@@ -56,7 +56,7 @@ func checkEvidenceDir(dir string) error {
 	return nil
 }
 
-// reproduce says what was written, and the command that analyses it.
+// reproduce describes the written evidence and the command that analyzes it.
 func reproduce(s *evidence.Slice, q query, dir string) string {
 	command := "raftdiag analyze"
 	if q.complete {
@@ -72,12 +72,12 @@ func reproduce(s *evidence.Slice, q query, dir string) string {
 		command += " --format-file " + shell.Quote(f)
 	}
 	files := s.Files(dir)
-	if !slices.ContainsFunc(files, func(f string) bool { // one that analyze would not read so in the directory
+	if !slices.ContainsFunc(files, func(f string) bool { // it needs a label, or a directory scan would skip it
 		return strings.Contains(f, "=") || intake.NoLog(filepath.Ext(f)) || strings.HasPrefix(filepath.Base(f), ".")
 	}) {
 		files = []string{dir}
 	}
-	if f := q.test.Failure; f != nil && f.IsPanic && len(q.held) == 0 { // the verdict rests on the test's output
+	if f := q.test.Failure; f != nil && f.IsPanic && len(q.held) == 0 { // the verdict depends on the test's output
 		files = append(files, f.Shown.Source)
 	}
 	early := ""

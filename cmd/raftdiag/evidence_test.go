@@ -14,9 +14,8 @@ import (
 	"github.com/raftdiag/raftdiag/report"
 )
 
-// A few lines of each incident give the same verdict alone; so they do of one
-// node's log, and of all logs in one stream. The lines are those of the logs,
-// byte for byte and in their order.
+// The minimised evidence reproduces each incident's verdict, whether it comes from all logs, one log or a merged stream. Its
+// lines are byte-identical to the originals and in the same order.
 func TestEvidence(t *testing.T) {
 	OnlyLong(t)
 	var (
@@ -48,7 +47,7 @@ func TestEvidence(t *testing.T) {
 	}
 }
 
-// evidenceOf cuts a fixture and answers how many lines are left.
+// evidenceOf minimises a fixture and returns the number of remaining lines.
 func evidenceOf(t *testing.T, f fixture, part string) int {
 	dir := t.TempDir()
 	logs := filepath.Join(dir, "logs")
@@ -98,7 +97,7 @@ func evidenceOf(t *testing.T, f fixture, part string) int {
 	if g, _ := report.Worst(alone); part == "all" && g != nil {
 		if want, ok := f.expect.Groups[g.Group]; ok {
 			want.MayViolate = append(slices.Clone(want.MayViolate), want.Violations...)
-			want.Violations = nil // those beneath the verdict may be cut away
+			want.Violations = nil // those that the verdict does not depend on may be dropped
 			for _, problem := range want.check(g) {
 				t.Errorf("alone: %s", problem)
 			}

@@ -17,10 +17,10 @@ import (
 type excerpt struct {
 	commandOutput
 	before int64    // lines of the output that precede it
-	file   *os.File // that holds the text; nil if it is the output itself
+	file   *os.File // backs the text; nil if the text is the original output
 }
 
-// copyRun returns the lines of a test run. They must be closed.
+// copyRun returns the lines of a test run. The caller must close the excerpt.
 func copyRun(o commandOutput, r *gotest.Run, withSubtests bool) (*excerpt, error) {
 	file, err := createUnlinked("")
 	if err != nil {
@@ -42,7 +42,7 @@ func (e *excerpt) close() {
 	}
 }
 
-// skipTo drops the lines before the one with the number line.
+// skipTo drops everything before the given line number.
 func (e *excerpt) skipTo(line int64) error {
 	in := bufio.NewReader(io.NewSectionReader(e.text, 0, e.text.Size()))
 	var skipped int64
@@ -58,7 +58,7 @@ func (e *excerpt) skipTo(line int64) error {
 	return nil
 }
 
-// held is the excerpt as an input. It counts as piped, since its name says nothing of a node.
+// held returns the excerpt as a parser input. It is marked as a pipe, since its name does not identify a node.
 func (e *excerpt) held() parser.Held {
 	text := e.text
 	return parser.Held{Name: e.name, Pipe: true, Size: text.Size(), Before: e.before, Open: func() io.ReadSeekCloser {
@@ -70,7 +70,7 @@ type nopCloser struct{ *io.SectionReader }
 
 func (nopCloser) Close() error { return nil }
 
-// eachEvent calls hear with the events of a log, in order.
+// eachEvent calls visit for each event of a log, in order.
 func eachEvent(ctx context.Context, log parser.Held, formats *parser.Described, visit func(*raftdiag.Event)) (*parser.Result, error) {
 	open := func(string, int) func(*raftdiag.Event) { return visit }
 	return parser.Read(ctx, nil, parser.Options{Workers: 1, Formats: formats, Held: []parser.Held{log}, Open: open})

@@ -13,8 +13,8 @@ import (
 
 // The exit codes. The format of a report never changes them.
 const (
-	exitHealthy   = 0 // healthy or degraded; of demo: the diagnosis equals the fault
-	exitFault     = 1 // a failure point is confirmed; of demo: the diagnosis differs
+	exitHealthy   = 0 // healthy or degraded; for demo, the diagnosis matches
+	exitFault     = 1 // a failure point is confirmed; for demo, the diagnosis differs
 	exitUndecided = 2
 	exitUnsafe    = 3
 	exitUsage     = 64
@@ -22,7 +22,7 @@ const (
 	exitInternal  = 70
 )
 
-// exitCodes documents them, for explain and the README.
+// exitCodes documents the codes for explain and the manual page.
 var exitCodes = []struct {
 	code int
 	doc  string
@@ -36,8 +36,7 @@ var exitCodes = []struct {
 	{exitInternal, "internal error"},
 }
 
-// A coded is an error with the exit code that it asks for. Without an error it
-// is a result to be told by the code alone.
+// An exitError carries an exit code. If err is nil, the program exits without printing anything.
 type exitError struct {
 	code int
 	err  error
@@ -78,7 +77,7 @@ func exitCode(err error, errOut io.Writer) int {
 	return c.code
 }
 
-// verdictCode is the exit code of a verdict; without one nothing was read.
+// verdictCode returns the exit code of a verdict. A nil verdict means that no event was read.
 func verdictCode(v *raftdiag.RunVerdict) int {
 	if v == nil {
 		return exitNoEvent
@@ -96,7 +95,7 @@ func verdictCode(v *raftdiag.RunVerdict) int {
 	return exitInternal
 }
 
-// isClosed reports whether the reader of what we write went away.
+// isClosed reports whether err is a broken pipe.
 func isClosed(err error) bool { return errors.Is(err, syscall.EPIPE) }
 
 // noArgs rejects any argument as a usage error.

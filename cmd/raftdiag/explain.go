@@ -92,7 +92,7 @@ Other topics:
 	return cmd
 }
 
-// A topic is something that explain knows.
+// A topic is a name that explain accepts.
 type topic struct {
 	name, title string
 	show        func(p *page)
@@ -196,8 +196,8 @@ func (p *page) explain(args []string, formats *parser.Described, stdin io.Reader
 	return usagef("unknown name %q%s", text, cmp.Or(didYouMean(text, names), " (hint: raftdiag explain lists the names)"))
 }
 
-// explainName writes all that there is under a name, and reports whether there is anything.
-// A name can be both a safety violation and a cause.
+// explainName writes every topic with the given name, and reports whether there is one. A name can be both a safety
+// violation and a cause.
 func (p *page) explainName(name string) bool {
 	found := false
 	show := func(t topic) {
@@ -208,7 +208,7 @@ func (p *page) explainName(name string) bool {
 		t.show(p)
 	}
 	if d, ok := hypotheses.Lookup(name); ok {
-		name = d.Name // an id stands for its hypothesis
+		name = d.Name // resolves an ID such as H3
 	}
 	if s, ok := lookup.FindState(name); ok {
 		name = s.Label
@@ -231,8 +231,7 @@ type page struct {
 	advice remedies.Advisor
 }
 
-// pageWidth is the width of running text on w: that of the terminal, though not
-// wider than is good to read.
+// pageWidth returns the width at which to wrap text for w: the terminal's, capped for readability.
 func pageWidth(w io.Writer) int {
 	if n := renderOptions(w, colorNever).Width; n > 0 {
 		return min(n, 100)
@@ -253,7 +252,7 @@ func (p *page) line(s string) { p.WriteString(s + "\n") }
 // text wraps a paragraph, every line indented.
 func (p *page) text(indent, s string) { p.hanging(indent, indent, s) }
 
-// hanging wraps a paragraph whose first line begins differently.
+// hanging wraps a paragraph with a hanging indent.
 func (p *page) hanging(first, rest, s string) {
 	line := first
 	empty := true
@@ -273,7 +272,7 @@ func (p *page) hanging(first, rest, s string) {
 	}
 }
 
-// block writes a titled paragraph, or nothing without a text.
+// block writes a titled paragraph, unless s is empty.
 func (p *page) block(title, s string) {
 	if s == "" {
 		return
@@ -283,7 +282,7 @@ func (p *page) block(title, s string) {
 	p.text("  ", s)
 }
 
-// lines writes titled lines as they are.
+// lines writes a title and unwrapped lines.
 func (p *page) lines(title string, lines []string) {
 	if len(lines) == 0 {
 		return
@@ -394,7 +393,7 @@ func (p *page) format(f parser.Format) {
 	p.lines("Example lines", f.Samples)
 }
 
-// firstSentence is what a documentation says before it goes into detail.
+// firstSentence returns s up to its first line break, full stop, colon or semicolon.
 func firstSentence(s string) string {
 	for _, end := range []string{"\n", ". ", ": ", "; "} {
 		s, _, _ = strings.Cut(s, end)
@@ -439,7 +438,7 @@ func (p *page) gates() {
 	}
 }
 
-// limits are what logs without messages show, and do not.
+// limits is the text of raftdiag explain limits.
 var limits = []string{
 	"Most systems do not log Raft messages. They log elections, connection errors, process starts and stops, and slow operations. " +
 		"From these, raftdiag infers who was the leader, which nodes could reach each other and what failed first.",

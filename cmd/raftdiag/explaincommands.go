@@ -9,7 +9,7 @@ import (
 	"github.com/raftdiag/raftdiag/remedies"
 )
 
-// askable are the systems that have commands of their own.
+// systemsWithCommands returns the names of the systems that have status commands.
 func systemsWithCommands() []string {
 	var names []string
 	for _, s := range raftdiag.Systems() {
@@ -42,7 +42,7 @@ func (p *page) commands() {
 				p.line(title)
 			}
 			for _, c := range list {
-				p.line("    " + c.Run) // as typed, to be copied: never wrapped
+				p.line("    " + c.Run) // never wrapped, so that it can be copied
 				what := "confirms or rules out " + strings.Join(c.Decides, ", ")
 				if len(c.Decides) == 0 {
 					what = "may indicate " + strings.Join(c.Hints, ", ")
@@ -83,8 +83,8 @@ func (p *page) commands() {
 	}
 }
 
-// deciders are the commands whose output confirms or rules a name out: those of one
-// system, or the systems that have any.
+// deciders lists the commands that confirm or rule out a cause or hypothesis. Without --system, it lists the systems that
+// have such commands.
 func (p *page) deciders(name string) {
 	var runs, systems []string
 	for _, s := range p.advice.Packs.Systems() {

@@ -13,7 +13,7 @@ import (
 	"github.com/raftdiag/raftdiag/internal/lookup"
 )
 
-// maxPipedKinds is how many kinds of lines are explained from a pipe.
+// maxPipedKinds limits the distinct messages that are explained from a pipe.
 const maxPipedKinds = 20
 
 // explainText explains a log line or a part of one. It reports false if nothing matches.
@@ -114,7 +114,7 @@ func (p *page) rows(rows []lookup.Row) {
 // inherit a pipe that nobody writes to, and then expects the list of names.
 const pipeWait = 2 * time.Second
 
-// findPiped returns what is piped in, or nil if that is a terminal, empty or silent.
+// findPiped returns the piped input, or nil if in is a terminal, is empty or yields nothing within pipeWait.
 func findPiped(in io.Reader) io.Reader {
 	if isTerminal(in) {
 		return nil

@@ -25,7 +25,7 @@ var helpers = []helper{
 func (h helper) code() string {
 	b, err := loggingHelpers.ReadFile("logging/" + h.file)
 	if err != nil {
-		panic(err) // it is part of the program
+		panic(err) // the file is embedded
 	}
 	return string(b)
 }
@@ -55,7 +55,7 @@ var lineFields = []struct{ name, doc string }{
 	{"reject", "true if the response rejects the append or denies the vote"},
 }
 
-// lineKinds are the places at which an application writes a line.
+// lineKinds lists when an application should log each kind of event.
 var lineKinds = []struct {
 	kind  raftdiag.Kind
 	where string

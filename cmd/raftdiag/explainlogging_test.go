@@ -17,8 +17,7 @@ import (
 	"github.com/raftdiag/raftdiag/parser"
 )
 
-// A try is how a test runs a helper: the program around the calls, and the
-// commands, the last of which prints the lines.
+// A try describes how to run a helper: the program around the calls, and the commands to build and run it.
 type try struct {
 	file          string // of the program
 	helper        string // its file, beside the program
@@ -37,7 +36,7 @@ var tries = map[string]try{
 	"Java":   {"Main.java", "RaftEvents.java", "class Main {\npublic static void main(String[] a) {\n", "}\n}\n", func(s string) string { return "RaftEvents." + s }, "false", [][]string{{"javac", "Main.java", "RaftEvents.java"}, {"java", "Main"}}},
 	"C++":    {"main.cpp", "event.hpp", "#include \"event.hpp\"\nint main() {\n", "}\n", snake, "false", [][]string{{"c++", "-std=c++17", "-Wall", "-Wextra", "-Werror", "main.cpp"}, {"./a.out"}}},
 	"Python": {"main.py", "event.py", "from event import *\n", "", snake, "False", [][]string{{"python3", "main.py"}}},
-	// JavaScript is what is left without the types.
+	// Stripping the types leaves JavaScript.
 	"TypeScript": {"main.mjs", "event.mjs", "import { raftFact, raftMessage } from './event.mjs';\n", "", camel, "false", [][]string{{"node", "main.mjs"}}},
 }
 
@@ -128,14 +127,13 @@ func TestLoggingHelpers(t *testing.T) {
 	}
 }
 
-// installed reports whether a tool runs. Some machines have one in its place that only
-// says how to install it.
+// installed reports whether a tool runs. Some machines have a stub that only prints installation instructions.
 func installed(tool string) bool {
 	return exec.Command(tool, "--version").Run() == nil
 }
 
-// meaning is an event without its time and place. Helpers differ in how they write
-// what JSON must escape, so of a text only the words count.
+// meaning formats an event without its time and position. Helpers escape JSON differently, so only the words of a text are
+// compared.
 func meaning(t *testing.T, line string) string {
 	t.Helper()
 	var e raftdiag.Event

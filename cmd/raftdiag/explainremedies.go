@@ -8,8 +8,7 @@ import (
 	"github.com/raftdiag/raftdiag/internal/lookup"
 )
 
-// remedies prints what to do about a cause: the commands of one system, or what
-// is done in each of them.
+// remedies prints the recovery procedures for a cause: in full with --system, otherwise their titles for each system.
 func (p *page) remedies(cause string) {
 	if p.system != raftdiag.UnknownSystem {
 		p.line("")

@@ -10,8 +10,8 @@ import (
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
-// exports are the formats of other programs. They show the messages between the
-// nodes, which a report does not have: only analyze, which has read them, writes them.
+// exports are the output formats for other tools. They need the messages between the nodes, which a report does not contain,
+// so only analyze supports them.
 var exports = []struct {
 	name  string
 	write func(w io.Writer, r *export.Run) error
@@ -22,7 +22,6 @@ var exports = []struct {
 	{"csv", export.CSV},
 }
 
-// exportNames are the names of the exports.
 func exportNames() []string {
 	var names []string
 	for _, e := range exports {
@@ -31,8 +30,7 @@ func exportNames() []string {
 	return names
 }
 
-// writeExport writes an analysis in the named format; ok is false if that is none
-// of the exports.
+// writeExport writes an analysis in the named format. ok is false if the format is not an export.
 func writeExport(name string, w io.Writer, r *export.Run) (ok bool, err error) {
 	for _, e := range exports {
 		if e.name == name {

@@ -22,36 +22,36 @@ type logFile struct {
 	data []byte
 }
 
-// A fixture is a recorded incident and what a right diagnosis says of it.
+// A fixture is a recorded incident with its expected diagnosis.
 type fixture struct {
 	name   string
 	files  []logFile
 	expect expected
 }
 
-// GoString names the fixture where rapid prints what it drew.
+// GoString keeps rapid's log of drawn values short.
 func (f fixture) GoString() string { return f.name }
 
-// An expected says what a right diagnosis of a fixture says: its expect.json. Where there is a list, each of it
-// is right, but for the last three.
+// An expected is a fixture's expect.json. Lists hold acceptable alternatives, except for NotConfirmed, Violations and
+// MayViolate.
 type expected struct {
 	Verdict []raftdiag.RunVerdict    `json:"verdict"`
 	Groups  map[string]expectedGroup `json:"groups"`
 }
 
-// An expectedGroup is what is expected of one group. Its point, gate and
-// causes are those of the first episode that cost a write.
+// An expectedGroup holds the expectations for one group. Its point, gate and causes refer to the first episode that affected
+// a write.
 type expectedGroup struct {
 	Verdict      []raftdiag.RunVerdict `json:"verdict"`       // empty: that of the run
 	FailurePoint []string              `json:"failure_point"` // "none": none is confirmed
 	Gate         string                `json:"gate"`          // empty: any
-	Causes       []string              `json:"causes"`        // the first one, unless nothing is seen to be wrong; empty: any
+	Causes       []string              `json:"causes"`        // the first cause, unless the group is healthy; empty: any
 	NotConfirmed []string              `json:"not_confirmed"`
-	Violations   []string              `json:"violations"`  // all of these must be there
-	MayViolate   []string              `json:"may_violate"` // and nothing but these besides
+	Violations   []string              `json:"violations"`  // required
+	MayViolate   []string              `json:"may_violate"` // allowed in addition
 }
 
-// calm reports whether nothing went wrong that cost a write.
+// isHarmless reports whether no write was affected.
 func (f fixture) isHarmless() bool {
 	return !slices.ContainsFunc(f.expect.Verdict, func(v raftdiag.RunVerdict) bool {
 		return v != raftdiag.Healthy && v != raftdiag.Degraded
@@ -113,8 +113,7 @@ func Unpacked(t testing.TB, path string) (name string, data []byte) {
 	return strings.TrimSuffix(filepath.Base(path), ".gz"), data
 }
 
-// TestFixtures holds the diagnosis of each recorded incident, as it stands in
-// the repository, against what is known to have happened.
+// TestFixtures compares the diagnosis of each recorded incident with its expect.json.
 func TestFixtures(t *testing.T) {
 	for _, f := range fixtures(t) {
 		t.Run(f.name, func(t *testing.T) {
@@ -143,7 +142,7 @@ func TestFixtures(t *testing.T) {
 	}
 }
 
-// check lists what a report does not keep of what is expected.
+// check lists the expectations that a report does not meet.
 func (want expected) check(r *raftdiag.Report) (problems []string) {
 	bad := func(format string, args ...any) { problems = append(problems, fmt.Sprintf(format, args...)) }
 	if r.Verdict == nil || !slices.Contains(want.Verdict, *r.Verdict) {
@@ -184,7 +183,7 @@ func (want expectedGroup) check(g *raftdiag.Group) (problems []string) {
 		break
 	}
 	if cause == "none" && point == "none" && len(g.Episodes) > 0 {
-		cause = firstCause(&g.Episodes[0]) // of what cost no write
+		cause = firstCause(&g.Episodes[0]) // an episode without impact
 	}
 	if !slices.Contains(want.FailurePoint, point) {
 		bad("the failure point is %s, not %v", point, want.FailurePoint)
@@ -250,12 +249,12 @@ type detail int
 
 const (
 	verdicts   detail = iota // verdicts, and what is confirmed
-	untimed                  // episodes with their points, gates, indexes and causes too, but for causes about time
+	untimed                  // also episodes with their points, gates, indexes and causes, except timingCauses
 	findings                 // all causes
-	everything               // suspects, places and notes too
+	everything               // also suspects, followers and notes
 )
 
-// gist is what a report says, without its lines and words.
+// gist summarises a report's findings without quotes or prose.
 func gist(r *raftdiag.Report, d detail) string {
 	var b strings.Builder
 	fmt.Fprintf(&b, "verdict %s", value(r.Verdict))
@@ -306,12 +305,12 @@ func groupGist(g *raftdiag.Group, d detail) string {
 	return b.String()
 }
 
-// timely are the causes that are about time: a change of clocks may change them.
+// timingCauses may change when a clock is distorted.
 var timingCauses = map[string]bool{
 	"clock-step": true, "slow-network": true, "slow-disk": true, "slow-apply": true, "overloaded": true, "process-paused": true,
 }
 
-// violations are a group's impossible states with their nodes.
+// violations returns a group's violations with their nodes.
 func violations(g *raftdiag.Group) map[string]bool {
 	m := map[string]bool{}
 	for _, v := range g.Violations {
@@ -335,8 +334,7 @@ func value[T any](p *T) string {
 	return fmt.Sprint(*p)
 }
 
-// TestCauses holds the diagnosis of one small incident of the lab for each cause
-// against what is so by its truth: what must be said, and what must not.
+// TestCauses checks one small simulated incident per cause for the findings that its ground truth requires and forbids.
 func TestCauses(t *testing.T) {
 	dirs, err := filepath.Glob("../../fixtures/causes/*")
 	if err != nil || len(dirs) < 40 {

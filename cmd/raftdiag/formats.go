@@ -80,7 +80,7 @@ func formatFiles(files []string) (*parser.Described, error) {
 	return f, nil
 }
 
-// safeLines is an error whose lines may quote what a file holds.
+// safeLines sanitises a multi-line error, which may quote an untrusted file.
 func safeLines(err error) string {
 	lines := strings.Split(err.Error(), "\n")
 	for i, l := range lines {
@@ -125,7 +125,7 @@ has its expected meaning, and with 1 if one does not or a file is invalid.`,
 	}
 }
 
-// trials writes what the samples came to and reports whether any is wrong.
+// trials prints the result of each sample and reports whether any failed.
 func (p *page) trials(f *parser.Described) (bad bool) {
 	envelopes, dialects, rules := f.Size()
 	trials := f.Try()
@@ -231,7 +231,7 @@ rules. PACK/FILE prints another file of the pack.`,
 	}
 }
 
-// newFormatsWords lists words that format files use.
+// newFormatsWords returns a subcommand that lists part of the vocabulary of format files.
 func newFormatsWords(name, short string, show func(*page)) *cobra.Command {
 	return &cobra.Command{
 		Use: name, Short: short, Args: noArgs,
@@ -263,7 +263,7 @@ func (p *page) kinds() {
 	}
 }
 
-// formats lists what is built in, one line of documentation for each.
+// formats lists the built-in formats with a short description of each.
 func (p *page) formats(list []parser.Format) {
 	wide := 0
 	for _, f := range list {
@@ -284,7 +284,7 @@ func (p *page) formats(list []parser.Format) {
 	p.line("raftdiag formats FILE... shows how much of a log they recognise.")
 }
 
-// shapesShown is how many shapes of missed lines a file's table has.
+// shapesShown limits the patterns of unrecognised lines that are listed per file.
 const shapesShown = 10
 
 // coverage writes how much of each input is recognised.

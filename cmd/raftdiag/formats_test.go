@@ -14,9 +14,7 @@ import (
 	"github.com/raftdiag/raftdiag/parser"
 )
 
-// A homeGrown system has words of its own for all that raftdiag knows: it
-// says "tx" for sent, names its nodes and roles in its own way, and leaves out
-// of a message who sends or receives it.
+// A homeGrown system has its own vocabulary for events, nodes and roles, and omits the local node from its messages.
 type homeGrown struct {
 	names bool // each line names its node; else only the file's name does
 }
@@ -28,7 +26,7 @@ var homeWords = map[string]map[string]string{
 	"state": {"Probe": "looking", "Replicate": "flowing", "Snapshot": "copying"},
 }
 
-// verbs are the system's words for kinds of events.
+// verb returns the system's term for a kind of event.
 func (h homeGrown) verb(k raftdiag.Kind) string { return "does <" + strings.ToUpper(k.String()) + ">" }
 
 // yaml describes the system's log.
@@ -81,7 +79,7 @@ func set(m map[string]string) map[string]bool {
 
 func (h homeGrown) name(n raftdiag.NodeID) string { return homeWords["node"][n.String()] }
 
-// line words an event.
+// line formats an event.
 func (h homeGrown) line(e *raftdiag.Event) string {
 	var b strings.Builder
 	b.WriteString(e.Time.Time().Format("2006-01-02 15h04m05.000000000") + "; ")
@@ -143,14 +141,13 @@ func nameOrZero(h homeGrown, n raftdiag.NodeID) string {
 	return h.name(n)
 }
 
-// jsonField is a field's value as the event has it in JSON.
+// jsonField returns the JSON value of an event's field.
 func jsonField(e *raftdiag.Event, key string) string {
 	_, rest, _ := strings.Cut(string(e.AppendJSON(nil)), `"`+key+`":`)
 	return rest[:strings.IndexAny(rest, ",}")]
 }
 
-// The incidents come to the same when a system with words of its own tells
-// them, and a file describes its words.
+// Incidents get the same diagnosis when they are logged in a custom format that a format file describes.
 func TestHomeGrown(t *testing.T) {
 	for _, f := range fixtures(t) {
 		if f.text() {
@@ -220,7 +217,7 @@ func TestHomeGrown(t *testing.T) {
 	}
 }
 
-// What is shown of each built-in dialect is read back, and its samples with it.
+// The output of formats show parses for each built-in dialect, including its samples.
 func TestShownFormats(t *testing.T) {
 	for _, name := range parser.Shown() {
 		text, ok, err := parser.ShowFormat(name)

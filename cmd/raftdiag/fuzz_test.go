@@ -10,8 +10,7 @@ import (
 	"github.com/raftdiag/raftdiag/internal/lab"
 )
 
-// FuzzAnalyze takes any bytes for two logs, which a line of dashes parts, from
-// their bytes to every form of the report.
+// FuzzAnalyze analyzes two arbitrary logs, separated by a line of dashes, and renders every report format.
 func FuzzAnalyze(f *testing.F) {
 	parting := []byte("\n----\n")
 	for name, seed := range map[string]uint64{"no-address": 2, "node-restart": 3} {
@@ -39,8 +38,8 @@ func FuzzAnalyze(f *testing.F) {
 	})
 }
 
-// linesOfAny counts the lines of any text. Without LF, they end with CR. Where the report says
-// that it counts records, any number from two to one for every two bytes will do.
+// linesOfAny counts the lines of arbitrary text, splitting at CR if there is no LF. If the report counts records instead,
+// any number from two to half the size in bytes is accepted.
 func linesOfAny(r *raftdiag.Report, in raftdiag.Input, data []byte) int64 {
 	if slices.ContainsFunc(r.Notes, func(note string) bool { return strings.HasPrefix(note, in.Source+" has all its records on one line") }) {
 		return min(max(in.Lines, 2), int64(len(data)/2))

@@ -190,31 +190,29 @@ func parseDamages(names []string) ([]lab.Damage, error) {
 	return list, nil
 }
 
-// An exam is a number of matrices of cases, seeds and damages.
+// A grader simulates runs and grades their diagnoses.
 type grader struct {
 	matrices    []matrix
 	parallel    int
-	keep        string // directory for the logs of what is not right
-	noBaselines bool   // without baselines
-	fromBoot    bool   // each fault is NAME:at=0s
+	keep        string // directory for the logs of misdiagnosed runs
+	noBaselines bool
+	fromBoot    bool // each fault is NAME:at=0s
 	onProgress  func(done, all int, marks []*lab.Mark)
 }
 
-// A part of an exam is each of its cases with each of its seeds, under each of
-// its damages.
+// A matrix is the cross product of cases, a range of seeds and damages.
 type matrix struct {
 	cases       []cluster.FaultInfo
 	first, last uint64
 	damages     []lab.Damage
-	evidence    bool // look for the fewest lines that give an undamaged run's verdict
+	evidence    bool // also minimise the evidence of undamaged runs
 }
 
-// runs is how many runs the part stages.
+// runs returns the number of simulations. All damages share one.
 func (p *matrix) runs() int { return len(p.cases) * int(p.last-p.first+1) }
 
-// fullMatrices is what make accuracy prints: 50 seeds of all cases, the first
-// of them under all damages, so many seeds of what is harmless that there are
-// more than 2,000 calm runs, and the seeds that are held out.
+// fullMatrices returns the runs of make accuracy: 50 seeds of every case (the first few under all damages), enough further
+// seeds to exceed 2,000 harmless runs, and the held-out seeds.
 func fullMatrices() []matrix {
 	all := lab.Cases()
 	harmlessCases := slices.DeleteFunc(slices.Clone(all), func(c cluster.FaultInfo) bool { return !lab.Harmless(c) })
@@ -228,11 +226,10 @@ func fullMatrices() []matrix {
 	}
 }
 
-// fullDamaged is how many seeds of the full exam suffer all damages.
+// fullDamaged is the number of seeds that --full grades under all damages.
 const fullDamaged = 3
 
-// watch tells on w how far the exam is, on a terminal all the time and else at
-// each tenth.
+// reportProgress prints progress to w: continuously on a terminal, otherwise every 10 %.
 func (e *grader) reportProgress(w io.Writer, verbose, quiet bool) {
 	start, tenth := time.Now(), 0
 	terminal := isTerminal(w)
@@ -261,7 +258,7 @@ func (e *grader) reportProgress(w io.Writer, verbose, quiet bool) {
 	}
 }
 
-// hold runs the exam.
+// run grades all matrices, stopping at the first error.
 func (e *grader) run(ctx context.Context) (*lab.Tally, error) {
 	type task struct {
 		*matrix
@@ -312,7 +309,7 @@ func (e *grader) run(ctx context.Context) (*lab.Tally, error) {
 	return t, context.Cause(ctx)
 }
 
-// grade stages one run and judges its logs under each damage.
+// grade simulates one run and grades the diagnosis of its logs under each damage.
 func (e *grader) grade(ctx context.Context, p *matrix, c cluster.FaultInfo, seed uint64) (*lab.Run, []*lab.Mark, error) {
 	plan, err := lab.Draw(c, seed)
 	if err != nil {
@@ -348,19 +345,28 @@ func (e *grader) grade(ctx context.Context, p *matrix, c cluster.FaultInfo, seed
 	return run, marks, nil
 }
 
-// store writes the logs of a run, and its truth beside them.
+// writeLogs writes files under dir and returns their paths.
+func writeLogs(dir string, files []lab.File) (paths []string, err error) {
+	for _, f := range files {
+		path := filepath.Join(dir, filepath.FromSlash(f.Name))
+		if err := os.MkdirAll(filepath.Dir(path), 0o777); err != nil {
+			return nil, err
+		}
+		if err := os.WriteFile(path, f.Data, 0o666); err != nil {
+			return nil, err
+		}
+		paths = append(paths, path)
+	}
+	return paths, nil
+}
+
+// store writes the logs of a run and its truth.json to dir.
 func store(dir string, files []lab.File, run *lab.Run) error {
 	if err := os.MkdirAll(dir, 0o777); err != nil { // a run may have no lines
 		return err
 	}
-	for _, f := range files {
-		path := filepath.Join(dir, filepath.FromSlash(f.Name))
-		if err := os.MkdirAll(filepath.Dir(path), 0o777); err != nil {
-			return err
-		}
-		if err := os.WriteFile(path, f.Data, 0o666); err != nil {
-			return err
-		}
+	if _, err := writeLogs(dir, files); err != nil {
+		return err
 	}
 	truth, err := json.MarshalIndent(run.GroundTruth(), "", "  ")
 	if err != nil {
@@ -369,9 +375,8 @@ func store(dir string, files []lab.File, run *lab.Run) error {
 	return os.WriteFile(filepath.Join(dir, "truth.json"), append(truth, '\n'), 0o666)
 }
 
-// examine diagnoses files as analyze would, a panic included, which is graded as
-// what it is. Pairing them once more for the grade costs as much as the
-// diagnosis, and looking for few lines that are enough a hundred times of it.
+// diagnoseFiles diagnoses files as analyze would. It recovers from a panic, which is graded as wrong. The extras are
+// optional because pairs doubles the cost and minimize multiplies it by about 100.
 func diagnoseFiles(ctx context.Context, files []lab.File, pairs, minimize bool) (got lab.Diagnosis, err error) {
 	defer func() {
 		if r := recover(); r != nil {
@@ -384,19 +389,9 @@ func diagnoseFiles(ctx context.Context, files []lab.File, pairs, minimize bool) 
 		return got, err
 	}
 	defer func() { err = errors.Join(err, abort.RemoveAll(dir)) }()
-	var inputs []string
-	for _, f := range files {
-		path := filepath.Join(dir, filepath.FromSlash(f.Name))
-		if err := os.MkdirAll(filepath.Dir(path), 0o755); err != nil {
-			return got, err
-		}
-		if err := os.WriteFile(path, f.Data, 0o644); err != nil {
-			return got, err
-		}
-		inputs = append(inputs, path)
-	}
-	if len(inputs) == 0 {
-		return got, nil
+	inputs, err := writeLogs(dir, files)
+	if err != nil || len(inputs) == 0 {
+		return got, err
 	}
 	q := query{inputs: inputs, jobs: 1}
 	r, err := read(ctx, q)
@@ -414,11 +409,10 @@ func diagnoseFiles(ctx context.Context, files []lab.File, pairs, minimize bool) 
 	return got, err
 }
 
-// labEffort is spent on each graded run's few lines. Only the number of analyses
-// ends the search: a grade is the same on any machine.
+// labEffort bounds the minimisation by the number of analyses instead of time, so grades are the same on any machine.
 var labEffort = evidence.Effort{Analyses: 300, Time: 24 * time.Hour}
 
-// few looks for the fewest lines that give the report's verdict.
+// minimize measures the smallest set of lines found to reproduce the report's verdict.
 func (r *openedLogs) minimize(ctx context.Context, q query, rep *raftdiag.Report) (*lab.Evidence, error) {
 	dir, err := abort.MkdirTemp("raftdiag-few-*")
 	if err != nil {
@@ -439,7 +433,7 @@ func (r *openedLogs) minimize(ctx context.Context, q query, rep *raftdiag.Report
 	return f, nil
 }
 
-// pairsOf lists the sends and receives that the timelines hold for one message.
+// pairsOf lists the sends and receives that the timelines matched with each other.
 func pairsOf(all *timeline.Timelines, dir string) (list []lab.Pair) {
 	position := func(l *timeline.Lane, i int32) raftdiag.Position {
 		p := l.Event(int(i)).Pos

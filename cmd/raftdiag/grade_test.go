@@ -6,8 +6,7 @@ import (
 	"github.com/raftdiag/raftdiag/internal/lab"
 )
 
-// One seed gives the same logs and the same grades each time, however many runs
-// there are at once.
+// A seed always produces the same logs and grades, regardless of parallelism.
 func TestGradeIsDeterministic(t *testing.T) {
 	OnlyLong(t)
 	t.Parallel()

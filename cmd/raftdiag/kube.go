@@ -31,7 +31,7 @@ func isPlugin() bool {
 	return strings.TrimSuffix(filepath.Base(os.Args[0]), ".exe") == "kubectl-raftdiag"
 }
 
-// programName is how the user calls raftdiag.
+// programName returns the command with which the user invokes raftdiag.
 func programName() string {
 	if isPlugin() {
 		return "kubectl raftdiag"
@@ -39,7 +39,7 @@ func programName() string {
 	return "raftdiag"
 }
 
-// addPluginCommand makes kube the command of a plugin's command line that names no other.
+// addPluginCommand makes kube the default command of the kubectl plugin.
 func addPluginCommand(root *cobra.Command, args []string) []string {
 	builtin := []string{"help", "completion", "--version", cobra.ShellCompRequestCmd, cobra.ShellCompNoDescRequestCmd}
 	if len(args) > 0 && (slices.Contains(builtin, args[0]) || slices.ContainsFunc(root.Commands(), func(c *cobra.Command) bool {
@@ -60,7 +60,7 @@ type kubeRun struct {
 	dir      string
 	color    string
 
-	program     string // how the user calls raftdiag
+	program     string // see programName
 	kubectl     kubectl
 	out, errOut io.Writer
 }
@@ -126,7 +126,7 @@ running them. The exit code is that of analyze for the worst affected cluster.`,
 	return cmd
 }
 
-// configure checks the command line, and that the programs are there.
+// configure validates the command line and checks that kubectl and sh are installed.
 func (k *kubeRun) configure(cmd *cobra.Command, args []string) (err error) {
 	k.out, k.errOut = cmd.OutOrStdout(), cmd.ErrOrStderr()
 	if len(args) > 0 {
@@ -192,7 +192,7 @@ func (k *kubeRun) formatName() string {
 	return k.program + " kube"
 }
 
-// findClusters lists the pods. A user who may not list all namespaces gets that of the context.
+// findClusters lists the pods. If listing all namespaces is forbidden, it falls back to the context's namespace.
 func (k *kubeRun) findClusters(ctx context.Context) ([]collect.Cluster, error) {
 	list := func(where ...string) ([]collect.Pod, error) {
 		args := slices.Concat([]string{"get", "pods"}, where, []string{"-o", "json"})
@@ -228,7 +228,6 @@ func (k *kubeRun) findClusters(ctx context.Context) ([]collect.Cluster, error) {
 	return clusters, nil
 }
 
-// describeCluster names a cluster and its pods.
 func describeCluster(c collect.Cluster) string {
 	return fmt.Sprintf("%s in namespace %s: %s", c.Packs.Info(c.System).Title, c.Namespace, strings.Join(c.Nodes, ", "))
 }
@@ -259,8 +258,8 @@ func (k *kubeRun) printPlans(ctx context.Context, clusters []collect.Cluster) er
 	return nil
 }
 
-// answerAll judges each cluster by itself, since pods of two clusters may have one name.
-// A cluster without an answer does not keep the others from theirs.
+// answerAll diagnoses each cluster separately, since pods in different clusters may share a name. A failure in one cluster
+// does not stop the others.
 func (k *kubeRun) answerAll(ctx context.Context, clusters []collect.Cluster) error {
 	if err := os.MkdirAll(k.dir, 0o700); err != nil {
 		return usagef("%w (hint: choose another directory with --dir)", err)
@@ -307,7 +306,7 @@ func (k *kubeRun) answer(ctx context.Context, c collect.Cluster) error {
 	if k.isFull {
 		format = "text"
 	}
-	const quiet = true // the script has listed what gave no answer
+	const quiet = true // the script has already listed the failed requests
 	return runAnalyze(ctx, query{inputs: []string{c.Folder}}, window{}, []output{{format: format}}, "",
 		failLevel(raftdiag.Undecided), k.out, k.errOut, quiet, k.color)
 }
@@ -315,7 +314,7 @@ func (k *kubeRun) answer(ctx context.Context, c collect.Cluster) error {
 // forbiddenPattern matches the verb and the resource in the API server's refusal.
 var forbiddenPattern = regexp.MustCompile(`cannot (\w+) resource "([\w/]+)"`)
 
-// checkCollected names the permissions that the script lacked. It returns an error if no request yielded anything to diagnose.
+// checkCollected reports the permissions that the script lacked. It returns an error if there is nothing to diagnose.
 func (k *kubeRun) checkCollected(ctx context.Context, c collect.Cluster) error {
 	missed, _ := os.ReadFile(filepath.Join(c.Folder, "missed.md")) // it is absent if nothing failed
 	var denied []string
@@ -339,7 +338,7 @@ func (k *kubeRun) checkCollected(ctx context.Context, c collect.Cluster) error {
 	return nil
 }
 
-// loadPods returns the pods that the only input was collected from by kube, or nil. A redacted report must not name them.
+// loadPods returns the pods behind a single input that kube collected, or nil. A redacted report must not name them.
 func loadPods(q query, stderr io.Writer) *inpod.Target {
 	if len(q.inputs) != 1 || q.redactor != nil {
 		return nil

@@ -18,15 +18,15 @@ import (
 	"github.com/raftdiag/raftdiag/internal/shell"
 )
 
-// A kubectl is the user's own program, with the flags that choose the cluster.
+// A kubectl runs the user's kubectl with the flags that select the cluster.
 type kubectl struct {
 	flags   []string
 	timeout time.Duration // for the API server to list the pods, or to report that it is ready
-	in      io.Reader     // a login may ask the user
+	in      io.Reader     // a login may prompt the user
 	errOut  io.Writer
 }
 
-// listLimit is how long the list of pods may take beyond the patience, once the API server is known to be ready.
+// listLimit extends the timeout for listing pods once the API server is known to be ready.
 const listLimit = time.Minute
 
 var (
@@ -36,8 +36,8 @@ var (
 	errAPIDown  = errors.New("the API server is not responding, or cannot reach its etcd")
 	errEtcdDown = errors.New("the API server is running, but its etcd check fails (kubectl get --raw /readyz)")
 
-	apiDownPattern = regexp.MustCompile(
-		`(?i)refused|timeout|timed out|deadline exceeded|no route to host|connection reset|\bEOF\b|etcdserver:|ServiceUnavailable|InternalError|unable to handle the request`)
+	apiDownPattern = regexp.MustCompile(`(?i)refused|timeout|timed out|deadline exceeded|no route to host|connection reset|` +
+		`\bEOF\b|etcdserver:|ServiceUnavailable|InternalError|unable to handle the request`)
 )
 
 // formatCommand returns a call as the user would type it.
@@ -55,8 +55,7 @@ func (k kubectl) command(ctx context.Context, args ...string) *exec.Cmd {
 	return cmd
 }
 
-// listPods runs kubectl with args, which ask for pods in JSON. What kubectl says on its
-// standard error is passed on.
+// listPods runs kubectl with args, which must request pods as JSON. It forwards kubectl's standard error.
 func (k kubectl) listPods(ctx context.Context, args []string) ([]collect.Pod, error) {
 	limited, cancel := context.WithCancelCause(ctx)
 	var list bytes.Buffer
@@ -83,15 +82,16 @@ func (k kubectl) listPods(ctx context.Context, args []string) ([]collect.Pod, er
 		return nil, errForbidden
 	case strings.Contains(text, "localhost:8080"):
 		return nil, errNoConfig
-	case strings.Contains(text, "getting credentials"): // the login failed, whatever its words
+	case strings.Contains(text, "getting credentials"): // a failed login, even if it matches apiDownPattern
 	case apiDownPattern.MatchString(text):
 		return nil, errAPIDown
 	}
 	return nil, fmt.Errorf("%s: %w", k.formatCommand(args), err)
 }
 
-// watchServer returns why to give up on a list of pods, or nil once ctx ends. An API server without etcd accepts a request and
-// hangs, and so does a healthy one with many pods. /readyz tells them apart, and needs no permission.
+// watchServer returns the reason to stop waiting for the list of pods, or nil once ctx is cancelled. An API server without
+// etcd accepts a request and hangs, and so does a healthy one with many pods. /readyz distinguishes the two, and needs no
+// permission.
 func (k kubectl) watchServer(ctx context.Context, stderr *transcript) error {
 	pause := func(d time.Duration) bool {
 		select {
@@ -128,7 +128,7 @@ func (k kubectl) watchServer(ctx context.Context, stderr *transcript) error {
 	return fmt.Errorf("listing the pods timed out after %s (hint: list fewer with -n, or raise --request-timeout)", k.timeout+listLimit)
 }
 
-// A transcript passes on kubectl's standard error and keeps a copy. It is safe for concurrent use.
+// A transcript forwards kubectl's standard error and keeps a copy. It is safe for concurrent use.
 type transcript struct {
 	mu   sync.Mutex
 	w    io.Writer
@@ -155,7 +155,7 @@ func (t *transcript) note(line string) {
 	fmt.Fprintln(t.w, line)
 }
 
-// adviceWithoutAPI says how to get the logs when kubectl cannot. %[1]s is how raftdiag is called.
+// adviceWithoutAPI explains how to get the logs when kubectl cannot. %[1]s is the program name.
 const adviceWithoutAPI = `
 If the network and the context are correct, the control plane's etcd may be down. Its
 logs are still on the control-plane nodes. Collect them over ssh (replace kubeadm with

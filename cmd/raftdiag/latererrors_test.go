@@ -6,8 +6,7 @@ import (
 	"testing"
 )
 
-// What a transport says long after an entry was committed does not explain why that
-// entry was late.
+// A transport error long after an entry committed does not explain why that entry was late.
 func TestLaterErrors(t *testing.T) {
 	c := readCase(t, "testdata/cases/recovered-answers-lost.txtar")
 	const later = "2025-10-20T13:30:00.000000Z ERROR chronik_raft::replica: Failed to send message to peer 2: status: DeadlineExceeded, message: \"Timeout expired\"\n"

@@ -15,9 +15,8 @@ import (
 	program "github.com/raftdiag/raftdiag/cmd/raftdiag"
 )
 
-// Four times as many outages take about four times the work. The work is how often each
-// block of code runs, as a build with coverage counters tells: a block that reads the whole
-// history for each outage runs sixteen times as often.
+// Four times as many outages take about four times the work, measured by coverage counters. A block that scans the whole
+// history for each outage would run sixteen times as often.
 func TestWorkIsLinear(t *testing.T) {
 	program.OnlyLong(t)
 	binary := filepath.Join(t.TempDir(), "raftdiag.exe")

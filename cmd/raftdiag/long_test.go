@@ -2,5 +2,5 @@
 
 package main
 
-// Long says whether the tests take their time: see make long.
+// Long enables the slow tests; see make long.
 const Long = true

@@ -16,29 +16,27 @@ func main() {
 	os.Exit(run(prepareProcess(), os.Args[1:], os.Stdin, os.Stdout, os.Stderr))
 }
 
-// prepareProcess sets how signals and panics end the process, and returns the
-// context that the first interrupt ends.
+// prepareProcess sets up signal and panic handling. It returns a context that the first interrupt cancels.
 func prepareProcess() context.Context {
-	// A reader that closes the pipe (head, less) is no error of ours: the write
-	// fails with EPIPE, the other outputs are still written.
+	// A reader such as head or less may close the pipe. Get EPIPE instead of being killed, so that the other outputs are
+	// still written.
 	signal.Ignore(syscall.SIGPIPE)
 	abort.EnableExit(exitInternal)
-	// What cannot be recovered, such as a lack of memory, ends with SIGABRT. The
-	// runtime's own exit code, 2, would read as a verdict.
+	// Make fatal errors, such as running out of memory, raise SIGABRT. The runtime's default exit code, 2, would be mistaken
+	// for a verdict.
 	debug.SetTraceback("crash")
 	limitMemory()
 	ctx, _ := interruptible() // it lasts as long as the process
 	return ctx
 }
 
-// signalOwner numbers those who handle interrupts, and only the newest may kill:
-// raftdiag run passes them to its command, and then counts them anew.
+// signalOwner is the generation of the newest interrupt handler, the only one that may kill the process. raftdiag run
+// forwards interrupts to its command, and starts counting them again afterwards.
 var signalOwner atomic.Int64
 
-// interruptible makes a context that the first interrupt ends: reading stops
-// and what was read is judged. The second one removes the temporary files and
-// kills. A terminal that hangs up interrupts too, unless the program was started
-// to outlive it.
+// interruptible returns a context that the first interrupt cancels, so that reading stops and the partial input is analyzed.
+// A second interrupt removes the temporary files and kills the process. SIGHUP counts as an interrupt unless it is ignored,
+// as under nohup.
 func interruptible() (ctx context.Context, stop func()) {
 	owner := signalOwner.Add(1)
 	signals := make(chan os.Signal, 2)
@@ -63,17 +61,17 @@ func interruptible() (ctx context.Context, stop func()) {
 	}
 }
 
-// An interruption is the cause with which a signal ends a context.
+// An interruption is the cause of a context that a signal cancelled.
 type interruption struct {
-	signal os.Signal // nil if nobody listens for signals any more
+	signal os.Signal // nil if the handler was stopped
 	at     time.Time
 }
 
 func (interruption) Error() string { return context.Canceled.Error() }
 func (interruption) Unwrap() error { return context.Canceled }
 
-// killOnInterrupt lets the first interrupt end the process, until stop is called. It is for
-// the time after the reading, in which there is no half result to report.
+// killOnInterrupt makes the first interrupt kill the process, until stop is called. Use it once the input has been read: an
+// interrupted analysis has no partial result to report.
 func killOnInterrupt(ctx context.Context) (stop func() bool) {
 	// A terminal interrupts a whole pipeline, and the input may end before the signal is seen.
 	notBefore := time.Now().Add(250 * time.Millisecond)
@@ -85,8 +83,8 @@ func killOnInterrupt(ctx context.Context) (stop func() bool) {
 	})
 }
 
-// exitBySignal ends the process by the signal, so that a shell leaves its loop too. Where the
-// signal cannot be sent or is ignored, the exit code tells of it.
+// exitBySignal re-raises the signal, so that a calling shell aborts its loop too. If the signal cannot be sent or is
+// ignored, it exits with 128 plus the signal's number.
 func exitBySignal(s os.Signal) {
 	signal.Reset(s)
 	if self, err := os.FindProcess(os.Getpid()); err == nil && self.Signal(s) == nil {

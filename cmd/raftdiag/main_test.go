@@ -23,7 +23,7 @@ func TestMain(m *testing.M) {
 	testscript.Main(tests{m}, map[string]func(){"raftdiag": main, "raftdiag-server": serve, "raftdiag-stuck": stuckMain})
 }
 
-// IsWide makes the tests on staged runs draw many more of them than CI has time for.
+// IsWide makes the simulation tests use many more runs than CI has time for.
 var IsWide = os.Getenv("RAFTDIAG_WIDE") != ""
 
 // OnlyLong leaves a test to .ci/long, which finds it by this call in its first line.
@@ -48,8 +48,8 @@ func TestScripts(t *testing.T) {
 				return err
 			}
 			e.Setenv("DIRECTORIES", directories)
-			// healthy/ and stuck/: three nodes each; in stuck, followers receive
-			// the appends of __meta-0 and stop answering, and orders-7 is well.
+			// healthy/ and stuck/ have three nodes each. In stuck/, the followers of __meta-0 receive appends but stop
+			// responding, while orders-7 is healthy.
 			return os.CopyFS(e.WorkDir, os.DirFS("testdata/logs"))
 		},
 		Condition: func(cond string) (bool, error) {
@@ -102,9 +102,8 @@ func interrupt(ts *testscript.TestScript, neg bool, args []string) {
 	ts.Check(err)
 	ts.Check(cmd.Start())
 	if args[1][0] == '<' {
-		// A pipe and the buffers behind it hold less than 1 MiB. When as much
-		// and more of empty lines has found place behind the text, the text has
-		// been read.
+		// The pipe and the program's buffers hold less than 1 MiB, so the text has been read once 2 MiB of padding has been
+		// written after it.
 		_, err = io.WriteString(in, ts.ReadFile(file)+strings.Repeat("\n", 2<<20))
 		ts.Check(err)
 	} else {
@@ -116,7 +115,7 @@ func interrupt(ts *testscript.TestScript, neg bool, args []string) {
 		}
 	}
 	ts.Check(cmd.Process.Signal(syscall.SIGTERM))
-	err = cmd.Wait() // closes our end of the pipe only when the program is gone
+	err = cmd.Wait() // closes our end of the pipe only after the program exits
 	finish(ts, cmd, err, want)
 }
 
@@ -183,8 +182,7 @@ func edit(ts *testscript.TestScript, _ bool, args []string) {
 	ts.Check(os.WriteFile(ts.MkAbs(args[1]), []byte(text), 0o666))
 }
 
-// equal compares two files, leaving out what names the inputs: equal A B OLD NEW
-// replaces OLD by NEW in the first.
+// equal compares two files. To ignore input names, equal A B OLD NEW first replaces OLD with NEW in A.
 func equal(ts *testscript.TestScript, neg bool, args []string) {
 	a, b := ts.ReadFile(args[0]), ts.ReadFile(args[1])
 	for i := 2; i+1 < len(args); i += 2 {

@@ -88,7 +88,7 @@ func roffFlag(b *strings.Builder, f *pflag.Flag) {
 	fmt.Fprintf(b, "\n%s\n", roff(usage))
 }
 
-// roffText writes paragraphs; lines with an indent keep their form.
+// roffText writes paragraphs. Indented ones keep their layout.
 func roffText(b *strings.Builder, text string) {
 	for i, paragraph := range strings.Split(strings.TrimSpace(text), "\n\n") {
 		if i > 0 {
@@ -112,7 +112,7 @@ func roffVerbatim(b *strings.Builder, text string) {
 	b.WriteString(".fi\n")
 }
 
-// roff escapes what roff reads as a command.
+// roff escapes the characters that are special in roff.
 func roff(s string) string {
 	s = strings.NewReplacer(`\`, `\e`, `-`, `\-`).Replace(s)
 	if strings.HasPrefix(s, ".") || strings.HasPrefix(s, "'") {

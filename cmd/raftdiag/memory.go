@@ -10,7 +10,7 @@ import (
 // softLimit keeps the process below 1 GiB as long as its live data allows.
 const softLimit = 900 << 20
 
-// minHeapGrowth is how much garbage a small heap may gather before it is collected.
+// minHeapGrowth is how much garbage a small heap may accumulate between collections.
 const minHeapGrowth = 48 << 20
 
 // limitMemory makes the garbage collector work harder near softLimit; by default the

@@ -140,7 +140,7 @@ func readPartials(names []string) ([]*steps.Partial, error) {
 	return out, nil
 }
 
-// mergeParts makes the report, with what its outputs draw.
+// mergeParts builds the report, and the lanes and picture if an output needs them.
 func mergeParts(ctx context.Context, dirs []string, partials []*steps.Partial, o steps.MergeOptions,
 	outs []output) (r *raftdiag.Report, drawn *picture.Model, err error) {
 	scans, _, err := scanDirs(dirs)
@@ -149,7 +149,7 @@ func mergeParts(ctx context.Context, dirs []string, partials []*steps.Partial, o
 	}
 	defer killOnInterrupt(ctx)()
 	m, err := steps.Merge(ctx, scans, partials, o)
-	if err != nil && !errors.Is(err, library.ErrNothingRead) { // which the report says too
+	if err != nil && !errors.Is(err, library.ErrNothingRead) { // the report covers an empty input
 		return nil, nil, err
 	}
 	defer func() { err = errors.Join(err, m.Close()) }()

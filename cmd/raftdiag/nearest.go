@@ -5,8 +5,7 @@ import (
 	"strings"
 )
 
-// nearest answers up to three of the names that a typing error could have meant,
-// best first.
+// nearest returns up to three names of which word may be a misspelling, best first.
 func nearest(word string, names []string) []string {
 	type scored struct {
 		name  string
@@ -33,8 +32,7 @@ func nearest(word string, names []string) []string {
 	return out
 }
 
-// distance counts the letters to insert, delete, replace or swap with their
-// neighbour to turn a into b.
+// distance returns the edit distance between a and b, counting insertions, deletions, substitutions and transpositions.
 func distance(a, b string) int {
 	x, y := []rune(a), []rune(b)
 	d := make([][]int, len(x)+1)
@@ -52,7 +50,7 @@ func distance(a, b string) int {
 				cost = 0
 			}
 			d[i+1][j+1] = min(d[i][j+1]+1, d[i+1][j]+1, d[i][j]+cost)
-			if i > 0 && j > 0 && x[i] == y[j-1] && x[i-1] == y[j] {
+			if isTransposed := min(i, j) > 0 && x[i] == y[j-1] && x[i-1] == y[j]; isTransposed {
 				d[i+1][j+1] = min(d[i+1][j+1], d[i-1][j-1]+1)
 			}
 		}
@@ -60,7 +58,7 @@ func distance(a, b string) int {
 	return d[len(x)][len(y)]
 }
 
-// didYouMean is the hint for an unknown name: the nearest ones, or nothing.
+// didYouMean returns a hint with the names nearest to word, or "" if none is close.
 func didYouMean(word string, names []string) string {
 	near := nearest(word, names)
 	if len(near) == 0 {

@@ -7,9 +7,8 @@ import (
 	"github.com/raftdiag/raftdiag/parser"
 )
 
-// newestCluster is the line of a log from which on it is about one cluster, where
-// several tests printed into it one after the other: each begins with nodes that
-// start without a log. It is 1 where only one cluster, or none, is seen to start.
+// newestCluster returns the line at which the last cluster starts in a log that several tests wrote in turn. A new cluster
+// is recognised by nodes that boot with an empty Raft log. It returns 1 if no cluster is seen to start.
 func newestCluster(ctx context.Context, log parser.Held, formats *parser.Described) (int64, error) {
 	var c clusterStarts
 	res, err := eachEvent(ctx, log, formats, c.observe)
@@ -19,16 +18,17 @@ func newestCluster(ctx context.Context, log parser.Held, formats *parser.Describ
 	return max(c.from, 1), res.Close()
 }
 
-// starts follows the starts of nodes without a log.
+// clusterStarts tracks the nodes that boot with an empty Raft log.
 type clusterStarts struct {
 	from      int64 // the first line of the newest cluster
 	nodes     map[string]bool
-	nextFrom  int64 // where a node of it started anew; others may follow
+	nextFrom  int64 // the line at which one of its nodes booted empty again; a new cluster if others follow
 	nextNodes map[string]bool
 }
 
 func (c *clusterStarts) observe(e *raftdiag.Event) {
-	if e.Kind != raftdiag.Booted || !e.Set.Has(raftdiag.HasTerm) || e.Term != 0 || e.Last != 0 {
+	hasEmptyState := e.Set.Has(raftdiag.HasTerm) && e.Term == 0 && e.Last == 0
+	if e.Kind != raftdiag.Booted || !hasEmptyState {
 		return
 	}
 	node := e.Writer
@@ -41,7 +41,7 @@ func (c *clusterStarts) observe(e *raftdiag.Event) {
 		c.from, c.nodes = e.Pos.Line, map[string]bool{node: true}
 	case c.nextNodes == nil && !c.nodes[node]:
 		c.nodes[node] = true
-	case c.nextNodes == nil || c.nextNodes[node]: // alone it may have lost its disk
+	case c.nextNodes == nil || c.nextNodes[node]: // a single node may just have lost its disk
 		c.nextFrom, c.nextNodes = e.Pos.Line, map[string]bool{node: true}
 	default:
 		c.from, c.nodes, c.nextNodes = c.nextFrom, c.nextNodes, nil

@@ -7,7 +7,7 @@ import (
 	"testing"
 )
 
-// Each word is the start of a node without a log, or, with a plus, with one.
+// Each word is a node that boots with an empty log, or with an existing log if it ends in a plus.
 func TestNewestCluster(t *testing.T) {
 	for starts, want := range map[string]int64{
 		"":                  1,

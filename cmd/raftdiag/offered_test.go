@@ -27,8 +27,8 @@ var programs = regexp.MustCompile(`(?:^|; |\| |&& |\$\()(?:do )?([a-z][\w.-]*)`)
 // redirections finds the output that a line sends to a file outside of the working folder.
 var redirections = regexp.MustCompile(`(>) ?/(?:[\w.-]+/)*([\w.-]+)`)
 
-// runInShells has each installed shell run the lines in an empty folder. Every program
-// is a stand-in that notes its arguments; check gets those notes, one call a line.
+// runInShells runs the lines in an empty folder with each installed shell. Every program is a stub that records its
+// arguments; check receives one line per call.
 func runInShells(t *testing.T, lines []string, check func(shell string, calls []string)) {
 	t.Helper()
 	if runtime.GOOS == "windows" {

@@ -23,7 +23,7 @@ import (
 	"github.com/raftdiag/raftdiag/report"
 )
 
-// formats are the ways to write a report.
+// formats are the output formats of a report.
 var formats = []struct {
 	name  string
 	doc   string
@@ -66,8 +66,7 @@ func writeReport(name string, w io.Writer, r *raftdiag.Report, o report.Options)
 // An output is one -o: a format and a path, which is empty for stdout.
 type output struct{ format, path string }
 
-// parseOutputs reads the values of -o; none means text. The command has the
-// formats in names.
+// parseOutputs parses the values of -o, which default to text. names are the formats that the command supports.
 func parseOutputs(specs, names []string) ([]output, error) {
 	if len(specs) == 0 {
 		specs = []string{"text"}
@@ -109,7 +108,7 @@ func parseOutputs(specs, names []string) ([]output, error) {
 	return outs, nil
 }
 
-// writable finds out before the reading whether a report could be put there.
+// writable checks an output path, so that a mistake is reported before the logs are read.
 func writable(spec, path string) error {
 	if path == "" {
 		return nil
@@ -127,7 +126,7 @@ func writable(spec, path string) error {
 	return nil
 }
 
-// refuseOverwritingInputs refuses to write a report over a log that is to be read.
+// refuseOverwritingInputs returns a usage error if an output file is also an input.
 func refuseOverwritingInputs(outs []output, inputs []string) error {
 	for _, o := range outs {
 		target, err := os.Stat(o.path)
@@ -153,9 +152,8 @@ func toStdout(outs []output, name string) bool {
 	return slices.ContainsFunc(outs, func(o output) bool { return o.path == "" && o.format == name })
 }
 
-// writeAll writes every output. It goes on after a failure, so that one full
-// disk does not cost the others, and answers the first failure. A reader of
-// stdout who went away is none.
+// writeAll writes every output and returns the first error. It continues after an error, so that one full disk does not lose
+// the other outputs. A broken pipe on stdout is not an error.
 func writeAll(outs []output, stdout io.Writer, styled report.Options, write func(format string, w io.Writer, o report.Options) error) error {
 	plain := styled
 	plain.Color, plain.Links = false, nil
@@ -185,8 +183,7 @@ func buffered(w io.Writer, write func(io.Writer) error) error {
 	return b.Flush()
 }
 
-// writeFile writes a file whole or not at all: a reader sees the old one or the
-// new one. What is no regular file (a fifo, /dev/stderr) is written in place.
+// writeFile replaces a file atomically. Special files, such as a FIFO or /dev/stderr, are written in place.
 func writeFile(path string, write func(io.Writer) error) error {
 	if info, serr := os.Stat(path); serr == nil && !info.Mode().IsRegular() {
 		f, err := os.OpenFile(path, os.O_WRONLY, 0)
@@ -245,7 +242,7 @@ const (
 	colorNever  = "never"
 )
 
-// colorFlags adds --color, and --no-color, which stands for --color=never.
+// colorFlags adds --color, and --no-color as an alias of --color=never.
 func colorFlags(cmd *cobra.Command, when *string) {
 	flags := cmd.Flags()
 	*when = colorAuto
@@ -266,8 +263,8 @@ func colorFlags(cmd *cobra.Command, when *string) {
 	complete(cmd, "color", []string{colorAuto, colorAlways, colorNever})
 }
 
-// colored decides about colour: --color before the environment (no-color.org,
-// bixense.com/clicolors), and that before what w is.
+// colored reports whether to use colour. --color overrides the environment (no-color.org, bixense.com/clicolors), which
+// overrides terminal detection.
 func colored(when string, terminal bool) bool {
 	force := os.Getenv("CLICOLOR_FORCE")
 	switch {
@@ -281,7 +278,7 @@ func colored(when string, terminal bool) bool {
 	return terminal && os.Getenv("TERM") != "dumb" && os.Getenv("CLICOLOR") != "0"
 }
 
-// supportsLinks reports whether the terminal is known to make links of positions.
+// supportsLinks reports whether the terminal is known to support hyperlinks.
 func supportsLinks() bool {
 	if os.Getenv("TMUX") != "" {
 		return false
@@ -292,7 +289,7 @@ func supportsLinks() bool {
 			func(name string) bool { return os.Getenv(name) != "" })
 }
 
-// fileLinks are the addresses of the files that positions name, on this host.
+// fileLinks links log positions to file URLs on this host.
 type fileLinks struct{ host string }
 
 // Link implements report.Linker.
@@ -307,9 +304,8 @@ func (l fileLinks) Link(source string, _ int64) string {
 	return (&url.URL{Scheme: "file", Host: l.host, Path: filepath.ToSlash(path)}).String()
 }
 
-// look finds out how text is to appear on w: in colour where --color or the
-// terminal say so, as wide as the terminal or COLUMNS say. What goes through a
-// pipe is most likely read at the terminal that warnings go to.
+// renderOptions returns the colour, width and link settings for text written to w. Piped output is probably read in a pager,
+// so it gets the width of the terminal on stderr.
 func renderOptions(w io.Writer, color string) report.Options {
 	o := report.Options{Version: versionString(), Color: colored(color, false), ASCII: logtext.NeedsASCII(os.Getenv), Files: findRepository()}
 	if n, err := strconv.Atoi(os.Getenv("COLUMNS")); err == nil && n > 0 {
@@ -332,14 +328,12 @@ func renderOptions(w io.Writer, color string) report.Options {
 	return o
 }
 
-// isPipe reports whether what is written goes to another program.
 func isPipe(f *os.File) bool {
 	info, err := f.Stat()
 	return err == nil && info.Mode()&os.ModeNamedPipe != 0
 }
 
-// paged is the width for a pager at the terminal that stderr is on: no wider
-// than text that goes anywhere else.
+// pagerWidth returns the width of the terminal on stderr, capped at the default width, or 0 if there is no terminal.
 func pagerWidth() int {
 	if n, _, err := term.GetSize(int(os.Stderr.Fd())); err == nil && n > 0 {
 		return min(n, 100)
@@ -347,13 +341,12 @@ func pagerWidth() int {
 	return 0
 }
 
-// isTerminal reports whether a stream is a terminal.
 func isTerminal(stream any) bool {
 	f, ok := stream.(*os.File)
 	return ok && term.IsTerminal(int(f.Fd()))
 }
 
-// some lists names, and counts those beyond the fifth.
+// quoteFirstFew lists the first five names and counts the rest.
 func quoteFirstFew(names []string) string {
 	quoted := make([]string, 0, 5)
 	for _, n := range names[:min(5, len(names))] {

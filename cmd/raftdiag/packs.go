@@ -30,7 +30,7 @@ func readFormats(files []string) (*parser.Described, error) {
 	return formats, checkPackNames(formats.Packs())
 }
 
-// checkPackNames reports the names of causes and of status readers in packs that do not exist.
+// checkPackNames returns an error if a pack refers to an unknown cause or status reader.
 func checkPackNames(packs systems.Set) error {
 	var causes []string
 	for _, d := range hypotheses.Catalogue() {
@@ -53,7 +53,7 @@ func systemNames(packs systems.Set) []string {
 	return names
 }
 
-// systemNamed finds a system by the name that a user gives, in any case.
+// systemNamed looks up a system by name, ignoring case.
 func systemNamed(name string, packs systems.Set) (raftdiag.System, error) {
 	names := systemNames(packs)
 	for _, known := range names {

@@ -16,10 +16,10 @@ import (
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
-// A question is what to read and how to judge it.
+// A query holds the inputs and options of an analysis.
 type query struct {
 	inputs   []string
-	held     []parser.Held // read beside the inputs
+	held     []parser.Held // read in addition to the inputs
 	stdin    io.Reader
 	groups   []string // only these; nil means all
 	patience int      // rounds; 0 means the default
@@ -28,9 +28,9 @@ type query struct {
 	jobs     int // 0 means one for each processor
 	formats  *parser.Described
 
-	formatFiles []string // that formats were read from
+	formatFiles []string // the paths from which formats was loaded
 	progress    func(done, total int64)
-	recorder    *picture.Recorder // listens to all events; may be nil
+	recorder    *picture.Recorder // observes all events; may be nil
 	redactor    *redact.Redactor  // learns the names in all events; may be nil
 
 	testOutput string        // the file that test was read from; may be empty
@@ -38,10 +38,10 @@ type query struct {
 	started    time.Time     // when run started its command; otherwise zero
 	notes      []string      // for the report
 
-	unreadFailure string // why a test failed whose output has no Raft lines
+	unreadFailure string // the message of a failed test whose output has no Raft lines
 }
 
-// options are what package diagnose needs of a question.
+// options converts q for package diagnose.
 func (q query) options() library.Options {
 	o := library.Options{
 		Stdin:    q.stdin,
@@ -67,14 +67,13 @@ func (q query) options() library.Options {
 	return o
 }
 
-// A reading is logs that were read.
+// openedLogs are parsed inputs that are still open for quoting.
 type openedLogs struct {
 	*library.Logs
 	timelines *timeline.Timelines
 }
 
-// read takes the inputs in. When ctx ends, it stops reading and what was read
-// counts. The reading must be closed.
+// read parses the inputs. If ctx is cancelled, it returns the part read so far. The caller must close the result.
 func read(ctx context.Context, q query) (*openedLogs, error) {
 	logs, held, notes := readDirectories(ctx, q.inputs)
 	held = append(held, q.held...)
@@ -91,15 +90,14 @@ func read(ctx context.Context, q query) (*openedLogs, error) {
 	return &openedLogs{l, l.Timelines}, nil
 }
 
-// judge weighs the hypotheses on what was read.
 func (r *openedLogs) judge(q query) *raftdiag.Report { return r.Judge(q.options()) }
 
-// diagnose is the whole way from inputs to the report.
+// diagnose reads the inputs and returns the report.
 func diagnose(ctx context.Context, q query) (*raftdiag.Report, error) {
 	return diagnoseThen(ctx, q, func(*openedLogs, *raftdiag.Report) error { return nil })
 }
 
-// diagnoseThen does something with the report while the inputs are still open.
+// diagnoseThen is like diagnose, but calls then while the inputs are still open.
 func diagnoseThen(ctx context.Context, q query, then func(*openedLogs, *raftdiag.Report) error) (*raftdiag.Report, error) {
 	r, err := read(ctx, q)
 	if err != nil {
@@ -112,15 +110,15 @@ func diagnoseThen(ctx context.Context, q query, then func(*openedLogs, *raftdiag
 	switch {
 	case errors.As(err, &unknown):
 		return nil, checkGroups(q.groups, unknown.Groups)
-	case err != nil && !errors.Is(err, library.ErrNothingRead): // which the report says too
+	case err != nil && !errors.Is(err, library.ErrNothingRead): // the report covers an empty input
 		return nil, err
 	}
 	q.quoteSource(rep)
 	return rep, then(r, rep)
 }
 
-// checkGroups refuses a wanted group that no line names. Without any group
-// there is nothing to choose from, and the report says so.
+// checkGroups returns a usage error if a wanted group is not in the logs. Logs without any group are left for the report to
+// explain.
 func checkGroups(wanted, groups []string) error {
 	if len(groups) == 0 {
 		return nil

@@ -11,8 +11,8 @@ import (
 	"github.com/raftdiag/raftdiag/parser"
 )
 
-// A meter says what very large inputs will cost, and shows on a terminal how far the
-// reading has come. It shows nothing for small inputs.
+// A meter announces the cost of very large inputs and draws a progress bar on a terminal. It prints nothing for small
+// inputs.
 type meter struct {
 	mu    sync.Mutex
 	w     io.Writer
@@ -26,11 +26,11 @@ type meter struct {
 const (
 	largeInput     = 64 << 20
 	hugeInput      = 1 << 30
-	maxCompression = 32 // logs hardly compress better
+	maxCompression = 32 // logs rarely compress better
 	meterEvery     = 200 * time.Millisecond
 )
 
-// newMeter makes a meter, or nil where none is to be seen.
+// newMeter returns nil if quiet is set. A nil meter prints nothing.
 func newMeter(w io.Writer, quiet bool) *meter {
 	if quiet {
 		return nil
@@ -38,7 +38,7 @@ func newMeter(w io.Writer, quiet bool) *meter {
 	return &meter{w: w, draws: isTerminal(w), start: time.Now()}
 }
 
-// announce says what the inputs will cost, if they hold hugeInput of text. It returns m.
+// announce prints the cost of the inputs if their uncompressed size reaches hugeInput. It returns m.
 func (m *meter) announce(inputs []string, cost func(text int64) string) *meter {
 	if m == nil {
 		return nil
@@ -59,11 +59,10 @@ func (m *meter) announce(inputs []string, cost func(text int64) string) *meter {
 	return m
 }
 
-// eventCompression is how much smaller than plain logs their events are, at least; see
-// docs/SCALE.md.
+// eventCompression is the minimum ratio of log size to stored event size; see docs/SCALE.md.
 const eventCompression = 6
 
-// analysisCost says what the analysis of so many bytes takes.
+// analysisCost describes the memory and disk space needed to analyze total bytes of logs.
 func analysisCost(total int64) string {
 	return fmt.Sprintf("%s of logs need about 1 GB of memory and up to %s in %s (TMPDIR); "+
 		"more memory if one group has millions of messages or thousands of groups have findings",
@@ -72,7 +71,7 @@ func analysisCost(total int64) string {
 
 func gigabytes(n int64) string { return fmt.Sprintf("%.1f GB", float64(n)/(1<<30)) }
 
-// progress is what the reader calls; nil without a meter.
+// progress returns the parser's progress callback, or nil for a nil meter.
 func (m *meter) progress() func(done, total int64) {
 	if m == nil {
 		return nil
@@ -84,14 +83,16 @@ func (m *meter) update(done, total int64) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	now := time.Now()
-	if !m.draws || m.ended || max(done, total) < largeInput || now.Sub(m.last) < meterEvery && done != total {
+	isVisible := m.draws && !m.ended && max(done, total) >= largeInput
+	isDue := now.Sub(m.last) >= meterEvery || done == total
+	if !isVisible || !isDue {
 		return
 	}
 	m.last, m.shown = now, true
 	fmt.Fprintf(m.w, "\r\x1b[K%s", bar(done, total, now.Sub(m.start)))
 }
 
-// clear takes the meter off the screen.
+// clear erases the bar and stops further updates.
 func (m *meter) clear() {
 	if m == nil {
 		return
@@ -104,7 +105,7 @@ func (m *meter) clear() {
 	}
 }
 
-// bar draws done of total; an unknown total of 0 leaves the bar out.
+// bar formats the progress. A total of 0 means unknown, and omits the bar itself.
 func bar(done, total int64, took time.Duration) string {
 	const mb = 1 << 20
 	rate := ""

@@ -31,17 +31,16 @@ import (
 	"github.com/raftdiag/raftdiag/report"
 )
 
-// The promises of the design, tried on runs of the lab: any case, any seed, any
-// look of the logs. A trial says all that was drawn, as JSON: one that failed
-// is kept in testdata/promises.jsonl and tried again each time.
+// These tests check the design's promises on simulated runs with any case, seed and log style. Failed trials are kept as
+// JSON in testdata/promises.jsonl and replayed as regression tests.
 
-// A trial is one promise held to one run.
+// A trial checks one promise on one run, and records every drawn value.
 type trial struct {
 	Promise string
 	Case    string
 	Seed    uint64
 	Look    lab.Style
-	// What is done to the logs; each promise reads its own.
+	// Parameters of the log mutation. Each promise uses a subset.
 	How    string   `json:",omitempty"`
 	File   int      `json:",omitempty"` // which file or node, from 0
 	Order  []int    `json:",omitempty"`
@@ -59,7 +58,7 @@ type trial struct {
 	Bytes  []change `json:",omitempty"`
 }
 
-// GoString shows a trial as it is kept.
+// GoString formats a trial for promises.jsonl.
 func (tr trial) GoString() string {
 	raw, err := json.Marshal(tr)
 	if err != nil {
@@ -68,19 +67,17 @@ func (tr trial) GoString() string {
 	return string(raw)
 }
 
-// A cut leaves a stretch of the lines of one file, and tears some bytes off the
-// end of it.
+// A cut keeps a range of a file's lines, and truncates Torn bytes from its end.
 type cut struct {
 	Gone           bool `json:",omitempty"`
 	From, To, Torn int
 }
 
-// A promise is a law of lab runs: draw says what is done to the logs, hold
-// fails if that changes what it must not.
+// A promise is an invariant of lab runs. draw picks a mutation of the logs, and check fails if it breaks the invariant.
 type promise struct {
 	name   string
 	checks int
-	// fits says which runs it is about; nil: all.
+	// fits selects the applicable runs; nil means all.
 	fits  func(*lab.Plan) bool
 	draw  func(t *rapid.T, tr *trial, r *lab.Run)
 	check func(t tester, tr *trial, r *lab.Run)
@@ -98,7 +95,7 @@ var promised = []promise{
 	{"truth", 4, nil, nil, checkTruth},
 	{"round-trip", 2, nil, nil, checkRoundTrip},
 	{"any-bytes", 6, nil, drawAnyBytes, checkAnyBytes},
-	{"quiet", 6, func(p *lab.Plan) bool { return isHarmless(p.Case) }, drawQuiet, checkQuiet},
+	{"quiet", 6, func(p *lab.Plan) bool { return lab.Harmless(p.Case) }, drawQuiet, checkQuiet},
 	{"hostile", 3, nil, drawHostile, checkHostile},
 	{"nothing", 3, nil, drawNothing, checkNothing},
 }
@@ -109,8 +106,7 @@ type labKey struct {
 	seed uint64
 }
 
-// labRuns keeps the newest runs: what shrinks, and what is drawn from a few,
-// needs the same ones again.
+// labRuns caches recent runs, because shrinking and small samples reuse them.
 var labRuns struct {
 	sync.Mutex
 	runs  map[labKey]*lab.Run
@@ -156,13 +152,7 @@ func labRun(t tester, name string, seed uint64) *lab.Run {
 	return r
 }
 
-// isHarmless reports whether a case must not be blamed for anything.
-func isHarmless(c cluster.FaultInfo) bool {
-	return c.Hypothesis == "" && len(c.Causes) == 0 && len(c.OrHypothesis) == 0
-}
-
-// labCases are what is drawn from, the simplest first. The short run has a few
-// that are made quickly.
+// labCases returns the cases and seeds to draw from, simplest first. The short list has a few that simulate quickly.
 func labCases(short bool) (names []string, seeds []uint64) {
 	if short {
 		return []string{"healthy", "leader-transfer", "answer-not-sent", "quorum-lost", "partition", "no-address"}, []uint64{2, 3, 5}
@@ -189,7 +179,7 @@ func drawLook(t *rapid.T) (l lab.Style) {
 		return l
 	}
 	if l.Layout == "merged" {
-		l.Layout = "files" // nothing would say who wrote a line
+		l.Layout = "files" // merged text lines would not identify their node
 	}
 	l.Prefix = of("prefix", "tracing", "bare", "ansi", "lost", "thread", "json", "docker")
 	l.Types = of("types", "rs", "etcd", "number")
@@ -198,7 +188,7 @@ func drawLook(t *rapid.T) (l lab.Style) {
 	return l
 }
 
-// TestPromiseLab holds every promise to drawn runs of the lab.
+// TestPromiseLab checks every promise on random lab runs.
 func TestPromiseLab(t *testing.T) {
 	OnlyLong(t)
 	t.Parallel()
@@ -227,7 +217,7 @@ func TestPromiseLab(t *testing.T) {
 	}
 }
 
-// TestPromiseKept tries what failed once.
+// TestPromiseKept replays the trials that once failed.
 func TestPromiseKept(t *testing.T) {
 	OnlyLong(t)
 	f, err := os.Open("testdata/promises.jsonl")
@@ -257,7 +247,7 @@ func TestPromiseKept(t *testing.T) {
 	}
 }
 
-// written are the logs of lines.
+// written lays out lines as log files.
 func written(r *lab.Run, lines []lab.Line) (files []logFile) {
 	laid := r.Style.Lay(lines)
 	for i := range laid {
@@ -267,8 +257,7 @@ func written(r *lab.Run, lines []lab.Line) (files []logFile) {
 	return files
 }
 
-// newest is the run whose logs were written last: what is drawn and what is held
-// against it read the same ones.
+// newest caches the logs of the latest run, which both draw and check need.
 var newest struct {
 	sync.Mutex
 	run   *lab.Run
@@ -290,7 +279,7 @@ func drawFile(t *rapid.T, tr *trial, files []logFile) *logFile {
 	return &files[tr.File]
 }
 
-// Promise 1: any order of the inputs gives the same report, word by word.
+// Promise 1: any order of the inputs gives an identical report.
 
 func drawOrder(t *rapid.T, tr *trial, r *lab.Run) {
 	for i := range printed(r) {
@@ -357,7 +346,7 @@ func checkInterleaving(t tester, tr *trial, r *lab.Run) {
 	same(t, "weaving the logs in another way", gist(diagnosed(t, written(r, lines)), everything), gist(diagnosed(t, written(r, woven)), everything))
 }
 
-// below reports whether a line of text is a row below the lines above it.
+// below reports whether l continues the block of lines above it.
 func below(l lab.Line, above []lab.Line) bool {
 	last := above[len(above)-1]
 	if l.Kind == raftdiag.EntryCommitted && above[0].Kind == raftdiag.Committed {
@@ -366,8 +355,7 @@ func below(l lab.Line, above []lab.Line) bool {
 	return last.Number == 0 || l.Kind == last.Kind && above[0].Number == 0 && l.Number > 0 && l.Event.Group == last.Event.Group
 }
 
-// Promise 2: a strictly increasing change of one node's clock changes neither
-// its events, but for their time, nor the findings, but for causes about time.
+// Promise 2: a strictly monotonic change of one node's clock affects only timestamps and timingCauses.
 
 func drawClocks(t *rapid.T, tr *trial, r *lab.Run) {
 	tr.File = rapid.IntRange(0, r.Config.Nodes-1).Draw(t, "node")
@@ -467,8 +455,7 @@ func eventsByFile(t tester, files []logFile) map[string][]raftdiag.Event {
 	return events
 }
 
-// Promise 3: a log that is there twice, and lines that are there twice, change
-// no verdict.
+// Promise 3: duplicate logs and duplicate lines change no verdict.
 
 func drawRepetition(t *rapid.T, tr *trial, r *lab.Run) {
 	f := drawFile(t, tr, printed(r))
@@ -539,7 +526,7 @@ func checkPartition(t tester, _ *trial, r *lab.Run) {
 
 func drawChunks(t *rapid.T, tr *trial, r *lab.Run) {
 	f := drawFile(t, tr, printed(r))
-	tr.Sizes = append(rapid.SliceOfN(rapid.IntRange(1, 5000), 2, 5).Draw(t, "sizes"), 3000) // a pipe of single bytes would take its time
+	tr.Sizes = append(rapid.SliceOfN(rapid.IntRange(1, 5000), 2, 5).Draw(t, "sizes"), 3000) // single-byte reads alone would be slow
 	tr.Order = rapid.SliceOfN(rapid.IntRange(0, len(lines(f.data))), 1, 3).Draw(t, "cuts")
 	slices.Sort(tr.Order)
 	tr.How = rapid.SampledFrom([]string{"oldest first", "newest first"}).Draw(t, "rotated files")
@@ -658,9 +645,8 @@ func checkCutting(t tester, tr *trial, r *lab.Run) {
 // Promise 6: logs that print no lines of one kind (for messages, of one type)
 // create no confirmed verdict, whether one node lacks them or all.
 
-// kindOf is the kind of an event, for messages with the type; nothing for what
-// a log prints when something goes wrong: that it does not print those is no
-// gap.
+// kindOf returns the kind of an event, including the type of a message. It returns "" for failures, whose absence is not a
+// gap in the log.
 func kindOf(e *raftdiag.Event) string {
 	if failures[e.Kind] {
 		return ""
@@ -693,7 +679,7 @@ func checkSilence(t tester, tr *trial, r *lab.Run) {
 	checkNothingNew(t, what, diagnosed(t, written(r, lines)), diagnosed(t, written(r, less)))
 }
 
-// Promise 7: what is read back from each line is what the node said.
+// Promise 7: each line parses back to the event that the node emitted.
 
 func checkTruth(t tester, _ *trial, r *lab.Run) {
 	laid := r.Style.Lay(r.Style.Print(r.Events))
@@ -717,7 +703,7 @@ func checkTruth(t tester, _ *trial, r *lab.Run) {
 	}
 }
 
-// untrue says what is wrong with the events of a line.
+// findMismatch describes how the parsed events of a line differ from the emitted one.
 func findMismatch(look *lab.Style, l lab.Line, got []raftdiag.Event) string {
 	if l.Number == 0 {
 		for _, e := range got {
@@ -745,7 +731,7 @@ func findMismatch(look *lab.Style, l lab.Line, got []raftdiag.Event) string {
 	stamped := look.Voice != "text" || look.Prefix != "bare" && said.Kind != raftdiag.Panicked
 	grain := look.Grain
 	if look.Voice == "slogtext" {
-		grain = max(grain, time.Millisecond) // slog's text has no more
+		grain = max(grain, time.Millisecond) // the resolution of slog's text handler
 	}
 	if at := said.Time.Time().Truncate(grain); stamped && !e.Time.Time().Equal(at) && look.Prefix != "docker" {
 		return fmt.Sprintf("the time is %s and not %s", e.Time, at)
@@ -820,8 +806,8 @@ func checkRoundTrip(t tester, _ *trial, r *lab.Run) {
 	})
 }
 
-// Promise 9: on any bytes there is no panic and no failure, what is written is
-// bounded by what was read, and every line is counted.
+// Promise 9: arbitrary bytes cause no panic or failure, the output size is bounded by the input size, and every line is
+// counted.
 
 func drawAnyBytes(t *rapid.T, tr *trial, r *lab.Run) {
 	f := drawFile(t, tr, printed(r))
@@ -916,8 +902,8 @@ func checkHostile(t tester, tr *trial, r *lab.Run) {
 	})
 }
 
-// Promise 12: logs in which no word of Raft is left are an error with its own
-// exit code, whatever the format, and a JSON report still says so.
+// Promise 12: logs stripped of all Raft terms fail with a distinct exit code in every format, and a JSON report is still
+// written.
 
 func drawNothing(t *rapid.T, tr *trial, r *lab.Run) {
 	drawFile(t, tr, printed(r))

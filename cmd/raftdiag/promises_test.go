@@ -33,13 +33,11 @@ import (
 	"github.com/raftdiag/raftdiag/report"
 )
 
-// The promises of the design, tried on the recorded incidents. Each is a law:
-// drawn changes of the logs that must not change, or not worsen, what the
-// report says. Without -rapid.checks each law tries a few draws for each
-// fixture; with it, that many.
+// These tests check the design's promises on the recorded incidents. Each is a law: random mutations of the logs must not
+// change, or not worsen, the report. Each law tries a few mutations per fixture unless -rapid.checks is set.
 
-// usesDefaultDraws says that no flag asks for other draws: each law tries a few, the
-// same on every machine. Tests run side by side, so the flags are set once.
+// usesDefaultDraws is set if no rapid flag was given. Each law then tries a few draws, the same on every machine. Tests run
+// in parallel, so the flags are set once.
 var usesDefaultDraws bool
 
 // maxDraws is the largest number of checks that a law asks for.
@@ -61,7 +59,7 @@ func setDraws() error {
 	return checks.Value.Set(strconv.Itoa(maxDraws))
 }
 
-// law tries a property checks times, or as often as -rapid.checks says.
+// law tries a property checks times, unless -rapid.checks overrides that.
 func law(t *testing.T, checks int, property func(t *rapid.T)) {
 	t.Helper()
 	if !usesDefaultDraws {
@@ -73,7 +71,7 @@ func law(t *testing.T, checks int, property func(t *rapid.T)) {
 	}
 	tried, broken := 0, false
 	rapid.Check(t, func(t *rapid.T) {
-		if tried == checks && !broken { // a broken law is tried until its example is small
+		if tried == checks && !broken { // after a failure, keep going so that rapid can shrink it
 			return
 		}
 		defer func() { broken = broken || t.Failed() }()
@@ -82,7 +80,6 @@ func law(t *testing.T, checks int, property func(t *rapid.T)) {
 	})
 }
 
-// lawful runs a law on each fixture.
 func checkLawOnFixtures(t *testing.T, checks int, property func(t *rapid.T, f fixture)) {
 	for _, f := range fixtures(t) {
 		t.Run(f.name, func(t *testing.T) {
@@ -98,7 +95,7 @@ type tester interface {
 	Fatalf(format string, args ...any)
 }
 
-// stow writes files into a directory that lasts as long as use.
+// withFiles writes files to a temporary directory, calls use, and removes them.
 func withFiles(t tester, files []logFile, use func(inputs []string)) {
 	t.Helper()
 	dir, err := os.MkdirTemp("", "raftdiag-promise-")
@@ -120,7 +117,7 @@ func withFiles(t tester, files []logFile, use func(inputs []string)) {
 	use(inputs)
 }
 
-// diagnosed is the report on files.
+// diagnosed returns the report on files.
 func diagnosed(t tester, files []logFile) (r *raftdiag.Report) {
 	t.Helper()
 	withFiles(t, files, func(inputs []string) {
@@ -132,15 +129,14 @@ func diagnosed(t tester, files []logFile) (r *raftdiag.Report) {
 	return r
 }
 
-// recorded holds what is known of the fixtures as they were recorded: many laws
-// compare with the same report.
+// recorded caches results for the unmodified fixtures, which many laws compare against.
 var recorded struct {
 	sync.Mutex
 	reports map[string]func() (*raftdiag.Report, error)
 	events  map[string]func() string
 }
 
-// whole is the report on the unchanged fixture, which nobody may change.
+// whole returns the report on the unmodified fixture. It is shared and must not be changed.
 func (f fixture) whole(t tester) *raftdiag.Report {
 	t.Helper()
 	recorded.Lock()
@@ -165,7 +161,7 @@ func (f fixture) whole(t tester) *raftdiag.Report {
 	return r
 }
 
-// told are the events of the unchanged log k of the fixture as text.
+// eventText returns the events of the fixture's unmodified log k as text.
 func (f fixture) eventText(t tester, k int) string {
 	t.Helper()
 	recorded.Lock()
@@ -188,8 +184,7 @@ func (f fixture) eventText(t tester, k int) string {
 	return once()
 }
 
-// eventsOf are the events of each source, in the order of its lines, and the
-// sources in the order in which they belong.
+// eventsOf returns the events of each source in line order, and the sources in the parser's order.
 func eventsOf(t tester, inputs []string, stdin io.Reader) (events map[string][]raftdiag.Event, sources []string) {
 	t.Helper()
 	events = map[string][]raftdiag.Event{}
@@ -220,7 +215,7 @@ func eventsOf(t tester, inputs []string, stdin io.Reader) (events map[string][]r
 	return events, sources
 }
 
-// told are the events of one log as text, without their place.
+// eventText formats events without their positions.
 func eventText(list []raftdiag.Event) string {
 	var b strings.Builder
 	for _, e := range list {
@@ -253,7 +248,7 @@ func blocks(data []byte) (list []string) {
 	return list
 }
 
-// same fails if two reports say different things.
+// same fails if two report summaries differ.
 func same(t tester, what string, was, is string) {
 	t.Helper()
 	if was != is {
@@ -271,7 +266,7 @@ func firstDifference(was, is string) string {
 	return "more lines"
 }
 
-// created fails if a report confirms what the whole logs do not confirm.
+// checkNothingNew fails if part confirms something that whole does not.
 func checkNothingNew(t tester, what string, whole, part *raftdiag.Report) {
 	t.Helper()
 	was := everConfirmed(whole)
@@ -282,8 +277,7 @@ func checkNothingNew(t tester, what string, whole, part *raftdiag.Report) {
 	}
 }
 
-// everConfirmed are the confirmed hypotheses and the impossible states of a
-// report, with their groups.
+// everConfirmed returns the confirmed hypotheses and the violations of a report, with their groups.
 func everConfirmed(r *raftdiag.Report) map[string]bool {
 	m := map[string]bool{}
 	for i := range r.Groups {
@@ -298,7 +292,7 @@ func everConfirmed(r *raftdiag.Report) map[string]bool {
 	return m
 }
 
-// Promise 1: any order of the inputs gives the same report, word by word.
+// Promise 1: any order of the inputs gives an identical report.
 func TestPromiseOrder(t *testing.T) {
 	checkLawOnFixtures(t, 2, func(t *rapid.T, f fixture) {
 		withFiles(t, f.files, func(inputs []string) {
@@ -310,8 +304,7 @@ func TestPromiseOrder(t *testing.T) {
 	})
 }
 
-// whole is the report on inputs as JSON, with what follows their order in one of
-// its own.
+// whole returns the report on inputs as JSON, normalising the parts that follow the input order.
 func whole(t tester, inputs []string) string {
 	r, err := diagnose(context.Background(), query{inputs: inputs})
 	if err != nil {
@@ -326,7 +319,7 @@ func whole(t tester, inputs []string) string {
 	return b.String()
 }
 
-// around shows where two texts part.
+// around shows the first difference between two texts.
 func around(was, is string) string {
 	a, b := strings.Split(was, "\n"), strings.Split(is, "\n")
 	for i := range a {
@@ -338,8 +331,7 @@ func around(was, is string) string {
 	return "more lines"
 }
 
-// Promise 1: logs woven into one stream, block by block behind the name of
-// their node, give the same findings.
+// Promise 1: logs interleaved block by block into one stream, with node prefixes, give the same findings.
 func TestPromiseInterleaving(t *testing.T) {
 	t.Parallel()
 	checkLawOnFixtures(t, 2, func(t *rapid.T, f fixture) {
@@ -379,8 +371,7 @@ func weave(t *rapid.T, files []logFile, put func(k int, block string)) {
 
 var timestampPattern = regexp.MustCompile(`\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d\.\d+Z`)
 
-// Promise 2: a strictly increasing change of one node's clock changes neither
-// its events, but for their time, nor the findings, but for causes about time.
+// Promise 2: a strictly monotonic change of one node's clock affects only timestamps and timingCauses.
 func TestPromiseClocks(t *testing.T) {
 	t.Parallel()
 	checkLawOnFixtures(t, 2, func(t *rapid.T, f fixture) {
@@ -411,8 +402,8 @@ func TestPromiseClocks(t *testing.T) {
 	})
 }
 
-// timeless is a report without the episodes that cost nothing and have no cause
-// but those about time, and without what is degraded by them alone.
+// withoutTimingCauses drops the episodes that have no impact and only timingCauses, and any degraded verdict that depends on
+// them alone.
 func withoutTimingCauses(whole *raftdiag.Report) *raftdiag.Report {
 	r := *whole
 	r.Groups = slices.Clone(r.Groups)
@@ -438,8 +429,7 @@ func withoutTimingCauses(whole *raftdiag.Report) *raftdiag.Report {
 	return &r
 }
 
-// clocked changes the stamps of a log: ahead, at another rate, and by jitter at
-// each, strictly increasing.
+// distortClock applies an offset, a rate and jitter to a log's timestamps, keeping them strictly increasing.
 func distortClock(t tester, data []byte, ahead time.Duration, rate float64, jitter int64, seed uint64) []byte {
 	old := map[int64]bool{}
 	for _, s := range timestampPattern.FindAll(data, -1) {
@@ -464,8 +454,7 @@ func distortClock(t tester, data []byte, ahead time.Duration, rate float64, jitt
 	})
 }
 
-// Promise 3: a log that is there twice, and lines that are there twice, change
-// no verdict.
+// Promise 3: duplicate logs and duplicate lines change no verdict.
 func TestPromiseRepetition(t *testing.T) {
 	t.Parallel()
 	checkLawOnFixtures(t, 3, func(t *rapid.T, f fixture) {
@@ -541,7 +530,7 @@ func TestPromisePartition(t *testing.T) {
 	}
 }
 
-// renamed calls the group of a recorded log audit-7.
+// renamed renames the group of a recorded log to audit-7.
 func renamed(data []byte) []byte {
 	data = bytes.ReplaceAll(data, []byte("orders-0"), []byte("audit-7"))
 	return bytes.ReplaceAll(data, []byte("topic=orders partition=0"), []byte("topic=audit partition=7"))
@@ -555,7 +544,7 @@ func parseTimestamp(t tester, text []byte) time.Time {
 	return at
 }
 
-// start is the first moment of a fixture's logs.
+// start returns the earliest timestamp in a fixture's logs.
 func start(t tester, f fixture) (first time.Time) {
 	for _, file := range f.files {
 		if at := timestampPattern.Find(file.data); at != nil && (first.IsZero() || parseTimestamp(t, at).Before(first)) {
@@ -565,7 +554,7 @@ func start(t tester, f fixture) (first time.Time) {
 	return first
 }
 
-// moved adds to every stamp.
+// moved shifts every timestamp.
 func moved(t tester, data []byte, by time.Duration) []byte {
 	return timestampPattern.ReplaceAllFunc(data, func(s []byte) []byte {
 		return []byte(parseTimestamp(t, s).Add(by).Format("2006-01-02T15:04:05.000000000Z"))
@@ -637,7 +626,7 @@ func groupIn(r *raftdiag.Report, name string) *raftdiag.Group {
 	return nil
 }
 
-// A dribble gives what it holds in pieces of drawn sizes.
+// A chunkedReader returns its data in reads of the given sizes.
 type chunkedReader struct {
 	data  []byte
 	sizes []int
@@ -683,7 +672,7 @@ func TestPromiseChunks(t *testing.T) {
 			})
 		}
 		sizes := rapid.SliceOfN(rapid.IntRange(1, 5000), 2, 5).Draw(t, "sizes")
-		sizes = append(sizes, 3000) // a pipe of single bytes would take its time
+		sizes = append(sizes, 3000) // single-byte reads alone would be slow
 		try("reading from a pipe", nil, &chunkedReader{data: log.data, sizes: sizes})
 		var packed bytes.Buffer
 		z := gzip.NewWriter(&packed)
@@ -761,7 +750,7 @@ func TestPromiseCutting(t *testing.T) {
 	})
 }
 
-// Cuts that once created a verdict create none.
+// Regression cases for cuts that once produced a false verdict.
 func TestPromiseCuttingKept(t *testing.T) {
 	for _, c := range []struct {
 		fixture, file string
@@ -781,8 +770,7 @@ func TestPromiseCuttingKept(t *testing.T) {
 	}
 }
 
-// failures are what a log prints when something goes wrong: that it does not
-// print them is no gap.
+// failures are logged only when something goes wrong, so their absence is not a gap in the log.
 var failures = map[raftdiag.Kind]bool{
 	raftdiag.SendFailed: true, raftdiag.StepFailed: true, raftdiag.ProposalDropped: true, raftdiag.ProposalTimedOut: true,
 }
@@ -949,8 +937,8 @@ func TestPromiseRoundTrip(t *testing.T) {
 	}
 }
 
-// Promise 9: on any bytes there is no panic and no failure, what is written is
-// bounded by what was read, and every line is counted.
+// Promise 9: arbitrary bytes cause no panic or failure, the output size is bounded by the input size, and every line is
+// counted.
 func TestPromiseAnyBytes(t *testing.T) {
 	OnlyLong(t)
 	t.Parallel()
@@ -966,7 +954,7 @@ func TestPromiseAnyBytes(t *testing.T) {
 // A change changes some bytes of a log.
 type change struct {
 	How    string
-	At, To int    // brought into the log where they are beyond it
+	At, To int    // out-of-range offsets are mapped into the log
 	Bytes  []byte `json:",omitempty"`
 }
 
@@ -1016,14 +1004,13 @@ func changed(whole []byte, list []change) []byte {
 	return data
 }
 
-// accounted fails unless each line of the files is counted, and what is written
-// about them is bounded by them.
+// checkLineCounts fails unless every line is counted and the output size is bounded by the input size.
 func checkLineCounts(t tester, files []logFile) {
 	t.Helper()
 	checkLineCountsBy(t, files, func(_ *raftdiag.Report, _ raftdiag.Input, data []byte) int64 { return int64(len(lines(data))) })
 }
 
-// checkLineCountsBy is accounted with another count of a file's lines.
+// checkLineCountsBy is checkLineCounts with a custom line counter.
 func checkLineCountsBy(t tester, files []logFile, count func(r *raftdiag.Report, in raftdiag.Input, data []byte) int64) {
 	t.Helper()
 	r := diagnosed(t, files)
@@ -1055,12 +1042,11 @@ func checkLineCountsBy(t tester, files []logFile, count func(r *raftdiag.Report,
 	}
 }
 
-// Promise 9: lines that are cut in two are counted as garbled, and the first is
-// reported with its place.
+// Promise 9: truncated lines are counted as garbled, and the first is reported with its position.
 func TestPromiseGarbled(t *testing.T) {
 	checkLawOnFixtures(t, 2, func(t *rapid.T, f fixture) {
 		if f.text() {
-			return // half a line of text may be a line
+			return // half a text line may still be valid
 		}
 		files := slices.Clone(f.files)
 		k := rapid.IntRange(0, len(files)-1).Draw(t, "node")
@@ -1111,8 +1097,7 @@ func TestPromiseQuiet(t *testing.T) {
 	}
 }
 
-// tricks are what a log may hold to fool a terminal, a browser, a parser or a
-// runner of workflows.
+// tricks are injection payloads for terminals, browsers, parsers and workflow runners.
 var tricks = []string{
 	"\x1b[31mred\x1b[0m", "\x1b]0;title\a", "\x1b]8;;http://evil.example\x1b\\link\x1b]8;;\x1b\\", "\x1bPq\x1b\\", "\u009b2J", "\x1b", "\r", "\x00", "\x7f", "\b\b\b", "\u0085", "\u2028",
 	"\u202e", "\u2066", "\xff\xfe", "\ufffe",
@@ -1133,7 +1118,7 @@ func TestPromiseHostile(t *testing.T) {
 		hostile := rapid.Custom(func(t *rapid.T) string {
 			return strings.Join(rapid.SliceOfN(rapid.SampledFrom(tricks), 1, 4).Draw(t, "tricks"), rapid.SampledFrom([]string{"", " ", "x"}).Draw(t, "between"))
 		})
-		// quoted is the text as it may stand in a line.
+		// quoted escapes text for embedding in a log line.
 		quoted := func(s string) string {
 			if f.text() {
 				return strings.ReplaceAll(s, "\n", " ")
@@ -1200,14 +1185,13 @@ func TestPromiseHostile(t *testing.T) {
 	})
 }
 
-// foldLine opens or closes a part of a Markdown report that is folded.
+// foldLine matches the start or end of a collapsed section in a Markdown report.
 var foldLine = regexp.MustCompile(`^(<details><summary>[\d,]+ more log lines?</summary>|</details>)$`)
 
 // annotation is the beginning of a line of -o github.
 var annotation = regexp.MustCompile(`(?m)^::(error|warning|notice) (file=[^:,]+,(line=\d+,)?)?title=[^:,]+::`)
 
-// unharmed fails if what is said about files of a directory does anything but
-// inform.
+// checkSafeOutputs fails if any output for the inputs contains active content.
 func checkSafeOutputs(t tester, inputs []string, dir string, width int) {
 	t.Helper()
 	r, err := diagnose(context.Background(), query{inputs: inputs})
@@ -1220,7 +1204,7 @@ func checkSafeOutputs(t tester, inputs []string, dir string, width int) {
 			t.Fatal(err)
 		}
 		text := b.String()
-		if format.name == "github" { // of which each line is a command, and only one
+		if format.name == "github" { // each line is exactly one workflow command
 			text = annotation.ReplaceAllString(text, "")
 		}
 		harmless(t, format.name, text)
@@ -1259,7 +1243,7 @@ func checkSafeOutputs(t tester, inputs []string, dir string, width int) {
 	}
 }
 
-// harmless fails if a text holds what a terminal or a runner acts upon.
+// harmless fails if text contains a sequence that a terminal or a CI runner would interpret.
 func harmless(t tester, what, text string) {
 	t.Helper()
 	if !utf8.ValidString(text) {
@@ -1352,8 +1336,7 @@ func withoutCode(line string) string {
 	return b.String()
 }
 
-// Promise 12: what holds nothing of Raft is an error with its own exit code,
-// whatever the format, and a JSON report still says so.
+// Promise 12: input without Raft lines fails with a distinct exit code in every format, and a JSON report is still written.
 func TestPromiseNeverWithoutReading(t *testing.T) {
 	reportSchema := schema(t, "../../docs/report.schema.json")
 	nothing := rapid.Custom(func(t *rapid.T) []byte {
@@ -1393,8 +1376,7 @@ func TestPromiseNeverWithoutReading(t *testing.T) {
 	})
 }
 
-// unread fails unless inputs are an error that says that they hold nothing of
-// Raft. What is piped is also read from a pipe.
+// unread fails unless the inputs are rejected for having no Raft lines. piped is also tried on standard input.
 func unread(t tester, inputs []string, piped []byte, reportSchema *jsonschema.Schema) {
 	t.Helper()
 	for _, format := range formatNames() {

@@ -18,8 +18,8 @@ import (
 	program "github.com/raftdiag/raftdiag/cmd/raftdiag"
 )
 
-// telltales find the words of a log that tell whose it is, without the help of package
-// redact. Each group of a pattern is such a word, or all of it if it has none.
+// identifyingPatterns find sensitive words in a log, independently of package redact. Each capture group is such a word, or
+// the whole match if the pattern has no groups.
 var identifyingPatterns = []*regexp.Regexp{
 	regexp.MustCompile(`\b[0-9]{1,3}(?:\.[0-9]{1,3}){3}\b`),
 	regexp.MustCompile(`\[([0-9a-f]*:[0-9a-f:]*:[0-9a-f]*)\]`),
@@ -33,20 +33,19 @@ var identifyingPatterns = []*regexp.Regexp{
 	regexp.MustCompile(`(?m)^[A-Z][a-z]{2} [ 0-9]{2} [0-9:]{8} (\S+) \w+\[[0-9]+\]: `),
 }
 
-// common are words that telltales find and --redact leaves: they are the same everywhere.
+// common matches generic words that identifyingPatterns find but --redact keeps.
 var common = regexp.MustCompile(`^(?i:0\.0\.0\.0|localhost(:\d+)?|default|true|false|0*|go\.etcd\.io.*|node|server|cluster|leader|follower|_*(etcd|raft|meta|db)[-_]*\d*|consul|nomad|k3s|keeper|nats|rabbit|agent|RabbitMQ metadata store|OVN_(North|South)bound|ovsdb-server(-[ns]b)?|::1)$|^([nsr]|(store|broker|region|tikv-peer|space-\d+-part)-)\d+(/\d+)?$|^([A-Z][a-z]+){2,}$|^[A-Z]+(_[A-Z]+)+$|^\d{1,15}$|^\d{5}:\d{5}$`)
 
-// dependOnNameSyntax are cases whose verdict rests on the form of a name or an address.
+// dependOnNameSyntax lists the cases whose verdict depends on the form of a name or an address.
 var dependOnNameSyntax = []string{"one-of-many-groups-deposed", "ovsdb-follower-disk-full", "peer-at-loopback", "status-cockroach-in-error"}
 
-// A sharing is a set of logs that somebody wants to show to others.
+// A redactCase is a set of logs to redact.
 type redactCase struct {
 	caseFile
-	secrets []string // words that must not be seen, besides those that telltales find
+	secrets []string // words that must not appear, besides those that identifyingPatterns find
 }
 
-// sharings are logs of fixtures and of cases; every is how many of the cases there are for one
-// that is taken.
+// redactCases returns the given fixtures and a sample of the text cases, taken with a stride of every.
 func redactCases(t *testing.T, fixtures []string, every int) (list []redactCase) {
 	for _, dir := range fixtures {
 		s := redactCase{caseFile: caseFile{name: filepath.Base(dir)}}
@@ -77,8 +76,8 @@ func redactCases(t *testing.T, fixtures []string, every int) (list []redactCase)
 	return list
 }
 
-// With --redact no address, name, id, key or value of the logs is in any output or in the
-// evidence, and the verdict is the same, also that of the evidence alone.
+// With --redact, no output or evidence file contains an address, name, ID, key or value from the logs. The verdict is
+// unchanged, and the evidence still reproduces it.
 func TestRedact(t *testing.T) {
 	fixtures, every := []string{"testdata/redact", "../../fixtures/real/etcd-dead-voters"}, 48
 	if program.Long {

@@ -6,11 +6,10 @@ import (
 	"path/filepath"
 )
 
-// A repository is the directory that a CI platform calls files by.
+// A repository is the checkout to which paths in CI annotations are relative.
 type repository struct{ root string }
 
-// findRepository finds the repository: where the platform says it is, else around the
-// current directory.
+// findRepository returns the CI platform's workspace, the enclosing Git checkout or the current directory, in that order.
 func findRepository() repository {
 	if root := cmp.Or(os.Getenv("GITHUB_WORKSPACE"), os.Getenv("CI_PROJECT_DIR")); root != "" {
 		return repository{root}

@@ -22,7 +22,7 @@ import (
 )
 
 const (
-	maxKeptOutput   = 1 << 30 // bytes of output that are kept on disk, at most
+	maxKeptOutput   = 1 << 30 // bytes on disk
 	maxEvidenceRuns = 20      // test runs whose evidence is written
 
 	artifactsVariable = "RAFTDIAG_ARTIFACTS" // where logs of failed tests are kept
@@ -166,7 +166,7 @@ func (r *runner) run(c *child) error {
 		}
 		return exitError{code, fmt.Errorf("run: %w", err)}
 	}
-	if code == 0 && !r.checksSafety || code == exitSignal+int(syscall.SIGPIPE) { // a closed output is no failure
+	if code == 0 && !r.checksSafety || code == exitSignal+int(syscall.SIGPIPE) { // a broken pipe is not a failure
 		r.writePassed(code)
 		return exit(code)
 	}
@@ -233,7 +233,7 @@ func (r *runner) watch(c *child) (release func(), err error) {
 		if run := r.watcher.interrupted; run != nil && (r.report == nil || len(r.watcher.kept) > 0) {
 			_ = os.Remove(run.path)
 		}
-		_ = os.Remove(dir) // fails if it keeps logs
+		_ = os.Remove(dir) // fails if it still contains logs
 	}, nil
 }
 
@@ -251,7 +251,7 @@ func (r *runner) analyze(ctx context.Context) error {
 			return err
 		}
 		return w.err
-	case w.splitter.HasBuildFailed: // compiler errors are no Raft logs
+	case w.splitter.HasBuildFailed: // do not parse compiler errors as logs
 		return w.err
 	}
 	r.q.held = []parser.Held{(&excerpt{commandOutput: commandOutput{"output", w.output.reader()}}).held()}
@@ -273,7 +273,7 @@ func (d *runDiagnosis) files(ctx context.Context, logs []string) error {
 	return err
 }
 
-// writePassed says what was checked in a command that succeeded.
+// writePassed reports which checks ran for a command that succeeded.
 func (r *runner) writePassed(code int) {
 	w := r.watcher
 	switch {
@@ -312,7 +312,9 @@ func (r *runner) write(code int) error {
 		write = report.Text
 	}
 	var err error
-	switch w := r.watcher; {
+	w := r.watcher
+	allRunsPassed := w != nil && w.total > 0 && len(w.kept) == 0
+	switch {
 	case r.hasSummary():
 		total := w.total
 		if w.unattributable > 0 {
@@ -325,7 +327,7 @@ func (r *runner) write(code int) error {
 		fmt.Fprint(r.stderr, "\nraftdiag: the tests did not build; see the errors above\n")
 	case rep == nil && r.reported > 0:
 		fmt.Fprintf(r.stderr, "\nraftdiag: the diagnosis is in the output above, after %q\n", gotest.Reported)
-	case rep == nil && w != nil && w.total > 0 && len(w.kept) == 0:
+	case rep == nil && allRunsPassed:
 		fmt.Fprintf(r.stderr, "\nraftdiag: the command failed after %s passed; no test failed\n", phrase.CountOf(w.total, "run"))
 	case rep == nil:
 		fmt.Fprint(r.stderr,
@@ -340,7 +342,7 @@ func (r *runner) write(code int) error {
 	if err != nil {
 		return err
 	}
-	if w := r.watcher; w != nil && len(r.results) < len(w.kept) {
+	if w != nil && len(r.results) < len(w.kept) {
 		fmt.Fprintf(r.stderr, "raftdiag: warning: %s not analyzed\n", phrase.CountOf(len(w.kept)-len(r.results), "more failed run"))
 	}
 	fmt.Fprint(r.stderr, r.evidenceNotes)

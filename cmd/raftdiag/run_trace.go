@@ -11,8 +11,8 @@ import (
 	"github.com/raftdiag/raftdiag/report"
 )
 
-// runTraced runs the command with an overlay that traces its Raft package. If there can be none, it says why and runs
-// the command as it is.
+// runTraced runs the command with an overlay that traces its Raft package. If the overlay cannot be built, it warns and runs
+// the command untraced.
 func (r *runner) runTraced(c *child) error {
 	if len(r.logs) > 0 {
 		return usagef("run --trace: cannot be combined with --logs (hint: the trace replaces the nodes' logs)")

@@ -13,24 +13,24 @@ import (
 	"testing"
 )
 
-// A server is a process of the program that runs one command line after the
-// other: the tests run thousands, and most of a short run is its start.
+// A server is a raftdiag process that runs command lines in sequence. The tests run thousands, and start-up dominates a
+// short run.
 type server struct {
 	cmd *exec.Cmd
 	in  io.WriteCloser
 	enc *gob.Encoder
 	dec *gob.Decoder
-	err bytes.Buffer // what it says when it dies
+	err bytes.Buffer // its stderr, in case it crashes
 }
 
-// A request is a command line, where it is run, and what is piped in.
+// A request is a command line with its working directory and standard input.
 type request struct {
 	Dir   string
 	Args  []string
 	Stdin []byte
 }
 
-// An Answer is what a command line came to.
+// An Answer is the result of a command line.
 type Answer struct {
 	Code     int
 	Out, Err []byte
@@ -98,8 +98,7 @@ func startServer() (*server, error) {
 	return s, s.cmd.Start()
 }
 
-// Run runs the program on a command line in dir. A program that dies of it
-// answers with its exit code and what it said, as any other.
+// Run runs the program on a command line in dir. A crash is returned like any other result, with its exit code and stderr.
 func Run(t testing.TB, dir string, stdin []byte, args ...string) Answer {
 	t.Helper()
 	var s *server

@@ -25,15 +25,15 @@ import (
 // Its setup has faults in their text form, and:
 //
 //	nodes=5 learners=2 rate=60 latency=25ms for=7s
-//	calls         the sender is told when a message does not arrive
+//	calls         the sender gets an error when a message does not arrive
 //	reordered     messages overtake one another
-//	frozen=1s-3s  in this time every line shows the commit from before
+//	frozen=1s-3s  the logged commit index does not advance during this period
 //	pair, beside  TestSituationPairs runs one of each in two groups
 //
-// What must be found is nothing, or failure points of which one is right, and:
+// The expectation is "nothing" or a list of acceptable failure points, and:
 //
 //	gate=heard cause=no-address  of the episode with that point
-//	must=log-lost may=log-lost   impossible states
+//	must=log-lost may=log-lost   required and allowed violations
 //	also=no-leader,no-quorum     true consequences that may be confirmed
 //	open                         the lines may leave it undecided
 //	healed                       no episode that costs a write lasts to the end
@@ -86,7 +86,7 @@ func drawGates(seed uint64) situation {
 	}
 }
 
-// listWanted returns the values of a key among what must be found.
+// listWanted returns the expected values for a key.
 func (s situation) listWanted(key string) (values []string) {
 	for _, word := range s.want {
 		if value, ok := strings.CutPrefix(word, key+"="); ok {
@@ -220,7 +220,7 @@ func diagnoseRun(t *testing.T, r *lab.Run, damage string) *raftdiag.Report {
 	return got.Report
 }
 
-// findFalse returns what the group's report confirms though it is not so, or "".
+// findFalse returns a false finding that the group's report confirms, or "".
 func (s situation) findFalse(g *raftdiag.Group) string {
 	points := s.listPoints()
 	allowed := slices.Concat(points, s.listWanted("also"))
@@ -253,7 +253,7 @@ func (s situation) findFalse(g *raftdiag.Group) string {
 	return ""
 }
 
-// findMissing returns what the group's report should say and does not, or "".
+// findMissing returns an expected finding that the group's report lacks, or "".
 func (s situation) findMissing(g *raftdiag.Group) string {
 	for _, name := range s.listWanted("must") {
 		if !slices.ContainsFunc(g.Violations, func(v raftdiag.Violation) bool { return v.Name == name }) {
@@ -282,7 +282,7 @@ func (s situation) findMissing(g *raftdiag.Group) string {
 	return ""
 }
 
-// listSeeds returns the seeds of a test: one, or three with the tag long.
+// listSeeds returns the seeds of a test: one, or three if IsWide.
 func listSeeds() []uint64 {
 	if IsWide {
 		return []uint64{1, 2, 3}

@@ -20,15 +20,15 @@ func (q query) quoteSource(r *raftdiag.Report) {
 		if g.Replay == nil {
 			continue
 		}
-		for k := range g.Replay.Deviations { // which the answers share
+		for k := range g.Replay.Deviations { // the answers share these
 			d := &g.Replay.Deviations[k]
 			d.Location = q.module.Quote(d.Location, q.tracedAt(d.Proof...))
 		}
 	}
 }
 
-// tracedAt returns the time after which a change of the source makes the line numbers in some evidence stale,
-// or zero if it is unknown. Timestamps do not tell: under testing/synctest they are in the year 2000.
+// tracedAt returns the time after which a change to the source makes the line numbers in proof stale, or zero if it is
+// unknown. Log timestamps cannot be used: under testing/synctest they are in the year 2000.
 func (q query) tracedAt(proof ...raftdiag.Quote) time.Time {
 	const slack = 2 * time.Second // files that are copied together get their times in any order
 	if !q.started.IsZero() || len(proof) == 0 {

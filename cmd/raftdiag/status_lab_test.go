@@ -13,12 +13,11 @@ import (
 	"github.com/raftdiag/raftdiag/internal/lab"
 )
 
-// Logs as the Raft library writes them show no messages, so most faults stay open. Two
-// status outputs, taken while the fault lasts, decide at least 80 % of those whose state a
-// status shows, and confirm nothing that is not so.
+// The Raft library's own logs show no messages, so most faults stay undecided. Two status outputs taken during the fault
+// decide at least 80 % of those that are visible in a status, and confirm nothing false.
 func TestStatusDecides(t *testing.T) {
 	program.OnlyLong(t)
-	// What a status shows of a fault.
+	// The failure points that a status can show for each fault.
 	shows := map[string][]string{
 		"quorum-lost": {"no-leader", "no-quorum"}, "dead-voters": {"no-quorum", "no-leader"}, "split-vote": {"no-leader"}, "election-storm": {"no-leader"},
 		"state-machine-blocked": {"apply-stalled"}, "slow-apply": {"apply-stalled"}, "leader-unmatched": {"no-commit-advance"}, "log-regressed": {"no-commit-advance"},
@@ -61,7 +60,7 @@ func TestStatusDecides(t *testing.T) {
 					switch {
 					case slices.Contains(points, point):
 					case point == "no-leader" && !run.Led(first) && !run.Led(last): // a result of the fault
-					case point == "no-quorum" && system == raftdiag.Kafka && run.Impact != lab.NoImpact: // only its leader answers, and hears no majority
+					case point == "no-quorum" && system == raftdiag.Kafka && run.Impact != lab.NoImpact: // only its leader responds, and has lost its majority
 					default:
 						t.Errorf("%s: two outputs of %s confirm %s: %s", p, system, point, sketch(d))
 					}
@@ -100,8 +99,7 @@ func TestStatusDecides(t *testing.T) {
 	}
 }
 
-// likeEtcd stages a run with etcd's timers, one group and clocks that go right, and writes
-// the logs of its nodes as the Raft library words them.
+// likeEtcd simulates a run with etcd's timers, one group and accurate clocks, and writes the Raft library's logs.
 func likeEtcd(t *testing.T, c cluster.FaultInfo, seed uint64) (p *lab.Plan, run *lab.Run, dir string, args []string) {
 	t.Helper()
 	p, err := lab.Draw(c, seed, func(c *cluster.Config) {
@@ -131,7 +129,7 @@ func likeEtcd(t *testing.T, c cluster.FaultInfo, seed uint64) (p *lab.Plan, run 
 	return p, run, dir, args
 }
 
-// moments are two moments of a run, as late as the fault lasts, and at most 3 seconds apart.
+// moments returns two times near the end of the fault, at most 3 seconds apart.
 func moments(run *lab.Run) (first, last time.Time) {
 	last = run.Truth.End.Add(-run.Config.Tick)
 	first = last.Add(-3 * time.Second)

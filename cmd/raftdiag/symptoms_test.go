@@ -31,8 +31,8 @@ func symptomCases(t *testing.T) (list []caseFile) {
 	return list
 }
 
-// creates fails if a changed case confirms what the whole does not, but for the
-// consequences that the case allows, or finds a fault where there is none.
+// checkNothingNew fails if a modified case confirms something new, other than the consequences that the case allows, or
+// finds a fault where there is none.
 func checkNothingNew(t *testing.T, c caseFile, whole diagnosis, what string, files []txtar.File) {
 	t.Helper()
 	d := analyze(t, caseFile{files: files}.write(t), nil, c.args...)
@@ -48,7 +48,7 @@ func checkNothingNew(t *testing.T, c caseFile, whole diagnosis, what string, fil
 
 var anyTimestamp = regexp.MustCompile(`(20\d\d)([-/])(\d\d)[-/](\d\d)([T ])(\d\d:\d\d:\d\d\.)(\d+)`)
 
-// ahead sets the stamps of a log ahead, in the form in which they stand.
+// ahead shifts the timestamps of a log, preserving their format.
 func ahead(t *testing.T, data []byte, by time.Duration) []byte {
 	t.Helper()
 	return anyTimestamp.ReplaceAllFunc(data, func(s []byte) []byte {
@@ -81,10 +81,9 @@ func TestSymptomClocks(t *testing.T) {
 	}
 }
 
-// telling are the signs without which something else is confirmed today. Boot
-// lines and those of an orderly stop are printed by every program at every
-// level: without them a restart looks like a pause, and a stop like a crash. In
-// one case, the links alone give away who wrote a log.
+// requiredSigns are the signs whose removal currently confirms something else. Every program logs start-up and clean
+// shutdown at every level: without them a restart looks like a pause, and a shutdown like a crash. In one case, only the
+// connections identify the node that wrote a log.
 var requiredSigns = map[string]bool{"started": true, "stopping": true, "symptoms-hraft-leader-killed link_up": true}
 
 // Promise 6: without all lines of one sign, nothing new is confirmed.
@@ -145,8 +144,7 @@ func TestSymptomSilence(t *testing.T) {
 
 var anySetting = regexp.MustCompile(`(-(?:timeout|interval)":")(\d[^"]*)`)
 
-// slower stretches the time of a log: all of its stamps, from the first of the
-// case on, lie so many times further apart, and the timers that it prints are longer.
+// slower scales a log's time by a factor: both each timestamp's distance from the start and the logged timer settings.
 func slower(t *testing.T, data []byte, from time.Time, by float64) []byte {
 	t.Helper()
 	data = anySetting.ReplaceAllFunc(data, func(s []byte) []byte {
@@ -168,8 +166,7 @@ func slower(t *testing.T, data []byte, from time.Time, by float64) []byte {
 	})
 }
 
-// worstOf is what a diagnosis comes to: the verdict, and the points that it
-// confirms.
+// worstOf returns the exit code and the confirmed points of a diagnosis.
 func worstOf(d diagnosis) string {
 	return fmt.Sprint(d.exit, slices.Sorted(maps.Keys(confirmedIn(d))))
 }
@@ -177,8 +174,7 @@ func worstOf(d diagnosis) string {
 // hidesTimeout are cases in which no node prints its election timeout or campaigns twice.
 var hidesTimeout = map[string]bool{"symptoms-hraft-leader-killed": true, "symptoms-nats-leader-partitioned": true}
 
-// Where a log shows its election timeout, that is the unit of time: a cluster whose
-// timers are all many times longer, or shorter, is judged as this one.
+// If a log shows its election timeout, that is the unit of time, so scaling all timers does not change the diagnosis.
 func TestSymptomTimeScale(t *testing.T) {
 	program.OnlyLong(t)
 	from := time.Date(2026, 11, 25, 12, 0, 0, 0, time.UTC)
@@ -202,7 +198,7 @@ func TestSymptomTimeScale(t *testing.T) {
 	}
 }
 
-// Trouble that is told twice is no less trouble.
+// Duplicate error lines do not weaken a diagnosis.
 func TestSymptomRepetition(t *testing.T) {
 	for _, c := range symptomCases(t) {
 		t.Run(c.name, func(t *testing.T) {
@@ -223,7 +219,7 @@ func TestSymptomRepetition(t *testing.T) {
 	}
 }
 
-// The pieces of a rotated log are one node's, also those in which it does not name itself.
+// All files of a rotated log belong to one node, including those that do not identify it.
 func TestSymptomRotation(t *testing.T) {
 	for _, c := range symptomCases(t) {
 		t.Run(c.name, func(t *testing.T) {

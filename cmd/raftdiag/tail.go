@@ -8,21 +8,21 @@ import (
 	"sync"
 )
 
-// A tail holds the end of a long text in files: at least half of its size.
+// A tail keeps the end of a long text in two rotating files. It retains at least half of its size limit.
 type tail struct {
 	dir  string
 	half int64
 
-	follower io.Writer // gets what is added, and may read the tail meanwhile; may be nil
+	follower io.Writer // receives each addition, and may read the tail during the call; may be nil
 
 	mu      sync.Mutex
-	old     *os.File // what was written before now; may be nil
+	old     *os.File // the previous file; may be nil
 	oldSize int64
 	current *os.File
-	size    int64 // of now
-	cut     bool  // the beginning is gone
-	dropped int64 // how many bytes of it
-	err     error // of writing; then nothing more is kept
+	size    int64 // of current
+	cut     bool  // the beginning was discarded
+	dropped int64 // bytes discarded
+	err     error // a write error, after which nothing more is stored
 }
 
 func newTail(dir string, size int64) (*tail, error) {
@@ -37,7 +37,7 @@ func newTail(dir string, size int64) (*tail, error) {
 func (s *tail) add(lines []byte) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if s.follower != nil { // also when the disk is full: it may pass the output on
+	if s.follower != nil { // even if the disk is full, since it may forward the output
 		defer func() { _, _ = s.follower.Write(lines) }()
 	}
 	if s.err != nil {
@@ -60,10 +60,10 @@ func (s *tail) add(lines []byte) {
 	s.err = errors.Join(s.err, err)
 }
 
-// reader returns what is kept. Nothing may be added while it is used.
+// reader returns the retained text. Nothing may be added while it is in use.
 func (s *tail) reader() *io.SectionReader { return io.NewSectionReader(s, 0, s.oldSize+s.size) }
 
-// whole returns what is kept, at the offsets that it had in the whole text.
+// whole returns the retained text at its original offsets.
 func (s *tail) whole() io.ReaderAt { return shifted{s, s.dropped} }
 
 type shifted struct {
@@ -92,8 +92,8 @@ func (s *tail) close() {
 	}
 }
 
-// unnamed creates a file that is gone with the process, however that ends, where an
-// open file can be removed. Elsewhere remove does it.
+// createUnlinked creates a temporary file and unlinks it, so that it disappears even if the process is killed. On systems
+// that cannot unlink an open file, remove deletes it.
 func createUnlinked(dir string) (*os.File, error) {
 	f, err := os.CreateTemp(dir, "raftdiag-output-*")
 	if err == nil {
@@ -107,11 +107,10 @@ func remove(f *os.File) {
 	_ = os.Remove(f.Name())
 }
 
-// A lineWriter gives a tail the text of one stream line by line, so that the lines
-// of two streams do not mix.
+// A lineWriter passes only whole lines to a tail, so that two streams do not interleave within a line.
 type lineWriter struct {
 	to   *tail
-	rest []byte // of a line that has not ended
+	rest []byte // an unterminated line
 }
 
 const maxPartialLine = 256 << 10

@@ -8,8 +8,7 @@ import (
 	"testing"
 )
 
-// Of a long text at least the last half of the size is kept, in whole lines and in
-// their order, whatever the pieces in which two streams bring it.
+// A tail retains at least half of its size limit, in whole and ordered lines, however two streams split their writes.
 func TestTail(t *testing.T) {
 	const size = 1000
 	s, err := newTail(t.TempDir(), size)

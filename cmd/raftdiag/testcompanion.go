@@ -13,8 +13,8 @@ import (
 	"github.com/raftdiag/raftdiag/parser"
 )
 
-// takeTestOutput handles inputs that are traces and one output of go test. The output is no node's log:
-// it leaves the inputs, and gives the name, the outcome and the failure of the test.
+// takeTestOutput handles inputs that consist of traces and one output of go test. The output is not a node's log, so it is
+// removed from the inputs and supplies only the test's name, outcome and failure.
 func (q *query) takeTestOutput() error {
 	traces, output := splitTestOutput(q.inputs)
 	if len(traces) == 0 || output == "" {
@@ -22,7 +22,7 @@ func (q *query) takeTestOutput() error {
 	}
 	text, release, err := openUnpacked(output)
 	if err != nil {
-		return nil // the report on the input says what is wrong with it
+		return nil // the normal read reports the error
 	}
 	defer release()
 	runs, err := gotest.Read(io.NewSectionReader(text, 0, text.Size()))
@@ -50,7 +50,7 @@ func splitTestOutput(inputs []string) (traces []string, output string) {
 	}
 	slices.SortStableFunc(files, func(a, b parser.File) int { return a.Place - b.Place })
 	for _, f := range files {
-		if f.Err != nil || f.Pipe || f.Label != "" {
+		if !isUnlabelledFile(f) {
 			return nil, ""
 		}
 		head, tail := sniff(f.Name)
@@ -65,6 +65,8 @@ func splitTestOutput(inputs []string) (traces []string, output string) {
 	}
 	return traces, output
 }
+
+func isUnlabelledFile(f parser.File) bool { return f.Err == nil && !f.Pipe && f.Label == "" }
 
 func hasEventLine(text []byte) bool {
 	for line := range bytes.Lines(text) {

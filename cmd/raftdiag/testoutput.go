@@ -16,9 +16,9 @@ import (
 	"github.com/raftdiag/raftdiag/parser"
 )
 
-// diagnoseTests diagnoses each test run by itself, if all inputs are outputs of go test.
-// It returns nil for other inputs, and where no run has lines about Raft; then q.stdin may
-// be another reader of the same text. release must be called when nothing reads it any more.
+// diagnoseTests diagnoses each test run separately if all inputs are outputs of go test. It returns nil for other inputs, or
+// if no run has Raft lines; it may then have replaced q.stdin with a reader of the same text. The caller must call release
+// once it has finished reading.
 func diagnoseTests(ctx context.Context, q *query, evidenceOut string) (d *runDiagnosis, release func(), err error) {
 	var outputs []commandOutput
 	var closers []func()
@@ -35,12 +35,12 @@ func diagnoseTests(ctx context.Context, q *query, evidenceOut string) (d *runDia
 		}
 		outputs, closers, isCut = []commandOutput{{"-", copied.reader()}}, []func(){copied.close}, copied.cut
 		q.stdin = copied.reader()
-		ctx = context.WithoutCancel(ctx) // an interrupt ends the reading, which is over
+		ctx = context.WithoutCancel(ctx) // an interrupt only stops the reading, which is done
 	} else {
 		for _, name := range testOutputs(q.inputs) {
 			text, closeText, err := openUnpacked(name)
 			if err != nil {
-				return nil, release, nil // the report on the input says what is wrong with it
+				return nil, release, nil // the normal read reports the error
 			}
 			outputs, closers = append(outputs, commandOutput{name, text}), append(closers, closeText)
 		}
@@ -57,7 +57,7 @@ func diagnoseTests(ctx context.Context, q *query, evidenceOut string) (d *runDia
 	return d, release, filterGroups(d.report, q.groups)
 }
 
-// only leaves the wanted groups in a report; nil wants all.
+// filterGroups restricts a report to the wanted groups. An empty list keeps all.
 func filterGroups(r *raftdiag.Report, wanted []string) error {
 	if len(wanted) == 0 {
 		return nil
@@ -86,7 +86,7 @@ func testOutputs(inputs []string) []string {
 	files := parser.Find(inputs)
 	slices.SortStableFunc(files, func(a, b parser.File) int { return a.Place - b.Place })
 	for _, f := range files {
-		if f.Err != nil || f.Pipe || f.Label != "" || !isGoTestOutput(sniff(f.Name)) {
+		if !isUnlabelledFile(f) || !isGoTestOutput(sniff(f.Name)) {
 			return nil
 		}
 		names = append(names, f.Name)
@@ -94,7 +94,7 @@ func testOutputs(inputs []string) []string {
 	return names
 }
 
-// sniffed is how many bytes at each end of an input are searched for the lines of go test.
+// sniffSize is how many bytes at each end of an input are searched for the lines of go test.
 const sniffSize = 16 << 10
 
 // maxUnpacked is how much of a compressed file is unpacked in search of its end.
@@ -168,14 +168,14 @@ func openUnpacked(name string) (*io.SectionReader, func(), error) {
 	return io.NewSectionReader(f, 0, size), func() { f.Close() }, nil
 }
 
-// pipedTests copies the standard input, up to its end or that of ctx, if it begins as
-// the output of go test does. Otherwise it returns nil, and q.stdin still has all.
+// pipedTests copies standard input until EOF or cancellation, if it starts like the output of go test. Otherwise it returns
+// nil, and q.stdin still yields the whole input.
 func (q *query) pipedTests(ctx context.Context) (*tail, error) {
 	in := q.stdin
 	if in == nil {
 		return nil, nil
 	}
-	// A read may block for ever, so it is left behind when ctx ends.
+	// A read may block forever, so the goroutine is abandoned if ctx is cancelled.
 	read := make(chan []byte)
 	go func() {
 		defer abort.ExitOnPanic()
@@ -229,10 +229,9 @@ func (q *query) pipedTests(ctx context.Context) (*tail, error) {
 	return s, nil
 }
 
-// errEnded is the error of a tail that takes no more.
 var errEnded = errors.New("the copy has ended")
 
-// end drops what is added from now on.
+// end makes the tail discard further additions.
 func (s *tail) end() {
 	s.mu.Lock()
 	defer s.mu.Unlock()

@@ -45,7 +45,8 @@ func (p *testProgress) show() {
 	if p.redraw {
 		every = meterEvery
 	}
-	if !p.isRepeated || p.total == p.shown || p.failed == p.shownFail && now.Sub(p.last) < every {
+	isDue := p.failed != p.shownFail || now.Sub(p.last) >= every
+	if !p.isRepeated || p.total == p.shown || !isDue {
 		return
 	}
 	p.last, p.shown, p.shownFail, p.isOnScreen = now, p.total, p.failed, p.redraw

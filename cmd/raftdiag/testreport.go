@@ -11,8 +11,8 @@ import (
 	"github.com/raftdiag/raftdiag/internal/gotest"
 )
 
-// merge makes one report whose groups are the runs; nil if there are none. Where runs have
-// failed, it is about those, and mentions another only if it is unsafe.
+// merge combines the runs into one report with a group for each, or returns nil if there are none. If any run failed, the
+// report covers only the failed runs, with a note for each other run that is unsafe.
 func (d *runDiagnosis) merge() *raftdiag.Report {
 	if len(d.runs) == 0 {
 		return nil
@@ -47,7 +47,7 @@ func (d *runDiagnosis) merge() *raftdiag.Report {
 			if len(runs) > 1 && len(r.Inputs) > 0 && r.Inputs[0].Last != nil {
 				g.TestRun.LastLine = cmp.Or(r.Inputs[0].LastLine, *r.Inputs[0].Last)
 			}
-			if d.q.redactor != nil { // an import path names its owner
+			if d.q.redactor != nil { // an import path identifies its owner
 				g.TestRun.Package = ""
 			}
 			all.Groups = append(all.Groups, g)
@@ -62,7 +62,7 @@ func (d *runDiagnosis) merge() *raftdiag.Report {
 	return all
 }
 
-// unjudged is the report on a run that has no lines about Raft.
+// unjudged returns a placeholder report for a run without Raft lines.
 func (d *runDiagnosis) unjudged(r *gotest.Run) judgedRun {
 	run := judgedRun{TestRun: r.TestRun, name: d.name(r.TestRun)}
 	summary, ask := "no Raft log line is known to belong to this run", "log the Raft events of each node in this test"
@@ -76,7 +76,7 @@ func (d *runDiagnosis) unjudged(r *gotest.Run) judgedRun {
 	return run
 }
 
-// openReport is the undecided report on a run. summary says why, and ask what would decide.
+// openReport returns an undecided report for a run. summary gives the reason, and ask the next step.
 func openReport(run raftdiag.TestRun, summary, ask string) *raftdiag.Report {
 	g := hypotheses.Unjudged(summary, ask)
 	if g.TestRun = run; run.Outcome == raftdiag.TestFailed {

@@ -18,7 +18,7 @@ import (
 	"github.com/raftdiag/raftdiag/report"
 )
 
-// A runDiagnosis diagnoses the output of a command, each run of a Go test by itself.
+// A runDiagnosis diagnoses the output of a command, treating each run of a Go test separately.
 type runDiagnosis struct {
 	q           query
 	evidenceOut string // directory for evidence; empty for none
@@ -26,20 +26,20 @@ type runDiagnosis struct {
 
 	report        *raftdiag.Report // nil if no line is about Raft
 	reported      int              // failed tests that printed a report of their own
-	evidenceNotes string           // what to say of the evidence
+	evidenceNotes string           // messages about --evidence-out, for stderr
 
 	runs         []judgedRun
 	failed       []*gotest.Run   // see gotest.Failed
 	names        map[string]bool // of the runs so far
 	evidenceRuns int             // runs whose evidence was written
 	firstFailure string          // the first failed run and its message, for an output without Raft lines
-	isAlone      bool            // the output has one run that counts
+	isAlone      bool            // only one run is relevant
 
 	readsTraces bool               // follow the paths that test helpers print; a saved output may name any file
 	results     []report.FailedRun // see failures
 }
 
-// A commandOutput is what a command printed. The reports call it by its name.
+// A commandOutput is the output of a command, with the source name that reports use for it.
 type commandOutput struct {
 	name string
 	text *io.SectionReader
@@ -50,7 +50,7 @@ type judgedRun struct {
 	raftdiag.TestRun
 	name   string // unique among the runs
 	report *raftdiag.Report
-	note   string // on how reliably the run's lines are known
+	note   string // a caveat on the attribution of lines to the run
 
 	isMixed bool   // see gotest.Run.Mixed
 	trace   string // the path of its logs, if these are not in the output
@@ -58,8 +58,8 @@ type judgedRun struct {
 
 func (r judgedRun) isUnsafe() bool { return *r.report.Verdict == raftdiag.Unsafe }
 
-// hasOwnViolation reports whether the lines of another test cannot explain a violation: the program
-// reported it, or a node restarted with its log and without its term, as no node of a new cluster does.
+// hasOwnViolation reports whether a violation cannot be an artefact of mixing in another test's lines: either the program
+// reported it, or a node restarted with its log but without its term, which no node of a new cluster does.
 func (r judgedRun) hasOwnViolation() bool {
 	keptLog := func(e raftdiag.Episode) bool { return len(e.Causes) > 0 && e.Causes[0].Name == "hardstate-unpersisted" }
 	return slices.ContainsFunc(r.report.Groups, func(g raftdiag.Group) bool {
@@ -205,7 +205,7 @@ func (d *runDiagnosis) judge(ctx context.Context, run judgedRun, inputs []string
 	if run.report, err = d.diagnose(ctx, q, evidenceOut); err != nil || run.report.Verdict == nil {
 		return err
 	}
-	if run.isMixed && run.isUnsafe() && !run.hasOwnViolation() { // as the merged logs of two correct clusters are
+	if run.isMixed && run.isUnsafe() && !run.hasOwnViolation() { // the merged logs of two correct clusters also look unsafe
 		run.report = openReport(run.TestRun, "these lines come from several clusters, or show a safety violation: "+run.report.Summary,
 			"run the test again with go test -v or -json")
 	}
@@ -230,7 +230,7 @@ func (d *runDiagnosis) interleaved(ctx context.Context, outputs []commandOutput,
 	return nil
 }
 
-// diagnose answers q and writes the evidence into the directory proof, if it is not empty.
+// diagnose runs q, and writes the evidence to the directory evidenceOut if that is set.
 func (d *runDiagnosis) diagnose(ctx context.Context, q query, evidenceOut string) (*raftdiag.Report, error) {
 	return diagnoseThen(ctx, q, func(r *openedLogs, rep *raftdiag.Report) error {
 		if evidenceOut == "" || rep.Verdict == nil || *rep.Verdict == raftdiag.Healthy {
@@ -253,7 +253,7 @@ func (d *runDiagnosis) diagnose(ctx context.Context, q query, evidenceOut string
 	})
 }
 
-// fileName is a test's name as that of a file.
+// fileName converts a test name to a portable file name.
 func fileName(test string) string {
 	return strings.Trim(strings.Map(func(c rune) rune {
 		if strings.ContainsRune(`/\:*?"<>|=# `, c) || c < ' ' {

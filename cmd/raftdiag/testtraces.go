@@ -18,7 +18,7 @@ const (
 	traceFile    = "trace.log"
 	keepVariable = "RAFTDIAG_KEEP" // keeps the traces of passing runs
 
-	overlayDigits = 19 // run --trace ends a directory's name with the start in nanoseconds; test helpers with fewer, at random
+	overlayDigits = 19 // run --trace suffixes a directory with its start in nanoseconds; test helpers use fewer, random digits
 )
 
 var (
@@ -69,8 +69,8 @@ func listTraceDirs(dir string, isWanted func(traceDir) bool) (dirs []traceDir) {
 	return dirs
 }
 
-// adoptTraces finds the logs of tests that crashed before their helper could say where these are. They are in
-// dir, and no other run refers to them. Without -v, only the directory tells which test crashed.
+// adoptTraces assigns unclaimed logs in dir to tests that crashed before their helper printed the path. Without -v, only the
+// directory's name identifies the crashed test.
 func adoptTraces(dir string, runs []*gotest.Run) {
 	all := gotest.All(runs)
 	isClaimed := func(path string) bool {
@@ -134,7 +134,7 @@ func (t *overlayTraces) claim(run *gotest.Run) {
 	}
 }
 
-// claimRest is claim for the failed runs that it has left, once the command has ended.
+// claimRest handles the failed runs that claim skipped. Call it after the command has exited.
 func (t *overlayTraces) claimRest(run *gotest.Run) {
 	for _, r := range gotest.All([]*gotest.Run{run}) {
 		if r.TraceDir != "" || r.Outcome != raftdiag.TestFailed {

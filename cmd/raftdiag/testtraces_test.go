@@ -20,7 +20,7 @@ func TestOverlayTracesAreAssigned(t *testing.T) {
 	for _, c := range []struct {
 		name, output string
 		packages     []string // of the directories, oldest first
-		want         []string // the kept directories, by their place
+		want         []string // indexes of the kept directories
 	}{
 		{"repeated", run("a", "pass") + run("a", "skip") + run("a", "fail") + run("a", "pass"), []string{"a", "a", "a", "a"}, []string{"2"}},
 		{"two packages", run("a", "pass") + run("b", "fail"), []string{"b", "a"}, []string{"0"}},

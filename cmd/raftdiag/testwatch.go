@@ -25,14 +25,14 @@ type testWatcher struct {
 	output   *tail
 	dir      string // for the saved runs
 	progress *testProgress
-	echo     io.Writer // gets what go test prints without -json; nil if the output is passed on as it is
+	echo     io.Writer // receives go test's plain-text output; nil if the output is forwarded unchanged
 
 	saved          int // files so far
 	total, failed  int // finished runs, and the failed ones among them
 	unattributable int // runs whose lines may be those of other tests
 	kept           []savedRun
 	interrupted    *savedRun // a run that neither passed nor failed; may be nil
-	err            error     // the first in saving a run
+	err            error     // the first error in saving a run
 
 	checker *safetyChecker // nil if passing runs are not checked
 	traces  *overlayTraces // nil without --trace

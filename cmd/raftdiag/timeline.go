@@ -173,10 +173,9 @@ func checkNodeNames(list []raftdiag.Transcript, nodes ...string) error {
 
 var timelineFormats = []string{"text", "json"}
 
-// transcripts reads the inputs and cuts out what the filter asks for, one
-// transcript for each life of each group, and what the logs say beside messages
-// unless it asks for some messages only. Grid takes the events of the same groups;
-// it may be nil.
+// transcripts reads the inputs and returns a filtered transcript for each incarnation of each selected group. Unless f
+// selects particular messages, it also returns the chronology of other events. If grid is not nil, it receives the events of
+// the same groups.
 func transcripts(ctx context.Context, q query, f timeline.Filter, w window, m *meter, stderr io.Writer,
 	grid *grid) ([]raftdiag.Transcript, []raftdiag.Saying, error) {
 	q.progress = m.progress()
@@ -234,12 +233,14 @@ func transcripts(ctx context.Context, q query, f timeline.Filter, w window, m *m
 	}
 	of := q.groups
 	if len(groups) > 1 {
-		of = chosen // as of the messages
+		of = chosen // the same groups as for the messages
 	}
 	chronology := append(hypotheses.Chronology(processes, of), hypotheses.StatusSayings(statuses, of)...)
 	slices.SortStableFunc(chronology, func(a, b raftdiag.Saying) int { return cmp.Compare(a.Event.Time, b.Event.Time) })
 	sayings := slices.DeleteFunc(chronology, func(s raftdiag.Saying) bool {
-		return f.Since != raftdiag.NoStamp && s.Until < f.Since || f.Until != raftdiag.NoStamp && s.Event.Time > f.Until
+		endsBefore := f.Since != raftdiag.NoStamp && s.Until < f.Since
+		startsAfter := f.Until != raftdiag.NoStamp && s.Event.Time > f.Until
+		return endsBefore || startsAfter
 	})
 	if len(sayings) > 0 {
 		list = slices.DeleteFunc(list, silent)
@@ -247,7 +248,7 @@ func transcripts(ctx context.Context, q query, f timeline.Filter, w window, m *m
 	return list, sayings, nil
 }
 
-// worst is the group with the worst verdict, the first of several.
+// worst returns the first group with the worst verdict.
 func (r *openedLogs) worst(q query) raftdiag.Group {
 	groups := r.judge(q).Groups
 	worst := groups[0]
@@ -279,7 +280,7 @@ func writeTranscripts(w io.Writer, list []raftdiag.Transcript, sayings []raftdia
 	return err
 }
 
-// end is the newest time that an input prints.
+// end returns the latest timestamp in the inputs.
 func end(inputs []raftdiag.Input) time.Time {
 	var last time.Time
 	for _, in := range inputs {
@@ -293,16 +294,16 @@ func end(inputs []raftdiag.Input) time.Time {
 	return last
 }
 
-// A window is --since and --until as they were typed.
+// A window holds the unparsed values of --since and --until.
 type window struct{ since, until string }
 
-// check finds mistakes that need no log to be seen.
+// check validates the syntax before any log is read.
 func (w window) check() error {
 	_, _, err := w.resolve(time.Unix(0, 1))
 	return err
 }
 
-// stamps works the window out for a log that ends at end.
+// resolve converts the window to timestamps, given the end of the logs.
 func (w window) resolve(end time.Time) (since, until raftdiag.Stamp, err error) {
 	if since, err = moment.Parse("--since", w.since, end); err == nil {
 		until, err = moment.Parse("--until", w.until, end)

@@ -138,8 +138,7 @@ type failing struct{ err error }
 
 func (f failing) Write([]byte) (int, error) { return 0, f.err }
 
-// The reader of stdout may go away: the files are written all the same. Any
-// other failure is one, and costs only its own output.
+// Files are still written after a broken pipe on stdout. Any other error is returned, and affects only its own output.
 func TestWriteAll(t *testing.T) {
 	for _, c := range []struct {
 		err  error
@@ -206,7 +205,7 @@ func TestBar(t *testing.T) {
 	}
 }
 
-// The cost of a very large input is said once, also where stderr is no terminal.
+// The cost of a very large input is printed once, even if stderr is not a terminal.
 func TestCostIsAnnounced(t *testing.T) {
 	for total, want := range map[int64]int{100 << 20: 0, 3 << 29: 1} {
 		var b strings.Builder
@@ -221,7 +220,7 @@ func TestCostIsAnnounced(t *testing.T) {
 	}
 }
 
-// However the nodes' writes are cut, every line comes out whole, behind its node.
+// However the nodes' writes are split, every line comes out whole and with its node's prefix.
 func TestPrefixed(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		var out bytes.Buffer
@@ -262,7 +261,7 @@ func TestPrefixed(t *testing.T) {
 	})
 }
 
-// When nobody reads the stream, the cluster is told to stop, and it is no error.
+// A broken pipe stops the cluster without an error.
 func TestPrefixedBrokenPipe(t *testing.T) {
 	logs, err := openLogs("", failing{syscall.EPIPE})
 	if err != nil {
@@ -278,8 +277,7 @@ func TestPrefixedBrokenPipe(t *testing.T) {
 	}
 }
 
-// What the spool gives back is what it took, with the node that is known only
-// then, whether it stayed in memory or not.
+// A spool returns its events with the node IDs filled in, whether or not it spilled to disk.
 func TestSpool(t *testing.T) {
 	events := []raftdiag.Event{
 		{Kind: raftdiag.Stopped, Time: 1e18, Group: "a,b", Pos: raftdiag.Position{Source: "x.log", Line: 1}},

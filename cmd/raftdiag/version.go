@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"fmt"
 	"runtime"
 	"runtime/debug"
@@ -8,8 +9,7 @@ import (
 	"github.com/spf13/cobra"
 )
 
-// version is set by the linker (-ldflags "-X main.version=v1.2.3"); else the
-// build says it.
+// version is set by the linker (-ldflags "-X main.version=v1.2.3"). If it is empty, the build info is used.
 var version string
 
 func newVersion() *cobra.Command {
@@ -24,22 +24,13 @@ func newVersion() *cobra.Command {
 	}
 }
 
-// versionString is the version, with the commit where the build recorded one.
+// versionString returns the version, with the commit if the build recorded one.
 func versionString() string {
-	v := version
 	info, ok := debug.ReadBuildInfo()
 	if !ok {
-		if v == "" {
-			v = "(devel)"
-		}
-		return v
+		return cmp.Or(version, "(devel)")
 	}
-	if v == "" {
-		v = info.Main.Version
-	}
-	if v == "" {
-		v = "(devel)"
-	}
+	v := cmp.Or(version, info.Main.Version, "(devel)")
 	var commit, dirty string
 	for _, s := range info.Settings {
 		switch {

@@ -9,14 +9,14 @@ import (
 	"github.com/raftdiag/raftdiag/internal/lab"
 )
 
-// A virtualRun is what cluster --virtual was asked for.
+// A virtualRun holds the flags of cluster --virtual.
 type virtualRun struct {
 	on     bool
 	seed   uint64
 	damage string
 }
 
-// run stages one run of the lab and writes its logs and its truth.
+// run simulates one run and writes its logs and truth.json.
 func (v *virtualRun) run(cmd *cobra.Command, c *cluster.Config, faults []string, out string) error {
 	for _, f := range []string{"voice", "dir"} {
 		if cmd.Flags().Changed(f) {
@@ -54,7 +54,7 @@ func (v *virtualRun) run(cmd *cobra.Command, c *cluster.Config, faults []string,
 	given("async-writes", func(to *cluster.Config) { to.AsyncWrites = c.AsyncWrites })
 	given("rate", func(to *cluster.Config) { to.Rate = c.Rate })
 	given("timeout", func(to *cluster.Config) { to.Timeout = c.Timeout })
-	if c.Nodes < 1 || c.Nodes > 15 || c.Groups < 1 || c.Rate <= 0 || c.Timeout <= 0 || c.Duration < 0 {
+	if !hasPositiveSettings(c) || c.Nodes > 15 || c.Duration < 0 {
 		return usagef("--nodes (at most 15), --groups, --rate, --timeout and --for must be greater than 0")
 	}
 	plan, err := lab.Draw(info, v.seed, set...)
@@ -62,7 +62,7 @@ func (v *virtualRun) run(cmd *cobra.Command, c *cluster.Config, faults []string,
 		return usagef("%w", err)
 	}
 	if strings.Contains(faults[0], ":") {
-		// What is said counts, and not what the seed would draw.
+		// Explicit parameters override those drawn from the seed.
 		plan.Config.Faults = []cluster.Fault{fault}
 		if err := plan.Config.Check(); err != nil {
 			return usagef("%w", err)

@@ -7,9 +7,8 @@ import (
 	"github.com/raftdiag/raftdiag/internal/lab"
 )
 
-// In the voices transport and mixed, the failure point is right in at least nine
-// of ten runs whose lines show it, and no calm run raises an alarm. The sample has
-// faults of each point that both voices show; with the tag long it is every fault.
+// In the voices transport and mixed, the failure point is right in at least 90 % of the runs whose lines show it, and no
+// healthy run raises an alarm. The sample has faults of each point that both voices show; a wide run uses every fault.
 func TestVoices(t *testing.T) {
 	OnlyLong(t)
 	t.Parallel()

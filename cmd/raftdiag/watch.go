@@ -122,7 +122,7 @@ exit-codes").`,
 				}
 				o.Picture, notes = true, []string{s.server.Exposes()}
 			}
-			if !plain && !s.isJSON && !hasProgram { // a screen would hide what the program prints
+			if !plain && !s.isJSON && !hasProgram { // the live view would hide the program's output
 				s.screen = watch.OpenScreen(s.out, colored(color, true), notes...)
 			}
 			if s.screen == nil {
@@ -142,7 +142,7 @@ exit-codes").`,
 			defer s.close()
 			defer context.AfterFunc(ctx, s.close)() // a second interrupt kills
 			last := watch.Run(ctx, o, s.show)
-			if s.server != nil && until == "" && ctx.Err() == nil { // the page stays
+			if s.server != nil && until == "" && ctx.Err() == nil { // keep serving the page
 				s.show(last)
 				last.News, last.Alert = nil, nil
 				<-ctx.Done()
@@ -176,33 +176,33 @@ var watchFormats = []string{"text", "json"}
 var untilNames = []string{string(raftdiag.Unsafe), string(raftdiag.Fault),
 	string(raftdiag.Undecided), string(raftdiag.Degraded), string(raftdiag.Healthy)}
 
-// A sentry tells of updates and knows when to end.
+// A watchReporter sends updates to the outputs of watch and decides when to exit.
 type watchReporter struct {
 	until     string
 	groups    []string
 	out, warn io.Writer
-	worst     raftdiag.RunVerdict // of the incidents that were told
-	printed   map[string]bool     // warnings
-	reached   bool                // what --until waits for
+	worst     raftdiag.RunVerdict // among the reported incidents
+	printed   map[string]bool     // keys of the notices printed so far
+	reached   bool                // the --until condition is met
 
 	isJSON   bool           // alerts are printed in place of lines
 	notifier *notifier      // nil without --exec
 	server   *watch.Server  // nil without --serve
-	screen   *watch.Screen  // nil where lines are printed
-	deferred []watch.Change // for when the screen is closed
+	screen   *watch.Screen  // nil without the live view
+	deferred []watch.Change // printed after the live view closes
 }
 
-// close gives the terminal back.
+// close restores the terminal.
 func (s *watchReporter) close() {
 	if s.screen != nil {
 		s.screen.Close()
 	}
 }
 
-// maxDeferred is how many lines follow a screen.
+// maxDeferred limits the lines that are printed after the live view closes.
 const maxDeferred = 100
 
-// show prints an update and reports whether to go on.
+// show prints an update and reports whether to keep watching.
 func (s *watchReporter) show(u watch.Update) bool {
 	if s.server != nil {
 		s.server.Show(u)
@@ -221,7 +221,7 @@ func (s *watchReporter) show(u watch.Update) bool {
 	}
 	for _, c := range news {
 		if _, err := fmt.Fprintln(s.out, c); err != nil {
-			return false // the reader went away
+			return false // stdout is closed
 		}
 	}
 	for _, c := range u.News {
@@ -242,10 +242,10 @@ func (s *watchReporter) show(u watch.Update) bool {
 	return !s.reached
 }
 
-// alert passes an alert on and reports whether to go on.
+// alert delivers an alert and reports whether to keep watching.
 func (s *watchReporter) alert(a *watch.Alert) bool {
 	line, err := json.Marshal(a)
-	if err != nil { // its types always have a form in JSON
+	if err != nil { // an Alert always marshals
 		panic(err)
 	}
 	line = append(line, '\n')
@@ -253,15 +253,15 @@ func (s *watchReporter) alert(a *watch.Alert) bool {
 		s.notifier.send(line)
 	}
 	if s.isJSON {
-		_, err = s.out.Write(line) // fails when the reader went away
+		_, err = s.out.Write(line) // fails if stdout is closed
 	}
 	return err == nil
 }
 
-// state says once what is watched, and what cannot be read.
+// printNotices prints the start-up summary and each warning once.
 func (s *watchReporter) printNotices(u watch.Update) {
 	once := func(key, format string, args ...any) {
-		if len(s.printed) > 1000 { // over days, files come and go
+		if len(s.printed) > 1000 { // bounds memory as files are rotated over days
 			clear(s.printed)
 		}
 		if !s.printed[key] {
@@ -301,7 +301,7 @@ func (s *watchReporter) printNotices(u watch.Update) {
 	}
 }
 
-// result is the exit code after the last update.
+// result prints the last update and returns the exit code as an error.
 func (s *watchReporter) result(u watch.Update) error {
 	s.show(u)
 	s.close()

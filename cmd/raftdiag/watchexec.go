@@ -11,12 +11,12 @@ import (
 	"github.com/raftdiag/raftdiag/internal/abort"
 )
 
-// A notifier runs the program of watch --exec for each alert, one at a time and in order.
-// A slow program does not hold up the watching.
+// A notifier runs the program of watch --exec for each alert, one at a time and in order. A slow program does not block
+// watch.
 type notifier struct {
 	program string
 	args    []string
-	limit   time.Duration // of one run
+	limit   time.Duration // timeout of one run
 	errOut  io.Writer     // gets the program's outputs, and its failures
 	waiting chan []byte
 	done    chan struct{}
@@ -24,7 +24,7 @@ type notifier struct {
 
 const (
 	notifierLimit   = time.Minute
-	maxQueuedAlerts = 16 // alerts
+	maxQueuedAlerts = 16
 )
 
 // startNotifier returns an error if there is no such program.
@@ -44,7 +44,7 @@ func startNotifier(program string, args []string, limit time.Duration, errOut io
 	return n, nil
 }
 
-// run gives the program one alert. An interrupt of watch does not end it: the last alert matters too.
+// run passes one alert to the program. Interrupting watch does not cancel it, so the last alert is still delivered.
 func (n *notifier) run(line []byte) {
 	ctx, cancel := context.WithTimeout(context.Background(), n.limit)
 	defer cancel()
@@ -59,7 +59,7 @@ func (n *notifier) run(line []byte) {
 	}
 }
 
-// send queues an alert. If too many wait, the oldest gives way.
+// send queues an alert. If the queue is full, it drops the oldest.
 func (n *notifier) send(line []byte) {
 	if len(n.waiting) == cap(n.waiting) {
 		select {
@@ -71,7 +71,7 @@ func (n *notifier) send(line []byte) {
 	n.waiting <- line
 }
 
-// finish waits until the program has had all alerts.
+// finish waits until all queued alerts are delivered.
 func (n *notifier) finish() {
 	close(n.waiting)
 	<-n.done

@@ -26,7 +26,7 @@ func TestNotifierKills(t *testing.T) {
 	}
 }
 
-// When the program does not keep up, the newest alerts are kept, and the loss is told.
+// If the program falls behind, the newest alerts are kept and the loss is reported.
 func TestNotifierDropsOldest(t *testing.T) {
 	var stderr strings.Builder
 	n := &notifier{errOut: &stderr, waiting: make(chan []byte, 2)}

@@ -9,7 +9,7 @@ import (
 	"github.com/raftdiag/raftdiag/internal/lab"
 )
 
-// Runs of the lab that once were graded otherwise stay right.
+// Lab runs that were once misdiagnosed stay correct.
 func TestLabRegressions(t *testing.T) {
 	none, _ := lab.DamageByName("none")
 	for _, run := range []struct {
