@@ -262,11 +262,14 @@ func (n *columnNode) describeMessage(e *raftdiag.Event, arrow string, peer raftd
 var signTopics = map[raftdiag.Sign]Topic{
 	raftdiag.QuorumLost: Elections, raftdiag.NoLeaderKnown: Elections, raftdiag.TransferFailed: Elections,
 	raftdiag.ContactLost: Replication, raftdiag.SendDropped: Replication, raftdiag.AppendSlow: Replication,
-	raftdiag.EntriesLost: Replication, raftdiag.LogRecovered: Replication, raftdiag.AppendRefused: Replication, raftdiag.LogConflict: Replication,
+	raftdiag.EntriesLost: Replication, raftdiag.LogRecovered: Replication,
+	raftdiag.AppendRefused: Replication, raftdiag.LogConflict: Replication,
 	raftdiag.SnapshotMade: Replication, raftdiag.SnapshotSent: Replication, raftdiag.SnapshotSendFailed: Replication,
 	raftdiag.SnapshotArrived: Replication, raftdiag.SnapshotApplied: Replication,
-	raftdiag.ApplySlow: Commits, raftdiag.ApplyBroken: Commits, raftdiag.ApplyBehind: Commits, raftdiag.CommitStuck: Commits, raftdiag.RequestFailed: Commits,
-	raftdiag.Died: Nodes, raftdiag.SelfRemoved: Nodes, raftdiag.MembershipRefused: Nodes, raftdiag.JoinFailed: Nodes, raftdiag.IDConflict: Nodes,
+	raftdiag.ApplySlow: Commits, raftdiag.ApplyBroken: Commits, raftdiag.ApplyBehind: Commits,
+	raftdiag.CommitStuck: Commits, raftdiag.RequestFailed: Commits,
+	raftdiag.Died: Nodes, raftdiag.SelfRemoved: Nodes, raftdiag.MembershipRefused: Nodes,
+	raftdiag.JoinFailed: Nodes, raftdiag.IDConflict: Nodes,
 }
 
 func sayingTopics(s *raftdiag.Saying) Topic {

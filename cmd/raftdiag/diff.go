@@ -107,7 +107,8 @@ diff exits with 0 if nothing differs, 1 if something does, 64 for a usage error 
 
 // compare reads both runs, one after the other, so that the logs of only one are
 // in memory.
-func compare(ctx context.Context, q query, good, bad string, minSlowdown time.Duration, stderr io.Writer, quiet bool) (*diff.Result, error) {
+func compare(ctx context.Context, q query, good, bad string, minSlowdown time.Duration,
+	stderr io.Writer, quiet bool) (*diff.Result, error) {
 	var runs [2]*diff.Run
 	for i, input := range []string{good, bad} {
 		m := newMeter(stderr, quiet)
@@ -124,7 +125,8 @@ func compare(ctx context.Context, q query, good, bad string, minSlowdown time.Du
 			warn(stderr, r.Inputs, r.Notes)
 		}
 		if r.Verdict == nil {
-			return nil, exitError{exitNoEvent, fmt.Errorf("%s: no Raft log lines found (hint: raftdiag analyze %[1]s shows why)", report.Safe(input))}
+			return nil, exitError{exitNoEvent, fmt.Errorf("%s: no Raft log lines found (hint: raftdiag analyze %[1]s shows why)",
+				report.Safe(input))}
 		}
 	}
 	return diff.Compare(runs[0], runs[1], minSlowdown), nil

@@ -154,7 +154,8 @@ func toStdout(outs []output, name string) bool {
 
 // writeAll writes every output and returns the first error. It continues after an error, so that one full disk does not lose
 // the other outputs. A broken pipe on stdout is not an error.
-func writeAll(outs []output, stdout io.Writer, styled report.Options, write func(format string, w io.Writer, o report.Options) error) error {
+func writeAll(outs []output, stdout io.Writer, styled report.Options,
+	write func(format string, w io.Writer, o report.Options) error) error {
 	plain := styled
 	plain.Color, plain.Links = false, nil
 	var first error

@@ -61,5 +61,6 @@ func systemNamed(name string, packs systems.Set) (raftdiag.System, error) {
 			return raftdiag.System(known), nil
 		}
 	}
-	return raftdiag.UnknownSystem, usagef("unknown system %q%s", name, cmp.Or(didYouMean(name, names), " (hint: raftdiag explain systems lists them)"))
+	return raftdiag.UnknownSystem, usagef("unknown system %q%s",
+		name, cmp.Or(didYouMean(name, names), " (hint: raftdiag explain systems lists them)"))
 }

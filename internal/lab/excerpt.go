@@ -14,7 +14,8 @@ func (r *Run) Excerpts() (list [][]byte) {
 	var looks []Style
 	for _, prefix := range []string{"bare", "tracing", "ansi", "lost", "thread", "json", "docker"} {
 		n := len(looks)
-		looks = append(looks, Style{Voice: "text", Prefix: prefix, Types: []string{"rs", "etcd", "number"}[n%3], Msg: n%2 > 0, Total: n%3 > 0, Under: n%2 == 0, Topics: n%2 > 0})
+		looks = append(looks, Style{Voice: "text", Prefix: prefix, Types: []string{"rs", "etcd", "number"}[n%3], Msg: n%2 > 0, Total: n%3 > 0,
+			Under: n%2 == 0, Topics: n%2 > 0})
 	}
 	for i, voice := range []string{"slog", "slogtext", "plain", "spaced", "shuffled"} {
 		looks = append(looks, Style{Voice: voice, Bare: i%2 > 0})

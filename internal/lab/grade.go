@@ -330,7 +330,8 @@ func (r *Run) mayViolate(violation string) bool {
 	case "hardstate-unpersisted":
 		return slices.Contains([]string{"term-regressed", "double-vote", "two-leaders", "committed-conflict"}, violation)
 	case "leader-unmatched", "log-regressed":
-		return slices.Contains([]string{"log-lost", "leader-unmatched", "log-regressed", "progress-broken", "applied-ahead", "commit-regressed"}, violation)
+		return slices.Contains([]string{"log-lost", "leader-unmatched", "log-regressed", "progress-broken", "applied-ahead",
+			"commit-regressed"}, violation)
 	case "rejected", "stale-answer", "log-corrupt":
 		return violation == "log-lost"
 	case "wrong-peer-address", "duplicate-id":

@@ -152,7 +152,8 @@ func (p *libraryPrinter) printEvent(w *NodeEvent) {
 			level := slog.LevelError + 4
 			p.print(w.Node, e.Kind, e.Time, level, e.Group, "raft", e.Text)
 		}
-		for _, t := range []string{"panic: " + e.Text, "", "goroutine 52 [running]:", "go.etcd.io/raft/v3.(*raft).Step(0xc0001f2000, {0x3, 0x1, 0x2})",
+		for _, t := range []string{"panic: " + e.Text, "", "goroutine 52 [running]:",
+			"go.etcd.io/raft/v3.(*raft).Step(0xc0001f2000, {0x3, 0x1, 0x2})",
 			"\t/go/pkg/mod/go.etcd.io/raft/v3@v3.6.0/raft.go:1262 +0xf45"} {
 			p.lines = append(p.lines, Line{Node: w.Node, Kind: e.Kind, Text: t})
 		}
@@ -179,7 +180,8 @@ func (p *libraryPrinter) printLeaderChange(w *NodeEvent) {
 }
 
 // print formats a message with the application's logger.
-func (p *libraryPrinter) print(node uint64, kind raftdiag.Kind, stamp raftdiag.Stamp, level slog.Level, group, logger, text string, fields ...field) {
+func (p *libraryPrinter) print(node uint64, kind raftdiag.Kind, stamp raftdiag.Stamp, level slog.Level, group, logger, text string,
+	fields ...field) {
 	at := stamp.Time().UTC()
 	panics := level > slog.LevelError
 	name := strings.ToLower(level.String())
@@ -206,7 +208,8 @@ func (p *libraryPrinter) print(node uint64, kind raftdiag.Kind, stamp raftdiag.S
 		if panics {
 			letter = "C"
 		}
-		s = fmt.Sprintf("%s %s | %s: %s", at.Format("2006-01-02 15:04:05.000000"), letter, map[string]string{"raft": "raft", "app": "server"}[logger], text)
+		s = fmt.Sprintf("%s %s | %s: %s", at.Format("2006-01-02 15:04:05.000000"), letter,
+			map[string]string{"raft": "raft", "app": "server"}[logger], text)
 	case "zap", "epoch":
 		ts := strconv.Quote(at.Format("2006-01-02T15:04:05.000Z"))
 		if p.style.form == "epoch" {
@@ -242,7 +245,8 @@ func (p *libraryPrinter) print(node uint64, kind raftdiag.Kind, stamp raftdiag.S
 	case "fabric":
 		p.seq++
 		label := map[string]string{"debug": "DEBU", "info": "INFO", "warn": "WARN", "error": "ERRO", "panic": "PANI"}[name]
-		s = fmt.Sprintf("%s UTC %04x %s [orderer.consensus.etcdraft] %s -> %s", at.Format("2006-01-02 15:04:05.000"), p.seq, label, map[string]string{"raft": "Step", "app": "run"}[logger], text)
+		s = fmt.Sprintf("%s UTC %04x %s [orderer.consensus.etcdraft] %s -> %s",
+			at.Format("2006-01-02 15:04:05.000"), p.seq, label, map[string]string{"raft": "Step", "app": "run"}[logger], text)
 		for _, f := range fields {
 			s += " " + f.key + "=" + logfmt(f.value)
 		}

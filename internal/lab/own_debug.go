@@ -84,7 +84,8 @@ func debugMessage(e *raftdiag.Event) string {
 		if e.Entries > 0 {
 			entry := ""
 			for i := range e.Entries {
-				entry += fmt.Sprintf("\n        LogEntry {\n            index: %d,\n            term: %d,\n        },", uint64(e.Index)+1+i, e.EntryTerm)
+				entry += fmt.Sprintf("\n        LogEntry {\n            index: %d,\n            term: %d,\n        },",
+					uint64(e.Index)+1+i, e.EntryTerm)
 			}
 			list = "[" + entry + "\n    ]"
 		}
@@ -92,7 +93,8 @@ func debugMessage(e *raftdiag.Event) string {
 			f("entries", list), f("leader_commit", e.Commit))
 	case raftdiag.MsgAppResp:
 		if e.Reject {
-			return record("AppendEntriesReply", f("term", e.Term), f("success", false), f("conflict_index", fmt.Sprintf("Some(\n        %d,\n    )", e.Hint)))
+			return record("AppendEntriesReply", f("term", e.Term), f("success", false),
+				f("conflict_index", fmt.Sprintf("Some(\n        %d,\n    )", e.Hint)))
 		}
 		return record("AppendEntriesReply", f("term", e.Term), f("success", true), f("match_index", e.Index))
 	case raftdiag.MsgHeartbeat:

@@ -17,7 +17,8 @@ func printRecord(p *ownPrinter, e *raftdiag.Event) {
 		if p.several() && e.Group != "" {
 			group = "[group=" + e.Group + "] "
 		}
-		p.line("%s [raft-worker] %-5s c.ferry.raft.%s - %s%s", e.Time.Time().UTC().Format("15:04:05.000"), level, class, group, fmt.Sprintf(format, args...))
+		p.line("%s [raft-worker] %-5s c.ferry.raft.%s - %s%s",
+			e.Time.Time().UTC().Format("15:04:05.000"), level, class, group, fmt.Sprintf(format, args...))
 	}
 	switch e.Kind {
 	case raftdiag.Booted:
@@ -31,7 +32,8 @@ func printRecord(p *ownPrinter, e *raftdiag.Event) {
 			if from == raftdiag.UnknownRole {
 				from = raftdiag.Follower
 			}
-			logf("INFO", "RoleKeeper", "Role changed from %s to %s in term %d", strings.ToUpper(from.String()), strings.ToUpper(e.Role.String()), e.Term)
+			logf("INFO", "RoleKeeper", "Role changed from %s to %s in term %d",
+				strings.ToUpper(from.String()), strings.ToUpper(e.Role.String()), e.Term)
 		}
 		if commit {
 			logf("DEBUG", "RoleKeeper", "Advanced commitIndex from %d to %d", was.Commit, e.Commit)
@@ -79,7 +81,8 @@ func isResponse(t raftdiag.MessageType) bool {
 
 func recordName(t raftdiag.MessageType) string {
 	return map[raftdiag.MessageType]string{
-		raftdiag.MsgVote: "VoteRequest", raftdiag.MsgVoteResp: "VoteResponse", raftdiag.MsgPreVote: "PreVoteRequest", raftdiag.MsgPreVoteResp: "PreVoteResponse",
+		raftdiag.MsgVote: "VoteRequest", raftdiag.MsgVoteResp: "VoteResponse",
+		raftdiag.MsgPreVote: "PreVoteRequest", raftdiag.MsgPreVoteResp: "PreVoteResponse",
 		raftdiag.MsgApp: "AppendEntriesRequest", raftdiag.MsgAppResp: "AppendEntriesResponse", raftdiag.MsgHeartbeat: "HeartbeatRequest",
 		raftdiag.MsgHeartbeatResp: "HeartbeatResponse", raftdiag.MsgSnap: "InstallSnapshotRequest", raftdiag.MsgProp: "ForwardRequest",
 	}[t]
@@ -93,7 +96,8 @@ func recordMessage(e *raftdiag.Event) string {
 	case raftdiag.MsgVoteResp, raftdiag.MsgPreVoteResp:
 		return fmt.Sprintf("%s[term=%d, voteGranted=%t]", name, e.Term, !e.Reject)
 	case raftdiag.MsgApp:
-		return fmt.Sprintf("%s[term=%d, leaderId=%d, prevLogIndex=%d, prevLogTerm=%d, entries=%d, leaderCommit=%d]", name, e.Term, e.From, e.Index, e.LogTerm, e.Entries, e.Commit)
+		return fmt.Sprintf("%s[term=%d, leaderId=%d, prevLogIndex=%d, prevLogTerm=%d, entries=%d, leaderCommit=%d]",
+			name, e.Term, e.From, e.Index, e.LogTerm, e.Entries, e.Commit)
 	case raftdiag.MsgAppResp:
 		if e.Reject {
 			return fmt.Sprintf("%s[term=%d, success=false, lastLogIndex=%d]", name, e.Term, e.Hint)

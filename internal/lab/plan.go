@@ -189,7 +189,8 @@ func (p *Plan) fault(rng *rand.Rand, at, election time.Duration) (string, error)
 	case "one-way-partition":
 		parts = append(parts, pick(rng, []string{"from=followers", "to=leader"}, []string{"from=leader", "to=followers"})...)
 	case "no-address":
-		parts = append(parts, pick(rng, []string{"on=all", "peer=all"}, []string{"on=leader", "peer=followers"}, []string{"on=followers", "peer=leader"})...)
+		parts = append(parts, pick(rng, []string{"on=all", "peer=all"}, []string{"on=leader", "peer=followers"},
+			[]string{"on=followers", "peer=leader"})...)
 	case "connection-refused":
 		parts = append(parts, pick(rng, "on=leader", "on=followers"))
 	case "step-error":
@@ -222,8 +223,10 @@ func minNodes(name string) int {
 // forbidsLearners reports whether learners would interfere with a case, such as one that changes the membership.
 func forbidsLearners(name string) bool {
 	switch name {
-	case "joint-change", "learner-promoted", "leader-flapping", "vain-campaign", "leader-restart", "late-addresses", "votes-lost", "leader-isolated", "member-removed", "snapshot-pending", "ghost-voters", "joint-half", "ghost-bootstrap", "one-node-groups", "empty-voters",
-		"leader-transfer", "transfer-in-progress", "not-a-voter", "wrong-quorum", "disruptive-node", "split-vote", "term-mismatch", "duplicate-id", "log-lost", "disk-wiped":
+	case "joint-change", "learner-promoted", "leader-flapping", "vain-campaign", "leader-restart", "late-addresses", "votes-lost",
+		"leader-isolated", "member-removed", "snapshot-pending", "ghost-voters", "joint-half", "ghost-bootstrap", "one-node-groups",
+		"empty-voters", "leader-transfer", "transfer-in-progress", "not-a-voter", "wrong-quorum", "disruptive-node", "split-vote",
+		"term-mismatch", "duplicate-id", "log-lost", "disk-wiped":
 		return true
 	}
 	return false
@@ -232,7 +235,8 @@ func forbidsLearners(name string) bool {
 // isPermanent reports whether a case must not heal, because it would then be a different case.
 func isPermanent(name string) bool {
 	switch name {
-	case "joint-change", "learner-promoted", "skewed-clock", "leader-transfer", "log-lost", "disk-wiped", "hardstate-unpersisted", "wrong-quorum", "log-corrupt", "quorum-lost", "snapshot-pending", "ghost-voters", "joint-half", "clock-step":
+	case "joint-change", "learner-promoted", "skewed-clock", "leader-transfer", "log-lost", "disk-wiped", "hardstate-unpersisted",
+		"wrong-quorum", "log-corrupt", "quorum-lost", "snapshot-pending", "ghost-voters", "joint-half", "clock-step":
 		return true
 	}
 	return false
@@ -271,7 +275,8 @@ func networkErrors(rng *rand.Rand) (refused, late string) {
 	case 0:
 		return "dial tcp %s: connect: connection refused", "context deadline exceeded"
 	case 1:
-		return `status: Unavailable, message: "error trying to connect: tcp connect error: Connection refused (os error 111)", source: %s`, `status: DeadlineExceeded, message: "Timeout expired"`
+		return `status: Unavailable, message: "error trying to connect: tcp connect error: Connection refused (os error 111)", source: %s`,
+			`status: DeadlineExceeded, message: "Timeout expired"`
 	case 2:
 		return "transport error: tcp connect error: %s: Connection refused (os error 111)", "operation timed out"
 	}

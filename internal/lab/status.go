@@ -42,7 +42,8 @@ func (r *Run) Status(at time.Time) string {
 	for _, id := range r.Config.IDs {
 		p := r.nodeState(id, now)
 		states[id] = p
-		fmt.Fprintf(&b, "$ date -u +%%FT%%TZ; curl -Sm2 %s/debug/vars | jq -c '.\"raft.status\"'\n%s\n", address(id), at.UTC().Format(time.RFC3339Nano))
+		fmt.Fprintf(&b, "$ date -u +%%FT%%TZ; curl -Sm2 %s/debug/vars | jq -c '.\"raft.status\"'\n%s\n",
+			address(id), at.UTC().Format(time.RFC3339Nano))
 		switch {
 		case !p.alive || p.state == nil:
 			fmt.Fprintf(&b, "curl: (7) Failed to connect to 10.0.0.%d port 2379 after 0 ms: Connection refused\n", 1+slices.Index(r.Config.IDs, id))
@@ -52,7 +53,8 @@ func (r *Run) Status(at time.Time) string {
 			fmt.Fprintf(&b, "%s\n", p.vars(id))
 		}
 	}
-	fmt.Fprintf(&b, "$ date -u +%%FT%%TZ; etcdctl --endpoints=%s endpoint status\n%s\n", strings.Join(endpoints, ","), at.UTC().Format(time.RFC3339Nano))
+	fmt.Fprintf(&b, "$ date -u +%%FT%%TZ; etcdctl --endpoints=%s endpoint status\n%s\n",
+		strings.Join(endpoints, ","), at.UTC().Format(time.RFC3339Nano))
 	table := ""
 	for _, id := range r.Config.IDs {
 		p := states[id]
@@ -64,7 +66,8 @@ func (r *Run) Status(at time.Time) string {
 		if e.Lead == 0 {
 			fault = "etcdserver: no leader"
 		}
-		table += fmt.Sprintf("%s, %s, 3.5.21, 104 MB, %t, false, %d, %d, %d, %s\n", address(id), hexID(id), uint64(e.Lead) == id, uint64(e.Term), uint64(e.Commit), uint64(e.Applied), fault)
+		table += fmt.Sprintf("%s, %s, 3.5.21, 104 MB, %t, false, %d, %d, %d, %s\n",
+			address(id), hexID(id), uint64(e.Lead) == id, uint64(e.Term), uint64(e.Commit), uint64(e.Applied), fault)
 	}
 	b.WriteString(table)
 	return b.String()
@@ -150,7 +153,8 @@ func (p *nodeState) vars(id uint64) []byte {
 		Applied  uint64         `json:"applied"`
 		Progress map[string]row `json:"progress"`
 		Transfer string         `json:"leadtransferee"`
-	}{hexID(id), uint64(e.Term), hexID(uint64(e.Vote)), uint64(e.Commit), hexID(uint64(e.Lead)), "State" + e.Role.String(), uint64(e.Commit), rows, "0"})
+	}{hexID(id), uint64(e.Term), hexID(uint64(e.Vote)), uint64(e.Commit), hexID(uint64(e.Lead)), "State" + e.Role.String(),
+		uint64(e.Commit), rows, "0"})
 	if err != nil {
 		panic(err) // it has only numbers and strings
 	}

@@ -83,7 +83,8 @@ func consulInfo(b *strings.Builder, s *moment, id uint64) {
 		leader = fmt.Sprintf("10.0.0.%d:8300", s.number(uint64(p.state.Lead)))
 	}
 	fmt.Fprintf(b, "consul:\n\tleader = %t\n\tleader_addr = %s\n", p.state.Role == raftdiag.Leader, leader)
-	fmt.Fprintf(b, "raft:\n\tapplied_index = %d\n\tcommit_index = %[1]d\n\tfsm_pending = %d\n\tlast_log_index = %d\n\tlatest_configuration = %v\n\tnum_peers = %d\n\tstate = %s\n\tterm = %d\n",
+	fmt.Fprintf(b, "raft:\n\tapplied_index = %d\n\tcommit_index = %[1]d\n\tfsm_pending = %d\n\tlast_log_index = %d\n"+
+		"\tlatest_configuration = %v\n\tnum_peers = %d\n\tstate = %s\n\tterm = %d\n",
 		p.state.Commit, p.state.Commit-p.state.Applied, p.last, voters, max(len(voters)-1, 0), p.role(), p.state.Term)
 }
 
@@ -105,8 +106,10 @@ func natsRaftz(b *strings.Builder, s *moment, id uint64) {
 	if p.state.Lead != 0 {
 		leader = fmt.Sprintf(`"leader":%q,`, name(uint64(p.state.Lead)))
 	}
-	fmt.Fprintf(b, `{"$SYS":{"_meta_":{"id":%q,"state":%q,"size":%d,"quorum_needed":%d,"committed":%d,"applied":%d,%s"term":%d,"pterm":%d,"pindex":%d,"peers":{%s}}}}`+"\n",
-		name(id), strings.ToUpper(p.role()), len(peers)+1, (len(peers)+1)/2+1, p.state.Commit, p.state.Applied, leader, p.state.Term, p.lastTerm, p.last, strings.Join(peers, ","))
+	fmt.Fprintf(b, `{"$SYS":{"_meta_":{"id":%q,"state":%q,"size":%d,"quorum_needed":%d,"committed":%d,"applied":%d,%s"term":%d,`+
+		`"pterm":%d,"pindex":%d,"peers":{%s}}}}`+"\n",
+		name(id), strings.ToUpper(p.role()), len(peers)+1, (len(peers)+1)/2+1, p.state.Commit, p.state.Applied, leader, p.state.Term,
+		p.lastTerm, p.last, strings.Join(peers, ","))
 }
 
 func ovnStatus(b *strings.Builder, s *moment, id uint64) {
@@ -119,9 +122,12 @@ func ovnStatus(b *strings.Builder, s *moment, id uint64) {
 		leader = name(lead)
 	}
 	last := max(p.last, p.state.Commit)
-	fmt.Fprintf(b, "Name: OVN_Northbound\nCluster ID: c1d0 (c1d00000-0000-4000-8000-000000000000)\nServer ID: %s (%[1]s0000-0000-4000-8000-000000000000)\nAddress: tcp:node%d:6643\nStatus: cluster member\nRole: %s\nTerm: %d\nLeader: %s\n\n",
+	fmt.Fprintf(b, "Name: OVN_Northbound\nCluster ID: c1d0 (c1d00000-0000-4000-8000-000000000000)\n"+
+		"Server ID: %s (%[1]s0000-0000-4000-8000-000000000000)\nAddress: tcp:node%d:6643\nStatus: cluster member\nRole: %s\nTerm: %d\n"+
+		"Leader: %s\n\n",
 		name(id), s.number(id), strings.ToLower(p.role()), p.state.Term, leader)
-	fmt.Fprintf(b, "Election timer: 1000\nLog: [2, %d]\nEntries not yet committed: %d\nEntries not yet applied: %d\nServers:\n", last+1, last-p.state.Commit, last-p.state.Applied)
+	fmt.Fprintf(b, "Election timer: 1000\nLog: [2, %d]\nEntries not yet committed: %d\nEntries not yet applied: %d\nServers:\n",
+		last+1, last-p.state.Commit, last-p.state.Applied)
 	for _, peer := range s.votersOf(id) {
 		fmt.Fprintf(b, "    %s (%[1]s at tcp:node%d:6643)", name(peer), s.number(peer))
 		if peer == id {
@@ -138,7 +144,8 @@ func ovnStatus(b *strings.Builder, s *moment, id uint64) {
 }
 
 func rabbitStatus(b *strings.Builder, s *moment, id uint64) {
-	fmt.Fprintf(b, "Status of quorum queue orders on node rabbit@node%d ...\n┌──┬──┬──┬──┬──┬──┐\n│ Node Name │ Raft State │ Last Log Index │ Last Applied │ Commit Index │ Term │\n", s.number(id))
+	fmt.Fprintf(b, "Status of quorum queue orders on node rabbit@node%d ...\n┌──┬──┬──┬──┬──┬──┐\n"+
+		"│ Node Name │ Raft State │ Last Log Index │ Last Applied │ Commit Index │ Term │\n", s.number(id))
 	newest := id // the rows come from the queue's metadata, which all nodes share, and not from this replica's log
 	for _, n := range s.ids {
 		if p := s.nodes[n]; p != nil && p.state.Commit > s.nodes[newest].state.Commit {
@@ -147,7 +154,8 @@ func rabbitStatus(b *strings.Builder, s *moment, id uint64) {
 	}
 	for _, peer := range s.votersOf(newest) {
 		if p := s.nodes[peer]; p != nil {
-			fmt.Fprintf(b, "│ rabbit@node%d │ %s │ %d │ %d │ %d │ %d │\n", s.number(peer), strings.ToLower(p.role()), p.last, p.state.Applied, p.state.Commit, p.state.Term)
+			fmt.Fprintf(b, "│ rabbit@node%d │ %s │ %d │ %d │ %d │ %d │\n",
+				s.number(peer), strings.ToLower(p.role()), p.last, p.state.Applied, p.state.Commit, p.state.Term)
 		} else {
 			fmt.Fprintf(b, "│ rabbit@node%d │ {nodedown,'rabbit@node%[1]d'} │ │ │ │ │\n", s.number(peer))
 		}
@@ -161,11 +169,13 @@ func kafkaReplication(b *strings.Builder, s *moment, id uint64) {
 	if p.state.Role != raftdiag.Leader {
 		return
 	}
-	fmt.Fprintf(b, "NodeId\tLogEndOffset\tLag\tLastFetchTimestamp\tLastCaughtUpTimestamp\tStatus\n%d\t%d\t0\t%d\t%[3]d\tLeader\n", s.number(id), p.last+1, s.now/1e6)
+	fmt.Fprintf(b, "NodeId\tLogEndOffset\tLag\tLastFetchTimestamp\tLastCaughtUpTimestamp\tStatus\n%d\t%d\t0\t%d\t%[3]d\tLeader\n",
+		s.number(id), p.last+1, s.now/1e6)
 	for _, peer := range slices.Sorted(maps.Keys(p.rows)) {
 		if match := p.rows[peer].Match; peer != id && slices.Contains(s.votersOf(id), peer) {
 			fmt.Fprintf(b, "%d\t%d\t%d\t%d\t%[4]d\tFollower\n", s.number(peer), match+1, p.last-min(match, p.last), p.heard[peer]/1e6)
 		}
 	}
-	fmt.Fprintf(b, "$ kafka-metadata-quorum.sh describe --status\nLeaderId: %d\nLeaderEpoch: %d\nHighWatermark: %d\n", s.number(id), p.state.Term, p.state.Commit+1)
+	fmt.Fprintf(b, "$ kafka-metadata-quorum.sh describe --status\nLeaderId: %d\nLeaderEpoch: %d\nHighWatermark: %d\n",
+		s.number(id), p.state.Term, p.state.Commit+1)
 }

@@ -207,7 +207,8 @@ var (
 	rustType  = map[string]raftdiag.MessageType{
 		"MsgPropose": raftdiag.MsgProp, "MsgAppend": raftdiag.MsgApp, "MsgAppendResponse": raftdiag.MsgAppResp,
 		"MsgRequestVote": raftdiag.MsgVote, "MsgRequestVoteResponse": raftdiag.MsgVoteResp, "MsgSnapshot": raftdiag.MsgSnap,
-		"MsgHeartbeatResponse": raftdiag.MsgHeartbeatResp, "MsgRequestPreVote": raftdiag.MsgPreVote, "MsgRequestPreVoteResponse": raftdiag.MsgPreVoteResp,
+		"MsgHeartbeatResponse": raftdiag.MsgHeartbeatResp, "MsgRequestPreVote": raftdiag.MsgPreVote,
+		"MsgRequestPreVoteResponse": raftdiag.MsgPreVoteResp,
 	}
 )
 
@@ -287,7 +288,8 @@ func (l *Style) wrap(node uint64, when raftdiag.Stamp, level, target, text strin
 	if l.Prefix == "lost" {
 		esc = ""
 	}
-	return fmt.Sprintf("%[1]s[2m%[2]s%[1]s[0m %[1]s[%[3]dm%5[4]s%[1]s[0m %[1]s[2m%[5]s%[1]s[0m%[1]s[2m:%[1]s[0m %[6]s", esc, stamp, colour, level, target, text)
+	return fmt.Sprintf("%[1]s[2m%[2]s%[1]s[0m %[1]s[%[3]dm%5[4]s%[1]s[0m %[1]s[2m%[5]s%[1]s[0m%[1]s[2m:%[1]s[0m %[6]s",
+		esc, stamp, colour, level, target, text)
 }
 
 // A File is one log.

@@ -34,7 +34,8 @@ func drawThin(rng *rand.Rand) thin {
 		errorsOnly:  rng.IntN(10) == 0,
 	}
 	if rng.IntN(4) == 0 {
-		t.omittedKinds = pick(rng, []string{"progress"}, []string{"sent"}, []string{"received"}, []string{"state"}, []string{"log"}, []string{"committed", "entry"})
+		t.omittedKinds = pick(rng, []string{"progress"}, []string{"sent"}, []string{"received"}, []string{"state"}, []string{"log"},
+			[]string{"committed", "entry"})
 	}
 	if rng.IntN(4) == 0 {
 		t.omittedFields = pick(rng, raftdiag.HasLogTerm, raftdiag.HasCommit, raftdiag.HasLogTerm|raftdiag.HasCommit)

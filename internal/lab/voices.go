@@ -16,8 +16,10 @@ import (
 // its voice.
 func VoiceDamages() []Damage {
 	return []Damage{
-		{Name: cluster.Transport.String(), Doc: "each message where it is sent and received, and the errors there; no Ready loop and no progress", IsLossy: true, voice: (*Run).printTransport},
-		{Name: cluster.Mixed.String(), Doc: "the Ready loop with the lines of the library's logger, start lines included", voice: (*Run).printMixed},
+		{Name: cluster.Transport.String(), IsLossy: true, voice: (*Run).printTransport,
+			Doc: "each message where it is sent and received, and the errors there; no Ready loop and no progress"},
+		{Name: cluster.Mixed.String(), Doc: "the Ready loop with the lines of the library's logger, start lines included",
+			voice: (*Run).printMixed},
 	}
 }
 
@@ -84,8 +86,10 @@ var rustLines = []struct {
 	etcd *regexp.Regexp
 	rust string
 }{
-	{regexp.MustCompile(`^newRaft (?P<ids>\w+) \[peers: \[(?P<ids>[\w,]*)\], term: (\d+), commit: (\d+), applied: (\d+), lastindex: (\d+), lastterm: (\d+)\]`),
-		"newRaft, raft_id: %[1]s, peers: Configuration { incoming: Configuration { voters: {%[2]s} }, outgoing: Configuration { voters: {} } }, last term: %[7]s, last index: %[6]s, applied: %[5]s, commit: %[4]s, term: %[3]s"},
+	{regexp.MustCompile(`^newRaft (?P<ids>\w+) \[peers: \[(?P<ids>[\w,]*)\], term: (\d+), commit: (\d+), applied: (\d+), ` +
+		`lastindex: (\d+), lastterm: (\d+)\]`),
+		"newRaft, raft_id: %[1]s, peers: Configuration { incoming: Configuration { voters: {%[2]s} }, " +
+			"outgoing: Configuration { voters: {} } }, last term: %[7]s, last index: %[6]s, applied: %[5]s, commit: %[4]s, term: %[3]s"},
 	{regexp.MustCompile(`^(?P<ids>\w+) became ([\w-]+) at term (\d+)`),
 		"became %[2]s at term %[3]s, raft_id: %[1]s, term: %[3]s"},
 	{regexp.MustCompile(`^(?P<ids>\w+) is starting a new election at term (\d+)`),
