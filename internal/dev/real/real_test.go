@@ -2,6 +2,8 @@ package main
 
 import (
 	"context"
+	"fmt"
+	"maps"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -37,40 +39,86 @@ func builtProgram(t *testing.T) string {
 	return binary
 }
 
-// gradeAll prints the table of the recordings below dir, and fails if one that
-// is not known for it is judged plainly wrong.
-func gradeAll(t *testing.T, dir string, known map[string]bool) {
+// gradeAll grades the recordings below dir, and prints the table under -v. It fails the test if a report is missing, confirms
+// something false or raises a false alarm.
+func gradeAll(t *testing.T, dir string) []result {
 	t.Helper()
 	results, err := checkAll(t.Context(), builtProgram(t), []string{dir}, false)
 	if err != nil {
 		t.Fatal(err)
 	}
-	var table strings.Builder
-	print(&table, results, false)
-	t.Log("\n" + table.String())
+	if testing.Verbose() {
+		print(t.Output(), results, false)
+	}
 	for _, r := range results {
-		switch wrong := r.grade >= confirmed; {
-		case wrong && !known[r.name]:
+		if r.grade >= confirmed {
 			t.Errorf("%s: %v: %s", r.name, r.grade, r.why)
-		case !wrong && known[r.name]:
-			t.Logf("%s is %v now: take it out of known-wrong.txt", r.name, r.grade)
 		}
 	}
+	return results
 }
 
-// TestFixtures grades the recordings that the repository keeps. Those that are
-// still judged wrong are listed beside them; none may join.
+// TestFixtures grades the episodes and the answer of every checked-in recording. The false answers must be exactly
+// those in known-wrong.txt.
 func TestFixtures(t *testing.T) {
 	const dir = "../../../fixtures/real"
-	data, err := os.ReadFile(filepath.Join(dir, "known-wrong.txt"))
+	list, err := os.ReadFile(filepath.Join(dir, "known-wrong.txt"))
 	if err != nil {
 		t.Fatal(err)
 	}
-	known := map[string]bool{}
-	for _, name := range strings.Fields(string(data)) {
-		known[name] = true
+	for _, problem := range compareWithKnownWrong(gradeAll(t, dir), string(list)) {
+		t.Error(problem)
 	}
-	gradeAll(t, dir, known)
+}
+
+// compareWithKnownWrong returns the differences between the false answers in results and list, whose lines are
+// "RECORDING: reason" or comments.
+func compareWithKnownWrong(results []result, list string) (problems []string) {
+	wrong := map[string]result{}
+	for _, r := range results {
+		if gradeAnswer(r.truth, r.report.Answer) == answerFalse {
+			wrong[r.name] = r
+		}
+	}
+	for line := range strings.Lines(list) {
+		if line = strings.TrimSpace(line); line == "" || line[0] == '#' {
+			continue
+		}
+		name, reason, _ := strings.Cut(line, ":")
+		if _, ok := wrong[name]; !ok {
+			problems = append(problems, name+": stale entry; remove it from known-wrong.txt")
+		} else if reason == "" {
+			problems = append(problems, name+": no reason in known-wrong.txt")
+		}
+		delete(wrong, name)
+	}
+	for _, name := range slices.Sorted(maps.Keys(wrong)) {
+		a := wrong[name].report.Answer
+		problems = append(problems, fmt.Sprintf("%s: false answer, not in known-wrong.txt: %s, %s (true cause: %s): %s",
+			name, a.State, orDash(a.Cause), orDash(wrong[name].truth.Cause), a.Headline))
+	}
+	return problems
+}
+
+func TestCompareWithKnownWrong(t *testing.T) {
+	truth := &Truth{Cause: "node-down"}
+	results := []result{
+		{name: "right", truth: truth, report: &reportJSON{Answer: &answer{State: "impaired", Cause: "node-down"}}},
+		{name: "wrong", truth: truth, report: &reportJSON{Answer: &answer{State: "fine"}}},
+	}
+	if got := compareWithKnownWrong(results, "# comment\n\nwrong: reason\n"); got != nil {
+		t.Errorf("an exact list has problems: %q", got)
+	}
+	for list, want := range map[string]string{
+		"":                               "wrong: false answer",
+		"wrong":                          "wrong: no reason",
+		"wrong: reason\nright: reason":   "right: stale entry",
+		"wrong: reason\ndeleted: reason": "deleted: stale entry",
+	} {
+		if got := compareWithKnownWrong(results, list); len(got) != 1 || !strings.HasPrefix(got[0], want) {
+			t.Errorf("list %q: got %q, want %q", list, got, want)
+		}
+	}
 }
 
 // The recordings with age are fine, or name the fault near their end, whatever came before.
@@ -140,7 +188,7 @@ func TestReal(t *testing.T) {
 			})
 		}
 	})
-	gradeAll(t, out, nil)
+	gradeAll(t, out)
 }
 
 // TestScenarios holds the list together: names are used once, and what is
