@@ -138,9 +138,9 @@ func judge(t *Truth, r *reportJSON) (res result) {
 		case verdict != "healthy" && verdict != "degraded":
 			res.grade, res.why = falseAlarm, "the verdict is "+verdict
 		case len(untrue) > 0:
-			res.grade, res.why = falseAlarm, "it names "+strings.Join(untrue, ", ")
+			res.grade, res.why = falseAlarm, "it reports "+strings.Join(untrue, ", ")
 		case verdict == "degraded" && len(res.causes) == 0:
-			res.grade, res.why = falseAlarm, "it says degraded and not why"
+			res.grade, res.why = falseAlarm, "degraded without a cause"
 		}
 		return res
 	}
@@ -204,8 +204,8 @@ func (t *Truth) isNode(file, n string) bool {
 func runCheck(ctx context.Context, args []string) error {
 	flags := flag.NewFlagSet("check", flag.ContinueOnError)
 	binary := flags.String("raftdiag", "raftdiag", "the raftdiag `program`")
-	verbose := flags.Bool("v", false, "say what was found in each")
-	status := flags.Bool("status", false, "give the status outputs too that were taken while the fault lasted")
+	verbose := flags.Bool("v", false, "list the causes found in each recording")
+	status := flags.Bool("status", false, "also pass the status outputs captured during the fault")
 	strict := flags.Bool("strict", false, "fail on wrong confirmed verdicts, false alarms and missing reports")
 	if err := flags.Parse(args); err != nil {
 		return err
@@ -304,7 +304,7 @@ func analyze(ctx context.Context, binary, dir string, status bool) (*reportJSON,
 // print writes the table, and answers how many recordings are plainly wrong.
 func print(w io.Writer, results []result, verbose bool) (bad int) {
 	table := tabwriter.NewWriter(w, 0, 8, 2, ' ', 0)
-	fmt.Fprintln(table, "recording\ttrue cause\timpact\tverdict\tpoints\tcauses\tnodes\tgrade\tanswer\tits grade")
+	fmt.Fprintln(table, "recording\ttrue cause\timpact\tverdict\tpoints\tcauses\tnodes\tgrade\tanswer\tanswer grade")
 	faults, healthy := map[grade]int{}, map[grade]int{}
 	answers := map[answerGrade]int{}
 	nFaults, nHealthy, nodes, exact := 0, 0, 0, 0
@@ -353,9 +353,9 @@ func print(w io.Writer, results []result, verbose bool) (bad int) {
 		}
 		return fmt.Sprintf("%d of %d (%.0f %%)", n, of, 100*float64(n)/float64(of))
 	}
-	fmt.Fprintf(w, "\nfaults:  right at rank 1 %s, by the very name %d; within three %s, of these the culprits named %d\n", percent(faults[right], nFaults), exact, percent(faults[right]+faults[within3], nFaults), nodes)
+	fmt.Fprintf(w, "\nfaults:  right at rank 1 %s, exact name %d; in the top three %s, of these with a faulty node identified %d\n", percent(faults[right], nFaults), exact, percent(faults[right]+faults[within3], nFaults), nodes)
 	fmt.Fprintf(w, "         unknown %d, another cause %d, wrong confirmed %d, no report %d\n", faults[silent], faults[other], faults[confirmed], faults[failed])
-	fmt.Fprintf(w, "healthy: quiet %s, false alarms %d, no report %d\n", percent(healthy[right], nHealthy), healthy[falseAlarm], healthy[failed])
+	fmt.Fprintf(w, "healthy: no alarm %s, false alarms %d, no report %d\n", percent(healthy[right], nHealthy), healthy[falseAlarm], healthy[failed])
 	fmt.Fprintf(w, "answers: right %s, near %d, open %d, false %d\n",
 		percent(answers[answerRight], len(results)), answers[answerNear], answers[answerOpen], answers[answerFalse])
 	for _, r := range results {

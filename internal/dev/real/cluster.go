@@ -277,7 +277,7 @@ func newCluster(system System, o Options) (*Cluster, error) {
 	case "ns":
 		c.Net, err = newRouter(o.Nodes + 1)
 	default:
-		err = fmt.Errorf("no network %q", o.Net)
+		err = fmt.Errorf("unknown network %q", o.Net)
 	}
 	if err != nil {
 		c.Net = nil

@@ -64,7 +64,7 @@ func runCollect(ctx context.Context, args []string) error {
 		names = []string{"etcd-3.6", "etcd-debian", "consul", "vault", "nomad"}
 	}
 	if *raftdiag == "" || slices.ContainsFunc(names, func(name string) bool { return newProduct(name) == nil }) {
-		return errors.New("collect wants -raftdiag, and products such as etcd-3.6 or consul")
+		return errors.New("collect needs -raftdiag, and products such as etcd-3.6 or consul")
 	}
 	if os.Getenv(isolatedVariable) == "" {
 		for _, name := range names {

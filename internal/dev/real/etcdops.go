@@ -25,7 +25,7 @@ func (e *etcd) memberID(r *Run, i int) (string, error) {
 			return m.ID, nil
 		}
 	}
-	return "", fmt.Errorf("%s is no member", r.Nodes[i].Name)
+	return "", fmt.Errorf("%s is not a member", r.Nodes[i].Name)
 }
 
 // updatePeer tells the cluster that node i is at url.

@@ -78,9 +78,9 @@ func sourceDir(ctx context.Context) (string, error) {
 	}
 	info, _ := debug.ReadBuildInfo()
 	if info == nil {
-		return "", fmt.Errorf("the source of %s is not here (hint: set RAFTDIAG_REAL_SOURCE)", self)
+		return "", fmt.Errorf("cannot find the source of %s (hint: set RAFTDIAG_REAL_SOURCE)", self)
 	}
-	return "", fmt.Errorf("the source of %s is not here (hint: start in its directory, or set RAFTDIAG_REAL_SOURCE)", info.Main.Path)
+	return "", fmt.Errorf("cannot find the source of %s (hint: start in its directory, or set RAFTDIAG_REAL_SOURCE)", info.Main.Path)
 }
 
 func (h *hraft) Prepare(*Cluster) error { return nil }

@@ -115,7 +115,7 @@ func runIndex(args []string) error {
 		return err
 	}
 	if flags.NArg() != 1 {
-		return fmt.Errorf("index wants one directory")
+		return fmt.Errorf("index needs one directory")
 	}
 	list, err := readRecordings(flags.Arg(0))
 	if err != nil {
@@ -147,7 +147,7 @@ func runIndex(args []string) error {
 	}
 	for _, r := range list {
 		t := r.truth
-		fmt.Fprintf(&out, "\n## %s\n\n%s. Culprits %v, leader at the start %s. %s\n", r.name, orDash(t.Cause), t.Nodes, orDash(t.Leader), t.Notes)
+		fmt.Fprintf(&out, "\n## %s\n\n%s. Faulty nodes %v, leader at the start %s. %s\n", r.name, orDash(t.Cause), t.Nodes, orDash(t.Leader), t.Notes)
 		for _, log := range r.logs {
 			data, err := os.ReadFile(log)
 			if err != nil {
@@ -178,11 +178,11 @@ func runIndex(args []string) error {
 				fmt.Fprintf(&out, "\n%s: silent since the fault\n", filepath.Base(log))
 				continue
 			}
-			fmt.Fprintf(&out, "\n%s: %d kinds of line that healthy runs have too, and\n\n", filepath.Base(log), len(inHealthy))
+			fmt.Fprintf(&out, "\n%s: %d line patterns shared with healthy runs, and these others:\n\n", filepath.Base(log), len(inHealthy))
 			slices.SortStableFunc(order, func(a, b *told) int { return int(a.after - b.after) })
 			for k, o := range order {
 				if k == 14 {
-					fmt.Fprintf(&out, "* ... %d kinds more\n", len(order)-k)
+					fmt.Fprintf(&out, "* ... %d more patterns\n", len(order)-k)
 					break
 				}
 				fmt.Fprintf(&out, "* +%.1f s, %d times: `%s`\n", o.after.Seconds(), o.count, strings.ReplaceAll(o.text, "`", "'"))

@@ -33,7 +33,7 @@ const usage = `usage: real list [PATTERN...]
        real index DIR
        real pack -o DIR RECORDING...
 
-A pattern is like etcd-3.6.16/leader-*.`
+Example pattern: etcd-3.6.16/leader-*`
 
 func run(ctx context.Context, args []string) error {
 	if len(args) == 0 {
@@ -61,7 +61,7 @@ func run(ctx context.Context, args []string) error {
 	case "index":
 		return runIndex(args)
 	default:
-		return fmt.Errorf("no command %q\n%s", command, usage)
+		return fmt.Errorf("unknown command %q\n%s", command, usage)
 	}
 }
 
@@ -85,7 +85,7 @@ func match(patterns []string) ([]*Scenario, error) {
 		}
 	}
 	if len(list) == 0 {
-		return nil, fmt.Errorf("nothing fits %q (hint: real list)", patterns)
+		return nil, fmt.Errorf("no scenario matches %q (hint: real list)", patterns)
 	}
 	return list, nil
 }
@@ -94,7 +94,7 @@ func runRecord(ctx context.Context, args []string) error {
 	flags := flag.NewFlagSet("record", flag.ContinueOnError)
 	out := flags.String("o", "recordings", "`directory` for the recordings")
 	jobs := flags.Int("j", 2, "clusters at a time")
-	skip := flags.Bool("skip", false, "leave what is there")
+	skip := flags.Bool("skip", false, "skip scenarios that are already recorded")
 	if err := flags.Parse(args); err != nil {
 		return err
 	}

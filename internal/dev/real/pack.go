@@ -16,12 +16,12 @@ import (
 func runPack(args []string) error {
 	flags := flag.NewFlagSet("pack", flag.ContinueOnError)
 	out := flags.String("o", "", "`directory` to write to")
-	limit := flags.Int("max", 60<<10, "bytes that one may have, packed")
+	limit := flags.Int("max", 60<<10, "maximum compressed size of a recording, in bytes")
 	if err := flags.Parse(args); err != nil {
 		return err
 	}
 	if *out == "" || flags.NArg() == 0 {
-		return fmt.Errorf("pack wants -o and recordings")
+		return fmt.Errorf("pack needs -o and recordings")
 	}
 	for _, dir := range flags.Args() {
 		list, err := readRecordings(dir)

@@ -120,7 +120,7 @@ func systemOf(s *Scenario) (System, error) {
 	case "rabbitmq":
 		return &rabbitmq{server{program: "rabbitmq-server"}}, nil
 	}
-	return nil, fmt.Errorf("no system %q", s.System)
+	return nil, fmt.Errorf("unknown system %q", s.System)
 }
 
 // record runs a scenario and writes its directory below out.
@@ -216,7 +216,7 @@ func record(ctx context.Context, s *Scenario, out string) (*Truth, error) {
 		for i := range c.Nodes {
 			c.stop(i)
 		}
-		s.Notes = strings.TrimSpace(s.Notes + " The logs end with an orderly stop of one node after the other.")
+		s.Notes = strings.TrimSpace(s.Notes + " The logs end with a clean shutdown of each node in turn.")
 	}
 	for _, i := range r.Culprits {
 		t.Nodes = append(t.Nodes, fileOf(i))

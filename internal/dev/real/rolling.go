@@ -13,14 +13,14 @@ import (
 // after each round about all logs so far. Every answer must be fine.
 func runRolling(ctx context.Context, args []string) error {
 	flags := flag.NewFlagSet("rolling", flag.ContinueOnError)
-	raftdiag := flags.String("raftdiag", "", "the `program` that is asked")
+	raftdiag := flags.String("raftdiag", "", "the raftdiag `program`")
 	dir := flags.String("o", "rolling", "`directory` for the logs after each round")
 	rounds := flags.Int("n", 20, "rolling restarts")
 	if err := flags.Parse(args); err != nil {
 		return err
 	}
 	if *raftdiag == "" || *rounds < 1 || flags.NArg() > 0 {
-		return errors.New("rolling wants -raftdiag, -n of at least 1, and no argument")
+		return errors.New("rolling needs -raftdiag, -n of at least 1, and no argument")
 	}
 	p := newProduct("etcd-3.6")
 	if os.Getenv(isolatedVariable) == "" {
@@ -56,8 +56,8 @@ func runRolling(ctx context.Context, args []string) error {
 			quiet++
 		}
 	}
-	if fmt.Printf("%d of %d rolling restarts are quiet.\n", quiet, *rounds); quiet < *rounds {
-		return fmt.Errorf("raftdiag finds a fault in routine (hint: the logs are in %s)", *dir)
+	if fmt.Printf("%d of %d rolling restarts were reported OK.\n", quiet, *rounds); quiet < *rounds {
+		return fmt.Errorf("raftdiag did not report every rolling restart as OK (hint: the logs are in %s)", *dir)
 	}
 	return nil
 }

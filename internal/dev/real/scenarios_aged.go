@@ -38,7 +38,7 @@ func agedScenarios() (list []*Scenario) {
 		for _, s := range []Scenario{{Fault: "healthy", Healthy: true}, a.fault} {
 			s.System, s.Version, s.Variant, s.Routine = a.system, a.version, "aged", a.routine
 			s.Options, s.Warm, s.Hold = Options{Net: "ns", Rate: 0.5}, calm, 40*sec
-			s.Notes = "First come " + a.notes + ", with calm between them. The logs are rotated by size."
+			s.Notes = "The run begins with " + a.notes + ", separated by quiet periods. The logs are rotated by size."
 			list = append(list, &s)
 		}
 	}

@@ -53,7 +53,7 @@ func etcdScenarios(version string) (list []*Scenario) {
 	add(&Scenario{Fault: "follower-killed", Variant: "healed", Cause: "node-down", Also: []string{"node-restart"}, Options: Options{Names: "srv-%d", Rate: 10}, Hold: 12 * sec,
 		Break: each(follower2, kill), Heal: again(start), Graceful: true})
 	add(&Scenario{Fault: "follower-stopped", Cause: "node-down", Options: Options{Names: "s%d"}, Hold: 20 * sec,
-		Break: each(follower, stop), Notes: "An orderly stop (SIGTERM), and no start."})
+		Break: each(follower, stop), Notes: "A clean shutdown (SIGTERM) without a restart."})
 	add(&Scenario{Fault: "leader-killed", Variant: "for-good", Cause: "node-down", Options: Options{Heartbeat: 200 * ms, Election: 2 * sec}, Hold: 20 * sec,
 		Break: each(leader, kill)})
 	add(&Scenario{Fault: "two-killed", Variant: "healed", Cause: "node-down", Also: []string{"dead-voters", "quorum-lost", "node-restart"}, Options: Options{Names: "etcd-%d"}, Hold: 12 * sec,
@@ -84,7 +84,7 @@ func etcdScenarios(version string) (list []*Scenario) {
 			}
 			return again(pause)(r)
 		}, 2500*ms, again(unpause), 4*sec), Heal: steps(endLoops, again(unpause)),
-		Notes: "Whoever leads is stopped for two seconds and a half, again and again; the last one is named."})
+		Notes: "The current leader is repeatedly paused for 2.5 s; the last one is listed as faulty."})
 	add(&Scenario{Fault: "two-paused", Cause: "process-paused", Also: []string{"quorum-lost"}, Hold: 12 * sec,
 		Break: each(bothOthers, pause), Heal: again(unpause)})
 
@@ -113,9 +113,9 @@ func etcdScenarios(version string) (list []*Scenario) {
 	add(&Scenario{Fault: "one-way-to-leader", Variant: "proxy", Cause: "one-way-partition", Also: oneWay, Options: Options{Net: "proxy"}, Hold: 15 * sec,
 		Break: each(leader, toNode(dropped)), Heal: again(toNode(Policy{}))})
 	add(&Scenario{Fault: "one-way-to-follower", Cause: "one-way-partition", Also: oneWay, Options: Options{Net: "ns", Names: "etcd%d"}, Hold: 18 * sec,
-		Break: each(follower, toNode(dropped)), Heal: again(toNode(Policy{})), Notes: "One follower hears nobody and can send."})
+		Break: each(follower, toNode(dropped)), Heal: again(toNode(Policy{})), Notes: "One follower can send but not receive."})
 	add(&Scenario{Fault: "one-way-from-follower", Cause: "one-way-partition", Also: oneWay, Options: Options{Net: "ns"}, Hold: 18 * sec,
-		Break: each(follower2, fromNode(dropped)), Heal: again(fromNode(Policy{})), Notes: "One follower hears all and cannot send."})
+		Break: each(follower2, fromNode(dropped)), Heal: again(fromNode(Policy{})), Notes: "One follower can receive but not send."})
 	add(&Scenario{Fault: "slow-network", Cause: "slow-network", Also: []string{"election-storm"}, Options: Options{Net: "ns", Names: "infra%d"}, Hold: 20 * sec,
 		Break: whole(Policy{Delay: 700 * ms, Jitter: 300 * ms}), Heal: whole(Policy{})})
 	add(&Scenario{Fault: "slow-network", Variant: "leader", Cause: "slow-network", Also: []string{"election-storm"}, Options: Options{Net: "proxy", Heartbeat: 50 * ms, Election: 500 * ms}, Hold: 20 * sec,
@@ -149,7 +149,7 @@ func etcdScenarios(version string) (list []*Scenario) {
 				r.Nodes[i].Listen = a
 			}
 			return nil
-		}, Notes: "From the start, two of three listen elsewhere than they and the others say."})
+		}, Notes: "From the start, two of three do not listen on their advertised address."})
 	add(&Scenario{Fault: "cluster-id-mismatch", Cause: "cluster-id-mismatch", Options: Options{Names: "etcd-%d"}, Warm: 2 * sec, Hold: 30 * sec,
 		Before: func(r *Run) error {
 			r.blame(2)
@@ -209,7 +209,7 @@ func etcdScenarios(version string) (list []*Scenario) {
 	add(&Scenario{Fault: "tls-expired", Cause: "tls-failure", Options: Options{TLS: true}, Hold: 20 * sec,
 		Break: each(follower, tlsRestart(func(r *Run, i int) (*authority, identity, error) {
 			return r.state.(*authority), identity{until: time.Now().Add(-time.Hour)}, nil
-		})), Notes: "A follower is restarted with a certificate that ended an hour ago."})
+		})), Notes: "A follower is restarted with a certificate that expired an hour ago."})
 	add(&Scenario{Fault: "tls-other-authority", Cause: "tls-failure", Options: Options{TLS: true, Net: "ns", Names: "etcd-%d"}, Hold: 20 * sec,
 		Break: each(follower2, tlsRestart(func(r *Run, i int) (*authority, identity, error) {
 			a, err := newAuthority("other")
@@ -246,19 +246,19 @@ func etcdScenarios(version string) (list []*Scenario) {
 	add(&Scenario{Fault: "disk-full", Variant: "write-errors", Cause: "disk-full", Options: Options{Disk: "fuse"}, Hold: 15 * sec,
 		Break: each(leader, failWrites(syscall.ENOSPC)), Notes: "Every write to the disk fails with ENOSPC."})
 	add(&Scenario{Fault: "disk-error", Cause: "disk-failed", Also: []string{"node-down"}, Options: Options{Disk: "fuse", Names: "s%d"}, Hold: 15 * sec,
-		Break: each(follower, failSyncs(syscall.EIO)), Notes: "Every fsync fails with EIO. There is no name for it among the causes; the node ends."})
+		Break: each(follower, failSyncs(syscall.EIO)), Notes: "Every fsync fails with EIO. The node exits."})
 	add(&Scenario{Fault: "slow-disk", Variant: "follower", Cause: "slow-disk", Options: Options{Disk: "fuse", Rate: 8}, Hold: 22 * sec,
 		Break: each(follower, slowSync(2*sec))})
 	add(&Scenario{Fault: "slow-disk", Variant: "all", Cause: "slow-disk", Options: Options{Disk: "fuse", Names: "etcd%d"}, Hold: 22 * sec,
 		Break: each(everyNode, slowSync(1200*ms)), Heal: again(slowSync(0))})
 	add(&Scenario{Fault: "slow-disk", Variant: "mild", Cause: "slow-disk", Also: []string{"overloaded"}, Options: Options{Disk: "fuse", Rate: 10}, Hold: 22 * sec,
-		Break: each(leader, slowSync(250*ms)), Heal: again(slowSync(0)), Notes: "Below the time at which etcd speaks of a slow fdatasync."})
+		Break: each(leader, slowSync(250*ms)), Heal: again(slowSync(0)), Notes: "Below the threshold of etcd's slow fdatasync warning."})
 	add(&Scenario{Fault: "slow-disk", Variant: "hung", Cause: "slow-disk", Also: []string{"process-paused"}, Options: Options{Disk: "fuse", Names: "n%d"}, Hold: 18 * sec,
 		Break: each(leader, slowSync(17*sec)), Heal: again(slowSync(0)), Notes: "The disk hangs for seventeen seconds."})
 	add(&Scenario{Fault: "log-lost", Variant: "wiped", Cause: "log-lost", Also: []string{"node-down"}, Options: Options{Names: "etcd-%d"}, Hold: 15 * sec,
 		Break: each(follower, wipe("--initial-cluster-state", "existing")), Notes: "The data directory was emptied, and the node started as an existing member."})
 	add(&Scenario{Fault: "log-lost", Variant: "wiped-new", Cause: "log-lost", Also: []string{"node-down"}, Hold: 15 * sec,
-		Break: each(follower2, wipe()), Notes: "The data directory was emptied, and the node started as at first."})
+		Break: each(follower2, wipe()), Notes: "The data directory was emptied, and the node restarted with its original flags."})
 	add(&Scenario{Fault: "log-lost", Variant: "wal-cut", Cause: "log-lost", Also: []string{"log-corrupt", "node-down"}, Options: Options{Names: "w%d"}, Hold: 15 * sec,
 		Break: each(follower, damage("*.wal", func(f string) error { return cutTail(f, 0.6) })), Notes: "The last part of the WAL is cut off."})
 	add(&Scenario{Fault: "log-corrupt", Cause: "log-corrupt", Also: []string{"node-down"}, Options: Options{Names: "etcd%d"}, Hold: 15 * sec,
@@ -284,9 +284,9 @@ func etcdScenarios(version string) (list []*Scenario) {
 				waitFor(stopped, 4*sec)
 			})
 			return nil
-		}, Notes: "A follower fell behind, and its line is too thin for a snapshot: every four seconds connections are reset, and no snapshot comes to its end."})
+		}, Notes: "A follower fell behind, and its link is too slow to transfer a snapshot between connection resets, which come every 4 s."})
 	add(&Scenario{Fault: "quota-exceeded", Cause: "quota-exceeded", Options: Options{Rate: 10, Size: 20000, Args: []string{"--quota-backend-bytes=6000000"}}, Warm: 3 * sec, Hold: 25 * sec,
-		Break: func(r *Run) error { return nil }, Notes: "The database grows over its quota some seconds after the start given."})
+		Break: func(r *Run) error { return nil }, Notes: "The database exceeds its quota a few seconds after the recorded start time."})
 
 	// Processors.
 	add(&Scenario{Fault: "overloaded", Cause: "overloaded", Also: []string{"slow-disk", "election-storm"}, Options: Options{Names: "etcd%d", Rate: 15}, Hold: 22 * sec,
@@ -302,7 +302,7 @@ func etcdScenarios(version string) (list []*Scenario) {
 				waitFor(stopped, 1500*ms)
 			})
 			return nil
-		}, Heal: endLoops, Points: []string{"no-leader"}, Notes: "Something moves the leadership every second and a half, by the API."})
+		}, Heal: endLoops, Points: []string{"no-leader"}, Notes: "Leadership is transferred through the API every 1.5 s."})
 
 	// Nothing wrong.
 	add(&Scenario{Fault: "healthy", Variant: "rolling-restart", Healthy: true, Also: []string{"node-restart", "node-down"}, Options: Options{Names: "etcd-%d"}, Hold: 5 * sec, Graceful: true,

@@ -126,9 +126,9 @@ func hraftScenarios(version string) (list []*Scenario) {
 			a, err := freeAddr()
 			r.Nodes[2].Listen = a
 			return err
-		}, Notes: "From the start, one of three listens elsewhere than it and the others say."})
+		}, Notes: "From the start, one of three does not listen on its advertised address."})
 	add(&Scenario{Fault: "log-corrupt", Cause: "log-corrupt", Also: []string{"node-down"}, Hold: 14 * sec,
-		Break: each(follower, damage("raft.db", func(f string) error { return scribble(f, 0, 8192) })), Notes: "The first pages of the log's database are turned over."})
+		Break: each(follower, damage("raft.db", func(f string) error { return scribble(f, 0, 8192) })), Notes: "The first pages of the log's database are corrupted."})
 	add(&Scenario{Fault: "log-corrupt", Variant: "truncated", Cause: "log-corrupt", Also: []string{"node-down", "log-lost"}, Options: Options{Names: "node-%d"}, Hold: 14 * sec,
 		Break: each(follower2, damage("raft.db", func(f string) error { return os.Truncate(f, 12000) }))})
 	add(&Scenario{Fault: "apply-slow", Cause: "slow-apply", Also: []string{"state-machine-blocked"}, Options: Options{Rate: 6, Args: []string{"-slow-apply", "2s"}}, Hold: 20 * sec, Points: []string{"apply-stalled"},
@@ -145,7 +145,7 @@ func hraftScenarios(version string) (list []*Scenario) {
 				r.Net.Set(i, j, Policy{})
 			}
 			return nil
-		}, Notes: "A follower fell behind, and its line is too thin."})
+		}, Notes: "A follower fell behind, and its link has too little bandwidth."})
 	add(&Scenario{Fault: "leader-flapping", Cause: "leader-flapping", Options: Options{Names: "srv-%d"}, Hold: 20 * sec, Points: []string{"no-leader"},
 		Break: func(r *Run) error {
 			r.loop(func(stopped <-chan struct{}) {
@@ -230,7 +230,7 @@ func natsScenarios(version string) (list []*Scenario) {
 				}
 			}
 			return r.start(i)
-		}), Notes: "All are restarted; a follower's routes lead nowhere, nor do the others' to it."})
+		}), Notes: "All are restarted; the routes from and to one follower point to closed ports."})
 	add(&Scenario{Fault: "cluster-id-mismatch", Cause: "cluster-id-mismatch", Options: Options{Names: "nats-%d"}, Hold: 20 * sec,
 		Break: each(follower, func(r *Run, i int) error {
 			if err := r.stop(i); err != nil {
