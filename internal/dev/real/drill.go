@@ -93,7 +93,7 @@ func (d *Drill) run(ctx context.Context, raftdiag, dir string, rounds int) (*Out
 	s.wait(time.Until(broken.Add(s.product.notice)))
 	if s.err != nil {
 		s.saveLogs(dir) // they tell why
-		return nil, fmt.Errorf("stage the outage: %w", s.err)
+		return nil, fmt.Errorf("inject the outage: %w", s.err)
 	}
 
 	var transcript bytes.Buffer

@@ -20,17 +20,17 @@ const isolatedVariable = "RAFTDIAG_DRILL_USER"
 
 func runDrills(ctx context.Context, args []string) error {
 	flags := flag.NewFlagSet("drill", flag.ContinueOnError)
-	raftdiag := flags.String("raftdiag", "", "the `program` whose steps are taken")
+	raftdiag := flags.String("raftdiag", "", "the raftdiag `program` whose steps are followed")
 	dir := flags.String("o", "drills", "`directory` for logs and transcripts")
 	jobs := flags.Int("j", 6, "drills at a time")
-	table := flags.String("table", "", "Markdown `file` whose table of drills is written anew")
-	rounds := flags.Int("rounds", 3, "how often the steps are taken at most; with 0 the outages are only staged")
-	share := flags.Int("repaired", 100, "`percent` of the drills that must end repaired")
+	table := flags.String("table", "", "Markdown `file` whose table of drills is rewritten")
+	rounds := flags.Int("rounds", 3, "maximum rounds of diagnosis and repair; 0 only injects the outages")
+	share := flags.Int("repaired", 100, "`percent` of the drills that must be repaired")
 	if err := flags.Parse(args); err != nil {
 		return err
 	}
 	if *raftdiag == "" || *jobs < 1 {
-		return errors.New("drill wants -raftdiag, and -j of at least 1")
+		return errors.New("drill needs -raftdiag, and -j of at least 1")
 	}
 	list, err := matchDrills(flags.Args())
 	if err != nil {
@@ -71,7 +71,7 @@ func runDrills(ctx context.Context, args []string) error {
 		}
 	}
 	if repaired, harmed := countOutcomes(outcomes); harmed > 0 || repaired*100 < *share*len(outcomes) {
-		return fmt.Errorf("%d %% must end repaired with no false answer, and none may lose a write without a warning (hint: read transcript.txt below %s)", *share, *dir)
+		return fmt.Errorf("%d %% must be repaired with no false answer, and none may lose a write without a warning (hint: read transcript.txt below %s)", *share, *dir)
 	}
 	return nil
 }
@@ -111,7 +111,7 @@ func matchDrills(patterns []string) ([]*Drill, error) {
 			return ok
 		}
 		if !slices.ContainsFunc(all, fits) {
-			return nil, fmt.Errorf("no drill fits %q (hint: docs/DRILLS.md lists them, as in etcd-3.6/majority-lost)", pattern)
+			return nil, fmt.Errorf("no drill matches %q (hint: docs/DRILLS.md lists them, as in etcd-3.6/majority-lost)", pattern)
 		}
 		for _, d := range all {
 			if fits(d) && !slices.Contains(list, d) {
@@ -129,15 +129,15 @@ func (o *Outcome) cells() []string {
 		result = "round " + strconv.Itoa(o.Rounds)
 	}
 	if len(o.Chores) > 0 {
-		result += ", by hand: " + strings.Join(o.Chores, ", ")
+		result += ", manual: " + strings.Join(o.Chores, ", ")
 	}
 	lost := fmt.Sprintf("%d of %d", o.Lost, o.Acknowledged)
 	if !o.IsRepaired && o.Lost == 0 {
-		lost = "not known"
+		lost = "unknown"
 	} else if o.isHarmed() {
-		lost += ", **without a warning**"
+		lost += ", **without warning**"
 	} else if o.Lost > 0 {
-		lost += ", announced"
+		lost += ", with warning"
 	} else {
 		lost = "0"
 	}
@@ -165,7 +165,7 @@ func countOutcomes(outcomes []*Outcome) (repaired, harmed int) {
 
 func sumUp(outcomes []*Outcome) string {
 	repaired, harmed := countOutcomes(outcomes)
-	return fmt.Sprintf("%d of %d drills end repaired, with no false answer afterwards. In %d, an acknowledged write is lost without a warning.", repaired, len(outcomes), harmed)
+	return fmt.Sprintf("%d of %d outages were repaired with no false answer afterwards; %d lost acknowledged writes without warning.", repaired, len(outcomes), harmed)
 }
 
 // writeTable replaces what stands between the marks in a Markdown file.

@@ -98,7 +98,7 @@ func (o *operator) take(step answerStep, printed []string) (err error) {
 	}
 	machines, ok := o.findPlace(step.On)
 	if !ok {
-		return fmt.Errorf("%q names no machine", step.On)
+		return fmt.Errorf("%q matches no machine", step.On)
 	}
 	for _, command := range step.Run {
 		if word := findPlaceholder(command); word != "" {
@@ -133,7 +133,7 @@ func (o *operator) inSession(command string) string {
 func (o *operator) doChores(says string) {
 	for _, c := range o.drill.Chores {
 		if c.asks.MatchString(says) && !slices.Contains(o.chores, c.name) {
-			fmt.Fprintf(o.transcript, "   by hand: %s\n", c.name)
+			fmt.Fprintf(o.transcript, "   manual: %s\n", c.name)
 			o.chores = append(o.chores, c.name)
 			c.do(o.Stage)
 		}

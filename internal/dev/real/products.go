@@ -179,7 +179,7 @@ func (s *Site) checkVoters(peers []peer) error {
 		}
 	}
 	if voters != len(s.machines) {
-		return fmt.Errorf("%d of %d servers vote", voters, len(s.machines))
+		return fmt.Errorf("%d of %d servers are voters", voters, len(s.machines))
 	}
 	return nil
 }
