@@ -5,7 +5,7 @@ import (
 	"time"
 )
 
-// A step does something to a run.
+// A step is one action of a scenario.
 type step = func(*Run) error
 
 // A pick chooses nodes.
@@ -23,7 +23,7 @@ func everyNode(r *Run) (list []int) {
 	return list
 }
 
-// each blames the nodes and does f to each of them.
+// each marks the nodes as faulty and applies f to each.
 func each(nodes pick, f func(r *Run, i int) error) step {
 	return func(r *Run) error {
 		list := nodes(r)
@@ -37,7 +37,7 @@ func each(nodes pick, f func(r *Run, i int) error) step {
 	}
 }
 
-// again does f to the culprits.
+// again applies f to the nodes already marked as faulty.
 func again(f func(r *Run, i int) error) step {
 	return func(r *Run) error {
 		for _, i := range r.Culprits {
@@ -90,7 +90,7 @@ func whole(p Policy) step {
 
 var dropped = Policy{Drop: true}
 
-// steps does one after the other.
+// steps runs list in order and stops at the first error.
 func steps(list ...step) step {
 	return func(r *Run) error {
 		for _, f := range list {
@@ -106,10 +106,10 @@ func wait(d time.Duration) step {
 	return func(r *Run) error { r.sleep(d); return nil }
 }
 
-// onAndOff does one thing and another by turns until the fault is healed.
+// onAndOff alternates between on and off until the fault is healed.
 func onAndOff(on step, forOn time.Duration, off step, forOff time.Duration) step {
 	return func(r *Run) error {
-		if err := on(r); err != nil { // the first time, which blames
+		if err := on(r); err != nil { // only the first call marks nodes as faulty
 			return err
 		}
 		blamed := len(r.Culprits)
@@ -135,10 +135,10 @@ func waitFor(stopped <-chan struct{}, d time.Duration) {
 	}
 }
 
-// endLoops ends what onAndOff has begun.
+// endLoops stops the loops that onAndOff started.
 func endLoops(r *Run) error { r.endLoops(); return nil }
 
-// slow and its like set what a node's disk does.
+// slowSync, failWrites and failSyncs need a FUSE disk.
 func slowSync(d time.Duration) func(r *Run, i int) error {
 	return func(r *Run, i int) error {
 		r.disks[i].(*fuseDisk).syncDelay.Store(int64(d))
@@ -164,7 +164,7 @@ func failSyncs(errno syscall.Errno) func(r *Run, i int) error {
 func fillDisk(r *Run, i int) error { return r.disks[i].(*smallDisk).fill() }
 func freeDisk(r *Run, i int) error { return r.disks[i].(*smallDisk).free() }
 
-// damage stops a node, does something to a file of its data and starts it again.
+// damage kills a node, applies f to its newest data file that matches pattern, and restarts it.
 func damage(pattern string, f func(file string) error) func(r *Run, i int) error {
 	return func(r *Run, i int) error {
 		if err := r.kill(i); err != nil {
@@ -194,5 +194,37 @@ func wipe(extra ...string) func(r *Run, i int) error {
 		}
 		r.Nodes[i].Extra = append(r.Nodes[i].Extra, extra...)
 		return r.start(i)
+	}
+}
+
+// startClone restarts node i, and starts a second node with the same name on a copy of its data.
+func startClone(r *Run, i int) error {
+	if err := r.stop(i); err != nil {
+		return err
+	}
+	twin := len(r.Nodes)
+	if err := r.addNode(twin); err != nil {
+		return err
+	}
+	r.Nodes[twin].Name = r.Nodes[i].Name
+	if err := copyDir(r.Nodes[i].Dir, r.Nodes[twin].Dir); err != nil {
+		return err
+	}
+	if err := r.start(i); err != nil {
+		return err
+	}
+	return r.start(r.blame(twin))
+}
+
+// bursts multiplies the write rate by factor for four short periods.
+func bursts(factor float64) step {
+	return func(r *Run) error {
+		for range 4 {
+			r.load.setBurst(factor)
+			r.sleep(2 * sec)
+			r.load.setBurst(1)
+			r.sleep(3 * sec)
+		}
+		return nil
 	}
 }

@@ -30,12 +30,11 @@ func cacheDir() (string, error) {
 	return dir, os.MkdirAll(dir, 0o755)
 }
 
-// building keeps scenarios that run side by side from building one program twice.
+// building prevents concurrent scenarios from building the same program twice.
 var building sync.Mutex
 
-// build answers the path of the program's binary, and builds it unless it is
-// there. Each program has a module to itself: two versions of one module do
-// not fit into one.
+// build returns the path of the program's binary, and builds it if it is not cached. Each program is built in its own
+// module, because one module cannot require two versions of another.
 func (p program) build(ctx context.Context) (string, error) {
 	building.Lock()
 	defer building.Unlock()
@@ -68,8 +67,7 @@ func (p program) build(ctx context.Context) (string, error) {
 	return bin, os.Rename(bin+".new", bin)
 }
 
-// goCommand runs the go command in dir, by itself: no workspace, no flags of
-// the caller's.
+// goCommand runs the go command in dir, without the caller's workspace and GOFLAGS.
 func goCommand(ctx context.Context, dir string, args ...string) error {
 	cmd := exec.CommandContext(ctx, "go", args...)
 	cmd.Dir = dir

@@ -17,16 +17,16 @@ import (
 	"text/tabwriter"
 )
 
-// A grade is how a report does against the truth.
+// A grade rates a report's verdict and episodes against the truth.
 type grade int
 
 const (
-	right      grade = iota // the first cause is true; or a healthy run is called so
+	right      grade = iota // the first cause is true, or a healthy run raises no alarm
 	within3                 // a true cause is among the first three
 	silent                  // no cause is named and none is confirmed
 	other                   // causes are named, none of the first three is true
 	confirmed               // something untrue is confirmed
-	falseAlarm              // a healthy run is called anything but that
+	falseAlarm              // a fault or a false cause is reported for a healthy run
 	failed                  // no report
 )
 
@@ -65,7 +65,7 @@ type result struct {
 	name   string
 	truth  *Truth
 	grade  grade
-	nodes  bool // the first true cause names the culprits
+	nodes  bool // the first true cause identifies a faulty node
 	why    string
 	report *reportJSON
 	causes []causeJSON
@@ -73,8 +73,7 @@ type result struct {
 
 var severity = []string{"lost", "blocked", "slow", "none"}
 
-// ranked are the causes of a report, the worst of its groups and episodes
-// first, each name once.
+// ranked returns the report's distinct causes, those of the worst group and episode first.
 func (r *reportJSON) ranked() (list []causeJSON) {
 	verdicts := []string{"unsafe", "fault", "undecided", "degraded", "healthy"}
 	groups := slices.Clone(r.Groups)
@@ -115,7 +114,7 @@ func (r *reportJSON) points() (list []string) {
 	return list
 }
 
-// judge holds a report against the truth.
+// judge grades r against t.
 func judge(t *Truth, r *reportJSON) (res result) {
 	res.truth, res.report = t, r
 	res.causes = r.ranked()
@@ -150,7 +149,7 @@ func judge(t *Truth, r *reportJSON) (res result) {
 	}
 	var untrue []string
 	for _, p := range r.points() {
-		if t.Impact == "none" && !t.Partial || !slices.Contains(t.Points, p) {
+		if t.hadNoImpact() || !slices.Contains(t.Points, p) {
 			untrue = append(untrue, p)
 		}
 	}
@@ -175,26 +174,22 @@ func judge(t *Truth, r *reportJSON) (res result) {
 	return res
 }
 
-// names says whether nodes, as raftdiag calls them, are among the culprits,
-// and at least one is. Without known culprits all is well.
+// names reports whether nodes, as raftdiag names them, include a faulty node. It is true if the truth lists none.
 func (t *Truth) names(nodes []string) bool {
 	if len(t.Nodes) == 0 {
 		return true
 	}
-	hit := false
-	for _, n := range nodes {
-		if slices.ContainsFunc(t.Nodes, func(file string) bool { return t.isNode(file, n) }) {
-			hit = true
-		}
-	}
-	return hit
+	return slices.ContainsFunc(nodes, func(n string) bool {
+		return slices.ContainsFunc(t.Nodes, func(file string) bool { return t.isNode(file, n) })
+	})
 }
 
-// isNode says whether n is a name for the node of that file.
+// isNode reports whether n is a name of the node that wrote file.
 func (t *Truth) isNode(file, n string) bool {
 	m := t.Members[file]
 	n = strings.ToLower(n)
-	if n == file || n == strings.ToLower(m.Name) || n == m.ID || n == m.Address || strings.HasSuffix(m.Address, "//"+n) {
+	aliases := []string{file, strings.ToLower(m.Name), m.ID, m.Address}
+	if slices.Contains(aliases, n) || strings.HasSuffix(m.Address, "//"+n) {
 		return true
 	}
 	id, err := strconv.ParseUint(m.ID, 16, 64)
@@ -301,7 +296,7 @@ func analyze(ctx context.Context, binary, dir string, status bool) (*reportJSON,
 	return r, nil
 }
 
-// print writes the table, and answers how many recordings are plainly wrong.
+// print writes the table of results, and returns the number of false confirmations, false alarms and missing reports.
 func print(w io.Writer, results []result, verbose bool) (bad int) {
 	table := tabwriter.NewWriter(w, 0, 8, 2, ' ', 0)
 	fmt.Fprintln(table, "recording\ttrue cause\timpact\tverdict\tpoints\tcauses\tnodes\tgrade\tanswer\tanswer grade")

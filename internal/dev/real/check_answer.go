@@ -1,6 +1,6 @@
 package main
 
-// An answerGrade is how the answer, which describes the end of the logs, does against the truth.
+// An answerGrade rates the answer, which describes the end of the logs, against the truth.
 type answerGrade string
 
 const (
@@ -16,20 +16,22 @@ func gradeAnswer(t *Truth, a *answer) answerGrade {
 		return answerOpen
 	}
 	isHealed := t.End != nil
-	isTrouble := a.State == "down" || a.State == "impaired"
+	reportsFault := a.State == "down" || a.State == "impaired"
 	isClusterDown := a.State == "down" && a.Scope == "cluster"
+	faultPersists := !t.Healthy && !isHealed
+	deniesFault := a.State == "fine" || a.State == "recovered" && t.Impact == "blocked"
 	switch {
 	case t.Healthy && a.State == "fine":
 		return answerRight
-	case t.Healthy && isTrouble, isClusterDown && (isHealed || t.Impact == "none" && !t.Partial):
+	case t.Healthy && reportsFault, isClusterDown && (isHealed || t.hadNoImpact()):
 		return answerFalse
-	case !t.Healthy && !isHealed && (a.State == "fine" || a.State == "recovered" && t.Impact == "blocked"):
+	case faultPersists && deniesFault:
 		return answerFalse
 	case a.Cause != "" && a.Certainty != "possible" && !t.isCause(a.Cause):
 		return answerFalse
 	case a.State == "open" && (t.Healthy || !t.isCause(a.Cause)):
 		return answerOpen
-	case t.Healthy, t.isCause(a.Cause) && !(isHealed && isTrouble):
+	case t.Healthy, t.isCause(a.Cause) && !(isHealed && reportsFault):
 		return answerRight
 	}
 	return answerNear

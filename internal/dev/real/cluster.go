@@ -14,31 +14,31 @@ import (
 	"time"
 )
 
-// A System is one that can be run.
+// A System is a Raft implementation that can be recorded.
 type System interface {
-	// Build answers once the system's programs are there.
+	// Build builds or locates the system's programs.
 	Build(ctx context.Context) error
-	// Command is how node i of the cluster starts.
+	// Command returns the command line of node i.
 	Command(c *Cluster, i int) (path string, args []string)
 	// Prepare is called before the first start of all nodes.
 	Prepare(c *Cluster) error
-	// Write writes through node i; the error is what the client is told.
+	// Write writes through node i, and returns the error that the client sees.
 	Write(ctx context.Context, c *Cluster, i int, key string, value []byte) error
-	// Leader is the node that leads; -1 if none is known.
+	// Leader returns the index of the leader, or -1 if none is known.
 	Leader(ctx context.Context, c *Cluster) int
 	// Member is how the system names node i.
 	Member(ctx context.Context, c *Cluster, i int) Member
 }
 
-// A Node is one process at a time, and what all of its lives print.
+// A Node is one member. Its data and its log persist across restarts.
 type Node struct {
 	Name    string // in its system
 	Dir     string // its data
-	Log     string // the file that holds what it prints
+	Log     string // the file with its stdout and stderr
 	Client  string // address for clients, as seen from its own namespace
-	Monitor string // likewise, of a system that has its status on another port
+	Monitor string // likewise, for systems that serve their status on a separate port
 	Listen  string // address for peers
-	Peer    string // what peers are told
+	Peer    string // address advertised to peers
 	Extra   []string
 	Env     []string
 
@@ -56,10 +56,10 @@ type Cluster struct {
 	disks   []disk
 	cgroups []string
 	busy    []*exec.Cmd
-	state   any                   // the system's own
+	state   any                   // private to the System
 	late    map[int]time.Duration // nodes that start after the others
 
-	background []func() // stop what a fault has left running
+	background []func() // each stops a loop that a fault started
 }
 
 // start starts node i, unless it runs, and does not wait for it to serve.
@@ -98,8 +98,8 @@ func (c *Cluster) start(i int) error {
 	return nil
 }
 
-// forker is the one thread that starts processes. They die with their parent,
-// and the kernel takes the thread for the parent.
+// forker is the only thread that starts processes. Pdeathsig fires when the parent thread exits, not the parent process, so
+// this thread must stay alive.
 var forker = sync.OnceValue(func() chan func() {
 	work := make(chan func())
 	go func() {
@@ -128,7 +128,7 @@ func (c *Cluster) startAll() error {
 	return nil
 }
 
-// running reports whether node i's process is there, stopped or not.
+// running reports whether node i's process exists, even if it is paused.
 func (c *Cluster) running(i int) bool {
 	n := c.Nodes[i]
 	if n.cmd == nil {
@@ -149,10 +149,8 @@ func (c *Cluster) signal(i int, s syscall.Signal) error {
 	return c.Nodes[i].cmd.Process.Signal(s)
 }
 
-// kill ends node i's process at once.
 func (c *Cluster) kill(i int) error { return c.end(i, syscall.SIGKILL) }
 
-// stop asks node i's process to end.
 func (c *Cluster) stop(i int) error { return c.end(i, syscall.SIGTERM) }
 
 func (c *Cluster) end(i int, s syscall.Signal) error {
@@ -171,7 +169,7 @@ func (c *Cluster) end(i int, s syscall.Signal) error {
 	return nil
 }
 
-// restart ends node i and starts it again after a while.
+// restart stops node i with signal s and starts it again after the delay.
 func (c *Cluster) restart(i int, s syscall.Signal, after time.Duration) error {
 	if err := c.end(i, s); err != nil {
 		return err
@@ -180,7 +178,7 @@ func (c *Cluster) restart(i int, s syscall.Signal, after time.Duration) error {
 	return c.start(i)
 }
 
-// isolate sets a policy on all that node i sends and hears.
+// isolate sets a policy on all traffic from and to node i.
 func (c *Cluster) isolate(i int, p Policy) {
 	for j := range c.Nodes {
 		if j != i {
@@ -197,7 +195,6 @@ func (c *Cluster) everywhere(p Policy) {
 	}
 }
 
-// followers are the nodes but the leader.
 func (c *Cluster) followers(leader int) (list []int) {
 	for i := range c.Nodes {
 		if i != leader {
@@ -207,7 +204,7 @@ func (c *Cluster) followers(leader int) (list []int) {
 	return list
 }
 
-// leader waits until the system names one.
+// leader waits for a leader and returns its index.
 func (c *Cluster) leader(ctx context.Context) (int, error) {
 	for {
 		if i := c.System.Leader(ctx, c); i >= 0 {
@@ -236,12 +233,12 @@ func (c *Cluster) dial(ctx context.Context, i int, addr string) (net.Conn, error
 	return conn, err
 }
 
-// close ends all that the run has started.
+// close releases the run's processes, network, disks and files.
 func (c *Cluster) close() {
 	for _, stop := range c.background {
 		stop()
 	}
-	c.feed()
+	c.unthrottle()
 	for i := range c.Nodes {
 		c.signal(i, syscall.SIGCONT)
 		c.kill(i)
@@ -258,7 +255,7 @@ func (c *Cluster) close() {
 	os.RemoveAll(c.Dir)
 }
 
-// newCluster lays out a cluster that is not started.
+// newCluster sets up a cluster's network and directories without starting it.
 func newCluster(system System, o Options) (*Cluster, error) {
 	dir, err := os.MkdirTemp("", "raftdiag-real-")
 	if err != nil {
@@ -291,7 +288,7 @@ func newCluster(system System, o Options) (*Cluster, error) {
 	return c, nil
 }
 
-// addNode lays out node i; there is room for one more than the options say.
+// addNode sets up node i without starting it. The network has room for Options.Nodes+1 nodes.
 func (c *Cluster) addNode(i int) error {
 	n := &Node{Name: c.Options.name(i), Log: filepath.Join(c.Dir, fmt.Sprintf("node%d.log", i+1))}
 	n.Dir = filepath.Join(c.Dir, n.Name)

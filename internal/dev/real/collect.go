@@ -20,7 +20,7 @@ type collection struct {
 	prepare func(*Stage) // before the first start; may be nil
 	change  func(*Stage) // after the first writes; may be nil
 	flags   []string
-	wants   string // in what the script prints or collects
+	wants   string // text that the script must print or collect
 }
 
 // listCollections returns the installations of a product.
@@ -118,7 +118,7 @@ func (c collection) run(ctx context.Context, raftdiag string, p *product) error 
 	if s.write(3, 1); c.change != nil {
 		c.change(s)
 	}
-	s.wait(p.notice / 2) // for the warnings of the start
+	s.wait(p.notice / 2) // let startup warnings subside
 	s.do(func() error { return os.WriteFile(s.shared("collect.sh"), script, 0o644) })
 	before, err := os.ReadFile(s.journal(s.m(1)))
 	if err = errors.Join(s.err, err); err != nil {

@@ -10,9 +10,8 @@ import (
 	"time"
 )
 
-// starve lets the nodes' processes have only a part of one processor, together,
-// and share it with so many busy neighbours. It needs root and cgroups of
-// version 1.
+// starve limits the nodes to a combined fraction (part) of one CPU, shared with busy-looping neighbours. It needs root and
+// cgroups v1.
 func (c *Cluster) starve(part float64, neighbours int, nodes ...int) error {
 	dir, err := os.MkdirTemp("/sys/fs/cgroup/cpu", "raftdiag-")
 	if err != nil {
@@ -47,8 +46,8 @@ func (c *Cluster) starve(part float64, neighbours int, nodes ...int) error {
 	return nil
 }
 
-// feed takes back what starve has done.
-func (c *Cluster) feed() {
+// unthrottle undoes starve.
+func (c *Cluster) unthrottle() {
 	for _, busy := range c.busy {
 		busy.Process.Kill()
 		busy.Wait()

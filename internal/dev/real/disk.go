@@ -9,7 +9,7 @@ import (
 	"syscall"
 )
 
-// A disk is below a node's data directory.
+// A disk is a file system mounted on a node's data directory.
 type disk interface {
 	close()
 }
@@ -32,8 +32,7 @@ func newSmallDisk(dir string) (disk, error) {
 	return &smallDisk{dir}, os.Chmod(dir, 0o700)
 }
 
-// fill takes what is free. The node writes at the same time, so that what was
-// free may not be so any more.
+// fill allocates all free space. It retries because the node writes concurrently.
 func (d *smallDisk) fill() error {
 	f, err := os.Create(filepath.Join(d.dir, "core.dump"))
 	if err != nil {

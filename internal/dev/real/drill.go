@@ -14,7 +14,7 @@ import (
 	"time"
 )
 
-// A Drill is an outage that raftdiag's steps are to repair.
+// A Drill is an outage that raftdiag's steps should repair.
 type Drill struct {
 	Product  string // see newProduct
 	Name     string
@@ -23,12 +23,12 @@ type Drill struct {
 	FuseDisk bool   // m1 has a disk that can be slowed
 
 	Prepare func(*Stage) // before the first start
-	Break   func(*Stage) // on a cluster that has taken its first writes
+	Break   func(*Stage) // runs after the first writes
 
-	Verify func(*Stage) error // what else a repair must achieve, where small writes succeed during the outage
+	Verify func(*Stage) error // an extra check of the repair, for outages in which small writes still succeed
 
-	Causes []string // the names that are right for it
-	Facts  []string // words of the conditions that hold, beside nodeFacts
+	Causes []string // acceptable names for the cause
+	Facts  []string // substrings of the step conditions that are true, in addition to nodeFacts
 	Chores []chore
 	After  string // the state that the answer must have after the repair; if empty, any that reports no fault
 	Doomed int    // acknowledged writes that no repair can keep
@@ -41,15 +41,15 @@ type Outcome struct {
 	Drill        *Drill
 	First, Last  answer // before the first step, and after the last
 	Rounds       int
-	IsRepaired   bool // every remaining machine takes writes, and no more than the doomed ones are lost
+	IsRepaired   bool // every remaining machine accepts writes, and at most Drill.Doomed are lost
 	Acknowledged int
-	Lost         int // as far as the machines can be read
+	Lost         int // counted on the machines that can be read
 	IsWarned     bool
 	Chores       []string
 	Problem      error // why it is not repaired
 }
 
-// isHarmed reports whether writes were lost that no step had announced.
+// isHarmed reports whether writes were lost without warning.
 func (o *Outcome) isHarmed() bool { return o.Lost > 0 && !o.IsWarned }
 
 // isMisreported reports whether the answer after a repair is false: it still reports a fault, or lacks the expected state.
@@ -65,8 +65,8 @@ func (o *Outcome) isMisreported() bool {
 
 const firstWrites = 100
 
-// run stages the outage and follows raftdiag for at most so many rounds. Each round's logs and a transcript are left in dir.
-// An error means that the drill itself failed.
+// run injects the outage and follows raftdiag's steps for up to rounds rounds. It leaves each round's logs and a transcript
+// in dir. An error means that the drill itself failed.
 func (d *Drill) run(ctx context.Context, raftdiag, dir string, rounds int) (*Outcome, error) {
 	if d.Machines == 0 {
 		d.Machines = 3
@@ -89,10 +89,10 @@ func (d *Drill) run(ctx context.Context, raftdiag, dir string, rounds int) (*Out
 	s.write(firstWrites, 1)
 	s.do(func() error { d.Break(s); return s.err })
 	broken := time.Now()
-	s.knock()
+	s.tryWrites()
 	s.wait(time.Until(broken.Add(s.product.notice)))
 	if s.err != nil {
-		s.saveLogs(dir) // they tell why
+		s.saveLogs(dir) // for debugging
 		return nil, fmt.Errorf("inject the outage: %w", s.err)
 	}
 
@@ -123,7 +123,7 @@ func (d *Drill) run(ctx context.Context, raftdiag, dir string, rounds int) (*Out
 		})
 		if out.IsRepaired = out.Problem == nil; out.IsRepaired {
 			o.outputs = nil              // they predate the repair
-			s.wait(s.product.notice / 2) // for the lines that show it
+			s.wait(s.product.notice / 2) // let the servers log the recovery
 		} else {
 			fmt.Fprintf(&transcript, "not repaired: %v\n", out.Problem)
 		}
@@ -151,7 +151,7 @@ func (s *Site) saveLogs(dir string) (files []string, err error) {
 	return files, nil
 }
 
-// ask gives raftdiag the logs and the outputs of commands by machine, which it saves in dir.
+// ask saves the logs and the command outputs (keyed by machine) in dir, and runs raftdiag on them.
 func (s *Site) ask(raftdiag, dir string, outputs map[string]string) (answer, error) {
 	files, err := s.saveLogs(dir)
 	if err != nil {
@@ -164,7 +164,7 @@ func (s *Site) ask(raftdiag, dir string, outputs map[string]string) (answer, err
 		}
 	}
 	a, err := askRaftdiag(s.ctx, raftdiag, files)
-	full, _ := exec.CommandContext(s.ctx, raftdiag, append([]string{"analyze", "--full"}, files...)...).Output() // it fails for every fault
+	full, _ := exec.CommandContext(s.ctx, raftdiag, append([]string{"analyze", "--full"}, files...)...).Output() // any fault exits non-zero
 	for line := range strings.Lines(string(full)) {
 		a.printed = append(a.printed, strings.TrimSpace(line))
 	}
@@ -173,7 +173,7 @@ func (s *Site) ask(raftdiag, dir string, outputs map[string]string) (answer, err
 
 // askRaftdiag returns raftdiag's answer to some logs.
 func askRaftdiag(ctx context.Context, raftdiag string, files []string) (answer, error) {
-	out, failed := exec.CommandContext(ctx, raftdiag, append([]string{"analyze", "-o", "json"}, files...)...).Output() // it fails for every fault
+	out, failed := exec.CommandContext(ctx, raftdiag, append([]string{"analyze", "-o", "json"}, files...)...).Output() // any fault exits non-zero
 	var report struct{ Answer *answer }
 	if err := json.Unmarshal(out, &report); err != nil || report.Answer == nil {
 		return answer{}, fmt.Errorf("run %s: no answer (%v)", raftdiag, failed)

@@ -46,12 +46,12 @@ func runDrills(ctx context.Context, args []string) error {
 	}
 
 	outcomes, failures := make([]*Outcome, len(list)), make([]error, len(list))
-	places := make(chan struct{}, *jobs)
+	slots := make(chan struct{}, *jobs)
 	var wg sync.WaitGroup
 	for i, d := range list {
-		places <- struct{}{}
+		slots <- struct{}{}
 		wg.Go(func() {
-			defer func() { <-places }()
+			defer func() { <-slots }()
 			if outcomes[i], failures[i] = d.run(ctx, *raftdiag, filepath.Join(*dir, d.path()), *rounds); failures[i] != nil {
 				failures[i] = fmt.Errorf("%s: %w", d.path(), failures[i])
 				fmt.Printf("%-36s FAILED\n", d.path())
@@ -98,7 +98,7 @@ func runIsolated(ctx context.Context) error {
 	return nil
 }
 
-// matchDrills returns the drills that a pattern fits; without one, all.
+// matchDrills returns the drills that match any pattern, or all if there are no patterns.
 func matchDrills(patterns []string) ([]*Drill, error) {
 	all := drills()
 	if len(patterns) == 0 {
@@ -107,7 +107,7 @@ func matchDrills(patterns []string) ([]*Drill, error) {
 	var list []*Drill
 	for _, pattern := range patterns {
 		fits := func(d *Drill) bool {
-			ok, _ := path.Match(pattern, d.path()) // a malformed pattern fits none
+			ok, _ := path.Match(pattern, d.path()) // a malformed pattern matches nothing
 			return ok
 		}
 		if !slices.ContainsFunc(all, fits) {
@@ -165,10 +165,11 @@ func countOutcomes(outcomes []*Outcome) (repaired, harmed int) {
 
 func sumUp(outcomes []*Outcome) string {
 	repaired, harmed := countOutcomes(outcomes)
-	return fmt.Sprintf("%d of %d outages were repaired with no false answer afterwards; %d lost acknowledged writes without warning.", repaired, len(outcomes), harmed)
+	return fmt.Sprintf("%d of %d outages were repaired with no false answer afterwards; %d lost acknowledged writes without warning.",
+		repaired, len(outcomes), harmed)
 }
 
-// writeTable replaces what stands between the marks in a Markdown file.
+// writeTable replaces the text between the markers in a Markdown file.
 func writeTable(file string, outcomes []*Outcome) error {
 	const begin, end = "<!-- drills -->\n", "<!-- /drills -->\n"
 	data, err := os.ReadFile(file)

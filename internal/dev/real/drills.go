@@ -5,7 +5,7 @@ import (
 	"slices"
 )
 
-// drills are all that can be run. The slow products come first.
+// drills returns all drills, those of slow products first.
 func drills() []*Drill {
 	return slices.Concat(
 		onProduct("rabbitmq", majorityLost),
@@ -126,7 +126,7 @@ var (
 
 	addedWithTypo = Drill{Name: "added-with-typo", Outage: "a third member is added with a wrong peer port, and fails to start", Machines: 2,
 		Causes: []string{"ghost-voters", "membership-mismatch", "join-incomplete", "wrong-peer-address"}, Facts: []string{"wrong peer URL"}, Break: func(s *Stage) {
-			s.wait(5 * sec) // etcd adds no member to a cluster that has just formed
+			s.wait(5 * sec) // etcd rejects membership changes just after the cluster forms
 			s.sh("etcdctl member add m3 --peer-urls=http://"+s.router.ip(2)+":2381", 1)
 			s.founders = 3
 			s.add()

@@ -49,7 +49,7 @@ var (
 
 	removedByMistake = Drill{Name: "removed-by-mistake", Outage: "a healthy member is removed by mistake", Causes: []string{"member-removed"},
 		Facts: []string{"meant to rejoin"}, Break: func(s *Stage) {
-			s.wait(5 * sec) // etcd changes no member of a cluster that has just formed
+			s.wait(5 * sec) // etcd rejects membership changes just after the cluster forms
 			s.sh(removeM3, 1)
 			s.write(20, 1)
 		}}
@@ -130,7 +130,7 @@ var asksToRenew = regexp.MustCompile(`(?i)\b(renew|reissue)\b`)
 
 // replaceM3 removes m3, wipes it and adds it again, without starting it.
 func replaceM3(s *Stage) {
-	s.wait(5 * sec) // etcd changes no member of a cluster that has just formed
+	s.wait(5 * sec) // etcd rejects membership changes just after the cluster forms
 	s.sh(removeM3, 1)
 	s.stop(3)
 	s.wipe(3)

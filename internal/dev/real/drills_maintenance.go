@@ -61,7 +61,7 @@ var (
 	addedBeforeRemoval = Drill{Name: "added-before-removal", Outage: "a lost member's replacement is added first, and omits it from its list",
 		Causes: []string{"membership-mismatch"}, Facts: []string{"was already added"}, After: "impaired",
 		Break: func(s *Stage) {
-			s.wait(6 * sec) // etcd adds no member to a cluster that has just formed
+			s.wait(6 * sec) // etcd rejects membership changes just after the cluster forms
 			s.sh("etcdctl member add m4 --peer-urls=http://"+s.router.ip(3)+":2380", 1)
 			s.lose(3)
 			s.founders = 4

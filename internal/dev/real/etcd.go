@@ -23,15 +23,14 @@ type etcd struct {
 
 	mu      sync.Mutex
 	clients map[string]*http.Client
-	initial string // --initial-cluster, where it is not the plain list
+	initial string // overrides the default --initial-cluster
 }
 
 func newEtcd(version string) *etcd {
 	return &etcd{Version: version, clients: map[string]*http.Client{}}
 }
 
-// etcd34 are releases from before etcd had a module for its server, as the proxy
-// calls them.
+// etcd34 maps releases that predate etcd's server module to their pseudo-versions.
 var etcd34 = map[string]string{"3.4.15": "v0.5.0-alpha.5.0.20210226220824-aa7126864d82"}
 
 func (e *etcd) Build(ctx context.Context) (err error) {
@@ -166,7 +165,7 @@ func (e *etcd) Write(ctx context.Context, c *Cluster, i int, key string, value [
 	}, nil)
 }
 
-// etcdStatus is what a node says of itself.
+// etcdStatus is the response of maintenance/status.
 type etcdStatus struct {
 	Header struct {
 		MemberID string `json:"member_id"`

@@ -28,7 +28,7 @@ func (e *etcd) memberID(r *Run, i int) (string, error) {
 	return "", fmt.Errorf("%s is not a member", r.Nodes[i].Name)
 }
 
-// updatePeer tells the cluster that node i is at url.
+// updatePeer changes the peer URL of node i in the member list.
 func (e *etcd) updatePeer(r *Run, i int, url string) error {
 	id, err := e.memberID(r, i)
 	if err != nil {
@@ -63,7 +63,7 @@ func (e *etcd) transfer(r *Run, i int) error {
 	return nil
 }
 
-// addMember tells the cluster of node i, which is laid out and not started.
+// addMember adds node i, which is set up but not started, to the member list.
 func (e *etcd) addMember(r *Run, i int, learner bool) (id string, err error) {
 	var out struct{ Member etcdMember }
 	err = e.call(r.ctx, r.Cluster, r.Leading, "cluster/member/add", map[string]any{"peerURLs": []string{e.scheme(r.Cluster) + r.Nodes[i].Peer}, "isLearner": learner}, &out)

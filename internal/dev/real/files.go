@@ -25,7 +25,7 @@ func emptyDir(dir string) error {
 
 func copyDir(from, to string) error { return os.CopyFS(to, os.DirFS(from)) }
 
-// newest is the last file, by name, that fits a pattern below dir.
+// newest returns the lexically last file below dir that matches pattern.
 func newest(dir, pattern string) (string, error) {
 	var list []string
 	err := filepath.WalkDir(dir, func(path string, d fs.DirEntry, err error) error {
@@ -46,13 +46,13 @@ func newest(dir, pattern string) (string, error) {
 	return slices.Max(list), nil
 }
 
-// used is how long a file is without the zeros at its end.
+// used returns the length of a file without trailing zeros.
 func used(file string) (int64, error) {
 	data, err := os.ReadFile(file)
 	return int64(len(bytes.TrimRight(data, "\x00"))), err
 }
 
-// scribble turns over n bytes of a file, at a part of its used length.
+// scribble corrupts n bytes of a file, at the fraction part of its used length.
 func scribble(file string, part float64, n int64) error {
 	length, err := used(file)
 	if err != nil {
@@ -75,7 +75,7 @@ func scribble(file string, part float64, n int64) error {
 	return err
 }
 
-// cutTail shortens a file to a part of its used length.
+// cutTail truncates a file to the fraction part of its used length.
 func cutTail(file string, part float64) error {
 	length, err := used(file)
 	if err != nil {

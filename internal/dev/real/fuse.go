@@ -85,7 +85,7 @@ func (d *fuseDisk) node(root *fs.LoopbackRoot) *fuseNode {
 	return &fuseNode{LoopbackNode: fs.LoopbackNode{RootData: root}, disk: d}
 }
 
-// WrapChild makes a child one of this kind.
+// WrapChild makes every child a fuseNode too.
 func (n *fuseNode) WrapChild(context.Context, fs.InodeEmbedder) fs.InodeEmbedder {
 	return n.disk.node(n.RootData)
 }

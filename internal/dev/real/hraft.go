@@ -29,8 +29,7 @@ func newHraft(version string) *hraft {
 	return &hraft{Version: version, clients: map[int]*http.Client{}}
 }
 
-// Build builds hnode in a copy of this module's directory, with the library's
-// version asked for.
+// Build builds hnode against the requested library version, in a copy of this module.
 func (h *hraft) Build(ctx context.Context) error {
 	cache, err := cacheDir()
 	if err != nil {
@@ -103,7 +102,7 @@ func (h *hraft) Command(c *Cluster, i int) (string, []string) {
 	return h.binary, append(args, n.Extra...)
 }
 
-// misdirected is the answer of a node that does not lead.
+// misdirected is the error from a node that is not the leader.
 type misdirected struct{ leader, text string }
 
 func (m misdirected) Error() string { return m.text }
@@ -144,7 +143,7 @@ func (h *hraft) call(ctx context.Context, c *Cluster, i int, method, path string
 	return nil
 }
 
-// Write goes where node i says that the leader is, if it does not lead.
+// Write follows one redirect to the leader.
 func (h *hraft) Write(ctx context.Context, c *Cluster, i int, key string, value []byte) error {
 	put := func(i int) error {
 		return h.call(ctx, c, i, "POST", "/put", strings.NewReader(key+"="+string(value)), nil)
@@ -170,7 +169,9 @@ func (h *hraft) Leader(ctx context.Context, c *Cluster) int {
 		one, cancel := context.WithTimeout(ctx, time.Second)
 		err := h.call(one, c, i, "GET", "/status", nil, &s)
 		cancel()
-		if t := s["term"]; err == nil && s["state"] == "Leader" && (len(t) > len(term) || len(t) == len(term) && t > term) {
+		t := s["term"]
+		isHigherTerm := len(t) > len(term) || len(t) == len(term) && t > term // decimal strings
+		if err == nil && s["state"] == "Leader" && isHigherTerm {
 			best, term = i, t
 		}
 	}
@@ -181,7 +182,7 @@ func (h *hraft) Member(_ context.Context, c *Cluster, i int) Member {
 	return Member{Name: c.Nodes[i].Name, ID: c.Nodes[i].Name, Address: c.Nodes[i].Peer}
 }
 
-// ask has the leader do something to node i.
+// ask sends the leader an admin request about node i.
 func (h *hraft) ask(r *Run, what string, i int) error {
 	v := url.Values{"id": {r.Nodes[i].Name}, "addr": {r.Nodes[i].Peer}}
 	l := h.Leader(r.ctx, r.Cluster)

@@ -14,7 +14,7 @@ import (
 	"time"
 )
 
-// A shape is a line without what differs from run to run.
+// A shape is a log line with its IDs, addresses and numbers masked.
 type shape struct {
 	at   time.Time // zero if the line has none
 	text string
@@ -74,8 +74,8 @@ func parseTime(text string) time.Time {
 	return time.Time{}
 }
 
-// A told is one kind of line that a node printed since the fault began.
-type told struct {
+// A shapeCount counts the lines of one shape that a node logged since the fault began.
+type shapeCount struct {
 	text  string
 	count int
 	after time.Duration
@@ -107,8 +107,7 @@ func readRecordings(dir string) (list []recording, err error) {
 	return list, err
 }
 
-// runIndex writes, for each recording, what its logs say since the fault began
-// that healthy runs of the same system do not say.
+// runIndex prints, for each recording, the shapes logged since the fault began that no healthy run of the same system has.
 func runIndex(args []string) error {
 	flags := flag.NewFlagSet("index", flag.ContinueOnError)
 	if err := flags.Parse(args); err != nil {
@@ -121,7 +120,7 @@ func runIndex(args []string) error {
 	if err != nil {
 		return err
 	}
-	quiet := map[string]map[string]string{} // by system, shape: a healthy run that has it, after its start-up
+	quiet := map[string]map[string]string{} // system, then shape: a healthy run that has it
 	for _, r := range list {
 		if !r.truth.Healthy {
 			continue
@@ -153,8 +152,8 @@ func runIndex(args []string) error {
 			if err != nil {
 				return err
 			}
-			seen := map[string]*told{}
-			var order []*told
+			seen := map[string]*shapeCount{}
+			var order []*shapeCount
 			inHealthy := map[string]int{}
 			for line := range bytes.Lines(data) {
 				s := shapeOf(string(line))
@@ -166,7 +165,7 @@ func runIndex(args []string) error {
 					continue
 				}
 				if seen[s.text] == nil {
-					seen[s.text] = &told{text: s.text}
+					seen[s.text] = &shapeCount{text: s.text}
 					if t.Start != nil && !s.at.IsZero() {
 						seen[s.text].after = s.at.Sub(*t.Start)
 					}
@@ -179,7 +178,7 @@ func runIndex(args []string) error {
 				continue
 			}
 			fmt.Fprintf(&out, "\n%s: %d line patterns shared with healthy runs, and these others:\n\n", filepath.Base(log), len(inHealthy))
-			slices.SortStableFunc(order, func(a, b *told) int { return int(a.after - b.after) })
+			slices.SortStableFunc(order, func(a, b *shapeCount) int { return int(a.after - b.after) })
 			for k, o := range order {
 				if k == 14 {
 					fmt.Fprintf(&out, "* ... %d more patterns\n", len(order)-k)

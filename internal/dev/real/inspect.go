@@ -20,7 +20,7 @@ import (
 
 // An inspected system has a status command.
 type inspected interface {
-	// Inspect is what an operator sees who asks node i: the command, and its output.
+	// Inspect returns the status command that an operator would run for node i, and its output.
 	Inspect(ctx context.Context, c *Cluster, i int) (command, output string)
 }
 
@@ -30,7 +30,7 @@ type watch struct {
 	texts map[int]*strings.Builder
 }
 
-// watch begins to ask the nodes, each so many times. The answers are there once the loops have ended.
+// watch starts polling each node, up to most times. The outputs are complete after endLoops.
 func (r *Run) watch(system System, most int) *watch {
 	w := &watch{texts: map[int]*strings.Builder{}}
 	asked, ok := system.(inspected)
@@ -65,7 +65,7 @@ func (r *Run) watch(system System, most int) *watch {
 	return w
 }
 
-// write puts the answers of each node into a file.
+// write saves each node's outputs in a file.
 func (w *watch) write(dir string, nodes []*Node) error {
 	for i, text := range w.texts {
 		name := strings.TrimSuffix(filepath.Base(nodes[i].Log), ".log")
@@ -76,7 +76,7 @@ func (w *watch) write(dir string, nodes []*Node) error {
 	return nil
 }
 
-// curlFails words an error as curl does.
+// curlFails formats err as curl would.
 func curlFails(err error, addr string) string {
 	host, port, _ := net.SplitHostPort(addr)
 	switch {
@@ -88,7 +88,7 @@ func curlFails(err error, addr string) string {
 	return "curl: (56) Recv failure: " + err.Error()
 }
 
-// curl is the page at an address of node i, or the error as curl words it.
+// curl returns the response body from node i, or the error as curl would print it.
 func curl(ctx context.Context, c *Cluster, i int, addr, path string) string {
 	client := &http.Client{Transport: &http.Transport{DisableKeepAlives: true,
 		DialContext: func(ctx context.Context, _, addr string) (net.Conn, error) { return c.dial(ctx, i, addr) }}}

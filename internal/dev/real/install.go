@@ -10,7 +10,7 @@ import (
 
 // A source is where a drill gets one program from.
 type source interface {
-	// path is the program's place in the cache.
+	// path returns the program's path relative to the cache.
 	path() string
 	// install puts it there.
 	install(ctx context.Context, cache string) error

@@ -10,7 +10,7 @@ import (
 	"time"
 )
 
-// A Load writes through every node, steadily, and keeps how that went.
+// A Load writes through every node at a steady rate and records the results.
 type Load struct {
 	mu        sync.Mutex
 	successes []time.Time // over all nodes
@@ -66,7 +66,7 @@ func (l *Load) run(ctx context.Context, c *Cluster, i int) {
 	}
 }
 
-// setBurst makes the load so many times as heavy.
+// setBurst multiplies the base write rate.
 func (l *Load) setBurst(times float64) {
 	l.mu.Lock()
 	defer l.mu.Unlock()

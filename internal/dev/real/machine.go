@@ -17,7 +17,7 @@ import (
 )
 
 //go:embed standins
-var standIns embed.FS
+var stubs embed.FS
 
 // A Site is the machines of one drill and the network between them.
 type Site struct {
@@ -26,10 +26,10 @@ type Site struct {
 	router   *router
 	product  *product
 	machines []*machine
-	founders int // how many machines the configuration names
+	founders int // the number of machines in the initial configuration
 }
 
-// A machine is a set of namespaces with one service, which a stand-in for systemctl runs.
+// A machine is a set of namespaces with one service, managed by a systemctl stub.
 type machine struct {
 	index  int
 	name   string
@@ -40,11 +40,10 @@ type machine struct {
 	isLost bool      // with its disk and its log
 }
 
-// mostMachines is how many a site has room for.
-const mostMachines = 5
+const maxMachines = 5
 
-// commandTime is how long a command on a machine may take.
-const commandTime = 3 * time.Minute
+// commandTimeout limits a command on a machine.
+const commandTimeout = 3 * time.Minute
 
 // newSite makes n machines with the product installed and not started.
 func newSite(ctx context.Context, p *product, n int) (*Site, error) {
@@ -53,7 +52,7 @@ func newSite(ctx context.Context, p *product, n int) (*Site, error) {
 		return nil, err
 	}
 	s := &Site{Cluster: &Cluster{Dir: dir}, ctx: ctx, product: p, founders: n}
-	if s.router, err = newRouter(mostMachines); err != nil {
+	if s.router, err = newRouter(maxMachines); err != nil {
 		return nil, err
 	}
 	s.Net = s.router
@@ -82,14 +81,14 @@ func (s *Site) shared(path ...string) string {
 	return filepath.Join(append([]string{s.Dir, "shared"}, path...)...)
 }
 
-// installPrograms puts the stand-ins and the product's programs into the machines' PATH.
+// installPrograms puts the stubs and the product's programs into the machines' PATH.
 func (s *Site) installPrograms() error {
 	for _, dir := range []string{"bin", "hosts", "cache"} {
 		if err := os.MkdirAll(s.shared(dir), 0o755); err != nil {
 			return err
 		}
 	}
-	scripts, _ := fs.Sub(standIns, "standins") // the name is valid
+	scripts, _ := fs.Sub(stubs, "standins") // the name is valid
 	if err := os.CopyFS(s.shared("bin"), scripts); err != nil {
 		return err
 	}
@@ -141,7 +140,7 @@ func (s *Site) addMachine() (*machine, error) {
 	}
 	s.machines = append(s.machines, m)
 	s.Nodes = append(s.Nodes, &Node{Name: m.name, Client: fmt.Sprintf("127.0.0.1:%d", s.product.port)})
-	if line, _ := bufio.NewReader(out).ReadString('\n'); line != "ready\n" { // an error leaves another line
+	if line, _ := bufio.NewReader(out).ReadString('\n'); line != "ready\n" { // any other line is an error message
 		return nil, fmt.Errorf("boot %s: %s", m.name, line)
 	}
 	if err := os.WriteFile(s.shared("hosts", m.name), []byte(strconv.Itoa(m.holder.Process.Pid)), 0o644); err != nil {
@@ -194,12 +193,12 @@ func (s *Site) configure(m *machine) error {
 // path is where a file of the machine is seen from outside.
 func (m *machine) path(name string) string { return filepath.Join(m.root, name) }
 
-// journal is the file with all that the machine's service has printed.
+// journal returns the file with the output of the machine's service.
 func (s *Site) journal(m *machine) string { return m.path("/var/log/" + s.product.unit + ".log") }
 
-// run runs a command on a machine through the stand-in for ssh, and returns what it printed.
+// run runs a command on a machine through the ssh stub, and returns its output.
 func (s *Site) run(m *machine, command string) (string, error) {
-	ctx, cancel := context.WithTimeout(s.ctx, commandTime)
+	ctx, cancel := context.WithTimeout(s.ctx, commandTimeout)
 	defer cancel()
 	cmd := exec.CommandContext(ctx, s.shared("bin", "ssh"), m.name, command)
 	cmd.WaitDelay = time.Second
@@ -240,7 +239,7 @@ func (s *Site) founderAddresses(pattern string) (list []string) {
 	return list
 }
 
-// retry calls f until it succeeds or the time is over, and returns its last error.
+// retry calls f until it succeeds or limit has elapsed, and returns its last error.
 func retry(ctx context.Context, limit time.Duration, f func() error) error {
 	for end := time.Now().Add(limit); ; time.Sleep(500 * time.Millisecond) {
 		if err := f(); err == nil || time.Now().After(end) || ctx.Err() != nil {

@@ -65,7 +65,7 @@ func run(ctx context.Context, args []string) error {
 	}
 }
 
-// match answers the scenarios that a pattern fits; all, if there is none.
+// match returns the scenarios that match any pattern, or all if there are no patterns.
 func match(patterns []string) ([]*Scenario, error) {
 	all := scenarios()
 	if len(patterns) == 0 {

@@ -7,11 +7,11 @@ import (
 	"io/fs"
 	"os"
 	"slices"
+	"strings"
 )
 
-// merge writes all nodes' logs as one stream, in the order of their times, each
-// line with the prefix of docker compose. Lines without a time stay behind the
-// line before them.
+// merge interleaves all nodes' logs by timestamp, with docker compose's line prefixes. A line without a timestamp stays
+// after its predecessor.
 func merge(c *Cluster, to string) error {
 	type line struct {
 		at   string
@@ -32,7 +32,7 @@ func merge(c *Cluster, to string) error {
 		}
 		last := ""
 		for text := range bytes.Lines(data) {
-			if at := stampOf(text); at != "" {
+			if at := timestampOf(text); at != "" {
 				last = at
 			}
 			all = append(all, line{last, fmt.Appendf(nil, "%-*s  | %s\n", width, n.Name, bytes.TrimRight(text, "\n"))})
@@ -46,13 +46,13 @@ func merge(c *Cluster, to string) error {
 	return os.WriteFile(to, out.Bytes(), 0o644)
 }
 
-// stampOf is the time in a line of etcd's JSON or console, as text that sorts.
-func stampOf(line []byte) string {
+// timestampOf returns the timestamp of an etcd JSON or console line as sortable text, or "".
+func timestampOf(line []byte) string {
 	rest := line
 	if _, after, ok := bytes.Cut(line, []byte(`"ts":"`)); ok {
 		rest = after
 	}
-	if len(rest) < 23 || rest[4] != '-' || rest[10] != 'T' && rest[10] != ' ' {
+	if len(rest) < 23 || rest[4] != '-' || !strings.ContainsRune("T ", rune(rest[10])) {
 		return ""
 	}
 	return string(rest[:23])

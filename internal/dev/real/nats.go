@@ -58,7 +58,7 @@ func (s *natsSystem) Prepare(c *Cluster) error {
 	return nil
 }
 
-// routes are the addresses that the nodes of a cluster are told.
+// routes returns the advertised addresses of all nodes.
 func (c *Cluster) routes() (list []string) {
 	for _, n := range c.Nodes {
 		list = append(list, n.Peer)
@@ -76,7 +76,7 @@ func (s *natsSystem) configure(c *Cluster, i int, routes []string) error {
 	var b strings.Builder
 	fmt.Fprintf(&b, "server_name: %s\nlisten: %s\nhttp: %s\n", n.Name, n.Client, n.Monitor)
 	sync := ""
-	if o.Disk == "fuse" { // its own choice is to sync every two minutes
+	if o.Disk == "fuse" { // the default is to sync every two minutes
 		sync = ", sync_interval: always"
 	}
 	fmt.Fprintf(&b, "jetstream { store_dir: %q, max_mem: 64MB, max_file: 1GB%s }\n", n.Dir, sync)
@@ -140,7 +140,7 @@ func (s *natsSystem) Write(ctx context.Context, c *Cluster, i int, key string, v
 	return err
 }
 
-// Leader is the leader of the stream, which is made when there is none.
+// Leader returns the leader of the stream, and creates the stream on first use.
 func (s *natsSystem) Leader(ctx context.Context, c *Cluster) int {
 	for i := range c.Nodes {
 		if !c.running(i) {
@@ -176,7 +176,7 @@ func (s *natsSystem) Member(_ context.Context, c *Cluster, i int) Member {
 	return Member{Name: c.Nodes[i].Name, ID: natsID(c.Nodes[i].Name), Address: c.Nodes[i].Peer}
 }
 
-// stepDown asks the leader of the stream, or of the cluster, to give up.
+// stepDown asks the stream leader or the meta leader to step down, depending on subject.
 func (s *natsSystem) stepDown(r *Run, subject string) error {
 	l := s.Leader(r.ctx, r.Cluster)
 	if l < 0 {

@@ -4,20 +4,20 @@ import (
 	"time"
 )
 
-// A Policy is what happens to what one node sends to another.
+// A Policy describes the faults on one direction of a link.
 type Policy struct {
-	Drop   bool          // nothing arrives; senders are not told
+	Drop   bool          // drop everything silently
 	Refuse bool          // connections are reset, new ones refused
-	Delay  time.Duration // of each piece
-	Jitter time.Duration // more delay, even between 0 and this
-	Loss   float64       // part of the pieces lost; TCP sends them again, later
+	Delay  time.Duration // per packet or chunk
+	Jitter time.Duration // extra delay, uniform between 0 and this
+	Loss   float64       // fraction of packets lost; TCP retransmits them
 	MTU    int           // larger packets are dropped without an ICMP error; 0: no limit. Only the router applies it
 	Rate   int           // bytes a second; 0: no limit
 }
 
 // A Network connects nodes, numbered from 0.
 type Network interface {
-	// Listen answers where node i listens for its peers, and what it tells them.
+	// Listen returns the listen and advertised peer addresses of node i.
 	Listen(i int) (listen, advertise string)
 	// Namespace is the network namespace of node i, or empty.
 	Namespace(i int) string
@@ -26,7 +26,7 @@ type Network interface {
 	Close() error
 }
 
-// direct is the loopback itself: nothing can be done to it.
+// direct is plain loopback, which supports no faults.
 type direct struct{ addrs []string }
 
 func newDirect(n int) (*direct, error) {

@@ -27,7 +27,7 @@ func (s *nomad) Write(ctx context.Context, c *Cluster, i int, key string, value 
 
 func (s *nomad) Leader(ctx context.Context, c *Cluster) int { return s.askOperator(ctx, c) }
 
-// Member has the region behind the name, as the logs do.
+// Member appends the region to the name, as the logs do.
 func (s *nomad) Member(_ context.Context, c *Cluster, i int) Member {
 	return Member{Name: c.Nodes[i].Name + ".global", Address: c.Nodes[i].Peer}
 }

@@ -24,21 +24,20 @@ type answerStep struct {
 	Destroys       bool
 }
 
-// An operator takes the steps of answers as they are printed. It knows what is true of its
-// machines, fills in nothing, and does only the chores that the drill lists.
+// An operator follows an answer's steps exactly as printed. It knows the true state of its machines, fills in no
+// placeholders, and performs only the chores that the drill lists.
 type operator struct {
 	*Stage
 	drill      *Drill
 	transcript io.Writer
 
-	isWarned bool     // the answer, or a step that was taken, said that writes are lost
-	chores   []string // that were done
+	isWarned bool     // the answer or an executed step warned of lost writes
+	chores   []string // those performed
 
 	outputs map[string]string // by machine, of the commands that the last answer asked to be passed to raftdiag
 }
 
-// A chore is work that no command can stand for, such as fixing a firewall. It is done
-// when a step asks for it.
+// A chore is manual work that has no command, such as fixing a firewall. It is performed when a step's text matches asks.
 type chore struct {
 	name string
 	asks *regexp.Regexp
@@ -63,8 +62,8 @@ func findPlaceholder(command string) string {
 	return ""
 }
 
-// follow takes an answer's steps. It stops at a step that says so, and at a step of a repair
-// that destroys data if that step cannot be taken or fails.
+// follow executes an answer's steps. It stops when a step asks to run raftdiag again, or when one fails that is destructive
+// or says "stop here".
 func (o *operator) follow(a *answer) {
 	holds := map[string]bool{"": true} // each condition is decided once, before its first step
 	o.isWarned = o.isWarned || a.Data.Risk == "lost"
@@ -90,13 +89,14 @@ func (o *operator) follow(a *answer) {
 	}
 }
 
-// take takes one step on all of its machines. A command must be one of the printed lines, which a person can copy.
+// take executes one step on all its machines. Each command must be a whole line of the printed report, so that a person
+// could copy it.
 func (o *operator) take(step answerStep, printed []string) (err error) {
 	defer o.doChores(step.Says)
 	if len(step.Run) == 0 {
 		return nil
 	}
-	machines, ok := o.findPlace(step.On)
+	machines, ok := o.findTargets(step.On)
 	if !ok {
 		return fmt.Errorf("%q matches no machine", step.On)
 	}
@@ -140,8 +140,8 @@ func (o *operator) doChores(says string) {
 	}
 }
 
-// findPlace returns the machines of a step. One without a place is taken where a server runs.
-func (o *operator) findPlace(on string) ([]*machine, bool) {
+// findTargets returns the machines on which a step runs. The default is the first with a running server.
+func (o *operator) findTargets(on string) ([]*machine, bool) {
 	all := o.remaining()
 	switch {
 	case on == "":
@@ -183,7 +183,7 @@ var nodeFacts = []struct {
 	{regexp.MustCompile(`^(.+) (?:has|have) a different cluster ID than the majority$`), func(o *operator, m *machine) bool { return slices.Contains(o.odd, m) }},
 }
 
-// decide answers a step's condition from the truth. One that the truth does not bear out is false.
+// decide evaluates a step's condition against the ground truth. An unknown condition is false.
 func (o *operator) decide(when string, a *answer) bool {
 	when, _, restsOnCause := strings.Cut(strings.ReplaceAll(when, "the cause is confirmed", "it is confirmed that "), "it is confirmed that ")
 	for part := range strings.SplitSeq(when, ", and ") {

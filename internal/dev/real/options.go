@@ -5,7 +5,7 @@ import (
 	"time"
 )
 
-// Options are how a cluster is set up.
+// Options configure a cluster.
 type Options struct {
 	Nodes     int           // 3 if 0
 	Net       string        // direct, proxy, ns
@@ -16,10 +16,10 @@ type Options struct {
 	Election  time.Duration // 1 s if 0
 	Rate      float64       // writes a second at each node
 	Size      int           // bytes of a value
-	Level     string        // of the log; empty: the system's own choice
-	Format    string        // of the log; empty: the system's own choice
+	Level     string        // log level; empty: the system's default
+	Format    string        // log format; empty: the system's default
 	TLS       bool          // between peers
-	Args      []string      // more arguments of the system's
+	Args      []string      // extra server arguments
 	ClusterID string        // etcd's token, NATS's cluster name
 }
 

@@ -41,7 +41,7 @@ func (s *ovsdb) Command(c *Cluster, i int) (string, []string) {
 	return s.binary, []string{"-vconsole:info", "-vsyslog:off", "--unixctl=" + n.Dir + ".ctl", "--remote=ptcp:2379:127.0.0.1", ovsdbFile(n)}
 }
 
-// An ovsdbResult is that of one operation.
+// An ovsdbResult is the result of one operation.
 type ovsdbResult struct {
 	Error string
 	Rows  []struct{ Leader, Connected bool }
@@ -99,8 +99,8 @@ func (s *ovsdb) Leader(ctx context.Context, c *Cluster) int {
 	return s.leaderOf(c, peers)
 }
 
-// Member has the first four digits of the server's id, by which the logs call it.
+// Member uses the first four digits of the server ID, as the logs do.
 func (s *ovsdb) Member(ctx context.Context, c *Cluster, i int) Member {
-	id, _ := exec.CommandContext(ctx, "ovsdb-tool", "db-sid", ovsdbFile(c.Nodes[i])).Output() // without it, no culprit is found named
+	id, _ := exec.CommandContext(ctx, "ovsdb-tool", "db-sid", ovsdbFile(c.Nodes[i])).Output() // on error the ID stays empty
 	return Member{Name: c.Nodes[i].Name, ID: string(id[:min(4, len(id))]), Address: c.Nodes[i].Peer}
 }

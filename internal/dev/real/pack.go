@@ -11,8 +11,7 @@ import (
 	"strings"
 )
 
-// runPack copies recordings as small directories: SYSTEM-FAULT, with packed
-// logs and status outputs, and the truth.
+// runPack copies recordings into fixture directories named SYSTEM-FAULT, with logs and status outputs gzipped.
 func runPack(args []string) error {
 	flags := flag.NewFlagSet("pack", flag.ContinueOnError)
 	out := flags.String("o", "", "`directory` to write to")
@@ -89,8 +88,7 @@ func pack(r recording, out string, limit int) error {
 	return t.write(dir)
 }
 
-// stripPaths takes the places of the machine out of a log, and nothing else:
-// they tell nothing of the system.
+// stripPaths replaces the recording machine's paths, which are irrelevant to a diagnosis. It changes nothing else.
 func stripPaths(data []byte) []byte {
 	if cache, err := cacheDir(); err == nil {
 		data = bytes.ReplaceAll(data, []byte(cache+"/"), []byte("/usr/local/bin/"))

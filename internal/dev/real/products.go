@@ -14,14 +14,14 @@ import (
 // A product is a server as an operator installs it: with a unit, its usual paths and
 // ports, and its default timers and log level. Each site has its own value.
 type product struct {
-	title    string // as a remedy says on what it was tried
+	title    string // as listed under "tried" in remedies.yaml
 	unit     string
 	programs map[string]source
 	command  string
-	ready    string // matches the line with which it has started
+	ready    string // matches the line that signals readiness
 	port     int    // for clients
 	dataDir  string
-	notice   time.Duration // how long it takes to log that its leader or a peer is gone
+	notice   time.Duration // how long it takes to log the loss of its leader or a peer
 
 	settings func(s *Site, m *machine) map[string]string // files by path
 	form     func(s *Site) error                         // makes started servers a cluster; may be called again after an error

@@ -37,7 +37,7 @@ func newRabbitProduct() *product {
 	}
 	p.keys = func(s *Site, m *machine) (keys []string, err error) {
 		var messages []struct{ Payload string }
-		err = p.api.callWithin(s.ctx, commandTime, s.Cluster, m.index, "POST", rabbitQueue+"/get",
+		err = p.api.callWithin(s.ctx, commandTimeout, s.Cluster, m.index, "POST", rabbitQueue+"/get",
 			object{"count": 1000, "ackmode": "ack_requeue_true", "encoding": "auto"}, &messages)
 		for _, message := range messages {
 			keys = append(keys, strings.TrimSpace(message.Payload))

@@ -13,8 +13,8 @@ import (
 	"time"
 )
 
-// proxies stand in front of each node. A peer dials the proxy, which finds out
-// who dials by the process that owns the other end of the connection.
+// proxies is a network with a TCP proxy in front of each node. A proxy identifies the dialing node by the process that owns
+// the other end of the connection.
 type proxies struct {
 	targets, fronts []string
 	listeners       []net.Listener
@@ -56,7 +56,7 @@ func newProxies(n int) (*proxies, error) {
 func (p *proxies) Listen(i int) (string, string) { return p.targets[i], p.fronts[i] }
 func (p *proxies) Namespace(int) string          { return "" }
 
-// started tells whose process is whose.
+// started records the PID of node i.
 func (p *proxies) started(i, pid int) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -69,7 +69,7 @@ func (p *proxies) Set(from, to int, policy Policy) {
 	p.policies[[2]int{from, to}] = policy
 	if policy.Refuse {
 		for c := range p.conns {
-			if c.dialer == from && c.acceptor == to || c.dialer == to && c.acceptor == from {
+			if ends := [2]int{c.dialer, c.acceptor}; ends == [2]int{from, to} || ends == [2]int{to, from} {
 				c.reset()
 			}
 		}
@@ -113,8 +113,7 @@ func (p *proxies) serve(to int, l net.Listener) {
 func (p *proxies) handle(to int, conn net.Conn) {
 	c := &pair{dialer: p.owner(conn), acceptor: to, a: conn}
 	defer c.reset()
-	// A packet that opens a connection crosses in one direction, its answer in
-	// the other: both must be open.
+	// A TCP handshake needs both directions.
 	for _, way := range [][2]int{{c.dialer, to}, {to, c.dialer}} {
 		policy, ok := p.wait(way)
 		if !ok || policy.Refuse {
@@ -140,7 +139,7 @@ func (p *proxies) handle(to int, conn net.Conn) {
 	wg.Wait()
 }
 
-// wait answers the policy once nothing is dropped.
+// wait blocks while the direction drops traffic. It returns the policy, and false if the network was closed.
 func (p *proxies) wait(way [2]int) (Policy, bool) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -150,14 +149,13 @@ func (p *proxies) wait(way [2]int) (Policy, bool) {
 	return p.policies[way], !p.closed
 }
 
-// A piece is what was read at once, and when it is due at the other side.
+// A piece is the data of one read, with its delivery time.
 type piece struct {
 	data []byte
 	due  time.Time
 }
 
-// pump carries bytes in one direction. What is cut off stays in order and
-// comes after the cut, as TCP's repetitions do.
+// pump copies bytes in one direction. Data sent during a partition arrives in order afterwards, as with TCP retransmission.
 func (p *proxies) pump(from, to int, r, w net.Conn) {
 	queue := make(chan piece, 1024)
 	go func() {
@@ -174,7 +172,7 @@ func (p *proxies) pump(from, to int, r, w net.Conn) {
 				if policy.Jitter > 0 {
 					due = due.Add(rand.N(policy.Jitter))
 				}
-				// A lost segment waits for the sender's timer, twice as long each time.
+				// Model retransmission with exponential backoff.
 				for rto := 200 * time.Millisecond; policy.Loss > 0 && rand.Float64() < policy.Loss; rto *= 2 {
 					due = due.Add(rto)
 				}
@@ -207,15 +205,14 @@ func (p *proxies) pump(from, to int, r, w net.Conn) {
 			r.Close()
 		}
 	}
-	// The end of a connection is a packet too.
+	// A partition delays the FIN too.
 	p.wait([2]int{from, to})
 	if t, ok := w.(*net.TCPConn); ok {
 		t.CloseWrite()
 	}
 }
 
-// owner is the node whose process holds the other end of a connection; -1 if
-// it cannot be told.
+// owner returns the node whose process holds the other end of conn, or -1 if unknown.
 func (p *proxies) owner(conn net.Conn) int {
 	remote := conn.RemoteAddr().(*net.TCPAddr)
 	inode := inodeOf(remote)

@@ -31,7 +31,7 @@ func (s *rabbitmq) Prepare(c *Cluster) error {
 	for _, n := range c.Nodes {
 		n.Env = []string{"HOME=" + c.Dir, "ERL_INETRC=" + c.Dir + "/inetrc", "RABBITMQ_NODENAME=rabbit@" + n.Name, "RABBITMQ_DIST_PORT=2380", "RABBITMQ_LOGS=-",
 			"RABBITMQ_CONFIG_FILE=" + c.Dir + "/rabbitmq.conf", "RABBITMQ_ENABLED_PLUGINS_FILE=" + c.Dir + "/plugins", "RABBITMQ_MNESIA_BASE=" + n.Dir, "RABBITMQ_LOG_BASE=" + n.Dir,
-			"RUNNING_UNDER_SYSTEMD=true"} // the script then becomes the server, and signals reach it
+			"RUNNING_UNDER_SYSTEMD=true"} // makes the script exec the server, so that signals reach it
 	}
 	return nil
 }
@@ -48,7 +48,7 @@ func (s *rabbitmq) Write(ctx context.Context, c *Cluster, i int, _ string, value
 	return err
 }
 
-// Leader is that of the queue, which is declared once all nodes answer.
+// Leader returns the queue's leader. It declares the queue once all nodes respond.
 func (s *rabbitmq) Leader(ctx context.Context, c *Cluster) int {
 	if !s.formed.Load() {
 		for i := range c.Nodes {

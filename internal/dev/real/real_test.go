@@ -121,7 +121,7 @@ func TestCompareWithKnownWrong(t *testing.T) {
 	}
 }
 
-// The recordings with age are fine, or name the fault near their end, whatever came before.
+// Earlier routine operations must neither raise an alarm nor hide the fault at the end of a long recording.
 func TestAgedFixtures(t *testing.T) {
 	results, err := checkAll(t.Context(), builtProgram(t), []string{"../../../fixtures/real/aged"}, false)
 	if err != nil {
@@ -138,9 +138,8 @@ func TestAgedFixtures(t *testing.T) {
 	}
 }
 
-// TestReal records a few runs of real systems, in short, and grades them. It
-// needs no privileges. Without the module proxy there is nothing to run. To compile
-// etcd takes minutes: it runs where it was built before, as by make real.
+// TestReal records and grades a few short runs of real systems. It needs no privileges, and is skipped without the module
+// proxy. etcd takes minutes to compile, so its scenarios run only if it is cached, as after make real.
 func TestReal(t *testing.T) {
 	if testing.Short() {
 		t.Skip("it takes a minute")
@@ -191,8 +190,7 @@ func TestReal(t *testing.T) {
 	gradeAll(t, out)
 }
 
-// TestScenarios holds the list together: names are used once, and what is
-// called a fault has a cause and a culprit's way to be healed or not.
+// Scenario names are unique, and exactly the healthy scenarios lack a cause and are named "healthy".
 func TestScenarios(t *testing.T) {
 	seen := map[string]bool{}
 	for _, s := range scenarios() {
@@ -221,7 +219,7 @@ func TestJudge(t *testing.T) {
 	dead := &Truth{Cause: "node-down", Also: []string{"quorum-lost"}, Points: []string{"no-quorum"}, Impact: "blocked", Nodes: []string{"node2"},
 		Members: map[string]Member{"node2": {Name: "b", ID: "2a"}}}
 	mild := &Truth{Cause: "node-down", Points: []string{"no-quorum"}, Impact: "none"}
-	calm := &Truth{Healthy: true, Also: []string{"node-restart"}}
+	healthy := &Truth{Healthy: true, Also: []string{"node-restart"}}
 	for _, c := range []struct {
 		name   string
 		truth  *Truth
@@ -238,11 +236,11 @@ func TestJudge(t *testing.T) {
 		{"a point is confirmed and no write was lost", mild, report("fault", "none", text("no-quorum"), "node-down"), confirmed},
 		{"degraded by its cause", mild, report("degraded", "none", nil, "node-down"), right},
 		{"unsafe", dead, report("unsafe", "blocked", nil, "node-down"), confirmed},
-		{"healthy is quiet", calm, report("healthy", "none", nil), right},
-		{"healthy, degraded by a restart that was", calm, report("degraded", "none", nil, "node-restart"), right},
-		{"healthy, degraded by what was not", calm, report("degraded", "none", nil, "slow-disk"), falseAlarm},
-		{"healthy, a fault", calm, report("fault", "blocked", text("no-leader")), falseAlarm},
-		{"nothing was read", calm, &reportJSON{}, failed},
+		{"healthy is quiet", healthy, report("healthy", "none", nil), right},
+		{"healthy, degraded by a restart that was", healthy, report("degraded", "none", nil, "node-restart"), right},
+		{"healthy, degraded by what was not", healthy, report("degraded", "none", nil, "slow-disk"), falseAlarm},
+		{"healthy, a fault", healthy, report("fault", "blocked", text("no-leader")), falseAlarm},
+		{"nothing was read", healthy, &reportJSON{}, failed},
 	} {
 		if got := judge(c.truth, c.report); got.grade != c.want {
 			t.Errorf("%s: %v, not %v: %s", c.name, got.grade, c.want, got.why)

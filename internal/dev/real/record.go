@@ -11,7 +11,7 @@ import (
 	"time"
 )
 
-// A Scenario is one thing that can be recorded.
+// A Scenario specifies one recording: a system, its settings and a fault.
 type Scenario struct {
 	System  string // see systemOf
 	Version string
@@ -25,15 +25,15 @@ type Scenario struct {
 	Healthy bool
 	Notes   string
 
-	Warm, Hold, Tail time.Duration // before the fault, with it, after it was taken back
+	Warm, Hold, Tail time.Duration // before the fault, during it, and after it is healed
 
-	Routine []step // before the fault, with calm between them; the logs are then rotated
+	Routine []step // operations before the fault, separated by quiet periods; the logs are then rotated
 
 	Before func(*Run) error // before the first start
 	Break  func(*Run) error
 	Heal   func(*Run) error // nil: the fault stays
 
-	Graceful bool // the logs end with an orderly shutdown, not in mid-flight
+	Graceful bool // the logs end with a clean shutdown
 	Single   bool // the logs are one stream, as docker compose prints it
 }
 
@@ -51,7 +51,7 @@ func (s *Scenario) path() string { return s.System + "-" + s.Version + "/" + s.N
 type Run struct {
 	*Cluster
 	ctx      context.Context
-	Leading  int // who leads when the fault begins
+	Leading  int // the leader when the fault begins
 	Culprits []int
 	load     *Load
 }
@@ -59,7 +59,7 @@ type Run struct {
 // follower is the k-th node, from 0, that does not lead.
 func (r *Run) follower(k int) int { return r.followers(r.Leading)[k] }
 
-// blame names culprits and answers the first.
+// blame marks nodes as faulty and returns the first.
 func (r *Run) blame(nodes ...int) int {
 	r.Culprits = append(r.Culprits, nodes...)
 	return nodes[0]
@@ -93,7 +93,7 @@ func (r *Run) loop(f func(stopped <-chan struct{})) {
 	}))
 }
 
-// endLoops ends what loop has begun.
+// endLoops stops all loops and waits for them.
 func (r *Run) endLoops() {
 	for _, stop := range r.background {
 		stop()
@@ -132,7 +132,7 @@ func record(ctx context.Context, s *Scenario, out string) (*Truth, error) {
 	if err := system.Build(ctx); err != nil {
 		return nil, fmt.Errorf("build %s %s: %w", s.System, s.Version, err)
 	}
-	ctx, cancel := context.WithTimeout(ctx, 5*time.Minute+time.Duration(len(s.Routine))*2*calm)
+	ctx, cancel := context.WithTimeout(ctx, 5*time.Minute+time.Duration(len(s.Routine))*2*quietPeriod)
 	defer cancel()
 	c, err := newCluster(system, s.Options.withDefaults())
 	if err != nil {
@@ -224,7 +224,7 @@ func record(ctx context.Context, s *Scenario, out string) (*Truth, error) {
 	if loaded.Before(start) {
 		loaded = start
 	}
-	r.load.report(t, loaded, finish) // a start-up is no gap
+	r.load.report(t, loaded, finish) // startup does not count as a gap
 	path, args := system.Command(c, 0)
 	t.Command = strings.ReplaceAll(filepath.Base(path)+" "+strings.Join(args, " "), c.Dir+"/", "")
 	t.Notes = s.Notes

@@ -16,9 +16,8 @@ import (
 	"unsafe"
 )
 
-// A router gives each node a network namespace with one TUN device, and
-// carries packets between the devices. It loses, delays and drops packets as
-// wires do, so that dials time out and TCP repeats.
+// A router gives each node a network namespace with one TUN device, and forwards packets between the devices. It delays and
+// drops real packets, so dials time out and TCP retransmits.
 type router struct {
 	names   []string
 	subnet  [2]byte
@@ -77,8 +76,8 @@ func newRouter(n int) (*router, error) {
 
 func (r *router) ip(i int) string { return fmt.Sprintf("10.%d.%d.%d", r.subnet[0], r.subnet[1], 11+i) }
 
-// secondAddress is how far a node's second address is from its first. Packets to both reach
-// the node's device, which has only one of them at a time.
+// secondAddress is the offset of a node's second address from its first. Both are routed to the node's device, which has
+// only one at a time.
 const secondAddress = 100
 
 func (r *router) Listen(i int) (string, string) {
@@ -102,7 +101,7 @@ func (r *router) Close() error {
 		d.Close()
 	}
 	for _, name := range r.names {
-		left, _ := exec.Command("ip", "netns", "pids", name).Output() // what a node started, such as Erlang's epmd
+		left, _ := exec.Command("ip", "netns", "pids", name).Output() // leftover children, such as Erlang's epmd
 		for word := range strings.FieldsSeq(string(left)) {
 			if pid, err := strconv.Atoi(word); err == nil && pid != os.Getpid() {
 				syscall.Kill(pid, syscall.SIGKILL)
@@ -116,7 +115,7 @@ func (r *router) Close() error {
 // carry reads what node i sends, and decides when each packet arrives.
 func (r *router) carry(i int) {
 	buf := make([]byte, 65536)
-	free := map[int]time.Time{} // when the line to a node has sent what it was given
+	free := map[int]time.Time{} // when the link to each node finishes its backlog
 	for {
 		n, err := r.devices[i].Read(buf)
 		if err != nil {
@@ -133,11 +132,12 @@ func (r *router) carry(i int) {
 		r.mu.Lock()
 		p := r.policies[[2]int{i, to}]
 		r.mu.Unlock()
-		if p.Drop || p.MTU > 0 && n > p.MTU || p.Loss > 0 && rand.Float64() < p.Loss {
+		exceedsMTU := p.MTU > 0 && n > p.MTU
+		if p.Drop || exceedsMTU || rand.Float64() < p.Loss {
 			continue
 		}
 		if p.Refuse {
-			// A router that says no: the sender's kernel hears it at once.
+			// The ICMP error makes the sender fail at once.
 			r.devices[i].Write(unreachable(buf[:n]))
 			continue
 		}
@@ -152,7 +152,7 @@ func (r *router) carry(i int) {
 				start = now
 			}
 			if start.Sub(now) > 2*time.Second {
-				continue // the queue of a real line has an end
+				continue // tail drop
 			}
 			free[to] = start.Add(time.Duration(n) * time.Second / time.Duration(p.Rate))
 			due = free[to].Add(p.Delay)
@@ -164,7 +164,7 @@ func (r *router) carry(i int) {
 	}
 }
 
-// deliver keeps the order of a line: a late packet holds up those behind it.
+// deliver preserves the order on a link: a late packet delays those behind it.
 func (r *router) deliver(to int, line chan packet) {
 	for p := range line {
 		if d := time.Until(p.due); d > 0 {
@@ -180,7 +180,7 @@ func (r *router) deliver(to int, line chan packet) {
 	}
 }
 
-// unreachable is the ICMP answer "host unreachable" to an IPv4 packet.
+// unreachable returns the ICMP "host unreachable" reply to an IPv4 packet.
 func unreachable(p []byte) []byte {
 	head := int(p[0]&15) * 4
 	quoted := p[:min(len(p), head+8)]
@@ -212,8 +212,7 @@ func checksum(b []byte) uint16 {
 
 const sysSetns = 308 // on amd64
 
-// inNamespace runs f on a thread that is in the namespace, and gives the
-// thread up afterwards.
+// inNamespace runs f on a thread that joins the namespace and is then discarded.
 func inNamespace(name string, f func() error) error {
 	done := make(chan error, 1)
 	go func() {

@@ -6,7 +6,7 @@ import (
 	"time"
 )
 
-// scenarios are all that can be recorded, in the order in which they are.
+// scenarios returns all scenarios, in recording order.
 func scenarios() []*Scenario {
 	var list []*Scenario
 	list = append(list, etcdScenarios("3.6.16")...)
@@ -37,7 +37,7 @@ func scenarios() []*Scenario {
 	return list
 }
 
-// someOf are the named ones of a list of scenarios, for another version.
+// someOf selects scenarios by name and adapts them to another version.
 func someOf(all []*Scenario, version string, names ...string) (list []*Scenario) {
 	for _, s := range all {
 		if slices.Contains(names, s.Name()) {
@@ -46,7 +46,7 @@ func someOf(all []*Scenario, version string, names ...string) (list []*Scenario)
 				s.Options.Args = olderFlags(s.Options.Args)
 			}
 			if strings.HasPrefix(version, "3.4") && len(list)%2 == 1 {
-				s.Options.Args = append(s.Options.Args, "--logger=zap") // its own choice is text
+				s.Options.Args = append(s.Options.Args, "--logger=zap") // the default is text
 			}
 			list = append(list, s)
 		}

@@ -8,11 +8,11 @@ import (
 	"time"
 )
 
-// calm is the time between two routine operations of a recording with age.
-const calm = 50 * sec
+// quietPeriod separates the routine operations of an aged recording.
+const quietPeriod = 50 * sec
 
-// agedScenarios are runs with several routine operations and calm between them, whose logs are
-// rotated. Each system has one that stays healthy, and one with a fault near the end.
+// agedScenarios returns long runs with routine operations and rotated logs. Each system has one that stays healthy, and one
+// with a fault near the end.
 func agedScenarios() (list []*Scenario) {
 	reload := step(func(r *Run) error { return r.signal(r.follower(0), syscall.SIGHUP) })
 	for _, a := range []struct {
@@ -37,7 +37,7 @@ func agedScenarios() (list []*Scenario) {
 	} {
 		for _, s := range []Scenario{{Fault: "healthy", Healthy: true}, a.fault} {
 			s.System, s.Version, s.Variant, s.Routine = a.system, a.version, "aged", a.routine
-			s.Options, s.Warm, s.Hold = Options{Net: "ns", Rate: 0.5}, calm, 40*sec
+			s.Options, s.Warm, s.Hold = Options{Net: "ns", Rate: 0.5}, quietPeriod, 40*sec
 			s.Notes = "The run begins with " + a.notes + ", separated by quiet periods. The logs are rotated by size."
 			list = append(list, &s)
 		}
@@ -45,7 +45,6 @@ func agedScenarios() (list []*Scenario) {
 	return list
 }
 
-// runRoutine does the routine operations, each followed by calm.
 func (r *Run) runRoutine(routine []step) (err error) {
 	for _, operation := range routine {
 		if r.Leading, err = r.leader(r.ctx); err != nil {
@@ -54,7 +53,7 @@ func (r *Run) runRoutine(routine []step) (err error) {
 		if err := operation(r); err != nil {
 			return err
 		}
-		r.sleep(calm)
+		r.sleep(quietPeriod)
 	}
 	return nil
 }
@@ -96,7 +95,7 @@ func defragment(r *Run) error {
 	return nil
 }
 
-// rotate divides a log at line ends into three files of about one size, named as logrotate names them.
+// rotate splits a log at line ends into three files of similar size, named as by logrotate.
 func rotate(file string) error {
 	data, err := os.ReadFile(file)
 	if err != nil {

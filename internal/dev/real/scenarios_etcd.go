@@ -13,14 +13,14 @@ const (
 	sec = time.Second
 )
 
-// etcdScenarios are what is recorded of the release that is looked at closely.
+// etcdScenarios returns the full set for etcd. Other versions run a subset.
 func etcdScenarios(version string) (list []*Scenario) {
 	add := func(s *Scenario) {
 		s.System, s.Version = "etcd", version
 		list = append(list, s)
 	}
 
-	// Nodes that are not there.
+	// One scenario for each basic fault.
 	add(&Scenario{Fault: "healthy", Variant: "plain", Healthy: true, Hold: 25 * sec, Options: Options{Names: "infra%d"}})
 	add(&Scenario{Fault: "follower-killed", Cause: "node-down", Break: each(follower, kill)})
 	add(&Scenario{Fault: "leader-killed", Cause: "node-down", Also: []string{"node-restart"}, Options: Options{Names: "etcd-%d"},
@@ -49,7 +49,7 @@ func etcdScenarios(version string) (list []*Scenario) {
 	add(&Scenario{Fault: "restart-of-all", Cause: "node-restart", Also: []string{"node-down"}, Graceful: true,
 		Break: steps(each(everyNode, kill), wait(4*sec)), Heal: again(start)})
 
-	// More of nodes that are not there.
+	// Nodes that are down.
 	add(&Scenario{Fault: "follower-killed", Variant: "healed", Cause: "node-down", Also: []string{"node-restart"}, Options: Options{Names: "srv-%d", Rate: 10}, Hold: 12 * sec,
 		Break: each(follower2, kill), Heal: again(start), Graceful: true})
 	add(&Scenario{Fault: "follower-stopped", Cause: "node-down", Options: Options{Names: "s%d"}, Hold: 20 * sec,
@@ -169,24 +169,7 @@ func etcdScenarios(version string) (list []*Scenario) {
 			return r.start(i)
 		}), Notes: "A follower lost its data and was started as a new cluster of one, at the same address."})
 	add(&Scenario{Fault: "duplicate-id", Cause: "duplicate-id", Options: Options{Names: "etcd%d"}, Hold: 20 * sec,
-		Break: each(follower, func(r *Run, i int) error {
-			if err := r.stop(i); err != nil {
-				return err
-			}
-			if err := r.addNode(len(r.Nodes)); err != nil {
-				return err
-			}
-			twin := len(r.Nodes) - 1
-			r.Nodes[twin].Name = r.Nodes[i].Name
-			if err := copyDir(r.Nodes[i].Dir, r.Nodes[twin].Dir); err != nil {
-				return err
-			}
-			if err := r.start(i); err != nil {
-				return err
-			}
-			r.blame(twin)
-			return r.start(twin)
-		}), Notes: "A copy of a follower's data directory is started beside it."})
+		Break: each(follower, startClone), Notes: "A copy of a follower's data directory is started beside it."})
 	tlsRestart := func(special func(r *Run, i int) (*authority, identity, error)) func(r *Run, i int) error {
 		return func(r *Run, i int) error {
 			if err := r.stop(i); err != nil {
@@ -288,11 +271,11 @@ func etcdScenarios(version string) (list []*Scenario) {
 	add(&Scenario{Fault: "quota-exceeded", Cause: "quota-exceeded", Options: Options{Rate: 10, Size: 20000, Args: []string{"--quota-backend-bytes=6000000"}}, Warm: 3 * sec, Hold: 25 * sec,
 		Break: func(r *Run) error { return nil }, Notes: "The database exceeds its quota a few seconds after the recorded start time."})
 
-	// Processors.
+	// CPU starvation and unstable leadership.
 	add(&Scenario{Fault: "overloaded", Cause: "overloaded", Also: []string{"slow-disk", "election-storm"}, Options: Options{Names: "etcd%d", Rate: 15}, Hold: 22 * sec,
-		Break: each(leader, func(r *Run, i int) error { return r.starve(0.06, 6, i) }), Heal: func(r *Run) error { r.feed(); return nil }, Notes: "The leader has a share of six percent of a processor, with six busy neighbours."})
+		Break: each(leader, func(r *Run, i int) error { return r.starve(0.06, 6, i) }), Heal: func(r *Run) error { r.unthrottle(); return nil }, Notes: "The leader has a share of six percent of a processor, with six busy neighbours."})
 	add(&Scenario{Fault: "overloaded", Variant: "all", Cause: "overloaded", Also: []string{"election-storm"}, Options: Options{Rate: 15}, Hold: 22 * sec,
-		Break: func(r *Run) error { r.blame(0, 1, 2); return r.starve(0.12, 10, 0, 1, 2) }, Heal: func(r *Run) error { r.feed(); return nil }})
+		Break: func(r *Run) error { r.blame(0, 1, 2); return r.starve(0.12, 10, 0, 1, 2) }, Heal: func(r *Run) error { r.unthrottle(); return nil }})
 	add(&Scenario{Fault: "election-storm", Cause: "election-storm", Also: []string{"slow-network"}, Options: Options{Net: "ns", Heartbeat: 20 * ms, Election: 110 * ms, Names: "f%d", Args: []string{"--pre-vote=false"}}, Hold: 20 * sec,
 		Break: whole(Policy{Delay: 90 * ms, Jitter: 60 * ms}), Heal: whole(Policy{}), Notes: "The election timeout is shorter than the network's round trip."})
 	add(&Scenario{Fault: "leader-flapping", Cause: "leader-flapping", Options: Options{Names: "etcd-%d"}, Hold: 24 * sec,
@@ -304,7 +287,7 @@ func etcdScenarios(version string) (list []*Scenario) {
 			return nil
 		}, Heal: endLoops, Points: []string{"no-leader"}, Notes: "Leadership is transferred through the API every 1.5 s."})
 
-	// Nothing wrong.
+	// Healthy runs.
 	add(&Scenario{Fault: "healthy", Variant: "rolling-restart", Healthy: true, Also: []string{"node-restart", "node-down"}, Options: Options{Names: "etcd-%d"}, Hold: 5 * sec, Graceful: true,
 		Break: rollingRestart(6 * sec)})
 	add(&Scenario{Fault: "healthy", Variant: "transfer", Healthy: true, Options: Options{Names: "n%d"}, Hold: 12 * sec,
@@ -340,29 +323,14 @@ func etcdScenarios(version string) (list []*Scenario) {
 		}, Notes: "A learner is added, started and promoted."})
 	add(&Scenario{Fault: "healthy", Variant: "tls", Healthy: true, Options: Options{TLS: true, Net: "ns", Names: "infra%d"}, Hold: 18 * sec})
 	add(&Scenario{Fault: "healthy", Variant: "bursts", Healthy: true, Options: Options{Rate: 4, Size: 400, Names: "b%d"}, Hold: 3 * sec,
-		Break: func(r *Run) error {
-			for range 4 {
-				r.load.setBurst(200)
-				r.sleep(2 * sec)
-				r.load.setBurst(1)
-				r.sleep(3 * sec)
-			}
-			return nil
-		}})
+		Break: bursts(200)})
 	add(&Scenario{Fault: "healthy", Variant: "compact-defrag", Healthy: true, Options: Options{Rate: 20, Size: 2000}, Hold: 12 * sec,
 		Break: func(r *Run) error {
-			e := r.System.(*etcd)
-			if err := e.call(r.ctx, r.Cluster, 0, "kv/compaction", map[string]any{"revision": "300"}, nil); err != nil {
+			if err := r.System.(*etcd).call(r.ctx, r.Cluster, 0, "kv/compaction", map[string]any{"revision": "300"}, nil); err != nil {
 				return err
 			}
 			r.sleep(2 * sec)
-			for i := range r.Nodes {
-				if err := e.call(r.ctx, r.Cluster, i, "maintenance/defragment", struct{}{}, nil); err != nil {
-					return err
-				}
-				r.sleep(2 * sec)
-			}
-			return nil
+			return defragment(r)
 		}})
 	add(&Scenario{Fault: "healthy", Variant: "snapshots", Healthy: true, Also: []string{"node-restart", "node-down"}, Options: Options{Rate: 30, Size: 1000, Names: "etcd%d", Args: []string{"--snapshot-count=100", "--snapshot-catchup-entries=20"}}, Hold: 12 * sec,
 		Break: func(r *Run) error { return r.restart(r.follower(0), syscall.SIGTERM, 3*sec) }, Notes: "A follower is restarted and gets a snapshot."})
@@ -373,7 +341,7 @@ func etcdScenarios(version string) (list []*Scenario) {
 			return nil
 		}, Notes: "The third node is started six seconds after the others."})
 
-	// The same, printed in other ways.
+	// Other log formats and levels.
 	add(&Scenario{Fault: "leader-killed", Variant: "console", Cause: "node-down", Also: []string{"node-restart"}, Options: Options{Names: "etcd-%d", Format: "console"}, Break: each(leader, kill), Heal: again(start)})
 	add(&Scenario{Fault: "follower-partitioned", Variant: "debug", Cause: "partition", Options: Options{Net: "ns", Level: "debug"}, Break: each(follower, cut(dropped)), Heal: again(cut(Policy{}))})
 	add(&Scenario{Fault: "healthy", Variant: "debug", Healthy: true, Options: Options{Level: "debug", Names: "d%d"}, Hold: 10 * sec})

@@ -9,9 +9,8 @@ import (
 	"time"
 )
 
-// common are the faults that can be done to any system from outside. Small
-// differences in names and times keep one recording from being the other's
-// copy.
+// common returns the faults that can be injected into any system from outside. Names and timings vary so that the recordings
+// are not near-duplicates.
 func common(prefix string) (list []*Scenario) {
 	add := func(s *Scenario) { list = append(list, s) }
 	names := func(suffix string) string { return prefix + suffix }
@@ -19,25 +18,9 @@ func common(prefix string) (list []*Scenario) {
 
 	add(&Scenario{Fault: "healthy", Variant: "plain", Healthy: true, Hold: 25 * sec, Options: Options{Names: names("-%d")}})
 	add(&Scenario{Fault: "healthy", Variant: "rolling-restart", Healthy: true, Also: []string{"node-restart", "node-down"}, Options: Options{Names: names("%d")}, Hold: 5 * sec, Graceful: true,
-		Break: func(r *Run) error {
-			for i := range r.Nodes {
-				if err := r.restart(i, syscall.SIGTERM, time.Second); err != nil {
-					return err
-				}
-				r.sleep(7 * sec)
-			}
-			return nil
-		}})
+		Break: rollingRestart(7 * sec)})
 	add(&Scenario{Fault: "healthy", Variant: "bursts", Healthy: true, Options: Options{Names: names("%d"), Size: 400}, Hold: 3 * sec,
-		Break: func(r *Run) error {
-			for range 4 {
-				r.load.setBurst(100)
-				r.sleep(2 * sec)
-				r.load.setBurst(1)
-				r.sleep(3 * sec)
-			}
-			return nil
-		}})
+		Break: bursts(100)})
 	add(&Scenario{Fault: "follower-killed", Cause: "node-down", Break: each(follower, kill)})
 	add(&Scenario{Fault: "follower-killed", Variant: "healed", Cause: "node-down", Also: []string{"node-restart"}, Options: Options{Net: "ns", Names: names("-%d")}, Hold: 12 * sec, Break: each(follower2, kill), Heal: again(start)})
 	add(&Scenario{Fault: "leader-killed", Cause: "node-down", Also: []string{"node-restart"}, Options: Options{Names: names("-%d")}, Break: each(leader, kill), Heal: again(start)})
@@ -65,12 +48,12 @@ func common(prefix string) (list []*Scenario) {
 	add(&Scenario{Fault: "disk-full", Cause: "disk-full", Options: Options{Disk: "small", Rate: 20, Size: 20000}, Hold: 18 * sec, Break: each(follower, fillDisk)})
 	add(&Scenario{Fault: "disk-full", Variant: "leader", Cause: "disk-full", Options: Options{Disk: "fuse", Names: names("-%d")}, Hold: 18 * sec, Break: each(leader, failWrites(syscall.ENOSPC)), Heal: again(failWrites(0))})
 	add(&Scenario{Fault: "overloaded", Cause: "overloaded", Also: []string{"election-storm"}, Options: Options{Names: names("%d"), Rate: 15}, Hold: 20 * sec,
-		Break: each(leader, func(r *Run, i int) error { return r.starve(0.06, 6, i) }), Heal: func(r *Run) error { r.feed(); return nil }})
+		Break: each(leader, func(r *Run, i int) error { return r.starve(0.06, 6, i) }), Heal: func(r *Run) error { r.unthrottle(); return nil }})
 	add(&Scenario{Fault: "log-lost", Variant: "wiped", Cause: "log-lost", Also: []string{"node-restart", "node-down"}, Options: Options{Names: names("-%d")}, Hold: 14 * sec, Break: each(follower, wipe())})
 	return list
 }
 
-// hraftScenarios are what is recorded of hashicorp/raft.
+// hraftScenarios returns the scenarios for hashicorp/raft.
 func hraftScenarios(version string) (list []*Scenario) {
 	add := func(s *Scenario) { list = append(list, s) }
 	for k, s := range common("srv") {
@@ -157,34 +140,17 @@ func hraftScenarios(version string) (list []*Scenario) {
 			return nil
 		}, Heal: endLoops})
 	add(&Scenario{Fault: "duplicate-id", Cause: "duplicate-id", Hold: 20 * sec,
-		Break: each(follower, func(r *Run, i int) error {
-			if err := r.stop(i); err != nil {
-				return err
-			}
-			if err := r.addNode(len(r.Nodes)); err != nil {
-				return err
-			}
-			twin := len(r.Nodes) - 1
-			r.Nodes[twin].Name = r.Nodes[i].Name
-			if err := copyDir(r.Nodes[i].Dir, r.Nodes[twin].Dir); err != nil {
-				return err
-			}
-			if err := r.start(i); err != nil {
-				return err
-			}
-			r.blame(twin)
-			return r.start(twin)
-		}), Notes: "A copy of a follower's data is started beside it, at another address."})
+		Break: each(follower, startClone), Notes: "A copy of a follower's data is started beside it, at another address."})
 	for _, s := range list {
 		s.System, s.Version = "hraft", version
-		if s.Options.Heartbeat == 0 { // the library's own choice is a second for both
+		if s.Options.Heartbeat == 0 { // the library's defaults
 			s.Options.Heartbeat, s.Options.Election = sec, sec
 		}
 	}
 	return list
 }
 
-// natsScenarios are what is recorded of NATS with JetStream.
+// natsScenarios returns the scenarios for NATS with JetStream.
 func natsScenarios(version string) (list []*Scenario) {
 	add := func(s *Scenario) { list = append(list, s) }
 	skip := []string{"leader-killed-for-good", "crash-loop"}
@@ -217,7 +183,7 @@ func natsScenarios(version string) (list []*Scenario) {
 			if err := n(r).configure(r.Cluster, i, routes); err != nil {
 				return err
 			}
-			for j := range r.Nodes { // nor do the others find it
+			for j := range r.Nodes { // break the others' routes to it too
 				if j != i {
 					routes := r.routes()
 					routes[i] = "127.0.0.1:2"
@@ -271,7 +237,7 @@ func natsScenarios(version string) (list []*Scenario) {
 	for _, s := range list {
 		s.System, s.Version = "nats", version
 		if s.Warm == 0 {
-			s.Warm = 14 * sec // its elections take their time
+			s.Warm = 14 * sec // NATS elections are slow
 		}
 	}
 	return list

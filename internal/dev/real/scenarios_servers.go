@@ -11,8 +11,8 @@ const bootTime = 90 * time.Second
 // raftFiles are the patterns of the files that hold the Raft log.
 var raftFiles = map[string]string{"consul": "raft.db", "nomad": "raft.db", "vault": "raft.db", "ovsdb": "*.db", "rabbitmq": "*.wal"}
 
-// serverScenarios are what is recorded of an installed server. The faults that
-// are listed here last to the end of the logs. The version is that of the recordings in fixtures/real.
+// serverScenarios returns the scenarios for an installed server. The faults listed here persist to the end of the logs.
+// version is that of the recordings in fixtures/real.
 func serverScenarios(system, version, names string) []*Scenario {
 	leaderAndFollower := func(r *Run) []int { return []int{r.Leading, r.follower(0)} }
 	majority := func(r *Run) []int { return r.followers(r.Leading)[:3] }
@@ -53,8 +53,9 @@ func serverScenarios(system, version, names string) []*Scenario {
 		if s.Hold == 0 {
 			s.Hold = 35 * sec
 		}
-		if system == "rabbitmq" && !s.Healthy && s.Cause != "node-down" && s.Cause != "node-restart" {
-			s.Hold = 85 * sec // Erlang misses a silent node after 45 to 75 s
+		processExits := s.Cause == "node-down" || s.Cause == "node-restart"
+		if system == "rabbitmq" && !s.Healthy && !processExits {
+			s.Hold = 85 * sec // Erlang detects a silent node after 45 to 75 s
 		}
 	}
 	return list

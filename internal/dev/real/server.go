@@ -21,7 +21,7 @@ import (
 type server struct {
 	program string
 	binary  string
-	header  sync.Map    // of every request
+	header  sync.Map    // sent with every request
 	formed  atomic.Bool // all nodes have been voters
 }
 
@@ -36,7 +36,7 @@ func (s *server) Member(_ context.Context, c *Cluster, i int) Member {
 	return Member{Name: c.Nodes[i].Name, Address: c.Nodes[i].Peer}
 }
 
-// call sends a request with a JSON body to node i, and decodes the answer into out unless that is nil.
+// call sends a JSON request to node i, and decodes the response into out unless out is nil.
 func (s *server) call(ctx context.Context, c *Cluster, i int, method, path string, in, out any) error {
 	return s.callWithin(ctx, writeTimeout, c, i, method, path, in, out)
 }
@@ -109,7 +109,7 @@ func (s *server) leaderOf(c *Cluster, peers []peer) int {
 
 // host is the node's address without a port.
 func (n *Node) host() string {
-	host, _, _ := net.SplitHostPort(n.Peer) // a network gives both
+	host, _, _ := net.SplitHostPort(n.Peer) // Network.Listen always includes a port
 	return host
 }
 

@@ -7,8 +7,7 @@ import (
 	"time"
 )
 
-// A Stage is a site on which an outage is brought about, with the truth about it. After the
-// first error its methods do nothing.
+// A Stage injects an outage into a site and tracks the ground truth. After the first error its methods do nothing.
 type Stage struct {
 	*Site
 	err error
@@ -59,7 +58,7 @@ func (s *Stage) wipe(numbers ...int) {
 // link sets what happens to the packets to and from these machines.
 func (s *Stage) link(p Policy, numbers ...int) {
 	for _, n := range numbers {
-		for other := range mostMachines {
+		for other := range maxMachines {
 			if other != n-1 {
 				s.router.Set(n-1, other, p)
 				s.router.Set(other, n-1, p)
@@ -68,7 +67,7 @@ func (s *Stage) link(p Policy, numbers ...int) {
 	}
 }
 
-// lose takes machines away for good, with their disks and logs.
+// lose removes machines permanently, with their disks and logs.
 func (s *Stage) lose(numbers ...int) {
 	s.link(Policy{Refuse: true}, numbers...)
 	s.kill(numbers...)
@@ -115,7 +114,7 @@ func (s *Stage) form() {
 	s.do(func() error { return retry(s.ctx, formTime, func() error { return s.product.form(s.Site) }) })
 }
 
-// write has n new keys acknowledged through a machine, and waits until the followers know that they are committed.
+// write commits n new keys through a machine, and gives the followers time to learn of the commit.
 func (s *Stage) write(n, through int) {
 	for range n {
 		s.do(func() error { return retry(s.ctx, bootTime, func() error { return s.writeKey(s.m(through), 16) }) })
@@ -133,7 +132,7 @@ func (s *Stage) writeKey(m *machine, size int) error {
 	return err
 }
 
-// until calls f as long as it succeeds; that it never fails is an error.
+// until calls f until it fails. It is an error if f keeps succeeding.
 func (s *Stage) until(what string, f func() error) {
 	s.do(func() error {
 		for range 2000 {
@@ -156,21 +155,21 @@ func (s *Stage) damage(number int, pattern string, change func(file string) erro
 	})
 }
 
-// knock tries a write through every machine, as the clients of a broken cluster do.
-func (s *Stage) knock() {
+// tryWrites attempts a write through every machine, as the clients of a broken cluster would.
+func (s *Stage) tryWrites() {
 	for _, m := range s.remaining() {
 		s.product.write(s.Site, m, "knock", 16) // it is expected to fail
 	}
 }
 
-// checkWrites returns an error unless every remaining machine takes a write, and the
-// number of acknowledged writes that one lacks although it takes writes.
+// checkWrites returns the number of acknowledged writes missing from any machine that accepts writes, and an error unless
+// every remaining machine accepts one.
 func (s *Stage) checkWrites() (lost int, err error) {
 	missing := map[string]bool{}
 	for _, m := range s.remaining() {
 		if failed := s.product.write(s.Site, m, "check", 16); failed != nil {
 			err = errors.Join(err, fmt.Errorf("write through %s: %w", m.name, failed))
-			continue // its copy may only be behind
+			continue // it may merely be lagging
 		}
 		keys, failed := s.product.keys(s.Site, m)
 		if failed != nil {

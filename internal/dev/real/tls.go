@@ -21,11 +21,11 @@ type authority struct {
 	raw  []byte
 }
 
-// An identity is what is special about a node's certificate.
+// An identity holds the variable fields of a node's certificate.
 type identity struct {
 	until        time.Time // a year from now if zero
-	isServerOnly bool      // it lacks the key usage of a client
-	hosts        []string  // all of a test's if empty
+	isServerOnly bool      // omit the clientAuth key usage
+	hosts        []string  // if empty: localhost, 127.0.0.1 and the certificate's name
 }
 
 func newAuthority(name string) (*authority, error) {
@@ -46,7 +46,7 @@ func newAuthority(name string) (*authority, error) {
 	return &authority{cert, key, raw}, err
 }
 
-// publish writes ca.pem below dir: whom the nodes trust.
+// publish writes the CA certificate to dir/ca.pem.
 func (a *authority) publish(dir string) error {
 	return os.WriteFile(filepath.Join(dir, "ca.pem"), pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: a.raw}), 0o600)
 }

@@ -8,7 +8,7 @@ import (
 	"time"
 )
 
-// A Truth is what is known of a recording from outside its logs.
+// A Truth is the ground truth of a recording: the injected fault and what clients observed.
 type Truth struct {
 	System  string `json:"system"`
 	Version string `json:"version"`
@@ -16,15 +16,15 @@ type Truth struct {
 	Variant string `json:"variant,omitempty"`
 
 	Cause  string   `json:"cause"`            // name of the cause; empty when healthy
-	Also   []string `json:"also,omitempty"`   // other names that are right: what the cause does, or is called from the other side
+	Also   []string `json:"also,omitempty"`   // other acceptable names: effects of the cause, or how it looks from a peer
 	Points []string `json:"points,omitempty"` // failure points that may be confirmed; empty: none may
-	Nodes  []string `json:"nodes"`            // the culprits, as node1, node2...; empty: none or all
+	Nodes  []string `json:"nodes"`            // the faulty nodes, as node1, node2...; empty: none or all
 
 	Start   *time.Time `json:"start"` // of the fault, or of the planned change in a healthy run
-	End     *time.Time `json:"end"`   // when it was taken back; null if it was not
+	End     *time.Time `json:"end"`   // when the fault was removed; null if it persisted
 	Healthy bool       `json:"healthy"`
 
-	Partial      bool           `json:"partial,omitempty"` // the clients write to one group of several: another may have lost more than impact says
+	Partial      bool           `json:"partial,omitempty"` // clients wrote to one of several groups, so Impact may understate
 	Impact       string         `json:"impact"`            // none, slow (an election's time), blocked
 	LongestGapMS int64          `json:"longest_gap_ms"`    // longest time without a successful write
 	GapStart     *time.Time     `json:"gap_start"`
@@ -33,7 +33,7 @@ type Truth struct {
 	FailedByNode map[string]int `json:"failed_by_node"`
 	FirstFailure *time.Time     `json:"first_failure"`
 	LastFailure  *time.Time     `json:"last_failure"`
-	Errors       map[string]int `json:"errors,omitempty"` // what the clients were told
+	Errors       map[string]int `json:"errors,omitempty"` // counts of the errors that clients received
 
 	Members map[string]Member `json:"members"` // by file: node1...
 	Leader  string            `json:"leader"`  // when the fault began: node1...
@@ -52,6 +52,9 @@ type Member struct {
 func (t *Truth) isCause(name string) bool {
 	return name != "" && (name == t.Cause || slices.Contains(t.Also, name))
 }
+
+// hadNoImpact reports whether writes kept succeeding in every group.
+func (t *Truth) hadNoImpact() bool { return t.Impact == "none" && !t.Partial }
 
 func (t *Truth) write(dir string) error {
 	data, err := json.MarshalIndent(t, "", "  ")

@@ -108,7 +108,7 @@ func run() error {
 	return node.Shutdown().Error()
 }
 
-// handler serves clients: writes, and what an operator asks for.
+// handler serves writes and admin requests.
 func handler(node *raft.Raft) http.Handler {
 	mux := http.NewServeMux()
 	answer := func(w http.ResponseWriter, err error) {
