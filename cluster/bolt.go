@@ -12,25 +12,25 @@ import (
 	"go.etcd.io/raft/v3/raftpb"
 )
 
-// A boltDisk is a disk that is a real file: one bucket for each group, with a
-// bucket of entries in it and a key for each of the other things.
+// A boltDisk is a disk in a bbolt file. Each group has a bucket, with a nested bucket of entries and one key for each other
+// item.
 type boltDisk struct{ db *bbolt.DB }
 
-type boltShelf struct {
+type boltGroup struct {
 	db    *bbolt.DB
 	group []byte
 }
 
-// files are the disks of a cluster in a directory.
-type files struct {
+// boltDisks holds a cluster's disks as files in a directory.
+type boltDisks struct {
 	dir  string
 	sync bool
 }
 
-func (f files) path(id uint64) string { return filepath.Join(f.dir, fmt.Sprintf("node%d.db", id)) }
+func (f boltDisks) path(id uint64) string { return filepath.Join(f.dir, fmt.Sprintf("node%d.db", id)) }
 
-func (f files) open(id uint64) (disk, error) { return openDisk(f.path(id), f.sync) }
-func (f files) wipe(id uint64) error         { return os.Remove(f.path(id)) }
+func (f boltDisks) open(id uint64) (disk, error) { return openDisk(f.path(id), f.sync) }
+func (f boltDisks) wipe(id uint64) error         { return os.Remove(f.path(id)) }
 
 var (
 	keyEntries   = []byte("entries")
@@ -41,8 +41,8 @@ var (
 	keyState     = []byte("state")
 )
 
-// openDisk opens or makes the file. Without sync, writes survive the process
-// and not the machine, which is all that a run needs.
+// openDisk opens or creates the file. Without sync, writes survive a process crash but not a power loss, which is enough for
+// a run.
 func openDisk(path string, sync bool) (*boltDisk, error) {
 	db, err := bbolt.Open(path, 0o600, &bbolt.Options{NoSync: !sync, NoFreelistSync: true, NoStatistics: true})
 	if err != nil {
@@ -53,8 +53,8 @@ func openDisk(path string, sync bool) (*boltDisk, error) {
 
 func (d *boltDisk) close() error { return d.db.Close() }
 
-func (d *boltDisk) shelf(group string, conf raftpb.ConfState) (shelf, error) {
-	s := boltShelf{d.db, []byte(group)}
+func (d *boltDisk) openGroup(group string, conf raftpb.ConfState) (groupDisk, error) {
+	s := boltGroup{d.db, []byte(group)}
 	return s, d.db.Update(func(tx *bbolt.Tx) error {
 		if tx.Bucket(s.group) != nil {
 			return nil
@@ -66,13 +66,13 @@ func (d *boltDisk) shelf(group string, conf raftpb.ConfState) (shelf, error) {
 		if _, err := b.CreateBucket(keyEntries); err != nil {
 			return err
 		}
-		k := first(conf)
+		k := bootstrapState(conf)
 		return firstError(put(b, keySnapshot, &k.snap), put(b, keyConfState, &k.conf),
 			put(b, keyHardState, &k.hard), b.Put(keyApplied, bigEndian(k.applied)))
 	})
 }
 
-func (s boltShelf) load() (k kept, err error) {
+func (s boltGroup) load() (k persisted, err error) {
 	err = s.db.View(func(tx *bbolt.Tx) error {
 		b := tx.Bucket(s.group)
 		if err := firstError(k.snap.Unmarshal(b.Get(keySnapshot)), k.hard.Unmarshal(b.Get(keyHardState)), k.conf.Unmarshal(b.Get(keyConfState))); err != nil {
@@ -93,7 +93,7 @@ func (s boltShelf) load() (k kept, err error) {
 	return k, err
 }
 
-func (s boltShelf) save(rd raft.Ready) error {
+func (s boltGroup) save(rd raft.Ready) error {
 	return s.db.Update(func(tx *bbolt.Tx) error {
 		b := tx.Bucket(s.group)
 		if !raft.IsEmptySnap(rd.Snapshot) {
@@ -121,18 +121,18 @@ func (s boltShelf) save(rd raft.Ready) error {
 	})
 }
 
-func (s boltShelf) saveConf(cs raftpb.ConfState) error {
+func (s boltGroup) saveConf(cs raftpb.ConfState) error {
 	return s.db.Update(func(tx *bbolt.Tx) error { return put(tx.Bucket(s.group), keyConfState, &cs) })
 }
 
-func (s boltShelf) apply(index uint64, state []byte) error {
+func (s boltGroup) apply(index uint64, state []byte) error {
 	return s.db.Update(func(tx *bbolt.Tx) error {
 		b := tx.Bucket(s.group)
 		return firstError(b.Put(keyApplied, bigEndian(index)), b.Put(keyState, state))
 	})
 }
 
-func (s boltShelf) compact(snap raftpb.Snapshot) error {
+func (s boltGroup) compact(snap raftpb.Snapshot) error {
 	return s.db.Update(func(tx *bbolt.Tx) error {
 		b := tx.Bucket(s.group)
 		if err := put(b, keySnapshot, &snap); err != nil {
@@ -148,13 +148,13 @@ func (s boltShelf) compact(snap raftpb.Snapshot) error {
 	})
 }
 
-func (s boltShelf) forget(index uint64) error {
+func (s boltGroup) forget(index uint64) error {
 	return s.db.Update(func(tx *bbolt.Tx) error {
 		return cut(tx.Bucket(s.group).Bucket(keyEntries), index+1)
 	})
 }
 
-func (f files) spoil(id uint64, group string) error {
+func (f boltDisks) corrupt(id uint64, group string) error {
 	d, err := openDisk(f.path(id), false)
 	if err != nil {
 		return err
@@ -169,7 +169,7 @@ func (f files) spoil(id uint64, group string) error {
 	}), d.close())
 }
 
-func (f files) empty(id uint64) error {
+func (f boltDisks) empty(id uint64) error {
 	d, err := openDisk(f.path(id), false)
 	if err != nil {
 		return err
@@ -181,7 +181,7 @@ func (f files) empty(id uint64) error {
 			if err := firstError(hs.Unmarshal(b.Get(keyHardState)), conf.Unmarshal(b.Get(keyConfState))); err != nil {
 				return err
 			}
-			k := first(conf)
+			k := bootstrapState(conf)
 			hs.Commit = k.hard.Commit
 			return firstError(cut(b.Bucket(keyEntries), 0), put(b, keyHardState, &hs), put(b, keySnapshot, &k.snap),
 				b.Put(keyApplied, bigEndian(k.applied)), b.Delete(keyState))

@@ -12,10 +12,10 @@ import (
 // isFromBoot reports whether the fault's script runs before the first message.
 func (f *Fault) isFromBoot() bool {
 	info := f.info()
-	return f.At == 0 && info.strike != nil && info.CanBeginAtBoot()
+	return f.At == 0 && info.inject != nil && info.CanBeginAtBoot()
 }
 
-// namesRoles reports whether what the fault does depends on which node leads.
+// namesRoles reports whether the fault's effect depends on which node is the leader.
 func (f *Fault) namesRoles() bool {
 	info := f.info()
 	isRole := func(word string) bool { return word != "all" && slices.Contains(nodeWords, word) }
@@ -43,7 +43,7 @@ func (c *cluster) holdTicks() (release []func()) {
 		if f.isFromBoot() {
 			open = c.setup.close()
 			if f.namesRoles() {
-				c.firstLeader = c.boxes[0].id
+				c.firstLeader = c.hosts[0].id
 			}
 		}
 		release = append(release, open)

@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"iter"
 	"os"
 	"slices"
 	"strconv"
@@ -18,7 +17,7 @@ import (
 	"go.etcd.io/raft/v3/tracker"
 )
 
-const strikes = 1500 * time.Millisecond // after the first election, with some entries committed
+const defaultAt = 1500 * time.Millisecond // after the first election, with some entries committed
 
 var paramGroup = Param{"group", "", "the affected group; all groups by default", groupName}
 
@@ -36,9 +35,9 @@ func catalogue() []FaultInfo {
 		{
 			Name: "leader-transfer", Doc: "leadership is transferred; not a fault",
 			Params: []Param{{"to", "follower", "the new leader", nodeSet}, paramGroup},
-			At:     strikes, Verdict: raftdiag.Healthy, Example: "leader-transfer:to=3",
+			At:     defaultAt, Verdict: raftdiag.Healthy, Example: "leader-transfer:to=3",
 			perGroup: true, leader: true,
-			strike: func(s *strike) {
+			inject: func(s *injection) {
 				l := s.leader() // a slow machine may have lost it
 				if to := s.nodes["to"]; len(to) > 0 && l != nil {
 					s.do(l, func(r *replica) { r.rn.TransferLeader(to[0]) })
@@ -56,11 +55,11 @@ func catalogue() []FaultInfo {
 		{
 			Name: "not-leader", Doc: "the application rejects proposals on nodes other than the leader",
 			Params: []Param{on("all", "the nodes that reject proposals"), paramGroup},
-			At:     strikes, Verdict: raftdiag.Fault, Hypothesis: "proposal-dropped", Causes: []string{"not-leader"},
+			At:     defaultAt, Verdict: raftdiag.Fault, Hypothesis: "proposal-dropped", Causes: []string{"not-leader"},
 			Example: "not-leader", perGroup: true,
-			strike: func(s *strike) {
-				for _, b := range s.boxes("on") {
-					s.undoing(b.hooks.takes.add(func(g string, leads bool) error {
+			inject: func(s *injection) {
+				for _, b := range s.hosts("on") {
+					s.onHeal(b.hooks.takes.add(func(g string, leads bool) error {
 						if g != s.group || leads {
 							return nil
 						}
@@ -72,31 +71,31 @@ func catalogue() []FaultInfo {
 		{
 			Name: "forward-lost", Doc: "proposals that followers forward do not reach the leader",
 			Params: []Param{{"from", "followers", "the nodes whose forwarded proposals are lost", nodeSet}, paramGroup},
-			At:     strikes, Verdict: raftdiag.Fault, Hypothesis: "proposal-dropped", Causes: []string{"forward-lost"},
+			At:     defaultAt, Verdict: raftdiag.Fault, Hypothesis: "proposal-dropped", Causes: []string{"forward-lost"},
 			Example: "forward-lost:from=2", perGroup: true, leader: true,
-			strike: func(s *strike) { s.loseOnWire("from", raftpb.MsgProp) },
+			inject: func(s *injection) { s.loseOnWire("from", raftpb.MsgProp) },
 		},
 		{
 			Name: "uncommitted-limit", Doc: "the leader accepts one uncommitted entry at a time, and appends are slow",
 			Params: []Param{{"limit", "1", "bytes of uncommitted entries that the leader accepts", count},
 				{"delay", "150ms", "latency of each append and response", duration}, paramGroup},
-			At: strikes, Verdict: raftdiag.Fault, Hypothesis: "proposal-dropped", OrHypothesis: []string{"no-delivery"},
+			At: defaultAt, Verdict: raftdiag.Fault, Hypothesis: "proposal-dropped", OrHypothesis: []string{"no-delivery"},
 			Causes:  []string{"uncommitted-limit", "slow-network"},
 			Example: "uncommitted-limit:delay=200ms", perGroup: true, leader: true,
 			build:  func(f *Fault, o *options) { o.maxUncommitted, _ = strconv.ParseUint(f.param("limit"), 10, 64) },
-			strike: func(s *strike) { s.slowAppends() },
+			inject: func(s *injection) { s.slowAppends() },
 		},
 		{
 			Name: "transfer-in-progress", Doc: "leadership is repeatedly transferred to a node that is down",
 			Params: []Param{{"to", "follower", "the stopped node that is the transfer's target", nodeSet}},
-			At:     strikes, Verdict: raftdiag.Fault, Hypothesis: "proposal-dropped", Causes: []string{"transfer-in-progress", "node-down"},
+			At:     defaultAt, Verdict: raftdiag.Fault, Hypothesis: "proposal-dropped", Causes: []string{"transfer-in-progress", "node-down"},
 			Example: "transfer-in-progress", leader: true,
-			strike: func(s *strike) {
+			inject: func(s *injection) {
 				to := s.nodes["to"]
 				if len(to) == 0 {
 					return
 				}
-				s.stop(s.boxes("to"), "")
+				s.stop(s.hosts("to"), "")
 				for s.sleep(s.c.o.Tick / 2) {
 					if l := s.leader(); l != nil {
 						s.do(l, func(r *replica) { r.rn.TransferLeader(to[0]) })
@@ -112,7 +111,7 @@ func catalogue() []FaultInfo {
 			Verdict: raftdiag.Fault, Hypothesis: "no-leader", OrHypothesis: []string{"proposal-dropped", "no-delivery", "no-response"},
 			Causes:  []string{"election-storm", "slow-network", "leader-flapping", "split-vote", "disruptive-node"},
 			Example: "election-storm:delay=800ms", perGroup: true,
-			strike: func(s *strike) {
+			inject: func(s *injection) {
 				d := s.f.duration("delay")
 				s.rule(func(uint64, uint64, raftpb.Message) passage { return passage{delay: d} })
 			},
@@ -121,7 +120,7 @@ func catalogue() []FaultInfo {
 			Name: "quorum-lost", Doc: "so many nodes are killed, including the leader, that no leader can be elected; with at=0s they never start",
 			Params: []Param{{"keep", "",
 				"the surviving nodes, one less than a quorum; by default followers, or with at=0s the first nodes", nodeSet}},
-			At: strikes, Verdict: raftdiag.Fault, Hypothesis: "no-leader", OrHypothesis: []string{"no-quorum", "proposal-dropped"},
+			At: defaultAt, Verdict: raftdiag.Fault, Hypothesis: "no-leader", OrHypothesis: []string{"no-quorum", "proposal-dropped"},
 			Causes:  []string{"quorum-lost", "dead-voters", "node-down", "connection-refused"},
 			Example: "quorum-lost:keep=1",
 			first: func(f *Fault, c *cluster) {
@@ -129,13 +128,14 @@ func catalogue() []FaultInfo {
 					return
 				}
 				keep := c.resolve(f.param("keep"), c.groups[0], 0)
-				for i, b := range c.boxes {
-					if len(keep) == 0 && i >= len(c.boxes)/2 || len(keep) > 0 && !slices.Contains(keep, b.id) {
+				for i, b := range c.hosts {
+					survives := slices.Contains(keep, b.id) || len(keep) == 0 && i < len(c.hosts)/2
+					if !survives {
 						b.absent = true
 					}
 				}
 			},
-			strike: func(s *strike) {
+			inject: func(s *injection) {
 				if s.f.At == 0 {
 					return
 				}
@@ -145,10 +145,10 @@ func catalogue() []FaultInfo {
 				keep := s.nodes["keep"]
 				if len(keep) == 0 {
 					keep = s.c.resolve("followers", s.group, s.c.leader(s.group))
-					keep = keep[:(len(s.c.boxes)-1)/2]
+					keep = keep[:(len(s.c.hosts)-1)/2]
 				}
-				var down []*box
-				for _, b := range s.c.boxes {
+				var down []*host
+				for _, b := range s.c.hosts {
 					if !slices.Contains(keep, b.id) {
 						down = append(down, b)
 					}
@@ -163,7 +163,7 @@ func catalogue() []FaultInfo {
 			Verdict: raftdiag.Fault, Hypothesis: "no-leader", Causes: []string{"split-vote", "election-storm"},
 			Example: "split-vote:delay=40ms", perGroup: true,
 			check: withoutPreVote,
-			strike: func(s *strike) {
+			inject: func(s *injection) {
 				d := s.f.duration("delay")
 				s.rule(func(_, _ uint64, m raftpb.Message) passage {
 					if m.Type == raftpb.MsgVote || m.Type == raftpb.MsgVoteResp {
@@ -172,7 +172,7 @@ func catalogue() []FaultInfo {
 					return passage{}
 				})
 				for s.sleep(time.Duration(s.c.o.electionTick-2) * s.c.o.Tick) {
-					for _, b := range s.c.boxes {
+					for _, b := range s.c.hosts {
 						if n := b.running(); n != nil {
 							d := n.byName[s.group]
 							d.post(func() { _ = d.rn.Campaign() }) // it cannot fail on a voter
@@ -223,14 +223,14 @@ func catalogue() []FaultInfo {
 		{
 			Name: "disruptive-node", Doc: "a follower can send but not receive: it campaigns in ever higher terms and deposes each leader",
 			Params: []Param{on("follower", "the nodes that receive nothing")},
-			At:     strikes, Verdict: raftdiag.Fault, OrVerdict: []raftdiag.RunVerdict{raftdiag.Degraded},
+			At:     defaultAt, Verdict: raftdiag.Fault, OrVerdict: []raftdiag.RunVerdict{raftdiag.Degraded},
 			Hypothesis: "no-leader", OrHypothesis: []string{"", "no-delivery"},
 			Causes: []string{"disruptive-node", "election-storm", "leader-flapping", "one-way-partition",
 				"partition"}, Example: "disruptive-node:on=3",
 			leader: true,
 			check:  withoutPreVote,
-			strike: func(s *strike) {
-				s.undoing(s.c.wires.cuts.add(func(from, to uint64) bool { return from != to && s.in("on", to) }))
+			inject: func(s *injection) {
+				s.onHeal(s.c.wires.cuts.add(func(from, to uint64) bool { return from != to && s.in("on", to) }))
 			},
 		},
 
@@ -238,22 +238,22 @@ func catalogue() []FaultInfo {
 		{
 			Name: "dropped-before-send", Doc: "the leader's appends are dropped between Ready and the transport; heartbeats continue",
 			Params: []Param{on("leader", "the nodes that drop appends"), paramGroup},
-			At:     strikes, Verdict: raftdiag.Fault, Hypothesis: "no-broadcast", Causes: []string{"dropped-before-send", "ready-not-drained"},
+			At:     defaultAt, Verdict: raftdiag.Fault, Hypothesis: "no-broadcast", Causes: []string{"dropped-before-send", "ready-not-drained"},
 			Example: "dropped-before-send:for=2s", perGroup: true, leader: true,
-			strike: func(s *strike) { s.loseBefore("on", raftpb.MsgApp, raftpb.MsgSnap) },
+			inject: func(s *injection) { s.loseBefore("on", raftpb.MsgApp, raftpb.MsgSnap) },
 		},
 		{
 			Name: "progress-paused", Doc: "the leader keeps its followers paused in Probe: they are reported unreachable, " +
 				"one append is dropped before the transport, and the heartbeat responses that would resume them are not stepped",
 			Params: []Param{on("followers", "the followers that stay paused"), paramGroup},
-			At:     strikes, Verdict: raftdiag.Fault, Hypothesis: "no-broadcast", Causes: []string{"progress-paused", "dropped-before-send"},
+			At:     defaultAt, Verdict: raftdiag.Fault, Hypothesis: "no-broadcast", Causes: []string{"progress-paused", "dropped-before-send"},
 			Example: "progress-paused", perGroup: true, leader: true,
-			strike: func(s *strike) {
-				lead := s.c.box(s.lead)
-				s.undoing(lead.hooks.steps.add(func(g string, m raftpb.Message) (bool, error) {
+			inject: func(s *injection) {
+				lead := s.c.host(s.lead)
+				s.onHeal(lead.hooks.steps.add(func(g string, m raftpb.Message) (bool, error) {
 					return g != s.group || m.Type != raftpb.MsgHeartbeatResp || !s.in("on", m.From), nil
 				}))
-				s.undoing(lead.hooks.leaves.add(func(g string, m raftpb.Message) bool {
+				s.onHeal(lead.hooks.leaves.add(func(g string, m raftpb.Message) bool {
 					return g != s.group || m.Type != raftpb.MsgApp || !s.in("on", m.To)
 				}))
 				for s.sleep(s.c.o.Tick / 2) {
@@ -268,7 +268,7 @@ func catalogue() []FaultInfo {
 		{
 			Name: "inflight-full", Doc: "the inflight window is small, and the leader does not step the responses that would free it",
 			Params: []Param{{"window", "4", "appends in flight", count}, on("leader", "the nodes that do not step responses"), paramGroup},
-			At:     strikes, Verdict: raftdiag.Fault, Hypothesis: "no-broadcast", OrHypothesis: []string{"no-quorum"},
+			At:     defaultAt, Verdict: raftdiag.Fault, Hypothesis: "no-broadcast", OrHypothesis: []string{"no-quorum"},
 			Causes:  []string{"inflight-full", "progress-uninitialised", "progress-paused"},
 			Example: "inflight-full:window=2", perGroup: true, leader: true,
 			check: func(f *Fault, _ *options) error {
@@ -278,22 +278,22 @@ func catalogue() []FaultInfo {
 				return nil
 			},
 			build:  func(f *Fault, o *options) { o.maxInflight, _ = strconv.Atoi(f.param("window")) },
-			strike: func(s *strike) { s.swallow("on", nil, raftpb.MsgAppResp) },
+			inject: func(s *injection) { s.swallow("on", nil, raftpb.MsgAppResp) },
 		},
 		{
 			Name: "snapshot-pending", Doc: "a follower twice misses appends that are then compacted: the first snapshot arrives, " +
 				"but the second is never sent and no failure is reported; the other followers are removed, so the quorum needs this one",
 			Params: []Param{on("follower", "the follower that needs a snapshot"), paramGroup},
-			At:     strikes, Verdict: raftdiag.Fault, Hypothesis: "no-broadcast",
+			At:     defaultAt, Verdict: raftdiag.Fault, Hypothesis: "no-broadcast",
 			Causes: []string{"snapshot-pending", "dropped-before-send"}, Example: "snapshot-pending",
 			leader: true,
-			strike: pendSnapshot,
+			inject: pendSnapshot,
 		},
 		{
 			Name: "not-a-voter", Doc: "a node starts as a voter but was never added to the others' configuration, " +
 				"so no leader sends it anything; PreVote and CheckQuorum keep it from deposing the leader",
 			Params: []Param{{"ids", "", "the nodes missing from the configuration; by default the last one", idList}},
-			At:     strikes, Verdict: raftdiag.Degraded, OrVerdict: []raftdiag.RunVerdict{raftdiag.Fault},
+			At:     defaultAt, Verdict: raftdiag.Degraded, OrVerdict: []raftdiag.RunVerdict{raftdiag.Fault},
 			Hypothesis: "no-broadcast", OrHypothesis: []string{"", "proposal-dropped", "no-leader"},
 			Causes: []string{"not-a-voter"}, Example: "not-a-voter:ids=3", leader: true,
 			check: func(f *Fault, o *options) error {
@@ -304,7 +304,7 @@ func catalogue() []FaultInfo {
 			},
 			build: func(f *Fault, o *options) {
 				o.PreVote, o.CheckQuorum = true, true
-				unknown, all := strangers(f, o), o.votersOf
+				unknown, all := nonMembers(f, o), o.votersOf
 				o.votersOf = func(id uint64) []uint64 {
 					if slices.Contains(unknown, id) {
 						return all(id)
@@ -313,16 +313,16 @@ func catalogue() []FaultInfo {
 				}
 			},
 			first: func(f *Fault, c *cluster) {
-				for _, id := range strangers(f, c.o) {
-					if b := c.box(id); b != nil {
+				for _, id := range nonMembers(f, c.o) {
+					if b := c.host(id); b != nil {
 						b.absent = true
 					}
 				}
 			},
-			strike: func(s *strike) {
-				for _, id := range strangers(s.f, s.c.o) {
-					if b := s.c.box(id); b != nil {
-						s.back(b)
+			inject: func(s *injection) {
+				for _, id := range nonMembers(s.f, s.c.o) {
+					if b := s.c.host(id); b != nil {
+						s.restart(b)
 					}
 				}
 			},
@@ -330,61 +330,61 @@ func catalogue() []FaultInfo {
 		{
 			Name: "ready-not-drained", Doc: "the nodes stop consuming Ready, although ticks and messages still reach Raft",
 			Params: []Param{on("all", "the nodes that do not consume Ready"), paramGroup},
-			At:     strikes, Verdict: raftdiag.Fault, Hypothesis: "no-broadcast", OrHypothesis: []string{"proposal-dropped",
+			At:     defaultAt, Verdict: raftdiag.Fault, Hypothesis: "no-broadcast", OrHypothesis: []string{"proposal-dropped",
 				"no-leader", "apply-stalled"},
 			Causes: []string{"ready-not-drained", "leader-stalled"}, Example: "ready-not-drained:on=leader",
 			perGroup: true, leader: true,
-			strike: func(s *strike) {
-				for _, b := range s.boxes("on") {
-					s.undoing(b.hooks.drains.add(func(g string) bool { return g != s.group }))
+			inject: func(s *injection) {
+				for _, b := range s.hosts("on") {
+					s.onHeal(b.hooks.drains.add(func(g string) bool { return g != s.group }))
 				}
 			},
 		},
 		{
 			Name: "leader-stalled", Doc: "the leader's Raft loop stalls while its port keeps receiving; the others elect a new leader",
 			Params: []Param{on("leader", "the nodes whose loop stalls"), paramGroup},
-			At:     strikes, Verdict: raftdiag.Fault, Hypothesis: "no-broadcast", OrHypothesis: []string{"no-leader"},
+			At:     defaultAt, Verdict: raftdiag.Fault, Hypothesis: "no-broadcast", OrHypothesis: []string{"no-leader"},
 			Causes: []string{"leader-stalled", "ready-not-drained", "loop-stalled"}, Example: "leader-stalled:for=2s",
 			perGroup: true, leader: true,
-			strike: func(s *strike) { s.freeze("on") },
+			inject: func(s *injection) { s.freeze("on") },
 		},
 
 		// H3
 		{
 			Name: "drop-requests", Doc: "the network drops the leader's appends; heartbeats get through",
 			Params: []Param{{"from", "leader", "the nodes whose appends are lost", nodeSet}, paramGroup},
-			At:     strikes, Verdict: raftdiag.Fault, Hypothesis: "no-delivery", Causes: []string{"packet-loss", "one-way-partition", "partition"},
+			At:     defaultAt, Verdict: raftdiag.Fault, Hypothesis: "no-delivery", Causes: []string{"packet-loss", "one-way-partition", "partition"},
 			Example: "drop-requests:at=2s,for=3s", perGroup: true, leader: true,
-			strike: func(s *strike) { s.loseOnWire("from", raftpb.MsgApp, raftpb.MsgSnap) },
+			inject: func(s *injection) { s.loseOnWire("from", raftpb.MsgApp, raftpb.MsgSnap) },
 		},
 		{
 			Name: "drop-responses", Doc: "the network drops the followers' append responses; heartbeats and their responses get through",
 			Params: []Param{{"from", "followers", "the nodes whose responses are lost", nodeSet}, paramGroup},
-			At:     strikes, Verdict: raftdiag.Fault, Hypothesis: "no-delivery", Causes: []string{"packet-loss", "one-way-partition", "partition"},
+			At:     defaultAt, Verdict: raftdiag.Fault, Hypothesis: "no-delivery", Causes: []string{"packet-loss", "one-way-partition", "partition"},
 			Example: "drop-responses:from=1+3,at=2s,for=3s", perGroup: true, leader: true,
-			strike: func(s *strike) { s.loseOnWire("from", raftpb.MsgAppResp) },
+			inject: func(s *injection) { s.loseOnWire("from", raftpb.MsgAppResp) },
 		},
 		{
 			Name: "packet-loss", Doc: "a fraction of appends and their responses is dropped at random; heartbeats get through",
 			Params: []Param{{"share", "0.95", "the fraction that is dropped", fraction}, paramGroup},
-			At:     strikes, Verdict: raftdiag.Fault, OrVerdict: []raftdiag.RunVerdict{raftdiag.Degraded},
+			At:     defaultAt, Verdict: raftdiag.Fault, OrVerdict: []raftdiag.RunVerdict{raftdiag.Degraded},
 			Hypothesis: "no-delivery", OrHypothesis: []string{"no-quorum"},
 			Causes: []string{"packet-loss", "flapping-link", "partition", "one-way-partition", "rejected"}, Example: "packet-loss:share=0.99",
 			perGroup: true, leader: true,
-			strike: func(s *strike) {
+			inject: func(s *injection) {
 				share, _ := strconv.ParseFloat(s.f.param("share"), 64)
 				s.rule(func(_, _ uint64, m raftpb.Message) passage {
-					return passage{lose: (m.Type == raftpb.MsgApp || m.Type == raftpb.MsgAppResp) && s.c.dice.chance(share)}
+					return passage{lose: (m.Type == raftpb.MsgApp || m.Type == raftpb.MsgAppResp) && s.c.random.chance(share)}
 				})
 			},
 		},
 		{
 			Name: "undecodable", Doc: "the leader's appends arrive garbled",
 			Params: []Param{{"from", "leader", "the nodes whose appends are garbled", nodeSet}, paramGroup},
-			At:     strikes, Verdict: raftdiag.Fault, Hypothesis: "no-delivery",
+			At:     defaultAt, Verdict: raftdiag.Fault, Hypothesis: "no-delivery",
 			OrHypothesis: []string{"no-response"}, Causes: []string{"undecodable"},
 			Example: "undecodable:for=2s", perGroup: true, leader: true,
-			strike: func(s *strike) {
+			inject: func(s *injection) {
 				s.rule(func(from, _ uint64, m raftpb.Message) passage {
 					return passage{garble: s.in("from", from) && m.Type == raftpb.MsgApp}
 				})
@@ -393,23 +393,24 @@ func catalogue() []FaultInfo {
 		{
 			Name: "partition", Doc: "a network partition separates two sets of nodes in both directions",
 			Params: []Param{{"a", "all", "one side", nodeSet}, {"b", "all", "the other side", nodeSet}},
-			At:     strikes, Verdict: raftdiag.Fault, Hypothesis: "no-delivery", OrHypothesis: []string{"proposal-dropped",
+			At:     defaultAt, Verdict: raftdiag.Fault, Hypothesis: "no-delivery", OrHypothesis: []string{"proposal-dropped",
 				"no-leader"}, Causes: []string{"partition", "one-way-partition"},
 			Example: "partition:a=leader,b=followers", leader: true,
-			strike: func(s *strike) {
-				s.undoing(s.c.wires.cuts.add(func(from, to uint64) bool {
-					return from != to && (s.in("a", from) && s.in("b", to) || s.in("b", from) && s.in("a", to))
+			inject: func(s *injection) {
+				crosses := func(a, b uint64) bool { return s.in("a", a) && s.in("b", b) }
+				s.onHeal(s.c.wires.cuts.add(func(from, to uint64) bool {
+					return from != to && (crosses(from, to) || crosses(to, from))
 				}))
 			},
 		},
 		{
 			Name: "one-way-partition", Doc: "messages are dropped in one direction only",
 			Params: []Param{{"from", "followers", "the senders", nodeSet}, {"to", "leader", "the recipients that they cannot reach", nodeSet}},
-			At:     strikes, Verdict: raftdiag.Fault, Hypothesis: "no-delivery", OrHypothesis: []string{"proposal-dropped"},
+			At:     defaultAt, Verdict: raftdiag.Fault, Hypothesis: "no-delivery", OrHypothesis: []string{"proposal-dropped"},
 			Causes:  []string{"one-way-partition", "partition"},
 			Example: "one-way-partition:from=leader,to=followers", leader: true,
-			strike: func(s *strike) {
-				s.undoing(s.c.wires.cuts.add(func(from, to uint64) bool {
+			inject: func(s *injection) {
+				s.onHeal(s.c.wires.cuts.add(func(from, to uint64) bool {
 					return from != to && s.in("from", from) && s.in("to", to)
 				}))
 			},
@@ -417,11 +418,11 @@ func catalogue() []FaultInfo {
 		{
 			Name: "no-address", Doc: "nodes lose the addresses of their peers",
 			Params: []Param{on("all", "the nodes that lose addresses"), {"peer", "all", "the peers whose addresses are lost", nodeSet}},
-			At:     strikes, Verdict: raftdiag.Fault, Hypothesis: "no-delivery", OrHypothesis: []string{"proposal-dropped",
+			At:     defaultAt, Verdict: raftdiag.Fault, Hypothesis: "no-delivery", OrHypothesis: []string{"proposal-dropped",
 				"no-leader"}, Causes: []string{"no-address"},
 			Example: "no-address:on=followers,peer=leader", leader: true,
-			strike: func(s *strike) {
-				for _, b := range s.boxes("on") {
+			inject: func(s *injection) {
+				for _, b := range s.hosts("on") {
 					for _, p := range s.nodes["peer"] {
 						if p != b.id {
 							s.readdress(b, p, "")
@@ -433,7 +434,7 @@ func catalogue() []FaultInfo {
 		{
 			Name: "wrong-peer-address", Doc: "the followers have another follower's address for the leader, so their responses go there",
 			Params: []Param{on("followers", "the nodes with the wrong address"), {"peer", "leader", "the peer whose address is wrong", nodeSet}},
-			At:     strikes, Verdict: raftdiag.Fault, Hypothesis: "no-delivery", OrHypothesis: []string{"proposal-dropped"},
+			At:     defaultAt, Verdict: raftdiag.Fault, Hypothesis: "no-delivery", OrHypothesis: []string{"proposal-dropped"},
 			Causes:  []string{"wrong-peer-address"},
 			Example: "wrong-peer-address:on=2+3,peer=1", leader: true,
 			check: func(_ *Fault, o *options) error {
@@ -442,8 +443,8 @@ func catalogue() []FaultInfo {
 				}
 				return nil
 			},
-			strike: func(s *strike) {
-				for _, b := range s.boxes("on") {
+			inject: func(s *injection) {
+				for _, b := range s.hosts("on") {
 					for _, p := range s.nodes["peer"] {
 						if p != b.id {
 							s.readdress(b, p, s.c.net.address(s.third(b.id, p)))
@@ -455,17 +456,17 @@ func catalogue() []FaultInfo {
 		{
 			Name: "connection-refused", Doc: "a running node has closed its port",
 			Params: []Param{on("leader", "the nodes whose port is closed")},
-			At:     strikes, Verdict: raftdiag.Fault, Hypothesis: "no-delivery", OrHypothesis: []string{"proposal-dropped"},
+			At:     defaultAt, Verdict: raftdiag.Fault, Hypothesis: "no-delivery", OrHypothesis: []string{"proposal-dropped"},
 			Causes:  []string{"connection-refused"},
 			Example: "connection-refused:on=leader,for=2s", leader: true,
-			strike: func(s *strike) {
-				for _, b := range s.boxes("on") {
+			inject: func(s *injection) {
+				for _, b := range s.hosts("on") {
 					n := b.running()
 					if n == nil {
 						continue
 					}
-					n.deafen()
-					s.undoing(func() {
+					n.closePort()
+					s.onHeal(func() {
 						if err := n.listen(); err != nil && s.c.ctx.Err() == nil {
 							s.c.fail(err)
 						}
@@ -477,15 +478,15 @@ func catalogue() []FaultInfo {
 		{
 			Name: "tls-failure", Doc: "certificates expire and connections are re-established, so the handshakes fail",
 			Params: []Param{on("all", "the nodes whose certificates expire")},
-			At:     strikes, Verdict: raftdiag.Fault, Hypothesis: "no-delivery", OrHypothesis: []string{"proposal-dropped",
+			At:     defaultAt, Verdict: raftdiag.Fault, Hypothesis: "no-delivery", OrHypothesis: []string{"proposal-dropped",
 				"no-leader"}, Causes: []string{"tls-failure"},
 			Example: "tls-failure:on=followers", leader: true,
 			build: func(_ *Fault, o *options) { o.tls = true },
-			strike: func(s *strike) {
-				for _, b := range s.boxes("on") {
-					s.undoing(s.c.net.expire(b.id))
+			inject: func(s *injection) {
+				for _, b := range s.hosts("on") {
+					s.onHeal(s.c.net.expire(b.id))
 					if n := b.running(); n != nil {
-						n.deafen()
+						n.closePort()
 						if err := n.listen(); err != nil && s.c.ctx.Err() == nil {
 							s.c.fail(err)
 						}
@@ -496,25 +497,25 @@ func catalogue() []FaultInfo {
 		{
 			Name: "cluster-id-mismatch", Doc: "each affected node has a different cluster ID: it rejects messages, and its own are rejected",
 			Params: []Param{on("followers", "the nodes with a different cluster ID")},
-			At:     strikes, Verdict: raftdiag.Fault, Hypothesis: "no-delivery", OrHypothesis: []string{"proposal-dropped",
+			At:     defaultAt, Verdict: raftdiag.Fault, Hypothesis: "no-delivery", OrHypothesis: []string{"proposal-dropped",
 				"no-leader"}, Causes: []string{"cluster-id-mismatch"},
 			Example: "cluster-id-mismatch:on=leader", leader: true,
-			strike: func(s *strike) {
-				for _, b := range s.boxes("on") {
-					own := b.family.Load()
-					b.family.Store(own + b.id)
-					s.undoing(func() { b.family.Store(own) })
+			inject: func(s *injection) {
+				for _, b := range s.hosts("on") {
+					own := b.clusterID.Load()
+					b.clusterID.Store(own + b.id)
+					s.onHeal(func() { b.clusterID.Store(own) })
 				}
 			},
 		},
 		{
 			Name: "flapping-link", Doc: "appends and their responses are dropped for half of each period; heartbeats get through",
 			Params: []Param{{"period", "1.2s", "length of one cycle of loss and delivery", duration}, paramGroup},
-			At:     strikes, Verdict: raftdiag.Fault, OrVerdict: []raftdiag.RunVerdict{raftdiag.Degraded},
+			At:     defaultAt, Verdict: raftdiag.Fault, OrVerdict: []raftdiag.RunVerdict{raftdiag.Degraded},
 			Hypothesis: "no-delivery", OrHypothesis: []string{"", "no-quorum"},
 			Causes: []string{"flapping-link", "packet-loss", "partition", "one-way-partition"}, Example: "flapping-link:period=2s",
 			perGroup: true, leader: true,
-			strike: func(s *strike) {
+			inject: func(s *injection) {
 				var up atomic.Bool
 				s.rule(func(_, _ uint64, m raftpb.Message) passage {
 					return passage{lose: !up.Load() && (m.Type == raftpb.MsgApp || m.Type == raftpb.MsgAppResp)}
@@ -527,10 +528,10 @@ func catalogue() []FaultInfo {
 		{
 			Name: "slow-network", Doc: "latency is high but below the election timeout, so commits are slow",
 			Params: []Param{{"delay", "120ms", "latency of each message", duration}, paramGroup},
-			At:     strikes, Verdict: raftdiag.Degraded, OrVerdict: []raftdiag.RunVerdict{raftdiag.Healthy, raftdiag.Fault},
+			At:     defaultAt, Verdict: raftdiag.Degraded, OrVerdict: []raftdiag.RunVerdict{raftdiag.Healthy, raftdiag.Fault},
 			Hypothesis: "no-delivery", OrHypothesis: []string{""}, Causes: []string{"slow-network"},
 			Example: "slow-network:delay=200ms", perGroup: true, leader: true,
-			strike: func(s *strike) {
+			inject: func(s *injection) {
 				d := s.f.duration("delay")
 				s.rule(func(uint64, uint64, raftpb.Message) passage { return passage{delay: d} })
 			},
@@ -538,25 +539,25 @@ func catalogue() []FaultInfo {
 		{
 			Name: "sender-blocked", Doc: "the followers' transport accepts messages but blocks before sending them",
 			Params: []Param{on("followers", "the nodes whose transport blocks")},
-			At:     strikes, Verdict: raftdiag.Fault, Hypothesis: "no-delivery", OrHypothesis: []string{"proposal-dropped"},
+			At:     defaultAt, Verdict: raftdiag.Fault, Hypothesis: "no-delivery", OrHypothesis: []string{"proposal-dropped"},
 			Causes:  []string{"sender-blocked", "one-way-partition", "partition"},
 			Example: "sender-blocked:for=2s", leader: true,
-			strike: func(s *strike) {
-				for _, b := range s.boxes("on") {
-					s.undoing(b.wire.close())
+			inject: func(s *injection) {
+				for _, b := range s.hosts("on") {
+					s.onHeal(b.wire.close())
 				}
 			},
 		},
 		{
 			Name: "buffer-full", Doc: "the followers' transport blocks, and its small buffer fills up and rejects messages",
 			Params: []Param{on("followers", "the nodes whose transport blocks"), {"queue", "4", "buffer size per peer, in messages", count}},
-			At:     strikes, Verdict: raftdiag.Fault, Hypothesis: "no-delivery", OrHypothesis: []string{"proposal-dropped"},
+			At:     defaultAt, Verdict: raftdiag.Fault, Hypothesis: "no-delivery", OrHypothesis: []string{"proposal-dropped"},
 			Causes:  []string{"buffer-full", "sender-blocked"},
 			Example: "buffer-full:queue=8", leader: true,
 			build: func(f *Fault, o *options) { o.queue, _ = strconv.Atoi(f.param("queue")) },
-			strike: func(s *strike) {
-				for _, b := range s.boxes("on") {
-					s.undoing(b.wire.close())
+			inject: func(s *injection) {
+				for _, b := range s.hosts("on") {
+					s.onHeal(b.wire.close())
 				}
 			},
 		},
@@ -566,9 +567,9 @@ func catalogue() []FaultInfo {
 			Name: "step-error", Doc: "the followers receive appends but do not step them; heartbeats are stepped",
 			Params: []Param{on("followers", "the nodes that do not step appends"),
 				{"say", "no", "yes: they log an error each time", word}, paramGroup},
-			At: strikes, Verdict: raftdiag.Fault, Hypothesis: "no-response", Causes: []string{"step-error"},
+			At: defaultAt, Verdict: raftdiag.Fault, Hypothesis: "no-response", Causes: []string{"step-error"},
 			Example: "step-error:say=yes", words: []string{"no", "yes"}, perGroup: true, leader: true,
-			strike: func(s *strike) {
+			inject: func(s *injection) {
 				var err error
 				if s.f.param("say") == "yes" {
 					err = fmt.Errorf("replica not found for %s", s.group)
@@ -580,31 +581,31 @@ func catalogue() []FaultInfo {
 			Name:   "answer-not-sent",
 			Doc:    "the followers store appends, but their responses are dropped before the transport; heartbeat responses continue",
 			Params: []Param{on("followers", "the nodes that do not send responses"), paramGroup},
-			At:     strikes, Verdict: raftdiag.Fault, Hypothesis: "no-response", Causes: []string{"answer-not-sent"},
+			At:     defaultAt, Verdict: raftdiag.Fault, Hypothesis: "no-response", Causes: []string{"answer-not-sent"},
 			Example: "answer-not-sent", perGroup: true, leader: true,
-			strike: func(s *strike) { s.loseBefore("on", raftpb.MsgAppResp) },
+			inject: func(s *injection) { s.loseBefore("on", raftpb.MsgAppResp) },
 		},
 		{
 			Name: "loop-stalled", Doc: "the followers' Raft loops stall while their ports keep receiving",
 			Params: []Param{on("followers", "the nodes whose loop stalls"), paramGroup},
-			At:     strikes, Verdict: raftdiag.Fault, Hypothesis: "no-response", OrHypothesis: []string{"proposal-dropped"},
+			At:     defaultAt, Verdict: raftdiag.Fault, Hypothesis: "no-response", OrHypothesis: []string{"proposal-dropped"},
 			Causes:  []string{"loop-stalled"},
 			Example: "loop-stalled:for=2s", perGroup: true, leader: true,
-			strike: func(s *strike) { s.freeze("on") },
+			inject: func(s *injection) { s.freeze("on") },
 		},
 		{
 			Name:   "term-mismatch",
 			Doc:    "the followers campaign and their vote requests are lost, so they silently ignore the leader's appends from the earlier term",
 			Params: []Param{on("followers", "the nodes that campaign"), paramGroup},
-			At:     strikes, Verdict: raftdiag.Fault, Hypothesis: "no-response", OrHypothesis: []string{"proposal-dropped", "no-leader"},
+			At:     defaultAt, Verdict: raftdiag.Fault, Hypothesis: "no-response", OrHypothesis: []string{"proposal-dropped", "no-leader"},
 			Causes: []string{"term-mismatch", "wrong-state", "disruptive-node", "election-storm"}, Example: "term-mismatch",
 			perGroup: true, leader: true,
 			check: withoutPreVote,
-			strike: func(s *strike) {
+			inject: func(s *injection) {
 				s.rule(func(_, _ uint64, m raftpb.Message) passage {
 					return passage{lose: m.Type == raftpb.MsgVote || m.Type == raftpb.MsgVoteResp}
 				})
-				for _, b := range s.boxes("on") {
+				for _, b := range s.hosts("on") {
 					s.do(b, func(r *replica) { _ = r.rn.Campaign() }) // it cannot fail on a voter
 				}
 			},
@@ -614,15 +615,16 @@ func catalogue() []FaultInfo {
 			Name:   "log-mismatch",
 			Doc:    "the followers' application drops one incoming append, so the next ones do not match, and it discards their rejections",
 			Params: []Param{on("followers", "the nodes whose rejections are discarded"), paramGroup},
-			At:     strikes, Verdict: raftdiag.Fault, Hypothesis: "no-response", Causes: []string{"log-mismatch", "step-error"},
+			At:     defaultAt, Verdict: raftdiag.Fault, Hypothesis: "no-response", Causes: []string{"log-mismatch", "step-error"},
 			Example: "log-mismatch:for=2s", perGroup: true, leader: true,
-			strike: func(s *strike) {
-				for _, b := range s.boxes("on") {
+			inject: func(s *injection) {
+				for _, b := range s.hosts("on") {
 					var lost atomic.Bool
-					s.undoing(b.hooks.steps.add(func(g string, m raftpb.Message) (bool, error) {
-						return g != s.group || m.Type != raftpb.MsgApp || len(m.Entries) == 0 || !lost.CompareAndSwap(false, true), nil
+					s.onHeal(b.hooks.steps.add(func(g string, m raftpb.Message) (bool, error) {
+						carriesEntries := m.Type == raftpb.MsgApp && len(m.Entries) > 0
+						return g != s.group || !carriesEntries || !lost.CompareAndSwap(false, true), nil
 					}))
-					s.undoing(b.hooks.taken.add(func(g string, rd *raft.Ready) {
+					s.onHeal(b.hooks.taken.add(func(g string, rd *raft.Ready) {
 						if g == s.group {
 							discard(rd, func(m raftpb.Message) bool { return m.Type == raftpb.MsgAppResp && m.Reject && m.To != b.raft })
 						}
@@ -636,40 +638,41 @@ func catalogue() []FaultInfo {
 			Name: "rejected", Doc: "the followers' storage reports wrong terms for the newest entries, so they reject every append",
 			Params: []Param{on("followers", "the nodes with the faulty storage"),
 				{"delay", "40ms", "latency of an append and its response; Raft retries immediately, in a loop", duration}, paramGroup},
-			At: strikes, Verdict: raftdiag.Fault, Hypothesis: "no-quorum", Causes: []string{"rejected", "log-corrupt", "log-lost"},
+			At: defaultAt, Verdict: raftdiag.Fault, Hypothesis: "no-quorum", Causes: []string{"rejected", "log-corrupt", "log-lost"},
 			Example: "rejected:for=2s", perGroup: true, leader: true,
-			strike: func(s *strike) {
+			inject: func(s *injection) {
 				s.slowAppends()
-				for _, b := range s.boxes("on") {
+				for _, b := range s.hosts("on") {
 					s.do(b, func(r *replica) {
 						from := r.rn.BasicStatus().Commit
-						r.store.lie = func(i, t uint64) uint64 {
+						r.store.wrongTerm = func(i, t uint64) uint64 {
 							if i >= from {
 								t++
 							}
 							return t
 						}
 					})
-					s.undoing(func() { s.do(b, func(r *replica) { r.store.lie = nil }) })
+					s.onHeal(func() { s.do(b, func(r *replica) { r.store.wrongTerm = nil }) })
 				}
 			},
 		},
 		{
 			Name: "stale-answer", Doc: "the followers respond with a stale index",
 			Params: []Param{on("followers", "the nodes that send stale responses"), paramGroup},
-			At:     strikes, Verdict: raftdiag.Fault, Hypothesis: "no-quorum", Causes: []string{"stale-answer"},
+			At:     defaultAt, Verdict: raftdiag.Fault, Hypothesis: "no-quorum", Causes: []string{"stale-answer"},
 			Example: "stale-answer", perGroup: true, leader: true,
-			strike: func(s *strike) {
+			inject: func(s *injection) {
 				var old uint64
 				for _, r := range s.c.replicas(s.group) {
 					if r.Node == s.lead {
 						old = r.Commit - 1
 					}
 				}
-				for _, b := range s.boxes("on") {
-					s.undoing(b.hooks.taken.add(func(g string, rd *raft.Ready) {
+				for _, b := range s.hosts("on") {
+					s.onHeal(b.hooks.taken.add(func(g string, rd *raft.Ready) {
 						for m := range outgoing(rd) {
-							if g == s.group && m.Type == raftpb.MsgAppResp && m.To != b.raft && !m.Reject && m.Index > old {
+							acksPeer := m.Type == raftpb.MsgAppResp && m.To != b.raft && !m.Reject
+							if g == s.group && acksPeer && m.Index > old {
 								m.Index = old
 							}
 						}
@@ -680,25 +683,25 @@ func catalogue() []FaultInfo {
 		{
 			Name: "progress-uninitialised", Doc: "the leader receives responses but does not step them",
 			Params: []Param{on("leader", "the nodes that do not step responses"), paramGroup},
-			At:     strikes, Verdict: raftdiag.Fault, Hypothesis: "no-quorum", Causes: []string{"progress-uninitialised", "step-error"},
+			At:     defaultAt, Verdict: raftdiag.Fault, Hypothesis: "no-quorum", Causes: []string{"progress-uninitialised", "step-error"},
 			Example: "progress-uninitialised", perGroup: true, leader: true,
-			strike: func(s *strike) { s.swallow("on", nil, raftpb.MsgAppResp) },
+			inject: func(s *injection) { s.swallow("on", nil, raftpb.MsgAppResp) },
 		},
 		{
 			Name: "dead-voters", Doc: "so many nodes are killed that no quorum is left; the leader keeps running",
 			Params: []Param{on("majority", "the nodes that are killed"),
 				{"how", "kill", "kill: exit without logging; stop: shut down cleanly; panic: exit with a panic", word}},
-			At: strikes, Verdict: raftdiag.Fault, Hypothesis: "no-quorum", OrHypothesis: []string{"proposal-dropped", "no-leader"},
+			At: defaultAt, Verdict: raftdiag.Fault, Hypothesis: "no-quorum", OrHypothesis: []string{"proposal-dropped", "no-leader"},
 			Causes: []string{"dead-voters", "node-down", "quorum-lost"}, Example: "dead-voters:on=2+3",
 			words: []string{"kill", "stop", "panic"}, leader: true,
-			strike: func(s *strike) { s.stop(s.boxes("on"), goodbye(s.f)) },
+			inject: func(s *injection) { s.stop(s.hosts("on"), stopReason(s.f)) },
 		},
 		{
 			Name: "ghost-voters", Doc: "so many nonexistent voters are added that the real nodes are no longer a quorum",
 			Params: []Param{{"ids", "", "the nonexistent voters; by default as many as there are nodes, starting at 11", idList}, paramGroup},
-			At:     strikes, Verdict: raftdiag.Fault, Hypothesis: "no-quorum", Causes: []string{"ghost-voters", "no-address", "dead-voters"},
+			At:     defaultAt, Verdict: raftdiag.Fault, Hypothesis: "no-quorum", Causes: []string{"ghost-voters", "no-address", "dead-voters"},
 			Example: "ghost-voters:ids=11+12+13", perGroup: true, leader: true,
-			strike: func(s *strike) {
+			inject: func(s *injection) {
 				for _, id := range ghosts(s.f, s.c.o.Nodes) {
 					if !s.reconfigure(raftpb.ConfChangeAddNode, id) {
 						return
@@ -709,11 +712,11 @@ func catalogue() []FaultInfo {
 		{
 			Name: "joint-half", Doc: "the cluster enters a joint configuration whose new voters, apart from the leader, do not exist",
 			Params: []Param{{"ids", "11+12", "the nonexistent voters", idList}, paramGroup},
-			At:     strikes, Verdict: raftdiag.Fault, Hypothesis: "no-quorum", Causes: []string{"joint-half", "ghost-voters", "no-address"},
+			At:     defaultAt, Verdict: raftdiag.Fault, Hypothesis: "no-quorum", Causes: []string{"joint-half", "ghost-voters", "no-address"},
 			Example: "joint-half", perGroup: true, leader: true,
-			strike: func(s *strike) {
+			inject: func(s *injection) {
 				cc := raftpb.ConfChangeV2{Transition: raftpb.ConfChangeTransitionJointExplicit}
-				for _, b := range s.c.boxes {
+				for _, b := range s.c.hosts {
 					if b.id != s.lead {
 						cc.Changes = append(cc.Changes, raftpb.ConfChangeSingle{Type: raftpb.ConfChangeRemoveNode, NodeID: b.id})
 					}
@@ -730,12 +733,12 @@ func catalogue() []FaultInfo {
 			Name: "wrong-quorum", Doc: "the leader's application applies a configuration change that was never committed, " +
 				"so only the leader counts some nonexistent voters",
 			Params: []Param{{"ids", "", "the nonexistent voters; by default as many as there are nodes, starting at 11", idList}, paramGroup},
-			At:     strikes, Verdict: raftdiag.Fault, Hypothesis: "no-commit-advance", OrHypothesis: []string{"no-quorum"},
+			At:     defaultAt, Verdict: raftdiag.Fault, Hypothesis: "no-commit-advance", OrHypothesis: []string{"no-quorum"},
 			Causes:  []string{"wrong-quorum", "ghost-voters"},
 			Example: "wrong-quorum:ids=11+12+13", perGroup: true, leader: true,
 			check: withoutPreVote,
-			strike: func(s *strike) {
-				s.do(s.c.box(s.lead), func(r *replica) {
+			inject: func(s *injection) {
+				s.do(s.c.host(s.lead), func(r *replica) {
 					for _, id := range ghosts(s.f, s.c.o.Nodes) {
 						r.rn.ApplyConfChange(raftpb.ConfChange{Type: raftpb.ConfChangeAddNode, NodeID: id})
 					}
@@ -745,22 +748,22 @@ func catalogue() []FaultInfo {
 		{
 			Name: "leader-unmatched", Doc: "the leader never appends its entries to its storage",
 			Params: []Param{on("leader", "the nodes that do not append"), paramGroup},
-			At:     strikes, Verdict: raftdiag.Fault, Hypothesis: "no-commit-advance", Causes: []string{"leader-unmatched", "log-regressed"},
+			At:     defaultAt, Verdict: raftdiag.Fault, Hypothesis: "no-commit-advance", Causes: []string{"leader-unmatched", "log-regressed"},
 			Example: "leader-unmatched", perGroup: true, leader: true,
-			strike: func(s *strike) {
-				for _, b := range s.boxes("on") {
-					s.undoing(b.hooks.stores.add(func(g string) bool { return g != s.group }))
+			inject: func(s *injection) {
+				for _, b := range s.hosts("on") {
+					s.onHeal(b.hooks.stores.add(func(g string) bool { return g != s.group }))
 				}
 			},
 		},
 		{
 			Name: "log-regressed", Doc: "the leader's storage loses its uncommitted entries after every append",
 			Params: []Param{on("leader", "the nodes whose storage loses entries"), paramGroup},
-			At:     strikes, Verdict: raftdiag.Fault, Hypothesis: "no-commit-advance", Causes: []string{"log-regressed", "leader-unmatched"},
+			At:     defaultAt, Verdict: raftdiag.Fault, Hypothesis: "no-commit-advance", Causes: []string{"log-regressed", "leader-unmatched"},
 			Example: "log-regressed", perGroup: true, leader: true,
-			strike: func(s *strike) {
-				for _, b := range s.boxes("on") {
-					s.undoing(b.hooks.stored.add(func(g string, st *store, commit uint64) {
+			inject: func(s *injection) {
+				for _, b := range s.hosts("on") {
+					s.onHeal(b.hooks.stored.add(func(g string, st *store, commit uint64) {
 						if g == s.group {
 							if err := st.forget(commit); err != nil {
 								s.c.fail(err)
@@ -775,9 +778,9 @@ func catalogue() []FaultInfo {
 		{
 			Name: "state-machine-blocked", Doc: "the state machine stops accepting entries",
 			Params: []Param{on("leader", "the nodes whose state machine is blocked"), paramGroup},
-			At:     strikes, Verdict: raftdiag.Fault, Hypothesis: "apply-stalled", Causes: []string{"state-machine-blocked"},
+			At:     defaultAt, Verdict: raftdiag.Fault, Hypothesis: "apply-stalled", Causes: []string{"state-machine-blocked"},
 			Example: "state-machine-blocked:on=all", perGroup: true, leader: true,
-			strike: func(s *strike) {
+			inject: func(s *injection) {
 				s.blockApply()
 			},
 		},
@@ -785,14 +788,14 @@ func catalogue() []FaultInfo {
 			Name: "slow-apply", Doc: "the state machine applies entries more slowly than they arrive",
 			Params: []Param{on("leader", "the nodes whose state machine is slow"),
 				{"delay", "400ms", "time to apply each entry", duration}, paramGroup},
-			At: strikes, Verdict: raftdiag.Fault, OrVerdict: []raftdiag.RunVerdict{raftdiag.Degraded},
+			At: defaultAt, Verdict: raftdiag.Fault, OrVerdict: []raftdiag.RunVerdict{raftdiag.Degraded},
 			Hypothesis: "apply-stalled", OrHypothesis: []string{""},
 			Causes: []string{"slow-apply", "state-machine-blocked"}, Example: "slow-apply:delay=1s",
 			perGroup: true, leader: true,
-			strike: func(s *strike) {
+			inject: func(s *injection) {
 				d := s.f.duration("delay")
-				for _, b := range s.boxes("on") {
-					s.undoing(b.hooks.applies.add(func(ctx context.Context, group string) {
+				for _, b := range s.hosts("on") {
+					s.onHeal(b.hooks.applies.add(func(ctx context.Context, group string) {
 						if group == s.group {
 							s.c.clock.Sleep(ctx, d)
 						}
@@ -803,11 +806,11 @@ func catalogue() []FaultInfo {
 		{
 			Name: "waiter-not-notified", Doc: "entries are applied, but the waiting clients are not notified",
 			Params: []Param{on("all", "the nodes that do not notify clients"), paramGroup},
-			At:     strikes, Verdict: raftdiag.Fault, Hypothesis: "apply-stalled", Causes: []string{"waiter-not-notified"},
+			At:     defaultAt, Verdict: raftdiag.Fault, Hypothesis: "apply-stalled", Causes: []string{"waiter-not-notified"},
 			Example: "waiter-not-notified", perGroup: true, leader: true,
-			strike: func(s *strike) {
-				for _, b := range s.boxes("on") {
-					s.undoing(b.hooks.notifies.add(func(g string) bool { return g != s.group }))
+			inject: func(s *injection) {
+				for _, b := range s.hosts("on") {
+					s.onHeal(b.hooks.notifies.add(func(g string) bool { return g != s.group }))
 				}
 			},
 		},
@@ -816,14 +819,14 @@ func catalogue() []FaultInfo {
 		{
 			Name: "slow-disk", Doc: "disk writes are slow, and so are commits",
 			Params: []Param{on("leader", "the nodes with the slow disk"), {"delay", "120ms", "duration of each write", duration}},
-			// Under load the answers that arrive wait behind the leader's writes, and
-			// clients give up: then entries stop before matched.
-			At: strikes, Verdict: raftdiag.Degraded, OrHypothesis: []string{"no-quorum"}, Causes: []string{"slow-disk"},
+			// Under load, responses queue behind the leader's writes and clients time out, so entries can stop before the
+			// gate "matched".
+			At: defaultAt, Verdict: raftdiag.Degraded, OrHypothesis: []string{"no-quorum"}, Causes: []string{"slow-disk"},
 			Example: "slow-disk:delay=300ms", leader: true,
-			strike: func(s *strike) {
+			inject: func(s *injection) {
 				d := s.f.duration("delay")
-				for _, b := range s.boxes("on") {
-					s.undoing(b.hooks.disk.add(func(string) (time.Duration, error) { return d, nil }))
+				for _, b := range s.hosts("on") {
+					s.onHeal(b.hooks.disk.add(func(string) (time.Duration, error) { return d, nil }))
 				}
 			},
 		},
@@ -831,20 +834,20 @@ func catalogue() []FaultInfo {
 			Name: "overloaded", Doc: "processes are starved of CPU most of the time: ticks, responses and applies are all late",
 			Params: []Param{on("follower", "the starved nodes"), {"starve", "350ms", "duration of each period without CPU", duration},
 				{"run", "15ms", "how long they run in between", duration}},
-			At: strikes, Verdict: raftdiag.Degraded, Causes: []string{"overloaded", "process-paused"},
+			At: defaultAt, Verdict: raftdiag.Degraded, Causes: []string{"overloaded", "process-paused"},
 			Example: "overloaded:on=leader,starve=200ms", leader: true,
 			build: func(_ *Fault, o *options) { o.watchTicks = true },
-			strike: func(s *strike) {
+			inject: func(s *injection) {
 				for {
 					var run []func()
-					for _, b := range s.boxes("on") {
+					for _, b := range s.hosts("on") {
 						run = append(run, b.pause.close())
 					}
-					goesOn := s.sleep(max(s.f.duration("starve"), time.Millisecond))
+					isActive := s.sleep(max(s.f.duration("starve"), time.Millisecond))
 					for _, f := range run {
 						f()
 					}
-					if !goesOn || !s.sleep(max(s.f.duration("run"), time.Millisecond)) {
+					if !isActive || !s.sleep(max(s.f.duration("run"), time.Millisecond)) {
 						return
 					}
 				}
@@ -853,11 +856,11 @@ func catalogue() []FaultInfo {
 		{
 			Name: "disk-full", Doc: "writes fail for lack of space, and the node exits",
 			Params: []Param{on("follower", "the nodes whose disk is full")},
-			At:     strikes, Verdict: raftdiag.Degraded, Causes: []string{"disk-full", "node-down"},
+			At:     defaultAt, Verdict: raftdiag.Degraded, Causes: []string{"disk-full", "node-down"},
 			Example: "disk-full", leader: true,
-			strike: func(s *strike) {
-				for _, b := range s.boxes("on") {
-					s.undoing(b.hooks.disk.add(func(string) (time.Duration, error) {
+			inject: func(s *injection) {
+				for _, b := range s.hosts("on") {
+					s.onHeal(b.hooks.disk.add(func(string) (time.Duration, error) {
 						return 0, &os.PathError{Op: "write", Path: fmt.Sprintf("node%d.db", b.id), Err: syscall.ENOSPC}
 					}))
 				}
@@ -868,9 +871,9 @@ func catalogue() []FaultInfo {
 				"the entries it needs next are compacted before they can be sent",
 			Params: []Param{on("follower", "the nodes behind the slow link"),
 				{"delay", "250ms", "latency of appends and snapshots to them", duration}, paramGroup},
-			At: strikes, Verdict: raftdiag.Degraded, Causes: []string{"snapshot-loop"},
+			At: defaultAt, Verdict: raftdiag.Degraded, Causes: []string{"snapshot-loop"},
 			Example: "snapshot-loop:delay=400ms", perGroup: true, leader: true,
-			strike: func(s *strike) {
+			inject: func(s *injection) {
 				d := s.f.duration("delay")
 				s.rule(func(_, to uint64, m raftpb.Message) passage {
 					if (m.Type == raftpb.MsgApp || m.Type == raftpb.MsgSnap) && s.in("on", to) {
@@ -903,25 +906,25 @@ func catalogue() []FaultInfo {
 			At: 2500 * time.Millisecond, Verdict: raftdiag.Healthy, OrVerdict: []raftdiag.RunVerdict{raftdiag.Degraded},
 			Causes:  []string{"clock-step"},
 			Example: "clock-step:by=1m0s,way=ahead", words: []string{"back", "ahead"}, leader: true,
-			strike: func(s *strike) {
+			inject: func(s *injection) {
 				by := int64(s.f.duration("by"))
 				if s.f.param("way") == "back" {
 					by = -by
 				}
-				for _, b := range s.boxes("on") {
+				for _, b := range s.hosts("on") {
 					b.skew.Add(by)
-					s.undoing(func() { b.skew.Add(-by) })
+					s.onHeal(func() { b.skew.Add(-by) })
 				}
 			},
 		},
 		{
 			Name: "process-paused", Doc: "a process is paused, including its port, and later resumes",
 			Params: []Param{on("follower", "the paused nodes")},
-			At:     strikes, For: 1500 * time.Millisecond, Verdict: raftdiag.Degraded, Causes: []string{"process-paused"},
+			At:     defaultAt, For: 1500 * time.Millisecond, Verdict: raftdiag.Degraded, Causes: []string{"process-paused"},
 			Example: "process-paused:on=followers,for=2s", leader: true,
-			strike: func(s *strike) {
-				for _, b := range s.boxes("on") {
-					s.undoing(b.pause.close())
+			inject: func(s *injection) {
+				for _, b := range s.hosts("on") {
+					s.onHeal(b.pause.close())
 				}
 			},
 		},
@@ -929,34 +932,34 @@ func catalogue() []FaultInfo {
 			Name: "node-down", Doc: "one follower exits; the others keep running",
 			Params: []Param{on("follower", "the nodes that exit"),
 				{"how", "kill", "kill: exit without logging; stop: shut down cleanly; panic: exit with a panic", word}},
-			At: strikes, Verdict: raftdiag.Degraded, Causes: []string{"node-down"},
+			At: defaultAt, Verdict: raftdiag.Degraded, Causes: []string{"node-down"},
 			Example: "node-down:how=stop", words: []string{"kill", "stop", "panic"}, leader: true,
-			strike: func(s *strike) { s.stop(s.boxes("on"), goodbye(s.f)) },
+			inject: func(s *injection) { s.stop(s.hosts("on"), stopReason(s.f)) },
 		},
 		{
 			Name: "node-restart", Doc: "a follower exits and restarts with its data",
 			Params: []Param{on("follower", "the nodes that are restarted"),
 				{"how", "stop", "kill: exit without logging; stop: shut down cleanly; panic: exit with a panic", word}},
-			At: strikes, For: 500 * time.Millisecond, Verdict: raftdiag.Healthy, OrVerdict: []raftdiag.RunVerdict{raftdiag.Degraded},
+			At: defaultAt, For: 500 * time.Millisecond, Verdict: raftdiag.Healthy, OrVerdict: []raftdiag.RunVerdict{raftdiag.Degraded},
 			Example: "node-restart:how=kill",
 			words:   []string{"kill", "stop", "panic"}, leader: true,
-			strike: func(s *strike) { s.stop(s.boxes("on"), goodbye(s.f)) },
+			inject: func(s *injection) { s.stop(s.hosts("on"), stopReason(s.f)) },
 		},
 		{
 			Name: "member-removed", Doc: "a follower is removed from the group and exits; it rejoins as a member when the fault ends",
 			Params: []Param{on("follower", "the node that is removed")},
-			At:     strikes, Verdict: raftdiag.Healthy, OrVerdict: []raftdiag.RunVerdict{raftdiag.Degraded},
+			At:     defaultAt, Verdict: raftdiag.Healthy, OrVerdict: []raftdiag.RunVerdict{raftdiag.Degraded},
 			Causes: []string{"member-removed", "member-added", "node-down", "node-restart"}, Example: "member-removed:for=1s", leader: true,
-			strike: func(s *strike) {
-				for _, b := range s.boxes("on") {
+			inject: func(s *injection) {
+				for _, b := range s.hosts("on") {
 					for _, g := range s.c.groups {
 						s.group = g
 						if !s.reconfigure(raftpb.ConfChangeRemoveNode, b.id) {
 							return
 						}
 					}
-					s.stop([]*box{b}, "removed from the cluster")
-					s.undoing(func() { // before it boots
+					s.stop([]*host{b}, "removed from the cluster")
+					s.onHeal(func() { // before it boots
 						for _, g := range s.c.groups {
 							s.group = g
 							s.change(raftpb.ConfChange{Type: raftpb.ConfChangeAddNode, NodeID: b.id})
@@ -968,47 +971,47 @@ func catalogue() []FaultInfo {
 		{
 			Name: "log-corrupt", Doc: "a follower's file is corrupted while it is down, so it fails to start",
 			Params: []Param{on("follower", "the nodes whose files are corrupted")},
-			At:     strikes, Verdict: raftdiag.Degraded, OrVerdict: []raftdiag.RunVerdict{raftdiag.Fault},
+			At:     defaultAt, Verdict: raftdiag.Degraded, OrVerdict: []raftdiag.RunVerdict{raftdiag.Fault},
 			Causes:  []string{"log-corrupt", "node-down"},
 			Example: "log-corrupt:on=3", leader: true,
-			strike: func(s *strike) {
-				for _, b := range s.boxes("on") {
+			inject: func(s *injection) {
+				for _, b := range s.hosts("on") {
 					n := b.running()
 					if n == nil {
 						continue
 					}
 					n.stop("")
-					if err := s.c.disks.spoil(b.id, s.group); err != nil {
+					if err := s.c.disks.corrupt(b.id, s.group); err != nil {
 						s.c.fail(err)
 						continue
 					}
-					_ = s.c.restart(s.c.ctx, b) // that it fails is the point, and its log says so
+					_ = s.c.restart(s.c.ctx, b) // expected to fail; the node logs why
 				}
 			},
 		},
 		{
 			Name: "log-lost", Doc: "a follower restarts without its entries, but keeps its term and vote",
 			Params: []Param{on("follower", "the nodes that lose their entries")},
-			At:     strikes, Verdict: raftdiag.Fault, OrVerdict: []raftdiag.RunVerdict{raftdiag.Degraded}, OrHypothesis: []string{"no-quorum"},
+			At:     defaultAt, Verdict: raftdiag.Fault, OrVerdict: []raftdiag.RunVerdict{raftdiag.Degraded}, OrHypothesis: []string{"no-quorum"},
 			Causes: []string{"log-lost", "node-down"}, Example: "log-lost:on=3", leader: true,
-			strike: func(s *strike) {
-				s.lose(func(b *box) error { return s.c.disks.empty(b.id) })
+			inject: func(s *injection) {
+				s.lose(func(b *host) error { return s.c.disks.empty(b.id) })
 			},
 		},
 		{
 			Name:   "hardstate-unpersisted",
 			Doc:    "no node persists its HardState, and a follower restarts with its log but without its term, vote and commit index",
 			Params: []Param{on("follower", "the nodes that are restarted"), {"down", "300ms", "how long they are down", duration}},
-			At:     strikes, Verdict: raftdiag.Unsafe, OrVerdict: []raftdiag.RunVerdict{raftdiag.Fault, raftdiag.Degraded},
+			At:     defaultAt, Verdict: raftdiag.Unsafe, OrVerdict: []raftdiag.RunVerdict{raftdiag.Fault, raftdiag.Degraded},
 			Causes:  []string{"hardstate-unpersisted"},
 			Example: "hardstate-unpersisted:on=3", leader: true,
 			first: func(_ *Fault, c *cluster) {
-				for _, b := range c.boxes {
+				for _, b := range c.hosts {
 					b.hooks.hards.add(func(string) bool { return false })
 				}
 			},
-			strike: func(s *strike) {
-				down := s.boxes("on")
+			inject: func(s *injection) {
+				down := s.hosts("on")
 				for _, b := range down {
 					if n := b.running(); n != nil {
 						n.stop("terminated")
@@ -1018,243 +1021,19 @@ func catalogue() []FaultInfo {
 					return
 				}
 				for _, b := range down {
-					s.back(b)
+					s.restart(b)
 				}
 			},
 		},
 		{
 			Name: "disk-wiped", Doc: "a follower restarts without its files, losing both its vote and its entries",
 			Params: []Param{on("follower", "the nodes that lose their files")},
-			At:     strikes, Verdict: raftdiag.Unsafe, OrVerdict: []raftdiag.RunVerdict{raftdiag.Fault, raftdiag.Degraded},
+			At:     defaultAt, Verdict: raftdiag.Unsafe, OrVerdict: []raftdiag.RunVerdict{raftdiag.Fault, raftdiag.Degraded},
 			OrHypothesis: []string{"no-quorum"},
 			Causes:       []string{"log-lost", "node-down"}, Example: "disk-wiped:on=3", leader: true,
-			strike: func(s *strike) {
-				s.lose(func(b *box) error { return s.c.disks.wipe(b.id) })
+			inject: func(s *injection) {
+				s.lose(func(b *host) error { return s.c.disks.wipe(b.id) })
 			},
 		},
 	}
-}
-
-// lose stops the nodes of on, does something to their files, and boots them.
-func (s *strike) lose(spoil func(b *box) error) {
-	for _, b := range s.boxes("on") {
-		n := b.running()
-		if n == nil {
-			continue
-		}
-		n.stop("")
-		if err := spoil(b); err != nil {
-			s.c.fail(err)
-			continue
-		}
-		s.back(b)
-	}
-}
-
-// withoutPreVote refuses clusters in which nobody is deposed by a node that
-// campaigns in vain.
-func withoutPreVote(_ *Fault, o *options) error {
-	if o.PreVote || o.CheckQuorum {
-		return errors.New("needs a cluster without PreVote and CheckQuorum (hint: they prevent this fault)")
-	}
-	return nil
-}
-
-// outgoing are the messages of a Ready, among them those that wait for
-// asynchronous writes.
-func outgoing(rd *raft.Ready) iter.Seq[*raftpb.Message] {
-	return func(yield func(*raftpb.Message) bool) {
-		for i := range rd.Messages {
-			m := &rd.Messages[i]
-			if !yield(m) {
-				return
-			}
-			for j := range m.Responses {
-				if !yield(&m.Responses[j]) {
-					return
-				}
-			}
-		}
-	}
-}
-
-// strangers are the nodes that the others do not know.
-func strangers(f *Fault, o *options) []uint64 {
-	if ids := f.ids("ids"); len(ids) > 0 {
-		return ids
-	}
-	return o.ids[len(o.ids)-1:]
-}
-
-// discard takes messages out of a Ready, and out of what waits for asynchronous
-// writes.
-func discard(rd *raft.Ready, what func(m raftpb.Message) bool) {
-	rd.Messages = slices.DeleteFunc(rd.Messages, what)
-	for i := range rd.Messages {
-		rd.Messages[i].Responses = slices.DeleteFunc(rd.Messages[i].Responses, what)
-	}
-}
-
-// goodbye is what a process says when it ends, or nothing.
-func goodbye(f *Fault) string {
-	if f.param("how") == "stop" {
-		return "terminated"
-	}
-	return ""
-}
-
-// ghosts are the ids of voters that do not exist.
-func ghosts(f *Fault, nodes int) []uint64 {
-	if ids := f.ids("ids"); len(ids) > 0 {
-		return ids
-	}
-	var ids []uint64
-	for i := range nodes {
-		ids = append(ids, uint64(11+i)+uint64(max(0, nodes-10)))
-	}
-	return ids
-}
-
-// blockApply stops the group's state machine on the nodes of on.
-func (s *strike) blockApply() {
-	g := &gate{}
-	s.undoing(g.close())
-	for _, b := range s.boxes("on") {
-		s.undoing(b.hooks.applies.add(func(ctx context.Context, group string) {
-			if group == s.group {
-				g.pass(s.c.clock, ctx)
-			}
-		}))
-	}
-}
-
-// freeze stops the group's Raft loop on the nodes of the parameter.
-func (s *strike) freeze(param string) {
-	for _, b := range s.boxes(param) {
-		s.undoing(b.freeze(s.group).close())
-	}
-}
-
-// slowAppends delays appends and their answers on the way.
-func (s *strike) slowAppends() {
-	d := s.f.duration("delay")
-	s.rule(func(_, _ uint64, m raftpb.Message) passage {
-		if m.Type == raftpb.MsgApp || m.Type == raftpb.MsgAppResp {
-			return passage{delay: d}
-		}
-		return passage{}
-	})
-}
-
-// readdress changes an entry of a node's address book.
-func (s *strike) readdress(b *box, peer uint64, addr string) {
-	old, _ := b.book.get(peer)
-	b.book.set(peer, addr)
-	s.undoing(func() { b.book.set(peer, old) })
-}
-
-// third is a node that is neither of the two, the next one after a.
-func (s *strike) third(a, b uint64) uint64 {
-	at := slices.Index(s.c.o.ids, a) + 1
-	for i := range s.c.o.ids {
-		if id := s.c.o.ids[(at+i)%len(s.c.o.ids)]; id != a && id != b {
-			return id
-		}
-	}
-	return a
-}
-
-// change proposes a configuration change on the leader.
-func (s *strike) change(cc raftpb.ConfChangeI) {
-	if l := s.leader(); l != nil {
-		s.do(l, func(r *replica) {
-			if err := r.rn.ProposeConfChange(cc); err != nil {
-				r.log.ProposalDropped(0, err)
-			}
-		})
-	}
-}
-
-// reconfigure changes one member and waits until the leader has it so.
-func (s *strike) reconfigure(t raftpb.ConfChangeType, id uint64) bool {
-	s.change(raftpb.ConfChange{Type: t, NodeID: id})
-	return s.await(func() bool {
-		l := s.leader()
-		return l != nil && slices.Contains(s.voters(l), id) == (t == raftpb.ConfChangeAddNode)
-	})
-}
-
-func (s *strike) voters(b *box) []uint64 {
-	for _, r := range b.state().Replicas {
-		if r.Group == s.group {
-			return r.Voters
-		}
-	}
-	return nil
-}
-
-// pendSnapshot brings the first node of on into need of a snapshot twice: the
-// first one arrives, as snapshots do, and the second never leaves. Then it
-// removes the others, so that a quorum needs this node.
-func pendSnapshot(s *strike) {
-	lead := s.c.box(s.lead)
-	behind := slices.DeleteFunc(s.boxes("on"), func(b *box) bool { return b == lead })
-	if len(behind) == 0 {
-		return
-	}
-	b := behind[0]
-	if !s.fallBehind(lead, b) || !s.await(func() bool { return s.peer(b.id).State == "StateReplicate" }) {
-		return
-	}
-	for _, from := range s.c.boxes {
-		s.undoing(from.hooks.leaves.add(func(g string, m raftpb.Message) bool { return g != s.group || m.Type != raftpb.MsgSnap }))
-	}
-	if !s.fallBehind(lead, b) {
-		return
-	}
-	for _, other := range s.c.boxes {
-		if other == b || other == lead {
-			continue
-		}
-		if !s.reconfigure(raftpb.ConfChangeRemoveNode, other.id) {
-			return
-		}
-		s.stop([]*box{other}, "removed from the cluster")
-	}
-}
-
-// fallBehind lets a node miss appends that the leader then compacts away, until
-// the leader takes it to need a snapshot, or it has got it.
-func (s *strike) fallBehind(lead, b *box) bool {
-	send := lead.hooks.leaves.add(func(g string, m raftpb.Message) bool {
-		return g != s.group || m.Type != raftpb.MsgApp || m.To != b.id
-	})
-	defer send()
-	commit := func() uint64 {
-		for _, r := range s.c.replicas(s.group) {
-			if r.Node == s.lead {
-				return r.Commit
-			}
-		}
-		return 0
-	}
-	was := commit()
-	if !s.await(func() bool { return commit() > was+2 }) {
-		return false
-	}
-	for _, b := range s.c.boxes {
-		s.do(b, func(r *replica) {
-			if err := r.compact(); err != nil {
-				r.log.StorageFailed(err)
-			}
-		})
-	}
-	behind := s.peer(b.id).Match
-	for p := s.peer(b.id); p.State != "StateSnapshot" && p.Match == behind; p = s.peer(b.id) {
-		s.do(lead, func(r *replica) { r.rn.ReportUnreachable(b.id) })
-		if !s.sleep(s.c.o.Tick) {
-			return false
-		}
-	}
-	return true
 }

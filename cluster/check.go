@@ -2,8 +2,8 @@ package cluster
 
 import "fmt"
 
-// Check says what is wrong with the configuration, so that a caller can tell a
-// mistake of its user's from a run that failed. Run checks the same.
+// Check validates the configuration, so that a caller can distinguish a usage error from a failed run. Run performs the same
+// checks.
 func (c Config) Check() error {
 	o, err := c.options()
 	if err != nil {

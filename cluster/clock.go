@@ -8,64 +8,58 @@ import (
 	"github.com/raftdiag/raftdiag/internal/abort"
 )
 
-// A clock tells the time, lets it pass, and runs things side by side. Whoever
-// waits does so by its clock: there is no other way to wait in this package,
-// but for what belongs to the real network.
+// A clock provides time and concurrency. All waiting in this package must go through it, except in the real network.
 type clock interface {
 	Now() time.Time
-	// Go runs f beside its caller.
+	// Go runs f concurrently.
 	Go(f func())
-	// await returns true when cond holds. It asks at once and after each ring
-	// of the bell. It returns false when the time has come, unless that is
-	// zero, or ctx has ended.
-	await(ctx context.Context, until time.Time, b *bell, cond func() bool) bool
+	// await returns true once cond holds, which it checks at once and after each broadcast on b. It returns false at until
+	// (unless zero) or when ctx is done.
+	await(ctx context.Context, until time.Time, b *notifier, cond func() bool) bool
 	// Sleep returns after d, or early and false if ctx ended.
 	Sleep(ctx context.Context, d time.Duration) bool
 }
 
 var never time.Time
 
-// A bell wakes those who wait for something to change. The zero bell is ready
-// to use.
-type bell struct {
-	mu    sync.Mutex
-	heard chan struct{} // closed at the next ring
-	rest  sleepers      // those of a virtual clock
+// A notifier wakes tasks that wait for a change, like a sync.Cond. The zero value is ready to use.
+type notifier struct {
+	mu        sync.Mutex
+	signalled chan struct{} // closed by the next broadcast
+	rest      sleepers      // tasks waiting on a virtual clock
 }
 
-func (b *bell) ring() {
+func (b *notifier) broadcast() {
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	if b.heard != nil {
-		close(b.heard)
-		b.heard = nil
+	if b.signalled != nil {
+		close(b.signalled)
+		b.signalled = nil
 	}
 	b.rest.wake()
 }
 
-// listen is a channel that closes at the next ring.
-func (b *bell) listen() <-chan struct{} {
+// listen returns a channel that the next broadcast closes.
+func (b *notifier) listen() <-chan struct{} {
 	if b == nil {
 		return nil
 	}
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	if b.heard == nil {
-		b.heard = make(chan struct{})
+	if b.signalled == nil {
+		b.signalled = make(chan struct{})
 	}
-	return b.heard
+	return b.signalled
 }
 
-// A scope is a context that ends when it is told to. Unlike those of the
-// standard library it can be waited for on a virtual clock.
+// A scope is a cancellable context. Unlike those of the standard library, it can be awaited on a virtual clock.
 type scope struct {
-	mu   sync.Mutex
-	err  error
-	done chan struct{}
-	kids []*scope
-	bell bell
-	// deadline is when waiting in it ends; zero: never. Only a virtual clock
-	// keeps to it.
+	mu       sync.Mutex
+	err      error
+	done     chan struct{}
+	children []*scope
+	notifier notifier
+	// deadline limits waits in this scope, unless zero. Only a virtual clock honours it.
 	deadline time.Time
 }
 
@@ -80,37 +74,37 @@ func newScope(parents ...*scope) *scope {
 	return s
 }
 
-// adopt lets the kid end with s; false if s has ended.
-func (s *scope) adopt(kid *scope) bool {
+// adopt makes child end when s does. It returns false if s has already ended.
+func (s *scope) adopt(child *scope) bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if s.err != nil {
 		return false
 	}
-	live := s.kids[:0]
-	for _, k := range s.kids {
+	live := s.children[:0]
+	for _, k := range s.children {
 		if k.Err() == nil {
 			live = append(live, k)
 		}
 	}
-	clear(s.kids[len(live):])
-	s.kids = append(live, kid)
+	clear(s.children[len(live):])
+	s.children = append(live, child)
 	return true
 }
 
 func (s *scope) end() {
 	s.mu.Lock()
-	kids := s.kids
+	children := s.children
 	if s.err == nil {
 		s.err = context.Canceled
 		close(s.done)
 	}
-	s.kids = nil
+	s.children = nil
 	s.mu.Unlock()
-	for _, k := range kids {
+	for _, k := range children {
 		k.end()
 	}
-	s.bell.ring()
+	s.notifier.broadcast()
 }
 
 func (s *scope) Deadline() (time.Time, bool) { return time.Time{}, false }
@@ -123,14 +117,14 @@ func (s *scope) Err() error {
 	return s.err
 }
 
-// A crew is functions that run side by side and are waited for.
-type crew struct {
+// A taskGroup is a sync.WaitGroup that works on any clock.
+type taskGroup struct {
 	mu   sync.Mutex
 	n    int
-	idle bell
+	idle notifier
 }
 
-func (c *crew) Go(k clock, f func()) {
+func (c *taskGroup) Go(k clock, f func()) {
 	c.mu.Lock()
 	c.n++
 	c.mu.Unlock()
@@ -140,14 +134,14 @@ func (c *crew) Go(k clock, f func()) {
 	})
 }
 
-func (c *crew) left() {
+func (c *taskGroup) left() {
 	c.mu.Lock()
 	c.n--
 	c.mu.Unlock()
-	c.idle.ring()
+	c.idle.broadcast()
 }
 
-func (c *crew) Wait(k clock) {
+func (c *taskGroup) Wait(k clock) {
 	k.await(context.Background(), never, &c.idle, func() bool {
 		c.mu.Lock()
 		defer c.mu.Unlock()
@@ -155,7 +149,7 @@ func (c *crew) Wait(k clock) {
 	})
 }
 
-// wallClock is the real clock, and goroutines.
+// wallClock uses real time and goroutines.
 type wallClock struct{}
 
 func (wallClock) Now() time.Time { return time.Now() }
@@ -166,10 +160,10 @@ func (wallClock) Go(f func()) {
 	}()
 }
 
-func (wallClock) await(ctx context.Context, until time.Time, b *bell, cond func() bool) bool {
+func (wallClock) await(ctx context.Context, until time.Time, b *notifier, cond func() bool) bool {
 	var late <-chan time.Time
 	for {
-		heard := b.listen() // before the question, so that no ring is missed
+		signalled := b.listen() // before checking cond, so that no broadcast is missed
 		switch {
 		case cond != nil && cond():
 			return true
@@ -186,7 +180,7 @@ func (wallClock) await(ctx context.Context, until time.Time, b *bell, cond func(
 			late = t.C
 		}
 		select {
-		case <-heard:
+		case <-signalled:
 		case <-ctx.Done():
 			return cond != nil && cond()
 		case <-late:

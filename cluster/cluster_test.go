@@ -21,53 +21,51 @@ import (
 	"go.etcd.io/raft/v3"
 )
 
-// stages bounds how many clusters run at once. A cluster mostly waits, so that
-// there may be more of them than processors.
+// stages limits the number of concurrent clusters. They mostly wait, so the limit can exceed the number of CPUs.
 var stages = make(chan struct{}, 6)
 
-// A notebook is a test that is told later what one of its runs found.
-type notebook struct {
+// A recordingTB buffers the failures of one attempt, so that it can be retried.
+type recordingTB struct {
 	testing.TB
 	mu     sync.Mutex
 	failed bool
 	lines  []string
 }
 
-func (n *notebook) Helper() {}
+func (n *recordingTB) Helper() {}
 
-func (n *notebook) note(fails bool, line string) {
+func (n *recordingTB) note(fails bool, line string) {
 	n.mu.Lock()
 	defer n.mu.Unlock()
 	n.failed = n.failed || fails
 	n.lines = append(n.lines, line)
 }
 
-func (n *notebook) Errorf(format string, args ...any) { n.note(true, fmt.Sprintf(format, args...)) }
-func (n *notebook) Log(args ...any)                   { n.note(false, fmt.Sprint(args...)) }
+func (n *recordingTB) Errorf(format string, args ...any) { n.note(true, fmt.Sprintf(format, args...)) }
+func (n *recordingTB) Log(args ...any)                   { n.note(false, fmt.Sprint(args...)) }
 
-func (n *notebook) Failed() bool {
+func (n *recordingTB) Failed() bool {
 	n.mu.Lock()
 	defer n.mu.Unlock()
 	return n.failed
 }
 
-// paces are the ticks that a stage is tried with: a machine that is too busy
-// for a quick cluster gets a slow one, by itself.
+// paces are the tick intervals to try. On a busy machine, a stage that fails is retried alone with slower ticks.
 var paces = []time.Duration{30 * time.Millisecond, 100 * time.Millisecond, 250 * time.Millisecond}
 
-// runAll runs the stages side by side and reports each as a subtest.
+// runAll runs the stages concurrently and reports each as a subtest.
 func runAll(t *testing.T, list ...stage) {
-	books := make([]*notebook, len(list))
+	books := make([]*recordingTB, len(list))
 	var wg sync.WaitGroup
 	for i, s := range list {
-		books[i] = &notebook{TB: t}
+		books[i] = &recordingTB{TB: t}
 		wg.Go(func() { s.run(books[i], paces[0]) })
 	}
 	wg.Wait()
 	for i, s := range list {
 		for _, pace := range paces[1:] {
 			if books[i].Failed() {
-				books[i] = &notebook{TB: t}
+				books[i] = &recordingTB{TB: t}
 				s.run(books[i], pace)
 			}
 		}
@@ -79,33 +77,33 @@ func runAll(t *testing.T, list ...stage) {
 	}
 }
 
-// A witness looks at a running cluster from the time its fault struck.
-type witness struct {
-	c      *cluster
-	struck *Struck // nil before the fault struck
-	group  string
-	made   int // proposals when it struck
+// An observer watches a running cluster from the injection of its fault onward.
+type observer struct {
+	c        *cluster
+	injected *Struck // nil before the injection
+	group    string
+	made     int // number of proposals before the injection
 }
 
-// look reports whether the fault has struck.
-func (w *witness) look() bool {
+// look reports whether the fault has been injected.
+func (w *observer) look() bool {
 	t := w.c.o.truth
 	t.mu.Lock()
 	defer t.mu.Unlock()
-	if len(t.struck) == 0 {
+	if len(t.injected) == 0 {
 		return false
 	}
-	if w.struck == nil {
+	if w.injected == nil {
 		w.made = len(t.proposals)
 	}
-	s := t.struck[0]
-	w.struck = &s
+	s := t.injected[0]
+	w.injected = &s
 	return true
 }
 
-// then is where the node stood as the fault struck.
-func (w *witness) then(node uint64) ReplicaState {
-	for _, r := range w.struck.Then {
+// then returns the node's state at the injection.
+func (w *observer) then(node uint64) ReplicaState {
+	for _, r := range w.injected.Then {
 		if r.Node == node && r.Group == w.group {
 			return r
 		}
@@ -113,9 +111,9 @@ func (w *witness) then(node uint64) ReplicaState {
 	return ReplicaState{}
 }
 
-// lead is the node that led as the fault struck.
-func (w *witness) lead() uint64 {
-	for _, r := range w.struck.Then {
+// lead returns the leader at the injection.
+func (w *observer) lead() uint64 {
+	for _, r := range w.injected.Then {
 		if r.Role == raft.StateLeader && r.Group == w.group {
 			return r.Node
 		}
@@ -123,9 +121,9 @@ func (w *witness) lead() uint64 {
 	return 0
 }
 
-// now is where the node stands.
-func (w *witness) now(node uint64) ReplicaState {
-	for _, r := range w.c.box(node).state().Replicas {
+// now returns the node's current state.
+func (w *observer) now(node uint64) ReplicaState {
+	for _, r := range w.c.host(node).state().Replicas {
 		if r.Group == w.group {
 			return r
 		}
@@ -133,9 +131,9 @@ func (w *witness) now(node uint64) ReplicaState {
 	return ReplicaState{}
 }
 
-func (w *witness) followers() []uint64 {
+func (w *observer) followers() []uint64 {
 	var ids []uint64
-	for _, b := range w.c.boxes {
+	for _, b := range w.c.hosts {
 		if b.id != w.lead() {
 			ids = append(ids, b.id)
 		}
@@ -143,8 +141,8 @@ func (w *witness) followers() []uint64 {
 	return ids
 }
 
-// fates counts the proposals made since the fault struck, by fate.
-func (w *witness) fates(f Fate) int {
+// fates counts the proposals since the injection that have fate f.
+func (w *observer) fates(f Fate) int {
 	t := w.c.o.truth
 	t.mu.Lock()
 	defer t.mu.Unlock()
@@ -157,15 +155,13 @@ func (w *witness) fates(f Fate) int {
 	return n
 }
 
-// grew reports whether the leader's log has grown by n entries that are not
-// committed, which the fault is to keep there.
-func (w *witness) grew(n uint64) bool {
+// grew reports whether the leader's log has grown by n entries since the injection.
+func (w *observer) grew(n uint64) bool {
 	return w.now(w.lead()).Last >= w.then(w.lead()).Last+n
 }
 
-// stuck says that the old leader still leads and commits nothing more. The
-// entries that were on their way as the fault struck may still have made it.
-func (w *witness) stuck(t testing.TB) {
+// stuck asserts that the leader is unchanged and commits nothing, except entries that were in flight at the injection.
+func (w *observer) stuck(t testing.TB) {
 	t.Helper()
 	l := w.now(w.lead())
 	if l.Role != raft.StateLeader {
@@ -174,18 +170,18 @@ func (w *witness) stuck(t testing.TB) {
 	w.halted(t)
 }
 
-func (w *witness) halted(t testing.TB) {
+func (w *observer) halted(t testing.TB) {
 	t.Helper()
 	const underway = 3
-	for _, b := range w.c.boxes {
+	for _, b := range w.c.hosts {
 		if was, is := w.then(b.id), w.now(b.id); is.Commit > was.Commit+underway {
 			t.Errorf("node %d commits: %d, then %d", b.id, was.Commit, is.Commit)
 		}
 	}
 }
 
-// empty says that appends did not reach the followers' storage.
-func (w *witness) empty(t testing.TB) {
+// empty asserts that appends did not reach the followers' storage.
+func (w *observer) empty(t testing.TB) {
 	t.Helper()
 	for _, id := range w.followers() {
 		if was, is := w.then(id), w.now(id); is.Last > was.Last+3 {
@@ -194,27 +190,26 @@ func (w *witness) empty(t testing.TB) {
 	}
 }
 
-// full says that appends did reach the followers' storage.
-func (w *witness) full(n uint64) bool {
+// full reports whether every follower has stored n more entries.
+func (w *observer) full(n uint64) bool {
 	return !slices.ContainsFunc(w.followers(), func(id uint64) bool { return w.now(id).Last < w.then(id).Last+n })
 }
 
-// A stage is one fault with what shows its effect.
+// A stage is the test case of one fault.
 type stage struct {
 	fault string
 	conf  func(c *Config)
-	until func(w *witness) bool                          // the effect shows
-	check func(t testing.TB, w *witness, o *Outcome)     // what must not have happened
-	logs  func(t testing.TB, logs map[uint64]*lockedLog) // what the logs say
+	until func(w *observer) bool                         // the effect shows
+	check func(t testing.TB, w *observer, o *Outcome)    // what must not have happened
+	logs  func(t testing.TB, logs map[uint64]*lockedLog) // expected log content
 }
 
-// logged reports whether the logs say what they are to say. The effect may show
-// in a node's state before its line is written.
+// logged reports whether the logs have the expected lines yet. A node's state can change before the line is written.
 func (s stage) logged(logs map[uint64]*lockedLog) bool {
 	if s.logs == nil {
 		return true
 	}
-	n := &notebook{}
+	n := &recordingTB{}
 	s.logs(n, logs)
 	return !n.Failed()
 }
@@ -227,7 +222,7 @@ func (s stage) run(t testing.TB, tick time.Duration) {
 		t.Errorf("%v", err)
 		return
 	}
-	if f.At == strikes {
+	if f.At == defaultAt {
 		f.At = time.Nanosecond // as soon as there is a leader
 	}
 	logs := map[uint64]*lockedLog{}
@@ -238,7 +233,7 @@ func (s stage) run(t testing.TB, tick time.Duration) {
 	if s.conf != nil {
 		s.conf(&conf)
 	}
-	w := &witness{group: "orders-0"}
+	w := &observer{group: "orders-0"}
 	shown := false
 	o, err := run(t.Context(), conf, func(c *cluster, end func()) {
 		w.c = c
@@ -251,7 +246,7 @@ func (s stage) run(t testing.TB, tick time.Duration) {
 				break
 			}
 		}
-		if s.check != nil && w.struck != nil && shown {
+		if s.check != nil && w.injected != nil && shown {
 			s.check(t, w, nil)
 		}
 		end()
@@ -289,8 +284,8 @@ func (l *lockedLog) String() string {
 	return l.b.String()
 }
 
-// says fails unless some log has a line with all the words.
-func says(words ...string) func(t testing.TB, logs map[uint64]*lockedLog) {
+// hasLine asserts that some log has a line with all the words.
+func hasLine(words ...string) func(t testing.TB, logs map[uint64]*lockedLog) {
 	return func(t testing.TB, logs map[uint64]*lockedLog) {
 		t.Helper()
 		for _, l := range logs {
@@ -304,16 +299,16 @@ func says(words ...string) func(t testing.TB, logs map[uint64]*lockedLog) {
 	}
 }
 
-func grew5(w *witness) bool { return w.grew(5) }
+func grew5(w *observer) bool { return w.grew(5) }
 
-func stuck(t testing.TB, w *witness, _ *Outcome) { w.stuck(t) }
+func stuck(t testing.TB, w *observer, _ *Outcome) { w.stuck(t) }
 
-func stuckEmpty(t testing.TB, w *witness, _ *Outcome) { w.stuck(t); w.empty(t) }
+func stuckEmpty(t testing.TB, w *observer, _ *Outcome) { w.stuck(t); w.empty(t) }
 
-func stuckFull(w *witness) bool { return w.grew(5) && w.full(5) }
+func stuckFull(w *observer) bool { return w.grew(5) && w.full(5) }
 
 func allRole(c *cluster, role raft.StateType) bool {
-	for _, b := range c.boxes {
+	for _, b := range c.hosts {
 		for _, r := range b.state().Replicas {
 			if r.Role != role {
 				return false
@@ -326,54 +321,54 @@ func allRole(c *cluster, role raft.StateType) bool {
 var stageList = []stage{
 	{
 		fault: "healthy",
-		until: func(w *witness) bool { return w.fates(Committed) > 10 },
+		until: func(w *observer) bool { return w.fates(Committed) > 10 },
 	},
 	{
 		fault: "leader-transfer",
-		until: func(w *witness) bool {
+		until: func(w *observer) bool {
 			l := w.c.leader(w.group)
 			return l != 0 && l != w.lead() && w.fates(Committed) > 10
 		},
 	},
 	{
 		fault: "forwarding-disabled",
-		until: func(w *witness) bool { return w.fates(Dropped) > 10 && w.fates(Committed) > 3 },
-		logs:  says("proposal_dropped"),
+		until: func(w *observer) bool { return w.fates(Dropped) > 10 && w.fates(Committed) > 3 },
+		logs:  hasLine("proposal_dropped"),
 	},
 	{
 		fault: "not-leader",
-		until: func(w *witness) bool { return w.fates(Dropped) > 10 && w.fates(Committed) > 3 },
-		logs:  says("proposal_dropped", "not the leader"),
+		until: func(w *observer) bool { return w.fates(Dropped) > 10 && w.fates(Committed) > 3 },
+		logs:  hasLine("proposal_dropped", "not the leader"),
 	},
 	{
 		fault: "forward-lost",
-		until: func(w *witness) bool { return w.fates(TimedOut) > 5 && w.fates(Committed) > 3 },
+		until: func(w *observer) bool { return w.fates(TimedOut) > 5 && w.fates(Committed) > 3 },
 	},
 	{
 		fault: "uncommitted-limit",
-		until: func(w *witness) bool { return w.fates(Dropped) > 5 },
+		until: func(w *observer) bool { return w.fates(Dropped) > 5 },
 	},
 	{
 		fault: "transfer-in-progress",
-		until: func(w *witness) bool { return w.fates(Dropped) > 5 },
-		logs:  says("sent", "MsgTimeoutNow"),
+		until: func(w *observer) bool { return w.fates(Dropped) > 5 },
+		logs:  hasLine("sent", "MsgTimeoutNow"),
 	},
 	{
 		fault: "election-storm",
-		until: func(w *witness) bool { return w.c.leader(w.group) == 0 && w.now(1).Term > w.then(1).Term+1 },
+		until: func(w *observer) bool { return w.c.leader(w.group) == 0 && w.now(1).Term > w.then(1).Term+1 },
 	},
 	{
 		fault: "quorum-lost:at=0s",
-		until: func(w *witness) bool { return w.now(1).Term > 3 && w.fates(Dropped) > 3 },
-		logs:  says("send_failed", "connection refused"),
+		until: func(w *observer) bool { return w.now(1).Term > 3 && w.fates(Dropped) > 3 },
+		logs:  hasLine("send_failed", "connection refused"),
 	},
 	{
 		fault: "quorum-lost:at=100ms",
-		until: func(w *witness) bool {
-			ids := w.struck.Then
+		until: func(w *observer) bool {
+			ids := w.injected.Then
 			down := 0
 			for _, r := range ids {
-				if w.c.box(r.Node).running() == nil {
+				if w.c.host(r.Node).running() == nil {
 					down++
 				}
 			}
@@ -382,32 +377,32 @@ var stageList = []stage{
 	},
 	{
 		fault: "split-vote",
-		until: func(w *witness) bool { return w.now(1).Term > 5 && w.c.leader(w.group) == 0 },
-		logs:  says("MsgVoteResp", `"reject":true`),
+		until: func(w *observer) bool { return w.now(1).Term > 5 && w.c.leader(w.group) == 0 },
+		logs:  hasLine("MsgVoteResp", `"reject":true`),
 	},
 	{
 		fault: "tls-failure",
-		until: func(w *witness) bool { return w.fates(TimedOut)+w.fates(Dropped) > 5 },
-		check: func(t testing.TB, w *witness, _ *Outcome) { w.halted(t) },
-		logs:  says("send_failed", "x509: certificate has expired"),
+		until: func(w *observer) bool { return w.fates(TimedOut)+w.fates(Dropped) > 5 },
+		check: func(t testing.TB, w *observer, _ *Outcome) { w.halted(t) },
+		logs:  hasLine("send_failed", "x509: certificate has expired"),
 	},
 	{
 		fault: "cluster-id-mismatch",
-		until: func(w *witness) bool { return w.fates(TimedOut)+w.fates(Dropped) > 5 },
-		check: func(t testing.TB, w *witness, _ *Outcome) { w.halted(t) },
-		logs:  says("send_failed", "cluster ID mismatch"),
+		until: func(w *observer) bool { return w.fates(TimedOut)+w.fates(Dropped) > 5 },
+		check: func(t testing.TB, w *observer, _ *Outcome) { w.halted(t) },
+		logs:  hasLine("send_failed", "cluster ID mismatch"),
 	},
 	{
 		fault: "snapshot-loop",
-		until: func(w *witness) bool {
+		until: func(w *observer) bool {
 			l := w.now(w.lead())
 			return l.Commit > w.then(w.lead()).Commit+15 && l.Progress[w.followers()[0]].State == "StateSnapshot"
 		},
-		logs: says("snapshot_installed"),
+		logs: hasLine("snapshot_installed"),
 	},
 	{
 		fault: "clock-step:at=100ms,by=1h",
-		until: func(w *witness) bool { return w.fates(Committed) > 10 },
+		until: func(w *observer) bool { return w.fates(Committed) > 10 },
 		logs: func(t testing.TB, logs map[uint64]*lockedLog) {
 			back := 0
 			for _, l := range logs {
@@ -430,32 +425,32 @@ var stageList = []stage{
 	},
 	{
 		fault: "empty-voters",
-		until: func(w *witness) bool { return w.fates(Dropped) > 5 && allRole(w.c, raft.StateFollower) },
+		until: func(w *observer) bool { return w.fates(Dropped) > 5 && allRole(w.c, raft.StateFollower) },
 	},
 	{
 		fault: "one-node-groups",
-		until: func(w *witness) bool { return allRole(w.c, raft.StateLeader) && w.fates(Committed) > 5 },
+		until: func(w *observer) bool { return allRole(w.c, raft.StateLeader) && w.fates(Committed) > 5 },
 	},
 	{
 		fault: "ghost-bootstrap",
-		until: func(w *witness) bool { return w.now(1).Term > 3 && w.c.leader(w.group) == 0 },
-		logs:  says("send_failed", "no address for peer 11"),
+		until: func(w *observer) bool { return w.now(1).Term > 3 && w.c.leader(w.group) == 0 },
+		logs:  hasLine("send_failed", "no address for peer 11"),
 	},
 	{
 		fault: "duplicate-id",
-		until: func(w *witness) bool { return w.now(1).Term > 3 && w.c.leader(w.group) == 0 },
-		logs:  says(`"received"`, `"from":"1"`, `"node":"1"`),
+		until: func(w *observer) bool { return w.now(1).Term > 3 && w.c.leader(w.group) == 0 },
+		logs:  hasLine(`"received"`, `"from":"1"`, `"node":"1"`),
 	},
 	{
 		fault: "disruptive-node",
-		until: func(w *witness) bool { return w.now(w.lead()).Term > w.then(w.lead()).Term+2 },
+		until: func(w *observer) bool { return w.now(w.lead()).Term > w.then(w.lead()).Term+2 },
 	},
 	{
 		fault: "dropped-before-send", until: grew5, check: stuckEmpty,
 	},
 	{
 		fault: "progress-paused",
-		until: func(w *witness) bool {
+		until: func(w *observer) bool {
 			for _, id := range w.followers() {
 				if p := w.now(w.lead()).Progress[id]; p.State != "StateProbe" || !p.Paused {
 					return false
@@ -467,7 +462,7 @@ var stageList = []stage{
 	},
 	{
 		fault: "inflight-full:window=2",
-		until: func(w *witness) bool {
+		until: func(w *observer) bool {
 			for _, id := range w.followers() {
 				if p := w.now(w.lead()).Progress[id]; p.State != "StateReplicate" || !p.Paused {
 					return false
@@ -479,30 +474,30 @@ var stageList = []stage{
 	},
 	{
 		fault: "snapshot-pending",
-		until: func(w *witness) bool {
+		until: func(w *observer) bool {
 			l := w.now(w.lead())
 			p := l.Progress[w.followers()[0]]
 			return p.State == "StateSnapshot" && p.Pending > 0 && l.Last > l.Commit+5
 		},
-		check: func(t testing.TB, w *witness, _ *Outcome) {
+		check: func(t testing.TB, w *observer, _ *Outcome) {
 			if l := w.now(w.lead()); len(l.Voters) != 2 {
 				t.Errorf("voters %v", l.Voters)
 			}
 		},
-		logs: says("snapshot_created"),
+		logs: hasLine("snapshot_created"),
 	},
 	{
 		fault: "ready-not-drained",
-		until: func(w *witness) bool { return w.fates(TimedOut) > 3 },
-		check: func(t testing.TB, w *witness, _ *Outcome) { w.halted(t) },
+		until: func(w *observer) bool { return w.fates(TimedOut) > 3 },
+		check: func(t testing.TB, w *observer, _ *Outcome) { w.halted(t) },
 	},
 	{
 		fault: "leader-stalled",
-		until: func(w *witness) bool {
+		until: func(w *observer) bool {
 			l := w.c.leader(w.group)
 			return l != 0 && l != w.lead() && w.now(l).Commit > w.then(w.lead()).Commit+3
 		},
-		check: func(t testing.TB, w *witness, _ *Outcome) {
+		check: func(t testing.TB, w *observer, _ *Outcome) {
 			if is := w.now(w.lead()); is.Role != raft.StateLeader || is.Commit > w.then(w.lead()).Commit {
 				t.Errorf("the stalled leader went on: %+v", is)
 			}
@@ -515,68 +510,68 @@ var stageList = []stage{
 	},
 	{
 		fault: "undecodable", until: grew5, check: stuckEmpty,
-		logs: says("step_failed", "failed to decode message"),
+		logs: hasLine("step_failed", "failed to decode message"),
 	},
 	{
 		fault: "partition", until: grew5,
-		check: func(t testing.TB, w *witness, _ *Outcome) { w.halted(t); w.empty(t) },
+		check: func(t testing.TB, w *observer, _ *Outcome) { w.halted(t); w.empty(t) },
 	},
 	{
 		fault: "partition:a=leader,b=followers",
-		until: func(w *witness) bool { // the others go on without it
+		until: func(w *observer) bool { // the others continue without it
 			l := w.c.leader(w.group)
 			return l != 0 && l != w.lead() && w.now(l).Commit > w.then(w.lead()).Commit+3
 		},
 	},
 	{
-		fault: "one-way-partition", until: func(w *witness) bool { return w.full(3) && w.grew(3) && w.fates(TimedOut) > 20 }, check: stuck,
-		logs: says("send_failed", "deadline exceeded"),
+		fault: "one-way-partition", until: func(w *observer) bool { return w.full(3) && w.grew(3) && w.fates(TimedOut) > 20 }, check: stuck,
+		logs: hasLine("send_failed", "deadline exceeded"),
 	},
 	{
 		fault: "one-way-partition:from=leader,to=followers",
-		until: func(w *witness) bool {
+		until: func(w *observer) bool {
 			l := w.c.leader(w.group)
 			return l != 0 && l != w.lead() && w.now(l).Commit > w.then(w.lead()).Commit+3
 		},
 	},
 	{
-		fault: "no-address", until: func(w *witness) bool { return w.grew(3) },
-		check: func(t testing.TB, w *witness, _ *Outcome) { w.halted(t); w.empty(t) },
-		logs:  says("send_failed", "MsgApp", "no address for peer"),
+		fault: "no-address", until: func(w *observer) bool { return w.grew(3) },
+		check: func(t testing.TB, w *observer, _ *Outcome) { w.halted(t); w.empty(t) },
+		logs:  hasLine("send_failed", "MsgApp", "no address for peer"),
 	},
 	{
-		fault: "wrong-peer-address", until: func(w *witness) bool { return w.full(3) && w.grew(3) }, check: stuck,
+		fault: "wrong-peer-address", until: func(w *observer) bool { return w.full(3) && w.grew(3) }, check: stuck,
 	},
 	{
-		fault: "connection-refused", until: func(w *witness) bool { return w.full(3) && w.grew(3) }, check: stuck,
-		logs: says("send_failed", "connection refused"),
+		fault: "connection-refused", until: func(w *observer) bool { return w.full(3) && w.grew(3) }, check: stuck,
+		logs: hasLine("send_failed", "connection refused"),
 	},
 	{
 		fault: "flapping-link:period=1200ms",
-		until: func(w *witness) bool { return w.fates(TimedOut) > 3 && w.fates(Committed) > 5 },
+		until: func(w *observer) bool { return w.fates(TimedOut) > 3 && w.fates(Committed) > 5 },
 		conf:  func(c *Config) { c.Timeout = 300 * time.Millisecond },
 	},
 	{
 		fault: "slow-network:delay=60ms", conf: func(c *Config) { c.Timeout = 2 * time.Second },
-		until: func(w *witness) bool { return w.fates(Committed) > 10 },
+		until: func(w *observer) bool { return w.fates(Committed) > 10 },
 	},
 	{
-		fault: "sender-blocked", until: func(w *witness) bool { return w.full(3) && w.grew(3) }, check: stuck,
+		fault: "sender-blocked", until: func(w *observer) bool { return w.full(3) && w.grew(3) }, check: stuck,
 	},
 	{
-		fault: "buffer-full", until: func(w *witness) bool { return w.full(6) && w.grew(6) }, check: stuck,
-		logs: says("send_failed", "send buffer full"),
+		fault: "buffer-full", until: func(w *observer) bool { return w.full(6) && w.grew(6) }, check: stuck,
+		logs: hasLine("send_failed", "send buffer full"),
 	},
 	{fault: "step-error", until: grew5, check: stuckEmpty},
 	{
 		fault: "step-error:say=yes", until: grew5, check: stuckEmpty,
-		logs: says("step_failed", "replica not found for orders-0"),
+		logs: hasLine("step_failed", "replica not found for orders-0"),
 	},
 	{fault: "answer-not-sent", until: stuckFull, check: stuck},
-	{fault: "loop-stalled", until: func(w *witness) bool { return w.grew(3) }, check: stuckEmpty},
+	{fault: "loop-stalled", until: func(w *observer) bool { return w.grew(3) }, check: stuckEmpty},
 	{
 		fault: "term-mismatch",
-		until: func(w *witness) bool {
+		until: func(w *observer) bool {
 			for _, id := range w.followers() {
 				if w.now(id).Term <= w.now(w.lead()).Term {
 					return false
@@ -588,33 +583,33 @@ var stageList = []stage{
 	},
 	{
 		fault: "rejected", until: grew5, check: stuckEmpty,
-		logs: says(`"received"`, "MsgAppResp", `"reject":true`),
+		logs: hasLine(`"received"`, "MsgAppResp", `"reject":true`),
 	},
 	{fault: "stale-answer", until: stuckFull, check: stuck},
 	{fault: "progress-uninitialised", until: stuckFull, check: stuck},
 	{
 		fault: "dead-voters", until: grew5, check: stuckEmpty,
-		logs: says("send_failed", "connection refused"),
+		logs: hasLine("send_failed", "connection refused"),
 	},
 	{
 		fault: "ghost-voters",
-		until: func(w *witness) bool {
+		until: func(w *observer) bool {
 			l := w.now(w.lead())
 			return len(l.Voters) == 6 && l.Last > l.Commit+5 && w.now(w.followers()[0]).Last > l.Commit+3
 		},
-		logs: says(`"config"`, `"11"`),
+		logs: hasLine(`"config"`, `"11"`),
 	},
 	{
 		fault: "joint-half",
-		until: func(w *witness) bool {
+		until: func(w *observer) bool {
 			l := w.now(w.lead())
 			return len(l.Voters) == 5 && l.Last > l.Commit+5 && w.now(w.followers()[0]).Last > l.Commit+3
 		},
-		logs: says("voters_outgoing"),
+		logs: hasLine("voters_outgoing"),
 	},
 	{
 		fault: "leader-unmatched",
-		until: func(w *witness) bool {
+		until: func(w *observer) bool {
 			l := w.now(w.lead())
 			f := w.followers()
 			return l.Progress[f[0]].Match > l.Last && l.Progress[f[1]].Match > l.Last && w.fates(TimedOut) > 3
@@ -623,7 +618,7 @@ var stageList = []stage{
 	},
 	{
 		fault: "log-regressed",
-		until: func(w *witness) bool {
+		until: func(w *observer) bool {
 			l := w.now(w.lead())
 			f := w.followers()
 			return l.Progress[f[0]].Match > l.Last && l.Progress[f[1]].Match > l.Last && w.fates(TimedOut) > 3
@@ -632,24 +627,24 @@ var stageList = []stage{
 	},
 	{
 		fault: "state-machine-blocked",
-		until: func(w *witness) bool {
+		until: func(w *observer) bool {
 			l := w.now(w.lead())
 			return l.Commit > l.Applied+5 && w.now(w.followers()[0]).Applied > l.Applied+3
 		},
 	},
 	{
 		fault: "slow-apply:delay=400ms",
-		until: func(w *witness) bool {
+		until: func(w *observer) bool {
 			l := w.now(w.lead())
 			return l.Commit > l.Applied+5 && l.Applied > w.then(w.lead()).Applied
 		},
 	},
 	{
 		fault: "waiter-not-notified",
-		until: func(w *witness) bool {
+		until: func(w *observer) bool {
 			return w.fates(TimedOut) > 5 && w.now(w.lead()).Applied >= w.then(w.lead()).Applied+5
 		},
-		check: func(t testing.TB, w *witness, _ *Outcome) {
+		check: func(t testing.TB, w *observer, _ *Outcome) {
 			if n := w.fates(Committed); n > 0 {
 				t.Errorf("%d clients were told", n)
 			}
@@ -657,70 +652,70 @@ var stageList = []stage{
 	},
 	{
 		fault: "slow-disk:delay=120ms", conf: func(c *Config) { c.Timeout = 2 * time.Second },
-		until: func(w *witness) bool { return w.fates(Committed) > 10 },
-		logs:  says(`"slow"`, "append"),
+		until: func(w *observer) bool { return w.fates(Committed) > 10 },
+		logs:  hasLine(`"slow"`, "append"),
 	},
 	{
 		fault: "disk-full",
-		until: func(w *witness) bool {
-			s := w.c.box(w.followers()[0]).state()
+		until: func(w *observer) bool {
+			s := w.c.host(w.followers()[0]).state()
 			return !s.Alive && strings.Contains(s.Error, "no space left") && w.fates(Committed) > 5
 		},
-		logs: says("storage_failed", "no space left on device"),
+		logs: hasLine("storage_failed", "no space left on device"),
 	},
 	{
 		fault: "process-paused:for=300ms",
-		until: func(w *witness) bool {
+		until: func(w *observer) bool {
 			f := w.followers()[0]
-			return !w.struck.Until.IsZero() && w.now(f).Commit > w.then(f).Commit+3
+			return !w.injected.Until.IsZero() && w.now(f).Commit > w.then(f).Commit+3
 		},
 	},
 	{
 		fault: "node-down:how=stop",
-		until: func(w *witness) bool {
-			return w.c.box(w.followers()[0]).running() == nil && w.fates(Committed) > 10
+		until: func(w *observer) bool {
+			return w.c.host(w.followers()[0]).running() == nil && w.fates(Committed) > 10
 		},
-		logs: says(`"stop"`, "terminated"),
+		logs: hasLine(`"stop"`, "terminated"),
 	},
 	{
 		fault: "node-restart:for=200ms",
-		until: func(w *witness) bool {
+		until: func(w *observer) bool {
 			f := w.followers()[0]
-			return !w.struck.Until.IsZero() && w.now(f).Applied > w.then(f).Applied+3
+			return !w.injected.Until.IsZero() && w.now(f).Applied > w.then(f).Applied+3
 		},
-		logs: says(`"boot"`, `"vote":"0"`),
+		logs: hasLine(`"boot"`, `"vote":"0"`),
 	},
 	{
 		fault: "member-removed:for=700ms",
-		until: func(w *witness) bool {
+		until: func(w *observer) bool {
 			f := w.followers()[0]
 			l := w.c.leader(w.group)
-			return !w.struck.Until.IsZero() && l != 0 && len(w.now(l).Voters) == 3 && w.c.box(f).running() != nil && w.now(f).Applied > w.then(f).Applied+5
+			return !w.injected.Until.IsZero() && l != 0 && len(w.now(l).Voters) == 3 && w.c.host(f).running() != nil && w.now(f).Applied > w.then(f).Applied+5
 		},
-		logs: says(`"config"`, `"voters":["`),
+		logs: hasLine(`"config"`, `"voters":["`),
 	},
 	{
 		fault: "log-corrupt",
-		until: func(w *witness) bool {
-			return w.c.box(w.followers()[0]).running() == nil && w.fates(Committed) > 5
+		until: func(w *observer) bool {
+			return w.c.host(w.followers()[0]).running() == nil && w.fates(Committed) > 5
 		},
-		logs: says("storage_failed", "unexpected EOF"),
+		logs: hasLine("storage_failed", "unexpected EOF"),
 	},
 	{
 		fault: "log-lost",
-		until: func(w *witness) bool {
-			s := w.c.box(w.followers()[0]).state()
+		until: func(w *observer) bool {
+			s := w.c.host(w.followers()[0]).state()
 			return !s.Alive && strings.Contains(s.Error, "tocommit(") && w.fates(Committed) > 5
 		},
-		logs: says(`"boot"`, `"last":1,`, `"vote":"`),
+		logs: hasLine(`"boot"`, `"last":1,`, `"vote":"`),
 	},
 	{
 		fault: "disk-wiped",
-		until: func(w *witness) bool {
-			s := w.c.box(w.followers()[0]).state()
+		until: func(w *observer) bool {
+			s := w.c.host(w.followers()[0]).state()
 			return !s.Alive && strings.Contains(s.Error, "tocommit(") && w.fates(Committed) > 5
 		},
-		logs: says(`"panic"`, "is out of range"),
+		logs: hasLine(`"panic"`, "is out of range"),
 	},
 }
 
@@ -739,14 +734,14 @@ func TestFaultsStaged(t *testing.T) {
 	}
 }
 
-// A fault that heals leaves a cluster that commits what waited.
+// After a fault heals, the cluster commits its backlog.
 func TestHeals(t *testing.T) {
 	t.Parallel()
 	var list []stage
 	for _, text := range []string{"drop-responses:for=400ms", "partition:for=400ms", "no-address:for=400ms", "dead-voters:for=400ms",
 		"connection-refused:for=400ms", "loop-stalled:for=400ms", "state-machine-blocked:for=400ms", "rejected:for=400ms"} {
-		list = append(list, stage{fault: text, until: func(w *witness) bool {
-			if w.struck.Until.IsZero() {
+		list = append(list, stage{fault: text, until: func(w *observer) bool {
+			if w.injected.Until.IsZero() {
 				return false
 			}
 			l := w.c.leader(w.group)
@@ -756,21 +751,20 @@ func TestHeals(t *testing.T) {
 	runAll(t, list...)
 }
 
-// Several groups run beside each other, each with its own leader, and a fault
-// may strike one of them alone.
+// Each group has its own leader, and a fault can affect a single group.
 func TestGroups(t *testing.T) {
 	t.Parallel()
 	runAll(t, stage{
 		fault: "drop-responses:group=orders-1",
 		conf:  func(c *Config) { c.Groups = 3; c.Rate = 60 },
-		until: func(w *witness) bool {
+		until: func(w *observer) bool {
 			var stuck, goes bool
 			for _, g := range []string{"orders-0", "orders-1", "orders-2"} {
 				l := w.c.leader(g)
 				if l == 0 {
 					return false
 				}
-				for _, r := range w.c.box(l).state().Replicas {
+				for _, r := range w.c.host(l).state().Replicas {
 					if r.Group == g && g == "orders-1" {
 						stuck = r.Last > r.Commit+4
 					} else if r.Group == g {
@@ -803,7 +797,7 @@ func TestCheckQuorum(t *testing.T) {
 	t.Parallel()
 	runAll(t, stage{
 		fault: "dead-voters", conf: func(c *Config) { c.CheckQuorum, c.PreVote = true, true },
-		until: func(w *witness) bool { return w.c.leader(w.group) == 0 },
+		until: func(w *observer) bool { return w.c.leader(w.group) == 0 },
 	})
 }
 
@@ -814,14 +808,13 @@ func TestFiveNodes(t *testing.T) {
 	for _, text := range []string{"dead-voters", "drop-responses", "snapshot-pending"} {
 		list = append(list, stage{
 			fault: text, conf: func(c *Config) { c.Nodes = 5 },
-			until: func(w *witness) bool { l := w.now(w.lead()); return l.Last > l.Commit+5 },
+			until: func(w *observer) bool { l := w.now(w.lead()); return l.Last > l.Commit+5 },
 		})
 	}
 	runAll(t, list...)
 }
 
-// Both voices write whole lines; events are JSON, and no line tells what was
-// injected.
+// Both voices write whole lines, events are JSON, and no line reveals the injected fault.
 func TestVoices(t *testing.T) {
 	t.Parallel()
 	for _, v := range []Voice{Events, ReadyLoop} {
@@ -866,9 +859,9 @@ func TestLeavesNothing(t *testing.T) {
 			c.await(c.ctx, func() bool {
 				c.o.truth.mu.Lock()
 				defer c.o.truth.mu.Unlock()
-				return len(c.o.truth.struck) > 0 && len(c.o.truth.proposals) > 5
+				return len(c.o.truth.injected) > 0 && len(c.o.truth.proposals) > 5
 			})
-			for _, b := range c.boxes {
+			for _, b := range c.hosts {
 				addrs = append(addrs, c.net.address(b.id))
 			}
 			end()
@@ -902,8 +895,7 @@ func TestLeavesNothing(t *testing.T) {
 	t.Errorf("%d goroutines before, %d after\n%s", before, runtime.NumGoroutine(), buf[:runtime.Stack(buf, true)])
 }
 
-// A directory that is given stays, with the nodes' files, and is not used
-// twice.
+// An explicit Dir is kept after the run, and cannot be reused.
 func TestDir(t *testing.T) {
 	dir := filepath.Join(t.TempDir(), "data")
 	conf := Config{Dir: dir, Sync: true, Tick: 20 * time.Millisecond, Duration: 100 * time.Millisecond}

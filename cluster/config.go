@@ -10,26 +10,26 @@ import (
 	"go.etcd.io/raft/v3/raftpb"
 )
 
-// A Config says what to run. The zero value is three nodes with one group that
-// run healthily for five seconds, and whose logs go nowhere.
+// A Config describes a run. The zero value runs three healthy nodes with one group for five seconds, and discards their
+// logs.
 type Config struct {
 	Nodes  int // 3
 	Groups int // 1; named orders-0, orders-1 and so on
 
 	IDs      []uint64 // 1, 2, 3 and so on
 	Names    []string // of the groups, instead of orders-0 and so on
-	Learners int      // how many of the nodes, the last ones, have no vote
+	Learners int      // the last Learners nodes do not vote
 
 	// Dir holds the nodes' files. If it is empty, a temporary directory is made
 	// and removed again.
 	Dir string
-	// Sync makes storage wait for the disk. Without it the files outlive a
-	// node, and the run does not depend on how busy the disk is.
+	// Sync makes storage call fsync. Without it the files still survive a node's restart, and the run does not depend on
+	// disk load.
 	Sync bool
 
 	PreVote     bool
 	CheckQuorum bool
-	AsyncWrites bool          // Raft goes on while storage writes and while entries are applied
+	AsyncWrites bool          // storage writes and applies run concurrently with the Raft loop
 	Tick        time.Duration // 50ms
 	Heartbeat   int           // 2; ticks between heartbeats
 	Election    int           // 10; ticks without a leader before an election, up to twice as many
@@ -43,45 +43,40 @@ type Config struct {
 	Faults   []Fault
 
 	Voice Voice
-	// Sink, if set, is the form of a node's log instead of the voice.
+	// Sink, if set, formats a node's log instead of Voice.
 	Sink func(node uint64, w io.Writer) raftlog.Sink
-	// Log gives the writer of a node's log; it gets whole lines. It is called
-	// once for each node. Nil throws the logs away.
+	// Log returns the writer of a node's log, which receives whole lines. It is called once per node. Nil discards the logs.
 	Log func(node uint64) io.Writer
-	// Library, if set, hears what the Raft library prints on a node until its
-	// process has ended. Without it nobody does.
+	// Library, if set, receives the Raft library's own log lines until the node's process exits.
 	Library func(node uint64, line LibraryLine)
 	// Transport, if set, gets the lines of the voice Transport, whatever the
 	// voice of the logs is. A line with several entries contains line ends.
 	Transport func(node uint64, line LibraryLine)
 
-	// Virtual, if set, runs the cluster on a virtual clock and a network and
-	// disks in memory: the same each time, and much faster than the clock.
+	// Virtual, if set, runs the cluster on a virtual clock with an in-memory network and disks: deterministic, and much
+	// faster than real time.
 	Virtual *Virtual
 }
 
-// A Virtual says how a run on the virtual clock differs from the real world.
-// The zero value is a world in which nothing is left to chance but the election
-// timeouts.
+// Virtual configures a simulated run. With the zero value, only the election timeouts are random.
 type Virtual struct {
-	Seed  uint64    // of all chance
+	Seed  uint64    // for all randomness
 	Start time.Time // when the run begins
 
-	Jitter  time.Duration // of the latency, up to this much more
-	Streams bool          // messages are not answered: who sends is not told that one got lost
-	Stray   time.Duration // up to this much later a message of a stream arrives, across the others
-	Refused string        // the error where nobody listens; the verb is the address
-	Late    string        // the error where no answer comes
-	Disk    time.Duration // what a write to a disk takes
+	Jitter  time.Duration // maximum extra latency
+	Streams bool          // messages are not acknowledged, so senders do not notice losses
+	Stray   time.Duration // maximum extra delay of a streamed message, which reorders messages
+	Refused string        // format of the error for a closed port; its verb takes the address
+	Late    string        // the error for a timeout
+	Disk    time.Duration // duration of a disk write
 
-	// Clock is what a node's clock shows at a moment; nil: the moment.
+	// Clock maps true time to a node's local time. Nil means no skew.
 	Clock func(node uint64, t time.Time) time.Time
-	// Pace is how many ticks a node makes in the time of one; nil: one.
+	// Pace returns a node's tick rate relative to Config.Tick. Nil means 1.
 	Pace func(node uint64) float64
 }
 
-// options is a Config with its defaults and with what faults change about how
-// nodes are built.
+// options is a Config with defaults and the faults' build hooks applied.
 type options struct {
 	Config
 	ids                         []uint64
@@ -93,7 +88,7 @@ type options struct {
 	maxUncommitted              uint64
 	noForwarding                bool
 	watchTicks                  bool // late ticks are logged
-	tls                         bool // the transport asks for certificates
+	tls                         bool
 	votersOf                    func(id uint64) []uint64
 	raftID                      func(id uint64) uint64
 	truth                       *truth
@@ -114,10 +109,10 @@ func (o *options) confOf(id uint64) raftpb.ConfState {
 	return conf
 }
 
-// write is what a write takes on every disk.
+// write returns the simulated duration of a disk write.
 func (o *options) write() time.Duration {
 	if o.Virtual == nil {
-		return 0 // it takes what it takes
+		return 0 // real disks have their own latency
 	}
 	return o.Virtual.Disk
 }
@@ -161,6 +156,9 @@ func (c Config) options() (*options, error) {
 	if c.Log == nil {
 		c.Log = func(uint64) io.Writer { return io.Discard }
 	}
+	hasWrongIDCount := c.IDs != nil && len(c.IDs) != c.Nodes
+	hasWrongNameCount := c.Names != nil && len(c.Names) != c.Groups
+	hasNegativeDuration := min(c.Latency, c.Timeout) < 0 || c.Virtual != nil && c.Virtual.Disk < 0
 	switch {
 	case c.Nodes < 1 || c.Nodes > 15:
 		return nil, fmt.Errorf("invalid number of nodes: %d (hint: 1 to 15)", c.Nodes)
@@ -173,11 +171,11 @@ func (c Config) options() (*options, error) {
 			c.Heartbeat, c.Election)
 	case c.Learners < 0 || c.Learners >= c.Nodes:
 		return nil, fmt.Errorf("%d learners among %d nodes (hint: at least one node must be a voter)", c.Learners, c.Nodes)
-	case c.IDs != nil && len(c.IDs) != c.Nodes || c.Names != nil && len(c.Names) != c.Groups:
+	case hasWrongIDCount || hasWrongNameCount:
 		return nil, fmt.Errorf("there must be one ID per node and one name per group")
 	case c.Tick < time.Millisecond:
 		return nil, fmt.Errorf("tick of %v (hint: at least 1ms)", c.Tick)
-	case c.Latency < 0 || c.Timeout < 0 || c.Size < 0 || c.Virtual != nil && c.Virtual.Disk < 0:
+	case hasNegativeDuration || c.Size < 0:
 		return nil, fmt.Errorf("latency, timeout, size and write duration must not be negative")
 	}
 	o := &options{
@@ -198,13 +196,4 @@ func (c Config) options() (*options, error) {
 	}
 	o.votersOf = func(uint64) []uint64 { return slices.Clone(o.ids) }
 	return o, nil
-}
-
-func voterIDs(m map[uint64]struct{}) []uint64 {
-	ids := make([]uint64, 0, len(m))
-	for id := range m {
-		ids = append(ids, id)
-	}
-	slices.Sort(ids)
-	return ids
 }

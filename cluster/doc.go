@@ -1,28 +1,21 @@
-// Package cluster is the reference cluster: real raft.RawNodes with real gRPC
-// between them and real files below them, which can be made to fail in a known
-// way. raftdiag is tried on its logs.
+// Package cluster is the reference cluster: real raft.RawNodes, connected by gRPC and stored in files, into which known
+// faults can be injected. raftdiag is tested on its logs.
 //
 //	client -> node -> replica (RawNode) -> store (bbolt)
 //	                      |        ^
 //	                  transport   server (gRPC over loopback)
 //
-// A [Config] says how many nodes and groups run and which [Fault]s strike
-// when. [Run] runs it and returns the [Outcome]: what was injected, what became
-// of every proposal and where each replica stood at the end. That is the truth;
-// it is kept apart from the logs, which say only what an application on
-// go.etcd.io/raft would say. No line names a fault.
+// A [Config] sets the nodes, the groups and the schedule of [Fault]s. [Run] returns the [Outcome]: the injected faults, the
+// result of every proposal and the final state of each replica. This ground truth is separate from the logs, which contain
+// only what an application on go.etcd.io/raft would log. No line names a fault.
 //
-// With Config.AsyncWrites Raft goes on while storage writes and while entries are
-// applied: each has a strand of its own, which lets out what waited for it.
+// With Config.AsyncWrites, storage and the state machine each run concurrently with the Raft loop, and release the messages
+// that were waiting for them.
 //
-// A replica takes its time, its network and its committed entries' way through
-// the env interface, so that its steps know neither goroutines nor clocks. Below
-// that, clock, network and disks are interfaces too: with Config.Virtual the
-// same nodes run on a virtual clock, a network and disks in memory. Such a run
-// is the same each time, byte by byte, lasts some milliseconds, and keeps the
-// fate of every message.
+// A replica reaches time, the network and the state machine through the env interface, so its logic involves neither
+// goroutines nor clocks. Clock, network and disks are interfaces too: with Config.Virtual the same nodes run on a virtual
+// clock and in memory. Such a run is reproducible byte for byte, takes milliseconds, and records the fate of every message.
 //
-// A fault is a script ([FaultInfo]) that puts functions into a node's hooks, the
-// places at which applications go wrong, or rules into the network. The list is
-// in catalogue.go, and what only looks like a fault in harmless.go.
+// A fault is a script ([FaultInfo]) that adds rules to the network or functions to a node's hooks, the points at which
+// applications go wrong. Faults are listed in catalogue.go and more.go, and events that only resemble faults in harmless.go.
 package cluster

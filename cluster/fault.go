@@ -16,8 +16,8 @@ import (
 //
 //	drop-responses:from=1+3,at=2s,for=3s
 //
-// A fault strikes at At after the start, though not before there is a leader
-// where it needs one, and heals after For, or never if For is 0.
+// A fault is injected At after the start, or later if it has to wait for a leader.
+// It heals after For, or never if For is 0.
 //
 // With At 0 it is in effect before the first message. "leader" then means the
 // first node, which campaigns ahead of the others. See FaultInfo.CanBeginAtBoot
@@ -45,36 +45,35 @@ const (
 	duration                  // 300ms
 	fraction                  // 0 to 1
 	count                     // a whole number
-	word                      // one of the words that the fault knows
+	word                      // one of FaultInfo.words
 	groupName
 )
 
-// A FaultInfo describes a fault and what a diagnosis of its logs should say.
+// A FaultInfo describes a fault and the expected diagnosis.
 type FaultInfo struct {
 	Name   string
 	Doc    string
 	Params []Param
-	At     time.Duration // when it strikes if nothing else is said
+	At     time.Duration // default injection time
 	For    time.Duration // 0: until the end
 
 	Verdict      raftdiag.RunVerdict
-	OrVerdict    []raftdiag.RunVerdict // right as well
+	OrVerdict    []raftdiag.RunVerdict // also acceptable
 	Hypothesis   string                // the failure point, or empty if there is none
-	OrHypothesis []string              // right as well
-	Causes       []string              // each of them is a right name for the cause
+	OrHypothesis []string              // also acceptable
+	Causes       []string              // acceptable names for the cause
 	Example      string
 
-	words    []string // what a parameter of kind word may be
-	perGroup bool     // strikes each group with that group's leader
+	words    []string // the values of a parameter of kind word
+	perGroup bool     // the script runs once per group, with that group's leader
 	leader   bool     // waits until there is a leader
 	check    func(f *Fault, o *options) error
 	build    func(f *Fault, o *options) // changes how nodes are built
 	first    func(f *Fault, c *cluster) // before the nodes boot
-	strike   func(s *strike)
+	inject   func(s *injection)
 }
 
-// DefaultSchedule is when the fault strikes if nothing else is said, in the
-// words of its text form.
+// DefaultSchedule returns the default at= and for= of the fault's text form.
 func (i *FaultInfo) DefaultSchedule() string {
 	s := "at=" + i.At.String()
 	if i.For > 0 {
@@ -100,8 +99,7 @@ func Faults() []FaultInfo { return all() }
 
 func all() []FaultInfo { return slices.Concat(catalogue(), more(), harmless()) }
 
-// Lookup finds a fault by its name, or by the name or number of a failure
-// point, which stands for the fault that shows it best.
+// Lookup finds a fault by name. The name or number of a failure point selects the fault that demonstrates it best.
 func Lookup(name string) (FaultInfo, bool) {
 	list := all()
 	find := func(name string) int {
@@ -117,8 +115,7 @@ func Lookup(name string) (FaultInfo, bool) {
 	return list[at], true
 }
 
-// ParseFault reads a fault's text form. The name of a failure point stands for
-// the fault that shows it best.
+// ParseFault parses a fault's text form. The name is resolved as by Lookup.
 func ParseFault(s string) (Fault, error) {
 	name, rest, _ := strings.Cut(s, ":")
 	info, ok := Lookup(name)
@@ -192,7 +189,7 @@ func parseDuration(s string) (time.Duration, error) {
 
 var nodeWords = []string{"all", "follower", "followers", "leader", "majority", "minority", "other", "others"}
 
-// read checks a value and brings it into the form that String prints.
+// read validates a value and returns its canonical form.
 func (p Param) read(s string, words []string) (string, error) {
 	switch p.kind {
 	case nodeSet, idList:
@@ -200,7 +197,7 @@ func (p Param) read(s string, words []string) (string, error) {
 			if p.kind == nodeSet && slices.Contains(nodeWords, part) {
 				continue
 			}
-			if n, err := strconv.ParseUint(part, 10, 32); err != nil || n == 0 || part[0] == '0' || part[0] == '+' {
+			if _, err := strconv.ParseUint(part, 10, 32); err != nil || part[0] == '0' {
 				hint := "IDs joined by +"
 				if p.kind == nodeSet {
 					hint += ", or " + strings.Join(nodeWords, ", ")
@@ -300,7 +297,7 @@ func (f *Fault) ids(name string) []uint64 {
 	return ids
 }
 
-// check says what of the fault does not fit the cluster.
+// check validates the fault against the cluster's configuration.
 func (f *Fault) check(o *options) error {
 	info, ok := Lookup(f.Name)
 	if !ok || info.Name != f.Name {

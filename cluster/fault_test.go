@@ -12,7 +12,7 @@ import (
 	"pgregory.net/rapid"
 )
 
-// The text forms of faults, and what is said about those that are wrong.
+// The text forms of faults, and the errors for invalid ones.
 func TestParseFault(t *testing.T) {
 	datadriven.RunTest(t, "testdata/faults", func(t *testing.T, d *datadriven.TestData) string {
 		var b strings.Builder
@@ -127,8 +127,7 @@ func draw(t *rapid.T, p Param, words []string) string {
 	return fmt.Sprintf("orders-%d", rapid.IntRange(0, 9).Draw(t, p.Name))
 }
 
-// No text makes the reader of faults panic, and what it takes it prints so
-// that it takes it again.
+// ParseFault never panics, and what it accepts round-trips through String.
 func FuzzParseFault(f *testing.F) {
 	for _, i := range Faults() {
 		f.Add(i.Example)

@@ -12,44 +12,44 @@ import (
 	"go.etcd.io/raft/v3/raftpb"
 )
 
-// harmless lists what happens in clusters that work: a diagnosis must not blame
-// any of it. Some of it costs a node for a while, none of it a write.
+// harmless lists events in working clusters, which a diagnosis must not blame. Some take a node out briefly, but none fails
+// a write.
 func harmless() []FaultInfo {
-	calm := func(name, doc string, params []Param, strike func(s *strike)) FaultInfo {
+	benign := func(name, doc string, params []Param, inject func(s *injection)) FaultInfo {
 		return FaultInfo{
-			Name: name, Doc: doc, Params: append(params, paramGroup), At: strikes, Verdict: raftdiag.Healthy,
-			OrVerdict: []raftdiag.RunVerdict{raftdiag.Degraded}, Example: name, perGroup: true, leader: true, strike: strike,
+			Name: name, Doc: doc, Params: append(params, paramGroup), At: defaultAt, Verdict: raftdiag.Healthy,
+			OrVerdict: []raftdiag.RunVerdict{raftdiag.Degraded}, Example: name, perGroup: true, leader: true, inject: inject,
 		}
 	}
 	return []FaultInfo{
-		calm("idle", "clients stop proposing", nil, func(s *strike) { s.hush() }),
-		calm("burst", "many proposals arrive at once", []Param{{"count", "60", "number of proposals", count}}, func(s *strike) {
+		benign("idle", "clients stop proposing", nil, func(s *injection) { s.pauseClient() }),
+		benign("burst", "many proposals arrive at once", []Param{{"count", "60", "number of proposals", count}}, func(s *injection) {
 			for range s.f.number("count") {
 				s.c.ask()
 			}
 		}),
-		calm("lost-heartbeat", "one heartbeat to each follower is lost", nil, func(s *strike) { s.loseOnce(raftpb.MsgHeartbeat) }),
-		calm("lost-append", "one append to each follower is lost and resent", nil, func(s *strike) { s.loseOnce(raftpb.MsgApp) }),
-		calm("lossy-link", "one message in thirty is lost, except forwarded proposals, which are never resent", nil, func(s *strike) {
+		benign("lost-heartbeat", "one heartbeat to each follower is lost", nil, func(s *injection) { s.loseOnce(raftpb.MsgHeartbeat) }),
+		benign("lost-append", "one append to each follower is lost and resent", nil, func(s *injection) { s.loseOnce(raftpb.MsgApp) }),
+		benign("lossy-link", "one message in thirty is lost, except forwarded proposals, which are never resent", nil, func(s *injection) {
 			s.rule(func(_, _ uint64, m raftpb.Message) passage {
-				return passage{lose: m.Type != raftpb.MsgProp && s.c.dice.chance(1./30)}
+				return passage{lose: m.Type != raftpb.MsgProp && s.c.random.chance(1./30)}
 			})
 		}),
-		calm("duplicates", "one message in five arrives twice", nil, func(s *strike) {
+		benign("duplicates", "one message in five arrives twice", nil, func(s *injection) {
 			s.rule(func(uint64, uint64, raftpb.Message) passage {
-				if s.c.dice.chance(0.2) {
+				if s.c.random.chance(0.2) {
 					return passage{again: 1}
 				}
 				return passage{}
 			})
 		}),
-		calm("rejected-once", "a follower rejects one append, and the next one matches",
-			[]Param{on("follower", "the follower that rejects")}, func(s *strike) {
-				for _, b := range s.boxes("on") {
+		benign("rejected-once", "a follower rejects one append, and the next one matches",
+			[]Param{on("follower", "the follower that rejects")}, func(s *injection) {
+				for _, b := range s.hosts("on") {
 					var asked atomic.Bool
 					s.do(b, func(r *replica) {
 						last, _ := r.store.LastIndex()
-						r.store.lie = func(i, t uint64) uint64 {
+						r.store.wrongTerm = func(i, t uint64) uint64 {
 							if i == last && asked.CompareAndSwap(false, true) {
 								return t + 1
 							}
@@ -58,8 +58,8 @@ func harmless() []FaultInfo {
 					})
 				}
 			}),
-		calm("slow-follower", "messages to and from one follower are slow; the quorum does not need it", []Param{on("other", "the slow follower"),
-			{"delay", "150ms", "latency of each message", duration}}, func(s *strike) {
+		benign("slow-follower", "messages to and from one follower are slow; the quorum does not need it", []Param{on("other", "the slow follower"),
+			{"delay", "150ms", "latency of each message", duration}}, func(s *injection) {
 			d := s.f.duration("delay")
 			s.rule(func(from, to uint64, _ raftpb.Message) passage {
 				if s.in("on", from) || s.in("on", to) {
@@ -68,65 +68,65 @@ func harmless() []FaultInfo {
 				return passage{}
 			})
 		}),
-		calm("follower-cut-off", "no append reaches one follower; the quorum does not need it",
-			[]Param{on("other", "the follower")}, func(s *strike) {
+		benign("follower-cut-off", "no append reaches one follower; the quorum does not need it",
+			[]Param{on("other", "the follower")}, func(s *injection) {
 				s.rule(func(_, to uint64, m raftpb.Message) passage {
 					return passage{lose: s.in("on", to) && m.Type == raftpb.MsgApp}
 				})
 			}),
-		calm("late-apply", "a follower's state machine stalls for a while, but no client uses that node",
-			[]Param{on("other", "the follower")}, func(s *strike) {
-				for _, b := range s.boxes("on") {
-					b.shunned.Add(1)
-					s.undoing(func() { b.shunned.Add(-1) })
+		benign("late-apply", "a follower's state machine stalls for a while, but no client uses that node",
+			[]Param{on("other", "the follower")}, func(s *injection) {
+				for _, b := range s.hosts("on") {
+					b.avoided.Add(1)
+					s.onHeal(func() { b.avoided.Add(-1) })
 				}
 				if !s.f.isFromBoot() {
-					s.sleep(3 * s.c.o.Tick) // who asked before is served
+					s.sleep(3 * s.c.o.Tick) // let pending proposals finish
 				}
 				s.blockApply()
 			}).lasting(800 * time.Millisecond),
-		calm("healed-before", "the network drops the followers' responses while the cluster is idle, and recovers before the next proposal",
-			nil, func(s *strike) {
-				s.hush()
-				if !s.sleep(4 * s.c.o.Tick) { // who asked before is served
+		benign("healed-before", "the network drops the followers' responses while the cluster is idle, and recovers before the next proposal",
+			nil, func(s *injection) {
+				s.pauseClient()
+				if !s.sleep(4 * s.c.o.Tick) { // let pending proposals finish
 					return
 				}
 				s.rule(func(_, to uint64, m raftpb.Message) passage {
 					return passage{lose: to == s.lead && m.Type == raftpb.MsgAppResp}
 				})
 			}).lasting(time.Second),
-		calm("noisy-transport", "the transport drops one heartbeat in eight and logs it", nil, func(s *strike) {
-			for _, b := range s.c.boxes {
-				s.undoing(b.hooks.refuses.add(func(g string, m raftpb.Message) error {
-					if g == s.group && m.Type == raftpb.MsgHeartbeat && s.c.dice.chance(0.125) {
+		benign("noisy-transport", "the transport drops one heartbeat in eight and logs it", nil, func(s *injection) {
+			for _, b := range s.c.hosts {
+				s.onHeal(b.hooks.refuses.add(func(g string, m raftpb.Message) error {
+					if g == s.group && m.Type == raftpb.MsgHeartbeat && s.c.random.chance(0.125) {
 						return errors.New("write tcp: broken pipe")
 					}
 					return nil
 				}))
 			}
 		}),
-		calm("leader-restart", "the leader exits with nothing in flight, and restarts after a new leader is elected", nil, func(s *strike) {
-			s.hush()
+		benign("leader-restart", "the leader exits with nothing in flight, and restarts after a new leader is elected", nil, func(s *injection) {
+			s.pauseClient()
 			if !s.sleep(4 * s.c.o.Tick) {
 				return
 			}
-			b := s.c.box(s.lead)
+			b := s.c.host(s.lead)
 			if n := b.running(); n != nil {
 				n.stop("terminated")
 			}
 			s.await(func() bool { return s.c.settled(s.group) })
-			s.back(b)
+			s.restart(b)
 		}).lasting(4 * time.Second),
-		calm("snapshot-catch-up", "a follower is down while its entries are compacted, then catches up from a snapshot",
-			[]Param{on("other", "the follower")}, func(s *strike) {
-				down := s.boxes("on")
+		benign("snapshot-catch-up", "a follower is down while its entries are compacted, then catches up from a snapshot",
+			[]Param{on("other", "the follower")}, func(s *injection) {
+				down := s.hosts("on")
 				for _, b := range down {
 					if n := b.running(); n != nil {
 						n.stop("terminated")
 					}
 				}
 				s.sleep(30 * s.c.o.Tick)
-				for _, b := range s.c.boxes {
+				for _, b := range s.c.hosts {
 					s.do(b, func(r *replica) {
 						if err := r.compact(); err != nil {
 							r.log.StorageFailed(err)
@@ -134,25 +134,25 @@ func harmless() []FaultInfo {
 					})
 				}
 				for _, b := range down {
-					s.back(b)
+					s.restart(b)
 				}
 			}).lasting(4 * time.Second),
-		calm("vain-campaign", "a follower campaigns once without success while the cluster is idle",
-			[]Param{on("other", "the follower")}, func(s *strike) {
-				s.hush()
+		benign("vain-campaign", "a follower campaigns once without success while the cluster is idle",
+			[]Param{on("other", "the follower")}, func(s *injection) {
+				s.pauseClient()
 				if !s.sleep(4 * s.c.o.Tick) {
 					return
 				}
-				for _, b := range s.boxes("on") {
+				for _, b := range s.hosts("on") {
 					s.do(b, func(r *replica) {
 						if r.rn.BasicStatus().RaftState == raft.StateFollower {
-							_ = r.rn.Campaign() // who is no voter does not
+							_ = r.rn.Campaign() // a no-op on a non-voter
 						}
 					})
 				}
 			}).lasting(3 * time.Second),
-		calm("joint-change", "a follower is demoted and promoted again, each time through a joint configuration",
-			[]Param{on("other", "the follower")}, func(s *strike) {
+		benign("joint-change", "a follower is demoted and promoted again, each time through a joint configuration",
+			[]Param{on("other", "the follower")}, func(s *injection) {
 				for _, id := range s.nodes["on"] {
 					for _, t := range []raftpb.ConfChangeType{raftpb.ConfChangeAddLearnerNode, raftpb.ConfChangeAddNode} {
 						if !s.jointly(t, id) || !s.sleep(5*s.c.o.Tick) {
@@ -161,9 +161,9 @@ func harmless() []FaultInfo {
 					}
 				}
 			}),
-		learnerPromoted(calm),
-		skewedClock(calm),
-		calm("log-ends", "the run ends immediately after some proposals", nil, func(s *strike) {
+		learnerPromoted(benign),
+		skewedClock(benign),
+		benign("log-ends", "the run ends immediately after some proposals", nil, func(s *injection) {
 			for range 3 {
 				s.c.ask()
 			}
@@ -173,11 +173,11 @@ func harmless() []FaultInfo {
 	}
 }
 
-// A calmly makes an entry of the harmless list.
-type calmly func(name, doc string, params []Param, strike func(s *strike)) FaultInfo
+// A harmlessMaker builds an entry of the harmless list.
+type harmlessMaker func(name, doc string, params []Param, inject func(s *injection)) FaultInfo
 
-func learnerPromoted(calm calmly) FaultInfo {
-	i := calm("learner-promoted", "a learner that has caught up becomes a voter", nil, func(s *strike) {
+func learnerPromoted(benign harmlessMaker) FaultInfo {
+	i := benign("learner-promoted", "a learner that has caught up becomes a voter", nil, func(s *injection) {
 		for _, id := range s.c.o.ids[len(s.c.o.ids)-s.c.o.Learners:] {
 			s.reconfigure(raftpb.ConfChangeAddNode, id)
 		}
@@ -192,12 +192,12 @@ func learnerPromoted(calm calmly) FaultInfo {
 	return i
 }
 
-func skewedClock(calm calmly) FaultInfo {
-	i := calm("skewed-clock", "a node's clock has a large, constant offset",
+func skewedClock(benign harmlessMaker) FaultInfo {
+	i := benign("skewed-clock", "a node's clock has a large, constant offset",
 		[]Param{on("other", "the node"), {"by", "1h0m0s", "how far ahead it is", duration}}, nil)
 	i.first = func(f *Fault, c *cluster) {
 		for _, id := range c.resolve(f.param("on"), c.groups[0], 0) {
-			if b := c.box(id); b != nil {
+			if b := c.host(id); b != nil {
 				b.skew.Add(int64(f.duration("by")))
 			}
 		}
@@ -206,13 +206,12 @@ func skewedClock(calm calmly) FaultInfo {
 	return i
 }
 
-// jointly changes one member by a joint configuration, and waits until that is
-// left.
-func (s *strike) jointly(t raftpb.ConfChangeType, id uint64) bool {
+// jointly changes one member through a joint configuration, and waits until the leader has left it.
+func (s *injection) jointly(t raftpb.ConfChangeType, id uint64) bool {
 	cc := raftpb.ConfChangeV2{Transition: raftpb.ConfChangeTransitionJointImplicit, Changes: []raftpb.ConfChangeSingle{{Type: t, NodeID: id}}}
 	for {
 		s.change(cc)
-		for range 40 { // one change at a time: it may have been refused
+		for range 40 { // then retry: Raft ignores a change while another is pending
 			l := s.leader()
 			var done bool
 			if l != nil && s.do(l, func(r *replica) {
@@ -229,20 +228,20 @@ func (s *strike) jointly(t raftpb.ConfChangeType, id uint64) bool {
 	}
 }
 
-// lasting is the fault with the time after which it heals by default.
+// lasting returns the fault with a default duration of d.
 func (i FaultInfo) lasting(d time.Duration) FaultInfo {
 	i.For = d
 	return i
 }
 
-// hush keeps the client from proposing until the fault heals.
-func (s *strike) hush() {
-	s.c.hush.Add(1)
-	s.undoing(func() { s.c.hush.Add(-1) })
+// pauseClient stops proposals until the fault heals.
+func (s *injection) pauseClient() {
+	s.c.clientPauses.Add(1)
+	s.onHeal(func() { s.c.clientPauses.Add(-1) })
 }
 
 // loseOnce loses the next message of the type to each node.
-func (s *strike) loseOnce(t raftpb.MessageType) {
+func (s *injection) loseOnce(t raftpb.MessageType) {
 	var mu sync.Mutex
 	var lost []uint64
 	s.rule(func(_, to uint64, m raftpb.Message) passage {

@@ -10,13 +10,13 @@ import (
 	"go.etcd.io/raft/v3/raftpb"
 )
 
-// A chain is a list of functions that are asked in turn.
+// A chain is a list of hooks that are called in order.
 type chain[F any] struct {
 	mu    sync.RWMutex
 	links []*F
 }
 
-// add puts f at the end and returns what takes it out again.
+// add appends f and returns a function that removes it.
 func (c *chain[F]) add(f F) (remove func()) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -35,21 +35,19 @@ func (c *chain[F]) all() []*F {
 	return c.links
 }
 
-// hooks are the places at which an application around Raft goes wrong. They
-// belong to the machine a node runs on: a restart does not clear them. Each
-// function is given the group.
+// hooks are the points at which an application around Raft can go wrong. They belong to the host, so they survive restarts.
 type hooks struct {
-	drains   chain[func(group string) bool]                            // false: this Ready is left where it is
-	taken    chain[func(group string, rd *raft.Ready)]                 // changes a Ready before anybody sees it
+	drains   chain[func(group string) bool]                            // false: Ready is not consumed
+	taken    chain[func(group string, rd *raft.Ready)]                 // modifies a Ready before it is logged
 	leaves   chain[func(group string, m raftpb.Message) bool]          // false: the message gets lost before the transport
-	refuses  chain[func(group string, m raftpb.Message) error]         // the transport does not take the message
-	steps    chain[func(group string, m raftpb.Message) (bool, error)] // false: the message is not given to Raft, because of the error if there is one
+	refuses  chain[func(group string, m raftpb.Message) error]         // the transport rejects the message
+	steps    chain[func(group string, m raftpb.Message) (bool, error)] // false: the message is not stepped; an error is logged
 	stores   chain[func(group string) bool]                            // false: entries are not appended
 	hards    chain[func(group string) bool]                            // false: the HardState is not written
 	stored   chain[func(group string, s *store, commit uint64)]        // after storage took a Ready
 	disk     chain[func(group string) (time.Duration, error)]          // delay and failure of a write
-	applies  chain[func(ctx context.Context, group string)]            // holds the state machine up
-	notifies chain[func(group string) bool]                            // false: the client is not told
+	applies  chain[func(ctx context.Context, group string)]            // blocks the state machine
+	notifies chain[func(group string) bool]                            // false: the client is not notified
 	takes    chain[func(group string, leads bool) error]               // refuses a proposal
 }
 
@@ -62,11 +60,11 @@ func allow[F any](c *chain[F], ask func(F) bool) bool {
 	return true
 }
 
-// A gate stops whoever comes by while it is shut.
+// A gate blocks callers of pass while it is closed.
 type gate struct {
 	mu     sync.Mutex
 	shut   int
-	opened bell
+	opened notifier
 }
 
 // close shuts the gate until the returned function is called.
@@ -80,7 +78,7 @@ func (g *gate) close() (reopen func()) {
 			g.mu.Lock()
 			g.shut--
 			g.mu.Unlock()
-			g.opened.ring()
+			g.opened.broadcast()
 		})
 	}
 }

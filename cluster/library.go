@@ -35,44 +35,42 @@ func (quiet) Fatalf(f string, v ...any) { panic(fmt.Sprintf(f, v...)) }
 func (quiet) Panic(v ...any)            { panic(fmt.Sprint(v...)) }
 func (quiet) Panicf(f string, v ...any) { panic(fmt.Sprintf(f, v...)) }
 
-// library is what the replicas of a node give to Raft as its Logger.
+// library returns the raft.Logger for a replica.
 func (n *node) library(group string) raft.Logger {
 	if n.c.o.Library == nil && !n.writes(Mixed) {
 		return quiet{}
 	}
-	return overhead{n, group}
+	return libraryLogger{n, group}
 }
 
-// overhead is a raft.Logger whose lines go to Config.Library, and into the
-// log in the voice Mixed.
-type overhead struct {
+// libraryLogger sends its lines to Config.Library, and to the node's log in the voice Mixed.
+type libraryLogger struct {
 	node  *node
 	group string
 }
 
-func (o overhead) say(level slog.Level, text string) {
+func (o libraryLogger) say(level slog.Level, text string) {
 	n := o.node
 	line := n.report(n.c.o.Library, o.group, level, text)
 	if n.writes(Mixed) && level > slog.LevelDebug {
-		fmt.Fprintf(n.pen, "%s %5s raft: %s%s\n", line.Time.Time().UTC().Format("2006-01-02T15:04:05.000000Z"), level, n.groupField(o.group), text)
+		fmt.Fprintf(n.processLog, "%s %5s raft: %s%s\n", line.Time.Time().UTC().Format("2006-01-02T15:04:05.000000Z"), level, n.groupField(o.group), text)
 	}
 }
 
-// report stamps a line by the node's clock and gives it to listen, unless that
-// is nil or the process has ended.
+// report timestamps a line with the node's clock and passes it to listen, unless that is nil or the process has exited.
 func (n *node) report(listen func(uint64, LibraryLine), group string, level slog.Level, text string) LibraryLine {
-	b := n.box
+	b := n.host
 	at := n.now()
 	if v := n.c.o.Virtual; v != nil {
-		at = time.Unix(0, max(b.told, at.UnixNano())).UTC()
+		at = time.Unix(0, max(b.lastLineAt, at.UnixNano())).UTC()
 		if v.Clock != nil {
 			at = v.Clock(b.id, at)
 		}
 	}
 	line := LibraryLine{raftdiag.Stamp(at.UnixNano() + b.skew.Load()), group, level, text}
-	n.pen.mu.Lock()
-	ended := n.pen.dry
-	n.pen.mu.Unlock()
+	n.processLog.mu.Lock()
+	ended := n.processLog.closed
+	n.processLog.mu.Unlock()
 	if listen != nil && !ended {
 		listen(b.id, line)
 	}
@@ -90,15 +88,15 @@ func (n *node) groupField(group string) string {
 	return "group=" + group + " "
 }
 
-func (o overhead) Debug(v ...any)              { o.say(slog.LevelDebug, fmt.Sprint(v...)) }
-func (o overhead) Debugf(f string, v ...any)   { o.say(slog.LevelDebug, fmt.Sprintf(f, v...)) }
-func (o overhead) Info(v ...any)               { o.say(slog.LevelInfo, fmt.Sprint(v...)) }
-func (o overhead) Infof(f string, v ...any)    { o.say(slog.LevelInfo, fmt.Sprintf(f, v...)) }
-func (o overhead) Warning(v ...any)            { o.say(slog.LevelWarn, fmt.Sprint(v...)) }
-func (o overhead) Warningf(f string, v ...any) { o.say(slog.LevelWarn, fmt.Sprintf(f, v...)) }
-func (o overhead) Error(v ...any)              { o.say(slog.LevelError, fmt.Sprint(v...)) }
-func (o overhead) Errorf(f string, v ...any)   { o.say(slog.LevelError, fmt.Sprintf(f, v...)) }
-func (o overhead) Fatal(v ...any)              { quiet{}.Fatal(v...) }
-func (o overhead) Fatalf(f string, v ...any)   { quiet{}.Fatalf(f, v...) }
-func (o overhead) Panic(v ...any)              { quiet{}.Panic(v...) }
-func (o overhead) Panicf(f string, v ...any)   { quiet{}.Panicf(f, v...) }
+func (o libraryLogger) Debug(v ...any)              { o.say(slog.LevelDebug, fmt.Sprint(v...)) }
+func (o libraryLogger) Debugf(f string, v ...any)   { o.say(slog.LevelDebug, fmt.Sprintf(f, v...)) }
+func (o libraryLogger) Info(v ...any)               { o.say(slog.LevelInfo, fmt.Sprint(v...)) }
+func (o libraryLogger) Infof(f string, v ...any)    { o.say(slog.LevelInfo, fmt.Sprintf(f, v...)) }
+func (o libraryLogger) Warning(v ...any)            { o.say(slog.LevelWarn, fmt.Sprint(v...)) }
+func (o libraryLogger) Warningf(f string, v ...any) { o.say(slog.LevelWarn, fmt.Sprintf(f, v...)) }
+func (o libraryLogger) Error(v ...any)              { o.say(slog.LevelError, fmt.Sprint(v...)) }
+func (o libraryLogger) Errorf(f string, v ...any)   { o.say(slog.LevelError, fmt.Sprintf(f, v...)) }
+func (o libraryLogger) Fatal(v ...any)              { quiet{}.Fatal(v...) }
+func (o libraryLogger) Fatalf(f string, v ...any)   { quiet{}.Fatalf(f, v...) }
+func (o libraryLogger) Panic(v ...any)              { quiet{}.Panic(v...) }
+func (o libraryLogger) Panicf(f string, v ...any)   { quiet{}.Panicf(f, v...) }

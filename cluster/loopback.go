@@ -19,14 +19,14 @@ import (
 
 // loopback is the real network: gRPC over 127.0.0.1.
 type loopback struct {
-	wires  *wires
-	papers *papers // nil: no TLS
-	mu     sync.Mutex
-	addrs  map[uint64]string
-	ids    map[string]uint64
+	wires        *networkFaults
+	certificates *certificates // nil: no TLS
+	mu           sync.Mutex
+	addrs        map[uint64]string
+	ids          map[string]uint64
 }
 
-func newLoopback(w *wires) *loopback {
+func newLoopback(w *networkFaults) *loopback {
 	return &loopback{wires: w, addrs: map[uint64]string{}, ids: map[string]uint64{}}
 }
 
@@ -54,7 +54,7 @@ func (raw) Unmarshal(data []byte, v any) error {
 
 const sendMethod = "/raft.Transport/Send"
 
-type taker struct{ take take }
+type taker struct{ take frameHandler }
 
 func serviceDesc() *grpc.ServiceDesc {
 	return &grpc.ServiceDesc{
@@ -68,18 +68,18 @@ func serviceDesc() *grpc.ServiceDesc {
 				if err := dec(&in); err != nil {
 					return nil, err
 				}
-				var out verdicts
-				for place := 0; len(in) > 0; place++ {
+				var out rejections
+				for index := 0; len(in) > 0; index++ {
 					f, rest, err := chunk(in)
 					if err != nil {
 						return nil, status.Error(codes.InvalidArgument, err.Error())
 					}
 					in = rest
-					if err := srv.(*taker).take(ctx, familyOf(ctx), f); err != nil {
+					if err := srv.(*taker).take(ctx, clusterIDOf(ctx), f); err != nil {
 						if ctx.Err() != nil {
-							return nil, err // the sender has gone, or the process ends
+							return nil, err // the sender disconnected, or this process is exiting
 						}
-						out.add(place, err)
+						out.add(index, err)
 					}
 				}
 				return &out.b, nil
@@ -93,9 +93,8 @@ type grpcListener struct {
 	done   chan struct{}
 }
 
-// serve opens the node's port: always the same one, once it has one, unless
-// somebody else took it while it was closed.
-func (l *loopback) serve(id uint64, take take) (listener, error) {
+// serve opens the node's port. It reuses the previous port unless another process has taken it.
+func (l *loopback) serve(id uint64, take frameHandler) (listener, error) {
 	addr := l.address(id)
 	if addr == "" {
 		addr = "127.0.0.1:0"
@@ -116,7 +115,7 @@ func (l *loopback) serve(id uint64, take take) (listener, error) {
 	l.ids[lis.Addr().String()] = id
 	l.mu.Unlock()
 
-	g := &grpcListener{grpc.NewServer(grpc.Creds(l.papers.server(id)), grpc.ForceServerCodec(raw{}), grpc.WaitForHandlers(true)), make(chan struct{})}
+	g := &grpcListener{grpc.NewServer(grpc.Creds(l.certificates.server(id)), grpc.ForceServerCodec(raw{}), grpc.WaitForHandlers(true)), make(chan struct{})}
 	g.server.RegisterService(serviceDesc(), &taker{take})
 	go func() {
 		defer abort.ExitOnPanic()
@@ -131,7 +130,7 @@ func (g *grpcListener) close() {
 	<-g.done
 }
 
-func (l *loopback) expire(id uint64) (undo func()) { return l.papers.expire(id) }
+func (l *loopback) expire(id uint64) (undo func()) { return l.certificates.expire(id) }
 
 func (l *loopback) carrier(from uint64, life *scope, o sending) carrier {
 	ctx, cancel := context.WithCancel(life)
@@ -180,14 +179,14 @@ func (t *grpcCarrier) carry(addr string, frames [][]byte, deadline time.Time) []
 	}
 	ctx, cancel := context.WithDeadline(t.ctx, deadline)
 	defer cancel()
-	ctx = metadata.AppendToOutgoingContext(ctx, familyKey, strconv.FormatUint(t.o.family(), 16))
-	var out verdicts
+	ctx = metadata.AppendToOutgoingContext(ctx, clusterIDKey, strconv.FormatUint(t.o.clusterID(), 16))
+	var out rejections
 	if err := t.conn.Invoke(ctx, sendMethod, &in, &out.b); err != nil {
 		return fail(err)
 	}
-	if err := out.each(func(place int, err error) {
-		if place < len(errs) {
-			errs[place] = err
+	if err := out.each(func(index int, err error) {
+		if index < len(errs) {
+			errs[index] = err
 		}
 	}); err != nil {
 		return fail(err)
@@ -197,7 +196,7 @@ func (t *grpcCarrier) carry(addr string, frames [][]byte, deadline time.Time) []
 
 func (t *grpcCarrier) dial(addr string) (*grpc.ClientConn, error) {
 	return grpc.NewClient("passthrough:///"+addr,
-		grpc.WithTransportCredentials(t.net.papers.client()),
+		grpc.WithTransportCredentials(t.net.certificates.client()),
 		grpc.WithDefaultCallOptions(grpc.ForceCodec(raw{})),
 		grpc.WithConnectParams(grpc.ConnectParams{
 			Backoff:           backoff.Config{BaseDelay: 50 * time.Millisecond, Multiplier: 1.5, MaxDelay: 250 * time.Millisecond},
@@ -219,20 +218,18 @@ func (t *grpcCarrier) dial(addr string) (*grpc.ClientConn, error) {
 		}))
 }
 
-// familyKey is the header with the id of the sender's cluster. A port may come
-// to belong to another cluster's node.
-const familyKey = "cluster-id"
+// clusterIDKey is the header with the sender's cluster ID. It is needed because another cluster's node may reuse a port.
+const clusterIDKey = "cluster-id"
 
-func familyOf(ctx context.Context) uint64 {
-	if v := metadata.ValueFromIncomingContext(ctx, familyKey); len(v) == 1 {
-		id, _ := strconv.ParseUint(v[0], 16, 64) // what cannot be read is nobody's
+func clusterIDOf(ctx context.Context) uint64 {
+	if v := metadata.ValueFromIncomingContext(ctx, clusterIDKey); len(v) == 1 {
+		id, _ := strconv.ParseUint(v[0], 16, 64) // 0 if malformed
 		return id
 	}
 	return 0
 }
 
-// A wire is a connection that carries nothing while it is cut. What is
-// written meanwhile arrives later, as TCP would have it.
+// A wire is a connection whose writes block during a partition and arrive afterwards, as with TCP.
 type wire struct {
 	net.Conn
 	cut    func() bool

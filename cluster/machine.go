@@ -8,8 +8,8 @@ import (
 	"strconv"
 )
 
-// A command is what a client proposes: add a number to a counter. The id finds
-// the client that waits; padding makes it as large as asked.
+// A command is a client's proposal: add a number to a counter. The id identifies the waiting client, and encode pads it to
+// size.
 type command struct {
 	id    uint64
 	key   string

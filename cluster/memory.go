@@ -9,22 +9,22 @@ import (
 	"go.etcd.io/raft/v3/raftpb"
 )
 
-// racks are the disks of a cluster that are in memory.
-type racks struct {
+// memDisks holds a cluster's disks in memory.
+type memDisks struct {
 	mu    sync.Mutex
 	disks map[uint64]memDisk
 }
 
 // A memDisk is a disk in memory. It outlives the processes that open it.
-type memDisk map[string]*memShelf
+type memDisk map[string]*memGroup
 
-type memShelf struct {
-	mu     sync.Mutex
-	kept   kept
-	broken uint64 // an entry that cannot be read; 0: none
+type memGroup struct {
+	mu        sync.Mutex
+	persisted persisted
+	broken    uint64 // an entry that cannot be read; 0: none
 }
 
-func (r *racks) open(id uint64) (disk, error) {
+func (r *memDisks) open(id uint64) (disk, error) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	if r.disks == nil {
@@ -36,44 +36,44 @@ func (r *racks) open(id uint64) (disk, error) {
 	return r.disks[id], nil
 }
 
-func (r *racks) wipe(id uint64) error {
+func (r *memDisks) wipe(id uint64) error {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	delete(r.disks, id)
 	return nil
 }
 
-func (r *racks) spoil(id uint64, group string) error {
+func (r *memDisks) corrupt(id uint64, group string) error {
 	s := r.disks[id][group]
-	if s == nil || len(s.kept.entries) == 0 {
+	if s == nil || len(s.persisted.entries) == 0 {
 		return fmt.Errorf("node %d has no entries to damage", id)
 	}
-	s.broken = s.kept.entries[len(s.kept.entries)-1].Index
+	s.broken = s.persisted.entries[len(s.persisted.entries)-1].Index
 	return nil
 }
 
-func (r *racks) empty(id uint64) error {
+func (r *memDisks) empty(id uint64) error {
 	for _, s := range r.disks[id] {
-		k := first(s.kept.conf)
-		k.hard.Term, k.hard.Vote = s.kept.hard.Term, s.kept.hard.Vote
-		s.kept = k
+		k := bootstrapState(s.persisted.conf)
+		k.hard.Term, k.hard.Vote = s.persisted.hard.Term, s.persisted.hard.Vote
+		s.persisted = k
 	}
 	return nil
 }
 
 func (d memDisk) close() error { return nil }
 
-func (d memDisk) shelf(group string, conf raftpb.ConfState) (shelf, error) {
+func (d memDisk) openGroup(group string, conf raftpb.ConfState) (groupDisk, error) {
 	if d[group] == nil {
-		d[group] = &memShelf{kept: first(conf)}
+		d[group] = &memGroup{persisted: bootstrapState(conf)}
 	}
 	return d[group], nil
 }
 
-func (s *memShelf) load() (kept, error) {
+func (s *memGroup) load() (persisted, error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	k := s.kept
+	k := s.persisted
 	k.entries = slices.Clone(k.entries)
 	for _, e := range k.entries {
 		if e.Index != s.broken {
@@ -88,55 +88,55 @@ func (s *memShelf) load() (kept, error) {
 	return k, nil
 }
 
-func (s *memShelf) save(rd raft.Ready) error {
+func (s *memGroup) save(rd raft.Ready) error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if !raft.IsEmptySnap(rd.Snapshot) {
 		m := rd.Snapshot.Metadata
-		s.kept.snap, s.kept.conf, s.kept.entries = rd.Snapshot, m.ConfState, nil
-		s.kept.applied, s.kept.state = m.Index, rd.Snapshot.Data
+		s.persisted.snap, s.persisted.conf, s.persisted.entries = rd.Snapshot, m.ConfState, nil
+		s.persisted.applied, s.persisted.state = m.Index, rd.Snapshot.Data
 	}
 	if len(rd.Entries) > 0 {
 		s.cut(rd.Entries[0].Index)
-		s.kept.entries = append(s.kept.entries, rd.Entries...)
+		s.persisted.entries = append(s.persisted.entries, rd.Entries...)
 	}
 	if !raft.IsEmptyHardState(rd.HardState) {
-		s.kept.hard = rd.HardState
+		s.persisted.hard = rd.HardState
 	}
 	return nil
 }
 
 // cut drops the entries from index on.
-func (s *memShelf) cut(index uint64) {
-	i, _ := slices.BinarySearchFunc(s.kept.entries, index, func(e raftpb.Entry, index uint64) int { return int(e.Index) - int(index) })
-	if i < len(s.kept.entries) { // what was read before must not change
-		s.kept.entries = slices.Clip(s.kept.entries[:i])
+func (s *memGroup) cut(index uint64) {
+	i, _ := slices.BinarySearchFunc(s.persisted.entries, index, func(e raftpb.Entry, index uint64) int { return int(e.Index) - int(index) })
+	if i < len(s.persisted.entries) { // Clip keeps later appends from overwriting slices already returned
+		s.persisted.entries = slices.Clip(s.persisted.entries[:i])
 	}
 }
 
-func (s *memShelf) saveConf(cs raftpb.ConfState) error {
+func (s *memGroup) saveConf(cs raftpb.ConfState) error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	s.kept.conf = cs
+	s.persisted.conf = cs
 	return nil
 }
 
-func (s *memShelf) apply(index uint64, state []byte) error {
+func (s *memGroup) apply(index uint64, state []byte) error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	s.kept.applied, s.kept.state = index, state
+	s.persisted.applied, s.persisted.state = index, state
 	return nil
 }
 
-func (s *memShelf) compact(snap raftpb.Snapshot) error {
+func (s *memGroup) compact(snap raftpb.Snapshot) error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	s.kept.snap = snap
-	s.kept.entries = slices.DeleteFunc(slices.Clone(s.kept.entries), func(e raftpb.Entry) bool { return e.Index <= snap.Metadata.Index })
+	s.persisted.snap = snap
+	s.persisted.entries = slices.DeleteFunc(slices.Clone(s.persisted.entries), func(e raftpb.Entry) bool { return e.Index <= snap.Metadata.Index })
 	return nil
 }
 
-func (s *memShelf) forget(index uint64) error {
+func (s *memGroup) forget(index uint64) error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.cut(index + 1)

@@ -17,38 +17,36 @@ import (
 // A network connects nodes. A node listens on it with serve and reaches others
 // through carriers.
 type network interface {
-	serve(id uint64, take take) (listener, error)
+	serve(id uint64, take frameHandler) (listener, error)
 	carrier(from uint64, life *scope, o sending) carrier
 	address(id uint64) string
-	at(addr string) uint64 // whose address it is; 0 if nobody's
-	// expire lets the node show a certificate whose time is over, until the
-	// returned function is called. Connections that stand are not touched.
+	at(addr string) uint64 // the node with this address, or 0
+	// expire makes the node present an expired certificate until undo is called. Established connections are unaffected.
 	expire(id uint64) (undo func())
 }
 
-// take takes a frame that arrived, from a node of the family.
-type take func(ctx context.Context, family uint64, frame []byte) error
+// A frameHandler receives a frame with its sender's cluster ID.
+type frameHandler func(ctx context.Context, clusterID uint64, frame []byte) error
 
 // A listener is a node's open port.
 type listener interface{ close() }
 
-// A carrier is the way to one peer: a connection and what makes it anew.
+// A carrier is a reconnecting connection to one peer.
 type carrier interface {
-	// carry takes frames to an address and says for each why it did not get
-	// there. It does not wait past the deadline.
+	// carry sends frames to addr and returns an error, or nil, for each. It does not wait past the deadline.
 	carry(addr string, frames [][]byte, deadline time.Time) []error
 	close()
 }
 
-// sending is what a transport wants from its node.
+// sending holds a transport's settings and its callbacks into the node.
 type sending struct {
-	clock   clock
-	timeout time.Duration
-	queue   int                                                     // messages for each peer
-	pass    func(ctx context.Context) bool                          // waits while the process stands still
-	sent    func(group string, m raftpb.Message, id int, err error) // called from the peer's own strand
-	lost    func(id int)                                            // the network lost it
-	family  func() uint64                                           // the id of the node's cluster
+	clock     clock
+	timeout   time.Duration
+	queue     int                                                     // messages for each peer
+	pass      func(ctx context.Context) bool                          // blocks while the process is paused
+	sent      func(group string, m raftpb.Message, id int, err error) // called from the peer's send task
+	lost      func(id int)                                            // the network lost it
+	clusterID func() uint64                                           // the id of the node's cluster
 }
 
 var (
@@ -60,12 +58,12 @@ var (
 // peer, which keeps their order.
 type transport struct {
 	net   network
-	wires *wires
+	wires *networkFaults
 	from  uint64
-	book  *book
+	book  *addressBook
 	o     sending
 	ctx   *scope
-	crew  crew
+	tasks taskGroup
 	mu    sync.Mutex
 	peers map[uint64]*peer
 }
@@ -79,11 +77,11 @@ type queued struct {
 
 type peer struct {
 	queue []queued // guarded by the transport's mu
-	more  bell
+	more  notifier
 	way   carrier
 }
 
-func newTransport(n network, w *wires, from uint64, book *book, o sending) *transport {
+func newTransport(n network, w *networkFaults, from uint64, book *addressBook, o sending) *transport {
 	return &transport{net: n, wires: w, from: from, book: book, o: o, ctx: newScope(), peers: map[uint64]*peer{}}
 }
 
@@ -102,13 +100,13 @@ func (t *transport) send(group string, m raftpb.Message, id int) error {
 	if p == nil {
 		p = &peer{way: t.net.carrier(t.from, t.ctx, t.o)}
 		t.peers[m.To] = p
-		t.crew.Go(t.o.clock, func() { t.run(p) })
+		t.tasks.Go(t.o.clock, func() { t.run(p) })
 	}
 	if len(p.queue) >= t.o.queue {
 		return errQueueFull
 	}
 	p.queue = append(p.queue, queued{group, m, id, t.o.clock.Now()})
-	p.more.ring()
+	p.more.broadcast()
 	return nil
 }
 
@@ -116,10 +114,10 @@ func (t *transport) close() {
 	t.mu.Lock()
 	t.ctx.end()
 	t.mu.Unlock()
-	t.crew.Wait(t.o.clock)
+	t.tasks.Wait(t.o.clock)
 }
 
-// first is what stands first in the peer's queue.
+// first returns the head of the peer's queue.
 func (t *transport) first(p *peer) (q queued, ok bool) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
@@ -194,13 +192,12 @@ func (t *transport) passage(q queued) passage {
 	return t.wires.way(q.group, t.from, to, q.m)
 }
 
-// deliver takes messages over the wire and says for each why it did not get
-// there. A message that the network loses looks delivered.
+// deliver sends a batch and returns an error, or nil, for each message. A message that the network drops looks delivered.
 func (t *transport) deliver(p *peer, batch []queued, ways []passage, deadline time.Time) []error {
 	errs := make([]error, len(batch))
 	addr, ok := t.book.get(batch[0].m.To)
 	var frames [][]byte
-	var places []int
+	var indexes []int
 	for i, q := range batch {
 		if ways[i].lose {
 			t.o.lost(q.id)
@@ -219,25 +216,25 @@ func (t *transport) deliver(p *peer, batch []queued, ways []passage, deadline ti
 			f = garbled(f)
 		}
 		for range 1 + ways[i].again {
-			frames, places = append(frames, f), append(places, i)
+			frames, indexes = append(frames, f), append(indexes, i)
 		}
 	}
 	if len(frames) == 0 {
 		return errs
 	}
 	for i, err := range p.way.carry(addr, frames, deadline) {
-		errs[places[i]] = err
+		errs[indexes[i]] = err
 	}
 	return errs
 }
 
-// A book is the addresses of peers as one node knows them.
-type book struct {
+// An addressBook holds the peer addresses that one node knows.
+type addressBook struct {
 	mu    sync.Mutex
 	peers map[uint64]string
 }
 
-func (b *book) set(peer uint64, addr string) {
+func (b *addressBook) set(peer uint64, addr string) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	if addr == "" {
@@ -247,7 +244,7 @@ func (b *book) set(peer uint64, addr string) {
 	}
 }
 
-func (b *book) get(peer uint64) (string, bool) {
+func (b *addressBook) get(peer uint64) (string, bool) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	addr, ok := b.peers[peer]
@@ -258,19 +255,18 @@ func (b *book) get(peer uint64) (string, bool) {
 type passage struct {
 	lose   bool
 	garble bool
-	again  int // how many times more it arrives
+	again  int // number of duplicates
 	delay  time.Duration
 }
 
-// wires are the rules of the network: what happens to the messages on the way
-// from one machine to another, and which connections carry nothing.
-type wires struct {
+// networkFaults holds the network's latency, per-message rules and partitions.
+type networkFaults struct {
 	latency func() time.Duration
 	rules   chain[func(group string, from, to uint64, m raftpb.Message) passage]
 	cuts    chain[func(from, to uint64) bool]
 }
 
-func (w *wires) way(group string, from, to uint64, m raftpb.Message) passage {
+func (w *networkFaults) way(group string, from, to uint64, m raftpb.Message) passage {
 	var p passage
 	if w.latency != nil {
 		p.delay = w.latency()
@@ -282,7 +278,7 @@ func (w *wires) way(group string, from, to uint64, m raftpb.Message) passage {
 	return p
 }
 
-func (w *wires) cut(from, to uint64) bool {
+func (w *networkFaults) cut(from, to uint64) bool {
 	for _, c := range w.cuts.all() {
 		if (*c)(from, to) {
 			return true
@@ -291,9 +287,8 @@ func (w *wires) cut(from, to uint64) bool {
 	return false
 }
 
-// A frame is a message with the name of its group and its number before it.
-// The number is that of the truth, and 0 where nobody counts. What goes over
-// the wire is a list of frames, each with its length before it.
+// frame encodes a message, prefixed by its group and its ID in the truth (0 if messages are not traced). A request is a list
+// of length-prefixed frames.
 func frame(group string, id int, m raftpb.Message) ([]byte, error) {
 	b := appendChunk(nil, []byte(group))
 	b = binary.AppendUvarint(b, uint64(id))
@@ -301,7 +296,7 @@ func frame(group string, id int, m raftpb.Message) ([]byte, error) {
 	return append(b, data...), err
 }
 
-// garbled spoils the message within a frame and leaves what stands before it.
+// garbled corrupts the message in a frame and keeps the header.
 func garbled(b []byte) []byte {
 	_, rest, _ := chunk(b)
 	_, w := binary.Uvarint(rest)
@@ -324,8 +319,7 @@ func parseFrame(b []byte) (group string, id int, m raftpb.Message, err error) {
 	return string(name), int(n), m, nil
 }
 
-// chunk splits off the first of several byte strings that have their length
-// before them.
+// chunk splits off the first length-prefixed byte string.
 func chunk(b []byte) (first, rest []byte, err error) {
 	n, w := binary.Uvarint(b)
 	if w <= 0 || n > uint64(len(b)-w) {
@@ -336,21 +330,20 @@ func chunk(b []byte) (first, rest []byte, err error) {
 
 func appendChunk(b, c []byte) []byte { return append(binary.AppendUvarint(b, uint64(len(c))), c...) }
 
-// verdicts is the answer to a list of frames: the place, code and text of each
-// that was not taken.
-type verdicts struct{ b []byte }
+// rejections is the response to a list of frames: the index, code and text of each that was rejected.
+type rejections struct{ b []byte }
 
-func (v *verdicts) add(place int, err error) {
+func (v *rejections) add(index int, err error) {
 	s, _ := status.FromError(err)
-	v.b = binary.AppendUvarint(v.b, uint64(place))
+	v.b = binary.AppendUvarint(v.b, uint64(index))
 	v.b = binary.AppendUvarint(v.b, uint64(s.Code()))
 	v.b = appendChunk(v.b, []byte(s.Message()))
 }
 
-// each reads the answer back.
-func (v *verdicts) each(f func(place int, err error)) error {
+// each decodes the response.
+func (v *rejections) each(f func(index int, err error)) error {
 	for b := v.b; len(b) > 0; {
-		place, w := binary.Uvarint(b)
+		index, w := binary.Uvarint(b)
 		if w <= 0 {
 			return errors.New("answer is cut short")
 		}
@@ -362,11 +355,11 @@ func (v *verdicts) each(f func(place int, err error)) error {
 		if err != nil {
 			return err
 		}
-		f(int(place), status.Error(codes.Code(code), string(text)))
+		f(int(index), status.Error(codes.Code(code), string(text)))
 		b = rest
 	}
 	return nil
 }
 
-// refused is what a node answers that does not take a message.
+// refused returns the gRPC error for a rejected message.
 func refused(code codes.Code, err error) error { return status.Error(code, err.Error()) }

@@ -36,14 +36,14 @@ func FuzzParseFrame(f *testing.F) {
 	f.Add([]byte{0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 0x01})
 	f.Fuzz(func(t *testing.T, b []byte) {
 		_, _, _, _ = parseFrame(b)
-		v := verdicts{b}
+		v := rejections{b}
 		_ = v.each(func(int, error) {})
 	})
 }
 
-// The answer to a list of frames names those that were not taken.
-func TestVerdicts(t *testing.T) {
-	var v verdicts
+// The response to a list of frames identifies the rejected ones.
+func TestRejections(t *testing.T) {
+	var v rejections
 	v.add(2, refused(codes.NotFound, errors.New("no group x here")))
 	v.add(7, errors.New("plain"))
 	type verdict struct {
@@ -64,8 +64,7 @@ func TestVerdicts(t *testing.T) {
 	}
 }
 
-// A gate that was shut twice opens when both have opened it, and lets nobody
-// wait whose context ends.
+// A gate closed twice opens only after both reopen it, and cancellation releases a waiter.
 func TestGate(t *testing.T) {
 	var g gate
 	var c wallClock
@@ -93,10 +92,9 @@ func TestGate(t *testing.T) {
 	}
 }
 
-// Messages to one peer keep their order, and what the network or the peer does
-// to each is told.
+// Messages to one peer stay in order, and the result of each is reported.
 func TestTransport(t *testing.T) {
-	w := &wires{}
+	w := &networkFaults{}
 	w.rules.add(func(_ string, _, _ uint64, m raftpb.Message) passage {
 		return passage{lose: m.Index == 3, garble: m.Index == 5}
 	})
@@ -119,8 +117,8 @@ func TestTransport(t *testing.T) {
 		err   error
 	}
 	results := make(chan result, 100)
-	b := &book{peers: map[uint64]string{2: net.address(2)}}
-	tr := newTransport(net, w, 1, b, sending{clock: wallClock{}, family: func() uint64 { return 0 }, timeout: 5 * time.Second, queue: 100,
+	b := &addressBook{peers: map[uint64]string{2: net.address(2)}}
+	tr := newTransport(net, w, 1, b, sending{clock: wallClock{}, clusterID: func() uint64 { return 0 }, timeout: 5 * time.Second, queue: 100,
 		pass: func(context.Context) bool { return true },
 		lost: func(int) {},
 		sent: func(_ string, m raftpb.Message, _ int, err error) { results <- result{m.Index, err} }})

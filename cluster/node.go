@@ -17,24 +17,23 @@ import (
 	"google.golang.org/grpc/codes"
 )
 
-// A box is the machine that a node runs on: what a restart of the process
-// does not change.
-type box struct {
-	id    uint64 // its place in the cluster and in the address books
-	raft  uint64 // the id that its process takes for its own
-	book  *book
+// A host is the machine that a node runs on. It holds the state that survives a restart.
+type host struct {
+	id    uint64 // its ID in the cluster and in the address books
+	raft  uint64 // the Raft ID that its process uses
+	book  *addressBook
 	out   *lineWriter
 	hooks hooks
-	pause gate // shut while the process stands still
-	wire  gate // shut while its transport does
+	pause gate // closed while the process is paused
+	wire  gate // closed while its transport is blocked
 
-	shunned atomic.Int32 // above 0 the client does not ask here
+	avoided atomic.Int32 // if positive, the client skips this host
 
-	skew   atomic.Int64  // how far the stamps of its log are off
-	family atomic.Uint64 // the id of the cluster that it takes itself to be of
+	skew      atomic.Int64 // offset of its log timestamps, in nanoseconds
+	clusterID atomic.Uint64
 
-	told int64            // the true time of its newest line, on the virtual clock
-	sent map[string][]int // by group, the lines of messages that were printed and not yet sent
+	lastLineAt int64            // true time of its latest line, on the virtual clock
+	sent       map[string][]int // by group, the lines of messages that were printed and not yet sent
 
 	mu     sync.Mutex
 	node   *node // the process that runs, or the last one
@@ -43,7 +42,7 @@ type box struct {
 }
 
 // freeze is the gate of the group's Raft loop.
-func (b *box) freeze(group string) *gate {
+func (b *host) freeze(group string) *gate {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	g := b.frozen[group]
@@ -54,7 +53,7 @@ func (b *box) freeze(group string) *gate {
 	return g
 }
 
-func (b *box) running() *node {
+func (b *host) running() *node {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	if b.node == nil || b.node.dead.Load() {
@@ -86,48 +85,47 @@ func (l *lineWriter) count() int {
 	return l.lines
 }
 
-// A pen writes the log of one process, until the process has ended.
-type pen struct {
-	out *lineWriter
-	mu  sync.Mutex
-	dry bool
+// A processLog writes the log of one process, and discards writes after its exit.
+type processLog struct {
+	out    *lineWriter
+	mu     sync.Mutex
+	closed bool
 }
 
-func (p *pen) Write(b []byte) (int, error) {
+func (p *processLog) Write(b []byte) (int, error) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	if p.dry {
+	if p.closed {
 		return len(b), nil
 	}
 	return p.out.Write(b)
 }
 
-// finish lets say, if it is not nil, write the last words: nothing comes after
-// them.
-func (p *pen) finish(say func(w io.Writer)) {
+// finish lets say, if not nil, write the final lines, and closes the log.
+func (p *processLog) finish(say func(w io.Writer)) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	if !p.dry && say != nil {
+	if !p.closed && say != nil {
 		say(p.out)
 	}
-	p.dry = true
+	p.closed = true
 }
 
 // A node is one process: its groups, its port and its transport.
 type node struct {
-	c    *cluster
-	box  *box
-	disk disk
-	sink raftlog.Sink
-	log  *raftlog.Log // for what concerns no group alone
-	net  *transport
-	ctx  *scope
-	crew crew
-	pen  *pen
-	dead atomic.Bool
-	once sync.Once
-	gone *scope // ends when everything is given back
-	err  string // why it died
+	c          *cluster
+	host       *host
+	disk       disk
+	sink       raftlog.Sink
+	log        *raftlog.Log // for events that belong to no group
+	net        *transport
+	ctx        *scope
+	tasks      taskGroup
+	processLog *processLog
+	dead       atomic.Bool
+	once       sync.Once
+	gone       *scope // ends once all resources are released
+	err        string // why it died
 
 	drivers []*driver
 	byName  map[string]*driver
@@ -138,13 +136,12 @@ type node struct {
 	}
 }
 
-// A driver is the strands of one replica: one for Raft, one for the state
-// machine, and with asynchronous writes one for storage.
+// A driver holds the queues of a replica's tasks: the Raft loop, the state machine and, with asynchronous writes, storage.
 type driver struct {
 	*replica
-	work bell // for Raft
-	more bell // for the state machine
-	disk bell // for storage
+	work notifier // for Raft
+	more notifier // for the state machine
+	disk notifier // for storage
 
 	mu      sync.Mutex
 	answers []raftpb.Message // of storage and the state machine
@@ -154,24 +151,24 @@ type driver struct {
 	writes  []write
 }
 
-// inboxSize bounds what waits for a replica, of messages and of calls.
+// inboxSize limits a replica's queued messages, and separately its queued calls.
 const inboxSize = 512
 
 var errInboxFull = errors.New("inbox full")
 
 // boot starts the node's process.
-func (c *cluster) boot(b *box) error {
+func (c *cluster) boot(b *host) error {
 	d, err := c.disks.open(b.id)
 	if err != nil {
 		return err
 	}
-	n := &node{c: c, box: b, disk: d, byName: map[string]*driver{}, ctx: newScope(), gone: newScope()}
-	n.pen = &pen{out: b.out}
+	n := &node{c: c, host: b, disk: d, byName: map[string]*driver{}, ctx: newScope(), gone: newScope()}
+	n.processLog = &processLog{out: b.out}
 	b.sent = map[string][]int{}
-	n.sink = c.voice(b, n.pen)
+	n.sink = c.voice(b, n.processLog)
 	n.log = raftlog.New(n.sink, b.raft, "")
 	n.net = newTransport(c.net, c.wires, b.id, b.book, sending{
-		clock: c.clock, timeout: c.o.sendTimeout, queue: c.o.queue, sent: n.sent, family: b.family.Load,
+		clock: c.clock, timeout: c.o.sendTimeout, queue: c.o.queue, sent: n.sent, clusterID: b.clusterID.Load,
 		lost: func(id int) { n.lost(id, LostOnWay, nil) },
 		pass: func(ctx context.Context) bool { return b.pause.pass(c.clock, ctx) && b.wire.pass(c.clock, ctx) },
 	})
@@ -198,10 +195,10 @@ func (c *cluster) boot(b *box) error {
 	b.node = n
 	b.mu.Unlock()
 	for _, dr := range n.drivers {
-		n.goes(func() { n.loop(dr) })
-		n.goes(func() { n.applies(dr) })
+		n.spawn(func() { n.loop(dr) })
+		n.spawn(func() { n.applyLoop(dr) })
 		if c.o.AsyncWrites {
-			n.goes(func() { n.stores(dr) })
+			n.spawn(func() { n.storeLoop(dr) })
 		}
 	}
 	return nil
@@ -214,18 +211,17 @@ func (n *node) listen() error {
 	if n.port.l != nil || n.ctx.Err() != nil {
 		return nil
 	}
-	old := n.c.net.address(n.box.id)
-	l, err := n.c.net.serve(n.box.id, n.receive)
+	old := n.c.net.address(n.host.id)
+	l, err := n.c.net.serve(n.host.id, n.receive)
 	if err != nil {
 		return err
 	}
 	n.port.l = l
-	n.c.moved(n.box.id, old)
+	n.c.moved(n.host.id, old)
 	return nil
 }
 
-// deafen closes the node's port.
-func (n *node) deafen() {
+func (n *node) closePort() {
 	n.port.Lock()
 	defer n.port.Unlock()
 	if n.port.l != nil {
@@ -234,23 +230,21 @@ func (n *node) deafen() {
 	}
 }
 
-// goes runs f beside the others of the node. A panic there ends the node, not
-// the cluster.
-func (n *node) goes(f func()) {
-	n.crew.Go(n.c.clock, func() {
+// spawn runs f as a task of the node. A panic in f kills the node, not the cluster.
+func (n *node) spawn(f func()) {
+	n.tasks.Go(n.c.clock, func() {
 		defer func() {
 			if v := recover(); v != nil {
 				text := fmt.Sprint(v)
-				n.dies(text, func(l *raftlog.Log) { l.Panicked(text) })
+				n.crash(text, func(l *raftlog.Log) { l.Panicked(text) })
 			}
 		}()
 		f()
 	})
 }
 
-// dies ends the process from within: of an error, or of a panic. Its last words
-// are what say states.
-func (n *node) dies(why string, say func(l *raftlog.Log)) {
+// crash ends the process after an error or a panic. say writes its last lines.
+func (n *node) crash(why string, say func(l *raftlog.Log)) {
 	n.once.Do(func() {
 		n.err = why
 		n.last(say)
@@ -260,20 +254,19 @@ func (n *node) dies(why string, say func(l *raftlog.Log)) {
 	})
 }
 
-// last writes the process's last words, or ends its log without any.
+// last closes the log after the lines that say writes, if it is not nil.
 func (n *node) last(say func(l *raftlog.Log)) {
 	if say == nil {
-		n.pen.finish(nil)
+		n.processLog.finish(nil)
 		return
 	}
-	n.pen.finish(func(w io.Writer) { say(raftlog.New(n.c.voice(n.box, w), n.box.raft, "")) })
+	n.processLog.finish(func(w io.Writer) { say(raftlog.New(n.c.voice(n.host, w), n.host.raft, "")) })
 }
 
-// stop ends the process from outside. With a reason it says goodbye, without
-// one it is killed.
+// stop ends the process from outside and waits for it: a clean shutdown that logs why, or a kill if why is empty.
 func (n *node) stop(why string) {
 	n.once.Do(func() {
-		n.farewell(why)
+		n.closeLog(why)
 		n.dead.Store(true)
 		n.ctx.end()
 		n.c.clock.Go(n.release)
@@ -281,8 +274,8 @@ func (n *node) stop(why string) {
 	n.c.clock.await(n.gone, never, nil, nil)
 }
 
-// farewell ends the process's log, with a word if there is a reason.
-func (n *node) farewell(why string) {
+// closeLog ends the process's log, with a shutdown line unless why is empty.
+func (n *node) closeLog(why string) {
 	if why == "" {
 		n.last(nil)
 		return
@@ -290,20 +283,20 @@ func (n *node) farewell(why string) {
 	n.last(func(l *raftlog.Log) { l.Stopped(why) })
 }
 
-// release gives back what the process held, as its end would.
+// release frees the process's resources, as the OS would on exit.
 func (n *node) release() {
-	n.deafen()
+	n.closePort()
 	n.net.close()
-	n.crew.Wait(n.c.clock)
+	n.tasks.Wait(n.c.clock)
 	_ = n.disk.close()
 	n.gone.end()
 }
 
 // loop is the Raft loop of one group.
 func (n *node) loop(d *driver) {
-	period := n.c.o.tickOf(n.box.id)
+	period := n.c.o.tickOf(n.host.id)
 	next := n.now().Add(n.phase(period))
-	frozen := n.box.freeze(d.group)
+	frozen := n.host.freeze(d.group)
 	for {
 		n.c.clock.await(n.ctx, next, &d.work, d.due)
 		if n.ctx.Err() != nil {
@@ -319,7 +312,7 @@ func (n *node) loop(d *driver) {
 				continue
 			}
 		} else if m, ok := d.answer(); ok {
-			step = func() { d.hear(m) }
+			step = func() { d.stepLocal(m) }
 		} else if m, ok := d.message(); ok {
 			step = func() { d.step(m) }
 			more = m.Type != raftpb.MsgProp
@@ -328,13 +321,13 @@ func (n *node) loop(d *driver) {
 		} else {
 			continue
 		}
-		if !n.box.pause.pass(n.c.clock, n.ctx) || !frozen.pass(n.c.clock, n.ctx) {
+		if !n.host.pause.pass(n.c.clock, n.ctx) || !frozen.pass(n.c.clock, n.ctx) {
 			return
 		}
 		step()
 		d.drain(more)
 		if err := d.ready(); err != nil {
-			n.dies(err.Error(), func(l *raftlog.Log) { l.Stopped(err.Error()) })
+			n.crash(err.Error(), func(l *raftlog.Log) { l.Stopped(err.Error()) })
 			return
 		}
 	}
@@ -346,7 +339,7 @@ func (n *node) phase(period time.Duration) time.Duration {
 	if n.c.o.Virtual == nil {
 		return period
 	}
-	return n.c.dice.upTo(period) + 1
+	return n.c.random.upTo(period) + 1
 }
 
 // due reports whether the Raft loop has something to do.
@@ -356,7 +349,7 @@ func (d *driver) due() bool {
 	return len(d.answers)+len(d.inbox)+len(d.calls) > 0
 }
 
-// answer takes the next answer of storage or the state machine.
+// answer dequeues the next response from storage or the state machine.
 func (d *driver) answer() (m raftpb.Message, ok bool) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
@@ -367,13 +360,12 @@ func (d *driver) answer() (m raftpb.Message, ok bool) {
 	return m, true
 }
 
-// tell puts an answer of storage or the state machine into the Raft loop, which
-// cannot do without any of them.
-func (d *driver) tell(m raftpb.Message) {
+// respond queues a response from storage or the state machine. The queue is unbounded, because Raft needs every one.
+func (d *driver) respond(m raftpb.Message) {
 	d.mu.Lock()
 	d.answers = append(d.answers, m)
 	d.mu.Unlock()
-	d.work.ring()
+	d.work.broadcast()
 }
 
 // message takes the next message that arrived.
@@ -397,17 +389,15 @@ func (d *driver) call() (f func()) {
 	return f
 }
 
-// drain does what is already waiting, up to a limit, so that one Ready serves
-// for all of it. Messages come first, and only up to a new entry: what peers
-// say is heard before the log grows, not while an append is on its way to
-// storage.
+// drain processes a bounded amount of queued work, so that one Ready covers it all. Messages come first, up to the first
+// proposal: peers' messages are stepped before the log grows, not while an append is on its way to storage.
 func (d *driver) drain(messages bool) {
 	for range 64 {
 		m, ok := d.answer()
 		if !ok {
 			break
 		}
-		d.hear(m)
+		d.stepLocal(m)
 	}
 	for n := 0; messages && n < 64; n++ {
 		m, ok := d.message()
@@ -426,7 +416,7 @@ func (d *driver) drain(messages bool) {
 	}
 }
 
-// post puts f into the replica's loop; a full loop does not get it.
+// post queues f for the Raft loop. It returns false if the queue is full.
 func (d *driver) post(f func()) bool {
 	d.mu.Lock()
 	full := len(d.calls) >= inboxSize
@@ -434,11 +424,11 @@ func (d *driver) post(f func()) bool {
 		d.calls = append(d.calls, f)
 	}
 	d.mu.Unlock()
-	d.work.ring()
+	d.work.broadcast()
 	return !full
 }
 
-// deliver puts a message into the replica's loop; a full loop does not get it.
+// deliver queues m for the Raft loop. It returns false if the inbox is full.
 func (d *driver) deliver(m raftpb.Message) bool {
 	d.mu.Lock()
 	full := len(d.inbox) >= inboxSize
@@ -446,13 +436,12 @@ func (d *driver) deliver(m raftpb.Message) bool {
 		d.inbox = append(d.inbox, m)
 	}
 	d.mu.Unlock()
-	d.work.ring()
+	d.work.broadcast()
 	return !full
 }
 
-// applies brings committed entries into the state machine, in order, beside
-// the Raft loop.
-func (n *node) applies(d *driver) {
+// applyLoop applies committed entries in order, concurrently with the Raft loop.
+func (n *node) applyLoop(d *driver) {
 	waits := func() bool {
 		d.mu.Lock()
 		defer d.mu.Unlock()
@@ -463,23 +452,22 @@ func (n *node) applies(d *driver) {
 		b := d.backlog[0]
 		d.backlog = d.backlog[1:]
 		d.mu.Unlock()
-		if !n.box.pause.pass(n.c.clock, n.ctx) {
+		if !n.host.pause.pass(n.c.clock, n.ctx) {
 			return
 		}
 		if err := d.applyBatch(n.ctx, b); err != nil {
 			d.log.ApplyFailed(0, err)
-			n.dies(err.Error(), func(l *raftlog.Log) { l.Stopped(err.Error()) })
+			n.crash(err.Error(), func(l *raftlog.Log) { l.Stopped(err.Error()) })
 			return
 		}
 		for _, m := range b.done {
-			d.tell(m)
+			d.respond(m)
 		}
 	}
 }
 
-// stores brings writes into storage, in order, beside the Raft loop, and lets
-// out what waited for them.
-func (n *node) stores(d *driver) {
+// storeLoop persists writes in order, concurrently with the Raft loop, and releases the messages that waited for them.
+func (n *node) storeLoop(d *driver) {
 	waits := func() bool {
 		d.mu.Lock()
 		defer d.mu.Unlock()
@@ -490,21 +478,21 @@ func (n *node) stores(d *driver) {
 		list := d.writes
 		d.writes = nil
 		d.mu.Unlock()
-		if !n.box.pause.pass(n.c.clock, n.ctx) {
+		if !n.host.pause.pass(n.c.clock, n.ctx) {
 			return
 		}
 		for i, w := range list {
 			if err := d.keep(w.message, i == 0); err != nil {
-				n.dies(err.Error(), func(l *raftlog.Log) { l.Stopped(err.Error()) })
+				n.crash(err.Error(), func(l *raftlog.Log) { l.Stopped(err.Error()) })
 				return
 			}
-			if !n.box.pause.pass(n.c.clock, n.ctx) {
+			if !n.host.pause.pass(n.c.clock, n.ctx) {
 				return
 			}
 			for i, m := range w.message.Responses {
 				if d.own(m) {
-					d.tell(m)
-				} else if err := d.leave(m, w.lines[i]); err != nil {
+					d.respond(m)
+				} else if err := d.transmit(m, w.lines[i]); err != nil {
 					d.post(func() { d.unreachable(m) })
 				}
 			}
@@ -519,19 +507,19 @@ func (n *node) sleep(d time.Duration) { n.c.clock.Sleep(n.ctx, d) }
 
 func (n *node) send(group string, m raftpb.Message, id int) error { return n.net.send(group, m, id) }
 
-func (n *node) dice() *dice { return n.c.dice }
+func (n *node) random() *random { return n.c.random }
 
-func (n *node) printed(group string) int { return n.box.printed(group) }
+func (n *node) printed(group string) int { return n.host.printed(group) }
 
-// made notes a message that Raft made, and whether it is on its way.
+// made records a message that Raft created, and returns its ID in the truth.
 func (n *node) made(group string, m raftpb.Message, line int) (id int) {
-	return n.c.o.truth.message(n.box.id, group, m, n.now(), line)
+	return n.c.o.truth.message(n.host.id, group, m, n.now(), line)
 }
 
 func (n *node) lost(id int, fate MessageFate, why error) { n.c.o.truth.lost(id, fate, why) }
 
-func (n *node) look(r ReplicaState) {
-	r.Node = n.box.id
+func (n *node) publishState(r ReplicaState) {
+	r.Node = n.host.id
 	n.c.o.truth.state(n.now(), r)
 }
 
@@ -540,7 +528,7 @@ func (n *node) apply(r *replica, b batch) {
 	d.mu.Lock()
 	d.backlog = append(d.backlog, b)
 	d.mu.Unlock()
-	d.more.ring()
+	d.more.broadcast()
 }
 
 func (n *node) write(r *replica, w write) {
@@ -548,10 +536,10 @@ func (n *node) write(r *replica, w write) {
 	d.mu.Lock()
 	d.writes = append(d.writes, w)
 	d.mu.Unlock()
-	d.disk.ring()
+	d.disk.broadcast()
 }
 
-// sent is told by the transport what became of a message.
+// sent is the transport's callback with the result of a send.
 func (n *node) sent(group string, m raftpb.Message, id int, err error) {
 	d := n.byName[group]
 	if err != nil {
@@ -564,21 +552,21 @@ func (n *node) sent(group string, m raftpb.Message, id int, err error) {
 }
 
 // receive takes a frame that arrived at the node's port.
-func (n *node) receive(ctx context.Context, family uint64, frame []byte) error {
-	if !n.box.pause.pass(n.c.clock, ctx) {
+func (n *node) receive(ctx context.Context, clusterID uint64, frame []byte) error {
+	if !n.host.pause.pass(n.c.clock, ctx) {
 		return ctx.Err()
 	}
 	group, id, m, err := parseFrame(frame)
 	d := n.byName[group]
-	if own := n.box.family.Load(); family != own {
-		err = fmt.Errorf("cluster ID mismatch: the message is of cluster %x, this node of cluster %x", family, own)
+	if own := n.host.clusterID.Load(); clusterID != own {
+		err = fmt.Errorf("cluster ID mismatch: the message is of cluster %x, this node of cluster %x", clusterID, own)
 		if d != nil {
 			d.stepFailed(m, err)
 		}
 		return refused(codes.FailedPrecondition, err)
 	}
 	if err != nil {
-		e := raftdiag.Event{Kind: raftdiag.StepFailed, Set: raftdiag.HasText, Node: raftdiag.NodeID(n.box.raft), Group: group, Text: err.Error()}
+		e := raftdiag.Event{Kind: raftdiag.StepFailed, Set: raftdiag.HasText, Node: raftdiag.NodeID(n.host.raft), Group: group, Text: err.Error()}
 		n.sink.Emit(&e)
 		n.logTransport(group, slog.LevelWarn, "failed to process raft message: %v", err)
 		return refused(codes.InvalidArgument, err)
@@ -589,7 +577,7 @@ func (n *node) receive(ctx context.Context, family uint64, frame []byte) error {
 		return refused(codes.NotFound, err)
 	}
 	n.received(d, id, m)
-	for _, f := range n.box.hooks.steps.all() {
+	for _, f := range n.host.hooks.steps.all() {
 		ok, err := (*f)(group, m)
 		if err != nil {
 			d.stepFailed(m, err)
@@ -605,12 +593,12 @@ func (n *node) receive(ctx context.Context, family uint64, frame []byte) error {
 	return nil
 }
 
-// received states that a message arrived.
+// received logs and records the arrival of a message.
 func (n *node) received(d *driver, id int, m raftpb.Message) {
-	before := n.box.out.count()
+	before := n.host.out.count()
 	d.log.Received(m)
 	n.logTransport(d.group, slog.LevelInfo, "recv %v", described(m))
-	line := n.box.out.count()
+	line := n.host.out.count()
 	if line == before {
 		line = 0 // not every voice prints every message
 	}
@@ -622,7 +610,7 @@ func (n *node) propose(group string, c command, size int, end func(Fate, uint64)
 	d := n.byName[group]
 	data := c.encode(size)
 	d.log.Proposing(len(data))
-	for _, f := range n.box.hooks.takes.all() {
+	for _, f := range n.host.hooks.takes.all() {
 		if err := (*f)(d.group, d.state().Lead == d.id); err != nil {
 			d.log.ProposalDropped(len(data), err)
 			end(Dropped, 0)
@@ -636,9 +624,9 @@ func (n *node) propose(group string, c command, size int, end func(Fate, uint64)
 	}
 }
 
-// expire lets the clients go that have waited too long.
+// expire times out the proposals that have waited longer than timeout.
 func (n *node) expire(timeout time.Duration) {
-	if n.box.pause.closed() {
+	if n.host.pause.closed() {
 		return
 	}
 	now := n.now()

@@ -10,26 +10,26 @@ import (
 	"go.etcd.io/raft/v3"
 )
 
-// An Outcome is the truth about a run.
+// An Outcome is the ground truth of a run.
 type Outcome struct {
 	Start, End time.Time
 	Faults     []Struck
-	Missed     []Fault // those that did not strike: the run ended before there was a leader
+	Missed     []Fault // not injected, because the run ended before there was a leader
 	Proposals  []Proposal
 	Nodes      []NodeState
 	Messages   []Message // on the virtual clock
 	States     []Moment  // on the virtual clock, in order of time
 }
 
-// A Struck is a fault that struck, with what its words stood for.
+// A Struck is an injected fault, with roles such as "leader" resolved to node IDs.
 type Struck struct {
 	Fault Fault
 	Nodes map[string][]uint64 // by parameter
 	At    time.Time
 	Until time.Time      // zero: it lasted to the end
-	Then  []ReplicaState // the replicas of running nodes as it struck
+	Then  []ReplicaState // the replicas of running nodes at the injection
 
-	place int // in Config.Faults
+	index int // in Config.Faults
 }
 
 // A Fate is what became of a proposal.
@@ -38,7 +38,7 @@ type Fate int
 // The fates.
 const (
 	Waits     Fate = iota // the run ended first
-	Committed             // applied where it was proposed, and its client was told
+	Committed             // applied where it was proposed, and its client was notified
 	Dropped               // refused
 	TimedOut              // its client gave up
 )
@@ -55,21 +55,21 @@ type Proposal struct {
 	Group   string
 	At      time.Time
 	Fate    Fate
-	Index   uint64 // 0 if it never got one that its node knew of
+	Index   uint64 // 0 if its node never learned of one
 	Took    time.Duration
-	Applied bool // some node applied it, whatever its client was told
+	Applied bool // some node applied it, regardless of what its client saw
 }
 
-// A NodeState is where a node stood at the end.
+// A NodeState is the final state of a node.
 type NodeState struct {
 	Node     uint64
 	Alive    bool
 	Error    string        // why it died, if it died by itself
-	Skew     time.Duration // how far a fault put the stamps of its log off
+	Skew     time.Duration // the offset that a fault added to its log timestamps
 	Replicas []ReplicaState
 }
 
-// A ReplicaState is where a group stood on a node.
+// A ReplicaState is the state of one group on one node.
 type ReplicaState struct {
 	Node     uint64
 	Group    string
@@ -77,13 +77,13 @@ type ReplicaState struct {
 	Term     uint64
 	Lead     uint64
 	Commit   uint64
-	Last     uint64 // of what storage has
+	Last     uint64 // last index in storage
 	Applied  uint64
 	Voters   []uint64
 	Progress map[uint64]PeerState // a leader's
 }
 
-// A PeerState is what a leader held of a peer.
+// A PeerState is a leader's Progress for a peer.
 type PeerState struct {
 	Match, Next uint64
 	State       string
@@ -117,8 +117,7 @@ func (o *Outcome) Count(fate Fate, since time.Time) int {
 	return n
 }
 
-// String sums the run up: proposals by fate, faults, and where each replica
-// stood.
+// String summarises the run: faults, proposals by fate, and the final state of each replica.
 func (o *Outcome) String() string {
 	var b strings.Builder
 	for _, f := range o.Faults {
@@ -174,12 +173,12 @@ func sortedKeys[V any](m map[uint64]V) []uint64 {
 // truth collects an Outcome while the cluster runs.
 type truth struct {
 	mu        sync.Mutex
-	proposals []Proposal // the id is the place, from 1
-	struck    []Struck
+	proposals []Proposal // indexed by ID-1
+	injected  []Struck
 	traces    bool      // messages and states are kept
-	messages  []Message // the id is the place, from 1
+	messages  []Message // indexed by ID-1
 	states    []Moment
-	last      map[where]int // the newest of each replica, in states
+	last      map[replicaKey]int // the newest of each replica, in states
 }
 
 // propose notes a new proposal and returns its id.
@@ -211,15 +210,15 @@ func (t *truth) applied(id, index uint64) {
 	p.Applied, p.Index = true, index
 }
 
-func (t *truth) strike(s Struck) (place int) {
+func (t *truth) recordFault(s Struck) (index int) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
-	t.struck = append(t.struck, s)
-	return len(t.struck) - 1
+	t.injected = append(t.injected, s)
+	return len(t.injected) - 1
 }
 
-func (t *truth) healed(place int, at time.Time) {
+func (t *truth) healed(index int, at time.Time) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
-	t.struck[place].Until = at
+	t.injected[index].Until = at
 }

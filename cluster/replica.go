@@ -13,48 +13,45 @@ import (
 	"go.etcd.io/raft/v3/raftpb"
 )
 
-// An env is the world of a replica: time, network, and the way of committed
-// entries to the state machine.
+// An env gives a replica access to time, the network and the state machine.
 type env interface {
 	now() time.Time
 	sleep(d time.Duration)
 	send(group string, m raftpb.Message, id int) error
-	// apply takes committed entries or a snapshot; it must not wait.
+	// apply queues committed entries or a snapshot. It must not block.
 	apply(r *replica, b batch)
-	// write takes what is for storage, where writes are asynchronous; it must
-	// not wait.
+	// write queues an asynchronous storage write. It must not block.
 	write(r *replica, w write)
-	dice() *dice
+	random() *random
 	library(group string) raft.Logger
 	logTransport(group string, level slog.Level, format string, args ...any)
 
-	// The rest is for the truth. Messages have numbers there, or 0.
-	printed(group string) (line int) // of the oldest message that was not asked for
+	// The remaining methods record the ground truth. A message's ID is 0 if messages are not traced.
+	printed(group string) (line int) // dequeues the line number of the oldest logged message
 	made(group string, m raftpb.Message, line int) (id int)
 	lost(id int, fate MessageFate, why error)
-	look(r ReplicaState)
+	publishState(r ReplicaState)
 }
 
-// A batch is what the state machine has to take in: a snapshot, then entries.
+// A batch is input for the state machine: a snapshot, then entries.
 type batch struct {
 	snapshot raftpb.Snapshot
 	entries  []raftpb.Entry
 	done     []raftpb.Message // for Raft, when they are applied
 }
 
-// A write is what storage has to take in beside the Raft loop. The message
-// holds those that leave when it has; lines are where the log printed them.
+// A write is an asynchronous storage write. message.Responses are sent once it completes, and lines holds their line numbers
+// in the log.
 type write struct {
 	message raftpb.Message
 	lines   []int
 }
 
-// A replica is one group on one node: a RawNode with its store, its log and
-// the clients that wait on it. Its methods tick, step, propose and ready are
-// for one goroutine at a time; after any of the others, ready is due.
+// A replica is one group on one node: a RawNode with its store, log and waiting clients. tick, step, propose and ready must
+// not run concurrently, and ready must follow any of the others.
 type replica struct {
 	env   env
-	id    uint64 // as the node knows itself
+	id    uint64 // the Raft ID
 	group string
 	o     *options
 	hooks *hooks
@@ -76,7 +73,7 @@ type replica struct {
 	view ReplicaState
 }
 
-// newReplica opens the group on the disk and states what it found.
+// newReplica opens the group on disk and logs its boot state.
 func newReplica(e env, id uint64, group string, o *options, h *hooks, log *raftlog.Log, d disk) (*replica, error) {
 	s, applied, state, err := openStore(d, group, o.confOf(id))
 	if err != nil {
@@ -92,8 +89,7 @@ func newReplica(e env, id uint64, group string, o *options, h *hooks, log *raftl
 	hs, cs, _ := s.InitialState()
 	first, _ := s.FirstIndex()
 	last, _ := s.LastIndex()
-	// The commit may be saved later than it is applied, or never: what Raft does
-	// not know to be committed it hands out again.
+	// The commit index may be persisted after the apply, or never. Raft delivers the entries above it again.
 	applied = min(applied, hs.Commit)
 	log.Boot(hs, cs, first, last, applied)
 	r.rn, err = raft.NewRawNode(&raft.Config{
@@ -105,8 +101,8 @@ func newReplica(e env, id uint64, group string, o *options, h *hooks, log *raftl
 	if err != nil {
 		return nil, err
 	}
-	r.calm()
-	r.look()
+	r.resetTimeout()
+	r.publishState()
 	return r, nil
 }
 
@@ -122,25 +118,24 @@ func (r *replica) tick() {
 	}
 	r.rn.TickQuiesced()
 	if r.idle++; r.idle >= r.until {
-		r.calm()
-		_ = r.rn.Campaign() // who is no voter does not campaign
+		r.resetTimeout()
+		_ = r.rn.Campaign() // a no-op on a non-voter
 	}
 }
 
-// calm begins a new election timeout.
-func (r *replica) calm() {
-	r.idle, r.until, r.began = 0, r.o.electionTick+r.env.dice().IntN(r.o.electionTick), r.rn.BasicStatus().Term
+// resetTimeout starts a new election timeout.
+func (r *replica) resetTimeout() {
+	r.idle, r.until, r.began = 0, r.o.electionTick+r.env.random().IntN(r.o.electionTick), r.rn.BasicStatus().Term
 }
 
-// heeds begins a new election timeout where Raft does: a leader was heard, a
-// vote was given, or a new term began.
-func (r *replica) heeds(m raftpb.Message) {
+// resetTimeoutAfter restarts the election timeout where Raft would: in a new term, or on a message from the leader.
+func (r *replica) resetTimeoutAfter(m raftpb.Message) {
 	if now := r.rn.BasicStatus(); now.Term != r.began {
-		r.calm()
+		r.resetTimeout()
 	} else if now.RaftState == raft.StateFollower && m.Term == now.Term {
 		switch m.Type {
 		case raftpb.MsgApp, raftpb.MsgHeartbeat, raftpb.MsgSnap:
-			r.calm()
+			r.resetTimeout()
 		}
 	}
 }
@@ -148,7 +143,7 @@ func (r *replica) heeds(m raftpb.Message) {
 // step gives Raft a message that arrived.
 func (r *replica) step(m raftpb.Message) {
 	err := error(nil)
-	defer r.heeds(m)
+	defer r.resetTimeoutAfter(m)
 	if m.Type == raftpb.MsgProp && r.rn.BasicStatus().RaftState != raft.StateLeader {
 		// Forwarding it once more could send it round in circles.
 		err = raft.ErrProposalDropped
@@ -168,7 +163,7 @@ func (r *replica) propose(id uint64, data []byte) {
 	}
 }
 
-// status states what Raft holds.
+// status logs the Raft status.
 func (r *replica) status() {
 	r.silent = 0
 	if !r.log.Enabled() {
@@ -183,18 +178,16 @@ func (r *replica) status() {
 		return
 	}
 	st := r.rn.Status()
-	// What counts is what the state machine has taken in. Raft counts an
-	// entry as applied once it was handed out.
+	// Report the state machine's index: Raft counts an entry as applied as soon as it is delivered.
 	st.Applied = min(st.Applied, r.sm.index())
 	r.log.Status(st, first, last)
 }
 
-// ready does what Raft asks for until it asks for nothing. An error ends the
-// node.
+// ready handles Readys until none is left. An error is fatal to the node.
 func (r *replica) ready() error {
-	defer r.look()
+	defer r.publishState()
 	if r.rn.BasicStatus().Term != r.began {
-		r.calm() // it was made to campaign
+		r.resetTimeout() // a fault forced a campaign
 	}
 	if r.silent > 2*r.o.heartbeatTick && !r.rn.HasReady() {
 		r.status()
@@ -214,11 +207,11 @@ func (r *replica) ready() error {
 			if err := r.handOut(rd); err != nil {
 				return err
 			}
-			r.look()
+			r.publishState()
 			continue
 		}
-		// A leader's messages may leave while its own disk still writes; those
-		// of others vouch for what is on disk.
+		// A leader may send in parallel with its own disk write. Other nodes must persist first, since their messages
+		// acknowledge it.
 		leads := r.role == raft.StateLeader
 		if leads {
 			r.send(rd.Messages)
@@ -236,12 +229,12 @@ func (r *replica) ready() error {
 			r.env.apply(r, batch{snapshot: rd.Snapshot, entries: rd.CommittedEntries})
 		}
 		r.rn.Advance(rd)
-		r.look()
+		r.publishState()
 	}
 	return nil
 }
 
-// follow keeps role, term and the indexes that proposals got.
+// follow tracks the role, the term and the indexes assigned to proposals.
 func (r *replica) follow(rd raft.Ready) {
 	if rd.HardState.Term > 0 {
 		r.term = rd.HardState.Term
@@ -256,15 +249,14 @@ func (r *replica) follow(rd raft.Ready) {
 		if !ok || e.Type != raftpb.EntryNormal {
 			continue
 		}
-		if r.waiters.place(c.id, e.Index) && r.role == raft.StateLeader {
+		if r.waiters.setIndex(c.id, e.Index) && r.role == raft.StateLeader {
 			r.log.Proposed(e.Index, e.Term, len(e.Data))
 		}
 	}
 }
 
-// handOut gives the parts of a Ready to those who work beside the Raft loop:
-// messages to the transport, writes to storage, committed entries to the state
-// machine. Storage and the state machine answer when they have done them.
+// handOut dispatches an asynchronous Ready: messages to the transport, writes to storage, and committed entries to the state
+// machine. The last two respond when done.
 func (r *replica) handOut(rd raft.Ready) error {
 	for _, m := range rd.Messages {
 		switch m.To {
@@ -275,7 +267,7 @@ func (r *replica) handOut(rd raft.Ready) error {
 					continue
 				}
 				w.lines[i] = r.env.printed(r.group)
-				r.grants(held)
+				r.resetTimeoutOnVote(held)
 			}
 			r.env.write(r, w)
 		case raft.LocalApplyThread:
@@ -293,30 +285,29 @@ func (r *replica) handOut(rd raft.Ready) error {
 // own reports whether the message is for this node's own Raft.
 func (r *replica) own(m raftpb.Message) bool { return m.To == r.id }
 
-// hear gives Raft an answer of its own storage, or of its own state machine.
-func (r *replica) hear(m raftpb.Message) {
-	_ = r.rn.Step(m) // a node that was removed does not know itself any more
+// stepLocal steps a response from the node's own storage or state machine.
+func (r *replica) stepLocal(m raftpb.Message) {
+	_ = r.rn.Step(m) // fails on a node that was removed from the group
 }
 
-// grants begins a new election timeout where a vote is given.
-func (r *replica) grants(m raftpb.Message) {
+// resetTimeoutOnVote restarts the election timeout if m grants a vote.
+func (r *replica) resetTimeoutOnVote(m raftpb.Message) {
 	if m.Type == raftpb.MsgVoteResp && !m.Reject {
-		r.calm()
+		r.resetTimeout()
 	}
 }
 
 func (r *replica) send(messages []raftpb.Message) {
 	for _, m := range messages {
-		r.grants(m)
-		if err := r.leave(m, r.env.printed(r.group)); err != nil {
+		r.resetTimeoutOnVote(m)
+		if err := r.transmit(m, r.env.printed(r.group)); err != nil {
 			r.unreachable(m)
 		}
 	}
 }
 
-// leave lets a message out that the log printed at the line. An error is the
-// transport's, which did not take it.
-func (r *replica) leave(m raftpb.Message, line int) error {
+// transmit sends a message that was logged at line. It returns an error if the transport rejects it.
+func (r *replica) transmit(m raftpb.Message, line int) error {
 	id := r.env.made(r.group, m, line)
 	if !allow(&r.hooks.leaves, func(f func(string, raftpb.Message) bool) bool { return f(r.group, m) }) {
 		r.env.lost(id, Withheld, nil)
@@ -342,7 +333,7 @@ func (r *replica) handOver(m raftpb.Message, id int) error {
 	return r.env.send(r.group, m, id)
 }
 
-// unreachable tells Raft that a message did not get through.
+// unreachable reports a failed send to Raft.
 func (r *replica) unreachable(m raftpb.Message) {
 	r.rn.ReportUnreachable(m.To)
 	if m.Type == raftpb.MsgSnap {
@@ -350,7 +341,7 @@ func (r *replica) unreachable(m raftpb.Message) {
 	}
 }
 
-// sent is the transport's word on a message that was queued.
+// sent passes the transport's result for a queued message to Raft.
 func (r *replica) sent(m raftpb.Message, err error) {
 	switch {
 	case err != nil:
@@ -360,9 +351,8 @@ func (r *replica) sent(m raftpb.Message, err error) {
 	}
 }
 
-// keep brings into storage what a MsgStorageAppend asks to be kept, and a
-// snapshot into the state machine as well. One wait for the disk serves for all
-// that was asked for before it began.
+// keep persists a MsgStorageAppend, and also passes its snapshot to the state machine. One disk wait covers all writes
+// queued before it began.
 func (r *replica) keep(m raftpb.Message, wait bool) error {
 	rd := raft.Ready{Entries: m.Entries, HardState: raftpb.HardState{Term: m.Term, Vote: m.Vote, Commit: m.Commit}}
 	if m.Snapshot != nil {
@@ -377,22 +367,21 @@ func (r *replica) keep(m raftpb.Message, wait bool) error {
 	return nil
 }
 
-// save writes what a Ready asks to be kept. A disk takes its time if it is
-// waited for.
+// save persists a Ready. Disk latency and disk faults apply only if wait is set.
 func (r *replica) save(rd raft.Ready, wait bool, commit func() uint64) error {
 	writes := len(rd.Entries) > 0 || !raft.IsEmptyHardState(rd.HardState) || !raft.IsEmptySnap(rd.Snapshot)
 	if !writes {
 		return nil
 	}
-	told := rd
+	logged := rd
 	if !allow(&r.hooks.stores, func(f func(string) bool) bool { return f(r.group) }) {
 		rd.Entries = nil
 	}
 	if !allow(&r.hooks.hards, func(f func(string) bool) bool { return f(r.group) }) {
-		rd.HardState, told.HardState = raftpb.HardState{}, raftpb.HardState{}
+		rd.HardState, logged.HardState = raftpb.HardState{}, raftpb.HardState{}
 	}
 	if !r.o.AsyncWrites {
-		told = rd // who forgets to append does not say that he did; who appends beside Raft thinks so
+		logged = rd // a synchronous loop logs only what it appended; an asynchronous one assumes that it did
 	}
 	began := r.env.now()
 	var err error
@@ -415,15 +404,14 @@ func (r *replica) save(rd raft.Ready, wait bool, commit func() uint64) error {
 	if took := r.env.now().Sub(began); took > r.o.slow {
 		r.log.Slow("append", took)
 	}
-	r.log.Stored(told)
+	r.log.Stored(logged)
 	for _, f := range r.hooks.stored.all() {
 		(*f)(r.group, r.store, commit())
 	}
 	return nil
 }
 
-// configure lets the configuration changes among committed entries take force,
-// which they do before the state machine has come to them.
+// configure applies the configuration changes among committed entries, ahead of the state machine.
 func (r *replica) configure(entries []raftpb.Entry) error {
 	for _, e := range entries {
 		var cc raftpb.ConfChangeI
@@ -465,14 +453,14 @@ func (r *replica) compact() error {
 	return err
 }
 
-// look takes the picture of the replica that others may see.
-func (r *replica) look() {
+// publishState updates the copy of the replica's state that other tasks read.
+func (r *replica) publishState() {
 	st := r.rn.Status()
 	last, _ := r.store.LastIndex()
 	v := ReplicaState{
 		Group: r.group, Role: st.RaftState, Term: st.Term, Lead: st.Lead,
 		Commit: st.Commit, Last: last, Applied: r.sm.index(),
-		Voters: voterIDs(st.Config.Voters.IDs()), Progress: map[uint64]PeerState{},
+		Voters: sortedKeys(st.Config.Voters.IDs()), Progress: map[uint64]PeerState{},
 	}
 	for id, p := range st.Progress {
 		v.Progress[id] = PeerState{Match: p.Match, Next: p.Next, State: p.State.String(), Paused: p.IsPaused(), Pending: p.PendingSnapshot}
@@ -480,7 +468,7 @@ func (r *replica) look() {
 	r.mu.Lock()
 	r.view = v
 	r.mu.Unlock()
-	r.env.look(v)
+	r.env.publishState(v)
 }
 
 func (r *replica) state() ReplicaState {
@@ -510,7 +498,7 @@ func (s *stateMachine) snapshot() (uint64, []byte) {
 	return s.applied, s.machine.snapshot()
 }
 
-// applyBatch brings the batch into the state machine and tells its clients.
+// applyBatch applies b to the state machine and notifies the waiting clients.
 func (r *replica) applyBatch(ctx context.Context, b batch) error {
 	if !raft.IsEmptySnap(b.snapshot) {
 		m, err := restore(b.snapshot.Data)
@@ -585,8 +573,8 @@ func (w *waiters) waits(id uint64) bool {
 	return w.byID[id] != nil
 }
 
-// place notes the index that the proposal got; false if nobody waits for it.
-func (w *waiters) place(id, index uint64) bool {
+// setIndex records a proposal's log index. It returns false if no client waits for it.
+func (w *waiters) setIndex(id, index uint64) bool {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	x := w.byID[id]
@@ -596,7 +584,7 @@ func (w *waiters) place(id, index uint64) bool {
 	return x != nil
 }
 
-// end lets the client go, and returns it if it was still there.
+// end completes a proposal and returns its waiter, or nil if it had none.
 func (w *waiters) end(id uint64, fate Fate) *waiter {
 	w.mu.Lock()
 	x := w.byID[id]

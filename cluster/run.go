@@ -17,34 +17,33 @@ import (
 	"github.com/raftdiag/raftdiag/internal/abort"
 )
 
-// A cluster is the boxes of one run and what connects them.
+// A cluster holds the hosts of one run and their network.
 type cluster struct {
-	o      *options
-	clock  clock
-	dice   *dice
-	wires  *wires
-	net    network
-	disks  disks
-	groups []string
-	boxes  []*box
-	ctx    *scope
-	crew   crew         // scripts and the client
-	turn   atomic.Int64 // of the client
-	hush   atomic.Int32 // above 0 the client proposes nothing
+	o            *options
+	clock        clock
+	random       *random
+	wires        *networkFaults
+	net          network
+	disks        disks
+	groups       []string
+	hosts        []*host
+	ctx          *scope
+	tasks        taskGroup    // scripts and the client
+	turn         atomic.Int64 // the client's round-robin counter
+	clientPauses atomic.Int32 // if positive, the client proposes nothing
 
 	setup       gate   // shut until the faults from boot are in effect; nodes do not tick meanwhile
 	firstLeader uint64 // the node that campaigns first; 0 leaves that to chance
 
 	mu  sync.Mutex
-	err error // what went wrong that no fault explains
+	err error // failures of the harness itself
 }
 
-// Run runs a cluster until ctx ends or the duration is over. It leaves no
-// process, port, goroutine or temporary file behind. An error says that the
-// cluster could not be built or taken down; that it got stuck is no error.
+// Run runs a cluster until ctx is done or the duration has elapsed. It leaves no process, port, goroutine or temporary file
+// behind. An error means that setup or teardown failed; a stuck cluster is not an error.
 func Run(ctx context.Context, conf Config) (*Outcome, error) { return run(ctx, conf, nil) }
 
-// run is Run with somebody who looks on and may end the run.
+// run is Run with an optional observer, which may end the run.
 func run(ctx context.Context, conf Config, watch func(c *cluster, end func())) (out *Outcome, err error) {
 	o, err := conf.options()
 	if err != nil {
@@ -60,15 +59,15 @@ func run(ctx context.Context, conf Config, watch func(c *cluster, end func())) (
 			info.build(&o.Faults[i], o)
 		}
 	}
-	c := &cluster{o: o, groups: o.groups, wires: &wires{}}
+	c := &cluster{o: o, groups: o.groups, wires: &networkFaults{}}
 	if o.Virtual != nil {
 		return c.virtually(ctx, watch)
 	}
-	c.clock, c.dice = wallClock{}, newDice(rand.Uint64())
+	c.clock, c.random = wallClock{}, newRandom(rand.Uint64())
 	c.wires.latency = func() time.Duration { return o.Latency }
 	net := newLoopback(c.wires)
 	if o.tls {
-		if net.papers, err = newPapers(o.ids); err != nil {
+		if net.certificates, err = newCertificates(o.ids); err != nil {
 			return nil, fmt.Errorf("cluster: certificates: %w", err)
 		}
 	}
@@ -77,7 +76,7 @@ func run(ctx context.Context, conf Config, watch func(c *cluster, end func())) (
 	if err != nil {
 		return nil, fmt.Errorf("cluster: %w", err)
 	}
-	c.disks = files{dir, o.Sync}
+	c.disks = boltDisks{dir, o.Sync}
 	defer func() {
 		if o.Dir == "" {
 			err = errors.Join(err, abort.RemoveAll(dir))
@@ -95,12 +94,12 @@ func (c *cluster) virtually(ctx context.Context, watch func(c *cluster, end func
 	if v.Start.IsZero() {
 		clock.now = time.Date(2025, 10, 20, 12, 0, 0, 0, time.UTC)
 	}
-	c.clock, c.dice, c.disks, c.ctx = clock, newDice(v.Seed), &racks{}, newScope()
-	c.wires.latency = func() time.Duration { return c.o.Latency + c.dice.upTo(v.Jitter) }
-	net := &ether{clock: clock, wires: c.wires, ids: c.o.ids, streams: v.Streams, words: grpcWords,
-		ports: map[string]*etherPort{}, stale: map[uint64]int{}}
+	c.clock, c.random, c.disks, c.ctx = clock, newRandom(v.Seed), &memDisks{}, newScope()
+	c.wires.latency = func() time.Duration { return c.o.Latency + c.random.upTo(v.Jitter) }
+	net := &memNetwork{clock: clock, wires: c.wires, ids: c.o.ids, streams: v.Streams, words: grpcErrors,
+		ports: map[string]*memPort{}, stale: map[uint64]int{}}
 	if v.Stray > 0 {
-		net.stray = func() time.Duration { return c.dice.upTo(v.Stray) }
+		net.stray = func() time.Duration { return c.random.upTo(v.Stray) }
 	}
 	if v.Refused != "" {
 		net.words.refused = v.Refused
@@ -109,39 +108,39 @@ func (c *cluster) virtually(ctx context.Context, watch func(c *cluster, end func
 		net.words.late = v.Late
 	}
 	c.net = net
-	still := clock.drive(func() { out, err = c.live(watch) }, func() {
+	deadlock := clock.drive(func() { out, err = c.live(watch) }, func() {
 		if ctx.Err() != nil {
 			c.ctx.end()
 		}
 	})
-	return out, errors.Join(err, still)
+	return out, errors.Join(err, deadlock)
 }
 
-// live is the run from the first boot to the last goodbye.
+// live runs the cluster from boot to shutdown.
 func (c *cluster) live(watch func(c *cluster, end func())) (out *Outcome, err error) {
 	o := c.o
-	// Scripts outlive the run: what they undo must not show in it.
+	// Scripts outlive the run, so that their cleanup does not show in the logs.
 	scripts := newScope()
 	if o.Duration > 0 {
 		c.ctx = c.within(c.ctx, o.Duration)
 	}
-	family := c.dice.Uint64()
+	clusterID := c.random.Uint64()
 	for _, id := range o.ids {
-		b := &box{
-			id: id, raft: o.raftID(id), book: &book{peers: map[uint64]string{}},
+		b := &host{
+			id: id, raft: o.raftID(id), book: &addressBook{peers: map[uint64]string{}},
 			out: &lineWriter{w: o.Log(id)}, frozen: map[string]*gate{},
 		}
-		b.family.Store(family)
-		c.boxes = append(c.boxes, b)
+		b.clusterID.Store(clusterID)
+		c.hosts = append(c.hosts, b)
 	}
 	defer func() {
 		c.ctx.end()
 		c.stop()
 		scripts.end()
-		c.crew.Wait(c.clock)
-		c.stop() // what a script was just starting
+		c.tasks.Wait(c.clock)
+		c.stop() // a script may have been starting a node
 	}()
-	// Every port is known before the first node speaks.
+	// All addresses must be known before the first message.
 	if err := c.reserve(); err != nil {
 		return nil, fmt.Errorf("cluster: %w", err)
 	}
@@ -151,7 +150,7 @@ func (c *cluster) live(watch func(c *cluster, end func())) (out *Outcome, err er
 			info.first(&o.Faults[i], c)
 		}
 	}
-	for _, b := range c.boxes {
+	for _, b := range c.hosts {
 		if b.absent {
 			continue
 		}
@@ -160,29 +159,29 @@ func (c *cluster) live(watch func(c *cluster, end func())) (out *Outcome, err er
 		}
 	}
 	for i := range o.Faults {
-		c.crew.Go(c.clock, func() { c.inject(scripts, i, start, release[i]) })
+		c.tasks.Go(c.clock, func() { c.inject(scripts, i, start, release[i]) })
 	}
-	c.crew.Go(c.clock, func() { c.client(c.ctx) })
+	c.tasks.Go(c.clock, func() { c.client(c.ctx) })
 	if watch != nil {
-		c.crew.Go(c.clock, func() { watch(c, c.ctx.end) })
+		c.tasks.Go(c.clock, func() { watch(c, c.ctx.end) })
 	}
 	c.clock.await(c.ctx, never, nil, nil)
 
 	out = &Outcome{Start: start, End: c.clock.Now()}
-	struck := map[int]bool{}
-	for _, b := range c.boxes {
+	injected := map[int]bool{}
+	for _, b := range c.hosts {
 		out.Nodes = append(out.Nodes, b.state())
 	}
 	o.truth.mu.Lock()
 	out.Proposals = append(out.Proposals, o.truth.proposals...)
-	for _, s := range o.truth.struck {
-		struck[s.place] = true
+	for _, s := range o.truth.injected {
+		injected[s.index] = true
 		out.Faults = append(out.Faults, s)
 	}
 	out.Messages, out.States = append(out.Messages, o.truth.messages...), append(out.States, o.truth.states...)
 	o.truth.mu.Unlock()
 	for i, f := range o.Faults {
-		if !struck[i] {
+		if !injected[i] {
 			out.Missed = append(out.Missed, f)
 		}
 	}
@@ -191,19 +190,19 @@ func (c *cluster) live(watch func(c *cluster, end func())) (out *Outcome, err er
 	return out, c.err
 }
 
-// stop ends all processes. Their logs end first, before one of them is missed
-// by the others. A process that stands still says nothing.
+// stop ends all processes. It closes all logs first, so that no node logs the loss of a peer. A paused process logs no
+// shutdown.
 func (c *cluster) stop() {
-	for _, b := range c.boxes {
+	for _, b := range c.hosts {
 		switch n := b.last(); {
 		case n == nil:
 		case b.pause.closed():
-			n.farewell("")
+			n.closeLog("")
 		default:
-			n.farewell("shutdown")
+			n.closeLog("shutdown")
 		}
 	}
-	for _, b := range c.boxes {
+	for _, b := range c.hosts {
 		if n := b.last(); n != nil {
 			n.stop("")
 		}
@@ -226,7 +225,7 @@ func (c *cluster) prepareDir() (dir string, err error) {
 		return "", err
 	}
 	for _, id := range c.o.ids {
-		path := files{dir: dir}.path(id)
+		path := boltDisks{dir: dir}.path(id)
 		if _, err := os.Stat(path); err == nil {
 			return "", fmt.Errorf("%s already exists (hint: a run needs new files)", filepath.Clean(path))
 		}
@@ -240,7 +239,7 @@ func (c *cluster) moved(id uint64, old string) {
 	if now == old {
 		return
 	}
-	for _, b := range c.boxes {
+	for _, b := range c.hosts {
 		if addr, ok := b.book.get(id); ok && addr == old {
 			b.book.set(id, now)
 		}
@@ -249,29 +248,29 @@ func (c *cluster) moved(id uint64, old string) {
 
 // reserve gives every node a port and writes the address books.
 func (c *cluster) reserve() error {
-	for _, b := range c.boxes {
+	for _, b := range c.hosts {
 		l, err := c.net.serve(b.id, func(context.Context, uint64, []byte) error { return errClosed })
 		if err != nil {
 			return err
 		}
 		l.close()
 	}
-	for _, b := range c.boxes {
-		for _, p := range c.boxes {
+	for _, b := range c.hosts {
+		for _, p := range c.hosts {
 			b.book.set(p.id, c.net.address(p.id))
 		}
 	}
 	return nil
 }
 
-func (b *box) last() *node {
+func (b *host) last() *node {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	return b.node
 }
 
-// state is where the box's process stands, or stood when it ended.
-func (b *box) state() NodeState {
+// state returns the current state of the host's process, or its state at exit.
+func (b *host) state() NodeState {
 	s := NodeState{Node: b.id, Skew: time.Duration(b.skew.Load())}
 	n := b.last()
 	if n == nil {
@@ -291,8 +290,8 @@ func (b *box) state() NodeState {
 
 // replicas are the replicas of the group on the nodes that run.
 func (c *cluster) replicas(group string) []ReplicaState {
-	out := make([]ReplicaState, 0, len(c.boxes))
-	for _, b := range c.boxes {
+	out := make([]ReplicaState, 0, len(c.hosts))
+	for _, b := range c.hosts {
 		n := b.running()
 		if n == nil {
 			continue
@@ -317,17 +316,17 @@ func (c *cluster) leader(group string) uint64 {
 	return id
 }
 
-func (c *cluster) box(id uint64) *box {
-	if i := slices.Index(c.o.ids, id); i >= 0 && i < len(c.boxes) {
-		return c.boxes[i]
+func (c *cluster) host(id uint64) *host {
+	if i := slices.Index(c.o.ids, id); i >= 0 && i < len(c.hosts) {
+		return c.hosts[i]
 	}
 	return nil
 }
 
-// restart boots the box's process again, after the last one has gone.
-func (c *cluster) restart(ctx *scope, b *box) error {
+// restart boots the host's process again once the previous one has exited.
+func (c *cluster) restart(ctx *scope, b *host) error {
 	if n := b.last(); n != nil {
-		c.clock.await(ctx, never, &n.gone.bell, func() bool { return n.gone.Err() != nil })
+		c.clock.await(ctx, never, &n.gone.notifier, func() bool { return n.gone.Err() != nil })
 		if err := ctx.Err(); err != nil {
 			return err
 		}
@@ -335,16 +334,14 @@ func (c *cluster) restart(ctx *scope, b *box) error {
 	return c.boot(b)
 }
 
-// client proposes at the configured rate, on the running nodes in turn, for
-// the groups in turn, and gives up what waits too long.
+// client proposes at the configured rate, round-robin over running nodes and groups, and times out old proposals.
 func (c *cluster) client(ctx *scope) {
-	// Like most clients it comes when the cluster is up, and does not wait for
-	// that for ever.
-	patience := c.within(ctx, 40*c.o.Tick)
-	c.await(patience, func() bool {
+	// Like most clients, wait a limited time for the cluster to come up.
+	timeout := c.within(ctx, 40*c.o.Tick)
+	c.await(timeout, func() bool {
 		return !slices.ContainsFunc(c.groups, func(g string) bool { return !c.settled(g) })
 	})
-	patience.end()
+	timeout.end()
 	sweep := c.clock.Now().Add(c.o.Tick)
 	period := never
 	if c.o.Rate > 0 {
@@ -360,7 +357,7 @@ func (c *cluster) client(ctx *scope) {
 		}
 		now := c.clock.Now()
 		if !now.Before(sweep) {
-			for _, b := range c.boxes {
+			for _, b := range c.hosts {
 				if n := b.running(); n != nil {
 					n.expire(c.o.Timeout)
 				}
@@ -368,7 +365,7 @@ func (c *cluster) client(ctx *scope) {
 			sweep = after(sweep, c.o.Tick, now)
 		}
 		if !period.IsZero() && !now.Before(period) {
-			if c.hush.Load() == 0 {
+			if c.clientPauses.Load() == 0 {
 				c.ask()
 			}
 			period = after(period, c.period(), now)
@@ -379,8 +376,7 @@ func (c *cluster) client(ctx *scope) {
 // period is the time between two proposals.
 func (c *cluster) period() time.Duration { return time.Duration(float64(time.Second) / c.o.Rate) }
 
-// after is the next time of something that is due every d; what is late is left
-// out.
+// after returns the next due time of a ticker with period d, skipping missed ticks.
 func after(t time.Time, d time.Duration, now time.Time) time.Time {
 	if t = t.Add(d); t.Before(now) {
 		return now.Add(d)
@@ -388,15 +384,15 @@ func after(t time.Time, d time.Duration, now time.Time) time.Time {
 	return t
 }
 
-// ask makes one proposal: over all nodes for one group, then for the next.
+// ask makes one proposal. Successive calls cycle through the nodes, then through the groups.
 func (c *cluster) ask() {
 	var n *node
 	var group string
-	for range c.boxes {
+	for range c.hosts {
 		turn := int(c.turn.Add(1) - 1)
-		b := c.boxes[turn%len(c.boxes)]
-		group = c.groups[turn/len(c.boxes)%len(c.groups)]
-		if n = b.running(); n != nil && b.shunned.Load() == 0 {
+		b := c.hosts[turn%len(c.hosts)]
+		group = c.groups[turn/len(c.hosts)%len(c.groups)]
+		if n = b.running(); n != nil && b.avoided.Load() == 0 {
 			break
 		}
 		n = nil
@@ -404,10 +400,10 @@ func (c *cluster) ask() {
 	if n == nil {
 		return
 	}
-	id := c.o.truth.propose(n.box.id, group, c.clock.Now())
+	id := c.o.truth.propose(n.host.id, group, c.clock.Now())
 	end := func(f Fate, index uint64) { c.o.truth.end(id, f, index, c.clock.Now()) }
-	if n.box.pause.closed() {
-		end(TimedOut, 0) // nobody takes it
+	if n.host.pause.closed() {
+		end(TimedOut, 0) // a paused process accepts nothing
 		return
 	}
 	n.propose(group, command{id, fmt.Sprintf("k%d", id%8), 1}, c.o.Size, end)

@@ -8,17 +8,16 @@ import (
 	"go.etcd.io/raft/v3/raftpb"
 )
 
-// A disk is what a node has under it: for each group, what outlives a process.
+// A disk holds a node's persistent state for each group.
 type disk interface {
-	// shelf opens the group's place, or bootstraps it with the configuration.
-	shelf(group string, conf raftpb.ConfState) (shelf, error)
+	// openGroup opens the group's storage, or bootstraps it with conf.
+	openGroup(group string, conf raftpb.ConfState) (groupDisk, error)
 	close() error
 }
 
-// A shelf is one group's place on a disk. Each of its writes is done whole or
-// not at all. Only the replica's own steps use it, except apply.
-type shelf interface {
-	load() (kept, error)
+// A groupDisk is one group's storage on a disk. Each write is atomic. Only the Raft loop uses it, except for apply.
+type groupDisk interface {
+	load() (persisted, error)
 	save(rd raft.Ready) error
 	saveConf(cs raftpb.ConfState) error
 	apply(index uint64, state []byte) error
@@ -26,8 +25,8 @@ type shelf interface {
 	forget(index uint64) error // loses the entries above index
 }
 
-// kept is what a shelf holds.
-type kept struct {
+// persisted is the content of a groupDisk.
+type persisted struct {
 	snap    raftpb.Snapshot
 	hard    raftpb.HardState
 	conf    raftpb.ConfState
@@ -36,10 +35,9 @@ type kept struct {
 	state   []byte
 }
 
-// first is what a group begins with: a snapshot at index 1, whose
-// configuration has the voters.
-func first(conf raftpb.ConfState) kept {
-	return kept{
+// bootstrapState returns a new group's state: a snapshot at index 1 with conf.
+func bootstrapState(conf raftpb.ConfState) persisted {
+	return persisted{
 		snap: raftpb.Snapshot{Metadata: raftpb.SnapshotMetadata{Index: 1, Term: 1, ConfState: conf}},
 		hard: raftpb.HardState{Term: 1, Commit: 1}, conf: conf, applied: 1,
 	}
@@ -48,32 +46,29 @@ func first(conf raftpb.ConfState) kept {
 // disks are the disks of a cluster.
 type disks interface {
 	open(id uint64) (disk, error)
-	// What can happen to the disk of a node that is down:
-	spoil(id uint64, group string) error // the group's newest entry is cut in half
-	empty(id uint64) error               // all but terms and votes is lost
-	wipe(id uint64) error                // all is lost
+	// Faults for the disk of a stopped node:
+	corrupt(id uint64, group string) error // the group's newest entry is cut in half
+	empty(id uint64) error                 // all but terms and votes is lost
+	wipe(id uint64) error                  // all is lost
 }
 
-// A store is what one group has on its node's disk. Reads are served from a
-// copy in memory; every write goes to the disk first.
+// A store is a group's raft.Storage. Reads are served from memory, and every write goes to disk first.
 //
-// Only the replica's own steps call it, except apply and, with asynchronous
-// writes, save and forget.
+// Only the Raft loop calls it, except for apply and, with asynchronous writes, save and forget.
 type store struct {
-	shelf
-	mu   sync.RWMutex // of mem and conf
+	groupDisk
+	mu   sync.RWMutex // guards mem and conf
 	mem  *raft.MemoryStorage
 	conf raftpb.ConfState
-	lost bool // it has lost entries: what would leave a gap behind them is lost too
-	// lie, if set, answers for the term of the entry at index in place of
-	// what was stored.
-	lie func(index, term uint64) uint64
+	lost bool // entries were lost, so appends that would leave a gap are dropped too
+	// wrongTerm, if set, overrides the stored term of the entry at index.
+	wrongTerm func(index, term uint64) uint64
 }
 
 // openStore loads the group, or bootstraps it with the configuration.
 func openStore(d disk, group string, conf raftpb.ConfState) (s *store, applied uint64, state []byte, err error) {
 	s = &store{}
-	if s.shelf, err = d.shelf(group, conf); err == nil {
+	if s.groupDisk, err = d.openGroup(group, conf); err == nil {
 		applied, state, err = s.reload()
 	}
 	if err != nil {
@@ -82,7 +77,7 @@ func openStore(d disk, group string, conf raftpb.ConfState) (s *store, applied u
 	return s, applied, state, nil
 }
 
-// reload reads the copy in memory anew from the disk.
+// reload rebuilds the in-memory copy from disk.
 func (s *store) reload() (applied uint64, state []byte, err error) {
 	k, err := s.load()
 	if err != nil {
@@ -98,28 +93,25 @@ func (s *store) reload() (applied uint64, state []byte, err error) {
 	return k.applied, k.state, nil
 }
 
-// memory is the copy in memory.
 func (s *store) memory() *raft.MemoryStorage {
 	s.mu.RLock()
 	defer s.mu.RUnlock()
 	return s.mem
 }
 
-// configure keeps the configuration in memory.
 func (s *store) configure(cs raftpb.ConfState) {
 	s.mu.Lock()
 	s.conf = cs
 	s.mu.Unlock()
 }
 
-// configured is the configuration that is in force.
 func (s *store) configured() raftpb.ConfState {
 	s.mu.RLock()
 	defer s.mu.RUnlock()
 	return s.conf
 }
 
-// save writes what a Ready asks to be kept.
+// save persists a Ready.
 func (s *store) save(rd raft.Ready) error {
 	if len(rd.Entries) == 0 && raft.IsEmptyHardState(rd.HardState) && raft.IsEmptySnap(rd.Snapshot) {
 		return nil
@@ -128,7 +120,7 @@ func (s *store) save(rd raft.Ready) error {
 	if last, _ := mem.LastIndex(); s.lost && len(rd.Entries) > 0 && rd.Entries[0].Index > last+1 {
 		rd.Entries = nil
 	}
-	if err := s.shelf.save(rd); err != nil {
+	if err := s.groupDisk.save(rd); err != nil {
 		return err
 	}
 	if !raft.IsEmptySnap(rd.Snapshot) {
@@ -145,10 +137,9 @@ func (s *store) save(rd raft.Ready) error {
 	return mem.Append(rd.Entries)
 }
 
-// saveConf keeps the configuration that is in force.
 func (s *store) saveConf(cs raftpb.ConfState) error {
 	s.configure(cs)
-	return s.shelf.saveConf(cs)
+	return s.groupDisk.saveConf(cs)
 }
 
 // compact makes a snapshot of the state at index and drops the entries up to
@@ -159,7 +150,7 @@ func (s *store) compact(index uint64, state []byte) (term uint64, err error) {
 	if err != nil {
 		return 0, err
 	}
-	if err := s.shelf.compact(snap); err != nil {
+	if err := s.groupDisk.compact(snap); err != nil {
 		return 0, err
 	}
 	return snap.Metadata.Term, mem.Compact(index)
@@ -172,7 +163,7 @@ func (s *store) forget(index uint64) error {
 		return nil
 	}
 	s.lost = true
-	err := s.shelf.forget(index)
+	err := s.groupDisk.forget(index)
 	if err == nil {
 		_, _, err = s.reload()
 	}
@@ -195,8 +186,8 @@ func (s *store) Snapshot() (raftpb.Snapshot, error) { return s.memory().Snapshot
 
 func (s *store) Term(i uint64) (uint64, error) {
 	t, err := s.memory().Term(i)
-	if err == nil && s.lie != nil {
-		t = s.lie(i, t)
+	if err == nil && s.wrongTerm != nil {
+		t = s.wrongTerm(i, t)
 	}
 	return t, err
 }

@@ -9,10 +9,9 @@ import (
 	"pgregory.net/rapid"
 )
 
-// What a store serves from memory is what it has on disk, whatever was done to
-// it.
+// A store's memory and disk agree after any sequence of operations.
 func TestStoreKeepsWhatItServes(t *testing.T) {
-	for name, all := range map[string]disks{"file": files{t.TempDir(), false}, "memory": &racks{}} {
+	for name, all := range map[string]disks{"file": boltDisks{t.TempDir(), false}, "memory": &memDisks{}} {
 		t.Run(name, func(t *testing.T) {
 			d, err := all.open(1)
 			if err != nil {
@@ -107,7 +106,7 @@ func contents(t *rapid.T, s *store) content {
 	return c
 }
 
-// A command is read back from an entry; other entries are none.
+// Commands round-trip, and other entries do not decode as commands.
 func TestCommand(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		c := command{rapid.Uint64().Draw(t, "id"), rapid.StringMatching(`[a-z][a-z0-9]*`).Draw(t, "key"), rapid.Int64().Draw(t, "delta")}

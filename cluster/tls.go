@@ -17,18 +17,16 @@ import (
 	"google.golang.org/grpc/credentials/insecure"
 )
 
-// papers are the certificates of a cluster: each node shows its own at its
-// port, and all trust the authority that signed them. Nil papers mean that the
-// transport is not encrypted.
-type papers struct {
+// certificates holds a cluster's CA and each node's server certificates. Nil means no TLS.
+type certificates struct {
 	trust *x509.CertPool
 	mu    sync.Mutex
 	valid map[uint64]*tls.Certificate
 	stale map[uint64]*tls.Certificate
-	gone  map[uint64]int // whose certificate has expired, and how often it was said
+	gone  map[uint64]int // by node, the number of active expire calls
 }
 
-func newPapers(ids []uint64) (*papers, error) {
+func newCertificates(ids []uint64) (*certificates, error) {
 	key, err := ecdsa.GenerateKey(elliptic.P256(), rand.Reader)
 	if err != nil {
 		return nil, err
@@ -45,7 +43,7 @@ func newPapers(ids []uint64) (*papers, error) {
 	if root, err = x509.ParseCertificate(der); err != nil {
 		return nil, err
 	}
-	p := &papers{trust: x509.NewCertPool(), valid: map[uint64]*tls.Certificate{}, stale: map[uint64]*tls.Certificate{}, gone: map[uint64]int{}}
+	p := &certificates{trust: x509.NewCertPool(), valid: map[uint64]*tls.Certificate{}, stale: map[uint64]*tls.Certificate{}, gone: map[uint64]int{}}
 	p.trust.AddCert(root)
 	for i, id := range ids {
 		leaf := &x509.Certificate{
@@ -68,9 +66,8 @@ func newPapers(ids []uint64) (*papers, error) {
 	return p, nil
 }
 
-// expire lets the node show a certificate whose time is over, until the
-// returned function is called.
-func (p *papers) expire(id uint64) (undo func()) {
+// expire makes the node present an expired certificate until undo is called.
+func (p *certificates) expire(id uint64) (undo func()) {
 	change := func(by int) {
 		p.mu.Lock()
 		defer p.mu.Unlock()
@@ -80,8 +77,7 @@ func (p *papers) expire(id uint64) (undo func()) {
 	return func() { change(-1) }
 }
 
-// server is what the node shows at its port.
-func (p *papers) server(id uint64) credentials.TransportCredentials {
+func (p *certificates) server(id uint64) credentials.TransportCredentials {
 	if p == nil {
 		return insecure.NewCredentials()
 	}
@@ -98,8 +94,7 @@ func (p *papers) server(id uint64) credentials.TransportCredentials {
 	})
 }
 
-// client is how a node looks at its peers' certificates.
-func (p *papers) client() credentials.TransportCredentials {
+func (p *certificates) client() credentials.TransportCredentials {
 	if p == nil {
 		return insecure.NewCredentials()
 	}

@@ -13,7 +13,7 @@ type MessageFate int
 const (
 	InFlight  MessageFate = iota // the run ended first
 	Withheld                     // it got lost between Raft and the transport
-	Refused                      // the transport or the network gave it back, with an error
+	Refused                      // the transport or the network returned an error
 	LostOnWay                    // the network lost it
 	Arrived
 )
@@ -23,8 +23,7 @@ func (f MessageFate) String() string {
 	return [...]string{"in flight", "withheld", "refused", "lost", "arrived"}[f]
 }
 
-// A Message is what became of one message. Only runs on the virtual clock keep
-// them.
+// A Message records the fate of one message. Only virtual runs record messages.
 type Message struct {
 	From, To uint64
 	Group    string
@@ -38,7 +37,7 @@ type Message struct {
 	Made     time.Time
 	Line     int // of its sender's log; 0 if it was not printed
 	Fate     MessageFate
-	Why      string // it was refused, or although it arrived its sender was told otherwise
+	Why      string // the error that the sender saw, even if the message arrived
 	Arrivals []Arrival
 }
 
@@ -48,7 +47,7 @@ type Arrival struct {
 	Line int // of the receiver's log; 0 if it was not printed
 }
 
-// A Moment is a state that a replica came to.
+// A Moment is a replica's state after a change.
 type Moment struct {
 	At time.Time
 	ReplicaState
@@ -93,26 +92,28 @@ func (t *truth) arrived(id int, at time.Time, line int) {
 	m.Arrivals = append(m.Arrivals, Arrival{at, line})
 }
 
-// where is a replica's place.
-type where struct {
+type replicaKey struct {
 	node  uint64
 	group string
 }
 
-// state keeps a replica's state, if it is another than before.
+// state records a replica's state if it has changed.
 func (t *truth) state(at time.Time, r ReplicaState) {
 	if !t.traces {
 		return
 	}
 	t.mu.Lock()
 	defer t.mu.Unlock()
-	key := where{r.Node, r.Group}
+	key := replicaKey{r.Node, r.Group}
 	if i, ok := t.last[key]; ok {
-		if was := t.states[i]; was.Role == r.Role && was.Term == r.Term && was.Lead == r.Lead && was.Commit == r.Commit && was.Last == r.Last && was.Applied == r.Applied {
+		was := t.states[i]
+		sameLeadership := was.Role == r.Role && was.Term == r.Term && was.Lead == r.Lead
+		sameIndexes := was.Commit == r.Commit && was.Last == r.Last && was.Applied == r.Applied
+		if sameLeadership && sameIndexes {
 			return
 		}
 	} else if t.last == nil {
-		t.last = map[where]int{}
+		t.last = map[replicaKey]int{}
 	}
 	r.Progress = nil
 	t.last[key] = len(t.states)

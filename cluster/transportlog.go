@@ -24,9 +24,9 @@ func (n *node) logTransport(group string, level slog.Level, format string, args 
 		return
 	}
 	if at := line.Time.Time().UTC(); len(n.c.groups) == 1 {
-		fmt.Fprintf(n.pen, "%s %s\n", at.Format("2006/01/02 15:04:05.000000"), line.Text)
+		fmt.Fprintf(n.processLog, "%s %s\n", at.Format("2006/01/02 15:04:05.000000"), line.Text)
 	} else {
-		fmt.Fprintf(n.pen, "time=%s level=%s msg=%q group=%s\n", at.Format("2006-01-02T15:04:05.000000Z"), level, line.Text, group)
+		fmt.Fprintf(n.processLog, "time=%s level=%s msg=%q group=%s\n", at.Format("2006-01-02T15:04:05.000000Z"), level, line.Text, group)
 	}
 }
 

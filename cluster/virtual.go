@@ -10,43 +10,40 @@ import (
 	"time"
 )
 
-// A virtualClock is a clock on which time passes when nobody has anything left
-// to do at the moment. What it runs side by side runs in turn, one at a time
-// and always in the same order, so that a run is the same each time.
+// A virtualClock advances only when every task is blocked. Tasks run one at a time in a fixed order, so runs are
+// deterministic.
 type virtualClock struct {
 	now     time.Time
-	ready   []*strand
+	ready   []*task
 	alarms  alarms
-	running *strand
-	strands int
+	running *task
+	tasks   int
 	alive   int
-	made    int // alarms
+	made    int // number of alarms set
 }
 
-// errStill is a run in which everybody waits for somebody else.
-var errStill = errors.New("virtual cluster is deadlocked: every goroutine is waiting, and no timer is set")
+var errDeadlock = errors.New("virtual cluster is deadlocked: every goroutine is waiting, and no timer is set")
 
-// A strand is a function that runs in turn with others.
-type strand struct {
+// A task is a coroutine that a virtualClock schedules.
+type task struct {
 	clock  *virtualClock
 	id     int
 	resume func() (struct{}, bool)
 	yield  func(struct{}) bool
-	waits  int // how often it has waited; what would wake an earlier wait is stale
+	waits  int // counts its waits, so that wake-ups for an earlier one are ignored
 	asleep bool
 }
 
-// sleepers are strands that wait for the same thing, with the number of their
-// wait.
+// sleepers are the tasks that wait for one notifier, each with the number of its wait.
 type sleepers struct{ list []sleeper }
 
 type sleeper struct {
-	s    *strand
+	s    *task
 	wait int
 }
 
-func (l *sleepers) add(s *strand) {
-	if len(l.list) > 16 && len(l.list) == cap(l.list) { // a bell that hardly ever rings must not grow
+func (l *sleepers) add(s *task) {
+	if len(l.list) > 16 && len(l.list) == cap(l.list) { // prune stale waits, or a rarely used notifier would grow without bound
 		l.list = slices.DeleteFunc(l.list, func(x sleeper) bool { return x.s.waits != x.wait })
 	}
 	l.list = append(l.list, sleeper{s, s.waits})
@@ -63,14 +60,14 @@ func (l *sleepers) wake() {
 	l.list = l.list[:0]
 }
 
-func (s *strand) wake(wait int) {
+func (s *task) wake(wait int) {
 	if s.asleep && s.waits == wait {
 		s.asleep = false
 		s.clock.ready = append(s.clock.ready, s)
 	}
 }
 
-// An alarm wakes a strand at a time.
+// An alarm wakes a task at a given time.
 type alarm struct {
 	at  time.Time
 	seq int
@@ -93,8 +90,7 @@ func (a *alarms) Pop() any {
 	return x
 }
 
-// drive runs f and everything that comes of it to the end. It calls interrupt
-// now and then, which may end what runs.
+// drive runs f and all tasks that it spawns to completion. It calls interrupt periodically, which may cancel them.
 func (v *virtualClock) drive(f func(), interrupt func()) error {
 	v.Go(f)
 	for turn := 0; v.alive > 0; turn++ {
@@ -102,12 +98,12 @@ func (v *virtualClock) drive(f func(), interrupt func()) error {
 			interrupt()
 		}
 		if len(v.ready) == 0 && !v.advance() {
-			return errStill
+			return errDeadlock
 		}
 		s := v.ready[0]
 		v.ready = v.ready[1:]
 		v.running = s
-		if _, goesOn := s.resume(); !goesOn {
+		if _, isAlive := s.resume(); !isAlive {
 			v.alive--
 		}
 		v.running = nil
@@ -136,8 +132,8 @@ func (v *virtualClock) advance() bool {
 func (v *virtualClock) Now() time.Time { return v.now }
 
 func (v *virtualClock) Go(f func()) {
-	s := &strand{clock: v, id: v.strands}
-	v.strands++
+	s := &task{clock: v, id: v.tasks}
+	v.tasks++
 	v.alive++
 	s.resume, _ = iter.Pull(func(yield func(struct{}) bool) {
 		s.yield = yield
@@ -146,9 +142,10 @@ func (v *virtualClock) Go(f func()) {
 	v.ready = append(v.ready, s)
 }
 
-func (v *virtualClock) await(ctx context.Context, until time.Time, b *bell, cond func() bool) bool {
+func (v *virtualClock) await(ctx context.Context, until time.Time, b *notifier, cond func() bool) bool {
 	sc, _ := ctx.(*scope)
-	if sc != nil && !sc.deadline.IsZero() && (until.IsZero() || sc.deadline.Before(until)) {
+	hasDeadline := sc != nil && !sc.deadline.IsZero()
+	if hasDeadline && (until.IsZero() || sc.deadline.Before(until)) {
 		until = sc.deadline
 	}
 	for {
@@ -169,9 +166,9 @@ func (v *virtualClock) await(ctx context.Context, until time.Time, b *bell, cond
 			b.mu.Unlock()
 		}
 		if sc != nil {
-			sc.bell.mu.Lock()
-			sc.bell.rest.add(s)
-			sc.bell.mu.Unlock()
+			sc.notifier.mu.Lock()
+			sc.notifier.rest.add(s)
+			sc.notifier.mu.Unlock()
 		}
 		if !until.IsZero() {
 			v.made++

@@ -59,20 +59,19 @@ func TestVirtualIsDeterministic(t *testing.T) {
 	}
 }
 
-// Every fault does on the virtual clock what it does on the real one: with calls
-// that are answered, or, where a call that hangs brings an election about, with
-// streams and more time.
+// Every fault has the same effect on the virtual clock as on the real one. A hanging call can trigger an election, so a
+// failed stage is retried with streams and slower ticks.
 func TestFaultsVirtually(t *testing.T) {
 	for i, s := range slices.Concat(stageList, virtualStages) {
 		for _, seed := range []uint64{0, 3} {
 			if s.until == nil {
 				break // TestLogEnds
 			}
-			var book *notebook
+			var book *recordingTB
 			for _, streams := range []bool{false, true} {
 				v, pace := s, paces[0]
 				if streams {
-					pace, v.logs = paces[1], nil // nobody is told what got lost
+					pace, v.logs = paces[1], nil // streams report no losses
 				}
 				v.conf = func(c *Config) {
 					if s.conf != nil {
@@ -81,7 +80,7 @@ func TestFaultsVirtually(t *testing.T) {
 					c.AsyncWrites = seed == 3
 					c.Virtual = &Virtual{Seed: 100*seed + uint64(i), Jitter: time.Duration(seed) * time.Millisecond, Streams: streams}
 				}
-				book = &notebook{TB: t}
+				book = &recordingTB{TB: t}
 				if v.run(book, pace); !book.failed {
 					break
 				}
@@ -93,7 +92,7 @@ func TestFaultsVirtually(t *testing.T) {
 	}
 }
 
-// A log ends with proposals on their way, and the run with it.
+// The run ends with proposals in flight.
 func TestLogEnds(t *testing.T) {
 	o, _ := virtually(t, Config{Duration: time.Minute, Virtual: &Virtual{Seed: 7}}, "log-ends")
 	if o.End.Sub(o.Start) > 10*time.Second || o.Count(Waits, o.Faults[0].At) == 0 {
@@ -101,8 +100,7 @@ func TestLogEnds(t *testing.T) {
 	}
 }
 
-// With asynchronous writes an answer leaves when its entries are stored, and
-// what does not wait for the disk goes on meanwhile.
+// With asynchronous writes, a response is sent after its entries are stored, while other messages keep flowing.
 func TestAsyncWritesVirtually(t *testing.T) {
 	const disk = 40 * time.Millisecond
 	o, _ := virtually(t, Config{AsyncWrites: true, Virtual: &Virtual{Seed: 3, Disk: disk}})
@@ -131,75 +129,74 @@ func TestAsyncWritesVirtually(t *testing.T) {
 	}
 }
 
-// goesOn says that the cluster commits, whatever was done to it.
-func goesOn(w *witness) bool { return w.fates(Committed) > 10 }
+func keepsCommitting(w *observer) bool { return w.fates(Committed) > 10 }
 
-// virtualStages are the faults that only the virtual clock shows in good time.
+// virtualStages are the faults that are too slow to test on the real clock.
 var virtualStages = []stage{
-	{fault: "idle", until: func(w *witness) bool { return w.c.clock.Now().Sub(w.struck.At) > 20*w.c.o.Tick }, check: func(t testing.TB, w *witness, _ *Outcome) {
+	{fault: "idle", until: func(w *observer) bool { return w.c.clock.Now().Sub(w.injected.At) > 20*w.c.o.Tick }, check: func(t testing.TB, w *observer, _ *Outcome) {
 		if n := len(w.c.o.truth.proposals) - w.made; n > 1 {
 			t.Errorf("%d proposals are made", n)
 		}
 	}},
-	{fault: "burst", until: func(w *witness) bool { return w.fates(Committed) > 60 }},
-	{fault: "lost-heartbeat", until: func(w *witness) bool { return goesOn(w) && w.lost(LostOnWay, raftpb.MsgHeartbeat) }},
-	{fault: "lost-append", until: func(w *witness) bool { return goesOn(w) && w.lost(LostOnWay, raftpb.MsgApp) }},
-	{fault: "lossy-link", until: func(w *witness) bool { return goesOn(w) && w.lost(LostOnWay, raftpb.MsgHeartbeat) }},
-	{fault: "duplicates", until: func(w *witness) bool {
-		return goesOn(w) && slices.ContainsFunc(w.c.o.truth.messages, func(m Message) bool { return len(m.Arrivals) == 2 })
+	{fault: "burst", until: func(w *observer) bool { return w.fates(Committed) > 60 }},
+	{fault: "lost-heartbeat", until: func(w *observer) bool { return keepsCommitting(w) && w.lost(LostOnWay, raftpb.MsgHeartbeat) }},
+	{fault: "lost-append", until: func(w *observer) bool { return keepsCommitting(w) && w.lost(LostOnWay, raftpb.MsgApp) }},
+	{fault: "lossy-link", until: func(w *observer) bool { return keepsCommitting(w) && w.lost(LostOnWay, raftpb.MsgHeartbeat) }},
+	{fault: "duplicates", until: func(w *observer) bool {
+		return keepsCommitting(w) && slices.ContainsFunc(w.c.o.truth.messages, func(m Message) bool { return len(m.Arrivals) == 2 })
 	}},
-	{fault: "rejected-once", until: func(w *witness) bool {
-		return goesOn(w) && slices.ContainsFunc(w.c.o.truth.messages, func(m Message) bool { return m.Type == raftpb.MsgAppResp && m.Reject })
+	{fault: "rejected-once", until: func(w *observer) bool {
+		return keepsCommitting(w) && slices.ContainsFunc(w.c.o.truth.messages, func(m Message) bool { return m.Type == raftpb.MsgAppResp && m.Reject })
 	}},
-	{fault: "slow-follower", until: goesOn},
+	{fault: "slow-follower", until: keepsCommitting},
 	{fault: "messages-lost:at=3s", until: grew5, check: stuckEmpty},
-	{fault: "node-down:how=panic", until: goesOn, logs: says(`"panic"`, "index out of range")},
-	{fault: "follower-cut-off", until: func(w *witness) bool { return goesOn(w) && w.lost(LostOnWay, raftpb.MsgApp) }},
-	{fault: "late-apply:for=300ms", until: func(w *witness) bool { return goesOn(w) && !w.struck.Until.IsZero() }},
-	{fault: "healed-before:for=300ms", until: func(w *witness) bool { return goesOn(w) && !w.struck.Until.IsZero() }},
-	{fault: "noisy-transport", until: func(w *witness) bool { return goesOn(w) && w.lost(Refused, raftpb.MsgHeartbeat) }},
-	{fault: "leader-restart", until: func(w *witness) bool {
+	{fault: "node-down:how=panic", until: keepsCommitting, logs: hasLine(`"panic"`, "index out of range")},
+	{fault: "follower-cut-off", until: func(w *observer) bool { return keepsCommitting(w) && w.lost(LostOnWay, raftpb.MsgApp) }},
+	{fault: "late-apply:for=300ms", until: func(w *observer) bool { return keepsCommitting(w) && !w.injected.Until.IsZero() }},
+	{fault: "healed-before:for=300ms", until: func(w *observer) bool { return keepsCommitting(w) && !w.injected.Until.IsZero() }},
+	{fault: "noisy-transport", until: func(w *observer) bool { return keepsCommitting(w) && w.lost(Refused, raftpb.MsgHeartbeat) }},
+	{fault: "leader-restart", until: func(w *observer) bool {
 		l := w.c.leader(w.group)
-		return goesOn(w) && l != 0 && l != w.lead() && w.c.box(w.lead()).running() != nil
+		return keepsCommitting(w) && l != 0 && l != w.lead() && w.c.host(w.lead()).running() != nil
 	}},
-	{fault: "snapshot-catch-up", conf: func(c *Config) { c.Duration *= 2 }, until: func(w *witness) bool { return goesOn(w) && !w.struck.Until.IsZero() },
-		logs: says("snapshot_installed")},
-	{fault: "vain-campaign", until: func(w *witness) bool { return goesOn(w) && w.now(w.lead()).Term > w.then(w.lead()).Term }},
-	{fault: "joint-change", until: func(w *witness) bool { return w.fates(Committed) > 40 && len(w.now(w.lead()).Voters) == 3 }, logs: says("voters_outgoing")},
-	{fault: "learner-promoted", conf: func(c *Config) { c.Learners = 1 }, until: func(w *witness) bool {
-		return goesOn(w) && len(w.now(w.lead()).Voters) == 3 && len(w.then(w.lead()).Voters) == 2
+	{fault: "snapshot-catch-up", conf: func(c *Config) { c.Duration *= 2 }, until: func(w *observer) bool { return keepsCommitting(w) && !w.injected.Until.IsZero() },
+		logs: hasLine("snapshot_installed")},
+	{fault: "vain-campaign", until: func(w *observer) bool { return keepsCommitting(w) && w.now(w.lead()).Term > w.then(w.lead()).Term }},
+	{fault: "joint-change", until: func(w *observer) bool { return w.fates(Committed) > 40 && len(w.now(w.lead()).Voters) == 3 }, logs: hasLine("voters_outgoing")},
+	{fault: "learner-promoted", conf: func(c *Config) { c.Learners = 1 }, until: func(w *observer) bool {
+		return keepsCommitting(w) && len(w.now(w.lead()).Voters) == 3 && len(w.then(w.lead()).Voters) == 2
 	}},
-	{fault: "skewed-clock", until: goesOn},
+	{fault: "skewed-clock", until: keepsCommitting},
 	{fault: "log-ends"},
 
-	{fault: "not-a-voter", until: func(w *witness) bool {
-		last := w.c.boxes[len(w.c.boxes)-1].id
-		return goesOn(w) && w.fates(Dropped) > 2 && len(w.now(last).Voters) == 3 && w.now(last).Last == 1 && len(w.now(w.c.leader(w.group)).Voters) == 2
+	{fault: "not-a-voter", until: func(w *observer) bool {
+		last := w.c.hosts[len(w.c.hosts)-1].id
+		return keepsCommitting(w) && w.fates(Dropped) > 2 && len(w.now(last).Voters) == 3 && w.now(last).Last == 1 && len(w.now(w.c.leader(w.group)).Voters) == 2
 	}},
-	{fault: "log-mismatch", until: func(w *witness) bool { return w.grew(6) }, check: stuckEmpty},
-	{fault: "wrong-quorum", until: func(w *witness) bool { return w.grew(5) && len(w.now(w.lead()).Voters) == 6 }, check: stuck},
-	{fault: "hardstate-unpersisted", until: func(w *witness) bool {
-		return goesOn(w) && slices.ContainsFunc(w.c.o.truth.states, func(m Moment) bool { return m.Term == 1 && m.Last > 1 })
+	{fault: "log-mismatch", until: func(w *observer) bool { return w.grew(6) }, check: stuckEmpty},
+	{fault: "wrong-quorum", until: func(w *observer) bool { return w.grew(5) && len(w.now(w.lead()).Voters) == 6 }, check: stuck},
+	{fault: "hardstate-unpersisted", until: func(w *observer) bool {
+		return keepsCommitting(w) && slices.ContainsFunc(w.c.o.truth.states, func(m Moment) bool { return m.Term == 1 && m.Last > 1 })
 	}},
-	{fault: "overloaded", until: goesOn, logs: says(`"slow"`, `"tick"`)},
-	{fault: "late-addresses:for=900ms", until: goesOn, logs: says("send_failed", "no address for peer")},
-	{fault: "votes-lost", until: func(w *witness) bool { return w.c.leader(w.group) == 0 && w.lost(LostOnWay, raftpb.MsgVote) }},
-	{fault: "leader-flapping", until: func(w *witness) bool {
+	{fault: "overloaded", until: keepsCommitting, logs: hasLine(`"slow"`, `"tick"`)},
+	{fault: "late-addresses:for=900ms", until: keepsCommitting, logs: hasLine("send_failed", "no address for peer")},
+	{fault: "votes-lost", until: func(w *observer) bool { return w.c.leader(w.group) == 0 && w.lost(LostOnWay, raftpb.MsgVote) }},
+	{fault: "leader-flapping", until: func(w *observer) bool {
 		l := w.c.leader(w.group)
 		return l != 0 && w.now(l).Term > w.then(w.lead()).Term+4
 	}},
-	{fault: "quota-exceeded", until: func(w *witness) bool { return w.fates(Dropped) > 10 }, logs: says("proposal_dropped", "database space exceeded")},
+	{fault: "quota-exceeded", until: func(w *observer) bool { return w.fates(Dropped) > 10 }, logs: hasLine("proposal_dropped", "database space exceeded")},
 	{fault: "followers-paused", until: grew5, check: stuckEmpty},
 	{fault: "disk-hangs", until: grew5, check: stuck},
 	{fault: "big-appends-lost", until: grew5, check: stuckEmpty},
-	{fault: "leader-isolated", until: func(w *witness) bool {
+	{fault: "leader-isolated", until: func(w *observer) bool {
 		l := w.c.leader(w.group)
 		return l != 0 && l != w.lead() && w.fates(Committed) > 5
 	}},
-	{fault: "answers-late:delay=200ms", until: func(w *witness) bool { return w.fates(Committed) > 3 }},
+	{fault: "answers-late:delay=200ms", until: func(w *observer) bool { return w.fates(Committed) > 3 }},
 }
 
 // lost reports whether a message of the type met the fate.
-func (w *witness) lost(fate MessageFate, t raftpb.MessageType) bool {
+func (w *observer) lost(fate MessageFate, t raftpb.MessageType) bool {
 	return slices.ContainsFunc(w.c.o.truth.messages, func(m Message) bool { return m.Fate == fate && m.Type == t })
 }

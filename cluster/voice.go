@@ -82,32 +82,32 @@ func (v Voice) sink(w io.Writer) raftlog.Sink {
 	return raftlog.Slog(slog.New(slog.NewJSONHandler(w, nil)))
 }
 
-// voice is the form of the box's log, stamped by its own clock.
-func (c *cluster) voice(b *box, w io.Writer) raftlog.Sink {
+// voice returns the sink of a host's log, which uses the host's clock for timestamps.
+func (c *cluster) voice(b *host, w io.Writer) raftlog.Sink {
 	make := c.o.Sink
 	if make == nil {
 		make = func(_ uint64, w io.Writer) raftlog.Sink { return c.o.Voice.sink(w) }
 	}
 	if c.o.Virtual != nil {
-		return &scribe{c: c, box: b, sink: make(b.id, w)}
+		return &virtualSink{c: c, host: b, sink: make(b.id, w)}
 	}
-	return &stamped{make(b.id, w), &b.skew}
+	return &skewedSink{make(b.id, w), &b.skew}
 }
 
-// A stamped sink is a sink of a machine whose clock may be off.
-type stamped struct {
+// A skewedSink adds a host's clock offset to timestamps.
+type skewedSink struct {
 	raftlog.Sink
 	skew *atomic.Int64
 }
 
-func (s *stamped) Emit(e *raftdiag.Event) {
-	s.stamp(e)
+func (s *skewedSink) Emit(e *raftdiag.Event) {
+	s.addSkew(e)
 	s.Sink.Emit(e)
 }
 
-func (s *stamped) EmitBlock(events []*raftdiag.Event) {
+func (s *skewedSink) EmitBlock(events []*raftdiag.Event) {
 	for _, e := range events {
-		s.stamp(e)
+		s.addSkew(e)
 	}
 	if b, ok := s.Sink.(raftlog.BlockSink); ok {
 		b.EmitBlock(events)
@@ -118,26 +118,26 @@ func (s *stamped) EmitBlock(events []*raftdiag.Event) {
 	}
 }
 
-func (s *stamped) stamp(e *raftdiag.Event) {
+func (s *skewedSink) addSkew(e *raftdiag.Event) {
 	if d := s.skew.Load(); d != 0 && e.Time == raftdiag.NoStamp {
 		e.Time = raftdiag.Stamp(time.Now().UnixNano() + d)
 	}
 }
 
-// A scribe is the sink of a machine on the virtual clock. Lines take a
-// microsecond each, and it keeps in mind where messages were printed.
-type scribe struct {
+// A virtualSink is a host's sink on the virtual clock. Each line takes a microsecond, and the line numbers of sent messages
+// are recorded.
+type virtualSink struct {
 	c    *cluster
-	box  *box
+	host *host
 	sink raftlog.Sink
 }
 
-func (s *scribe) Enabled() bool { return s.sink.Enabled() }
+func (s *virtualSink) Enabled() bool { return s.sink.Enabled() }
 
-func (s *scribe) Emit(e *raftdiag.Event) {
-	b := s.box
-	b.told = max(b.told+int64(time.Microsecond), s.c.clock.Now().UnixNano())
-	at := time.Unix(0, b.told).UTC()
+func (s *virtualSink) Emit(e *raftdiag.Event) {
+	b := s.host
+	b.lastLineAt = max(b.lastLineAt+int64(time.Microsecond), s.c.clock.Now().UnixNano())
+	at := time.Unix(0, b.lastLineAt).UTC()
 	if f := s.c.o.Virtual.Clock; f != nil {
 		at = f(b.id, at)
 	}
@@ -155,9 +155,8 @@ func (s *scribe) Emit(e *raftdiag.Event) {
 	b.sent[e.Group] = append(b.sent[e.Group], line)
 }
 
-// printed is the line of the group's oldest message whose line nobody asked
-// for yet.
-func (b *box) printed(group string) int {
+// printed dequeues the line number of the group's oldest logged message, or returns 0.
+func (b *host) printed(group string) int {
 	list := b.sent[group]
 	if len(list) == 0 {
 		return 0

@@ -13,15 +13,14 @@ import (
 	"go.etcd.io/raft/v3/raftpb"
 )
 
-// A strike is one fault at work on one group, or on the nodes if the fault is
-// about whole nodes. Its script changes the cluster through it; what was
-// changed is changed back when the fault heals.
-type strike struct {
+// An injection is one active fault on one group, or on whole nodes. The fault's script changes the cluster through it, and
+// the changes are undone when the fault heals.
+type injection struct {
 	ctx   *scope // ends when the fault heals
 	c     *cluster
 	f     *Fault
 	group string
-	lead  uint64 // the group's leader as it struck
+	lead  uint64 // the group's leader at the injection
 	undo  []func()
 	nodes map[string][]uint64
 
@@ -33,8 +32,8 @@ func (c *cluster) inject(ctx *scope, i int, start time.Time, release func()) {
 	defer release()
 	f := &c.o.Faults[i]
 	info := f.info()
-	if info.strike == nil {
-		c.o.truth.strike(Struck{Fault: *f, At: start, place: i})
+	if info.inject == nil {
+		c.o.truth.recordFault(Struck{Fault: *f, At: start, index: i})
 		return
 	}
 	if !c.clock.Sleep(ctx, start.Add(f.At).Sub(c.clock.Now())) {
@@ -47,17 +46,17 @@ func (c *cluster) inject(ctx *scope, i int, start time.Time, release func()) {
 	if !info.perGroup {
 		groups = groups[:1]
 	}
-	var strikes []*strike
+	var injections []*injection
 	all := map[string][]uint64{}
 	for _, g := range groups {
 		if info.leader && !f.isFromBoot() {
 			if !c.await(ctx, func() bool { return c.settled(g) }) {
 				return
 			}
-			// The first entry that suffers had better be a new one.
-			patience := c.within(ctx, 6*c.o.Tick)
-			c.await(patience, func() bool { return c.calm(g) })
-			patience.end()
+			// Prefer a moment with no entries in flight, so that the first affected entry is a new one.
+			timeout := c.within(ctx, 6*c.o.Tick)
+			c.await(timeout, func() bool { return c.isIdle(g) })
+			timeout.end()
 		}
 		lead := c.leader(g)
 		if f.isFromBoot() {
@@ -66,39 +65,39 @@ func (c *cluster) inject(ctx *scope, i int, start time.Time, release func()) {
 		if info.leader && lead == 0 && !c.await(ctx, func() bool { lead = c.leader(g); return lead != 0 }) { // it stepped down meanwhile
 			return
 		}
-		s := &strike{c: c, f: f, group: g, lead: lead, nodes: map[string][]uint64{}}
+		s := &injection{c: c, f: f, group: g, lead: lead, nodes: map[string][]uint64{}}
 		for _, p := range info.Params {
 			if p.kind == nodeSet {
 				s.nodes[p.Name] = c.resolve(f.param(p.Name), g, s.lead)
 				all[p.Name] = union(all[p.Name], s.nodes[p.Name])
 			}
 		}
-		strikes = append(strikes, s)
+		injections = append(injections, s)
 	}
-	struck := Struck{Fault: *f, Nodes: all, At: c.clock.Now(), place: i}
+	injected := Struck{Fault: *f, Nodes: all, At: c.clock.Now(), index: i}
 	for _, g := range c.groups {
-		struck.Then = append(struck.Then, c.replicas(g)...)
+		injected.Then = append(injected.Then, c.replicas(g)...)
 	}
-	place := c.o.truth.strike(struck)
+	index := c.o.truth.recordFault(injected)
 	heal := newScope(ctx)
 	if f.For > 0 {
 		heal = c.within(ctx, f.For)
 	}
 	defer heal.end()
-	for _, s := range strikes {
+	for _, s := range injections {
 		s.ctx, s.isSetUp = heal, func() {}
 		if f.isFromBoot() {
 			s.isSetUp = c.setup.close()
 		}
-		c.crew.Go(c.clock, func() {
-			info.strike(s)
+		c.tasks.Go(c.clock, func() {
+			info.inject(s)
 			s.isSetUp()
 			c.clock.await(heal, never, nil, nil)
 			for _, u := range slices.Backward(s.undo) {
 				u()
 			}
 			if ctx.Err() == nil {
-				c.o.truth.healed(place, c.clock.Now())
+				c.o.truth.healed(index, c.clock.Now())
 			}
 		})
 	}
@@ -114,15 +113,16 @@ func (c *cluster) settled(group string) bool {
 		return false
 	}
 	for _, r := range c.replicas(group) {
-		if r.Lead == 0 || r.Commit < 2 || r.Node == lead && r.Role != raft.StateLeader {
+		steppedDown := r.Node == lead && r.Role != raft.StateLeader
+		if r.Lead == 0 || r.Commit < 2 || steppedDown {
 			return false
 		}
 	}
 	return true
 }
 
-// calm reports whether no entry is on its way: all replicas have applied all.
-func (c *cluster) calm(group string) bool {
+// isIdle reports whether all replicas have applied all entries.
+func (c *cluster) isIdle(group string) bool {
 	list := c.replicas(group)
 	for _, r := range list {
 		if r.Last != list[0].Last || r.Commit != r.Last || r.Applied != r.Last {
@@ -142,11 +142,10 @@ func (c *cluster) await(ctx *scope, f func() bool) bool {
 	return true
 }
 
-// resolve turns a set of ids and words into ids. Words are about the nodes of
-// the cluster and who leads the group now.
+// resolve expands a set of IDs and roles, such as "leader+3", into IDs.
 func (c *cluster) resolve(expr, group string, lead uint64) []uint64 {
 	var followers []uint64
-	for _, b := range c.boxes {
+	for _, b := range c.hosts {
 		if b.id != lead {
 			followers = append(followers, b.id)
 		}
@@ -154,7 +153,7 @@ func (c *cluster) resolve(expr, group string, lead uint64) []uint64 {
 	if lead == 0 {
 		lead, followers = followers[0], followers[1:]
 	}
-	n := len(c.boxes)
+	n := len(c.hosts)
 	var ids []uint64
 	for part := range strings.SplitSeq(expr, "+") {
 		switch part {
@@ -189,52 +188,51 @@ func union(a, b []uint64) []uint64 {
 	return slices.Compact(out)
 }
 
-// undoing remembers how to change something back.
-func (s *strike) undoing(f func()) { s.undo = append(s.undo, f) }
+// onHeal registers f to run when the fault heals.
+func (s *injection) onHeal(f func()) { s.undo = append(s.undo, f) }
 
-// boxes are the boxes of the parameter's nodes.
-func (s *strike) boxes(param string) []*box {
-	var out []*box
+// hosts returns the hosts of the parameter's nodes.
+func (s *injection) hosts(param string) []*host {
+	var out []*host
 	for _, id := range s.nodes[param] {
-		out = append(out, s.c.box(id))
+		out = append(out, s.c.host(id))
 	}
 	return out
 }
 
-func (s *strike) in(param string, id uint64) bool { return slices.Contains(s.nodes[param], id) }
+func (s *injection) in(param string, id uint64) bool { return slices.Contains(s.nodes[param], id) }
 
-func (s *strike) sleep(d time.Duration) bool {
+func (s *injection) sleep(d time.Duration) bool {
 	s.isSetUp()
 	return s.c.clock.Sleep(s.ctx, d)
 }
 
-func (s *strike) await(f func() bool) bool {
+func (s *injection) await(f func() bool) bool {
 	s.isSetUp()
 	return s.c.await(s.ctx, f)
 }
 
-// do runs f as a step of the node's replica and waits for it, though not for
-// a loop that stands still.
-func (s *strike) do(b *box, f func(r *replica)) bool {
+// do runs f in the replica's Raft loop and waits for it. It gives up if the loop is stalled.
+func (s *injection) do(b *host, f func(r *replica)) bool {
 	n := b.running()
 	if n == nil {
 		return false
 	}
 	d := n.byName[s.group]
 	var done atomic.Bool
-	var over bell
-	if !d.post(func() { f(d.replica); done.Store(true); over.ring() }) {
+	var over notifier
+	if !d.post(func() { f(d.replica); done.Store(true); over.broadcast() }) {
 		return false
 	}
-	patience := s.c.within(s.ctx, 20*s.c.o.Tick)
-	defer patience.end()
-	return s.c.clock.await(patience, never, &over, func() bool { return done.Load() || n.dead.Load() }) && done.Load()
+	timeout := s.c.within(s.ctx, 20*s.c.o.Tick)
+	defer timeout.end()
+	return s.c.clock.await(timeout, never, &over, func() bool { return done.Load() || n.dead.Load() }) && done.Load()
 }
 
 // within is a scope that ends after d on the cluster's clock.
 func (c *cluster) within(parent *scope, d time.Duration) *scope {
 	s := newScope(parent)
-	c.crew.Go(c.clock, func() {
+	c.tasks.Go(c.clock, func() {
 		c.clock.Sleep(s, d)
 		s.end()
 	})
@@ -242,10 +240,10 @@ func (c *cluster) within(parent *scope, d time.Duration) *scope {
 }
 
 // leader is the group's leader as it is now; nil if there is none.
-func (s *strike) leader() *box { return s.c.box(s.c.leader(s.group)) }
+func (s *injection) leader() *host { return s.c.host(s.c.leader(s.group)) }
 
-// peer is what the leader holds of the peer.
-func (s *strike) peer(id uint64) PeerState {
+// peer returns the leader's Progress for id.
+func (s *injection) peer(id uint64) PeerState {
 	for _, r := range s.c.replicas(s.group) {
 		if r.Role == raft.StateLeader {
 			return r.Progress[id]
@@ -255,24 +253,24 @@ func (s *strike) peer(id uint64) PeerState {
 }
 
 // loseBefore drops messages of the types between Raft and the transport.
-func (s *strike) loseBefore(param string, types ...raftpb.MessageType) {
-	for _, b := range s.boxes(param) {
-		s.undoing(b.hooks.leaves.add(func(g string, m raftpb.Message) bool {
+func (s *injection) loseBefore(param string, types ...raftpb.MessageType) {
+	for _, b := range s.hosts(param) {
+		s.onHeal(b.hooks.leaves.add(func(g string, m raftpb.Message) bool {
 			return g != s.group || !slices.Contains(types, m.Type)
 		}))
 	}
 }
 
 // loseOnWire drops messages of the types on the way from the parameter's nodes.
-func (s *strike) loseOnWire(param string, types ...raftpb.MessageType) {
+func (s *injection) loseOnWire(param string, types ...raftpb.MessageType) {
 	s.rule(func(from, _ uint64, m raftpb.Message) passage {
 		return passage{lose: s.in(param, from) && slices.Contains(types, m.Type)}
 	})
 }
 
 // rule adds a rule of the network for the group's messages.
-func (s *strike) rule(f func(from, to uint64, m raftpb.Message) passage) {
-	s.undoing(s.c.wires.rules.add(func(g string, from, to uint64, m raftpb.Message) passage {
+func (s *injection) rule(f func(from, to uint64, m raftpb.Message) passage) {
+	s.onHeal(s.c.wires.rules.add(func(g string, from, to uint64, m raftpb.Message) passage {
 		if g != s.group {
 			return passage{}
 		}
@@ -280,10 +278,10 @@ func (s *strike) rule(f func(from, to uint64, m raftpb.Message) passage) {
 	}))
 }
 
-// swallow keeps messages of the types from Raft after they arrived.
-func (s *strike) swallow(param string, err error, types ...raftpb.MessageType) {
-	for _, b := range s.boxes(param) {
-		s.undoing(b.hooks.steps.add(func(g string, m raftpb.Message) (bool, error) {
+// swallow drops received messages of the types before they are stepped.
+func (s *injection) swallow(param string, err error, types ...raftpb.MessageType) {
+	for _, b := range s.hosts(param) {
+		s.onHeal(b.hooks.steps.add(func(g string, m raftpb.Message) (bool, error) {
 			if g != s.group || !slices.Contains(types, m.Type) {
 				return true, nil
 			}
@@ -292,22 +290,22 @@ func (s *strike) swallow(param string, err error, types ...raftpb.MessageType) {
 	}
 }
 
-// stop ends the boxes' processes; they come back when the fault heals.
-func (s *strike) stop(boxes []*box, why string) {
-	for _, b := range boxes {
+// stop ends the hosts' processes, and restarts them when the fault heals.
+func (s *injection) stop(hosts []*host, why string) {
+	for _, b := range hosts {
 		if n := b.running(); n != nil {
 			if s.f.param("how") == "panic" {
 				const text = "runtime error: index out of range [4096] with length 4096"
-				n.dies(text, func(l *raftlog.Log) { l.Panicked(text) })
+				n.crash(text, func(l *raftlog.Log) { l.Panicked(text) })
 			}
 			n.stop(why)
-			s.undoing(func() { s.back(b) })
+			s.onHeal(func() { s.restart(b) })
 		}
 	}
 }
 
-// back boots a process that was stopped, unless the run is over.
-func (s *strike) back(b *box) {
+// restart boots a stopped process, unless the run is over.
+func (s *injection) restart(b *host) {
 	if s.c.ctx.Err() != nil || b.running() != nil {
 		return
 	}

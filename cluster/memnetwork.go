@@ -6,51 +6,51 @@ import (
 	"time"
 )
 
-// An ether is a network in memory. It looks like the real one: calls that are
-// answered, or streams that are not and tell only that nobody is there.
-type ether struct {
+// A memNetwork is an in-memory network. It models either acknowledged calls, or one-way streams that report only connection
+// failures.
+type memNetwork struct {
 	clock   *virtualClock
-	wires   *wires
+	wires   *networkFaults
 	ids     []uint64
-	streams bool                 // messages are not answered
-	stray   func() time.Duration // by which messages of a stream overtake one another; nil: they do not
-	words   etherWords
-	ports   map[string]*etherPort
+	streams bool                 // messages are not acknowledged
+	stray   func() time.Duration // extra delay that reorders streamed messages; nil: none
+	words   errorTexts
+	ports   map[string]*memPort
 	stale   map[uint64]int
 }
 
-// etherWords are a network's errors. The verb is the address.
-type etherWords struct{ refused, late, reset, handshake string }
+// errorTexts holds a network's error messages. A verb takes the address.
+type errorTexts struct{ refused, late, reset, handshake string }
 
-var grpcWords = etherWords{
+var grpcErrors = errorTexts{
 	refused:   `rpc error: code = Unavailable desc = connection error: desc = "transport: Error while dialing: dial tcp %s: connect: connection refused"`,
 	late:      "rpc error: code = DeadlineExceeded desc = context deadline exceeded",
 	reset:     "rpc error: code = Unavailable desc = error reading from server: read tcp %s: read: connection reset by peer",
 	handshake: `rpc error: code = Unavailable desc = connection error: desc = "transport: authentication handshake failed: tls: failed to verify certificate: x509: certificate has expired or is not yet valid"`,
 }
 
-// An etherPort is a node's open port.
-type etherPort struct {
-	net  *ether
+// A memPort is a node's open port.
+type memPort struct {
+	net  *memNetwork
 	id   uint64
-	take take
+	take frameHandler
 	life *scope
 }
 
-func (p *etherPort) close() {
+func (p *memPort) close() {
 	p.life.end()
 	if addr := p.net.address(p.id); p.net.ports[addr] == p {
 		delete(p.net.ports, addr)
 	}
 }
 
-func (e *ether) serve(id uint64, take take) (listener, error) {
-	p := &etherPort{e, id, take, newScope()}
+func (e *memNetwork) serve(id uint64, take frameHandler) (listener, error) {
+	p := &memPort{e, id, take, newScope()}
 	e.ports[e.address(id)] = p
 	return p, nil
 }
 
-func (e *ether) address(id uint64) string {
+func (e *memNetwork) address(id uint64) string {
 	for i, x := range e.ids {
 		if x == id {
 			return fmt.Sprintf("10.0.3.%d:7400", 11+i)
@@ -59,7 +59,7 @@ func (e *ether) address(id uint64) string {
 	return ""
 }
 
-func (e *ether) at(addr string) uint64 {
+func (e *memNetwork) at(addr string) uint64 {
 	for _, id := range e.ids {
 		if e.address(id) == addr {
 			return id
@@ -68,27 +68,27 @@ func (e *ether) at(addr string) uint64 {
 	return 0
 }
 
-func (e *ether) expire(id uint64) (undo func()) {
+func (e *memNetwork) expire(id uint64) (undo func()) {
 	e.stale[id]++
 	return func() { e.stale[id]-- }
 }
 
-func (e *ether) carrier(from uint64, life *scope, o sending) carrier {
-	return &etherCarrier{net: e, from: from, o: o, life: life}
+func (e *memNetwork) carrier(from uint64, life *scope, o sending) carrier {
+	return &memCarrier{net: e, from: from, o: o, life: life}
 }
 
-// An etherCarrier is a connection to one peer.
-type etherCarrier struct {
-	net  *ether
+// A memCarrier is a connection to one peer.
+type memCarrier struct {
+	net  *memNetwork
 	from uint64
 	o    sending
 	life *scope
-	port *etherPort // the one it is connected to
+	port *memPort // the one it is connected to
 }
 
-func (c *etherCarrier) close() {}
+func (c *memCarrier) close() {}
 
-func (c *etherCarrier) carry(addr string, frames [][]byte, deadline time.Time) []error {
+func (c *memCarrier) carry(addr string, frames [][]byte, deadline time.Time) []error {
 	errs := make([]error, len(frames))
 	fail := func(text string) []error {
 		for i := range errs {
@@ -98,9 +98,10 @@ func (c *etherCarrier) carry(addr string, frames [][]byte, deadline time.Time) [
 	}
 	to := c.net.at(addr)
 	if c.net.streams && c.net.wires.cut(c.from, to) {
-		return errs // lost on the way, and nobody is told
+		return errs // silently lost
 	}
-	if !c.passable(c.from, to, deadline) || c.port == nil && !c.net.streams && !c.passable(to, c.from, deadline) {
+	needsHandshake := c.port == nil && !c.net.streams
+	if !c.passable(c.from, to, deadline) || needsHandshake && !c.passable(to, c.from, deadline) {
 		return fail(c.net.words.late)
 	}
 	port := c.net.ports[addr]
@@ -122,7 +123,7 @@ func (c *etherCarrier) carry(addr string, frames [][]byte, deadline time.Time) [
 		case c.net.streams:
 			c.stream(port, life, f)
 		default:
-			errs[i] = port.take(life, c.o.family(), f)
+			errs[i] = port.take(life, c.o.clusterID(), f)
 		}
 	}
 	switch {
@@ -137,8 +138,8 @@ func (c *etherCarrier) carry(addr string, frames [][]byte, deadline time.Time) [
 	return errs
 }
 
-// passable waits until a way is open, up to the deadline.
-func (c *etherCarrier) passable(from, to uint64, deadline time.Time) bool {
+// passable waits until the direction is not partitioned, and returns false if the deadline comes first.
+func (c *memCarrier) passable(from, to uint64, deadline time.Time) bool {
 	for c.net.wires.cut(from, to) {
 		if !c.net.clock.Now().Before(deadline) || !c.net.clock.Sleep(c.life, 5*time.Millisecond) {
 			return false
@@ -147,16 +148,16 @@ func (c *etherCarrier) passable(from, to uint64, deadline time.Time) bool {
 	return true
 }
 
-// stream sends a frame after the others of the connection, or across them.
-func (c *etherCarrier) stream(port *etherPort, life *scope, frame []byte) {
-	family := c.o.family()
+// stream delivers a frame, out of order if stray is set.
+func (c *memCarrier) stream(port *memPort, life *scope, frame []byte) {
+	clusterID := c.o.clusterID()
 	if c.net.stray == nil {
-		_ = port.take(life, family, frame) // nobody is told
+		_ = port.take(life, clusterID, frame) // streams report no errors
 		return
 	}
 	c.net.clock.Go(func() {
 		if c.net.clock.Sleep(port.life, c.net.stray()) {
-			_ = port.take(port.life, family, frame)
+			_ = port.take(port.life, clusterID, frame)
 		}
 	})
 }
