@@ -37,15 +37,15 @@ func (r *Recorder) diagnosis(outcome raftdiag.TestOutcome) (text string, verdict
 	o := r.Options
 	o.Test = raftdiag.TestRun{Outcome: outcome, Name: r.t.Name()}
 	arguments := "--test-outcome " + string(outcome) + " " + shell.Files(dir)
-	if rep, err := diagnose.Read(ctx, []string{dir}, o); err == nil || errors.Is(err, diagnose.ErrNothingRead) { // which the report says too
-		_ = report.Brief(&b, rep, report.Options{Width: width, Arguments: arguments}) // a builder takes all
+	if rep, err := diagnose.Read(ctx, []string{dir}, o); err == nil || errors.Is(err, diagnose.ErrNothingRead) { // the report explains that error too
+		_ = report.Brief(&b, rep, report.Options{Width: width, Arguments: arguments}) // a strings.Builder never fails
 		if rep.Verdict != nil {
 			verdict = *rep.Verdict
 		}
 	} else {
 		fmt.Fprintln(&b, report.Safe(err.Error()))
 	}
-	if command := "raftdiag analyze --full " + arguments; !strings.Contains(b.String(), command) { // raftdiag run finds the logs by it
+	if command := "raftdiag analyze --full " + arguments; !strings.Contains(b.String(), command) { // raftdiag run locates the logs by this line
 		b.WriteString("More: " + command)
 	}
 	return strings.TrimSuffix(b.String(), "\n"), verdict

@@ -9,7 +9,7 @@ import (
 	"github.com/raftdiag/raftdiag/raftdiagtest"
 )
 
-// testFailover is a test of a cluster, of which two nodes die too early.
+// testFailover tests a cluster in which two nodes die unexpectedly.
 func testFailover(t testing.TB) {
 	logs := raftdiagtest.New(t)
 	for i, name := range []string{"m1", "m2", "m3"} {
@@ -34,7 +34,7 @@ func Example() {
 	// DOWN
 }
 
-// failing is a testing.TB outside of go test. Of a report it prints the state.
+// failing is a testing.TB for use outside go test. It prints only the state of a report.
 type failing struct {
 	testing.TB
 	cleanup func()

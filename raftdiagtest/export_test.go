@@ -1,4 +1,4 @@
 package raftdiagtest
 
-// Timeout is what happens shortly before the test binary is ended.
+// Timeout simulates the timer that fires shortly before go test's deadline.
 func (r *Recorder) Timeout() { r.timeout() }

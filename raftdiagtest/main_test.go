@@ -6,7 +6,7 @@ import (
 	"testing"
 )
 
-// What the examples keep goes to a directory of its own.
+// TestMain keeps the examples' artifacts in a separate directory.
 func TestMain(m *testing.M) {
 	dir, err := os.MkdirTemp("", "raftdiagtest-artifacts-*")
 	if err != nil {

@@ -7,8 +7,7 @@ import (
 	"sync"
 )
 
-// A Node is the log of one node. It may be used by several goroutines, and goes on
-// to take text, and to drop it, after the test has ended.
+// A Node is the log of one node. It is safe for concurrent use, and discards writes after the test has ended.
 type Node struct {
 	r    *Recorder
 	file string // its name
@@ -16,7 +15,7 @@ type Node struct {
 	mu     sync.Mutex
 	out    *os.File // nil before the first write
 	size   int64    // of the file
-	err    error    // of the file; what follows is dropped
+	err    error    // the first file error; later writes are discarded
 	closed bool
 }
 
@@ -38,8 +37,7 @@ func (n *Node) Write(text []byte) (int, error) {
 	return len(text), nil
 }
 
-// Handler writes records of all levels as JSON. raftlog.Slog makes of it a log
-// in which each write can be followed.
+// Handler returns a handler that writes records of all levels as JSON. Use it with raftlog.Slog to trace each write.
 func (n *Node) Handler() slog.Handler {
 	return slog.NewJSONHandler(n, &slog.HandlerOptions{Level: slog.LevelDebug})
 }

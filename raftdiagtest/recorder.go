@@ -1,4 +1,4 @@
-// Package raftdiagtest tells why the test of a Raft program failed. It takes the
+// Package raftdiagtest explains why the test of a Raft program failed. It collects the
 // logs of the program's nodes and, if the test fails, diagnoses them:
 //
 //	func TestFailover(t *testing.T) {
@@ -26,10 +26,10 @@
 //
 // # What it keeps
 //
-// The whole logs of a failed test are kept, one file for each node, and the output says
-// where: below the artifacts of the test with go test -artifacts, else in a directory
-// raftdiag-TESTNAME-* below the one that the environment variable RAFTDIAG_ARTIFACTS
-// names, or below the temporary directory. The logs are written there as the test runs,
+// A failed test keeps its complete logs, one file per node, and prints their location:
+// the test's artifact directory with go test -artifacts, otherwise a directory
+// raftdiag-TESTNAME-* in $RAFTDIAG_ARTIFACTS or in the temporary directory.
+// The logs are written there as the test runs,
 // so they also survive a crash of the test binary. They are removed if the test passes.
 package raftdiagtest
 
@@ -51,8 +51,7 @@ import (
 
 // A Recorder keeps the logs of a cluster's nodes while a test runs.
 type Recorder struct {
-	// Options say how the logs are read and judged. The zero value does what
-	// raftdiag analyze does. Set them before the test ends.
+	// Options configure the diagnosis. The zero value matches raftdiag analyze. Set them before the test ends.
 	Options diagnose.Options
 
 	// FailIfUnsafe fails a passing test whose logs show a safety violation, such as a double
@@ -61,7 +60,7 @@ type Recorder struct {
 
 	t         testing.TB
 	artifacts string      // the test's artifact directory; empty without go test -artifacts
-	timer     *time.Timer // fires shortly before the test binary is ended
+	timer     *time.Timer // fires shortly before go test's deadline
 	verdict   sync.Once   // reports or removes the logs
 
 	mu     sync.Mutex
@@ -69,13 +68,12 @@ type Recorder struct {
 	files  map[string]bool // names that are taken
 	closed bool
 
-	disk sync.Mutex // taken last
+	disk sync.Mutex // last in the lock order
 	dir  string     // of the logs
 }
 
-// New makes a Recorder for a test, a benchmark or a fuzz target. Call it before the
-// cluster's own t.Cleanup, for the last one is run first: then the logs are whole
-// when they are read, and a clean-up that fails the test is noticed.
+// New returns a Recorder for a test, a benchmark or a fuzz target. Call it before registering the cluster's own t.Cleanup.
+// Cleanups run in reverse order, so the logs are then complete when read, and a cleanup that fails the test is noticed.
 func New(t testing.TB) *Recorder {
 	t.Helper()
 	r := &Recorder{t: t, nodes: map[string]*Node{}, files: map[string]bool{}}
@@ -100,11 +98,11 @@ func deadline(t testing.TB) (end time.Time, ok bool) {
 	return time.Time{}, false
 }
 
-// beforeTimeout is how long before the test binary is ended a report is made.
+// beforeTimeout is how long before go test's deadline the report is printed.
 const beforeTimeout = 10 * time.Second
 
-// Node is the log of a node. The name is the one that the report may use where the
-// log does not say who wrote it; each name has one log.
+// Node returns the log of the named node, the same one on each call. The report may use name if the log does not identify
+// its node.
 func (r *Recorder) Node(name string) *Node {
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -116,7 +114,7 @@ func (r *Recorder) Node(name string) *Node {
 	return n
 }
 
-// fileName is a file name of its own for a node. The lock is held.
+// fileName returns a unique file name for a node. r.mu must be held.
 func (r *Recorder) fileName(name string) string {
 	base := plain(name)
 	file := base + ".log"
@@ -127,8 +125,7 @@ func (r *Recorder) fileName(name string) string {
 	return file
 }
 
-// plain is a name of which each character may stand in a file name, a glob and a
-// command line.
+// plain makes name safe for use in a file name, a glob and a command line.
 func plain(name string) string {
 	name = strings.Map(func(c rune) rune {
 		switch {
@@ -191,8 +188,8 @@ func isPanicking() bool {
 	}
 }
 
-// timeout runs shortly before the test binary is ended. Nothing is cleaned up then,
-// so this is the only report. The recording continues.
+// timeout runs shortly before go test kills the process. No cleanup runs then, so this is the only report. Recording
+// continues.
 func (r *Recorder) timeout() {
 	r.verdict.Do(func() {
 		head := r.t.Name() + " is about to run into the timeout of go test; " + gotest.Reported

@@ -22,7 +22,7 @@ import (
 	"github.com/raftdiag/raftdiag/raftlog"
 )
 
-// An outcome is a testing.T that ends as it is told to.
+// An outcome is a fake testing.T with a preset result.
 type outcome struct {
 	testing.TB
 	failed   bool
@@ -65,7 +65,7 @@ func folder(t *testing.T) string {
 	return dir
 }
 
-func TestPassedSaysNothing(t *testing.T) {
+func TestPassedPrintsNothing(t *testing.T) {
 	dir := folder(t)
 	o := &outcome{TB: t}
 	etcd(t, raftdiagtest.New(o))
@@ -101,8 +101,7 @@ func TestPassedButUnsafe(t *testing.T) {
 	}
 }
 
-// The report fits a screen, and each position in it is that of the quoted line in
-// the files that are kept; these are whole, and give the same verdict.
+// The report fits a screen, and its positions match the kept files, which are complete and give the same verdict.
 func TestFailedIsDiagnosed(t *testing.T) {
 	dir := folder(t)
 	o := &outcome{TB: t, failed: true}
@@ -145,7 +144,7 @@ func TestFailedIsDiagnosed(t *testing.T) {
 	}
 }
 
-// A test that hangs is told on the standard error, once.
+// A hanging test is reported once, on standard error.
 func TestTimeout(t *testing.T) {
 	folder(t)
 	o := &outcome{TB: t, failed: true}
@@ -169,7 +168,7 @@ func TestTimeout(t *testing.T) {
 	}
 }
 
-// A Raft program of which the followers' answers are lost, by its handlers.
+// A program that logs through Handler, and whose followers' responses are lost.
 func TestHandler(t *testing.T) {
 	folder(t)
 	o := &outcome{TB: t, failed: true}
@@ -260,7 +259,7 @@ func TestUnusableDirectory(t *testing.T) {
 	}
 }
 
-// Nodes may go on to write while the test ends: what is read are whole writes.
+// Nodes may keep writing while the test ends, and no partial write is read.
 func TestConcurrent(t *testing.T) {
 	dir := folder(t)
 	o := &outcome{TB: t, failed: true}
@@ -297,9 +296,8 @@ func TestConcurrent(t *testing.T) {
 	}
 }
 
-// The package can stand beside any Raft library in any version: of those it reaches
-// only the arithmetic of votes in go.etcd.io/raft/v3/quorum, which has no types of
-// Raft and no imports but the standard library.
+// The package must work with any version of any Raft library. It depends only on go.etcd.io/raft/v3/quorum, which has no
+// Raft types and imports only the standard library.
 func TestImportsNoRaft(t *testing.T) {
 	out, err := exec.Command("go", "list", "-deps", ".").Output()
 	if err != nil {

@@ -10,7 +10,7 @@ import (
 	"go.etcd.io/raft/v3/raftpb"
 )
 
-// The race detector makes sync.Pool forget, so this holds only without it.
+// Under the race detector sync.Pool drops items, so this holds only without it.
 func TestOnAllocatesNothingPerMessage(t *testing.T) {
 	m := raftpb.Message{Type: raftpb.MsgApp, From: 1 << 60, To: 1 << 61, Term: 2, Index: 4, LogTerm: 2, Commit: 3, Entries: entries}
 	for name, s := range map[string]Sink{

@@ -45,7 +45,7 @@ func benchLoop(b *testing.B, s Sink, settle func(*cluster)) {
 	}
 }
 
-// settleBare is settle without a word of raftlog.
+// settleBare is settle without the raftlog calls.
 func (c *cluster) settleBare() {
 	for busy := true; busy; {
 		busy = false
@@ -70,7 +70,7 @@ func (c *cluster) settleBare() {
 	}
 }
 
-// One call of each of the methods that a loop makes most.
+// The methods that a Ready loop calls most often.
 func BenchmarkCalls(b *testing.B) {
 	m := raftpb.Message{Type: raftpb.MsgApp, From: 1, To: 2, Term: 2, Index: 4, LogTerm: 2, Commit: 3, Entries: entries}
 	c := newCluster(b, 3, false, func(uint64) *Log { return nil })

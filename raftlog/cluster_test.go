@@ -51,7 +51,7 @@ func (k *keeper) of(kind raftdiag.Kind) []raftdiag.Event {
 	return out
 }
 
-// A off is a Sink that is off.
+// off is a disabled Sink.
 type off struct{}
 
 func (off) Enabled() bool        { return false }
@@ -72,7 +72,7 @@ type cluster struct {
 	peers []*peer // by id-1
 	lose  func(m raftpb.Message) bool
 	async bool
-	// silent losses are those of which no transport tells.
+	// silent suppresses the transport's errors for lost messages.
 	silent bool
 }
 
@@ -292,8 +292,10 @@ func TestJSONLinesReadBackEqual(t *testing.T) {
 		}
 		for _, k := range raftdiag.Kinds() {
 			switch k.Kind {
-			case raftdiag.Outgoing, raftdiag.Misconfigured, raftdiag.Garbled, raftdiag.RuleBroken, raftdiag.SymptomSeen, raftdiag.StatusSeen: // what only readers of foreign logs meet
-			case raftdiag.Injected, raftdiag.Untraced, raftdiag.SnapshotFailed, raftdiag.SnapshotRestoring, raftdiag.SnapshotReported: // only tracers write these
+			case raftdiag.Outgoing, raftdiag.Misconfigured, raftdiag.Garbled, raftdiag.RuleBroken, raftdiag.SymptomSeen, raftdiag.StatusSeen:
+			// Only parsers of other formats produce these.
+			case raftdiag.Injected, raftdiag.Untraced, raftdiag.SnapshotFailed, raftdiag.SnapshotRestoring, raftdiag.SnapshotReported:
+				// Only tracers write these.
 			default:
 				if !seen[k.Kind] {
 					t.Errorf("async=%v: no %s was emitted", async, k.Name)
@@ -303,8 +305,7 @@ func TestJSONLinesReadBackEqual(t *testing.T) {
 	}
 }
 
-// Every number that a log states must be what Raft held, in the order in
-// which it held it.
+// Logged values must match Raft's state, in the order in which it changed.
 func TestSamplesNeverFallOrContradict(t *testing.T) {
 	for _, async := range []bool{false, true} {
 		kept := &keeper{}
@@ -350,7 +351,7 @@ func TestSamplesNeverFallOrContradict(t *testing.T) {
 	}
 }
 
-func TestRejectionsAndSnapshotsAreStated(t *testing.T) {
+func TestRejectionsAndSnapshotsAreLogged(t *testing.T) {
 	kept := &keeper{}
 	newCluster(t, 3, false, func(id uint64) *Log { return New(kept, id, "g") }).story()
 	var rejects, snaps int

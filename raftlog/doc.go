@@ -1,8 +1,8 @@
-// Package raftlog makes an application on go.etcd.io/raft/v3 diagnosable: on v3.6. For
+// Package raftlog makes an application on go.etcd.io/raft/v3 v3.6 diagnosable. For
 // v3.7, which changed the types of messages, the module raftlog/raft37 has the same calls.
 //
 // A [Log] belongs to one Raft group on one node. The application calls it
-// where something happens to Raft, and the Log states that as raftdiag events:
+// around its Raft calls, and the Log writes raftdiag events:
 //
 //	log := raftlog.New(raftlog.Slog(logger), id, "orders-7")
 //	log.Open(storage, applied)    // once, before the first Ready
@@ -20,36 +20,34 @@
 //	log.Proposing(len(data))      // before Propose
 //	log.ProposalDropped(len(data), err)
 //
-// Those are all that the hypotheses need to tell where a proposal died. The
-// examples are two whole applications, one on RawNode and one on Node, with
-// the added lines marked. [GoGuide] and [RustGuide] are the same for people
-// who have not read this.
+// These calls are enough to find where a proposal was lost. The examples are two
+// complete applications, one on RawNode and one on Node, with the added lines
+// marked. [GoGuide] and [RustGuide] are standalone guides.
 //
-// # Voices
+// # Formats
 //
-// A [Sink] writes events. [Slog] writes JSON lines through log/slog that hold
-// everything; [Text] prints the Ready loop in the words of raft-rs
-// applications, for people. raftdiag reads both. [Tee] has them together.
+// A [Sink] writes events. [Slog] writes every field, as JSON lines through log/slog.
+// [Text] prints the Ready loop for people, in the style of raft-rs applications.
+// raftdiag reads both, and [Tee] combines them.
 //
 // # Order
 //
-// Took states, in this order: the state, the numbers of the Ready, the peers'
-// progress (a leader's only: others have none), the configuration if it
-// changed, the log, each message for a peer, a snapshot, and the committed
-// entries. Stored states what storage took, a snapshot first. An application
-// that samples Raft by itself calls Status before Ready instead of Took, and
-// gets state, progress, configuration and log before the numbers of the Ready.
+// Took logs, in order: the state, the Ready's counts, the peers' progress (on a
+// leader), the configuration if it changed, the log, each message to a peer, a
+// snapshot, and the committed entries. Stored logs a snapshot first. If the
+// application calls Status and then Ready instead of Took, the state, progress,
+// configuration and log precede the Ready's counts.
 //
 // # What is not logged
 //
-// Payloads and contexts never are: entries are counted, and committed ones have
-// a size. A node's answers to itself and its messages to its own storage
-// threads are no network messages and are left out.
+// Payloads and contexts are never logged, only the number of entries and the size
+// of committed ones. Messages to the node itself or to its storage threads do not
+// cross the network and are omitted.
 //
 // # Cost
 //
 // With a nil Log, or a Sink that is off, a call costs a few nanoseconds and no
 // allocation. With slog's JSON handler an event costs about a microsecond and
 // no allocation, except that Took copies every peer's progress. Run
-// go test -bench . to measure a Ready loop without, off and on.
+// go test -bench . to compare a Ready loop with no Log, a disabled one and an enabled one.
 package raftlog

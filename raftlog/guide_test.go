@@ -112,8 +112,7 @@ func TestRustGuide(t *testing.T) {
 	if got := strings.ReplaceAll(sample, "entries=1, reject=false", "entries=1"); got != readyLoop {
 		t.Errorf("the sample is not the dialect's:\n%s", got)
 	}
-	// The name of a message must be the one that Text prints, and fields stand
-	// in one order in both.
+	// Message names and field order must match those of Text.
 	if !strings.Contains(code, `"type={:?}, from={}, to={}, term={}, log_term={}, index={}, commit={}, entries={}, reject={}"`) {
 		t.Error("the fields of a message are in another order")
 	}

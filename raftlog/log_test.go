@@ -19,7 +19,7 @@ import (
 	"go.etcd.io/raft/v3/raftpb"
 )
 
-// calls calls every method of a Log with a Ready that has something of all.
+// calls calls every method of a Log, with a fully populated Ready.
 func calls(l *Log, rn *raft.RawNode, s *raft.MemoryStorage) {
 	m := raftpb.Message{Type: raftpb.MsgApp, From: 1, To: 2, Term: 2, Entries: entries}
 	l.Took(full, rn, s)
@@ -102,7 +102,7 @@ func (h *keepingHandler) Handle(_ context.Context, r slog.Record) error {
 	return nil
 }
 
-func TestLogRowSaysWhatItKnows(t *testing.T) {
+func TestLogRowHasOnlyKnownFields(t *testing.T) {
 	status := func(commit uint64) raft.Status {
 		var st raft.Status
 		st.ID, st.Term, st.Commit = 1, 2, commit
@@ -152,12 +152,12 @@ func TestLogRowSaysWhatItKnows(t *testing.T) {
 	}
 }
 
-// stale is a Node that has gone on since the Ready was taken.
+// stale is a Node that has advanced since the Ready was taken.
 type stale struct{ st raft.Status }
 
 func (s stale) Status() raft.Status { return s.st }
 
-func TestTookStatesRaftAsOfTheReady(t *testing.T) {
+func TestTookLogsRaftAsOfTheReady(t *testing.T) {
 	kept := &keeper{}
 	l := New(kept, 1, "g")
 	l.Boot(raftpb.HardState{Term: 1}, raftpb.ConfState{Voters: []uint64{1}}, 2, 4, 4)
@@ -173,7 +173,7 @@ func TestTookStatesRaftAsOfTheReady(t *testing.T) {
 	}
 }
 
-func TestOwnAnswersAreNoMessages(t *testing.T) {
+func TestLocalMessagesAreOmitted(t *testing.T) {
 	kept := &keeper{}
 	l := New(kept, 1, "g")
 	own := raftpb.Message{Type: raftpb.MsgAppResp, From: 1, To: 1, Term: 2, Index: 5}
@@ -195,7 +195,7 @@ func TestOwnAnswersAreNoMessages(t *testing.T) {
 	}
 }
 
-func TestPanicIsStatedAndGoesOn(t *testing.T) {
+func TestPanicIsLoggedAndPropagates(t *testing.T) {
 	kept := &keeper{}
 	l := New(kept, 1, "g")
 	func() {

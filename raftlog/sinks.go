@@ -28,7 +28,7 @@ type BlockSink interface {
 	EmitBlock([]*raftdiag.Event)
 }
 
-// Tee returns a Sink that gives each event to all sinks that are on.
+// Tee returns a Sink that passes each event to all enabled sinks.
 func Tee(sinks ...Sink) Sink {
 	all := make([]eventlog.Sink, len(sinks))
 	for i, s := range sinks {
@@ -37,14 +37,14 @@ func Tee(sinks ...Sink) Sink {
 	return eventlog.Tee(all)
 }
 
-// Slog returns a Sink that writes one record an event. The keys are those of
+// Slog returns a Sink that writes one record per event. The keys are those of
 // the event's JSON form, so a line of slog.JSONHandler is an event line:
 //
 //	{"time":"...","level":"INFO","msg":"raft","node":"1","group":"db","kind":"received","type":"MsgApp", ...}
 //
-// The logger may have attributes of its own, but no group: keys must stand at
-// the top. Facts are at level Info, trouble at Warn and Error; without Info
-// the Sink is off, for half of the facts would mislead.
+// The logger may have attributes, but no group: the keys must be at the top level.
+// Normal events have level Info, and failures Warn or Error. If Info is disabled,
+// so is the Sink, because a partial log would mislead.
 func Slog(l *slog.Logger) Sink { return eventlog.Slog(l) }
 
 // KeyValues returns a Sink for a logger that takes a message with keys and values. One
@@ -63,7 +63,7 @@ func KeyValues(log func(msg string, keysAndValues ...any)) Sink { return eventlo
 // A TextOption changes how Text writes.
 type TextOption func(*textSink)
 
-// A textSink writes itself once the options are known.
+// A textSink collects the options; Text then sets its BlockSink.
 type textSink struct {
 	BlockSink
 	bare bool
@@ -79,10 +79,10 @@ func Bare() TextOption { return func(s *textSink) { s.bare = true } }
 //	2025-10-20T12:00:00.123456Z  INFO raftdiag::replica:   Message 0: type=MsgAppend, from=2, to=1, term=1, ...
 //
 // Headers come before their rows, and the lines of one Ready stay together.
-// What this dialect has no line for is left out: what storage took, what was
-// slow other than storage, a proposal whose index is not known, and on most
-// lines the node itself. An empty group is printed as raft-0, for each header
-// names one.
+// The format has no lines for storage writes, slow operations other than storage
+// or proposals with an unknown index, so these are omitted, and most lines lack
+// the node ID. An empty group is printed as raft-0, because every header needs
+// a group name.
 func Text(w io.Writer, options ...TextOption) Sink {
 	var s textSink
 	for _, o := range options {

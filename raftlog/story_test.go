@@ -10,8 +10,7 @@ import (
 
 var update = flag.Bool("update", false, "write testdata/story.txt")
 
-// The events of a whole story are those of testdata/story.txt, which the package for
-// another release of Raft is held to as well.
+// The scenario's events match testdata/story.txt, which raftlog/raft37 is tested against too.
 func TestStory(t *testing.T) {
 	var out strings.Builder
 	for _, async := range []bool{false, true} {

@@ -209,7 +209,7 @@ func quote(path string) string {
 	return "'" + strings.ReplaceAll(path, "'", `'\''`) + "'"
 }
 
-// kept says where the trace is, as a command to copy.
+// kept returns the trace's location, as a command to copy.
 func (r *run) kept(outcome string) string {
 	return "Trace kept: raftdiag analyze --full --test-outcome " + outcome + " " + quote(r.path())
 }

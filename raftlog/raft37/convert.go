@@ -44,8 +44,7 @@ func span(entries []*raftpb.Entry) eventlog.Span {
 	return eventlog.Span{Count: n, First: entries[0].GetIndex(), Last: entries[n-1].GetIndex(), LastTerm: entries[n-1].GetTerm()}
 }
 
-// fillReady puts the answers that a storage thread holds back in the place of the
-// message to that thread.
+// fillReady replaces each message to a storage thread with the responses attached to it.
 func fillReady(out *eventlog.Ready, rd *raft.Ready) {
 	out.Hard, out.Snapshot, out.Entries = hardState(rd.HardState), snapshot(rd.Snapshot), span(rd.Entries)
 	if rd.SoftState != nil {

@@ -161,7 +161,7 @@ func Example_rawNode() {
 	// appended applied boot committed entry handed_over hardstate log progress proposal_dropped proposing ready received send_failed sent state stop
 }
 
-// kinds are the facts that a log states, each once.
+// kinds returns the distinct event kinds in a log.
 func kinds(log string) string {
 	seen := map[string]bool{}
 	for line := range strings.Lines(log) {

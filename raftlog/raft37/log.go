@@ -7,16 +7,15 @@ import (
 	"github.com/raftdiag/raftdiag/raftlog/internal/eventlog"
 )
 
-// Boot states with what a group came up: call it once, after its storage was
-// opened and before the first Ready. A boot begins a new incarnation.
+// Boot logs the state that a group starts with, and begins a new incarnation. Call it once, after opening storage and before
+// the first Ready.
 func (l *Log) Boot(hs *raftpb.HardState, cs *raftpb.ConfState, first, last, applied uint64) {
 	if l.Enabled() {
 		l.log().Boot(hardState(hs), confState(cs), first, last, applied)
 	}
 }
 
-// Open is Boot with the reading done here: the state that storage opened with,
-// and how far the application's state machine had applied it.
+// Open is Boot with the state read from s. applied is the last index that the state machine has applied.
 func (l *Log) Open(s raft.Storage, applied uint64) {
 	if !l.Enabled() {
 		return
@@ -50,12 +49,10 @@ type IndexSource interface {
 	LastIndex() (uint64, error)
 }
 
-// Took is Status and Ready in one, and reads Raft and storage only if the Log
-// is on: raft.Status copies every peer's progress. Call it right after
-// RawNode.Ready or the receive from Node.Ready, before the Ready is handled.
+// Took combines Status and Ready. It reads n and s only if the Log is enabled, because raft.Status copies every peer's
+// progress. Call it right after RawNode.Ready or the receive from Node.Ready, before handling the Ready.
 //
-// It states Raft as it was when the Ready was taken. A Node may have gone on
-// since; what Status would show of that belongs to the next Ready.
+// It logs Raft's state as of the Ready. A Node may have advanced since; those changes are logged with the next Ready.
 func (l *Log) Took(rd raft.Ready, n StatusSource, s IndexSource) {
 	if !l.Enabled() {
 		return
@@ -69,10 +66,9 @@ func (l *Log) Took(rd raft.Ready, n StatusSource, s IndexSource) {
 	l.log().Took(sample, first, last, err)
 }
 
-// Status states what Raft holds: its state, on a leader the progress of each
-// peer, the configuration if it is another one than was stated last, and the
-// log, of which storage has first to last. Call it with a RawNode, before or
-// after the Ready is taken, or from time to time; with a Node use Took.
+// Status logs Raft's state, each peer's progress on a leader, the configuration if it has changed, and the log; first and
+// last are the bounds of storage. With a RawNode, call it before or after taking a Ready, or periodically. With a Node, use
+// Took.
 func (l *Log) Status(st raft.Status, first, last uint64) {
 	if !l.Enabled() {
 		return
@@ -83,13 +79,11 @@ func (l *Log) Status(st raft.Status, first, last uint64) {
 	l.log().Status(&sample.Status, first, last)
 }
 
-// Ready states that a Ready was taken and what it asks for: each message for a
-// peer, and each entry that became committed. Call it where Took would be
-// called, by an application that calls Status itself.
+// Ready logs a Ready with its messages to peers and its committed entries. An application that calls Status itself calls
+// Ready in place of Took.
 //
-// With asynchronous storage writes the messages to the storage threads are
-// nobody's peers; the answers that they hold back for peers are stated here,
-// and those to the node itself are not network messages.
+// With asynchronous storage writes, messages to the storage threads are not logged. The responses attached to them are,
+// unless they are addressed to the node itself.
 func (l *Log) Ready(rd raft.Ready) {
 	if !l.Enabled() {
 		return
@@ -100,69 +94,61 @@ func (l *Log) Ready(rd raft.Ready) {
 	l.log().Ready(&sample.Ready)
 }
 
-// Stored states that storage took the snapshot, the entries and the HardState
-// of the Ready. Call it when they are in storage, as safe as the application
-// makes them, and before Advance. With asynchronous storage writes use
-// StoredMessage.
+// Stored logs that the snapshot, entries and HardState of rd were persisted. Call it once they are as durable as the
+// application makes them, and before Advance. With asynchronous storage writes use StoredMessage.
 func (l *Log) Stored(rd raft.Ready) {
 	if l.Enabled() {
 		l.log().Stored(snapshot(rd.Snapshot), span(rd.Entries), hardState(rd.HardState))
 	}
 }
 
-// StoredMessage is Stored for the storage thread of an application with
-// asynchronous storage writes: m is the MsgStorageAppend that storage took.
+// StoredMessage is Stored for asynchronous storage writes: m is the MsgStorageAppend that the storage thread has persisted.
 func (l *Log) StoredMessage(m *raftpb.Message) {
 	if l.Enabled() && m.GetType() == raftpb.MsgStorageAppend {
 		l.log().Stored(snapshot(m.Snapshot), span(m.Entries), eventlog.HardState{Term: m.GetTerm(), Vote: m.GetVote(), Commit: m.GetCommit()})
 	}
 }
 
-// HandedOver states that the transport was given the message. Call it where
-// the application passes a message on, so that one that it drops is missed.
+// HandedOver logs that m was passed to the transport. Call it at that point, so that a message that the application drops
+// shows up as missing.
 func (l *Log) HandedOver(m *raftpb.Message) {
 	if l.Enabled() {
 		l.log().HandedOver(message(m))
 	}
 }
 
-// SendFailed states that the transport could not deliver the message. Call it
-// with the transport's own error, beside Node.ReportUnreachable.
+// SendFailed logs that the transport could not deliver m. Call it with the transport's error, next to
+// Node.ReportUnreachable.
 func (l *Log) SendFailed(m *raftpb.Message, err error) {
 	if l.Enabled() {
 		l.log().SendFailed(message(m), err)
 	}
 }
 
-// Received states that a message arrived from the network. Call it before
-// Step, also for messages that Step will ignore.
+// Received logs that m arrived from the network. Call it before Step, even for messages that Step will ignore.
 func (l *Log) Received(m *raftpb.Message) {
 	if l.Enabled() {
 		l.log().Received(message(m))
 	}
 }
 
-// StepFailed states that Raft did not take an arrived message: call it when
-// Step returns an error.
+// StepFailed logs that Step returned an error for m.
 func (l *Log) StepFailed(m *raftpb.Message, err error) {
 	if l.Enabled() {
 		l.log().StepFailed(message(m), err)
 	}
 }
 
-// Config states the configuration that is now in force. Call it with what
-// ApplyConfChange returned and the index of the entry that made it; the index
-// is 0 where it is not known. Without it, Status states the change when it
-// sees it.
+// Config logs the active configuration. Call it with the result of ApplyConfChange and the entry's index, or 0 if that is
+// unknown. Without this call, the next Status logs the change.
 func (l *Log) Config(cs *raftpb.ConfState, index uint64) {
 	if l.Enabled() {
 		l.log().Config(confState(cs), index)
 	}
 }
 
-// Role states that the node changed its role, or the leader that it knows (0:
-// none). Call it where the application acts on a SoftState; Ready states the
-// SoftState as well.
+// Role logs a change of the node's role or of its known leader (0 for none). Call it where the application handles a
+// SoftState. Ready logs the SoftState too.
 func (l *Log) Role(from, to raft.StateType, term, lead uint64) {
 	l.log().Role(role(from), role(to), term, lead)
 }

@@ -17,8 +17,7 @@ import (
 	"github.com/raftdiag/raftdiag"
 )
 
-// The same cluster, moved by the same story, gives the same events on each release of
-// Raft. The story itself is told in the tests of the package for v3.6.
+// The same scenario gives the same events on each Raft release. The expected events are those of the v3.6 package.
 func TestStory(t *testing.T) {
 	var out strings.Builder
 	for _, async := range []bool{false, true} {
@@ -42,7 +41,7 @@ func TestStory(t *testing.T) {
 	}
 }
 
-// What knows no types of Raft is the same source in both packages.
+// The files without Raft types are identical in both packages.
 func TestSharedFiles(t *testing.T) {
 	for _, name := range []string{"calls.go", "sinks.go"} {
 		here, err := os.ReadFile(name)
@@ -102,7 +101,7 @@ type cluster struct {
 	peers []*peer // by id-1
 	async bool
 	lose  func(m *raftpb.Message) bool
-	// silent losses are those of which no transport tells.
+	// silent suppresses the transport's errors for lost messages.
 	silent bool
 }
 

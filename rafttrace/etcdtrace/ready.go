@@ -13,7 +13,8 @@ import (
 	"github.com/raftdiag/raftdiag/rafttrace/internal/sink"
 )
 
-// storagePoll is how often storage is read while a Ready is outstanding. This tells a blocked state machine from blocked storage.
+// storagePoll is how often storage is read while a Ready is outstanding, to distinguish a blocked state machine from blocked
+// storage.
 const storagePoll = 50 * time.Millisecond
 
 // A view is Raft's state as of the last Ready. Status cannot give it, because the Node may have moved on.
@@ -22,7 +23,7 @@ type view struct {
 	soft        raft.SoftState
 	first, last uint64 // of the log, including entries that are not yet in storage
 
-	// What the program still owes for the Readys so far.
+	// Work from earlier Readys that the program has not completed.
 	unstable    uint64 // entries
 	unstableEnd position
 	snapshot    position

@@ -68,7 +68,7 @@ func (b *batch) peers(st *Status) {
 	}
 }
 
-// config writes the configuration if it is another one than was written last.
+// config writes the configuration if it has changed.
 func (b *batch) config(st *Status) {
 	b.l.mu.Lock()
 	changed := !st.Members.equal(b.l.config)
@@ -96,8 +96,8 @@ func (b *batch) logRow(st *Status, first, last, unstable uint64, set raftdiag.Fi
 	b.emit(e)
 }
 
-// ready writes the numbers of a Ready. Raft holds its votes and its answers to
-// appends back until the append is stored: those are the persisted messages.
+// ready writes a Ready's counts. "Persisted" messages are the vote and append responses, which Raft holds until the append
+// is stored.
 func (b *batch) ready(rd *Ready) {
 	l := b.l
 	e := l.event(raftdiag.Ready, raftdiag.HasImmediate|raftdiag.HasPersisted|raftdiag.HasEntries|raftdiag.HasCount)

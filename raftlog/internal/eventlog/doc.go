@@ -1,4 +1,3 @@
-// Package eventlog writes what happens to a Raft group as events. It knows no types of
-// a Raft library: package raftlog, and its sister for another release of
-// go.etcd.io/raft, translate theirs into those of raft.go.
+// Package eventlog writes a Raft group's activity as events. It imports no Raft library: raftlog and raftlog/raft37 convert
+// their library's types to those in raft.go.
 package eventlog

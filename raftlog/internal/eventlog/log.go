@@ -37,7 +37,7 @@ func (l *Log) Enabled() bool { return l != nil && l.sink.Enabled() }
 
 var events = sync.Pool{New: func() any { return new(raftdiag.Event) }}
 
-// event returns an empty event of the kind; emit takes it back.
+// event returns a pooled event of kind k; emit releases it.
 func (l *Log) event(k raftdiag.Kind, set raftdiag.Field) *raftdiag.Event {
 	e := events.Get().(*raftdiag.Event)
 	*e = raftdiag.Event{Kind: k, Set: set, Node: l.node, Group: l.group}
@@ -50,7 +50,7 @@ func (l *Log) emit(e *raftdiag.Event) {
 	events.Put(e)
 }
 
-// Boot writes with what a group came up.
+// Boot writes the state that a group starts with.
 func (l *Log) Boot(hs HardState, c *raftdiag.Config, first, last, applied uint64) {
 	if !l.Enabled() {
 		return
@@ -67,8 +67,7 @@ func (l *Log) Boot(hs HardState, c *raftdiag.Config, first, last, applied uint64
 	l.emit(e)
 }
 
-// Took writes a Ready with the state of Raft as it was when the Ready was taken. Storage
-// has first to last, or err says why that is not known.
+// Took writes a Ready and Raft's state as of that Ready. first and last are the bounds of storage, unless err is set.
 func (l *Log) Took(s *Sample, first, last uint64, err error) {
 	if !l.Enabled() {
 		return
@@ -108,7 +107,7 @@ func (l *Log) Took(s *Sample, first, last uint64, err error) {
 	b.contents(rd)
 }
 
-// Status writes what Raft holds. Storage has first to last.
+// Status writes Raft's state. first and last are the bounds of storage.
 func (l *Log) Status(st *Status, first, last uint64) {
 	if !l.Enabled() || st.ID == 0 {
 		return
@@ -125,8 +124,7 @@ func (l *Log) Status(st *Status, first, last uint64) {
 	set := raftdiag.HasLast
 	switch {
 	case v.known && st.Hard.Commit > v.hard.Commit && st.Hard.Commit > end:
-		// Raft has taken entries since the last Ready that neither it nor
-		// storage shows.
+		// Raft has accepted entries that are in neither the last Ready nor storage.
 		set = 0
 	case v.fresh && st.Hard.Commit == v.hard.Commit:
 		set |= raftdiag.HasUnstable
@@ -134,7 +132,7 @@ func (l *Log) Status(st *Status, first, last uint64) {
 	b.logRow(st, first, end, unstable, set)
 }
 
-// Ready writes that a Ready was taken and what it asks for.
+// Ready writes a Ready and its contents.
 func (l *Log) Ready(rd *Ready) {
 	if !l.Enabled() {
 		return
@@ -148,7 +146,7 @@ func (l *Log) Ready(rd *Ready) {
 	b.contents(rd)
 }
 
-// Stored writes what storage took.
+// Stored writes that a snapshot, entries and a HardState were persisted.
 func (l *Log) Stored(snap Snapshot, entries Span, hs HardState) {
 	if !l.Enabled() {
 		return
@@ -183,7 +181,7 @@ func (l *Log) Proposing(size int) {
 	l.emit(e)
 }
 
-// Proposed writes that Raft took an entry; index and term may be 0.
+// Proposed writes that Raft accepted an entry; index and term may be 0.
 func (l *Log) Proposed(index, term uint64, size int) {
 	if !l.Enabled() {
 		return
@@ -219,7 +217,7 @@ func (l *Log) Waiting(index uint64) {
 	l.emit(e)
 }
 
-// Waited writes how long a client waited for an entry: the kind says with what end.
+// Waited writes how long a client waited for an entry; k is the outcome.
 func (l *Log) Waited(k raftdiag.Kind, index uint64, waited time.Duration) {
 	if !l.Enabled() {
 		return
@@ -240,7 +238,7 @@ func (l *Log) Applied(index uint64, count int) {
 	l.emit(e)
 }
 
-// ApplyFailed writes that the state machine did not take an entry.
+// ApplyFailed writes that the state machine failed to apply an entry.
 func (l *Log) ApplyFailed(index uint64, err error) {
 	if !l.Enabled() {
 		return
@@ -289,7 +287,7 @@ func (l *Log) snapshot(k raftdiag.Kind, s Snapshot) *raftdiag.Event {
 	return e
 }
 
-// The words for storage that was slow and for a tick that came late.
+// Operations for Slow: a slow storage write and a late tick.
 const (
 	SlowAppend = "append"
 	SlowTick   = "tick"
@@ -305,7 +303,7 @@ func (l *Log) Slow(what string, took time.Duration) {
 	l.emit(e)
 }
 
-// StorageFailed writes that storage did not take or give something.
+// StorageFailed writes that a storage read or write failed.
 func (l *Log) StorageFailed(err error) {
 	if !l.Enabled() {
 		return
@@ -325,7 +323,7 @@ func (l *Log) Stopped(why string) {
 	l.emit(e)
 }
 
-// Panicked writes that the process dies of a panic, with the numbers of its text.
+// Panicked writes a fatal panic, with the numbers parsed from its text.
 func (l *Log) Panicked(text string) {
 	if !l.Enabled() {
 		return

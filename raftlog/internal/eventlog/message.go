@@ -28,20 +28,18 @@ func (l *Log) Received(m Message) {
 	}
 }
 
-// StepFailed writes that Raft did not take an arrived message.
+// StepFailed writes that Raft rejected a received message.
 func (l *Log) StepFailed(m Message, err error) {
 	if l.Enabled() && !l.local(&m) {
 		l.message(raftdiag.StepFailed, &m, err)
 	}
 }
 
-// forPeer reports whether the message is for another node: not for a local
-// storage thread, and not an answer of the node to itself.
+// forPeer reports whether m is addressed to another node, rather than to this one or its storage threads.
 func (l *Log) forPeer(m *Message) bool { return !isThread(m.To) && m.To != uint64(l.node) }
 
-// local reports whether the message comes from this node's own storage
-// threads or is its own answer to itself. A message that another process with
-// this node's id sent to a third node, and that came here, is not local.
+// local reports whether m comes from this node's storage threads or is self-addressed. A misrouted message from another
+// process with this node's ID is not local.
 func (l *Log) local(m *Message) bool {
 	return isThread(m.From) || m.From == uint64(l.node) && m.To == uint64(l.node)
 }
@@ -53,7 +51,7 @@ func (l *Log) message(k raftdiag.Kind, m *Message, err error) {
 	l.emit(e)
 }
 
-// header sets those fields of the message that its type gives a meaning.
+// header sets the fields that are meaningful for the type of m.
 func header(e *raftdiag.Event, m *Message) {
 	e.Set |= raftdiag.HasType | raftdiag.HasFrom | raftdiag.HasTo | raftdiag.HasTerm
 	e.Type = m.Type

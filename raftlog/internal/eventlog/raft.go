@@ -8,7 +8,7 @@ import (
 	"github.com/raftdiag/raftdiag"
 )
 
-// A Message is what a Raft message says besides its payload.
+// A Message is a Raft message without its payload.
 type Message struct {
 	Type                         raftdiag.MessageType
 	From, To                     uint64
@@ -23,7 +23,7 @@ type Message struct {
 	Delayed bool
 }
 
-// The ids that stand for a node's own storage threads.
+// The pseudo IDs of a node's storage threads.
 const (
 	applyThread  = math.MaxUint64 - 1
 	appendThread = math.MaxUint64
@@ -33,10 +33,11 @@ func isThread(id uint64) bool { return id == applyThread || id == appendThread }
 
 // afterAppend reports whether Raft holds the message back until the append is stored.
 func (m *Message) afterAppend() bool {
-	return m.Delayed || m.Type == raftdiag.MsgAppResp || m.Type == raftdiag.MsgVoteResp || m.Type == raftdiag.MsgPreVoteResp
+	isResponse := m.Type == raftdiag.MsgAppResp || m.Type == raftdiag.MsgVoteResp || m.Type == raftdiag.MsgPreVoteResp
+	return m.Delayed || isResponse
 }
 
-// A HardState is what a node must not forget. The zero value is none.
+// A HardState is a node's persistent state. The zero value means none.
 type HardState struct{ Term, Vote, Commit uint64 }
 
 // A SoftState is the role of a node and the leader that it knows, or 0.
@@ -45,10 +46,10 @@ type SoftState struct {
 	Lead uint64
 }
 
-// A Snapshot ends at the entry of an index and a term. Index 0 is none.
+// A Snapshot is identified by its last entry. Index 0 means none.
 type Snapshot struct{ Index, Term uint64 }
 
-// An Entry is one of the log, without its data.
+// An Entry is a log entry without its data.
 type Entry struct {
 	Index, Term uint64
 	Type        raftdiag.EntryType
@@ -76,7 +77,7 @@ type Members struct {
 	AutoLeave                                      bool
 }
 
-// A Status is the state of a node. ID 0 is of a node that has stopped.
+// A Status is the state of a node. ID is 0 if the node has stopped.
 type Status struct {
 	ID      uint64
 	Hard    HardState
@@ -86,7 +87,7 @@ type Status struct {
 	Members Members
 }
 
-// A Ready is what Raft wants done.
+// A Ready mirrors raft.Ready.
 type Ready struct {
 	Hard      HardState
 	HasSoft   bool
@@ -94,13 +95,12 @@ type Ready struct {
 	Snapshot  Snapshot
 	Entries   Span
 	Committed []Entry
-	// Messages go to other nodes, or to this one. Those that a storage thread is to
-	// send stand where the message to the thread stood.
+	// Messages go to other nodes or to this one. A message to a storage thread is replaced by the responses attached to it.
 	Messages []Message
 	Async    bool // a message goes to the storage thread that appends
 }
 
-// A Sample has a Ready and a Status to fill, whose lists are used again.
+// A Sample is a pooled Ready and Status, whose slices are reused.
 type Sample struct {
 	Ready  Ready
 	Status Status
@@ -108,10 +108,10 @@ type Sample struct {
 
 var samples = sync.Pool{New: func() any { return new(Sample) }}
 
-// NewSample returns an empty Sample. Free takes it back.
+// NewSample returns an empty Sample. Release it with Free.
 func NewSample() *Sample { return samples.Get().(*Sample) }
 
-// Free gives the Sample back: it must not be used any more.
+// Free returns s to the pool. It must not be used afterwards.
 func (s *Sample) Free() {
 	*s = Sample{
 		Ready:  Ready{Committed: s.Ready.Committed[:0], Messages: s.Ready.Messages[:0]},
@@ -120,7 +120,6 @@ func (s *Sample) Free() {
 	samples.Put(s)
 }
 
-// config is the members as events have them.
 func (m *Members) config() *raftdiag.Config {
 	list := func(ids map[uint64]struct{}) []raftdiag.NodeID {
 		if len(ids) == 0 {
@@ -147,9 +146,11 @@ func (m *Members) equal(c *raftdiag.Config) bool {
 			return !ok
 		})
 	}
-	return c != nil && c.AutoLeave == m.AutoLeave &&
-		same(c.Voters, m.Voters) && same(c.VotersOutgoing, m.VotersOutgoing) &&
-		same(c.Learners, m.Learners) && same(c.LearnersNext, m.LearnersNext)
+	if c == nil || c.AutoLeave != m.AutoLeave {
+		return false
+	}
+	sameVoters := same(c.Voters, m.Voters) && same(c.VotersOutgoing, m.VotersOutgoing)
+	return sameVoters && same(c.Learners, m.Learners) && same(c.LearnersNext, m.LearnersNext)
 }
 
 // Config returns a configuration for events from lists of node ids.

@@ -11,9 +11,8 @@ import (
 	"github.com/raftdiag/raftdiag"
 )
 
-// Slog returns a Sink that writes one record an event, with the keys of the event's
-// JSON form. Facts are at level Info, trouble at Warn and Error; without Info the Sink
-// is off.
+// Slog returns a Sink that writes one record per event, with the keys of the event's JSON form. Normal events have level
+// Info, and failures Warn or Error. If Info is disabled, so is the Sink.
 func Slog(l *slog.Logger) Sink {
 	h := l.Handler()
 	s := &slogSink{handler: h}
@@ -26,13 +25,13 @@ func Slog(l *slog.Logger) Sink {
 
 type slogSink struct {
 	handler slog.Handler
-	lends   bool // the handler is known to be done with a record when it returns
+	lends   bool // the handler is known not to retain records
 	ids     idNames
 }
 
 func (s *slogSink) Enabled() bool { return s.handler.Enabled(context.Background(), slog.LevelInfo) }
 
-// An attrs is a list of attributes that the next record may use again.
+// An attrs is a pooled attribute list.
 type attrs struct{ list []slog.Attr }
 
 var attrPool = sync.Pool{New: func() any { return &attrs{make([]slog.Attr, 0, 24)} }}
@@ -182,8 +181,7 @@ func (n *idNames) config(c *raftdiag.Config) configValue {
 	return configValue{names(c.Voters), names(c.VotersOutgoing), names(c.Learners), names(c.LearnersNext), c.AutoLeave}
 }
 
-// An idNames keeps the names of node ids, so that writing one costs nothing
-// the second time. Groups have few nodes; past a limit it keeps no more.
+// An idNames caches formatted node IDs to avoid allocations. Groups have few nodes, so the cache is capped.
 type idNames struct {
 	mu sync.Mutex
 	m  atomic.Pointer[map[raftdiag.NodeID]string]
@@ -192,7 +190,7 @@ type idNames struct {
 const maxIDNames = 1024
 
 func (n *idNames) name(id raftdiag.NodeID) string {
-	if id < 100 { // strconv has these ready
+	if id < 100 { // strconv does not allocate for these
 		return strconv.FormatUint(uint64(id), 10)
 	}
 	m := n.m.Load()

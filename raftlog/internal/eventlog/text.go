@@ -6,6 +6,7 @@ import (
 	"strings"
 	"sync"
 	"time"
+	"unicode"
 
 	"github.com/raftdiag/raftdiag"
 )
@@ -118,8 +119,7 @@ const (
 	levelError = "ERROR"
 )
 
-// header prints the header for rows of the kind unless it stands above
-// already.
+// header prints the header for e's row, unless it is already the current one.
 func (s *textSink) header(e *raftdiag.Event, at time.Time, text string) {
 	if s.kind == e.Kind && s.node == e.Node && s.group == e.Group {
 		return
@@ -135,7 +135,7 @@ func groupName(e *raftdiag.Event) string {
 	return oneLine(e.Group)
 }
 
-// oneLine keeps a text from breaking the log into lines that it is not.
+// oneLine keeps control characters in s from splitting a log line.
 func oneLine(s string) string {
 	if strings.IndexFunc(s, isControl) < 0 {
 		return s
@@ -143,7 +143,7 @@ func oneLine(s string) string {
 	return strings.Join(strings.FieldsFunc(s, isControl), " ")
 }
 
-func isControl(r rune) bool { return r < ' ' || r >= 0x7f && r <= 0x9f || r == 0x2028 || r == 0x2029 }
+func isControl(r rune) bool { return unicode.IsControl(r) || r == '\u2028' || r == '\u2029' }
 
 func (s *textSink) print(e *raftdiag.Event, at time.Time) {
 	switch e.Kind {
@@ -153,7 +153,7 @@ func (s *textSink) print(e *raftdiag.Event, at time.Time) {
 		s.header(e, at, "Outgoing messages from ")
 	case raftdiag.EntryCommitted:
 		if s.kind != raftdiag.EntryCommitted || s.node != e.Node || s.group != e.Group {
-			// No header of ours stands above: the row would be read as another's.
+			// Without its own header, the row would be attributed to another one.
 			return
 		}
 	default:
@@ -338,8 +338,7 @@ func (s *textSink) ready(e *raftdiag.Event, at time.Time, group string) {
 	s.end(l)
 }
 
-// message prints the header of a message in raft-rs's words. A rejection is
-// printed of answers only: elsewhere it means nothing.
+// message prints a message header in raft-rs's terms. reject is printed only for responses, where it is meaningful.
 func (s *textSink) message(l *line, e *raftdiag.Event) {
 	if e.Has(raftdiag.HasType) {
 		l.key("type").str(rustName(e.Type))
@@ -357,8 +356,8 @@ func (s *textSink) message(l *line, e *raftdiag.Event) {
 	s.end(l)
 }
 
-// handedOver names the group as topic and partition; a group that is not so
-// named has no such line, for without them it would concern every group.
+// handedOver prints the group as topic and partition. Other group names get no line, since one without these fields would
+// apply to every group.
 func (s *textSink) handedOver(e *raftdiag.Event, at time.Time) {
 	group := groupName(e)
 	dash := strings.LastIndexByte(group, '-')

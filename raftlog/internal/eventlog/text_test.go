@@ -9,8 +9,7 @@ import (
 	"github.com/raftdiag/raftdiag"
 )
 
-// The cases give events as JSON lines and expect text. A blank-free run of
-// lines is one block when the command is block.
+// The cases give events as JSON lines and expect text. With the command "block", consecutive lines form one block.
 func TestText(t *testing.T) {
 	datadriven.RunTest(t, "testdata/text", func(t *testing.T, d *datadriven.TestData) string {
 		var events []*raftdiag.Event

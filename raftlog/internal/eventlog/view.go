@@ -1,7 +1,6 @@
 package eventlog
 
-// A view is what a Log remembers of Raft as it was when the last Ready was
-// taken. Each Ready carries what changed, so the sum of them is the state.
+// A view is Raft's state as of the last Ready, accumulated from the changes that each Ready carries.
 type view struct {
 	known bool
 	hard  HardState
@@ -10,8 +9,8 @@ type view struct {
 	// Entries that a Ready handed out and that storage has not confirmed.
 	first, last uint64 // 0: none
 	lastTerm    uint64
-	snapshot    uint64 // index of a snapshot in the same position
-	async       bool   // with asynchronous storage writes several Readys are out
+	snapshot    uint64 // index of a snapshot that is likewise unconfirmed
+	async       bool   // several Readys may be outstanding
 	fresh       bool   // nothing was confirmed since the last Ready
 }
 
@@ -58,8 +57,7 @@ func (v *view) stored(snapshot uint64, entries Span) {
 	}
 }
 
-// end is the last index of Raft's log, and how many entries of it storage does
-// not have, where storage's last index is given.
+// end returns the last index of Raft's log and the number of unstable entries, given the last index in storage.
 func (v *view) end(storage uint64) (last, unstable uint64) {
 	switch {
 	case v.last > 0:
