@@ -32,8 +32,8 @@ func request(method, url, body string) int {
 	return resp.StatusCode
 }
 
-// write puts a new key in the background. It goes to the next node in turn if the server forwards proposals, and else to the
-// node that took the last one. If a node says that it is not the leader, the client tries the others.
+// write puts a new key in the background. It uses the nodes round-robin if the server forwards proposals, and otherwise the
+// node that accepted the last write. After a "not the leader" error it tries the others.
 func (c *cluster) write() {
 	c.mu.Lock()
 	defer c.mu.Unlock()

@@ -224,7 +224,7 @@ func (c *cluster) follower() int {
 	return 0
 }
 
-// roles names sets of nodes by what the scenario did to them and what their status said.
+// roles groups the nodes by what the scenario did to them and by their reported status.
 func (c *cluster) roles() map[string][]string {
 	roles, leader := map[string][]string{}, c.leader()
 	for _, id := range c.ids() {

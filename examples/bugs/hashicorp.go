@@ -6,7 +6,7 @@ import (
 	"github.com/raftdiag/raftdiag"
 )
 
-// hashicorpWrap puts a faulty type in the place of an argument of NewRaft. Its code can use the node, self, and its id.
+// hashicorpWrap replaces an argument of NewRaft with a faulty type. Its code can use the variables self (the node) and id.
 func hashicorpWrap(argument, wrapped, code string) []edit {
 	return slices.Concat(replace("main.go", argument, wrapped), before("main.go", "n.raft, err =", "self, id = n, cfg.ID"),
 		before("main.go", "func serverID(", "var (self *node; id uint64)\n"+code))

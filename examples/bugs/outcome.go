@@ -70,7 +70,7 @@ func (c *cluster) outcome() outcome {
 	return o
 }
 
-// resolve returns the nodes that a role or an id stands for.
+// resolve returns the nodes with the given role or ID.
 func (o outcome) resolve(name string) []string {
 	if _, err := strconv.Atoi(name); err == nil {
 		return []string{name}

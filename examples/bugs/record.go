@@ -38,8 +38,8 @@ func record(r run) error {
 	}
 }
 
-// build compiles the program with the run's edits, by a command of go such as build.
-// With -trimpath, stack traces have no paths of this machine.
+// build compiles the program with the run's edits, using a go subcommand such as build. -trimpath keeps local paths out of
+// stack traces.
 func build(r run, dir string, command ...string) (string, error) {
 	files, err := r.editedFiles(".")
 	if err != nil {

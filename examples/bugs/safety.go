@@ -69,7 +69,7 @@ func (b safetyBug) measure(program, dir string, times int) (n safetyCount, err e
 		return n, err
 	}
 	for i := range times {
-		// Without its program, rafttrace keeps the trace and leaves the result to the test.
+		// If raftdiag is missing, rafttrace keeps the trace and does not change the test's result.
 		traces := filepath.Join(dir, fmt.Sprint(b.name, i))
 		cmd := exec.Command(binary, "-test.timeout=1m")
 		cmd.Env = append(os.Environ(), "TMPDIR="+dir, "RAFTDIAG="+filepath.Join(dir, "missing"), "RAFTDIAG_ARTIFACTS="+traces)

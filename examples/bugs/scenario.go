@@ -8,7 +8,7 @@ import (
 // A scenario is what the operator does while the client writes. The servers' election timeout is 1 to 2 s.
 type scenario func(*cluster)
 
-// settle is how long a scenario goes on after its last step.
+// settle is how long a scenario keeps running after its last step.
 const settle = 7 * time.Second
 
 func steady(c *cluster) {

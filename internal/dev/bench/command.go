@@ -16,22 +16,22 @@ import (
 	"github.com/raftdiag/raftdiag/internal/dev/bench/peak"
 )
 
-// A command is run again and again, in turn with others.
+// A command is benchmarked repeatedly, interleaved with others.
 type command struct {
 	name       string
 	args       []string
-	processors int                 // GOMAXPROCS; 0 for what it is
+	processors int                 // GOMAXPROCS; 0 for the default
 	bytes      int64               // that it reads
 	ok         func(code int) bool // exit codes of success; nil for 0 alone
 	samples    []sampleOf
 }
 
-// A sampleOf is what one run of a command took.
+// A sampleOf holds the measurements of one run.
 type sampleOf struct {
 	cpu, wall time.Duration // cpu is user and system time of all its threads
 	speed     float64       // MB per CPU-second
 	ratio     float64       // of speed, to that of wc -l in the same turn
-	peak      int64         // resident bytes; 0 if the system does not say
+	peak      int64         // resident bytes; 0 if the OS does not report it
 }
 
 func (c *command) run(ctx context.Context) (s sampleOf, err error) {
@@ -64,7 +64,7 @@ func (c *command) run(ctx context.Context) (s sampleOf, err error) {
 	return s, nil
 }
 
-// runInTurn runs the commands one after the other, so many times. Their files were just written, and are in memory.
+// runInTurn runs the commands in sequence, runs times. Their files were just written, so they are in the page cache.
 func runInTurn(ctx context.Context, runs int, commands ...*command) error {
 	for range runs {
 		for _, c := range commands {
@@ -82,7 +82,7 @@ func (c *command) medianPeak() int64 {
 	return int64(c.median(func(s sampleOf) float64 { return float64(s.peak) }))
 }
 
-// median gives the median of what a command's runs show.
+// median returns the median of one measurement over the command's runs.
 func (c *command) median(of func(s sampleOf) float64) float64 {
 	list := make([]float64, len(c.samples))
 	for i, s := range c.samples {

@@ -11,7 +11,7 @@ import (
 	"strings"
 )
 
-// A comparison is what an input costs raftdiag, beside other programs.
+// A comparison is raftdiag's cost on one input, relative to other programs.
 type comparison struct {
 	Input  string  `json:"input"`
 	Speed  float64 `json:"mb_per_cpu_second"`
@@ -88,7 +88,6 @@ func relative(a, b *command) float64 {
 	return median(list)
 }
 
-// writeComparisons writes them as a table.
 func writeComparisons(b *bytes.Buffer, list []comparison, missing []string) {
 	if len(list) == 0 {
 		return

@@ -7,7 +7,7 @@ import (
 	"time"
 )
 
-// A form's cost is compared run by run, so that a busy moment concerns both.
+// Costs are compared run by run, so that a load spike affects both sides.
 func TestRelative(t *testing.T) {
 	runs := func(speeds ...float64) *command {
 		c := &command{}

@@ -14,14 +14,14 @@ import (
 	"github.com/raftdiag/raftdiag/internal/dev/loggen"
 )
 
-// A growth is what ten times the input costs.
+// A growth is the cost of a tenfold increase in input.
 type growth struct {
 	Input string  `json:"input"`      // the larger one
-	Cost  float64 `json:"cpu_ratio"`  // to that of a tenth of it, the median of the runs
+	Cost  float64 `json:"cpu_ratio"`  // median CPU time relative to the smaller input
 	Peak  int64   `json:"peak_bytes"` // with the larger one
 }
 
-// A load is an input of which a tenth can be written too.
+// A load is an input that can also be generated at a tenth of its size.
 type load struct {
 	name                string
 	logs                writer
@@ -107,7 +107,7 @@ func measureGrowth(ctx context.Context, o options, dir string, stderr io.Writer)
 	return list, nil
 }
 
-// growths writes them as a table.
+// growths writes list as a table.
 func growths(b *bytes.Buffer, list []growth) {
 	if len(list) == 0 {
 		return

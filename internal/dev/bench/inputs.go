@@ -17,7 +17,7 @@ type input struct {
 // A writer writes about o.size bytes of logs into dir, and returns the files and their size.
 type writer func(o options, dir string) (files []string, size int64, err error)
 
-// inputs are what is compared. In the generated ones, most lines about Raft have new numbers.
+// inputs are the benchmarked logs. In the generated ones, most Raft lines have unique numbers.
 var inputs = []input{
 	{"etcd, a dead peer", recorded("etcd-follower-killed", nil), countByKey("msg")},
 	{"etcd, no quorum", recorded("etcd-two-killed", nil), countByKey("msg")},
@@ -64,7 +64,7 @@ func countByKey(key string) query {
 	}
 }
 
-// countByText counts lines of text by 24 characters after their stamp.
+// countByText groups text lines by the 24 characters after their timestamp.
 func countByText(column int) query {
 	return func(files string) string {
 		return fmt.Sprintf(`select substr(line, %d, 24), count(*) from read_csv(%s, columns={line: 'VARCHAR'}, delim=chr(1), quote='', escape='', header=false, auto_detect=false) group by 1`, column, files)

@@ -1,20 +1,18 @@
-// Bench measures the whole of raftdiag analyze on large generated logs, beside
-// wc, grep and jq on the same files in the same minutes.
+// Bench measures raftdiag analyze end to end on large generated logs, interleaved with
+// wc, grep and jq on the same files.
 //
 //	go run ./internal/dev/bench -size 500MB -runs 5
 //
 // It builds raftdiag (or takes -bin), writes logs of both forms into a
 // temporary directory, runs the commands in turn, and prints medians, ratios
-// and whether the bars are met. It reports and does not judge: the exit code
-// is 0 unless something could not be run.
+// and whether the targets are met. The exit code is 0 unless something could not be run.
 //
-// Then it takes the logs that people have: recordings of real clusters that go on for days, a
-// node's journal and a Kafka server's log. It prints the CPU time relative to that of DuckDB, ripgrep
-// and wc -l, where they are installed, and to further builds that are given with -bin.
+// It then measures realistic logs: recordings of real clusters extended to days, a node's
+// journal and a Kafka server's log. It prints the CPU time relative to DuckDB, ripgrep
+// and wc -l, where they are installed, and to further builds given with -bin.
 //
-// The figure that travels between machines is MB per CPU-second (user and
-// system time, of all threads) relative to what wc -l reaches just before;
-// seconds do not.
+// To compare machines, use MB per CPU-second (user and system time of all threads)
+// relative to the preceding wc -l, not seconds.
 package main
 
 import (
@@ -169,7 +167,7 @@ func parseSize(s string) (int64, error) {
 	return 0, fmt.Errorf("%q is no size (hint: 500MB, 2GB, 64MiB)", s)
 }
 
-// build builds the command from the module that this program is of.
+// build compiles raftdiag from this module.
 func build(ctx context.Context, dir string) (string, error) {
 	bin := filepath.Join(dir, "raftdiag")
 	if runtime.GOOS == "windows" {
@@ -202,7 +200,7 @@ func generate(o options, form loggen.Form, dir string) (files []string, stats lo
 	return files, stats, err
 }
 
-// sampleSize is how much of a log jq is given, which takes a second for it.
+// sampleSize limits the input of jq, which needs a second for this much.
 const sampleSize = 20e6
 
 // sample copies the first lines of a file.

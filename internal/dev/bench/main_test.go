@@ -17,12 +17,11 @@ import (
 	"github.com/raftdiag/raftdiag/internal/dev/loggen"
 )
 
-// With standIn set, the test binary is a command that stands in for raftdiag:
-// it counts lines as events, and the value says how it fares.
-const standIn = "RAFTDIAG_BENCH_STAND_IN"
+// With fakeVariable set, the test binary acts as raftdiag and counts lines as events. The value selects its behaviour.
+const fakeVariable = "RAFTDIAG_BENCH_STAND_IN"
 
 func TestMain(m *testing.M) {
-	if how := os.Getenv(standIn); how != "" {
+	if how := os.Getenv(fakeVariable); how != "" {
 		os.Exit(analyze(os.Args[1:], how))
 	}
 	os.Exit(m.Run())
@@ -66,7 +65,7 @@ func analyze(args []string, how string) int {
 }
 
 func TestBench(t *testing.T) {
-	t.Setenv(standIn, "well")
+	t.Setenv(fakeVariable, "well")
 	temp := t.TempDir()
 	t.Setenv("TMPDIR", temp)
 	var stdout, stderr bytes.Buffer
@@ -97,7 +96,7 @@ func TestBenchFails(t *testing.T) {
 		"silent": "read the report of analyze: open ",
 		"empty":  "analyze found no events in the logs",
 	} {
-		t.Setenv(standIn, how)
+		t.Setenv(fakeVariable, how)
 		err := bench(context.Background(), []string{"-size", "1MB", "-runs", "1", "-groups", "5", "-bin", os.Args[0]}, io.Discard, io.Discard)
 		if err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%s: %v, want %q", how, err, want)
@@ -138,7 +137,7 @@ func TestSample(t *testing.T) {
 	}
 }
 
-// Bars are met on their own side, and the table says so.
+// The table evaluates lower and upper bounds in the right direction.
 func TestMarkdown(t *testing.T) {
 	s := func(cpu, wall time.Duration, ratio float64, peak int64) sampleOf {
 		return sampleOf{cpu: cpu, wall: wall, speed: 500 / cpu.Seconds(), ratio: ratio, peak: peak}

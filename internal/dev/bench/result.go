@@ -8,7 +8,7 @@ import (
 	"strings"
 )
 
-// A result is the whole of what was measured; its JSON is what -json prints.
+// A result holds all measurements; -json prints it.
 type result struct {
 	Go         string       `json:"go"`
 	Platform   string       `json:"platform"`
@@ -22,7 +22,7 @@ type result struct {
 	Missing    []string     `json:"missing_tools,omitempty"`
 }
 
-// A formResult is what was measured on the logs of one form.
+// A formResult holds the measurements for one log format.
 type formResult struct {
 	Form     string          `json:"form"`
 	Bytes    int64           `json:"bytes"`
@@ -47,8 +47,7 @@ type commandResult struct {
 	Peak      int64   `json:"peak_bytes,omitempty"`
 }
 
-// A bar is a measured value and what it should be. Met is null where it could
-// not be measured.
+// A bar is a measured value and its target. Met is null if it could not be measured.
 type bar struct {
 	Name  string  `json:"name"`
 	Value float64 `json:"value"`
@@ -58,10 +57,10 @@ type bar struct {
 	Note  string  `json:"note,omitempty"`
 }
 
-// allowance is the memory that is free, whatever the number of events.
+// allowance is the memory allowed regardless of the number of events.
 const allowance = 100 << 20
 
-// sum takes the medians, once for a command that had several turns in a run.
+// sum computes the medians, once per command even if it appears in turns repeatedly.
 func (m *formResult) sum(turns []*command, one, two *command) {
 	seen := map[*command]bool{}
 	for _, c := range turns {
@@ -159,8 +158,7 @@ func (r *result) markdown(w io.Writer) error {
 	return err
 }
 
-// decimals are the digits behind the point with which a value is compared to a
-// bar: more than the bar has.
+// decimals returns the precision for printing a value, which is higher than that of its target.
 func decimals(bar float64) int {
 	switch {
 	case bar < 1:

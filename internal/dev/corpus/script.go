@@ -10,10 +10,9 @@ import (
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
-// A script is a log in shorthand: a line is "NODE KIND key=value ...", each
-// line of one node follows the one before it in that node's log, and
-// "repeat N" to "end" says its lines N times. A value with commas is a list of
-// voters. Each "repeat" round moves every clock by 100 ms.
+// A script is a log in shorthand. A line is "NODE KIND key=value ...", and is appended to that node's log. The lines between
+// "repeat N" and "end" are repeated N times, and each round advances the clock by 100 ms. A value with commas is a list of
+// voters.
 type script struct {
 	store *timeline.Store
 	feeds map[string]func(*raftdiag.Event)

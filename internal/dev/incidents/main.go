@@ -1,12 +1,10 @@
-// Incidents writes fixtures/causes anew: one small incident of the lab for each
-// cause that the cluster can have, with what must be said of it and what must
-// not.
+// Incidents regenerates fixtures/causes: one small lab incident for each cause that the cluster can produce, with the
+// required and forbidden findings.
 //
 //	go run ./internal/dev/incidents [-seed N] [FAULT...]
 //
-// What is expected comes from the fault's description and from the truth of the
-// run; no diagnosis is asked. Without names all are written, each with the seed
-// that its README names, and new ones with seed 1.
+// Expectations come from the fault's description and the run's ground truth, never from a diagnosis. Without names it writes
+// all incidents, each with the seed in its README, and new ones with seed 1.
 package main
 
 import (
@@ -28,7 +26,7 @@ import (
 	"github.com/raftdiag/raftdiag/internal/lab"
 )
 
-// long is the length in bytes from which a log is packed.
+// long is the size in bytes from which a log is compressed.
 const long = 4 << 10
 
 func main() {
@@ -42,13 +40,12 @@ func main() {
 	}
 }
 
-// chosen are the faults that stand for a cause: of those with the same first
-// cause, the first in the catalogue. What is held out from those who mend is not
-// among them, nor what is harmless.
+// chosen returns the first fault in the catalogue for each primary cause, excluding harmless and held-out faults.
 func chosen() (list []cluster.FaultInfo) {
 	seen := map[string]bool{}
 	for _, c := range lab.Cases() {
-		if lab.Harmless(c) || lab.HeldOut(c.Name) || len(c.Causes) == 0 || seen[c.Causes[0]] {
+		isExcluded := lab.Harmless(c) || lab.HeldOut(c.Name)
+		if isExcluded || len(c.Causes) == 0 || seen[c.Causes[0]] {
 			continue
 		}
 		seen[c.Causes[0]] = true
@@ -140,7 +137,7 @@ func one(ctx context.Context, dir string, c cluster.FaultInfo, seed uint64) erro
 	return os.WriteFile(filepath.Join(dir, "README.md"), []byte(readme(run, expect)), 0o666)
 }
 
-// readme says in words what happened, what must be said and what must not.
+// readme describes the incident and its expected diagnosis.
 func readme(run *lab.Run, expect lab.Expected) string {
 	var b strings.Builder
 	g := expect.Groups[run.Config.Names[0]]

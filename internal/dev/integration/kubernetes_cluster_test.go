@@ -13,8 +13,8 @@ import (
 	"time"
 )
 
-// patience is generous, since CI machines are slow and shared. No test waits that long unless it fails.
-const patience = 5 * time.Minute
+// waitTimeout is generous, since CI machines are slow and shared. No test waits that long unless it fails.
+const waitTimeout = 5 * time.Minute
 
 const etcdctl = `crictl exec $(crictl ps --name '^etcd$' -q) etcdctl --cacert /etc/kubernetes/pki/etcd/ca.crt ` +
 	`--cert /etc/kubernetes/pki/etcd/server.crt --key /etc/kubernetes/pki/etcd/server.key `
@@ -72,7 +72,7 @@ type controlPlane struct {
 	outputs   int               // how many directories of collected files there are
 }
 
-// workstation is the place of a command that runs on no node.
+// workstation is the target for a command that runs outside the nodes.
 const workstation = ""
 
 // startControlPlane starts the nodes, which run until the end of t.
@@ -93,7 +93,7 @@ func (c *controlPlane) awaitReady(t *testing.T) {
 	if c.writes > 0 {
 		return
 	}
-	c.Await(t, "the kubelets", patience, func() error {
+	c.Await(t, "the kubelets", waitTimeout, func() error {
 		if !strings.Contains(c.Output(), "the kubelets have started") {
 			return errors.New("not started")
 		}
@@ -121,7 +121,7 @@ func (c *controlPlane) command(place, script string) *exec.Cmd {
 	if place != workstation {
 		args = append(args, "on", place)
 	}
-	cmd := exec.Command("nsenter", append(args, "timeout", fmt.Sprint(patience.Seconds()), "bash", "-c", script)...)
+	cmd := exec.Command("nsenter", append(args, "timeout", fmt.Sprint(waitTimeout.Seconds()), "bash", "-c", script)...)
 	cmd.Env = []string{"PATH=/mnt/bin:" + c.path + ":/usr/sbin:/usr/bin:/sbin:/bin", "HOME=/mnt",
 		"KUBECONFIG=/mnt/cp1/etc/kubernetes/super-admin.conf"}
 	return cmd
@@ -140,7 +140,7 @@ func (c *controlPlane) run(t *testing.T, place, script string) string {
 // await repeats a script until it succeeds.
 func (c *controlPlane) await(t *testing.T, place, script string) {
 	t.Helper()
-	c.Await(t, script, patience, func() error {
+	c.Await(t, script, waitTimeout, func() error {
 		if r := c.exec(t, place, script); r.Code != 0 {
 			time.Sleep(time.Second) // kubectl and crictl are expensive to start
 			return fmt.Errorf("exit code %d: %s%s", r.Code, tail(r.Stdout), tail(r.Stderr))

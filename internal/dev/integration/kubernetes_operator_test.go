@@ -100,7 +100,7 @@ func (d *kubeAnswer) findProcedure(t *testing.T, title string) []step {
 	return steps
 }
 
-// The places that a procedure leaves to its reader where the logs do not show whose data is the newest.
+// The targets that a procedure leaves to its reader if the logs do not show which member has the newest data.
 const (
 	newestMember = "the member with the newest data"
 	otherMembers = "each other member in turn"
@@ -144,7 +144,7 @@ var (
 	placeSplitter = regexp.MustCompile(`, | and `)
 )
 
-// take takes a step. other is the member whose turn it is, or empty.
+// take executes a step. other is the current member of a per-member loop, or empty.
 func (o *operator) take(t *testing.T, s step, other string) {
 	t.Helper()
 	t.Log(s.Says)

@@ -191,7 +191,7 @@ func testNoQuorum(t *testing.T, c *controlPlane) {
 	c.follow(t, d, "Start etcd on cp2 and cp3")
 }
 
-// expire signs a node's certificate again, with a validity that has ended.
+// expire reissues a node's certificate with an expiry in the past.
 func (c *controlPlane) expire(t *testing.T, node, name string) {
 	t.Helper()
 	dir := fmt.Sprintf("/proc/%s/root/mnt/%s/etc/kubernetes/pki/etcd/", c.pid, node)

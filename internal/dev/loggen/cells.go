@@ -24,7 +24,7 @@ func WriteCells(c Config, cells int, out func(id int) io.Writer) (Stats, error) 
 	return all, nil
 }
 
-// A cell gives the nodes and groups in the lines that are written to it other names.
+// A cell renames the nodes and groups in the lines written to it.
 type cell struct {
 	no  int
 	to  io.Writer

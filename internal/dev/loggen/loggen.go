@@ -1,13 +1,10 @@
-// Package loggen writes large synthetic logs of three Raft nodes, for
-// measurements: many groups that work, and from some moment on a third of them
-// stuck, because no answer reaches their leader on node 1.
+// Package loggen writes large synthetic logs of three Raft nodes for benchmarks. Many groups run normally, until a third of
+// them get stuck because no response reaches their leader on node 1.
 //
-// The logs are plausible rather than real. A simulation without Raft plays the
-// messages of each group: appends, answers, heartbeats, the commit that
-// follows, what is lost and sent again. So every receive has its send, in
-// order and with the same header; some sends have no receive. A few lines in a
-// hundred are not about Raft, and the nodes' clocks differ. The logs of servers hold what
-// healthy ones print in hours of work, which is little about Raft.
+// The logs are plausible rather than real. A simulation without Raft generates each group's appends, responses, heartbeats,
+// commits, losses and retries. Every receive has a matching send, in order and with the same header; some sends have no
+// receive. A few percent of the lines are unrelated to Raft, and the nodes' clocks differ. The server formats imitate hours
+// of healthy operation, with few Raft lines.
 //
 // The same Config gives the same bytes.
 package loggen
@@ -18,12 +15,11 @@ import (
 	"math/rand/v2"
 )
 
-// A Form is the way the lines are written.
+// A Form is a log format.
 type Form int
 
-// The forms: raftdiag's own events as slog's JSON handler writes them, Ready-loop text
-// behind the prefix of Rust's tracing and behind one that no known program writes, and
-// what healthy servers print.
+// The forms: raftdiag's events from slog's JSON handler, Ready-loop text with the prefix of Rust's tracing or with an
+// unknown one, and the logs of healthy servers.
 const (
 	Events Form = iota
 	ReadyLoop
@@ -32,7 +28,7 @@ const (
 	EtcdDebug
 	Consul
 	NATS
-	EtcdPeerDown // a fourth member does not answer
+	EtcdPeerDown // a fourth member is unreachable
 )
 
 var formNames = [...]string{
@@ -47,15 +43,15 @@ func (f Form) String() string { return formNames[f] }
 // Nodes is the number of nodes; their ids count from 1.
 const Nodes = 3
 
-// A Config says what is written. Zero values stand for the defaults.
+// A Config describes the logs. Zero values select the defaults.
 type Config struct {
 	Seed   uint64
 	Form   Form
 	Groups int     // 512
 	Size   int64   // bytes of all nodes together, at least; 1 MiB
-	Stuck  float64 // the part of Size after which the groups of node 1 are stuck: 0.6; 1 and more for never
-	Loss   float64 // the part of the messages that is lost before: 0.002; negative for none
-	Noise  float64 // the part of the lines that is not about Raft: 0.04; negative for none
+	Stuck  float64 // fraction of Size after which node 1's groups are stuck: 0.6; 1 or more for never
+	Loss   float64 // fraction of messages lost before that: 0.002; negative for none
+	Noise  float64 // fraction of lines unrelated to Raft: 0.04; negative for none
 	Prefix bool    // put "node1 | " before each line, as docker compose does; for one file
 }
 
@@ -68,8 +64,7 @@ type Stats struct {
 	Received int64 // messages
 }
 
-// Write writes the log of each node to out(id). out may give one writer for
-// all of them: each write is of whole lines.
+// Write writes the log of each node to out(id). The nodes may share a writer, since every write consists of whole lines.
 func Write(c Config, out func(id int) io.Writer) (Stats, error) {
 	if c.Groups <= 0 {
 		c.Groups = 512
@@ -137,8 +132,7 @@ const (
 	voteResp
 )
 
-// A peer is one node's part of a group: its own log, and what the leader holds
-// of it.
+// A peer is one replica: its own log, and the leader's progress for it.
 type peer struct {
 	last, commit uint64
 	match, next  uint64
@@ -196,11 +190,11 @@ type generator struct {
 }
 
 const (
-	start   = 1760961601e9 // 2025-10-20T12:00:01Z
-	step    = 2e6          // nanoseconds between two phases of a round
-	phases  = 8
-	spacing = 2 * phases // steps from one round of a group to its next, at least
-	patient = 1e9        // nanoseconds that a client waits
+	start         = 1760961601e9 // 2025-10-20T12:00:01Z
+	step          = 2e6          // nanoseconds between two phases of a round
+	phases        = 8
+	spacing       = 2 * phases // steps from one round of a group to its next, at least
+	clientTimeout = 1e9        // nanoseconds that a client waits
 )
 
 var topics = [...]string{"orders", "payments", "__meta", "user-events", "audit", "clicks", "inventory", "mail"}
@@ -277,14 +271,15 @@ func (g *generator) elect(gr *group) {
 	}
 }
 
-// phase plays one part of a group's round: the leader sends, each follower
-// answers, the leader hears the answers, tells the new commit, and again.
+// phase runs one phase of a group's round: the leader sends, each follower responds, and the leader processes the responses
+// and broadcasts the new commit index.
 func (g *generator) phase(gr *group, phase int) {
 	l, f := gr.leader, gr.followers()
 	switch phase {
 	case 0:
 		gr.rounds++
-		if gr.beat = g.rand.IntN(4) == 0 || g.stuck && l == 1 && g.rand.IntN(2) == 0; gr.beat {
+		isStuck := g.stuck && l == 1
+		if gr.beat = g.rand.IntN(4) == 0 || isStuck && g.rand.IntN(2) == 0; gr.beat {
 			g.beat(gr)
 		} else {
 			g.propose(gr)
@@ -299,15 +294,15 @@ func (g *generator) phase(gr *group, phase int) {
 	case 2, 6:
 		g.follow(gr, f[1])
 	case 3:
-		g.hear(gr, f[0])
+		g.stepResponses(gr, f[0])
 	case 4:
-		g.hear(gr, f[1])
+		g.stepResponses(gr, f[1])
 	case 7:
-		g.hear(gr, f[0])
-		g.hear(gr, f[1])
+		g.stepResponses(gr, f[0])
+		g.stepResponses(gr, f[1])
 	}
 	if g.config.Noise > 0 {
-		// A phase writes some four lines.
+		// A phase writes about four lines.
 		if g.rand.Float64() < 4*g.config.Noise {
 			g.stats.Noise++
 			g.voice.noise(g.nodes[1+g.rand.IntN(Nodes)], g.rand)
@@ -315,7 +310,7 @@ func (g *generator) phase(gr *group, phase int) {
 	}
 }
 
-// propose lets the leader take an entry and send it.
+// propose appends an entry on the leader and sends it.
 func (g *generator) propose(gr *group) {
 	l := gr.leader
 	n, own := g.nodes[l], &gr.peers[l]
@@ -359,7 +354,7 @@ func (g *generator) broadcast(gr *group, kind messageKind) {
 	g.send(gr, l, list[:]...)
 }
 
-// follow lets a follower take what has arrived, and answer.
+// follow processes a follower's inbox and responds.
 func (g *generator) follow(gr *group, id int) {
 	n, own := g.nodes[id], &gr.peers[id]
 	inbox := own.inbox
@@ -399,8 +394,8 @@ func b2u(b bool) uint64 {
 	return 0
 }
 
-// hear lets the leader take the answers that have arrived from a follower.
-func (g *generator) hear(gr *group, from int) {
+// stepResponses processes one follower's responses on the leader.
+func (g *generator) stepResponses(gr *group, from int) {
 	l := gr.leader
 	n, own, p := g.nodes[l], &gr.peers[l], &gr.peers[from]
 	inbox := own.inbox
@@ -436,12 +431,12 @@ func (g *generator) hear(gr *group, from int) {
 	}
 }
 
-// giveUp lets a client stop waiting.
+// giveUp times out a waiting client.
 func (g *generator) giveUp(gr *group) {
 	own := &gr.peers[gr.leader]
-	if gr.timedOut = max(gr.timedOut, own.commit); gr.timedOut < own.last && g.now-gr.since > patient {
+	if gr.timedOut = max(gr.timedOut, own.commit); gr.timedOut < own.last && g.now-gr.since > clientTimeout {
 		gr.timedOut++
-		g.voice.timedOut(g.nodes[gr.leader], gr, gr.timedOut, patient)
+		g.voice.timedOut(g.nodes[gr.leader], gr, gr.timedOut, clientTimeout)
 	}
 }
 

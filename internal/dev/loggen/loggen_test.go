@@ -55,9 +55,8 @@ func TestStats(t *testing.T) {
 	}
 }
 
-// Each line of the events form is an event of the node whose log it is in, or
-// none at all; stamps never fall; each receive has its send, in order; what is
-// lost after the answers to node 1 are cut are answers to node 1.
+// Each line is an event of its log's node, or noise. Timestamps never decrease, and each receive has its send, in order.
+// Once the groups are stuck, only responses to node 1 are lost.
 func TestEvents(t *testing.T) {
 	files, stats := logs(t, Config{Size: 8 << 20, Groups: 40, Stuck: 0.3})
 	type channel struct {

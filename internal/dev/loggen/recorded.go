@@ -15,10 +15,10 @@ import (
 	"time"
 )
 
-// A Recording is the lines of some logs, with their newlines, by the names of the files.
+// A Recording maps file names to their lines, including the newlines.
 type Recording map[string][]string
 
-var recordedStamp = regexp.MustCompile(`\d{4}[-/]\d\d[-/]\d\d[T ]\d\d:\d\d:\d\d`)
+var timestampPattern = regexp.MustCompile(`\d{4}[-/]\d\d[-/]\d\d[T ]\d\d:\d\d:\d\d`)
 
 // ReadRecording reads the logs in a folder of fixtures/real.
 func ReadRecording(dir string) (Recording, error) {
@@ -50,9 +50,9 @@ func readPacked(name string) ([]byte, error) {
 	return io.ReadAll(unpacked)
 }
 
-// parseStamp returns the first stamp of a text, to the second, and its layout. Without one the time is zero.
-func parseStamp(text string) (at time.Time, layout string) {
-	stamp := recordedStamp.FindString(text)
+// parseTimestamp returns the first timestamp in text, to the second, and its layout. Without one the time is zero.
+func parseTimestamp(text string) (at time.Time, layout string) {
+	stamp := timestampPattern.FindString(text)
 	if stamp == "" {
 		return at, ""
 	}
@@ -64,20 +64,20 @@ func parseStamp(text string) (at time.Time, layout string) {
 // period is the end of a recording that is repeated.
 const period = 10 * time.Second
 
-// Prolong writes the logs into dir. Their last ten seconds go on, with rising stamps, until
-// the files have about size bytes. It returns the files and their real size.
+// Prolong writes the logs into dir, repeating their last ten seconds with increasing timestamps until they have about size
+// bytes. It returns the files and their actual size.
 func (r Recording) Prolong(dir string, size int64) (files []string, written int64, err error) {
 	var end time.Time
 	for _, lines := range r {
 		for _, line := range lines {
-			if at, _ := parseStamp(line); at.After(end) {
+			if at, _ := parseTimestamp(line); at.After(end) {
 				end = at
 			}
 		}
 	}
 	heads, tails, round := map[string]string{}, map[string]string{}, 0
 	for name, lines := range r {
-		cut := slices.IndexFunc(lines, func(line string) bool { at, _ := parseStamp(line); return end.Sub(at) < period })
+		cut := slices.IndexFunc(lines, func(line string) bool { at, _ := parseTimestamp(line); return end.Sub(at) < period })
 		if cut < 0 {
 			cut = len(lines)
 		}
@@ -109,7 +109,7 @@ func writeRounds(file, head, tail string, rounds int) error {
 		return err
 	}
 	places := map[string][]int{}
-	for _, span := range recordedStamp.FindAllStringIndex(tail, -1) {
+	for _, span := range timestampPattern.FindAllStringIndex(tail, -1) {
 		places[tail[span[0]:span[1]]] = append(places[tail[span[0]:span[1]]], span[0])
 	}
 	type stamp struct {
@@ -119,7 +119,7 @@ func writeRounds(file, head, tail string, rounds int) error {
 	}
 	var stamps []stamp
 	for text, list := range places {
-		at, layout := parseStamp(text)
+		at, layout := parseTimestamp(text)
 		stamps = append(stamps, stamp{at, layout, list})
 	}
 	w, text := bufio.NewWriterSize(f, 1<<16), []byte(tail)
@@ -140,16 +140,16 @@ func writeRounds(file, head, tail string, rounds int) error {
 func (r Recording) InJournal() Recording {
 	journals := Recording{}
 	for name, lines := range r {
-		dice := rand.New(rand.NewPCG(1, uint64(len(lines))))
+		random := rand.New(rand.NewPCG(1, uint64(len(lines))))
 		for _, line := range lines {
-			at, layout := parseStamp(line)
+			at, layout := parseTimestamp(line)
 			if layout == "" {
 				continue
 			}
 			prefix := at.Format("2006-01-02T15:04:05-07:00 ") + strings.TrimSuffix(name, ".log") + " "
 			journals[name] = append(journals[name], prefix+"k3s[812]: "+line)
 			for range 49 {
-				journals[name] = append(journals[name], prefix+drawBystander(dice, at)+"\n")
+				journals[name] = append(journals[name], prefix+drawBystander(random, at)+"\n")
 			}
 		}
 	}
@@ -157,10 +157,10 @@ func (r Recording) InJournal() Recording {
 }
 
 // drawBystander returns a line of another program on a node of Kubernetes.
-func drawBystander(dice *rand.Rand, at time.Time) string {
+func drawBystander(random *rand.Rand, at time.Time) string {
 	klog, iso := at.Format("0102 15:04:05.000000")+"     812", at.Format(time.RFC3339)
-	id, n := fmt.Sprintf("%012x", dice.Uint64()>>16), dice.IntN(99999)
-	switch dice.IntN(6) {
+	id, n := fmt.Sprintf("%012x", random.Uint64()>>16), random.IntN(99999)
+	switch random.IntN(6) {
 	case 0:
 		return fmt.Sprintf(`k3s[812]: I%s reconciler_common.go:247] "operationExecutor.VerifyControllerAttachedVolume started for volume \"kube-api-access-%s\"" pod="default/web-%d"`, klog, id[:5], n)
 	case 1:
@@ -178,13 +178,13 @@ func drawBystander(dice *rand.Rand, at time.Time) string {
 // KafkaServers returns the logs of two KRaft servers whose third is down. One line in five is about
 // Raft, and the others are the broker's.
 func KafkaServers() Recording {
-	r, dice := Recording{}, rand.New(rand.NewPCG(1, 1))
+	r, random := Recording{}, rand.New(rand.NewPCG(1, 1))
 	for i, role := range []string{"Leader(localId=1, epoch=5, epochStartOffset=90)", "FollowerState(fetchTimeoutMs=2000, epoch=5, leaderId=1, voters=[1, 2, 3])"} {
 		node := i + 1
 		lines := []string{fmt.Sprintf("[2026-01-01 00:00:00,000] INFO [RaftManager id=%d] Completed transition to %s from Unattached(epoch=5, voters=[1, 2, 3], electionTimeoutMs=1500) (org.apache.kafka.raft.QuorumState)\n", node, role)}
 		for tick := 100; tick < 3000; tick++ {
 			var text string
-			switch partition, n, sort := dice.IntN(50), dice.IntN(1e7), dice.IntN(3); {
+			switch partition, n, sort := random.IntN(50), random.IntN(1e7), random.IntN(3); {
 			case tick%5 == 0:
 				text = fmt.Sprintf("WARN [RaftManager id=%d] Connection to node 3 (kafka-3/192.0.2.3:9093) could not be established. Node may not be available. (org.apache.kafka.clients.NetworkClient)", node)
 			case sort == 0:

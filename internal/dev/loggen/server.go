@@ -5,10 +5,10 @@ import (
 	"time"
 )
 
-// A server is a program with Raft inside, by the lines that it prints in hours of work.
-// In a line, %n is a number, %i an index that rises, %p a port, %m the node and %t the stamp.
+// A server holds the line templates of a program that embeds Raft. In a line, %n is a number, %i an increasing index, %p a
+// port, %m the node and %t the timestamp.
 type server struct {
-	layout string // of the stamp
+	layout string // of the timestamp
 	start  []string
 	lines  []string // each as often as the others
 }
@@ -113,7 +113,7 @@ func (g *generator) serve(s *server) {
 	}
 }
 
-// line fills the holes of a server's line.
+// line expands and writes a line template.
 func (w *writer) line(layout, text string) {
 	at := time.Unix(0, w.tick()).UTC()
 	for {

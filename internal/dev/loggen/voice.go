@@ -17,7 +17,7 @@ type writer struct {
 	lines  int64
 	err    error
 	clock  int64 // of the last line
-	second int64 // of which head is the text
+	second int64 // the second that head caches
 	head   []byte
 	prefix string
 }
@@ -30,14 +30,13 @@ func newWriter(g *generator, id int, out io.Writer) *writer {
 	return w
 }
 
-// skews are how far each node's clock is from the true time, in nanoseconds,
-// and drifts how much it gains, in parts of a million.
+// skews are the nodes' clock offsets in nanoseconds, and drifts their clock drifts in ppm.
 var (
 	skews  = [Nodes + 1]int64{0, 0, 800e3, -1300e3}
 	drifts = [Nodes + 1]int64{0, 0, 12, -7}
 )
 
-// tick is the node's time for its next line. It never stands still.
+// tick returns the time of the node's next line, which strictly increases.
 func (w *writer) tick() int64 {
 	now := w.gen.now
 	now += skews[w.id] + (now-start)/1e6*drifts[w.id]
@@ -45,9 +44,8 @@ func (w *writer) tick() int64 {
 	return w.clock
 }
 
-// stamp appends the time, up to its second from the cached head, then the
-// fraction in so many digits.
-func (w *writer) stamp(opening string, digits int) {
+// timestamp appends the time: the cached head up to the second, then digits fractional digits.
+func (w *writer) timestamp(opening string, digits int) {
 	at := w.tick()
 	if second := at / 1e9; second != w.second {
 		w.second = second
@@ -97,7 +95,7 @@ func (w *writer) flag(key string, on bool) *writer {
 	return w
 }
 
-// A voice is a way to say what a node does.
+// A voice formats a node's activity as log lines.
 type voice interface {
 	boot(w *writer, g *group)
 	role(w *writer, g *group, before, after string, term uint64, lead int)
@@ -129,7 +127,7 @@ func (eventVoice) open(w *writer, g *group, kind string) *writer {
 	if kind == "proposal_timeout" {
 		level = "WARN"
 	}
-	w.stamp(`{"time":"`, 9)
+	w.timestamp(`{"time":"`, 9)
 	return w.str(`Z","level":"`).str(level).str(`","msg":"`).str(kind).num(`","node":"`, uint64(w.id)).str(`","group":"`).str(g.name).str(`","kind":"`).str(kind).str(`"`)
 }
 
@@ -228,7 +226,7 @@ func (v eventVoice) timedOut(w *writer, g *group, index uint64, waited int64) {
 }
 
 func (eventVoice) noise(w *writer, r *rand.Rand) {
-	w.stamp(`{"time":"`, 9)
+	w.timestamp(`{"time":"`, 9)
 	if n := r.Uint64N(500); r.IntN(3) > 0 {
 		w.num(`Z","level":"INFO","msg":"http request","node":"`, uint64(w.id)).num(`","method":"GET","path":"/metrics","status":200,"took":"`, n).end(`.41ms"}`)
 	} else {
@@ -236,11 +234,11 @@ func (eventVoice) noise(w *writer, r *rand.Rand) {
 	}
 }
 
-// A textVoice writes Ready-loop text behind a prefix: opening, stamp, closing.
+// A textVoice writes Ready-loop text after a prefix: opening, timestamp, closing.
 type textVoice struct{ opening, closing string }
 
 func (v textVoice) open(w *writer, text string) *writer {
-	w.stamp(v.opening, 6)
+	w.timestamp(v.opening, 6)
 	return w.str(v.closing).str(text)
 }
 
@@ -248,7 +246,7 @@ func (w *writer) inGroup(g *group) *writer {
 	return w.str(g.topic).num("-", uint64(g.partition))
 }
 
-// Ready-loop text says nothing when a replica starts.
+// Ready-loop text has no boot state.
 func (v textVoice) boot(w *writer, g *group) {
 	v.open(w, "Starting replica ").inGroup(g).end("")
 }
@@ -331,14 +329,14 @@ func (v textVoice) replied(w *writer, g *group, index uint64, _ int64) {
 	v.open(w, "Entry ").num("", index).str(" committed on ").inGroup(g).end("")
 }
 
-// What a client says that gives up is no line of the Ready loop.
+// Ready-loop text has no line for a client's timeout.
 func (textVoice) timedOut(*writer, *group, uint64, int64) {}
 
 func (v textVoice) noise(w *writer, r *rand.Rand) {
 	if v.opening != "" {
 		v.open(w, "")
 	} else {
-		w.stamp("", 6)
+		w.timestamp("", 6)
 		w.str("Z DEBUG app::http: ")
 	}
 	w.num("GET /metrics status=200 took=", r.Uint64N(500)).end(".41ms")

@@ -54,13 +54,13 @@ func newZap(w io.Writer, people bool) *zap.Logger {
 
 func newZerolog(w io.Writer) zerolog.Logger { return zerolog.New(w).With().Timestamp().Logger() }
 
-// A keeper keeps what a Log said.
+// A keeper is a Sink that keeps copies of events.
 type keeper struct{ events []raftdiag.Event }
 
 func (k *keeper) Enabled() bool          { return true }
 func (k *keeper) Emit(e *raftdiag.Event) { k.events = append(k.events, *e) }
 
-// raftdiag reads from each logger's output the events that the program stated.
+// Events round-trip through each logger's output.
 func TestReadBack(t *testing.T) {
 	for name, hook := range hooks {
 		t.Run(name, func(t *testing.T) {
@@ -93,7 +93,7 @@ func TestReadBack(t *testing.T) {
 	}
 }
 
-// say states events with every type of value.
+// say logs events with every type of value.
 func say(l *raftlog.Log) {
 	members := raftpb.ConfState{Voters: []uint64{1, 2, 3}, Learners: []uint64{1 << 62}}
 	l.Boot(raftpb.HardState{Term: 4, Vote: 1, Commit: 3}, members, 2, 9, 3)

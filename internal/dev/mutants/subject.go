@@ -93,7 +93,7 @@ const (
 	failed
 )
 
-// A deviation is what is graded of answer.deviations in a report.
+// A deviation holds the graded fields of an item of answer.deviations.
 type deviation struct {
 	Rule     string
 	Parts    []string

@@ -135,7 +135,7 @@ func hasOwnLine(t reflect.Type) bool {
 	return slices.Contains([]string{"Entry", "Dialect", "Rule", "Sample", "HarmlessLine", "Row", "Class"}, t.Name())
 }
 
-// typeBefore is what stands before the literal of a field.
+// typeBefore returns the type expression that precedes a field's literal.
 func typeBefore(t reflect.Type) string {
 	switch t.Kind() {
 	case reflect.Pointer:

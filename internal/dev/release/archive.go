@@ -50,7 +50,7 @@ func (r *release) archive(p platform, program string, documents []entry) (string
 	return name, f.Close()
 }
 
-// writeTar writes the entries in their order, owned by root and changed at the time.
+// writeTar writes the entries in order, owned by root and with the modification time at.
 func writeTar(w io.Writer, entries []entry, at time.Time) error {
 	z, err := gzip.NewWriterLevel(w, gzip.BestCompression)
 	if err != nil {

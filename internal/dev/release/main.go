@@ -26,16 +26,16 @@ var platforms = []platform{
 	{"linux", "amd64"}, {"linux", "arm64"}, {"darwin", "amd64"}, {"darwin", "arm64"}, {"windows", "amd64"}, {"windows", "arm64"},
 }
 
-// A release is what all its files have in common.
+// A release holds the state shared by all artifacts.
 type release struct {
 	root, out string
 	version   string    // v1.2.3
-	time      time.Time // of the commit: every file in an archive has it
+	time      time.Time // the commit time, used for every file in an archive
 	shared    []entry   // what each archive holds besides the program
 	made      []string  // names of the published files, in out
 }
 
-// Number is the version as packages state it.
+// Number returns the version without its "v", as packages need it.
 func (r *release) Number() string { return strings.TrimPrefix(r.version, "v") }
 
 // publish returns the path for a published file and notes its name.

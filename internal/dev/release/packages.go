@@ -13,7 +13,7 @@ import (
 	"github.com/goreleaser/nfpm/v2/rpm"
 )
 
-// installed says where packages put a document.
+// installed maps each document to its path in a package.
 var installed = map[string]string{
 	"LICENSE":                   "/usr/share/doc/raftdiag/copyright",
 	"completions/raftdiag.bash": "/usr/share/bash-completion/completions/raftdiag",
@@ -89,7 +89,7 @@ func (r *release) info(p platform, program, dir, kind string) (*nfpm.Info, error
 func compressed(data []byte) []byte {
 	var b bytes.Buffer
 	z, _ := gzip.NewWriterLevel(&b, gzip.BestCompression) // fails on a wrong level only
-	_, _ = z.Write(data)                                  // a Buffer takes all
+	_, _ = z.Write(data)                                  // a Buffer never fails
 	_ = z.Close()
 	return b.Bytes()
 }

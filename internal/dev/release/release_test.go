@@ -152,7 +152,7 @@ func TestDeb(t *testing.T) {
 	}
 }
 
-// Each address in a manifest is of a file of the release, with its checksum.
+// Each URL in a manifest refers to a file of the release, with the right checksum.
 func TestManifests(t *testing.T) {
 	r := makeRelease(t)
 	sums := string(read(t, r, "SHA256SUMS"))

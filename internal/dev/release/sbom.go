@@ -10,7 +10,7 @@ import (
 	"strings"
 )
 
-// A component is a piece of software in CycloneDX's words.
+// A component is a CycloneDX component.
 type component struct {
 	Type    string `json:"type"`
 	Ref     string `json:"bom-ref"`
@@ -24,8 +24,7 @@ func goComponent(kind, path, version string) component {
 	return component{Type: kind, Ref: purl, Name: path, Version: version, PURL: purl}
 }
 
-// sbom writes the modules that are linked into the programs, as the programs state
-// them, in CycloneDX. A scanner finds known flaws with it.
+// sbom writes a CycloneDX list of the modules in the programs' build info, for vulnerability scanners.
 func (r *release) sbom(command, ofModule string, chosen []platform, programs map[platform]string) error {
 	linked := map[string]component{}
 	for _, p := range chosen {

@@ -21,7 +21,7 @@ func readSource(t *testing.T, name string) string {
 	return string(read(t, &release{out: "../../.."}, name))
 }
 
-// A step is one of the workflow that publishes a release.
+// A step is a step of the release workflow.
 type step struct {
 	Name, Uses, Run string
 	With            map[string]string
@@ -80,7 +80,7 @@ func TestImageTakesItsArchitecture(t *testing.T) {
 	}
 }
 
-// raftdiag-fetch is built from its module, of which a small one takes the place.
+// raftdiag-fetch is built from its own module, for which the test substitutes a small one.
 func TestFetchHasArchives(t *testing.T) {
 	r := &release{root: t.TempDir(), out: t.TempDir(), version: "v1.2.3", shared: []entry{{name: "LICENSE"}, {name: "man/raftdiag.1"}}}
 	err := os.CopyFS(filepath.Join(r.root, "fetch"), fstest.MapFS{

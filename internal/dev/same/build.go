@@ -101,7 +101,7 @@ func compileCommit(cache, work, revision string) (string, error) {
 	return path, os.Rename(unfinished, path)
 }
 
-// compile gives the same bytes for the same source, in any folder and at any commit.
+// compile builds reproducibly: the binary depends on neither the folder nor the commit.
 func compile(source, binary string) error {
 	_, err := runTool(source, "go", "build", "-trimpath", "-buildvcs=false", "-pgo=off", "-ldflags=-s -w -buildid=", "-o", binary, "./cmd/raftdiag")
 	return err
@@ -128,13 +128,13 @@ func openBuild(cache, work, path string) (*build, error) {
 		return nil, err
 	}
 	b := &build{hash: hashBytes(binary), work: work, known: map[string]map[string]string{}}
-	// A copy is run, so that results keep to their hash if the binary is built anew meanwhile.
+	// A copy is run, so that the results match the hash even if the binary is rebuilt meanwhile.
 	b.path = filepath.Join(work, b.hash+".exe")
 	if err := os.WriteFile(b.path, binary, 0o755); err != nil {
 		return nil, err
 	}
 	b.results, b.pages = filepath.Join(cache, b.hash+".jsonl"), filepath.Join(cache, b.hash+".pages.json")
-	lines, _ := os.ReadFile(b.results) // a missing or damaged result is made again
+	lines, _ := os.ReadFile(b.results) // a missing or damaged result is recomputed
 	for line := range bytes.Lines(lines) {
 		var r result
 		if json.Unmarshal(line, &r) == nil {
@@ -166,7 +166,7 @@ func (b *build) hashOutputs(in input) (map[string]string, error) {
 	return r.Outputs, errors.Join(json.NewEncoder(f).Encode(r), f.Close())
 }
 
-// environment is all that a run knows of its surroundings.
+// environment returns the complete environment of a run.
 func environment() []string { return []string{"TZ=UTC", "GOMAXPROCS=1"} }
 
 // run returns the outputs of the build on in, by name. The exit code and stderr
@@ -176,7 +176,7 @@ func (b *build) run(in input) (map[string][]byte, error) {
 	if err := errors.Join(os.RemoveAll(logs), os.RemoveAll(out), os.Mkdir(logs, 0o755), os.Mkdir(out, 0o755)); err != nil {
 		return nil, err
 	}
-	// Stamps without a year take it from the time of their file.
+	// Timestamps without a year take it from the file's modification time.
 	written := time.Date(2026, 12, 31, 0, 0, 0, 0, time.UTC)
 	for _, f := range in.files {
 		path := filepath.Join(logs, f.Name)

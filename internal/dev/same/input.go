@@ -178,10 +178,10 @@ func (in input) withVariants() []input {
 }
 
 // cutInHalf returns the first half of the lines of a log, unpacked if it was gzip.
-// raftdiag tells compression by content, so the file can keep its name.
+// raftdiag detects compression by content, so the file can keep its name.
 func cutInHalf(log []byte) []byte {
 	if z, err := gzip.NewReader(bytes.NewReader(log)); err == nil {
-		log, _ = io.ReadAll(z) // what a damaged file yields is an input too
+		log, _ = io.ReadAll(z) // the readable part of a damaged file is a valid input
 	}
 	lines := bytes.SplitAfter(log, []byte("\n"))
 	return bytes.Join(lines[:len(lines)/2], nil)

@@ -23,7 +23,7 @@ import (
 	"github.com/rogpeppe/go-internal/diff"
 )
 
-// sampleStep is the share of the inputs that -sample runs: one in so many.
+// sampleStep makes -sample run one input in this many.
 const sampleStep = 25
 
 func main() {

@@ -31,7 +31,7 @@ func TestCompare(t *testing.T) {
 		t.Fatal(err)
 	}
 	cache := t.TempDir()
-	compareAnew := func(showDiff bool) string {
+	runCompare := func(showDiff bool) string {
 		work := t.TempDir()
 		before, err := openBuild(cache, work, oldPath)
 		if err != nil {
@@ -49,14 +49,14 @@ func TestCompare(t *testing.T) {
 	}
 	want := text + ": json\nsame: 1 of 3 inputs differ\n"
 	for range 2 {
-		if got := compareAnew(false); got != want {
+		if got := runCompare(false); got != want {
 			t.Errorf("got\n%swant\n%s", got, want)
 		}
 		if lines, _ := os.ReadFile(runs); len(lines) != 12 {
 			t.Errorf("%d runs; want 12: two builds, three inputs, two commands, once", len(lines))
 		}
 	}
-	if got := compareAnew(true); !strings.Contains(got, "\n-last\n+changed\n") {
+	if got := runCompare(true); !strings.Contains(got, "\n-last\n+changed\n") {
 		t.Errorf("no diff in\n%s", got)
 	}
 }

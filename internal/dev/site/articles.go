@@ -101,14 +101,16 @@ func makeKey(e lookup.Entry) groupKey {
 // deservesPage reports whether a line is a warning or an error about which there is something
 // specific to say: a known bug, why it is harmless, or its system's own diagnosis or procedure.
 func deservesPage(e lookup.Entry) bool {
+	isBelowWarning := e.Level != raftdiag.UnknownLevel && e.Level < raftdiag.Warn
 	switch {
 	case len(e.Bugs) > 0 || e.Excuse != "":
 		return true
-	case e.Level != raftdiag.UnknownLevel && e.Level < raftdiag.Warn || e.Condition == "" || e.Step == "":
+	case isBelowWarning || e.Condition == "" || e.Step == "":
 		return false
 	}
 	hasProcedure := slices.Contains(remedies.Systems(e.Cause), e.Pack)
-	return strings.Contains(e.Condition, "/") || hasProcedure || e.Cause != "" && e.Pack.IsLibrary()
+	isLibraryCause := e.Cause != "" && e.Pack.IsLibrary()
+	return strings.Contains(e.Condition, "/") || hasProcedure || isLibraryCause
 }
 
 var separators = regexp.MustCompile(`[^a-z0-9]+`)

@@ -12,7 +12,7 @@ import (
 	"github.com/raftdiag/raftdiag/systems"
 )
 
-// packs are the packs as they stand in the working tree, so that a new rule needs no build.
+// packs are read from the working tree, so that a new rule needs no rebuild.
 type packs struct {
 	described *parser.Described
 	byName    map[raftdiag.System]packRules
@@ -70,18 +70,18 @@ func (p *packs) measure(from *source, checkout string) ([]statement, error) {
 	return list, err
 }
 
-// leastShared is how many characters in a row a rule must share with a statement. A rule
-// for all that begins with "failed to " is no rule for any one of them.
-const leastShared = 14
+// minShared is the number of consecutive characters that a rule must share with a statement, so that a catch-all such as
+// "failed to " does not count as coverage.
+const minShared = 14
 
-// isReadAs reports whether a line is read by code, or by a rule that has the statement's words.
+// isReadAs reports whether line is parsed by code, or by a rule that shares the statement's text.
 func (p *packs) isReadAs(s *statement, line string) bool {
 	reading, ok := p.described.ReadLine(line)
 	if !ok || reading.Rule == nil {
 		return ok
 	}
 	longest := slices.MaxFunc(s.parts, func(a, b string) int { return len(a) - len(b) })
-	n := min(leastShared, len(strings.Trim(longest, punctuation)))
+	n := min(minShared, len(strings.Trim(longest, punctuation)))
 	return slices.ContainsFunc(s.parts, func(part string) bool {
 		for i := n; i <= len(part); i++ {
 			if strings.Contains(strings.ReplaceAll(reading.Rule.Text, "{{", "{"), part[i-n:i]) {
@@ -105,7 +105,7 @@ func (s *statement) hasInstance(line string) bool {
 	return found
 }
 
-// A sample is what a call's template can print.
+// A sample is the data for a call's template.
 type sample struct {
 	*statement
 	Message string
@@ -132,7 +132,7 @@ func (s *statement) render(valueOf func(expression string) string) (string, erro
 	return b.String(), err
 }
 
-// madeUpValues are values by the words of an expression or of a key; the first that fits is taken.
+// madeUpValues maps patterns for an expression or a key to sample values. The first match wins.
 var madeUpValues = []struct {
 	words *regexp.Regexp
 	value string

@@ -21,13 +21,13 @@ type statement struct {
 	parts []string // the texts around the values
 }
 
-// leastLetters is how many letters a message needs to be told from others. "%s: %v" has none.
-const leastLetters = 8
+// minLetters is the number of letters that make a message distinctive. "%s: %v" has none.
+const minLetters = 8
 
 var letter = regexp.MustCompile(`[A-Za-z]`)
 
 func (s *statement) hasText() bool {
-	return len(letter.FindAllString(strings.Join(s.parts, ""), leastLetters)) == leastLetters
+	return len(letter.FindAllString(strings.Join(s.parts, ""), minLetters)) == minLetters
 }
 
 // holeForms are the placeholders in a format string, by the name in a call's Holes.
@@ -61,7 +61,7 @@ func (c *call) findStatements(path, code string) (list []statement) {
 		level := strings.ToLower(string(c.begins.ExpandString(nil, "$level", code, at)))
 		s := statement{Path: path, Line: 1 + strings.Count(code[:at[0]], "\n"), Level: nameLevel(level), call: c}
 		arguments := code[at[1]:]
-		if strings.Count(code[at[0]:at[1]], `"`)%2 == 1 { // the level stands in the message: Printf("[WARN] text")
+		if strings.Count(code[at[0]:at[1]], `"`)%2 == 1 { // the level is inside the message: Printf("[WARN] text")
 			arguments = `"` + arguments
 		}
 		s.readArguments(arguments)
@@ -70,7 +70,7 @@ func (c *call) findStatements(path, code string) (list []statement) {
 	return list
 }
 
-// nameLevel gives the name of a logging function, such as Warningf, as warn, error, fatal or panic.
+// nameLevel maps the name of a logging function, such as Warningf, to warn, error, fatal or panic.
 func nameLevel(name string) string {
 	for _, pair := range [][2]string{{"warn", "warn"}, {"wn", "warn"}, {"panic", "panic"}, {"f", "fatal"}, {"crit", "fatal"}} {
 		if strings.HasPrefix(name, pair[0]) {
@@ -80,7 +80,7 @@ func nameLevel(name string) string {
 	return "error"
 }
 
-// readArguments takes the first argument with a string for the message.
+// readArguments treats the first argument that contains a string as the message.
 func (s *statement) readArguments(code string) {
 	s.parts = []string{""}
 	form := holeForms[s.call.Holes]
@@ -165,7 +165,7 @@ func (s *statement) readMessage(message string, form *regexp.Regexp, values []st
 	s.Text = strings.Join(escaped, "{}")
 }
 
-// splitOutside cuts code at the separators that stand outside of strings and brackets, up to the first such end.
+// splitOutside splits code at separators outside strings and brackets. It stops at the first such byte that is in ends.
 func splitOutside(code, separators, ends string) (pieces []string) {
 	depth, from, i := 0, 0, 0
 	for ; i < len(code) && (depth > 0 || strings.IndexByte(ends, code[i]) < 0); i++ {

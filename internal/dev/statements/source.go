@@ -73,7 +73,7 @@ func (c *call) Validate() (err error) {
 // testPaths are the paths of tests, in any language.
 const testPaths = `_tests?\.|(^|/)tests?[/._]|/testutils?/`
 
-// rustTests begins the module of tests with which a file of Rust ends.
+// rustTests matches the start of the test module at the end of a Rust file.
 var rustTests = regexp.MustCompile(`(?m)^#\[cfg\(test\)\]\n(pub(\(crate\))? )?mod \w+ \{`)
 
 func (s *source) Validate() (err error) {
@@ -103,10 +103,11 @@ func readSources(dir string) (all []*source, err error) {
 	return all, nil
 }
 
-// listStatements searches a checkout. Statements that say the same count once.
+// listStatements searches a checkout. Duplicate statements count once.
 func (s *source) listStatements(checkout fs.FS) (list []statement, err error) {
 	err = fs.WalkDir(checkout, ".", func(name string, d fs.DirEntry, err error) error {
-		if err != nil || !d.Type().IsRegular() || !s.files.MatchString(name) || s.except.MatchString(name) {
+		isSelected := s.files.MatchString(name) && !s.except.MatchString(name)
+		if err != nil || !d.Type().IsRegular() || !isSelected {
 			return err
 		}
 		content, err := fs.ReadFile(checkout, name)

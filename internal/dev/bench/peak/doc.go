@@ -1,2 +1,2 @@
-// Package peak tells the most memory that an ended process had.
+// Package peak reports the peak memory use of a process that has exited.
 package peak

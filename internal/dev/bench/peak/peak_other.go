@@ -4,5 +4,5 @@ package peak
 
 import "os"
 
-// Of is 0: the system does not tell the peak of an ended process.
+// Of returns 0: this OS does not report the peak.
 func Of(*os.ProcessState) int64 { return 0 }

@@ -8,8 +8,8 @@ import (
 	"syscall"
 )
 
-// Of is the largest resident size that an ended process had. A child
-// inherits its parent's on Linux, so this program itself must stay small.
+// Of returns the peak resident size of an exited process. On Linux a child inherits its parent's, so the caller must stay
+// small.
 func Of(p *os.ProcessState) int64 {
 	usage, ok := p.SysUsage().(*syscall.Rusage)
 	if !ok {

@@ -90,7 +90,7 @@ func measure() (err error) {
 	return nil
 }
 
-// generate writes the logs, unless they are there.
+// generate writes the logs unless they already exist.
 func generate(dir string, c loggen.Config, cells int) (names []string, stats loggen.Stats, err error) {
 	if err := os.MkdirAll(dir, 0o777); err != nil {
 		return nil, stats, err
@@ -158,7 +158,7 @@ func (m *meter) speed(cpu time.Duration, runs int) float64 {
 	return m.bytes * float64(runs) / 1e6 / cpu.Seconds()
 }
 
-// compare reports whether two reports are equal, and what they say.
+// compare checks that two reports are equal, and summarises them.
 func compare(whole, merged string) error {
 	a, err := os.ReadFile(whole)
 	if err != nil {

@@ -18,7 +18,8 @@ var loadIndex = sync.OnceValues(func() (*lookup.Index, error) { return lookup.Ne
 // explainSingleLine returns what raftdiag explain prints if the input is one known line, and nil otherwise.
 func explainSingleLine(files []File) (*lookup.Result, error) {
 	line := bytes.TrimSpace(files[0].Data)
-	if len(files) > 1 || len(line) > longestLine || bytes.ContainsAny(line, "\r\n") || !utf8.Valid(line) || status.Opens(line) {
+	isSingleLine := len(files) == 1 && len(line) <= longestLine && !bytes.ContainsAny(line, "\r\n")
+	if !isSingleLine || !utf8.Valid(line) || status.Opens(line) {
 		return nil, nil
 	}
 	index, err := loadIndex()

@@ -31,7 +31,7 @@ const MaxMegabytes = 100
 // ErrTooLarge is returned for files beyond MaxMegabytes.
 var ErrTooLarge = fmt.Errorf("the logs unpack to more than %d MB", MaxMegabytes)
 
-// A File is a log, an archive or pasted text. A name with a slash is of a file in a dropped folder.
+// A File is a log, an archive or pasted text. Files from a dropped folder have a slash in their name.
 type File struct {
 	Name    string
 	Written time.Time
@@ -47,11 +47,11 @@ type Result struct {
 	// Explanation is the output of raftdiag explain for a single known line. If it is set, nothing else is.
 	Explanation *lookup.Result
 
-	// Unread says why no line about Raft was found. If it is not empty, the outputs are.
+	// Unread explains why no Raft line was found. If it is set, the outputs are empty.
 	Unread []string
 }
 
-// Analyze diagnoses files. progress is told the bytes read and their total.
+// Analyze diagnoses files. It calls progress with the bytes read and the total.
 func Analyze(ctx context.Context, files []File, progress func(done, total int64)) (*Result, error) {
 	files = slices.DeleteFunc(slices.Clone(files), isLeftOutOfFolder)
 	if len(files) == 0 {
