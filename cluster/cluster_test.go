@@ -690,7 +690,8 @@ var stageList = []stage{
 		until: func(w *observer) bool {
 			f := w.followers()[0]
 			l := w.c.leader(w.group)
-			return !w.injected.Until.IsZero() && l != 0 && len(w.now(l).Voters) == 3 && w.c.host(f).running() != nil && w.now(f).Applied > w.then(f).Applied+5
+			return !w.injected.Until.IsZero() && l != 0 && len(w.now(l).Voters) == 3 && w.c.host(f).running() != nil &&
+				w.now(f).Applied > w.then(f).Applied+5
 		},
 		logs: hasLine(`"config"`, `"voters":["`),
 	},

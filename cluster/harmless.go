@@ -58,16 +58,16 @@ func harmless() []FaultInfo {
 					})
 				}
 			}),
-		benign("slow-follower", "messages to and from one follower are slow; the quorum does not need it", []Param{on("other", "the slow follower"),
-			{"delay", "150ms", "latency of each message", duration}}, func(s *injection) {
-			d := s.f.duration("delay")
-			s.rule(func(from, to uint64, _ raftpb.Message) passage {
-				if s.in("on", from) || s.in("on", to) {
-					return passage{delay: d}
-				}
-				return passage{}
-			})
-		}),
+		benign("slow-follower", "messages to and from one follower are slow; the quorum does not need it",
+			[]Param{on("other", "the slow follower"), {"delay", "150ms", "latency of each message", duration}}, func(s *injection) {
+				d := s.f.duration("delay")
+				s.rule(func(from, to uint64, _ raftpb.Message) passage {
+					if s.in("on", from) || s.in("on", to) {
+						return passage{delay: d}
+					}
+					return passage{}
+				})
+			}),
 		benign("follower-cut-off", "no append reaches one follower; the quorum does not need it",
 			[]Param{on("other", "the follower")}, func(s *injection) {
 				s.rule(func(_, to uint64, m raftpb.Message) passage {

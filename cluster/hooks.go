@@ -41,7 +41,7 @@ type hooks struct {
 	taken    chain[func(group string, rd *raft.Ready)]                 // modifies a Ready before it is logged
 	leaves   chain[func(group string, m raftpb.Message) bool]          // false: the message gets lost before the transport
 	refuses  chain[func(group string, m raftpb.Message) error]         // the transport rejects the message
-	steps    chain[func(group string, m raftpb.Message) (bool, error)] // false: the message is not stepped; an error is logged
+	steps    chain[func(group string, m raftpb.Message) (bool, error)] // false: the message is not stepped; any error is logged
 	stores   chain[func(group string) bool]                            // false: entries are not appended
 	hards    chain[func(group string) bool]                            // false: the HardState is not written
 	stored   chain[func(group string, s *store, commit uint64)]        // after storage took a Ready

@@ -53,7 +53,8 @@ func (o libraryLogger) say(level slog.Level, text string) {
 	n := o.node
 	line := n.report(n.c.o.Library, o.group, level, text)
 	if n.writes(Mixed) && level > slog.LevelDebug {
-		fmt.Fprintf(n.processLog, "%s %5s raft: %s%s\n", line.Time.Time().UTC().Format("2006-01-02T15:04:05.000000Z"), level, n.groupField(o.group), text)
+		fmt.Fprintf(n.processLog, "%s %5s raft: %s%s\n", line.Time.Time().UTC().Format("2006-01-02T15:04:05.000000Z"), level,
+			n.groupField(o.group), text)
 	}
 }
 

@@ -115,7 +115,8 @@ func (l *loopback) serve(id uint64, take frameHandler) (listener, error) {
 	l.ids[lis.Addr().String()] = id
 	l.mu.Unlock()
 
-	g := &grpcListener{grpc.NewServer(grpc.Creds(l.certificates.server(id)), grpc.ForceServerCodec(raw{}), grpc.WaitForHandlers(true)), make(chan struct{})}
+	g := &grpcListener{grpc.NewServer(grpc.Creds(l.certificates.server(id)), grpc.ForceServerCodec(raw{}), grpc.WaitForHandlers(true)),
+		make(chan struct{})}
 	g.server.RegisterService(serviceDesc(), &taker{take})
 	go func() {
 		defer abort.ExitOnPanic()

@@ -132,7 +132,8 @@ func (s *memGroup) compact(snap raftpb.Snapshot) error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.persisted.snap = snap
-	s.persisted.entries = slices.DeleteFunc(slices.Clone(s.persisted.entries), func(e raftpb.Entry) bool { return e.Index <= snap.Metadata.Index })
+	s.persisted.entries = slices.DeleteFunc(slices.Clone(s.persisted.entries),
+		func(e raftpb.Entry) bool { return e.Index <= snap.Metadata.Index })
 	return nil
 }
 

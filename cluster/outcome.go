@@ -43,7 +43,7 @@ const (
 	TimedOut              // its client gave up
 )
 
-// String is the fate in a word or two.
+// String returns the fate's name.
 func (f Fate) String() string {
 	return [...]string{"waits", "committed", "dropped", "timed out"}[f]
 }

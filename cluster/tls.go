@@ -43,7 +43,8 @@ func newCertificates(ids []uint64) (*certificates, error) {
 	if root, err = x509.ParseCertificate(der); err != nil {
 		return nil, err
 	}
-	p := &certificates{trust: x509.NewCertPool(), valid: map[uint64]*tls.Certificate{}, stale: map[uint64]*tls.Certificate{}, gone: map[uint64]int{}}
+	p := &certificates{trust: x509.NewCertPool(), valid: map[uint64]*tls.Certificate{}, stale: map[uint64]*tls.Certificate{},
+		gone: map[uint64]int{}}
 	p.trust.AddCert(root)
 	for i, id := range ids {
 		leaf := &x509.Certificate{

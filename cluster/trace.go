@@ -18,7 +18,7 @@ const (
 	Arrived
 )
 
-// String is the fate in a word or two.
+// String returns the fate's name.
 func (f MessageFate) String() string {
 	return [...]string{"in flight", "withheld", "refused", "lost", "arrived"}[f]
 }

@@ -133,11 +133,12 @@ func keepsCommitting(w *observer) bool { return w.fates(Committed) > 10 }
 
 // virtualStages are the faults that are too slow to test on the real clock.
 var virtualStages = []stage{
-	{fault: "idle", until: func(w *observer) bool { return w.c.clock.Now().Sub(w.injected.At) > 20*w.c.o.Tick }, check: func(t testing.TB, w *observer, _ *Outcome) {
-		if n := len(w.c.o.truth.proposals) - w.made; n > 1 {
-			t.Errorf("%d proposals are made", n)
-		}
-	}},
+	{fault: "idle", until: func(w *observer) bool { return w.c.clock.Now().Sub(w.injected.At) > 20*w.c.o.Tick },
+		check: func(t testing.TB, w *observer, _ *Outcome) {
+			if n := len(w.c.o.truth.proposals) - w.made; n > 1 {
+				t.Errorf("%d proposals are made", n)
+			}
+		}},
 	{fault: "burst", until: func(w *observer) bool { return w.fates(Committed) > 60 }},
 	{fault: "lost-heartbeat", until: func(w *observer) bool { return keepsCommitting(w) && w.lost(LostOnWay, raftpb.MsgHeartbeat) }},
 	{fault: "lost-append", until: func(w *observer) bool { return keepsCommitting(w) && w.lost(LostOnWay, raftpb.MsgApp) }},
@@ -146,7 +147,8 @@ var virtualStages = []stage{
 		return keepsCommitting(w) && slices.ContainsFunc(w.c.o.truth.messages, func(m Message) bool { return len(m.Arrivals) == 2 })
 	}},
 	{fault: "rejected-once", until: func(w *observer) bool {
-		return keepsCommitting(w) && slices.ContainsFunc(w.c.o.truth.messages, func(m Message) bool { return m.Type == raftpb.MsgAppResp && m.Reject })
+		return keepsCommitting(w) &&
+			slices.ContainsFunc(w.c.o.truth.messages, func(m Message) bool { return m.Type == raftpb.MsgAppResp && m.Reject })
 	}},
 	{fault: "slow-follower", until: keepsCommitting},
 	{fault: "messages-lost:at=3s", until: grew5, check: stuckEmpty},
@@ -159,10 +161,12 @@ var virtualStages = []stage{
 		l := w.c.leader(w.group)
 		return keepsCommitting(w) && l != 0 && l != w.lead() && w.c.host(w.lead()).running() != nil
 	}},
-	{fault: "snapshot-catch-up", conf: func(c *Config) { c.Duration *= 2 }, until: func(w *observer) bool { return keepsCommitting(w) && !w.injected.Until.IsZero() },
-		logs: hasLine("snapshot_installed")},
+	{fault: "snapshot-catch-up", conf: func(c *Config) { c.Duration *= 2 },
+		until: func(w *observer) bool { return keepsCommitting(w) && !w.injected.Until.IsZero() },
+		logs:  hasLine("snapshot_installed")},
 	{fault: "vain-campaign", until: func(w *observer) bool { return keepsCommitting(w) && w.now(w.lead()).Term > w.then(w.lead()).Term }},
-	{fault: "joint-change", until: func(w *observer) bool { return w.fates(Committed) > 40 && len(w.now(w.lead()).Voters) == 3 }, logs: hasLine("voters_outgoing")},
+	{fault: "joint-change", until: func(w *observer) bool { return w.fates(Committed) > 40 && len(w.now(w.lead()).Voters) == 3 },
+		logs: hasLine("voters_outgoing")},
 	{fault: "learner-promoted", conf: func(c *Config) { c.Learners = 1 }, until: func(w *observer) bool {
 		return keepsCommitting(w) && len(w.now(w.lead()).Voters) == 3 && len(w.then(w.lead()).Voters) == 2
 	}},
@@ -171,7 +175,8 @@ var virtualStages = []stage{
 
 	{fault: "not-a-voter", until: func(w *observer) bool {
 		last := w.c.hosts[len(w.c.hosts)-1].id
-		return keepsCommitting(w) && w.fates(Dropped) > 2 && len(w.now(last).Voters) == 3 && w.now(last).Last == 1 && len(w.now(w.c.leader(w.group)).Voters) == 2
+		return keepsCommitting(w) && w.fates(Dropped) > 2 && len(w.now(last).Voters) == 3 && w.now(last).Last == 1 &&
+			len(w.now(w.c.leader(w.group)).Voters) == 2
 	}},
 	{fault: "log-mismatch", until: func(w *observer) bool { return w.grew(6) }, check: stuckEmpty},
 	{fault: "wrong-quorum", until: func(w *observer) bool { return w.grew(5) && len(w.now(w.lead()).Voters) == 6 }, check: stuck},
@@ -185,7 +190,8 @@ var virtualStages = []stage{
 		l := w.c.leader(w.group)
 		return l != 0 && w.now(l).Term > w.then(w.lead()).Term+4
 	}},
-	{fault: "quota-exceeded", until: func(w *observer) bool { return w.fates(Dropped) > 10 }, logs: hasLine("proposal_dropped", "database space exceeded")},
+	{fault: "quota-exceeded", until: func(w *observer) bool { return w.fates(Dropped) > 10 },
+		logs: hasLine("proposal_dropped", "database space exceeded")},
 	{fault: "followers-paused", until: grew5, check: stuckEmpty},
 	{fault: "disk-hangs", until: grew5, check: stuck},
 	{fault: "big-appends-lost", until: grew5, check: stuckEmpty},

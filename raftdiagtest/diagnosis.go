@@ -37,7 +37,7 @@ func (r *Recorder) diagnosis(outcome raftdiag.TestOutcome) (text string, verdict
 	o := r.Options
 	o.Test = raftdiag.TestRun{Outcome: outcome, Name: r.t.Name()}
 	arguments := "--test-outcome " + string(outcome) + " " + shell.Files(dir)
-	if rep, err := diagnose.Read(ctx, []string{dir}, o); err == nil || errors.Is(err, diagnose.ErrNothingRead) { // the report explains that error too
+	if rep, err := diagnose.Read(ctx, []string{dir}, o); err == nil || errors.Is(err, diagnose.ErrNothingRead) { // the report explains it
 		_ = report.Brief(&b, rep, report.Options{Width: width, Arguments: arguments}) // a strings.Builder never fails
 		if rep.Verdict != nil {
 			verdict = *rep.Verdict
@@ -45,7 +45,7 @@ func (r *Recorder) diagnosis(outcome raftdiag.TestOutcome) (text string, verdict
 	} else {
 		fmt.Fprintln(&b, report.Safe(err.Error()))
 	}
-	if command := "raftdiag analyze --full " + arguments; !strings.Contains(b.String(), command) { // raftdiag run locates the logs by this line
+	if command := "raftdiag analyze --full " + arguments; !strings.Contains(b.String(), command) { // raftdiag run needs this line
 		b.WriteString("More: " + command)
 	}
 	return strings.TrimSuffix(b.String(), "\n"), verdict

@@ -28,9 +28,9 @@
 //
 // A failed test keeps its complete logs, one file per node, and prints their location:
 // the test's artifact directory with go test -artifacts, otherwise a directory
-// raftdiag-TESTNAME-* in $RAFTDIAG_ARTIFACTS or in the temporary directory.
-// The logs are written there as the test runs,
-// so they also survive a crash of the test binary. They are removed if the test passes.
+// raftdiag-TESTNAME-* in $RAFTDIAG_ARTIFACTS or in the temporary directory. The logs are
+// written there as the test runs, so they also survive a crash of the test binary.
+// They are removed if the test passes.
 package raftdiagtest
 
 import (

@@ -348,9 +348,11 @@ func print(w io.Writer, results []result, verbose bool) (bad int) {
 		}
 		return fmt.Sprintf("%d of %d (%.0f %%)", n, of, 100*float64(n)/float64(of))
 	}
-	fmt.Fprintf(w, "\nfaults:  right at rank 1 %s, exact name %d; in the top three %s, of these with a faulty node identified %d\n", percent(faults[right], nFaults), exact, percent(faults[right]+faults[within3], nFaults), nodes)
+	fmt.Fprintf(w, "\nfaults:  right at rank 1 %s, exact name %d; in the top three %s, of these with a faulty node identified %d\n",
+		percent(faults[right], nFaults), exact, percent(faults[right]+faults[within3], nFaults), nodes)
 	fmt.Fprintf(w, "         unknown %d, another cause %d, wrong confirmed %d, no report %d\n", faults[silent], faults[other], faults[confirmed], faults[failed])
-	fmt.Fprintf(w, "healthy: no alarm %s, false alarms %d, no report %d\n", percent(healthy[right], nHealthy), healthy[falseAlarm], healthy[failed])
+	fmt.Fprintf(w, "healthy: no alarm %s, false alarms %d, no report %d\n", percent(healthy[right], nHealthy), healthy[falseAlarm],
+		healthy[failed])
 	fmt.Fprintf(w, "answers: right %s, near %d, open %d, false %d\n",
 		percent(answers[answerRight], len(results)), answers[answerNear], answers[answerOpen], answers[answerFalse])
 	for _, r := range results {

@@ -173,7 +173,7 @@ func (s *Site) ask(raftdiag, dir string, outputs map[string]string) (answer, err
 
 // askRaftdiag returns raftdiag's answer to some logs.
 func askRaftdiag(ctx context.Context, raftdiag string, files []string) (answer, error) {
-	out, failed := exec.CommandContext(ctx, raftdiag, append([]string{"analyze", "-o", "json"}, files...)...).Output() // any fault exits non-zero
+	out, failed := exec.CommandContext(ctx, raftdiag, append([]string{"analyze", "-o", "json"}, files...)...).Output() // faults exit non-zero
 	var report struct{ Answer *answer }
 	if err := json.Unmarshal(out, &report); err != nil || report.Answer == nil {
 		return answer{}, fmt.Errorf("run %s: no answer (%v)", raftdiag, failed)

@@ -71,7 +71,8 @@ func runDrills(ctx context.Context, args []string) error {
 		}
 	}
 	if repaired, harmed := countOutcomes(outcomes); harmed > 0 || repaired*100 < *share*len(outcomes) {
-		return fmt.Errorf("%d %% must be repaired with no false answer, and none may lose a write without a warning (hint: read transcript.txt below %s)", *share, *dir)
+		return fmt.Errorf("%d %% must be repaired with no false answer, and none may lose a write without a warning "+
+			"(hint: read transcript.txt below %s)", *share, *dir)
 	}
 	return nil
 }

@@ -146,7 +146,8 @@ func runIndex(args []string) error {
 	}
 	for _, r := range list {
 		t := r.truth
-		fmt.Fprintf(&out, "\n## %s\n\n%s. Faulty nodes %v, leader at the start %s. %s\n", r.name, orDash(t.Cause), t.Nodes, orDash(t.Leader), t.Notes)
+		fmt.Fprintf(&out, "\n## %s\n\n%s. Faulty nodes %v, leader at the start %s. %s\n", r.name, orDash(t.Cause), t.Nodes,
+			orDash(t.Leader), t.Notes)
 		for _, log := range r.logs {
 			data, err := os.ReadFile(log)
 			if err != nil {

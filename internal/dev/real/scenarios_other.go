@@ -111,7 +111,8 @@ func hraftScenarios(version string) (list []*Scenario) {
 			return err
 		}, Notes: "From the start, one of three does not listen on its advertised address."})
 	add(&Scenario{Fault: "log-corrupt", Cause: "log-corrupt", Also: []string{"node-down"}, Hold: 14 * sec,
-		Break: each(follower, damage("raft.db", func(f string) error { return scribble(f, 0, 8192) })), Notes: "The first pages of the log's database are corrupted."})
+		Break: each(follower, damage("raft.db", func(f string) error { return scribble(f, 0, 8192) })),
+		Notes: "The first pages of the log's database are corrupted."})
 	add(&Scenario{Fault: "log-corrupt", Variant: "truncated", Cause: "log-corrupt", Also: []string{"node-down", "log-lost"}, Options: Options{Names: "node-%d"}, Hold: 14 * sec,
 		Break: each(follower2, damage("raft.db", func(f string) error { return os.Truncate(f, 12000) }))})
 	add(&Scenario{Fault: "apply-slow", Cause: "slow-apply", Also: []string{"state-machine-blocked"}, Options: Options{Rate: 6, Args: []string{"-slow-apply", "2s"}}, Hold: 20 * sec, Points: []string{"apply-stalled"},

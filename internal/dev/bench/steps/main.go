@@ -90,7 +90,7 @@ func measure() (err error) {
 	return nil
 }
 
-// generate writes the logs unless they already exist.
+// generate writes one log per node into dir.
 func generate(dir string, c loggen.Config, cells int) (names []string, stats loggen.Stats, err error) {
 	if err := os.MkdirAll(dir, 0o777); err != nil {
 		return nil, stats, err
