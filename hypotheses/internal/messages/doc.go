@@ -5,8 +5,8 @@
 //
 //	stall*.go              find the stuck entry and its gate, or the evidence that is missing
 //	h1_broadcast.go        H1: the leader sends no append
-//	h2_delivery.go         H2: appends or responses do not arrive
-//	h3_response.go         H3: followers receive the append but do not respond
+//	h2_response.go         H2: followers receive the append but do not respond
+//	h3_delivery.go         H3: appends or responses do not arrive
 //	h4_quorum.go           H4: too few voters acknowledge the entry
 //	h5_commit_advance.go   H5: a quorum acknowledges it, but the commit index does not advance
 //

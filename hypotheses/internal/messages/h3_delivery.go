@@ -10,7 +10,7 @@ import (
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
-// deliveryCauses explains H2: the appends to the blocked voters, or their responses, do not arrive.
+// deliveryCauses explains H3: the appends to the blocked voters, or their responses, do not arrive.
 func deliveryCauses(c *stalledEntry, blocked []*timeline.Place) []cause {
 	var out []cause
 	for _, p := range blocked {

@@ -10,7 +10,7 @@ import (
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
-// responseCauses explains H3: the blocked voters receive the append but do not respond.
+// responseCauses explains H2: the blocked voters receive the append but do not respond.
 func responseCauses(c *stalledEntry, blocked []*timeline.Place) []cause {
 	var out []cause
 	for _, p := range blocked {
