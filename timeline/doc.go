@@ -66,9 +66,6 @@
 //     [Timeline.HasLeft], [Lane.HeldBack], and the fates in [Timeline.Transcript] and
 //     [Timeline.Ledgers].
 //
-// [Tenure.RespondsSince] is not released. It is a query over Tenure.Absences that the checks
-// of traces and of messages share.
-//
 // A missing line is evidence only if it would have been logged: the lane logs lines of
 // that kind ([Lane.Coverage]), spans that time, and does not lose too many lines
 // ([Timeline.Chance]). Otherwise the result is unknown.

@@ -89,24 +89,6 @@ func (ten *Tenure) Absences(n raftdiag.NodeID, p Patience) (out []Absence) {
 	return out
 }
 
-// RespondsSince reports whether peer n is responsive at the end of the tenure, and since which position.
-func (ten *Tenure) RespondsSince(n raftdiag.NodeID, p Patience) (int, bool) {
-	first, ok := ten.FirstResponse(n)
-	if list := ten.Absences(n, p); len(list) > 0 {
-		first = list[len(list)-1].Back
-	}
-	l := ten.Lane
-	heard := [][]int32{l.Receives(Channel{n, l.Node, raftdiag.MsgAppResp}), l.Receives(Channel{n, l.Node, raftdiag.MsgHeartbeatResp})}
-	for _, failure := range slices.Backward(l.Failures(n, first.I, ten.End)) {
-		if e := failure.Event(); e.Has(raftdiag.HasType) && e.Type != raftdiag.MsgSnap {
-			_, first.I = neighbours(heard, failure.I, 0, ten.End-1)
-			break
-		}
-	}
-	last, _ := neighbours(heard, ten.End, ten.Begin, 0)
-	return first.I, ok && first.OK() && !l.Passed(p, 2, last, ten.End)
-}
-
 // neighbours returns the nearest positions in the sorted lists at or before i and after i, bounded by lo and hi.
 func neighbours(lists [][]int32, i, lo, hi int) (before, after int) {
 	for _, positions := range lists {

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
 	"github.com/raftdiag/raftdiag/internal/phrase"
 	"github.com/raftdiag/raftdiag/timeline"
 )
@@ -158,7 +159,7 @@ func (x transfer) checkSent() *result {
 		return nil
 	}
 	match, _ := ten.Match(n)
-	since, isResponding := ten.RespondsSince(n, x.pat)
+	since, isResponding := check.RespondsSince(ten, n, x.pat)
 	if !isResponding {
 		return nil
 	}
@@ -193,7 +194,7 @@ func (x transfer) checkTaken(row, progress timeline.Proof) *result {
 		return nil
 	}
 	l, n := row.Lane, x.follower.Node
-	since, _ := x.tenure.RespondsSince(n, x.pat)
+	since, _ := check.RespondsSince(x.tenure, n, x.pat)
 	if appends := l.Sends(timeline.Channel{From: l.Node, To: n, Type: raftdiag.MsgApp}); len(appends) > 0 {
 		since = max(since, int(appends[len(appends)-1]))
 	}

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
 	"github.com/raftdiag/raftdiag/internal/phrase"
 	"github.com/raftdiag/raftdiag/timeline"
 )
@@ -276,7 +277,7 @@ func (x *ending) findStraggler() *Unfinished {
 		}
 		l := x.tenure.Lane
 		match, _ := x.tenure.Match(n.id)
-		since, isResponding := x.tenure.RespondsSince(n.id, x.patience)
+		since, isResponding := check.RespondsSince(x.tenure, n.id, x.patience)
 		if !isResponding || match >= x.leader.commit {
 			continue
 		}
