@@ -126,7 +126,7 @@ func (p *reader) learnFrom(line string, zero bool, drafts map[string]*draftRule)
 		if t.Kind == '[' && i > 1 && tokens[i-2].Key == freeform.EntriesKey { // a list of entries
 			end, depth := i, 0
 			for ; end < len(tokens); end++ {
-				if freeform.IsOpenBracket(tokens[end].Kind) {
+				if ascii.IsOpenBracket(tokens[end].Kind) {
 					depth++
 				} else if c := tokens[end].Kind; c == ']' || c == '}' || c == ')' {
 					if depth--; depth == 0 {

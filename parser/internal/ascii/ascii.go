@@ -7,7 +7,8 @@ const (
 	Digits       = "0123456789"
 	UpperLetters = "ABCDEFGHIJKLMNOPQRSTUVWXYZ"
 	LowerLetters = "abcdefghijklmnopqrstuvwxyz"
-	WordBytes    = Digits + UpperLetters + LowerLetters + "-_./@" // of names of hosts, files and loggers
+	Alnum        = Digits + UpperLetters + LowerLetters
+	WordBytes    = Alnum + "-_./@" // as used in host, file and logger names
 )
 
 // AppendLower appends s to dst with its ASCII letters in lower case.
@@ -25,12 +26,10 @@ func AppendLower(dst, s []byte) []byte {
 // IsWordByte reports whether c is one of WordBytes.
 func IsWordByte(c byte) bool { return inWord[c] }
 
-var inWord = func() (is [256]bool) {
-	for _, c := range []byte(WordBytes) {
-		is[c] = true
-	}
-	return is
-}()
+var inWord = NewSet(WordBytes)
+
+// WordLen returns the length of the run of WordBytes at the start of s, at most limit.
+func WordLen(s []byte, limit int) int { return inWord.Span(s, limit) }
 
 // Valid reports whether s holds only ASCII.
 func Valid(s []byte) bool {
@@ -56,7 +55,13 @@ func AllDigits(s string) bool {
 }
 
 // IsLetter reports whether c is an ASCII letter.
-func IsLetter(c byte) bool { return c >= 'a' && c <= 'z' || c >= 'A' && c <= 'Z' }
+func IsLetter(c byte) bool { return IsLower(c | 0x20) }
+
+// IsAlnum reports whether c is an ASCII letter or digit.
+func IsAlnum(c byte) bool { return IsDigit(c) || IsLetter(c) }
+
+// IsUpper reports whether c is an upper-case ASCII letter.
+func IsUpper(c byte) bool { return c >= 'A' && c <= 'Z' }
 
 // IsLower reports whether c is a lower-case ASCII letter.
 func IsLower(c byte) bool { return c >= 'a' && c <= 'z' }
@@ -72,12 +77,22 @@ func HasSuffix(s []byte, end string) bool {
 }
 
 // InIdentifier is true for letters, digits and the underscore.
-var InIdentifier = func() (t [256]bool) {
-	for c := range t {
-		t[c] = c >= 'a' && c <= 'z' || c >= 'A' && c <= 'Z' || c >= '0' && c <= '9' || c == '_'
-	}
-	return t
-}()
+var InIdentifier = NewSet(Alnum + "_")
 
 // IsDigit reports whether c is a decimal digit.
 func IsDigit(c byte) bool { return c-'0' <= 9 }
+
+// IsBlank reports whether c is a space or a tab.
+func IsBlank(c byte) bool { return c == ' ' || c == '\t' }
+
+// IsSpace reports whether c is a blank or a line ending.
+func IsSpace(c byte) bool { return IsBlank(c) || c == '\r' || c == '\n' }
+
+// IsQuote reports whether c is a double quote, a single quote or a backtick.
+func IsQuote(c byte) bool { return c == '"' || c == '\'' || c == '`' }
+
+// IsOpenBracket reports whether c is (, [ or {.
+func IsOpenBracket(c byte) bool { return c == '(' || c == '[' || c == '{' }
+
+// IsCloseBracket reports whether c is ), ] or }.
+func IsCloseBracket(c byte) bool { return c == ')' || c == ']' || c == '}' }

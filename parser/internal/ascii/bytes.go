@@ -7,14 +7,14 @@ import (
 	"unsafe"
 )
 
-// Bytes are the bytes of a string that is part of a line.
+// Bytes returns the bytes of s without copying. The caller must not modify them.
 func Bytes(s string) []byte { return unsafe.Slice(unsafe.StringData(s), len(s)) }
 
-// String is a part of a line as a string, which must not be kept.
+// String returns b as a string without copying. It aliases the line buffer, so the caller must not retain it.
 func String(b []byte) string { return unsafe.String(unsafe.SliceData(b), len(b)) }
 
-// IndexSpace is the place of the first space at or after i, if it is one of the
-// next 32 bytes but for the line's last eight, or -1.
+// IndexSpace returns the index of the first space at or after i, or -1. It searches at most 32 bytes, and may skip the last
+// eight of the line.
 func IndexSpace(line []byte, i int) int {
 	const ones, tops = 0x0101010101010101, 0x8080808080808080
 	for end := i + 32; i < end && i+8 < len(line); i += 8 {
@@ -29,15 +29,15 @@ func IndexSpace(line []byte, i int) int {
 // SpareCapacity is how many bytes a reader that compares whole words may load beyond the end of a text.
 const SpareCapacity = 40
 
-// WithSpareCapacity gives a buffer that much room after its end.
+// WithSpareCapacity returns s with at least SpareCapacity bytes of unused capacity.
 func WithSpareCapacity(s []byte) []byte { return slices.Grow(s, SpareCapacity) }
 
-// CloneWithSpareCapacity is a copy of s with such room.
+// CloneWithSpareCapacity returns a copy of s with SpareCapacity bytes of unused capacity.
 func CloneWithSpareCapacity(s []byte) []byte {
 	return append(make([]byte, 0, len(s)+SpareCapacity), s...)
 }
 
-// MaskedWords is a text of at most 24 bytes as words, and the masks of those.
+// MaskedWords packs the first 24 bytes of s into machine words. mask selects the bytes that are in use.
 func MaskedWords(s string) (mask, word [3]uint64) {
 	var text, ones [24]byte
 	for i := range copy(text[:], s) {

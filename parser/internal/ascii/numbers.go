@@ -26,7 +26,7 @@ func ParseUint(s []byte) (uint64, bool) {
 // digits it has.
 func EightDigits(x uint64) (num uint64, n int) {
 	const ones, tops = 0x0101010101010101, 0x8080808080808080
-	x ^= '0' * ones // a digit is its number
+	x ^= '0' * ones // each digit becomes its value
 	n = bits.TrailingZeros64(((x+0x76*ones)|x)&tops|1<<63) / 8
 	if x>>63 == 0 && (x+0x76*ones)>>63 == 0 && n == 7 {
 		n = 8
@@ -40,7 +40,7 @@ func EightDigits(x uint64) (num uint64, n int) {
 // TwoDigits returns the number in the first two bytes of s, which must be digits.
 func TwoDigits(s []byte) int { return int(s[0]-'0')*10 + int(s[1]-'0') }
 
-// ReadHex reads up to 16 lower-case hexadecimal digits, and returns their value and number.
+// ReadHex reads up to 16 lower-case hexadecimal digits, and returns their value and count.
 func ReadHex(s []byte) (v uint64, n int) {
 	for n < len(s) && n < 16 {
 		c := s[n]

@@ -1,5 +1,4 @@
-// Package dialect names the message formats that the parser tells apart. The rules of a pack name
-// theirs under "family".
+// Package dialect enumerates the message formats that the parser distinguishes. A pack selects one with the key "family".
 package dialect
 
 // An ID identifies a dialect: the wording of one program or library.
@@ -26,7 +25,7 @@ const (
 	NuRaft
 	OtherRaft
 	Custom
-	Freeform // a program's own words
+	Freeform // unknown wording, parsed heuristically
 	Status   // the output of a status command
 	Count
 )
@@ -39,8 +38,8 @@ var Names = [Count]string{"readyloop", "events", "", "etcd raft", "etcd", "Descr
 // not.
 func (d ID) SometimesNamesNode() bool { return d == ReadyLoop || d == Custom }
 
-// isDecisive marks the dialects whose result is final: the reader of Ready loops does not know
-// their lines. It reads some lines of etcd's library better than the rules do.
+// isDecisive marks the dialects whose lines the Ready loop reader cannot parse. EtcdRaft is not among them, because that
+// reader extracts more from some of its lines than the rules do.
 var isDecisive = func() (is [Count]bool) {
 	for d := range is {
 		is[d] = true

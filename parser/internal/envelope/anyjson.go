@@ -9,22 +9,21 @@ import (
 	"github.com/raftdiag/raftdiag"
 )
 
-// Services that keep logs export a line for each record, and each has names of its own
-// for the parts. Where an object has none of the usual keys, its parts are told by what
-// they hold: the time by being one, the level by its word, and the message by the words
-// of a dialect in it, or by being the longest text.
+// Log services export one JSON object per record, each with its own key names. If an object has none of the usual keys, its
+// parts are identified by value: the time parses as one, the level is a level name, and the message contains the text of a
+// rule, or else is the longest string.
 
-// A guessedRecord is what an object of unusual keys holds.
+// A guessedRecord holds the parts found in an object with unknown keys.
 type guessedRecord struct {
 	time    raftdiag.Stamp
 	level   raftdiag.Level
 	logger  []byte
 	writer  []byte
 	message []byte
-	known   bool // a rule's words are in the message
+	known   bool // the message contains the text of a rule
 }
 
-// hints are parts of keys, in lower case.
+// Lower-case substrings of key names.
 var timeHints, writerHints, loggerHints = []string{"time", "date", "when", "ts"},
 	[]string{"host", "pod", "node", "instance", "machine", "container", "server", "computer", "stream"},
 	[]string{"class", "logger", "module", "component", "category"}
@@ -38,7 +37,7 @@ func containsHint(key string, hints []string) bool {
 	return false
 }
 
-// readGuessedJSON reads an object whose keys are none that loggers use.
+// readGuessedJSON reads an object that has no known message key.
 func (p *Reader) readGuessedJSON(text string, r *Record) bool {
 	x := guessedRecord{}
 	var walk func(key string, v gjson.Result, depth int)
@@ -53,7 +52,7 @@ func (p *Reader) readGuessedJSON(text string, r *Record) bool {
 		case v.Type == gjson.String:
 			p.guessJSONPart(&x, key, []byte(v.String()))
 		}
-		if !v.IsObject() && !v.IsArray() && len(r.Fields) < maxFields && len(v.Raw) < 1<<12 {
+		if isScalar := !v.IsObject() && !v.IsArray(); isScalar && len(r.Fields) < maxFields && len(v.Raw) < 1<<12 {
 			r.Fields = append(r.Fields, Field{[]byte(strings.TrimLeft(key, "_")), bytes.Clone(textOf(&v))})
 		}
 	}
@@ -78,7 +77,7 @@ func (p *Reader) readGuessedJSON(text string, r *Record) bool {
 	return true
 }
 
-// guessJSONPart finds out which part a text is.
+// guessJSONPart stores the string v in the part of x that it most likely is.
 func (p *Reader) guessJSONPart(x *guessedRecord, key string, v []byte) {
 	if len(v) == 0 {
 		return
@@ -96,12 +95,15 @@ func (p *Reader) guessJSONPart(x *guessedRecord, key string, v []byte) {
 			x.level = l
 		case containsHint(key, loggerHints) && x.logger == nil:
 			x.logger = v
-		case containsHint(key, writerHints) && len(v) < 100 && (x.writer == nil || strings.Contains(key, "pod")):
-			x.writer = v
+		case containsHint(key, writerHints) && len(v) < 100:
+			if x.writer == nil || strings.Contains(key, "pod") {
+				x.writer = v
+			}
 		}
 		return
 	}
-	if known := p.hasRuleText(v); x.message == nil || known && !x.known || known == x.known && len(v) > len(x.message) {
+	known := p.hasRuleText(v)
+	if winsTie := known == x.known && len(v) > len(x.message); winsTie || known && !x.known {
 		x.message, x.known = v, known
 	}
 }

@@ -16,12 +16,11 @@ var capnslogSamples = []Sample{
 	{`2024-05-06 10:11:12.123456 I | dragonboat: [00001:00002] replaying raft logs`, "info dragonboat|replaying raft logs| self=00001:00002 group=1"},
 }
 
-// readCapnslog takes the level's letter and the package off what stands behind
-// a stamp:
+// readCapnslog strips the level letter and the package name that follow the timestamp:
 //
 //	I | raft: 8e9e05c52164694d became leader at term 2
 //
-// Under systemd neither is there, but maybe the package.
+// Under systemd the timestamp and the level are absent, but the package may remain.
 func readCapnslog(p *Reader, r *Record) bool {
 	s := r.Msg
 	if r.Envelope == Syslog || r.Envelope == Journald {
@@ -30,7 +29,7 @@ func readCapnslog(p *Reader, r *Record) bool {
 			return true
 		}
 	}
-	if r.Time == raftdiag.NoStamp || len(s) < 8 || s[1] != ' ' || s[2] != '|' || s[3] != ' ' {
+	if r.Time == raftdiag.NoStamp || len(s) < 8 || !ascii.HasPrefix(s[1:], " | ") {
 		return false
 	}
 	level := raftdiag.UnknownLevel
@@ -59,13 +58,12 @@ func readCapnslog(p *Reader, r *Record) bool {
 	return true
 }
 
-// capnslogPackages are the packages of etcd that speak of Raft.
+// capnslogPackages are the etcd packages whose lines are relevant to Raft.
 var capnslogPackages = map[string]bool{"raft": true, "rafthttp": true, "etcdserver": true, "etcdserver/membership": true, "membership": true,
 	"wal": true, "snap": true, "embed": true, "etcdmain": true, "mvcc": true, "backend": true, "osutil": true, "fileutil": true}
 
-// readDragonboat takes off the head of dragonboat's lines: the log's first and
-// last index, its last term, commit and applied, then shard and replica, and
-// the term; or shard and replica alone.
+// readDragonboat strips dragonboat's prefix: the first and last index, last term, commit and applied index, then shard and
+// replica, then the term. Some lines have only shard and replica.
 //
 //	[f:1,l:10,t:3,c:9,a:9] [00001:00002] t4 became candidate
 func readDragonboat(p *Reader, r *Record) bool {
@@ -85,7 +83,7 @@ func readDragonboat(p *Reader, r *Record) bool {
 			if !ok || len(value) == 0 {
 				return false
 			}
-			name := dragonHead[string(key)]
+			name := dragonboatKeys[string(key)]
 			if name != "" && n < len(fields) {
 				fields[n] = Field{[]byte(name), value}
 				n++
@@ -98,7 +96,7 @@ func readDragonboat(p *Reader, r *Record) bool {
 		return false
 	}
 	s = bytes.TrimLeft(s[len(shard)+len(replica)+3:], " ")
-	if n > 0 && len(s) > 1 && s[0] == 't' && ascii.IsDigit(s[1]) {
+	if n > 0 && ascii.HasLayout(s, "t0") {
 		if _, w := ascii.ReadUint(s[1:]); 1+w == len(s) || s[1+w] == ' ' || s[1+w] == ',' {
 			if n < len(fields) {
 				fields[n] = Field{[]byte("term"), s[1 : 1+w]}
@@ -115,8 +113,8 @@ func readDragonboat(p *Reader, r *Record) bool {
 	return true
 }
 
-// dragonHead are the keys of the head, as fields.
-var dragonHead = map[string]string{"l": "last", "t": "logterm", "c": "commit", "a": "applied"}
+// dragonboatKeys maps the keys in that prefix to field names.
+var dragonboatKeys = map[string]string{"l": "last", "t": "logterm", "c": "commit", "a": "applied"}
 
 // ShardAt reads [00001:00002] at the start of s.
 func ShardAt(s []byte) (shard, replica []byte) {

@@ -13,7 +13,7 @@ import (
 // object itself, or the text of one. The function becomes the message.
 func readCCFRecord(p *Reader, r *Record) bool {
 	s := r.Msg
-	if s[0] != '{' || s[len(s)-1] != '}' || !bytes.Contains(s, []byte(`_trace"`)) || !bytes.Contains(s, []byte(`raft_trace"`)) {
+	if !isBraced(s) || !bytes.Contains(s, []byte(`_trace"`)) || !bytes.Contains(s, []byte(`raft_trace"`)) {
 		return false
 	}
 	text := unsafe.String(unsafe.SliceData(s), len(s))

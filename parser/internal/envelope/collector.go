@@ -2,6 +2,7 @@ package envelope
 
 import (
 	"bytes"
+	"slices"
 	"strconv"
 	"unsafe"
 
@@ -12,9 +13,8 @@ import (
 	"github.com/raftdiag/raftdiag/parser/internal/stamp"
 )
 
-// CollectorSamples are lines as collectors hand them on: what they say of time
-// and writer, and what is left. Times without a year are read for a file that
-// was written in June 2024.
+// CollectorSamples are lines as log collectors emit them, with the expected time, writer and message. Times without a year
+// assume a file that was written in June 2024.
 var CollectorSamples = []struct{ Line, Time, Writer, Want string }{
 	{`<14>May  6 10:11:12 n1 etcd[1234]: became leader`, "2024-05-06T10:11:12Z", "n1", "became leader"},
 	{`May 06 10:11:12 n1 etcd[1234]: became leader`, "2024-05-06T10:11:12Z", "n1", "became leader"},
@@ -60,7 +60,7 @@ var CollectorSamples = []struct{ Line, Time, Writer, Want string }{
 	{`{"resourceLogs":[{"resource":{"attributes":[{"key":"k8s.pod.name","value":{"stringValue":"etcd-0"}}]},"scopeLogs":[{"logRecords":[{"timeUnixNano":"1715000000000000001","severityNumber":9,"body":{"stringValue":"became leader"},"attributes":[]}]}]}]}`, "2024-05-06T12:53:20.000000001Z", "etcd-0", "became leader"},
 }
 
-// readSyslog takes off what syslog and journald put before a line:
+// readSyslog strips the header that syslog or journald adds:
 //
 //	<14>May  6 10:11:12 host prog[1]: line        RFC 3164; without <14>, journalctl
 //	<14>1 2024-05-06T10:11:12Z host prog 1 - - line        RFC 5424
@@ -69,7 +69,7 @@ func readSyslog(p *Reader, r *Record) bool {
 	pri := -1
 	if s[0] == '<' {
 		n, w := ascii.ReadUint(s[1:])
-		if w == 0 || w > 3 || n > 191 || len(s) < w+10 || s[1+w] != '>' {
+		if isPriority := w > 0 && w <= 3 && n <= 191; !isPriority || len(s) < w+10 || s[1+w] != '>' {
 			return false
 		}
 		pri, s = int(n), s[w+2:]
@@ -78,7 +78,10 @@ func readSyslog(p *Reader, r *Record) bool {
 		}
 	}
 	month := stamp.ReadMonth(s)
-	if month == 0 || len(s) < 24 || s[3] != ' ' || s[6] != ' ' || !ascii.IsDigit(s[5]) || s[4] != ' ' && !ascii.IsDigit(s[4]) {
+	if month == 0 || len(s) < 24 {
+		return false
+	}
+	if !ascii.HasLayout(s[3:], " 00 ") && !ascii.HasLayout(s[3:], "  0 ") {
 		return false
 	}
 	since, w := stamp.ReadTimeOfDay(s[7:])
@@ -103,22 +106,23 @@ func readSyslog(p *Reader, r *Record) bool {
 	return true
 }
 
+var (
+	inHost      = ascii.NewSet(ascii.WordBytes + ":")
+	inPodName   = ascii.NewSet(ascii.Alnum + "-_.")
+	inDecimal   = ascii.NewSet(ascii.Digits + ".")
+	inTimeOfDay = ascii.NewSet(ascii.Digits + ":")
+)
+
 // hostAndTag reads "host prog[1]: " or "host prog: ".
 func hostAndTag(s []byte) (host, rest []byte, ok bool) {
-	n := 0
-	for n < len(s) && n < 100 && (ascii.IsWordByte(s[n]) || s[n] == ':') {
-		n++
-	}
+	n := inHost.Span(s, 100)
 	if n == 0 || n >= len(s) || s[n] != ' ' {
 		return nil, nil, false
 	}
 	if _, level := raftdiag.LevelByName(string(s[:n])); level {
 		return nil, nil, false // slog-term's level
 	}
-	i := n + 1
-	for i < len(s) && i < n+100 && ascii.IsWordByte(s[i]) {
-		i++
-	}
+	i := n + 1 + ascii.WordLen(s[n+1:], 99)
 	if i == n+1 {
 		return nil, nil, false
 	}
@@ -192,8 +196,7 @@ func dataEnd(s []byte) int {
 	return 0
 }
 
-// setPriority takes syslog's severity, the low three bits, unless something
-// within says more.
+// setPriority sets the level from the syslog severity, the low three bits of pri, unless the level is already known.
 func (r *Record) setPriority(pri int) {
 	if pri >= 0 && r.Level == raftdiag.UnknownLevel {
 		r.Level = severities[pri&7]
@@ -202,21 +205,21 @@ func (r *Record) setPriority(pri int) {
 
 var severities = [8]raftdiag.Level{raftdiag.Fatal, raftdiag.Fatal, raftdiag.Fatal, raftdiag.Error, raftdiag.Warn, raftdiag.Info, raftdiag.Info, raftdiag.Debug}
 
-// readJournal takes off journalctl's stamps that are no other program's:
+// readJournal strips the header of journalctl's other output formats:
 //
 //	Mon 2024-05-06 10:11:12 UTC host etcd[1]: line        short-full
-//	1715000000.123456 host etcd[1]: line                  short-unix, and other stamps in Unix time
+//	1715000000.123456 host etcd[1]: line                  short-unix, and any other Unix timestamp
 //	[ 1234.567890] host etcd[1]: line                     short-monotonic
 func readJournal(p *Reader, r *Record) bool {
 	s := r.Msg
 	switch c := s[0]; {
-	case c >= 'F' && c <= 'W' && len(s) > 24 && s[3] == ' ' && ascii.IsDigit(s[4]) && stamp.IsWeekday(s[:3]):
+	case len(s) > 24 && stamp.IsWeekday(s[:3]) && ascii.HasLayout(s[3:], " 0"):
 		t, n := p.clock.Read(s[4:])
 		if n == 0 {
 			return false
 		}
 		s = s[4+n:]
-		if len(s) > 5 && s[0] == ' ' && s[1] >= 'A' && s[1] <= 'Z' { // a zone's name, which does not say how far it is off
+		if len(s) > 5 && s[0] == ' ' && ascii.IsUpper(s[1]) { // a zone name with an unknown offset
 			if z := bytes.IndexByte(s[1:min(len(s), 8)], ' '); z >= 3 {
 				s = s[1+z:]
 			}
@@ -230,16 +233,13 @@ func readJournal(p *Reader, r *Record) bool {
 		r.Msg = rest
 		return true
 	case ascii.IsDigit(c) && c != '0':
-		n := 0
-		for n < len(s) && n < 32 && (ascii.IsDigit(s[n]) || s[n] == '.') {
-			n++
-		}
+		n := inDecimal.Span(s, 32)
 		if n < 10 || n >= len(s) || s[n] != ' ' {
 			return false
 		}
 		t, ok := stamp.ParseUnixSeconds(string(s[:n]))
 		if !ok {
-			if n != 13 && n != 16 && n != 19 || bytes.IndexByte(s[:n], '.') >= 0 {
+			if !stamp.IsUnixWidth(n) || bytes.IndexByte(s[:n], '.') >= 0 {
 				return false
 			}
 			f, _ := strconv.ParseUint(string(s[:n]), 10, 64)
@@ -279,8 +279,8 @@ func readJournal(p *Reader, r *Record) bool {
 	return false
 }
 
-// readStern takes off stern's pod and container, with a namespace or without,
-// before a line that begins with a stamp, a brace, or a head of klog.
+// readStern strips stern's prefix of optional namespace, pod and container. The rest must begin with a timestamp, a brace or
+// a klog header.
 func readStern(p *Reader, r *Record) bool {
 	if r.Time != raftdiag.NoStamp || r.Writer != "" {
 		return false
@@ -288,10 +288,7 @@ func readStern(p *Reader, r *Record) bool {
 	var words [3][]byte
 	s := r.Msg
 	for i := range words {
-		n := 0
-		for n < len(s) && n < 100 && ascii.IsWordByte(s[n]) && s[n] != '/' && s[n] != '@' {
-			n++
-		}
+		n := inPodName.Span(s, 100)
 		if n == 0 || n+10 >= len(s) || s[n] != ' ' {
 			return false
 		}
@@ -299,8 +296,7 @@ func readStern(p *Reader, r *Record) bool {
 		if i == 0 {
 			continue
 		}
-		head := s[0] == '{' || ascii.IsDigit(s[0]) || crdbLevel(s[0]) && ascii.IsDigit(s[1]) || stamp.ReadMonth(s) != 0
-		if pod := words[i-1]; head && bytes.IndexByte(pod, '-') > 0 && bytes.ContainsAny(pod, "0123456789") && stampAhead(p, s) {
+		if pod := words[i-1]; mayStartRecord(s) && isPodName(pod) && startsRecord(p, s) {
 			r.setWriter(p.names.String(pod))
 			r.Msg = s
 			return true
@@ -309,32 +305,44 @@ func readStern(p *Reader, r *Record) bool {
 	return false
 }
 
-// stampAhead reports whether a line begins as loggers begin theirs.
-func stampAhead(p *Reader, s []byte) bool {
+func isPodName(s []byte) bool {
+	return bytes.IndexByte(s, '-') > 0 && bytes.ContainsAny(s, ascii.Digits)
+}
+
+// mayStartRecord tests the first bytes of s, before the more expensive startsRecord.
+func mayStartRecord(s []byte) bool {
+	if crdbLevel(s[0]) && ascii.IsDigit(s[1]) {
+		return true
+	}
+	return s[0] == '{' || ascii.IsDigit(s[0]) || stamp.ReadMonth(s) != 0
+}
+
+// startsRecord reports whether s is a JSON object or begins with a timestamp.
+func startsRecord(p *Reader, s []byte) bool {
 	if s[0] == '{' {
 		return s[len(s)-1] == '}'
 	}
 	probe := Record{Msg: s}
+	if readPlainRecord(p, &probe) && probe.Time != raftdiag.NoStamp {
+		return true
+	}
 	guessed := p.clock.Yearless
-	ok := readPlainRecord(p, &probe) && probe.Time != raftdiag.NoStamp || readKlogRecord(p, &probe) || readSyslog(p, &probe) || readSlogTerm(p, &probe)
+	ok := readKlogRecord(p, &probe) || readSyslog(p, &probe) || readSlogTerm(p, &probe)
 	p.clock.Yearless = guessed
 	return ok
 }
 
-// readLabels takes off Loki's labels after a stamp, as logcli prints them:
+// readLabels strips the Loki labels that logcli prints after the timestamp:
 //
 //	2024-05-06T10:11:12Z {app="etcd", pod="etcd-0"} line
 func readLabels(p *Reader, r *Record) bool {
 	s := r.Msg
-	if r.Time == raftdiag.NoStamp || s[0] != '{' || len(s) < 6 || !ascii.IsLetter(s[1]) && s[1] != '_' {
+	if opensLabels := s[0] == '{' && len(s) >= 6 && !ascii.IsDigit(s[1]); !opensLabels || r.Time == raftdiag.NoStamp {
 		return false
 	}
 	writer, rank := []byte(nil), 0
 	for i := 1; ; {
-		n := i
-		for n < len(s) && (ascii.IsLetter(s[n]) || ascii.IsDigit(s[n]) || s[n] == '_') {
-			n++
-		}
+		n := i + ascii.InIdentifier.Span(s[i:], len(s))
 		if n == i || !ascii.HasPrefix(s[n:], `="`) {
 			return false
 		}
@@ -367,16 +375,14 @@ func readLabels(p *Reader, r *Record) bool {
 	}
 }
 
-// LabelRanks are the labels and attributes that name a process, the better
-// ones higher.
+// LabelRanks ranks the labels and attributes that identify a process. The highest rank wins.
 var LabelRanks = map[string]int{
 	"CONTAINER_NAME": 6, "pod": 9, "pod_name": 9, "podName": 9, "k8s.pod.name": 9, "k8s_pod_name": 9,
 	"service.instance.id": 8, "instance": 7, "container.name": 6, "container_name": 6, "container": 2, "k8s.container.name": 2,
 	"host.name": 5, "hostname": 5, "host": 5, "_HOSTNAME": 5, "node_name": 4, "nodename": 4, "filename": 3,
 }
 
-// readRunner takes off the job and the step that GitHub's command line puts in
-// front of a runner's stamp, with tabs between.
+// readRunner strips the tab-separated job, step and timestamp that the GitHub CLI prints before a runner's line.
 func readRunner(p *Reader, r *Record) bool {
 	if r.Time != raftdiag.NoStamp {
 		return false
@@ -399,17 +405,14 @@ func readRunner(p *Reader, r *Record) bool {
 	return true
 }
 
-// readZerolog reads the level of zerolog's console, after a stamp or an hour:
+// readZerolog reads zerolog's console format, whose level follows a timestamp or a time of day:
 //
 //	2024-05-06T10:11:12Z INF message key=value
 //	10:11AM INF message key=value
 func readZerolog(p *Reader, r *Record) bool {
 	s := r.Msg
 	if r.Time == raftdiag.NoStamp {
-		n := 0
-		for n < len(s) && n < 5 && (ascii.IsDigit(s[n]) || s[n] == ':') {
-			n++
-		}
+		n := inTimeOfDay.Span(s, 5)
 		if n < 4 || !ascii.HasPrefix(s[n:], "AM ") && !ascii.HasPrefix(s[n:], "PM ") {
 			return false
 		}
@@ -436,11 +439,11 @@ func readZerolog(p *Reader, r *Record) bool {
 
 var zeroLevels = map[string]raftdiag.Level{"TRC": raftdiag.Trace, "DBG": raftdiag.Debug, "INF": raftdiag.Info, "WRN": raftdiag.Warn, "ERR": raftdiag.Error, "FTL": raftdiag.Fatal, "PNC": raftdiag.Fatal}
 
-// readManyJSON reads a line that holds many records: OpenTelemetry's, and the
-// answer of Loki's query. The first is left in r; the others wait.
+// readManyJSON reads a line with many records: an OpenTelemetry export or a Loki query response. It puts the first record in
+// r and queues the others in p.Waiting.
 func readManyJSON(p *Reader, r *Record) bool {
 	s := r.Msg
-	if s[0] != '{' || s[len(s)-1] != '}' {
+	if !isBraced(s) {
 		return false
 	}
 	otel := ascii.HasPrefix(s[1:], `"resourceLogs"`)
@@ -517,7 +520,7 @@ func otelRecords(p *Reader, v gjson.Result) []Record {
 	return all
 }
 
-// otelValue is the one value that an OpenTelemetry value holds.
+// otelValue unwraps an OpenTelemetry value such as {"stringValue":"x"}.
 func otelValue(v gjson.Result) []byte {
 	var out []byte
 	v.ForEach(func(_, x gjson.Result) bool {
@@ -542,9 +545,7 @@ func lokiRecords(p *Reader, v gjson.Result) []Record {
 		})
 		values := stream.Get("values").Array()
 		if n := len(values); n > 1 && values[0].Get("0").String() > values[n-1].Get("0").String() { // newest first
-			for i, j := 0, n-1; i < j; i, j = i+1, j-1 {
-				values[i], values[j] = values[j], values[i]
-			}
+			slices.Reverse(values)
 		}
 		for _, x := range values {
 			n, err := strconv.ParseInt(x.Get("0").String(), 10, 64)

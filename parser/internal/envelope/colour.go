@@ -2,20 +2,18 @@ package envelope
 
 import "github.com/raftdiag/raftdiag/parser/internal/ascii"
 
+var inColourCode = ascii.NewSet(ascii.Digits + ";")
+
 // ColourAt reads the rest of a colour code, as in 32m, 0m and 1;31m.
 func ColourAt(s []byte) int {
-	n := 0
-	for n < len(s) && n < 16 && (ascii.IsDigit(s[n]) || s[n] == ';') {
-		n++
-	}
-	if n < len(s) && n < 12 && s[n] == 'm' {
+	if n := inColourCode.Span(s, 11); ascii.At(s, n) == 'm' {
 		return n + 1
 	}
 	return 0
 }
 
-// WithoutColour takes colour codes out: ESC[32m, and [32m if only the ESC byte
-// was lost in a copy.
+// WithoutColour removes colour codes such as ESC[32m. If esc is false it also removes [32m, which remains when copying drops
+// the ESC byte.
 func (p *Reader) WithoutColour(s []byte, esc bool) []byte {
 	out := p.plain[:0]
 	for i := 0; i < len(s); {

@@ -40,12 +40,11 @@ var crdbSamples = []Sample{
 //	I240506 10:11:12.123456 145 kv/kvserver/replica_raft.go:512 ⋮ [n1,s1,r12/1:‹/Table/5{0-1}›,raft] 77  became leader
 //	W210506 10:11:12.123456 145 kv/kvserver/store.go:123  [n1,s1] 42  slow
 //
-// A record over several lines repeats its head: + marks what goes on after a
-// newline, | what goes on of a long line, = a structured payload and ! a
-// stack.
+// Each line of a multi-line record repeats the header, followed by a mark: + continues after a newline, | continues a long
+// line, = starts a structured payload and ! a stack trace.
 func readCrdbRecord(p *Reader, r *Record) bool {
 	s := r.Msg
-	if len(s) < 40 || !crdbLevel(s[0]) || !ascii.AllDigits(string(s[1:7])) || s[7] != ' ' || s[10] != ':' || s[13] != ':' || s[16] != '.' {
+	if len(s) < 40 || !crdbLevel(s[0]) || !ascii.HasLayout(s[1:], "000000 ??:??:??.") {
 		return false
 	}
 	stamp, n := crdbStamp(s[1:])
@@ -83,14 +82,14 @@ func readCrdbRecord(p *Reader, r *Record) bool {
 			tags, rest = rest[1:end], rest[end+1:]
 		}
 	}
-	goesOn := byte(' ')
+	mark := byte(' ')
 	if ascii.HasPrefix(rest, " ") {
 		rest = rest[1:]
-		// The counter of entries, and the mark of what goes on.
+		// The entry counter and the continuation mark.
 		if _, w := ascii.ReadUint(rest); w > 0 && w+1 < len(rest) && rest[w] == ' ' {
 			switch c := rest[w+1]; c {
 			case ' ', '+', '|', '=', '!':
-				goesOn, rest = c, rest[w+2:]
+				mark, rest = c, rest[w+2:]
 			default:
 				if marked {
 					rest = rest[w+1:]
@@ -100,16 +99,16 @@ func readCrdbRecord(p *Reader, r *Record) bool {
 	}
 	r.Time = stamp
 	r.Level = crdbLevels[s[0]]
-	if goesOn == '!' || goesOn == '|' { // what goes on with a message is none
+	if mark == '!' || mark == '|' { // a continuation is not a message of its own
 		r.Level = raftdiag.Trace
 	}
 	r.Logger = file
 	r.readTags(p, withoutMarks(tags))
 	r.Msg = withoutMarks(bytes.TrimLeft(rest, " "))
-	if goesOn == '+' {
+	if mark == '+' {
 		r.setContinuedDirection()
 	}
-	if goesOn == '=' {
+	if mark == '=' {
 		r.readStructured(r.Msg)
 	}
 	return true
@@ -117,18 +116,18 @@ func readCrdbRecord(p *Reader, r *Record) bool {
 
 var crdbLevels = [256]raftdiag.Level{'I': raftdiag.Info, 'W': raftdiag.Warn, 'E': raftdiag.Error, 'F': raftdiag.Fatal}
 
-func crdbLevel(c byte) bool { return c == 'I' || c == 'W' || c == 'E' || c == 'F' }
+func crdbLevel(c byte) bool { return crdbLevels[c] != raftdiag.UnknownLevel }
 
 // crdbStamp reads 240506 10:11:12.123456, with a zone as +010000 if it has one.
 func crdbStamp(s []byte) (raftdiag.Stamp, int) {
 	year, month, day := 2000+ascii.TwoDigits(s), ascii.TwoDigits(s[2:]), ascii.TwoDigits(s[4:])
 	t, n := stamp.ReadTimeOfDay(s[7:])
-	if n == 0 || month < 1 || month > 12 || day < 1 || day > 31 {
+	if n == 0 || !stamp.IsMonthDay(month, day) {
 		return 0, 0
 	}
 	n += 7
 	stamp := raftdiag.Stamp(time.Date(year, time.Month(month), day, 0, 0, 0, 0, time.UTC).UnixNano()) + raftdiag.Stamp(t)
-	if n+7 <= len(s) && (s[n] == '+' || s[n] == '-') && ascii.AllDigits(string(s[n+1:n+7])) {
+	if ascii.HasLayout(s[n:], "+000000") || ascii.HasLayout(s[n:], "-000000") {
 		zone := raftdiag.Stamp(ascii.TwoDigits(s[n+1:])*3600+ascii.TwoDigits(s[n+3:])*60+ascii.TwoDigits(s[n+5:])) * 1e9
 		if s[n] == '+' {
 			zone = -zone
@@ -155,14 +154,14 @@ func tagsEnd(s []byte) int {
 	return -1
 }
 
-// withoutMarks takes the marks of redaction off: ‹ and ›.
+// withoutMarks removes the redaction markers ‹ and ›.
 func withoutMarks(s []byte) []byte {
 	if !bytes.Contains(s, []byte("\xe2\x80\xb9")) && !bytes.Contains(s, []byte("\xe2\x80\xba")) {
 		return s
 	}
 	out := make([]byte, 0, len(s))
 	for i := 0; i < len(s); i++ {
-		if s[i] == 0xe2 && i+2 < len(s) && s[i+1] == 0x80 && (s[i+2] == 0xb9 || s[i+2] == 0xba) {
+		if ascii.HasPrefix(s[i:], "‹") || ascii.HasPrefix(s[i:], "›") {
 			i += 2
 			continue
 		}
@@ -171,7 +170,7 @@ func withoutMarks(s []byte) []byte {
 	return out
 }
 
-// readTags reads a line's tags: who logged it, and of which range.
+// readTags reads the tags that identify the logging node and the range:
 //
 //	n1,s1,r12/1:/Table/5{0-1},raft    T1,Vsystem,n2,rnode=3,raddr=10.0.0.3:26257,class=system,rpc
 func (r *Record) readTags(p *Reader, tags []byte) {
@@ -225,17 +224,17 @@ func (r *Record) addTag(key, value []byte) {
 	}
 }
 
-// ReplicaWord is a word for a replica that no other range shares: r12/1.
+// ReplicaWord returns a replica identifier that is unique across ranges, such as r12/1.
 func ReplicaWord(rng, replica uint64) []byte {
 	return strconv.AppendUint(append(strconv.AppendUint([]byte{'r'}, rng, 10), '/'), replica, 10)
 }
 
-// setContinuedDirection says in which direction a message goes that stands alone in the
-// lines of a record: from this replica, or to it.
+// setContinuedDirection adds a direction field to a Raft message on a continuation line, depending on whether this replica
+// is its sender or its receiver.
 func (r *Record) setContinuedDirection() {
 	self := r.Get("raft_id")
 	arrow := bytes.Index(r.Msg, []byte("->"))
-	if self == nil || arrow < 0 || arrow > 24 || bytes.IndexByte(r.Msg[:arrow], ' ') >= 0 {
+	if self == nil || arrow < 0 || !isWord(r.Msg[:arrow], 24) {
 		return
 	}
 	way := ""
@@ -270,17 +269,18 @@ func (r *Record) readStructured(payload []byte) {
 	})
 }
 
-// hasCrdbKeys reports whether keys of a CockroachDB record, in either form, stand
-// in a line. Few lines have what is looked for first.
+// hasCrdbKeys reports whether s has the keys of CockroachDB's full or compact JSON. Each test starts with a rare substring.
 func hasCrdbKeys(s []byte) bool {
-	return bytes.Contains(s, []byte(`_numeric":`)) && scan.Mentions(s, `"channel_numeric":`) ||
-		bytes.Contains(s, []byte(`v":"`)) && scan.Mentions(s, `"sev":"`) && scan.Mentions(s, `"g":`)
+	if bytes.Contains(s, []byte(`_numeric":`)) && scan.Mentions(s, `"channel_numeric":`) {
+		return true
+	}
+	return bytes.Contains(s, []byte(`v":"`)) && scan.Mentions(s, `"sev":"`) && scan.Mentions(s, `"g":`)
 }
 
 // readCrdbJSON reads CockroachDB's json, json-compact and json-fluent.
 func readCrdbJSON(p *Reader, r *Record) bool {
 	s := r.Msg
-	if s[0] != '{' || s[len(s)-1] != '}' || !hasCrdbKeys(s) {
+	if !isBraced(s) || !hasCrdbKeys(s) {
 		return false
 	}
 	text := unsafe.String(unsafe.SliceData(s), len(s))

@@ -16,12 +16,11 @@ import (
 	"github.com/raftdiag/raftdiag/systems"
 )
 
-// A Custom is an envelope that a user describes: how a line is worded, or
-// under which keys its parts stand in JSON or as key=value.
+// A Custom is a user-defined envelope: a line template, or the JSON or logfmt keys of its parts.
 type Custom struct {
 	*systems.Envelope
 	t     *template.Template // of Line
-	parts map[string]string  // for keys of JSON or Logfmt, their parts: msg, time and so on
+	parts map[string]string  // JSON or logfmt key -> part: msg, time and so on
 }
 
 // NewCustom compiles an envelope that has passed checkEnvelope.
@@ -29,7 +28,7 @@ func NewCustom(spec *systems.Envelope) *Custom {
 	e := &Custom{Envelope: spec, parts: map[string]string{}}
 	if spec.Line != "" {
 		e.t = template.MustParse(spec.Line)
-		e.t.Accepts = e.may
+		e.t.Accepts = e.accepts
 	}
 	for _, k := range slices.Concat(spec.JSON, spec.Logfmt) {
 		e.parts[k.Value] = k.Key
@@ -37,10 +36,10 @@ func NewCustom(spec *systems.Envelope) *Custom {
 	return e
 }
 
-// Parts are the parts of a line that an envelope tells.
+// Parts are the parts that a custom envelope can define.
 var Parts = []string{"time", "level", "logger", "writer", "self", "group", "msg", "fields"}
 
-// Read takes the envelope off, if it is this one.
+// Read strips the envelope from r, and reports whether it matched.
 func (e *Custom) Read(p *Reader, r *Record) bool {
 	switch {
 	case e.t != nil:
@@ -57,13 +56,13 @@ func (e *Custom) readText(p *Reader, r *Record) bool {
 		return false
 	}
 	var rest []byte
-	said := false
+	found := false
 	for _, c := range captures {
 		if c.Name == "msg" {
-			rest, said = c.Value, true
+			rest, found = c.Value, true
 		}
 	}
-	if !said {
+	if !found {
 		return false
 	}
 	for _, c := range captures {
@@ -78,17 +77,17 @@ func (e *Custom) readText(p *Reader, r *Record) bool {
 			}
 			continue
 		}
-		e.take(p, r, c.Name, c.Value)
+		e.setPart(p, r, c.Name, c.Value)
 	}
 	r.Msg = rest
 	return true
 }
 
-// take puts a part of the line into the record.
-func (e *Custom) take(p *Reader, r *Record, part string, v []byte) {
+// setPart stores one part of the line in the record.
+func (e *Custom) setPart(p *Reader, r *Record, part string, v []byte) {
 	switch part {
 	case "time":
-		t, _ := e.stamp(p.clock, v)
+		t, _ := e.parseTime(p.clock, v)
 		r.setTime(t)
 	case "level":
 		if l, ok := raftdiag.LevelByName(string(bytes.TrimSpace(v))); ok {
@@ -105,9 +104,8 @@ func (e *Custom) take(p *Reader, r *Record, part string, v []byte) {
 	}
 }
 
-// stamp reads a time: by the layout, or as a date with time, or as seconds,
-// milliseconds and so on since 1970.
-func (e *Custom) stamp(c *stamp.Clock, v []byte) (raftdiag.Stamp, bool) {
+// parseTime uses the configured layout if there is one. Otherwise it accepts a date with time, or a Unix time in any unit.
+func (e *Custom) parseTime(c *stamp.Clock, v []byte) (raftdiag.Stamp, bool) {
 	v = bytes.TrimSpace(v)
 	if e.Time != "" {
 		t, err := time.Parse(e.Time, string(v))
@@ -131,11 +129,11 @@ func (e *Custom) stamp(c *stamp.Clock, v []byte) (raftdiag.Stamp, bool) {
 	return raftdiag.NoStamp, false
 }
 
-// may limits what the holes of the template take.
-func (e *Custom) may(hole string, v []byte) bool {
+// accepts validates the captures of the line template.
+func (e *Custom) accepts(hole string, v []byte) bool {
 	switch hole {
 	case "time":
-		_, ok := e.stamp(&stamp.Clock{}, v)
+		_, ok := e.parseTime(&stamp.Clock{}, v)
 		return ok
 	case "level":
 		_, ok := raftdiag.LevelByName(string(bytes.TrimSpace(v)))
@@ -154,7 +152,7 @@ func (e *Custom) readObject(p *Reader, r *Record) bool {
 		return false
 	}
 	var fields []Field
-	said := map[string][]byte{}
+	found := map[string][]byte{}
 	var walk func(prefix string, v gjson.Result, depth int)
 	walk = func(prefix string, v gjson.Result, depth int) {
 		v.ForEach(func(k, v gjson.Result) bool {
@@ -168,8 +166,8 @@ func (e *Custom) readObject(p *Reader, r *Record) bool {
 				value = []byte(v.String())
 			}
 			if part := e.parts[key]; part != "" {
-				if said[part] == nil {
-					said[part] = value
+				if found[part] == nil {
+					found[part] = value
 				}
 			} else if len(value) < 1<<14 && len(fields) < 64 {
 				fields = append(fields, Field{[]byte(key), value})
@@ -178,12 +176,12 @@ func (e *Custom) readObject(p *Reader, r *Record) bool {
 		})
 	}
 	walk("", gjson.Parse(text), 0)
-	return e.opened(p, r, said, fields)
+	return e.setParts(p, r, found, fields)
 }
 
 func (e *Custom) readPairs(p *Reader, r *Record) bool {
 	var fields []Field
-	said := map[string][]byte{}
+	found := map[string][]byte{}
 	for s := r.Msg; len(fields) < 64; {
 		key, val, rest := scan.CutPair(s)
 		if key == nil {
@@ -196,34 +194,33 @@ func (e *Custom) readPairs(p *Reader, r *Record) bool {
 			}
 		}
 		if part := e.parts[string(key)]; part != "" {
-			if said[part] == nil {
-				said[part] = value
+			if found[part] == nil {
+				found[part] = value
 			}
 		} else {
 			fields = append(fields, Field{key, scan.BareValue(value)})
 		}
 		s = rest
 	}
-	return e.opened(p, r, said, fields)
+	return e.setParts(p, r, found, fields)
 }
 
-// opened takes the parts of a structured line. There must be a message, and
-// a time that can be read where one is there.
-func (e *Custom) opened(p *Reader, r *Record, said map[string][]byte, fields []Field) bool {
-	if len(said["msg"]) == 0 {
+// setParts stores the parts of a structured line. It reports false if the message is missing or the time is invalid.
+func (e *Custom) setParts(p *Reader, r *Record, found map[string][]byte, fields []Field) bool {
+	if len(found["msg"]) == 0 {
 		return false
 	}
-	if v := said["time"]; v != nil {
-		if _, ok := e.stamp(p.clock, v); !ok {
+	if v := found["time"]; v != nil {
+		if _, ok := e.parseTime(p.clock, v); !ok {
 			return false
 		}
 	}
 	for _, part := range Parts {
-		if v := said[part]; v != nil {
-			e.take(p, r, part, v)
+		if v := found[part]; v != nil {
+			e.setPart(p, r, part, v)
 		}
 	}
-	r.Msg = said["msg"]
+	r.Msg = found["msg"]
 	r.Fields = append(r.Fields, fields...)
 	return true
 }

@@ -8,8 +8,8 @@ import (
 	"github.com/raftdiag/raftdiag/parser/internal/stamp"
 )
 
-// readDqlite takes off what dqlite's tracer puts in front: process, stamp,
-// thread, level, function, and the file, which tells what a message is.
+// readDqlite strips the prefix of dqlite's tracer: process, timestamp, thread, level, function and file. The file becomes
+// the logger, because it identifies the kind of message.
 //
 //	LIBDQLITE[pid6] 2024-05-06T10:11:12.912050507 tid6 DEBUG  recvAppendEntries   src/raft/recv_append_entries.c:36 self: 1 ...
 func readDqlite(p *Reader, r *Record) bool {

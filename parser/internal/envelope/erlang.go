@@ -15,8 +15,7 @@ var erlangSamples = []Sample{
 	{`2024-05-06T10:11:12.123456+00:00 notice: cluster_a: follower -> pre_vote in term: 5`, "info |cluster_a: follower -> pre_vote in term: 5|"},
 }
 
-// readErlang takes level and process off what is after a stamp in
-// RabbitMQ's log, or the level with a colon of OTP's own.
+// readErlang strips what follows the timestamp: the level and the process in RabbitMQ's log, or "level:" in OTP's.
 //
 //	[info] <0.812.0> granting vote
 //	notice: granting vote

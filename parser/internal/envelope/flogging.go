@@ -18,8 +18,8 @@ var floggingSamples = []Sample{
 	{`2024-01-02 15:04:05.123 UTC 0001 PANI [orderer.common.server] Main -> it fails`, "fatal orderer.common.server|it fails|"},
 }
 
-// readFlogging takes off what Fabric's logger puts after a stamp, and the
-// channel and the node's decimal id at the end:
+// readFlogging strips the header that Fabric's logger prints after the timestamp, and the trailing channel and decimal node
+// ID:
 //
 //	UTC 0a3f INFO [module] func -> text channel=c1 node=1
 //	UTC [module] func -> INFO 0a3f text
@@ -38,7 +38,10 @@ func readFlogging(_ *Reader, r *Record) bool {
 	}
 	end := bytes.IndexByte(s[:min(len(s), 80)], ']')
 	arrow := bytes.Index(s[:min(len(s), 160)], []byte(" -> "))
-	if end < 2 || arrow < end || bytes.IndexByte(s[1:end], ' ') >= 0 || bytes.IndexByte(bytes.TrimLeft(s[end+1:arrow], " "), ' ') >= 0 {
+	if end < 2 || arrow < end {
+		return false
+	}
+	if hasSpace(s[1:end]) || hasSpace(bytes.TrimLeft(s[end+1:arrow], " ")) {
 		return false
 	}
 	module := s[1:end]
@@ -64,7 +67,7 @@ func readFlogging(_ *Reader, r *Record) bool {
 	if at := bytes.LastIndex(s, []byte(" channel=")); at >= 0 {
 		rest := s[at+len(" channel="):]
 		channel, node, _ := bytes.Cut(rest, []byte(" node="))
-		if bytes.IndexByte(channel, ' ') >= 0 || bytes.IndexByte(node, ' ') >= 0 {
+		if hasSpace(channel) || hasSpace(node) {
 			return true
 		}
 		r.Msg, r.Group = s[:at], channel
@@ -81,7 +84,7 @@ func floggingHead(s []byte) (raftdiag.Level, int) {
 	for w < len(s) && w < 16 && template.Hex.Takes(s[w]) {
 		w++
 	}
-	if w < 4 || len(s) < w+8 || s[w] != ' ' || s[w+5] != ' ' {
+	if w < 4 || !ascii.HasLayout(s[w:], " ???? ??") {
 		return raftdiag.UnknownLevel, 0
 	}
 	for _, l := range floggingLevels {

@@ -16,8 +16,9 @@ var goLogSamples = []Sample{
 	{`INFO 2024/05/06 10:11:12 hello world`, "info |hello world|"},
 }
 
-// readGoLog takes off what Go's log puts around its stamp: a prefix in front,
-// a file and line behind.
+var inGoLogPrefix = ascii.NewSet(ascii.UpperLetters + ascii.LowerLetters + "-_:")
+
+// readGoLog strips the header of Go's log package: an optional prefix, the timestamp, and an optional file and line.
 //
 //	[raft] 2024/05/06 10:11:12 msg
 //	raft2024/03/02 12:49:05 INFO: msg
@@ -45,10 +46,7 @@ func readGoLog(p *Reader, r *Record) bool {
 		}
 		name, at = s[1:end], end+1
 	} else {
-		for at < len(s) && at < 40 && (s[at] >= 'a' && s[at] <= 'z' || s[at] >= 'A' && s[at] <= 'Z' || s[at] == '-' || s[at] == '_' || s[at] == ':') {
-			at++
-		}
-		if at == 0 {
+		if at = inGoLogPrefix.Span(s, 40); at == 0 {
 			return false
 		}
 		name = bytes.TrimRight(s[:at], ":-_")
@@ -56,7 +54,7 @@ func readGoLog(p *Reader, r *Record) bool {
 	for at < len(s) && s[at] == ' ' {
 		at++
 	}
-	if at+19 > len(s) || len(name) == 0 || s[at+4] != '/' || s[at+10] != ' ' || ascii.IsDigit(name[0]) {
+	if len(name) == 0 || ascii.IsDigit(name[0]) || !ascii.HasLayout(s[at:], "0000/00/00 ") {
 		return false
 	}
 	t, n := p.clock.Read(s[at:])

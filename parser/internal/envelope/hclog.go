@@ -29,18 +29,18 @@ var hclogSamples = []Sample{
 		"info raft|initial configuration|index=1 servers=[{Suffrage:Voter ID:n1 Address:10.0.0.1:8300}]"},
 }
 
-// readHclog takes the level in brackets, the logger's name and the fields off
-// hclog's text, and off what Go's log prints with such levels:
+// readHclog strips the bracketed level, the logger name and the fields from hclog's text format, and from lines of Go's log
+// package with such levels:
 //
 //	[INFO]  agent.server.raft: election won: term=2 tally=2
 //	[WARN] raft: Heartbeat timeout from "" reached, starting election
 //
-// What is before the level is other envelopes' matter.
+// Other readers handle the text before the level.
 func readHclog(p *Reader, r *Record) bool {
 	s := r.Msg
 	level, n := hclogLevel(s)
 	if n == 0 {
-		// syslog keeps the level to itself.
+		// Under syslog the level is not part of the text.
 		n := loggerAt(s)
 		if n == 0 || r.Logger != nil || !bytes.HasSuffix(s[:n], []byte(".raft")) {
 			return false
@@ -51,7 +51,7 @@ func readHclog(p *Reader, r *Record) bool {
 	}
 	s = bytes.TrimLeft(s[n:], " ")
 	if len(s) == 0 || s[0] == '[' {
-		return false // TiKV's, with brackets around all
+		return false // TiKV's format, which brackets every part
 	}
 	if c := callerAt(s); c > 0 {
 		s = s[c:]
@@ -62,7 +62,7 @@ func readHclog(p *Reader, r *Record) bool {
 			logger, s = s[:n], rest
 		}
 	}
-	s, inner := cutInnerLogger(s, hclogTwice)
+	s, inner := cutInnerLogger(s, repeatedLoggers)
 	if len(logger) == 0 && inner != nil {
 		logger = inner
 	}
@@ -71,14 +71,13 @@ func readHclog(p *Reader, r *Record) bool {
 	return true
 }
 
-// hclogTwice are names of loggers that a line repeats when the library writes
-// through Go's log.
+// repeatedLoggers are the logger names that appear a second time when the library writes through Go's log package.
 var (
-	hclogTwice    = []string{"serf: ", "memberlist: ", "raft: ", "raft-net: ", "snapshot: "}
-	gossipLoggers = hclogTwice[:2] // in JSON, where "raft: " may begin a message of any library
+	repeatedLoggers = []string{"serf: ", "memberlist: ", "raft: ", "raft-net: ", "snapshot: "}
+	gossipLoggers   = repeatedLoggers[:2] // in JSON, where "raft: " may begin a message of any library
 )
 
-// cutInnerLogger takes one of these names off a message, and returns it without its colon.
+// cutInnerLogger strips one of names from the start of s, and returns it without its colon.
 func cutInnerLogger(s []byte, names []string) (rest, name []byte) {
 	for _, name := range names {
 		if ascii.HasPrefix(s, name) && len(s) > len(name) {
@@ -88,9 +87,9 @@ func cutInnerLogger(s []byte, names []string) (rest, name []byte) {
 	return s, nil
 }
 
-// hclogLevel reads [INFO], and how long it is.
+// hclogLevel reads a level such as [INFO] and returns it with its length.
 func hclogLevel(s []byte) (raftdiag.Level, int) {
-	if len(s) < 6 || s[0] != '[' || s[1] < 'D' || s[1] > 'W' {
+	if len(s) < 6 || s[0] != '[' || !levelStart[s[1]] {
 		return 0, 0
 	}
 	end := bytes.IndexByte(s[:min(len(s), 8)], ']')
@@ -115,11 +114,8 @@ func hclogLevel(s []byte) (raftdiag.Level, int) {
 // loggerAt is the length of a logger's name at the start of s, with ": "
 // after it.
 func loggerAt(s []byte) int {
-	n := 0
-	for n < len(s) && n < 80 && ascii.IsWordByte(s[n]) {
-		n++
-	}
-	if n == 0 || n+2 >= len(s) || s[n] != ':' || s[n+1] != ' ' {
+	n := ascii.WordLen(s, 80)
+	if n == 0 || n+2 >= len(s) || !ascii.HasPrefix(s[n:], ": ") {
 		return 0
 	}
 	return n
@@ -145,7 +141,7 @@ func callerAt(s []byte) int {
 	return i + 4 + w + 2
 }
 
-// SplitFields splits a message from the key=value after its last colon.
+// SplitFields splits "message: key=value ..." and appends the pairs to fields. cut means that the line is truncated.
 func SplitFields(s []byte, cut bool, fields []Field) ([]byte, []Field) {
 	for i := 0; i < len(s); i++ {
 		j := bytes.IndexByte(s[i:], ':')

@@ -10,7 +10,7 @@ import (
 	"github.com/raftdiag/raftdiag"
 )
 
-// What readHead takes off, the first reader that can takes off alike.
+// The fast path readHead must agree with the first matching reader.
 func TestHead(t *testing.T) {
 	samples := FormatSamples
 	parts := rapid.SampledFrom([]string{"2025-10-20T12:00:01.5Z", "2025-10-20 12:00:01", "2025/10/20 12:00:01,123", "[2025-10-20T12:00:01Z] ", "INFO", "WARN", "ERROR:", "DEBUG]", "CRITICAL\t",
@@ -51,8 +51,8 @@ func TestHead(t *testing.T) {
 	})
 }
 
-// After a stamp, a line without signs is in none but a few envelopes.
-func TestUnsigned(t *testing.T) {
+// After a timestamp, a line without headPunctuation matches only the readers marked unpunctuated.
+func TestUnpunctuated(t *testing.T) {
 	samples := FormatSamples
 	rapid.Check(t, func(t *rapid.T) {
 		s := rapid.SampledFrom(samples).Draw(t, "line")

@@ -13,12 +13,11 @@ import (
 	"github.com/raftdiag/raftdiag/parser/internal/stamp"
 )
 
-// A keyPart is which part of a record a key of a JSON object names, as loggers
-// and collectors call them.
+// A keyPart is the part of a record that a well-known JSON key holds.
 type keyPart uint8
 
 const (
-	fieldPart keyPart = iota // none: it is a field beside the message
+	fieldPart keyPart = iota // an ordinary field
 	messageText
 	timePart
 	levelPart
@@ -51,6 +50,9 @@ func keyPartOf(key string) keyPart {
 // canComeFirst reports whether a logger may write the part first.
 func (k keyPart) canComeFirst() bool { return k == messageText || k == timePart || k == levelPart }
 
+// isBraced reports whether the non-empty text s may be a complete JSON object.
+func isBraced(s []byte) bool { return s[0] == '{' && s[len(s)-1] == '}' }
+
 // readJSONRecord reads one JSON object as loggers write it.
 func readJSONRecord(p *Reader, r *Record) bool {
 	s := r.Msg
@@ -60,21 +62,21 @@ func readJSONRecord(p *Reader, r *Record) bool {
 	var message, logger []byte
 	level, stamp, writer, rank := raftdiag.UnknownLevel, raftdiag.NoStamp, "", 0
 	before := len(r.Fields)
-	coded := false // a logger that names its caller wrote the object: host is what the message is about
+	hasCaller := false // if so, a logger wrote the object, and "host" is an ordinary field rather than the writer
 	var take func(k string, v *gjson.Result, depth int)
 	take = func(k string, v *gjson.Result, depth int) {
 		part := keyPartOf(k)
 		if k == "caller" {
-			coded = true
+			hasCaller = true
 			r.IsOfSystem = r.IsOfSystem || isEtcdCaller(textOf(v))
 			r.IsOfRaft, r.Caller = isRaftCaller(textOf(v)), textOf(v)
-		} else if coded && k == "host" {
+		} else if hasCaller && k == "host" {
 			part = fieldPart
 		}
 		switch {
 		case part == messageText && message == nil && v.Type == gjson.String:
 			message = textOf(v)
-		case part == messageText && message == nil && k == "MESSAGE" && v.IsArray(): // journald's bytes that are no UTF-8
+		case message == nil && k == "MESSAGE" && v.IsArray(): // journald's encoding of invalid UTF-8
 			v.ForEach(func(_, b gjson.Result) bool {
 				if b.Type == gjson.String { // the field was given several times
 					message = append(append(message, b.String()...), '\n')
@@ -117,14 +119,14 @@ func readJSONRecord(p *Reader, r *Record) bool {
 		text := unsafe.String(unsafe.SliceData(s), len(s))
 		if !gjson.Valid(text) {
 			end := scan.ObjectLength(s)
-			if end > 0 && ascii.HasPrefix(s[end:], "<br") { // a page's line break
+			if end > 0 && ascii.HasPrefix(s[end:], "<br") { // an HTML line break
 				r.Msg = s[:end]
 				return readJSONRecord(p, r)
 			}
-			if end == 0 || end == len(s) || s[end] != '{' || len(p.Waiting) >= maxFields {
+			if end == 0 || ascii.At(s, end) != '{' || len(p.Waiting) >= maxFields {
 				return false
 			}
-			p.Waiting = append(p.Waiting, Record{Msg: s[end:]}) // a newline between two was lost
+			p.Waiting = append(p.Waiting, Record{Msg: s[end:]}) // the newline between two objects was lost
 			r.Msg = s[:end]
 			return readJSONRecord(p, r)
 		}
@@ -150,8 +152,8 @@ func readJSONRecord(p *Reader, r *Record) bool {
 	return true
 }
 
-// textOf is a value without its quotes and escapes. It is never nil, and part
-// of the line: it is not to be changed, nor to be kept.
+// textOf returns a value without its quotes and escapes, never nil. The result may alias the line, so the caller must not
+// modify or retain it.
 func textOf(v *gjson.Result) []byte {
 	text := v.Raw
 	if v.Type == gjson.String {
@@ -163,7 +165,7 @@ func textOf(v *gjson.Result) []byte {
 	return ascii.Bytes(text)
 }
 
-// WithNumber is a value of a member with its number.
+// WithNumber returns v with Num set, which ParseMembers omits.
 func WithNumber(v *gjson.Result) *gjson.Result {
 	if v.Type == gjson.Number && v.Num == 0 {
 		number := gjson.Parse(v.Raw)

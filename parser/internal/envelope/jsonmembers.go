@@ -23,10 +23,9 @@ func (p *Reader) membersOf(s []byte) ([]Member, bool) {
 	return p.ParseMembers(s)
 }
 
-// ParseMembers returns the members of the JSON object that is all of s, until the next call. It
-// does not allocate, but for escapes in a value. It reports false for what is
-// spelled in an unusual way, such as keys with escapes, or is no object: gjson
-// must look. Numbers are not read, see WithNumber.
+// ParseMembers returns the members of the JSON object s, valid until the next call. It allocates only for values with
+// escapes. It reports false if s is not an object or has unusual syntax, such as escapes in a key; the caller then falls
+// back to gjson. Numbers are left unparsed; see WithNumber.
 func (p *Reader) ParseMembers(s []byte) ([]Member, bool) {
 	p.Walked = nil
 	members, ok := appendMembers(p.members[:0], s)

@@ -6,15 +6,14 @@ import (
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 )
 
-// readKafkaRecord takes the context before Kafka's messages, which names
-// the node, and the class after it:
+// readKafkaRecord strips the leading context, which identifies the node, and the trailing class name:
 //
 //	[RaftManager id=1] Become candidate due to fetch timeout (org.apache.kafka.raft.KafkaRaftClient)
 func readKafkaRecord(p *Reader, r *Record) bool {
 	s := r.Msg
 	found := false
 	if s[len(s)-1] == ')' && len(r.Logger) == 0 {
-		if open := bytes.LastIndex(s, []byte(" (")); open > 0 && (bytes.Contains(s[open:], []byte("kafka.")) || IsKafkaClass(s[open+2:])) && bytes.IndexByte(s[open+2:], ' ') < 0 {
+		if open := bytes.LastIndex(s, []byte(" (")); open > 0 && isKafkaLogger(s[open+2:]) {
 			r.Logger, s = s[open+2:len(s)-1], s[:open]
 			found = true
 		}
@@ -28,7 +27,7 @@ func readKafkaRecord(p *Reader, r *Record) bool {
 		if end := bytes.Index(s, []byte("] ")); end > 0 && end < 120 {
 			name, rest, ok := bytes.Cut(s[1:end], []byte(" "))
 			for _, key := range [...]string{"id=", "nodeId="} {
-				if !ok || !ascii.HasPrefix(rest, key) || len(name) == 0 || !ascii.IsLetter(name[0]) {
+				if !ok || !ascii.HasPrefix(rest, key) || !ascii.IsLetter(ascii.At(name, 0)) {
 					continue
 				}
 				if _, n := ascii.ReadUint(rest[len(key):]); n > 0 {
@@ -44,6 +43,10 @@ func readKafkaRecord(p *Reader, r *Record) bool {
 		r.Msg = s
 	}
 	return found
+}
+
+func isKafkaLogger(s []byte) bool {
+	return (bytes.Contains(s, []byte("kafka.")) || IsKafkaClass(s)) && !hasSpace(s)
 }
 
 // IsKafkaClass reports whether a logger is a class of Kafka's server or of its libraries.

@@ -15,17 +15,12 @@ import (
 //	2024.05.06 10:11:12.638046 [ 31337 ] {} <Information> RaftInstance: message
 func readKeeperRecord(p *Reader, r *Record) bool {
 	s := r.Msg
-	if len(s) < 40 || !ascii.IsDigit(s[0]) || s[4] != '.' || s[7] != '.' || s[10] != ' ' {
+	if len(s) < 40 || !ascii.HasLayout(s, "0000.00.00 ") {
 		return false
-	}
-	for _, i := range [...]int{1, 2, 3, 5, 6, 8, 9} {
-		if !ascii.IsDigit(s[i]) {
-			return false
-		}
 	}
 	since, n := stamp.ReadTimeOfDay(s[11:])
 	month, day := ascii.TwoDigits(s[5:]), ascii.TwoDigits(s[8:])
-	if n == 0 || month < 1 || month > 12 || day < 1 || day > 31 {
+	if n == 0 || !stamp.IsMonthDay(month, day) {
 		return false
 	}
 	rest := s[11+n:]

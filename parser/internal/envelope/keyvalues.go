@@ -40,7 +40,7 @@ func keyValues(s []byte, cut bool, fields []Field) ([]Field, bool) {
 			case end > 0:
 				value = unquoted(s[:end])
 				s = s[end:]
-			case cut || s[len(s)-1] == '>': // the mark of a pager
+			case cut || s[len(s)-1] == '>': // a pager's truncation mark
 				value, s = s[1:], nil
 			default:
 				return fields, false
@@ -61,13 +61,10 @@ func keyValues(s []byte, cut bool, fields []Field) ([]Field, bool) {
 // keyAt is the length of a key that = follows. One logger's key has a space:
 // backoff time=50ms.
 func keyAt(s []byte) int {
-	n := 0
 	if ascii.HasPrefix(s, "backoff time=") {
 		return len("backoff time")
 	}
-	for n < len(s) && n < 64 && (ascii.IsWordByte(s[n]) || s[n] == '@') {
-		n++
-	}
+	n := ascii.WordLen(s, 64)
 	if n == 0 || n >= len(s) || s[n] != '=' {
 		return 0
 	}
@@ -108,13 +105,13 @@ func errorEnd(s []byte, first int) int {
 // end of the brackets that it begins with.
 func bareEnd(s []byte) int {
 	if len(s) > 0 && (s[0] == '[' || s[0] == '{') {
-		deep := 0
+		depth := 0
 		for i, c := range s {
 			switch c {
 			case '[', '{':
-				deep++
+				depth++
 			case ']', '}':
-				if deep--; deep == 0 {
+				if depth--; depth == 0 {
 					if i+1 == len(s) || s[i+1] == ' ' {
 						return i + 1
 					}

@@ -2,14 +2,14 @@ package envelope
 
 import "slices"
 
-// An Kind is how a line was wrapped.
+// A Kind identifies an envelope format.
 type Kind uint8
 
 const (
 	Bare Kind = iota
 	Tracing
 	JSON
-	Text // a logger that is known by its stamp or level only
+	Text // a logger recognised only by its timestamp or level
 	ZapConsole
 	Capnslog
 	Hclog
@@ -34,14 +34,14 @@ const (
 var Names = [Count]string{"", "tracing", "JSON", "", "zap console", "capnslog", "hclog", "logfmt", "klog", "TiKV log", "CockroachDB log",
 	"NATS log", "Go log", "syslog", "journald", "container log", "OTLP", "log4j", "Erlang logger", "Open vSwitch log", ""}
 
-// collected are the envelopes that programs of any sort are wrapped in.
+// collected marks the envelopes of log collectors, which may wrap any program.
 var collected = [Count]bool{Syslog: true, Journald: true, Container: true, OTLP: true}
 
-// systemLogs are the envelopes that only systems with a dialect here write: what no
-// rule of theirs fits is no program's own Raft.
+// systemLogs marks the envelopes that only systems with built-in rules write, so an unmatched line in one does not come from
+// a hand-written Raft.
 var systemLogs = [Count]bool{NATS: true, TiKV: true, CockroachDB: true, Capnslog: true, OVS: true}
 
-// envelopeDocs say what an envelope is, where its reader is a file of its own.
+// envelopeDocs are the descriptions shown to users.
 var envelopeDocs = map[Kind]string{
 	ZapConsole:  "the console format of Go's zap: timestamp, level, logger, caller, message and a JSON object, separated by tabs",
 	Capnslog:    "the format of etcd before 3.4: timestamp, level letter, package",

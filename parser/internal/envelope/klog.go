@@ -40,7 +40,7 @@ func readKlogRecord(p *Reader, r *Record) bool {
 	}
 	since, w := stamp.ReadTimeOfDay(s[n+1:])
 	month, day := ascii.TwoDigits(s[n-4:]), ascii.TwoDigits(s[n-2:])
-	if w == 0 || month < 1 || month > 12 || day < 1 || day > 31 {
+	if w == 0 || !stamp.IsMonthDay(month, day) {
 		return false
 	}
 	rest := bytes.TrimLeft(s[n+1+w:], " ")
@@ -50,7 +50,7 @@ func readKlogRecord(p *Reader, r *Record) bool {
 	}
 	rest = bytes.TrimLeft(rest[t:], " ")
 	end := bytes.Index(rest, []byte("] "))
-	if end < 3 || end > 200 || bytes.IndexByte(rest[:end], ' ') >= 0 || bytes.LastIndexByte(rest[:end], ':') < 0 {
+	if end < 3 || !isWord(rest[:end], 200) || bytes.LastIndexByte(rest[:end], ':') < 0 {
 		return false
 	}
 	if n == 9 {
@@ -89,14 +89,13 @@ func (r *Record) klogFields() {
 	}
 }
 
-// readSlogTerm reads the stamp of slog-term, which has no year, and its level
-// of four letters:
+// readSlogTerm reads slog-term's header: a timestamp without a year, and a four-letter level.
 //
 //	May 06 10:11:12.004 INFO became leader at term 1, term: 1, raft_id: 1
 func readSlogTerm(p *Reader, r *Record) bool {
 	s := r.Msg
 	month := stamp.ReadMonth(s)
-	if month == 0 || len(s) < 26 || s[3] != ' ' || !ascii.IsDigit(s[4]) || !ascii.IsDigit(s[5]) || s[6] != ' ' {
+	if month == 0 || len(s) < 26 || !ascii.HasLayout(s[3:], " 00 ") {
 		return false
 	}
 	since, w := stamp.ReadTimeOfDay(s[7:])

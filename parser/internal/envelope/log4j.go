@@ -2,6 +2,7 @@ package envelope
 
 import (
 	"bytes"
+	"slices"
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
@@ -23,8 +24,9 @@ var log4jSamples = []Sample{
 		"info org.apache.kafka.raft.KafkaRaftClient|message|kafka=RaftManager self=1 group="},
 }
 
-// readLog4jRecord reads what Java's layouts put after a stamp that was taken
-// off: thread, level and class, in the orders of log4j, logback and Spring.
+var inClassName = ascii.NewSet(ascii.WordBytes + "$")
+
+// readLog4jRecord reads the thread, level and class that follow the timestamp in the layouts of log4j, logback and Spring:
 //
 //	[s1@group-1BB0-LeaderElection5] INFO org.apache.ratis.server.RaftServer$Division: message
 //	[JRaft-Closure-1] WARN NodeImpl:2342 - message
@@ -62,12 +64,12 @@ func readLog4jRecord(p *Reader, r *Record) bool {
 		found = levelNamed(s[:n])
 		s = bytes.TrimLeft(s[n:], " ")
 	}
-	n, dots := 0, false
-	for n < len(s) && n < 160 && (ascii.IsWordByte(s[n]) || s[n] == '$' || s[n] == ':' && n+1 < len(s) && s[n+1] != ' ') {
-		dots = dots || s[n] == '.' || s[n] == ':' || s[n] == '$'
-		n++
+	n := qualifiedNameLen(s, &inClassName, 160)
+	if n == 0 || !ascii.IsLetter(s[0]) {
+		return false
 	}
-	if n == 0 || !ascii.IsLetter(s[0]) || !dots && len(s) == len(r.Msg) {
+	dots := slices.ContainsFunc(s[:n], func(c byte) bool { return c == '.' || c == ':' || c == '$' })
+	if !dots && len(s) == len(r.Msg) {
 		return false
 	}
 	rest := s[n:]

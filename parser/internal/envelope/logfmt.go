@@ -89,7 +89,7 @@ var truncatedLevels = map[string]string{"TRAC": "trace", "DEBU": "debug", "FATA"
 func readTTY(r *Record, name, s []byte) bool {
 	level, ok := raftdiag.LevelByName(cmp.Or(truncatedLevels[string(name)], string(name)))
 	_, w := ascii.ReadUint(s)
-	if !ok || w == 0 || w >= len(s) || s[w] != ']' {
+	if !ok || w == 0 || ascii.At(s, w) != ']' {
 		return false
 	}
 	s = bytes.TrimLeft(s[w+1:], " ")

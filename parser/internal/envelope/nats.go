@@ -19,7 +19,7 @@ var natsSamples = []Sample{
 		"error |Error trying to connect to route (attempt 1): dial tcp 10.0.0.2:6222: connect: connection refused|"},
 }
 
-// readNATS takes process, level and Raft's prefix off a NATS server's line:
+// readNATS strips the PID, timestamp, level and RAFT prefix from a NATS server's line:
 //
 //	[7] 2024/05/06 10:11:12.123456 [DBG] RAFT [aB3dE5gH - _meta_] Stepping down
 func readNATS(p *Reader, r *Record) bool {
@@ -40,7 +40,7 @@ func readNATS(p *Reader, r *Record) bool {
 			s = bytes.TrimLeft(s[n:], " ")
 		}
 	}
-	if len(s) < 5 || s[0] != '[' || s[4] != ']' || len(s) > 5 && s[5] != ' ' {
+	if hasLevel := len(s) >= 5 && s[0] == '[' && s[4] == ']'; !hasLevel || len(s) > 5 && s[5] != ' ' {
 		return false
 	}
 	level := natsLevel(s[1:4])
@@ -70,7 +70,7 @@ func readNATS(p *Reader, r *Record) bool {
 	return true
 }
 
-// natsLevel reads a level of three capitals, without a branch for each.
+// natsLevel looks a three-letter level up by its first letter, to avoid a branch per level.
 func natsLevel(s []byte) raftdiag.Level {
 	if l := &natsLevels[s[0]&31]; l.name == [3]byte(s) {
 		return l.level

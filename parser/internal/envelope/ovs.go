@@ -15,9 +15,8 @@ var ovsSamples = []Sample{
 		"warn timeval(log_fsync2)|Unreasonably long 5210ms poll interval (12ms user, 40ms system)|"},
 }
 
-// readOVS takes off what Open vSwitch's programs put before a message: the
-// stamp, the number of the line, module and level, with bars between. The stamp may
-// have been taken off before.
+// readOVS strips Open vSwitch's header: timestamp, sequence number, module and level. Another reader may have stripped the
+// timestamp already.
 //
 //	2025-02-11T08:14:02.551Z|00015|raft|INFO|message
 func readOVS(p *Reader, r *Record) bool {
@@ -37,7 +36,7 @@ func readOVS(p *Reader, r *Record) bool {
 		return false
 	}
 	module, rest, ok := bytes.Cut(rest[1:], []byte("|"))
-	if !ok || len(module) == 0 || len(module) > 60 || bytes.IndexByte(module, ' ') >= 0 {
+	if !ok || len(module) == 0 || !isWord(module, 60) {
 		return false
 	}
 	word, rest, ok := bytes.Cut(rest, []byte("|"))

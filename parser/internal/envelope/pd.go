@@ -7,7 +7,7 @@ import (
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 )
 
-// pdSamples are lines in which PD before 3.0 passes on what its etcd says.
+// pdSamples are lines that PD before 3.0 forwards from its embedded etcd.
 var pdSamples = []Sample{
 	{`2019/06/04 02:29:14.914 log.go:84: [warning] rafthttp: [the connection to peer b09c3e71f5a2d846 is unhealthy]`,
 		"warn rafthttp|the connection to peer b09c3e71f5a2d846 is unhealthy|"},
@@ -16,8 +16,7 @@ var pdSamples = []Sample{
 // pdPackages are the packages of etcd whose lines PD passes on.
 var pdPackages = [...]string{"rafthttp: [", "etcdserver: [", "etcdserver/membership: [", "wal: [", "snap: [", "embed: [", "raft: [", "pkg/netutil: ["}
 
-// readPD takes off the level, the package and the brackets in which PD before 3.0
-// puts the lines of the etcd inside it.
+// readPD strips the level, package and brackets with which PD before 3.0 wraps the lines of its embedded etcd.
 func readPD(p *Reader, r *Record) bool {
 	s, level := r.Msg, r.Level
 	if s[0] == '[' {

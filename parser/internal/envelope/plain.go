@@ -7,11 +7,9 @@ import (
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 )
 
-// readHead takes off what most lines begin with: a date, after it a level and a
-// space, and after these tracing's target. No reader before readPlainRecord and
-// readTracingRecord takes any of it: those that take a date want a tab after
-// it, or another spelling; Redpanda's has its stamp after the level; and two
-// colons are no other's.
+// readHead is the fast path for the most common header: a timestamp, a level followed by a space, and a tracing target. It
+// may skip the readers before readPlainRecord and readTracingRecord because none would match: those that read a timestamp
+// need a tab after it or another format, Redpanda's timestamp follows the level, and only tracing uses "::".
 func readHead(p *Reader, r *Record) bool {
 	s := r.Msg
 	switch {
@@ -24,7 +22,7 @@ func readHead(p *Reader, r *Record) bool {
 		}
 	case r.Level == raftdiag.UnknownLevel:
 		n := ReadLevel(s)
-		if n == 0 || n == len(s) || len(s) < 8 || s[n-1] != ' ' {
+		if ascii.At(s, n-1) != ' ' || n == len(s) || len(s) < 8 {
 			return false
 		}
 		if rest := bytes.TrimLeft(s[n:], " "); len(rest) > 0 && ascii.IsDigit(rest[0]) {
@@ -40,7 +38,7 @@ func readHead(p *Reader, r *Record) bool {
 			colons = colons || s[n] == ':' && s[n-1] == ':'
 			n++
 		}
-		if !colons || n > 100 || n == len(s) || s[n] != ' ' || s[n-1] != ':' {
+		if !colons || n > 100 || !ascii.HasPrefix(s[n-1:], ": ") {
 			return false
 		}
 		target := s[:n-1]
@@ -55,8 +53,7 @@ func readHead(p *Reader, r *Record) bool {
 	return false
 }
 
-// readPlainRecord takes off a stamp, a collector's prefix or a level in
-// capitals that is first, whatever the logger.
+// readPlainRecord strips a leading timestamp, collector prefix or upper-case level, whatever the logger.
 func readPlainRecord(p *Reader, r *Record) bool {
 	s := r.Msg
 	if len(s) < 8 {
@@ -85,7 +82,7 @@ func readPlainRecord(p *Reader, r *Record) bool {
 	switch {
 	case r.Time != raftdiag.NoStamp:
 		n = p.ReadCollectorHead(s, &writer)
-	case s[0] == '[': // a collector's prefix is before everything
+	case s[0] == '[': // a collector's prefix comes first in the line
 		n = p.ReadBracketedPrefix(s, &writer, false)
 	default:
 		n = p.ReadWriterPrefix(s, &writer, false)
@@ -114,7 +111,8 @@ func ReadLevel(s []byte) int {
 	default:
 		return 0
 	}
-	if n < len(s) && (s[n] == ' ' || s[n] == ':' || s[n] == '\t' || s[n] == ']') {
+	switch ascii.At(s, n) {
+	case ' ', ':', '\t', ']':
 		return n + 1
 	}
 	return 0

@@ -7,22 +7,32 @@ import (
 	"github.com/raftdiag/raftdiag/parser/internal/stamp"
 )
 
-// ReadLineNumber reads "12:" before a stamp, a head or a row, as grep -n puts it.
+// ReadLineNumber returns the length of the "12:" or "12-" that grep -n puts before a log line, or 0.
 func ReadLineNumber(s []byte) int {
 	n := 0
 	for n < len(s) && ascii.IsDigit(s[n]) {
 		n++
 	}
-	if n == 0 || n > 9 || n+8 >= len(s) || s[n] != ':' && s[n] != '-' {
+	if n == 0 || n > 9 || n+8 >= len(s) {
+		return 0
+	}
+	if s[n] != ':' && s[n] != '-' {
 		return 0
 	}
 	rest := s[n+1:]
-	if ascii.IsDigit(rest[0]) && len(rest) > 10 && ascii.IsDigit(rest[3]) && (rest[4] == '-' || rest[4] == '/') ||
-		rest[0] == 0x1b || rest[0] == '{' || rest[0] == ' ' || OpensLoopText[rest[0]] || rest[0] >= 'A' && s[n] == ':' {
+	isDate := len(rest) > 10 && (ascii.HasLayout(rest, "0??0-") || ascii.HasLayout(rest, "0??0/"))
+	isText := rest[0] >= 'A' && s[n] == ':'
+	if isDate || isText || opensAfterLineNumber[rest[0]] {
 		return n + 1
 	}
 	return 0
 }
+
+// The first bytes that are accepted for a log line after grep's prefixes.
+var (
+	opensAfterLineNumber = ascii.NewSet(loopInitials + "\x1b{ ")
+	opensAfterFileName   = ascii.NewSet(loopInitials + "\x1b{ [<" + ascii.Digits)
+)
 
 // ReadBracketedPrefix reads [pod/raft-0/app] or [node1] before a line, or a level
 // in brackets.
@@ -37,13 +47,13 @@ func (p *Reader) ReadBracketedPrefix(s []byte, writer *string, logged bool) int 
 			return 0
 		}
 	}
-	if !logged && *writer == "" && (ascii.HasPrefix(name, "pod/") || ascii.IsDigit(name[len(name)-1]) && isNodeAndNumber(name)) {
+	if needsWriter := !logged && *writer == ""; needsWriter && (ascii.HasPrefix(name, "pod/") || isNodeAndNumber(name)) {
 		*writer = p.names.String(name)
 	}
 	return end + 1
 }
 
-// isNodeAndNumber reports whether a word is a word for a node and a number.
+// isNodeAndNumber reports whether name ends in one of NodeWords and a number, as node-1 does.
 func isNodeAndNumber(name []byte) bool {
 	n := len(name)
 	for n > 0 && ascii.IsDigit(name[n-1]) {
@@ -61,17 +71,14 @@ func isNodeAndNumber(name []byte) bool {
 	return false
 }
 
-// ReadWriterPrefix reads what a collector puts before a line, and keeps it as the
-// line's writer. After a stamp only the first form is one:
+// ReadWriterPrefix stores a collector's prefix in *writer and returns its length. If logged is set, a timestamp or level
+// came first, and only the first form is accepted:
 //
 //	node1  | line
 //	node1.log:line       node1.log:12:line       node1.log-11-line
 //	raft-0 app 2025-10-20T12:00:00Z line
 func (p *Reader) ReadWriterPrefix(s []byte, writer *string, logged bool) int {
-	n := 0
-	for n < len(s) && n < 200 && ascii.IsWordByte(s[n]) {
-		n++
-	}
+	n := ascii.WordLen(s, 200)
 	if n == 0 || n+2 >= len(s) {
 		return 0
 	}
@@ -82,8 +89,8 @@ func (p *Reader) ReadWriterPrefix(s []byte, writer *string, logged bool) int {
 		for i < len(s) && s[i] == ' ' {
 			i++
 		}
-		if i+1 < len(s) && s[i] == '|' && (s[i+1] == ' ' || s[i+1] == 0x1b) {
-			if !logged || n > 1 { // after a stamp, a letter is a level
+		if ascii.HasPrefix(s[i:], "| ") || ascii.HasPrefix(s[i:], "|\x1b") {
+			if !logged || n > 1 { // after a timestamp, a single letter is a level
 				p.setWriter(writer, name)
 			}
 			return i + 2
@@ -91,12 +98,9 @@ func (p *Reader) ReadWriterPrefix(s []byte, writer *string, logged bool) int {
 		if logged {
 			return 0
 		}
-		// stern: pod and container before the line's own stamp.
-		m := i
-		for m < len(s) && ascii.IsWordByte(s[m]) {
-			m++
-		}
-		if i == n+1 && m > i && m+20 < len(s) && s[m] == ' ' && ascii.IsDigit(s[m+1]) {
+		// stern prints the pod and the container before the line's own timestamp.
+		m := i + ascii.WordLen(s[i:], len(s))
+		if hasContainer := i == n+1 && m > i; hasContainer && m+20 < len(s) && ascii.HasLayout(s[m:], " 0") {
 			if _, w := p.clock.Read(s[m+1:]); w > 0 && bytes.ContainsAny(name, "0123456789") {
 				p.setWriter(writer, name)
 				return m + 1
@@ -115,7 +119,7 @@ func (p *Reader) ReadWriterPrefix(s []byte, writer *string, logged bool) int {
 	case ':':
 		if m := ReadLineNumber(s[i:]); m > 0 {
 			i += m
-		} else if !ascii.IsDigit(s[i]) && s[i] != 0x1b && s[i] != '{' && s[i] != ' ' && s[i] != '[' && s[i] != '<' && !OpensLoopText[s[i]] && !isPanicLine(s[i:]) && stamp.ReadMonth(s[i:]) == 0 {
+		} else if !opensAfterFileName[s[i]] && !isPanicLine(s[i:]) && stamp.ReadMonth(s[i:]) == 0 {
 			return 0
 		}
 	case '-':
@@ -131,12 +135,12 @@ func (p *Reader) ReadWriterPrefix(s []byte, writer *string, logged bool) int {
 	return i
 }
 
-// isPanicLine reports whether a dying process wrote the line: its lines have no logger.
+// isPanicLine reports whether s begins like a panic message, which has no log header.
 func isPanicLine(s []byte) bool {
-	return ascii.HasPrefix(s, "thread '") || ascii.HasPrefix(s, "panic: ") || ascii.HasPrefix(s, "tocommit(") || ascii.HasPrefix(s, "to_commit ")
+	return ascii.HasAnyPrefix(s, "thread '", "panic: ", "tocommit(", "to_commit ")
 }
 
-// FileEnd is the length of a log's name at the start of a word, or 0.
+// FileEnd returns the length of the log file name at the start of word, or 0.
 func FileEnd(word []byte) int {
 	if bytes.IndexByte(word, '.') < 0 && !bytes.Contains(word, []byte("messages")) {
 		return 0
@@ -149,7 +153,7 @@ func FileEnd(word []byte) int {
 		i += len(ending)
 		for i < len(word) && word[i] == '.' { // node1.log.2.gz
 			j := i + 1
-			for j < len(word) && ascii.IsWordByte(word[j]) && word[j] != '.' && word[j] != '-' && word[j] != '/' {
+			for j < len(word) && (ascii.InIdentifier[word[j]] || word[j] == '@') {
 				j++
 			}
 			i = j
@@ -167,8 +171,8 @@ func (p *Reader) setWriter(writer *string, name []byte) {
 	}
 }
 
-// ReadCollectorHead reads what is after a collector's own stamp: "stdout F " of
-// CRI, "host app[12]: " of journald.
+// ReadCollectorHead returns the length of the text after a collector's timestamp: CRI's "stdout F " or journald's "host
+// app[12]: ".
 func (p *Reader) ReadCollectorHead(s []byte, writer *string) int {
 	if ascii.HasPrefix(s, "stdout ") || ascii.HasPrefix(s, "stderr ") {
 		if len(s) > 9 && (s[7] == 'F' || s[7] == 'P') {
@@ -183,17 +187,11 @@ func (p *Reader) ReadCollectorHead(s []byte, writer *string) int {
 		}
 		return 0
 	}
-	n := 0
-	for n < len(s) && n < 100 && ascii.IsWordByte(s[n]) {
-		n++
-	}
+	n := ascii.WordLen(s, 100)
 	if n == 0 || n >= len(s) || s[n] != ' ' {
 		return 0
 	}
-	i := n + 1
-	for i < len(s) && i < n+100 && ascii.IsWordByte(s[i]) {
-		i++
-	}
+	i := n + 1 + ascii.WordLen(s[n+1:], 99)
 	if i == n+1 || i >= len(s) || s[i] != '[' {
 		return 0
 	}
@@ -208,6 +206,21 @@ func (p *Reader) ReadCollectorHead(s []byte, writer *string) int {
 // NodeWords are what people call a node in names of files and processes.
 var NodeWords = []string{"node", "raft", "server", "peer", "replica", "pod", "member", "broker", "instance", "host", "etcd", "voter", "id", "n", "r", "s"}
 
-// OpensLoopText are the bytes that a dialect's words begin with.
-var OpensLoopText = [256]bool{'r': true, 'R': true, 'P': true, 'O': true, 'M': true, 'C': true, 'S': true, 'F': true, 'A': true,
-	'E': true, 'W': true, 'B': true, 'T': true, 'L': true, 'I': true, 'n': true}
+const loopInitials = "rRPOMCSFAEWBTLIn"
+
+// OpensLoopText marks the bytes at which a search for a Ready loop's message is worthwhile.
+var OpensLoopText = ascii.NewSet(loopInitials)
+
+func hasSpace(s []byte) bool { return bytes.IndexByte(s, ' ') >= 0 }
+
+// isWord reports whether s has at most limit bytes and no space.
+func isWord(s []byte, limit int) bool { return len(s) <= limit && !hasSpace(s) }
+
+// qualifiedNameLen is set.Span for names with inner colons, such as raft::core or NodeImpl:2342.
+func qualifiedNameLen(s []byte, set *ascii.Set, limit int) int {
+	n := set.Span(s, limit)
+	for n < min(len(s)-1, limit) && s[n] == ':' && s[n+1] != ' ' {
+		n += 1 + set.Span(s[n+1:], limit-n-1)
+	}
+	return n
+}

@@ -14,19 +14,19 @@ import (
 	"github.com/raftdiag/raftdiag/parser/internal/stamp"
 )
 
-// A Reader opens records. It is for one goroutine.
+// A Reader strips envelopes from lines. It is not safe for concurrent use.
 type Reader struct {
 	names       *intern.Table
 	clock       *stamp.Clock
 	hasRuleText func(text []byte) bool
 
-	Waiting []Record // the further records of a line that holds several
+	Waiting []Record // the remaining records of a line that holds several
 	Walked  []byte   // the object whose members ParseMembers returned last, if it is the line's own
 
 	members   []Member
-	value     gjson.Result // of a member that gjson reads: it would be allocated
+	value     gjson.Result // the current member in a gjson walk; a local would escape to the heap
 	plain     []byte       // a line without its colours
-	unescaped []byte       // values of the newest line of a server
+	unescaped []byte       // buffer for the unescaped values of the current zap record
 }
 
 // NewReader returns a reader. hasRuleText reports whether a text has the words of a rule; it
@@ -35,20 +35,17 @@ func NewReader(names *intern.Table, clock *stamp.Clock, hasRuleText func(text []
 	return &Reader{names: names, clock: clock, hasRuleText: hasRuleText}
 }
 
-// An envelopeReader takes one envelope off r.msg: it sets what the envelope says,
-// leaves the rest in r.msg, and reports whether this was its envelope. It must
-// not change r if it was not.
+// An envelopeReader strips one envelope from r.Msg, stores its metadata in r, and reports whether it matched. If not, it
+// must leave r unchanged.
 type envelopeReader struct {
 	env  Kind
 	name string
 	read func(p *Reader, r *Record) bool
-	// opens are the bytes that its envelope may begin with; "" for any. Most
-	// lines are none of most envelopes', and the first byte tells.
+	// opens lists the possible first bytes of the envelope; "" means any. This rules out most readers for most lines.
 	opens string
-	// stamp says whether a stamp must have been taken off before, or none.
+	// stamp requires that a timestamp has, or has not, been stripped already.
 	stamp stampNeed
-	// unpunctuated says that its envelope may occur after a stamp in a line without
-	// any of headPunctuation.
+	// unpunctuated is set if the envelope may follow a timestamp in a line without any of headPunctuation.
 	unpunctuated bool
 }
 
@@ -56,7 +53,7 @@ type stampNeed uint8
 
 const (
 	anyStamp stampNeed = iota
-	behindStamp
+	afterStamp
 	withoutStamp
 )
 
@@ -67,8 +64,7 @@ const (
 	levels     = "IWEDTFPC" // see ReadLevel
 )
 
-// envelopeReaders are tried in this order, again and again, until none fits: they
-// nest.
+// envelopeReaders are tried in this order. Envelopes nest, so the search repeats until none matches.
 var envelopeReaders = []envelopeReader{
 	{Text, "", readTalosKernelLog, talosOpens, withoutStamp, false},
 	{Syslog, "syslog", readSyslog, "<" + months, anyStamp, false},
@@ -76,11 +72,11 @@ var envelopeReaders = []envelopeReader{
 	{OVS, "Open vSwitch log", readOVS, "|" + ascii.Digits, anyStamp, false},
 	{NATS, "NATS log", readNATS, "[", anyStamp, false},
 	{Hclog, "hclog", readHclog, "[" + ascii.WordBytes, anyStamp, false},
-	{Capnslog, "capnslog", readCapnslog, "CEWNIDT" + ascii.LowerLetters, behindStamp, false},
-	{Text, "Fabric log", readFlogging, "[U" + ascii.Digits + ascii.LowerLetters, behindStamp, false},
+	{Capnslog, "capnslog", readCapnslog, "CEWNIDT" + ascii.LowerLetters, afterStamp, false},
+	{Text, "Fabric log", readFlogging, "[U" + ascii.Digits + ascii.LowerLetters, afterStamp, false},
 	{Text, "", readDragonboat, "[", anyStamp, false},
-	{Capnslog, "capnslog", readPD, "[rewsp", behindStamp, false},
-	{Erlang, "Erlang logger", readErlang, "[dinweca", behindStamp, false},
+	{Capnslog, "capnslog", readPD, "[rewsp", afterStamp, false},
+	{Erlang, "Erlang logger", readErlang, "[dinweca", afterStamp, false},
 	{Text, "", readDqlite, "L", anyStamp, false},
 	{GoLog, "Go log", readGoLog, "", anyStamp, false},
 	{Logfmt, "logfmt", readLogfmt, "DEFGHIJKLMNOPQRSTUVWmlst@_", anyStamp, true},
@@ -96,7 +92,7 @@ var envelopeReaders = []envelopeReader{
 	{JSON, "CCF trace", readCCFRecord, "{", anyStamp, false},
 	{OTLP, "OTLP", readManyJSON, "{", anyStamp, false},
 	{JSON, "JSON", readJSONRecord, "{", anyStamp, false},
-	{Container, "container log", readLabels, "{", behindStamp, false},
+	{Container, "container log", readLabels, "{", afterStamp, false},
 	{Container, "container log", readStern, ascii.WordBytes, withoutStamp, false},
 	{Container, "container log", readRunner, "", withoutStamp, false},
 	{Text, "", readZerolog, "TDIWEFP:" + ascii.Digits, anyStamp, true},
@@ -108,15 +104,15 @@ var envelopeReaders = []envelopeReader{
 	{Text, "", readSlogRecord, "", anyStamp, false},
 }
 
-// envelopesOf are, without a stamp and after one and by the first byte, the
-// envelopes that a line may be in: a bit for each of envelopeReaders.
+// envelopesOf holds bit sets of the envelopeReaders that may match, indexed by whether a timestamp has been stripped and by
+// the first byte.
 var envelopesOf = func() (of [2][256]uint64) {
 	for i, e := range envelopeReaders {
 		for c := range 256 {
 			if e.opens != "" && strings.IndexByte(e.opens, byte(c)) < 0 {
 				continue
 			}
-			if e.stamp != behindStamp {
+			if e.stamp != afterStamp {
 				of[0][c] |= 1 << i
 			}
 			if e.stamp != withoutStamp {
@@ -127,10 +123,9 @@ var envelopesOf = func() (of [2][256]uint64) {
 	return of
 }()
 
-// headPunctuation are characters of which nearly every envelope contains one.
+// Nearly every envelope contains one of the bytes in headPunctuation.
 const headPunctuation = ":|[{)-"
 
-// hasHeadPunctuation reports whether a line holds one.
 func hasHeadPunctuation(s []byte) bool {
 	for _, c := range s {
 		if isHeadPunctuation[c] {
@@ -140,12 +135,7 @@ func hasHeadPunctuation(s []byte) bool {
 	return false
 }
 
-var isHeadPunctuation = func() (is [256]bool) {
-	for _, c := range []byte(headPunctuation) {
-		is[c] = true
-	}
-	return is
-}()
+var isHeadPunctuation = ascii.NewSet(headPunctuation)
 
 // unpunctuatedEnvelopes are the envelopes that a line without headPunctuation may be in.
 var unpunctuatedEnvelopes = func() (of uint64) {
@@ -157,31 +147,38 @@ var unpunctuatedEnvelopes = func() (of uint64) {
 	return of
 }()
 
-// innermost are the envelopes in which a message stands as it is.
+// innermost marks the envelopes that wrap the message directly.
 var innermost = [Count]bool{TiKV: true, CockroachDB: true, Klog: true, Log4j: true}
 
-// Open takes all envelopes off.
+// Open strips all envelopes from r.
 func (p *Reader) Open(r *Record) {
 	for depth := 0; depth < 8 && p.OpenOne(r); depth++ {
 	}
 	r.Level = cmp.Or(r.Level, r.Priority)
 }
 
-// OpenOne takes the outermost envelope off and reports whether there was one.
+// isServerMessage reports whether the non-empty r.Msg follows a known server's header, which never wraps another one.
+func (r *Record) isServerMessage() bool {
+	hasServerHeader := r.Envelope == Hclog || r.IsOfSystem
+	return r.Envelope == NATS || hasServerHeader && ascii.IsLetter(r.Msg[0])
+}
+
+func (r *Record) hasTimeAndLevel() bool {
+	return r.Time != raftdiag.NoStamp && r.Level != raftdiag.UnknownLevel
+}
+
+// OpenOne strips the outermost envelope and reports whether another may follow.
 func (p *Reader) OpenOne(r *Record) bool {
 	s := r.Msg
 	for len(s) > 0 && (s[0] == ' ' || s[0] == '\t') {
 		s = s[1:]
 	}
-	for n := len(s); n > 0 && (s[n-1] == ' ' || s[n-1] == '\t' || s[n-1] == '\r' || s[n-1] == '\n'); n-- {
+	for n := len(s); n > 0 && ascii.IsSpace(s[n-1]); n-- {
 		s = s[:n-1]
 	}
 	r.Msg = s
-	if len(s) == 0 {
+	if len(s) == 0 || r.hasTimeAndLevel() && r.isServerMessage() {
 		return false
-	}
-	if r.Time != raftdiag.NoStamp && r.Level != raftdiag.UnknownLevel && (r.Envelope == NATS || (r.Envelope == Hclog || r.IsOfSystem) && ascii.IsLetter(s[0])) {
-		return false // no program has a head of another after such a one
 	}
 	if readHead(p, r) {
 		return true

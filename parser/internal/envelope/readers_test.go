@@ -11,8 +11,8 @@ import (
 	"github.com/raftdiag/raftdiag/parser/internal/packtest"
 )
 
-// TestEnvelopesOf: no envelope is passed over that would fit, on whatever the
-// samples hold from any byte on, with a stamp and without.
+// envelopesOf must never skip a reader that would match. Every suffix of every sample is tried, with and without a
+// timestamp.
 func TestEnvelopesOf(t *testing.T) {
 	p := newReader()
 	var lines [][]byte
@@ -47,7 +47,7 @@ func TestEnvelopesOf(t *testing.T) {
 	}
 }
 
-// FuzzJSONMembers: what walk reads, gjson reads alike.
+// ParseMembers must agree with gjson on every object that it accepts.
 func FuzzJSONMembers(f *testing.F) {
 	for _, s := range []string{
 		`{"time":"2024-05-06T10:11:12Z","level":"INFO","msg":"http request","status":200,"ok":true,"none":null}`,

@@ -7,32 +7,32 @@ import (
 	"github.com/raftdiag/raftdiag/parser/internal/stamp"
 )
 
-// A Record is a line of a system's log with its envelopes taken off.
+// A Record is a log line with its envelopes stripped.
 type Record struct {
 	Time       raftdiag.Stamp
 	Writer     string // what a collector calls the process
 	Level      raftdiag.Level
-	Priority   raftdiag.Level // of the journal, which gives all output of a service the same
+	Priority   raftdiag.Level // from journald, which gives all output of a service the same priority
 	Logger     []byte         // the component that logs: etcdserver, raft, agent.server.raft
 	Caller     []byte         // the file and line in a JSON record of zap
 	Msg        []byte
-	Fields     []Field // what stands beside the message, in order
+	Fields     []Field // structured fields, in order
 	Self       []byte  // the node, where the envelope names it
 	Group      []byte  // the group, where the envelope names it
 	Envelope   Kind
 	IsCut      bool // the line's end is missing
-	IsWrapped  bool // a collector's envelope was taken off
-	IsOfSystem bool // its head tells that a system with a dialect here wrote it; see IsKnownSystem
-	IsOfRaft   bool // the line of code that wrote it is of etcd's transport or log
-	IsNested   bool // it was found within another one
-	IsHeadless bool // its words were found without any known head
+	IsWrapped  bool // a collector's envelope was stripped
+	IsOfSystem bool // the header identifies a system with built-in rules; see IsKnownSystem
+	IsOfRaft   bool // the caller is in etcd's transport or WAL
+	IsNested   bool // found inside another record
+	IsHeadless bool // the message was found without a recognised header
 	IsIndented bool // it continues the message of an Erlang process
 
 	Guess stamp.Guess // of its time
 	Zone  stamp.Zone
 }
 
-// A Field stands beside a message, without its quotes and escapes.
+// A Field is a key and value of a structured log line, without quotes and escapes.
 type Field struct{ Key, Value []byte }
 
 // Get is the value of a field, nil if it is not there.
@@ -45,22 +45,21 @@ func (r *Record) Get(key string) []byte {
 	return nil
 }
 
-// setEnvelope takes the name of an envelope that was taken off.
+// setEnvelope records a stripped envelope. The generic Text never replaces a specific kind.
 func (r *Record) setEnvelope(e Kind) {
 	if e != Text || r.Envelope == Bare {
 		r.Envelope = e
 	}
 }
 
-// setMonthDay takes a time without a year, unless an envelope around it tells one
-// with a year.
+// setMonthDay sets a time without a year, unless an outer envelope has supplied a time.
 func (r *Record) setMonthDay(p *Reader, month, day int, since time.Duration) {
 	if r.Time == raftdiag.NoStamp {
 		r.Time, r.Guess = p.clock.FromMonthDay(month, day, since), stamp.YearGuessed
 	}
 }
 
-// setTime takes a time: of several envelopes, the innermost knows best.
+// setTime sets the time. The innermost envelope wins.
 func (r *Record) setTime(t raftdiag.Stamp) {
 	if t != raftdiag.NoStamp {
 		if r.Guess != stamp.Exact {
@@ -70,7 +69,7 @@ func (r *Record) setTime(t raftdiag.Stamp) {
 	}
 }
 
-// setWriter takes what a collector calls the process: the outermost knows best.
+// setWriter sets the process name. The outermost envelope wins.
 func (r *Record) setWriter(writer string) {
 	if r.Writer == "" {
 		r.Writer = writer

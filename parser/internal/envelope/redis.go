@@ -15,15 +15,15 @@ import (
 func readRedisRecord(p *Reader, r *Record) bool {
 	s := r.Msg
 	_, n := ascii.ReadUint(s)
-	if n == 0 || n+30 > len(s) || s[n] != ':' || !ascii.IsLetter(s[n+1]) || s[n+2] != ' ' || !ascii.IsDigit(s[n+3]) || !ascii.IsDigit(s[n+4]) || s[n+5] != ' ' {
+	if hasPID := n > 0 && n+30 <= len(s); !hasPID || !ascii.HasLayout(s[n:], ":? 00 ") || !ascii.IsLetter(s[n+1]) {
 		return false
 	}
 	day, month, rest := ascii.TwoDigits(s[n+3:]), stamp.ReadMonth(s[n+6:]), s[n+9:]
-	if month == 0 || len(rest) < 20 || rest[0] != ' ' || !ascii.AllDigits(string(rest[1:5])) || rest[5] != ' ' {
+	if month == 0 || !ascii.HasLayout(rest, " 0000 ") {
 		return false
 	}
 	since, w := stamp.ReadTimeOfDay(rest[6:])
-	if w == 0 || len(rest) < 6+w+4 || rest[6+w] != ' ' || rest[8+w] != ' ' {
+	if w == 0 || !ascii.HasLayout(rest[6+w:], " ? ?") {
 		return false
 	}
 	level, ok := redisLevels[rest[7+w]]

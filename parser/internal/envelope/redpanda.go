@@ -56,8 +56,8 @@ func readRedpandaRecord(p *Reader, r *Record) bool {
 		}
 	}
 	rest = bytes.TrimPrefix(rest, []byte("- "))
-	if at := bytes.Index(rest, []byte(" - ")); at > 0 && at < 64 && bytes.IndexByte(rest[:at], ' ') < 0 && bytes.IndexByte(rest[:at], ':') > 0 { // consensus.cc:931
-		rest = rest[at+3:]
+	if file, msg, ok := bytes.Cut(rest, []byte(" - ")); ok && isWord(file, 63) && bytes.IndexByte(file, ':') > 0 { // consensus.cc:931
+		rest = msg
 	}
 	r.Msg = rest
 	return true

@@ -26,8 +26,7 @@ func TestTextEnvelopes(t *testing.T) {
 	}
 }
 
-// TestOddStamps reads stamps that have no year, no date, or a zone of their
-// own.
+// Timestamps without a year, without a date, or with an unusual zone format.
 func TestOddStamps(t *testing.T) {
 	near := time.Date(2024, 3, 2, 0, 0, 0, 0, time.UTC)
 	for _, c := range []struct {

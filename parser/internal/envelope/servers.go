@@ -2,6 +2,7 @@ package envelope
 
 import (
 	"bytes"
+
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 )
@@ -15,8 +16,8 @@ const (
 	ClientLine // about a client of the server; only the record's time and envelope are certain
 )
 
-// OpenServerLine is the fast path of Open for lines exactly as etcd, Consul and NATS write them.
-// text is the part of the line in which damage would hide a rule's words.
+// OpenServerLine is the fast path of Open for lines exactly as etcd, Consul and NATS write them. text is the part of the
+// line in which corruption could prevent a rule from matching.
 func (p *Reader) OpenServerLine(s []byte, rec *Record) (text []byte, class lineClass) {
 	fields := rec.Fields[:0]
 	*rec = Record{}
@@ -48,24 +49,36 @@ func (p *Reader) OpenServerLine(s []byte, rec *Record) (text []byte, class lineC
 			return nil, UnusualLine
 		}
 	}
-	if !rec.IsKnownSystem() && !ascii.HasSuffix(rec.Logger, ".raft") || rec.Time == raftdiag.NoStamp || rec.Level == raftdiag.UnknownLevel || len(rec.Msg) == 0 ||
-		rec.Envelope != NATS && !ascii.IsLetter(rec.Msg[0]) && rec.Msg[0] != '/' || rec.Msg[len(rec.Msg)-1] <= ' ' || bytes.IndexByte(text, 0x1b) >= 0 {
+	isOfServer := rec.IsKnownSystem() || ascii.HasSuffix(rec.Logger, ".raft")
+	if !isOfServer || !rec.isFullyOpened() || bytes.IndexByte(text, 0x1b) >= 0 {
 		return nil, UnusualLine
 	}
 	return text, ServerLine
 }
 
+// isFullyOpened reports whether a server's record has a complete header, and a message with nothing left to strip.
+func (r *Record) isFullyOpened() bool {
+	if !r.hasTimeAndLevel() || len(r.Msg) == 0 || r.Msg[len(r.Msg)-1] <= ' ' {
+		return false
+	}
+	return r.Envelope == NATS || ascii.IsLetter(r.Msg[0]) || r.Msg[0] == '/'
+}
+
 // isNATSClientLine reports whether a message is about a client's connection: "10.0.0.7:51234 - cid:5 - ...".
 func isNATSClientLine(msg []byte) bool {
 	i := ascii.IndexSpace(msg, 0)
-	if i < 0 && len(msg) > 0 && msg[0] == '[' { // a long address of IPv6
+	if i < 0 && len(msg) > 0 && msg[0] == '[' { // a long IPv6 address
 		i = bytes.IndexByte(msg, ' ')
 	}
 	return i > 0 && ascii.HasPrefix(msg[i:], " - cid:")
 }
 
-// isConsulClientLine reports whether s, after its stamp, is a debug line about requests, services or checks.
+// isConsulClientLine reports whether s, the text after the timestamp, is a debug line about requests, services or checks.
 func isConsulClientLine(s []byte) bool {
 	const head = " [DEBUG] agent"
-	return ascii.HasPrefix(s, head) && (ascii.HasPrefix(s[len(head):], ": ") || ascii.HasPrefix(s[len(head):], ".http: ") || ascii.HasPrefix(s[len(head):], ".dns: "))
+	if !ascii.HasPrefix(s, head) {
+		return false
+	}
+	s = s[len(head):]
+	return ascii.HasPrefix(s, ": ") || ascii.HasPrefix(s, ".http: ") || ascii.HasPrefix(s, ".dns: ")
 }

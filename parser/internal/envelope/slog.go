@@ -17,8 +17,7 @@ var slogSamples = []Sample{
 		"info raft.rs:1120|[region 20] 22 became follower at term 8|"},
 }
 
-// readSlogRecord splits what Rust's slog puts after a message where its
-// renderer has no fields:
+// readSlogRecord splits off the fields that Rust's slog appends to the message in unstructured output:
 //
 //	became leader at term 1, term: 1, raft_id: 1
 func readSlogRecord(p *Reader, r *Record) bool {
@@ -89,20 +88,18 @@ func slogEnd(s []byte) int {
 	return len(s)
 }
 
+var inSlogKey = ascii.NewSet(ascii.Alnum + "_ ")
+
 // slogKey reports whether s begins with ", key: ".
 func slogKey(s []byte) bool {
 	if !ascii.HasPrefix(s, ", ") {
 		return false
 	}
-	n := 2
-	for n < len(s) && n < 32 && (ascii.InIdentifier[s[n]] || s[n] == ' ') {
-		n++
-	}
-	return n > 2 && n < 32 && ascii.HasPrefix(s[n:], ": ") && s[2] != ' '
+	n := inSlogKey.Span(s[2:], 29)
+	return n > 0 && s[2] != ' ' && ascii.HasPrefix(s[2+n:], ": ")
 }
 
-// readEnvLogger reads the head of Rust's env_logger: a level and a target up
-// to a bracket, after a stamp that was taken off.
+// readEnvLogger reads the bracketed header of Rust's env_logger: timestamp, level and target.
 //
 //	[2024-05-06T10:11:12.600Z INFO  raft::raft] became leader at term 1
 func readEnvLogger(p *Reader, r *Record) bool {
@@ -120,7 +117,7 @@ func readEnvLogger(p *Reader, r *Record) bool {
 		return false
 	}
 	end := bytes.IndexByte(rest, ']')
-	if end < w || end > 128 || end+1 >= len(rest) || bytes.IndexByte(bytes.TrimLeft(rest[w:end], " "), ' ') >= 0 {
+	if end < w || end > min(128, len(rest)-2) || hasSpace(bytes.TrimLeft(rest[w:end], " ")) {
 		return false
 	}
 	r.setTime(stamp)

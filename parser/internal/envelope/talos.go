@@ -2,6 +2,7 @@ package envelope
 
 import (
 	"bytes"
+	"slices"
 	"strings"
 
 	"github.com/raftdiag/raftdiag"
@@ -11,8 +12,8 @@ import (
 // talosOpens are the first bytes of the facilities and of a node's address.
 const talosOpens = "kud" + ascii.Digits
 
-// readTalosKernelLog takes off the head of "talosctl dmesg": the node, which a support bundle omits, the facility,
-// the priority and the time. The priority is ignored, since Talos logs all its own messages as warnings.
+// readTalosKernelLog strips the header of "talosctl dmesg": the node, which a support bundle omits, the facility, the
+// priority and the time. The priority is ignored, since Talos logs all its own messages as warnings.
 //
 //	10.0.0.1: user: warning: [2025-04-05T06:00:08.000000000Z]: [talos] service[etcd](Running): Health check successful
 func readTalosKernelLog(p *Reader, r *Record) bool {
@@ -22,7 +23,7 @@ func readTalosKernelLog(p *Reader, r *Record) bool {
 		return false
 	}
 	head := bytes.Fields(s[:at])
-	if n := len(head); n < 2 || n > 3 || string(head[n-2]) != "kern:" && string(head[n-2]) != "user:" && string(head[n-2]) != "daemon:" {
+	if n := len(head); n < 2 || n > 3 || !slices.Contains([]string{"kern:", "user:", "daemon:"}, string(head[n-2])) {
 		return false
 	}
 	t, n := p.clock.Read(s[at+3:])

@@ -28,7 +28,7 @@ var tikvLogSamples = []Sample{
 //	[2024/05/06 10:11:12.123 +00:00] [INFO] [raft.rs:1120] ["became leader at term 6"] [term=6] [raft_id=12] [region_id=10]
 func readTiKVRecord(p *Reader, r *Record) bool {
 	s := r.Msg
-	if !tikvStart(s) {
+	if len(s) <= 40 || !ascii.HasLayout(s, "[0000/00/00 00:") {
 		return false
 	}
 	lineTime, n := p.clock.Read(s[1:])
@@ -87,13 +87,7 @@ func readTiKVRecord(p *Reader, r *Record) bool {
 	return true
 }
 
-// tikvStart reports whether s begins as TiKV's lines do: [2024/05/06 10:
-func tikvStart(s []byte) bool {
-	return len(s) > 40 && s[0] == '[' && ascii.IsDigit(s[1]) && s[5] == '/' && s[8] == '/' && s[11] == ' ' && s[14] == ':'
-}
-
-// bracketWord takes [word] or ["quoted word"] off the start of s. Of a line
-// that was cut, the last one may lack its end.
+// bracketWord cuts [word] or ["quoted word"] from the start of s. If the line is cut, the closing bracket may be missing.
 func bracketWord(s []byte, cut bool) (word, rest []byte, ok bool) {
 	if len(s) < 2 || s[0] != '[' {
 		return nil, s, false
@@ -133,7 +127,7 @@ func bracketPair(s []byte) (key, value []byte) {
 	return nil, nil
 }
 
-// unquoted takes the quotes of JSON off a word, if it has any.
+// unquoted removes JSON quotes and escapes from s, if it is quoted.
 func unquoted(s []byte) []byte {
 	if len(s) < 2 || s[0] != '"' {
 		return s

@@ -17,6 +17,8 @@ var tracingSamples = []Sample{
 		"info raft::raft|became leader at term 1|"},
 }
 
+var inRustPath = ascii.NewSet(ascii.WordBytes + "<>")
+
 // readTracingRecord reads what Rust's tracing-subscriber puts between level and
 // message: a thread, spans with their fields, and the target.
 //
@@ -33,10 +35,7 @@ func readTracingRecord(p *Reader, r *Record) bool {
 	}
 	fields, spans := r.Fields, 0
 	for range 16 {
-		n := 0
-		for n < len(s) && n < 128 && (ascii.IsWordByte(s[n]) || s[n] == ':' && n+1 < len(s) && s[n+1] != ' ' || s[n] == '<' || s[n] == '>') {
-			n++
-		}
+		n := qualifiedNameLen(s, &inRustPath, 128)
 		if n == 0 || n >= len(s) {
 			return false
 		}

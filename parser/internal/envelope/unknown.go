@@ -2,6 +2,7 @@ package envelope
 
 import (
 	"bytes"
+	"strings"
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
@@ -9,7 +10,7 @@ import (
 	"github.com/raftdiag/raftdiag/parser/internal/template"
 )
 
-// A prefix is what is before a record, by what its words look like.
+// A prefix holds the metadata that was recognised heuristically in the text before a message.
 type prefix struct {
 	Stamp    stamp.Match // the last one
 	Time     raftdiag.Stamp
@@ -19,21 +20,20 @@ type prefix struct {
 	WriterAt int
 }
 
-// ParsePrefix reads a prefix.
+// ParsePrefix extracts the time, level and writer from a prefix of unknown format.
 func (p *Reader) ParsePrefix(s []byte) prefix {
 	var a prefix
 	if len(s) > 400 {
 		s = s[:400]
 	}
 	var writer []byte
-	words := func(t []byte, first bool) {
+	words := func(t []byte) {
 		for len(t) > 0 {
 			for len(t) > 0 && !ascii.IsWordByte(t[0]) {
-				first = first && (t[0] == ' ' || t[0] == '[')
 				t = t[1:]
 			}
 			n := 0
-			for n < len(t) && (ascii.IsWordByte(t[n]) || t[n] == ':' && n+1 < len(t) && ascii.IsWordByte(t[n+1])) {
+			for ascii.IsWordByte(ascii.At(t, n)) || ascii.At(t, n) == ':' && ascii.IsWordByte(ascii.At(t, n+1)) {
 				n++
 			}
 			if n == 0 {
@@ -58,14 +58,14 @@ func (p *Reader) ParsePrefix(s []byte) prefix {
 		if !ok {
 			break
 		}
-		words(s[rest:max(rest, f.From)], rest == 0)
+		words(s[rest:max(rest, f.From)])
 		if (a.Time == raftdiag.NoStamp || f.Guess == stamp.Exact) && !stamp.EndsInProse(s[rest:max(rest, f.From)]) {
 			a.Time, a.Guess = f.Time, f.Guess
 		}
 		a.Stamp = f
 		rest = f.To
 	}
-	words(s[rest:], rest == 0)
+	words(s[rest:])
 	if f := a.Stamp; f.Guess != stamp.Exact && f.Time == a.Time {
 		p.clock.Yearless++
 	}
@@ -75,8 +75,8 @@ func (p *Reader) ParsePrefix(s []byte) prefix {
 	return a
 }
 
-// isNodeName reports whether a word is what a process or its machine may be called
-// by: an address, or a name with a number that is no thread's, file's or version's.
+// isNodeName reports whether w may identify a process or host: an address, or a name with a digit that is not a thread, a
+// source file or a version.
 func isNodeName(w []byte) bool {
 	if i := bytes.IndexByte(w, ':'); i >= 0 {
 		w = w[:i]
@@ -100,7 +100,8 @@ func isNodeName(w []byte) bool {
 	if letters == 0 {
 		return dots == 3 && digits+3 == len(w)
 	}
-	if digits == 0 || hex || !ascii.IsLetter(w[0]) || w[0]|0x20 == 'v' && ascii.IsDigit(w[1]) {
+	isNumberedName := digits > 0 && !hex && ascii.IsLetter(w[0])
+	if isVersion := w[0]|0x20 == 'v' && ascii.IsDigit(w[1]); isVersion || !isNumberedName {
 		return false
 	}
 	low := bytes.ToLower(w)
@@ -110,20 +111,20 @@ func isNodeName(w []byte) bool {
 		}
 	}
 	i := bytes.LastIndexByte(w, '.')
-	return i < 0 || !codeEnds[string(low[i+1:])]
+	return i < 0 || !sourceExtensions[string(low[i+1:])]
 }
 
 // threadWords are in the names of threads, and not of machines.
 var threadWords = [][]byte{[]byte("thread"), []byte("worker"), []byte("exec"), []byte("pool"), []byte("task"), []byte("conn"), []byte("queue"), []byte("shard"), []byte("processor"),
 	[]byte("appender"), []byte("http"), []byte("ipc"), []byte("timer"), []byte("utf")}
 
-// codeEnds are the ends of the names of source files.
-var codeEnds = map[string]bool{"go": true, "rs": true, "java": true, "c": true, "cc": true, "cpp": true, "cxx": true, "h": true, "hpp": true, "py": true, "erl": true, "kt": true, "scala": true, "cs": true}
+// sourceExtensions are the extensions of source files.
+var sourceExtensions = map[string]bool{"go": true, "rs": true, "java": true, "c": true, "cc": true, "cpp": true, "cxx": true, "h": true, "hpp": true, "py": true, "erl": true, "kt": true, "scala": true, "cs": true}
 
-// HeadStart is where the word that holds a stamp begins, with the number of a
-// process before it: [7] 2024/05/06 10:11:12.
+// HeadStart returns the start of the word that contains the timestamp at offset at, or of a PID before it: [7] 2024/05/06
+// 10:11:12.
 func HeadStart(s []byte, at int) int {
-	for at > 0 && s[at-1] > ' ' && s[at-1] != '|' && s[at-1] != ')' && s[at-1] != ']' && s[at-1] != '>' {
+	for at > 0 && s[at-1] > ' ' && strings.IndexByte("|)]>", s[at-1]) < 0 {
 		at--
 	}
 	if at > 4 && s[at-1] == ' ' && s[at-2] == ']' {
@@ -138,8 +139,8 @@ func HeadStart(s []byte, at int) int {
 	return at
 }
 
-// CanStartMessage reports whether a message may begin after this text: punctuation separates them, or
-// the text is no more than a head.
+// CanStartMessage reports whether a message may begin after before: either punctuation separates the two, or before is only
+// a header.
 func CanStartMessage(before []byte, a prefix) bool {
 	t := bytes.TrimRight(before, " \t")
 	if len(t) == 0 {
@@ -154,7 +155,7 @@ func CanStartMessage(before []byte, a prefix) bool {
 	return a.Stamp.To >= len(t) || bytes.Count(t, []byte(" ")) < 2 && !negations[string(bytes.ToLower(t[bytes.LastIndexByte(t, ' ')+1:]))]
 }
 
-// endsInSourceFile reports whether a line number follows a text, as it does "raft.rs:". That number is no node ID.
+// endsInSourceFile reports whether s ends like "raft.rs:", so that the next number is a line number and not a node ID.
 func endsInSourceFile(s []byte) bool {
 	switch string(s[max(bytes.LastIndexByte(s, '.'), 0):]) {
 	case ".rs:", ".go:", ".c:", ".cc:", ".cpp:", ".cxx:", ".h:", ".java:", ".py:":
@@ -163,10 +164,10 @@ func endsInSourceFile(s []byte) bool {
 	return false
 }
 
-// negations turn the meaning of the words after them: "failed to send", "not elected".
+// negations invert the meaning of what follows: "failed to send", "not elected".
 var negations = map[string]bool{"to": true, "not": true, "no": true, "never": true, "cannot": true, "can't": true, "couldn't": true, "failed": true}
 
-// LoggerBefore is the word with a colon that is before a message.
+// LoggerBefore returns the name if s, the text before a message, ends in "name:".
 func LoggerBefore(s []byte) []byte {
 	s = bytes.TrimRight(s, " ")
 	if len(s) < 2 || s[len(s)-1] != ':' {
@@ -183,7 +184,7 @@ func LoggerBefore(s []byte) []byte {
 	return s[i:]
 }
 
-// FindRecordStamp finds the stamp of a record that nothing known was taken off.
+// FindRecordStamp searches for the timestamp of a record without a recognised envelope.
 func (p *Reader) FindRecordStamp(r *Record) bool {
 	if r.IsNested {
 		return false

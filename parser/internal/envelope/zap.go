@@ -12,8 +12,8 @@ import (
 	"github.com/raftdiag/raftdiag/parser/internal/scan"
 )
 
-// readZapConsole reads zap's console form: stamp, level, logger where there is
-// one, caller and message with tabs between, and the fields as JSON at the end.
+// readZapConsole reads zap's tab-separated console format: timestamp, level, optional logger, caller, message, and the
+// fields as JSON.
 func readZapConsole(p *Reader, r *Record) bool {
 	t, n := p.clock.Read(r.Msg)
 	if n == 0 || n >= len(r.Msg) || r.Msg[n] != '\t' {
@@ -34,7 +34,7 @@ func readZapConsole(p *Reader, r *Record) bool {
 	var logger []byte
 	for range 2 { // logger and caller
 		head, tail, ok := bytes.Cut(rest, []byte{'\t'})
-		if !ok || len(head) > 128 || bytes.IndexByte(head, ' ') >= 0 {
+		if !ok || !isWord(head, 128) {
 			break
 		}
 		rest = tail
@@ -110,8 +110,8 @@ func (p *Reader) readZapRecord(r *Record) bool {
 	return string(s[i:]) == "}"
 }
 
-// jsonValue returns the value at i without quotes and escapes, and the index after it, or -1.
-// The value holds until the next line.
+// jsonValue returns the value at i without quotes and escapes, and the index after it, or -1. The value is valid until the
+// next line is read.
 func (p *Reader) jsonValue(s []byte, i int) ([]byte, int) {
 	if i >= len(s) || s[i] != '"' {
 		end := scan.SkipValue(s, i, 0)
@@ -133,7 +133,7 @@ func (p *Reader) jsonValue(s []byte, i int) ([]byte, int) {
 			text = append(append(text, s[from:end]...), scan.Escaped[s[end+1]])
 			end += 2
 			from = end
-		default: // a \u, or no JSON
+		default: // a \u escape, or invalid JSON
 			if end = scan.SkipString(s, i); end < 0 {
 				return nil, end
 			}

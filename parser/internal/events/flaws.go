@@ -72,10 +72,11 @@ func findInvalidField(line []byte) (found item.Flaw) {
 	return found
 }
 
-// lacksKnownKind reports whether an object that has no known kind is an event all the same: it has a time,
-// a node, and a message's ends or a kind and an index, and no key that events do not have.
+// lacksKnownKind reports whether an object without a known kind is nevertheless an event. It must have only event keys,
+// including a time, a node, and either a message header or a kind and an index.
 func lacksKnownKind(line []byte) bool {
-	if !scan.Mentions(line, `"node"`) || !scan.Mentions(line, `"term"`) && !scan.Mentions(line, `"kind"`) || !gjson.ValidBytes(line) {
+	mayBeEvent := scan.Mentions(line, `"node"`) && (scan.Mentions(line, `"term"`) || scan.Mentions(line, `"kind"`))
+	if !mayBeEvent || !gjson.ValidBytes(line) {
 		return false
 	}
 	has, isForeign := map[string]bool{}, false
@@ -83,10 +84,12 @@ func lacksKnownKind(line []byte) bool {
 		has[k.Str], isForeign = true, flawOf(k.Str) == 0 && meanings[k.Str].bit&seenTrace == 0
 		return !isForeign
 	})
-	return !isForeign && has["time"] && has["node"] && (has["type"] && has["from"] && has["to"] || has["kind"] && has["index"])
+	hasEventKeys := !isForeign && has["time"] && has["node"]
+	isMessage, isEntry := has["type"] && has["from"] && has["to"], has["kind"] && has["index"]
+	return hasEventKeys && (isMessage || isEntry)
 }
 
-// DescribeValue says what the value of a key must be.
+// DescribeValue describes the valid values of a key, for error messages.
 func DescribeValue(key string) string {
 	switch key {
 	case "kind":

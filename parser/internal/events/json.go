@@ -23,10 +23,8 @@ import (
 //
 // Unless ok is true, what e holds is unspecified.
 //
-// The line is walked once. Whatever is out of the ordinary (an escape in a
-// key, a key twice, an odd time, a broken line) is left to UnmarshalJSON, so
-// that the fast way needs to know the plain forms only and the two never
-// disagree.
+// It makes one pass over the line. Anything unusual (an escape in a key, a duplicate key, an odd time, a broken line) falls
+// back to UnmarshalJSON, so the fast path handles only plain forms and the two never disagree.
 func (p *Reader) decodeEvent(line []byte, e *raftdiag.Event) (ok bool, err error) {
 	*e = raftdiag.Event{}
 	switch p.decodePlain(line, e) {
@@ -62,9 +60,8 @@ func mentionsKind(b []byte) bool {
 	return scan.Mentions(b, `"kind"`) || bytes.IndexByte(b, '\\') >= 0 && bytes.Contains(b, []byte(`\u00`))
 }
 
-// namesKind reports whether a broken line says that it was an event: it begins
-// an object, and "kind" is followed by the name of a kind, or by the beginning
-// of a name where the line ends.
+// namesKind reports whether a malformed line was meant to be an event: it opens an object, and "kind" is followed by a known
+// name, or by a prefix of one at the end of the line.
 func namesKind(b []byte) bool {
 	if i := scan.SkipBlanks(b, 0); i == len(b) || b[i] != '{' {
 		return false
@@ -103,16 +100,16 @@ func namesKind(b []byte) bool {
 	}
 }
 
-// A reading is what decodePlain made of a line.
-type reading uint8
+// A decodeResult is the outcome of decodePlain.
+type decodeResult uint8
 
 const (
-	unusual    reading = iota // ask UnmarshalJSON
-	plainEvent                // the event is read
-	notEvent                  // a JSON object without a known kind, or no object
+	unusual    decodeResult = iota // fall back to UnmarshalJSON
+	plainEvent                     // the event is read
+	notEvent                       // a JSON object without a known kind, or no object
 )
 
-func (p *Reader) decodePlain(b []byte, e *raftdiag.Event) reading {
+func (p *Reader) decodePlain(b []byte, e *raftdiag.Event) decodeResult {
 	i := scan.SkipBlanks(b, 0)
 	if i == len(b) || b[i] != '{' {
 		return notEvent
@@ -144,8 +141,8 @@ func (p *Reader) decodePlain(b []byte, e *raftdiag.Event) reading {
 			return unusual
 		}
 
-		// Which of the keys count, depends on the kind.
-		if s.how == asKindSays {
+		// The kind determines which keys are relevant.
+		if s.how == dependsOnKind {
 			kind, ok := kindAhead(b, i)
 			if s = p.stepForKind(s, kind); !ok || s == nil {
 				return unusual
@@ -184,7 +181,7 @@ func (p *Reader) decodePlain(b []byte, e *raftdiag.Event) reading {
 			i = next
 
 		case asID:
-			if c == '"' && i+2 < len(b) && b[i+2] == '"' && b[i+1]-'1' < 9 {
+			if c == '"' && ascii.At(b, i+2) == '"' && b[i+1]-'1' < 9 {
 				*(*uint64)(unsafe.Add(unsafe.Pointer(e), s.at)) = uint64(b[i+1] - '0')
 				i += 3
 				break
@@ -301,7 +298,7 @@ func (p *Reader) decodePlain(b []byte, e *raftdiag.Event) reading {
 				return unusual
 			}
 			if b[i] != '"' {
-				// An escape, or a letter beyond ASCII: ordinary in texts.
+				// Escapes and non-ASCII characters are common in text fields.
 				text, next := p.readEscaped(b, start-1)
 				if next < 0 {
 					return unusual
@@ -341,7 +338,7 @@ func (p *Reader) decodePlain(b []byte, e *raftdiag.Event) reading {
 			case asType:
 				e.Type, ok = typeNamed(word)
 			case asGroup:
-				// Lines of one group follow one another.
+				// Consecutive lines usually share a group.
 				if string(word) != p.lastGroup {
 					p.lastGroup = p.Names.String(word)
 				}
@@ -425,7 +422,7 @@ func plainConfig(b []byte, i int) (*raftdiag.Config, int) {
 				quoted = 1
 			}
 			n, next := digits(b, i+quoted)
-			if next < 0 || n == 0 || next+quoted >= len(b) || quoted == 1 && b[next] != '"' {
+			if isID := next >= 0 && n != 0 && next+quoted < len(b); !isID || quoted == 1 && b[next] != '"' {
 				return nil, -1
 			}
 			if *list == nil {
@@ -533,18 +530,17 @@ func typeNamed(b []byte) (raftdiag.MessageType, bool) {
 	return raftdiag.MessageTypeByName(string(b))
 }
 
-// digits reads an unsigned number of at most 19 digits at i, and gives the
-// index after it, or -1 if something else stands there.
+// digits reads an unsigned integer of at most 19 digits at i. next is the index after it, or -1 if there is no such integer.
 func digits(b []byte, i int) (n uint64, next int) {
 	if len(b)-i < 8 {
 		return manyDigits(b, i)
 	}
 	const ones, tops = 0x0101010101010101, 0x8080808080808080
-	x := binary.LittleEndian.Uint64(b[i:]) ^ '0'*ones // a digit is its number
-	ends := (x + 0x76*ones | x) & tops                // of bytes that are none
+	x := binary.LittleEndian.Uint64(b[i:]) ^ '0'*ones // each digit becomes its value
+	ends := (x + 0x76*ones | x) & tops                // marks the non-digits
 	w := bits.TrailingZeros64(ends) / 8
-	switch behind := x >> (8 * w & 63) & 0xff; {
-	case ends == 0, w == 0, w > 1 && x&0xff == 0, behind == '.'^'0', behind|0x20 == 'e'^'0':
+	switch following := x >> (8 * w & 63) & 0xff; {
+	case ends == 0, w == 0, w > 1 && x&0xff == 0, following == '.'^'0', following|0x20 == 'e'^'0':
 		return manyDigits(b, i)
 	}
 	x <<= (64 - 8*w) & 63 // leading zeros
@@ -592,7 +588,7 @@ func (p *Reader) readEscaped(b []byte, i int) (string, int) {
 				continue
 			}
 			r, _ := scan.Hex4(raw, 2)
-			if 0xd800 <= r && r < 0xe000 { // half of a pair
+			if 0xd800 <= r && r < 0xe000 { // a UTF-16 surrogate
 				text = nil
 				break
 			}

@@ -18,8 +18,7 @@ import (
 	"github.com/raftdiag/raftdiag/internal/dev/loggen"
 )
 
-// The cases are lines, each with what becomes of it: the event, "not an
-// event", or the error.
+// Each case is a line and its result: the event, "not an event", or the error.
 func TestDecodeEvent(t *testing.T) {
 	datadriven.RunTest(t, "testdata/eventjson", func(t *testing.T, d *datadriven.TestData) string {
 		in := newReader()
@@ -46,7 +45,7 @@ func TestDecodeEvent(t *testing.T) {
 	})
 }
 
-// disagreement says where decodeEvent and UnmarshalJSON differ on a line.
+// disagreement describes how decodeEvent and UnmarshalJSON differ on a line, or returns "".
 func disagreement(line []byte, in *Reader) string {
 	got := raftdiag.Event{Text: "left over", Set: raftdiag.HasText}
 	ok, err := in.decodeEvent(line, &got)
@@ -71,7 +70,7 @@ func disagreement(line []byte, in *Reader) string {
 	return ""
 }
 
-// anyName draws strings as logs have them, and odd ones.
+// anyName generates both realistic and unusual strings.
 func anyName() *rapid.Generator[string] {
 	return rapid.OneOf(
 		rapid.SampledFrom([]string{"g-17", "__meta-0", "node1", "rpc error: desc = \"connection refused\"", "a\\b\n\t", "1->2 <&>", "ä\u2028\U0001F600", "\xff\xfe"}),
@@ -178,8 +177,8 @@ func members(line []byte) (list []string) {
 	return list
 }
 
-// Whatever AppendJSON writes, in any order of its keys, with white space and
-// with keys of others between, decodeEvent and UnmarshalJSON read the same.
+// decodeEvent and UnmarshalJSON must agree on the output of AppendJSON, even with shuffled keys, extra white space and
+// foreign keys.
 func TestDecodeEventAgrees(t *testing.T) {
 	in := newReader()
 	rapid.Check(t, func(t *rapid.T) {

@@ -16,7 +16,7 @@ type form uint8
 const (
 	skipped form = iota
 	asKind
-	asKindSays // by a kind that stands further on
+	dependsOnKind // depends on the kind, which comes later in the line
 	asTime
 	asGroup
 	asWriter
@@ -33,13 +33,13 @@ const (
 	asEntryType
 	asDuration
 	asConfig
-	asCounter // a number; any other value is a logger's own
+	asCounter // a number; any other value belongs to the logger and is skipped
 	asHash
 	asSite
 	asTracer
 )
 
-// Bits beside those of raftdiag.Field for the keys that every kind has.
+// Bits in addition to those of raftdiag.Field, for the keys that every kind has.
 const (
 	seenKind raftdiag.Field = 1 << (63 - iota)
 	seenTime
@@ -60,11 +60,11 @@ const (
 	seenAlways = seenKind | seenTime | seenNode | seenGroup | seenWriter | seenSource | seenLine | seenTrace
 )
 
-// A meaning is what a key of raftdiag's events stands for.
+// A meaning describes how to decode one event key.
 type meaning struct {
 	bit raftdiag.Field
 	how form
-	at  uintptr // of the number, flag or word in an event; 0 for what is more
+	at  uintptr // offset of a number, flag or enum in Event; 0 for other fields
 }
 
 var meanings = func() map[string]meaning {
@@ -127,30 +127,29 @@ var meanings = func() map[string]meaning {
 	}
 }()
 
-// A keyStep is a key on the way from the start of an object. Most lines have the
-// same keys in the same order: what there is to know of a key is found out once,
-// and a line is read by comparing its keys with those that may come next.
+// A keyStep is a node in a trie of the key sequences seen so far. Most lines have the same keys in the same order, so each
+// key is resolved once, and decoding only compares a key with the known successors of the previous one.
 type keyStep struct {
 	text       string // the key with its quotes and colon
 	word, mask [3]uint64
 	meaning
-	next  *keyStep      // one that may come after it
-	other *keyStep      // one that may come in its place
-	kinds []*keyStep    // by kind, the step instead where the way parts by it
-	kind  raftdiag.Kind // known by then
+	next  *keyStep      // first child
+	other *keyStep      // next sibling
+	kinds []*keyStep    // the variant of this step for each kind, where the trie branches on it
+	kind  raftdiag.Kind // if known at this point
 	seen  raftdiag.Field
 }
 
-// maxKeySteps bounds what the keys of odd logs cost.
+// maxKeySteps bounds the trie for logs with unusual keys.
 const maxKeySteps = 1 << 12
 
-// matches reports whether the key is at place i of b. It may read beyond len(b).
+// matches reports whether the key starts at b[i]. It may read beyond len(b).
 func (s *keyStep) matches(b []byte, i int) bool {
 	size := len(s.text)
 	if i+size > len(b) || cap(b)-i < 24 {
 		return i < len(b) && ascii.HasPrefix(b[i:], s.text)
 	}
-	// At once: which of the words tells is hard to foresee for a processor.
+	// Compare all three words at once, since a branch on each would be hard to predict.
 	p := (*[24]byte)(b[i : i+24])
 	return binary.LittleEndian.Uint64(p[:])&s.mask[0]^s.word[0]|
 		binary.LittleEndian.Uint64(p[8:])&s.mask[1]^s.word[1]|
@@ -158,20 +157,19 @@ func (s *keyStep) matches(b []byte, i int) bool {
 		(size <= 24 || ascii.HasPrefix(b[i+24:], s.text[24:]))
 }
 
-// setMeaning sets what the key means where the kind is s.kind.
+// setMeaning resolves the key for s.kind.
 func (s *keyStep) setMeaning() {
 	s.meaning = meanings[s.text[1:len(s.text)-2]]
 	switch {
 	case s.bit&^seenAlways != 0 && s.kind == raftdiag.NoKind:
-		s.meaning = meaning{how: asKindSays}
+		s.meaning = meaning{how: dependsOnKind}
 	case s.bit&^(seenAlways|scan.KindFields[s.kind]) != 0:
 		s.meaning = meaning{}
 	}
 	s.seen |= s.bit
 }
 
-// learnKey finds the key at place i, which no step after s is, and adds it to them.
-// It returns nil if the key is spelled in an unusual way or comes a second time.
+// learnKey adds the key at b[i] as a new successor of s. It returns nil for a duplicate key or unusual syntax.
 func (p *Reader) learnKey(s *keyStep, b []byte, i int) *keyStep {
 	if i >= len(b) || b[i] != '"' || p.keySteps == maxKeySteps {
 		return nil
@@ -181,7 +179,7 @@ func (p *Reader) learnKey(s *keyStep, b []byte, i int) *keyStep {
 		return nil
 	}
 	if string(b[i:end+1]) == `"inferred"` {
-		return nil // it says more of other fields
+		return nil // it qualifies other fields
 	}
 	n := &keyStep{text: string(b[i : end+2]), kind: s.kind, seen: s.seen, other: s.next}
 	n.mask, n.word = ascii.MaskedWords(n.text)
@@ -193,7 +191,7 @@ func (p *Reader) learnKey(s *keyStep, b []byte, i int) *keyStep {
 	return n
 }
 
-// stepForKind is the step instead of s if the kind is k.
+// stepForKind returns the variant of s for kind k, or nil if the trie is full.
 func (p *Reader) stepForKind(s *keyStep, k raftdiag.Kind) *keyStep {
 	if s.kinds == nil {
 		s.kinds = make([]*keyStep, len(scan.KindFields))
@@ -210,23 +208,22 @@ func (p *Reader) stepForKind(s *keyStep, k raftdiag.Kind) *keyStep {
 	return n
 }
 
-// A place is where a field of the event is.
-type place struct {
+// A layout is the location of a field within an Event.
+type layout struct {
 	Offset uintptr
-	Narrow bool // it takes one byte; else eight
+	Narrow bool // one byte wide rather than eight
 	Known  bool
 }
 
-// FieldPlace is the place of the field that one bit stands for.
-func FieldPlace(bit raftdiag.Field) place { return fieldPlaces[bits.TrailingZeros64(uint64(bit))] }
+// FieldLayout returns the layout of the field with the given bit.
+func FieldLayout(bit raftdiag.Field) layout { return fieldLayouts[bits.TrailingZeros64(uint64(bit))] }
 
-// fieldPlaces are by the number of the bit. A field that is more than a number or
-// a flag has none.
-var fieldPlaces = func() (places [65]place) {
+// fieldLayouts is indexed by bit number. Only numbers, flags and enums have a layout.
+var fieldLayouts = func() (layouts [65]layout) {
 	for _, m := range meanings {
 		if m.at != 0 && m.bit&seenAlways == 0 {
-			places[bits.TrailingZeros64(uint64(m.bit))] = place{Offset: m.at, Narrow: m.how != asNumber && m.how != asID, Known: true}
+			layouts[bits.TrailingZeros64(uint64(m.bit))] = layout{Offset: m.at, Narrow: m.how != asNumber && m.how != asID, Known: true}
 		}
 	}
-	return places
+	return layouts
 }()

@@ -11,7 +11,7 @@ import (
 	"github.com/raftdiag/raftdiag/parser/internal/stamp"
 )
 
-// A Reader reads events. It is for one goroutine.
+// A Reader reads events. It is not safe for concurrent use.
 type Reader struct {
 	*item.Context
 	envelopes *envelope.Reader
@@ -19,8 +19,8 @@ type Reader struct {
 	jsonClock stamp.JSONClock
 	sites     siteCache
 	lastGroup string
-	firstKey  keyStep // after it come the keys that were read first
-	keySteps  int     // how many were learnt
+	firstKey  keyStep // root of the key trie
+	keySteps  int     // size of the trie
 	text      []byte  // a string without its escapes
 	join      []byte  // key=value pairs as JSON
 }
@@ -36,13 +36,12 @@ func (p *Reader) ReadObject(s []byte, it *item.Item) item.Outcome {
 	return p.readWith(s, it, (*Reader).decodeEvent)
 }
 
-// ReadRespelled reads an event that ReadObject has left because its kind, or the key of
-// its kind, is spelled in another way.
+// ReadRespelled reads an event that ReadObject rejected because its kind, or the key "kind", is spelled differently.
 func (p *Reader) ReadRespelled(s []byte, it *item.Item) item.Outcome {
 	if s[0] != '{' || !mayBeRespelled(s) {
 		return item.NotRaft
 	}
-	return p.readWith(s, it, (*Reader).decodeOdd)
+	return p.readWith(s, it, (*Reader).decodeRespelled)
 }
 
 func (p *Reader) readWith(s []byte, it *item.Item, decode func(*Reader, []byte, *raftdiag.Event) (bool, error)) item.Outcome {

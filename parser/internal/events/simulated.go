@@ -12,8 +12,8 @@ import (
 	"github.com/raftdiag/raftdiag"
 )
 
-// mostTicks separates tick counts from Unix times: in seconds it is September 2001.
-const mostTicks = 1e9
+// maxTicks separates tick counts from Unix times: in seconds it is September 2001.
+const maxTicks = 1e9
 
 // readSimulated reads an event whose node IDs are names, or whose time is a number:
 //
@@ -52,7 +52,7 @@ func (p *Reader) readSimulated(s []byte, e *raftdiag.Event) bool {
 		e.Trace.Names = new(h.names)
 	}
 	if hasNumericTime {
-		if e.Time = p.envelopes.JSONStamp(&at); at.Num < mostTicks {
+		if e.Time = p.envelopes.JSONStamp(&at); at.Num < maxTicks {
 			e.Time = max(raftdiag.Stamp(at.Num*float64(time.Millisecond)), 1)
 		}
 	}

@@ -19,13 +19,12 @@ import (
 	"github.com/raftdiag/raftdiag/parser/internal/stamp"
 )
 
-// Tools that save events again spell their values in other ways: "5" and 5.0 for 5,
-// "true" for true, other separators in dates, keys and names in capitals. readRespelledEvent reads such an event.
-// It is asked only about lines that decodeEvent refuses.
+// readRespelledEvent reads an event that another tool has re-exported in its own notation: "5" or 5.0 for 5, "true" for
+// true, other date separators, upper-case keys and names. It runs only on lines that decodeEvent rejects.
 func (p *Reader) readRespelledEvent(s []byte, e *raftdiag.Event) bool {
 	if !gjson.ValidBytes(s) {
 		if s = scan.RepairObject(s); s == nil || !gjson.ValidBytes(s) {
-			return false // cut: half a number would be another fact
+			return false // truncated: a partial number would be misread
 		}
 	}
 	fields, ok := map[string]json.RawMessage{}, true
@@ -48,7 +47,7 @@ func (p *Reader) readRespelledEvent(s []byte, e *raftdiag.Event) bool {
 	return err == nil && e.UnmarshalJSON(line) == nil
 }
 
-// eventKeys are the keys of events by their letters.
+// eventKeys maps normalised keys to event keys.
 var eventKeys = func() map[string]string {
 	keys := map[string]string{}
 	for key := range meanings {
@@ -57,15 +56,14 @@ var eventKeys = func() map[string]string {
 	return keys
 }()
 
-// plainKey is a key in small letters, without the separators between its words.
+// plainKey normalises a key: lower case, without separators.
 func plainKey(key string) string {
-	return strings.ToLower(keySigns.Replace(key))
+	return strings.ToLower(keySeparators.Replace(key))
 }
 
-var keySigns = strings.NewReplacer("_", "", "-", "", " ", "", "\u00a0", "", "\ufeff", "")
+var keySeparators = strings.NewReplacer("_", "", "-", "", " ", "", "\u00a0", "", "\ufeff", "")
 
-// wordsOf are the names that events use for message types, roles, states and entry
-// types, by their small letters.
+// wordsOf maps the lower-case names of message types, roles, states and entry types to their canonical spelling.
 var wordsOf = func() map[form]map[string]string {
 	all := map[form]map[string]string{asType: {}, asRole: {}, asState: {}, asEntryType: {}}
 	for i := range 256 {
@@ -80,15 +78,14 @@ var wordsOf = func() map[form]map[string]string {
 	return all
 }()
 
-// plainValue spells a value as events do. ok is false if it cannot be told what the
-// value was.
+// plainValue converts a value to its canonical JSON form. ok is false if the value is invalid or ambiguous.
 func (p *Reader) plainValue(key string, v *gjson.Result) (value json.RawMessage, ok bool) {
 	raw := json.RawMessage(v.Raw)
 	text := intake.PlainText(v.Str)
 	if v.Type != gjson.String {
-		text = v.Raw // with the digits that it has
+		text = v.Raw // keep the original digits
 		if strings.Contains(text, ".") && !strings.ContainsAny(text, "eE") {
-			text = strings.TrimRight(text, "0") + "0" // no thousands: a number has none
+			text = strings.TrimRight(text, "0") + "0" // in a JSON number, the point never separates thousands
 		}
 	}
 	if v.Type == gjson.Null {
@@ -101,7 +98,7 @@ func (p *Reader) plainValue(key string, v *gjson.Result) (value json.RawMessage,
 		}
 		n, ok := wholeNumber(text)
 		return json.RawMessage(n), ok
-	case asLine, asCounter: // of a logger, it is anything
+	case asLine, asCounter: // a logger may use the same key for any value
 		n, ok := wholeNumber(text)
 		if !ok {
 			n = "null"
@@ -127,7 +124,7 @@ func (p *Reader) plainValue(key string, v *gjson.Result) (value json.RawMessage,
 			return raw, true
 		}
 		f, ok := p.Clock.Find([]byte(text), 0)
-		if !ok || f.Guess != stamp.Exact || f.From != 0 || f.To != len(text) {
+		if isWholeText := ok && f.From == 0 && f.To == len(text); !isWholeText || f.Guess != stamp.Exact {
 			return nil, false
 		}
 		return json.RawMessage(strconv.Quote(f.Time.String())), true
@@ -146,36 +143,43 @@ func (p *Reader) plainValue(key string, v *gjson.Result) (value json.RawMessage,
 	return raw, true
 }
 
-// wholeNumber is the number that 5, 5.0, 5E+00, 1,234,567 and -5 say. Where digits may be
-// missing, as in 1.23457E+06, or where a character may separate thousands or a fraction, as in
-// 5.000, it is none.
+// wholeNumber normalises an integer written as 5, 5.0, 5E+00, 1,234,567 or -5. It reports false if digits may have been
+// rounded away, as in 1.23457E+06, or if the separator is ambiguous, as in 5.000.
 func wholeNumber(s string) (string, bool) {
 	digits := strings.TrimPrefix(s, "-")
 	sign := s[:len(s)-len(digits)]
 	if mantissa, power, ok := strings.Cut(strings.ToLower(digits), "e"); ok {
-		if digits, ok = writtenOut(mantissa, power); !ok {
+		if digits, ok = expandExponent(mantissa, power); !ok {
 			return "", false
 		}
-	} else if len(digits) > 4 && (strings.HasSuffix(digits, ".000") || strings.HasSuffix(digits, ",000")) &&
-		strings.Count(digits, digits[len(digits)-4:len(digits)-3]) == 1 {
+	} else if hasAmbiguousSeparator(digits) {
 		return "", false
 	} else if plain, ok := withoutGroups(digits); ok {
 		digits = plain
 	}
 	whole, part, fraction := strings.Cut(digits, ".")
 	n, err := strconv.ParseUint(whole, 10, 64)
-	if err != nil || strings.Trim(part, "0") != "" || fraction && (part == "" || n > 1<<53) || n > math.MaxInt64 && sign != "" {
+	isInteger := err == nil && strings.Trim(part, "0") == ""
+	isInexact := fraction && (part == "" || n > 1<<53)
+	if overflows := n > math.MaxInt64 && sign != ""; !isInteger || isInexact || overflows {
 		return "", false
 	}
 	return sign + strconv.FormatUint(n, 10), true
 }
 
-// writtenOut writes a number with an exponent out. A spreadsheet rounds those that are
-// long, so that the mantissa has to hold all digits, or one that is not rounded.
-func writtenOut(mantissa, power string) (string, bool) {
+// hasAmbiguousSeparator reports whether s is like 5.000 or 5,000, which may mean 5 or 5000.
+func hasAmbiguousSeparator(s string) bool {
+	endsInZeros := len(s) > 4 && (strings.HasSuffix(s, ".000") || strings.HasSuffix(s, ",000"))
+	return endsInZeros && strings.Count(s, s[len(s)-4:len(s)-3]) == 1
+}
+
+// expandExponent converts scientific notation to a decimal. Spreadsheets round long numbers, so the mantissa must either
+// hold all digits or have no fraction.
+func expandExponent(mantissa, power string) (string, bool) {
 	by, err := strconv.Atoi(power)
 	whole, part, _ := strings.Cut(mantissa, ".")
-	if err != nil || by < 0 || by > 10 || by > len(part) && strings.Trim(part, "0") != "" || len(part) > 0 && by > len(part) {
+	isValidPower := err == nil && by >= 0 && by <= 10
+	if mayBeRounded := part != "" && by > len(part); !isValidPower || mayBeRounded {
 		return "", false
 	}
 	for len(part) < by {
@@ -184,8 +188,7 @@ func writtenOut(mantissa, power string) (string, bool) {
 	return whole + part[:by] + "." + part[by:] + "0", true
 }
 
-// withoutGroups is a number whose thousands are separated by commas, points, blanks or
-// apostrophes, without these.
+// withoutGroups removes thousands separators: commas, points, spaces or apostrophes.
 func withoutGroups(s string) (string, bool) {
 	i := strings.IndexFunc(s, func(r rune) bool { return r < '0' || r > '9' })
 	if i < 1 || i > 3 || s[0] == '0' {
@@ -210,10 +213,9 @@ func mayBeRespelled(s []byte) bool {
 	return bytes.Contains(s, []byte(`ind"`)) || bytes.Contains(s, []byte(`IND"`))
 }
 
-// decodeOdd is decodeEvent for such objects. Other programs have a kind too: an
-// event names its node, its group or its line, and what Raft did. One whose kind is not
-// known has to have all that events have.
-func (p *Reader) decodeOdd(s []byte, e *raftdiag.Event) (bool, error) {
+// decodeRespelled is decodeEvent for such objects. Other programs log a "kind" too, so an event must also have a node, a
+// group or line, and a Raft field. An unknown kind is an error only if time, source and line are present as well.
+func (p *Reader) decodeRespelled(s []byte, e *raftdiag.Event) (bool, error) {
 	kind, facts, seen := "", false, map[string]bool{}
 	gjson.ParseBytes(s).ForEach(func(k, v gjson.Result) bool {
 		key := eventKeys[plainKey(k.Str)]
@@ -228,11 +230,11 @@ func (p *Reader) decodeOdd(s []byte, e *raftdiag.Event) (bool, error) {
 		facts = facts || key != "" && meanings[key].bit&seenAlways == 0
 		return true
 	})
-	if !facts || !seen["node"] || !seen["group"] && !seen["line"] {
+	if hasOrigin := seen["node"] && (seen["group"] || seen["line"]); !facts || !hasOrigin {
 		return false, nil
 	}
 	if _, ok := raftdiag.KindByName(kind); !ok {
-		if kind != "" && seen["time"] && seen["source"] && seen["line"] {
+		if isExported := seen["time"] && seen["source"] && seen["line"]; kind != "" && isExported {
 			return false, errUnreadEvent
 		}
 		return false, nil

@@ -2,7 +2,7 @@ package events
 
 import "testing"
 
-// Thousands may be parted; where the sign may as well begin a fraction, nobody can tell.
+// Thousands separators are accepted unless they could also be a decimal point.
 func TestWholeNumbers(t *testing.T) {
 	for text, want := range map[string]string{
 		"17,138,210": "17138210", "17.138.210": "17138210", "17 138 210": "17138210", "1\u00a0234": "1234", "1,234": "1234", "-5": "-5", "5.0": "5",

@@ -88,5 +88,5 @@ func configText(s []byte) *raftdiag.Config {
 
 // MayBeText reports whether a line may be such an event.
 func MayBeText(s []byte) bool {
-	return bytes.Contains(s, []byte("kind=")) && bytes.Contains(s, []byte(" kind=")) // blanks are everywhere
+	return bytes.Contains(s, []byte("kind=")) && bytes.Contains(s, []byte(" kind=")) // a search that starts with a space is slow
 }

@@ -9,22 +9,21 @@ import (
 // Some programs name their nodes by address: "Node 10.7.0.3 is now the leader". Their lines
 // give symptoms only. Messages cannot be paired without node numbers.
 
-// findAddress finds an address that stands for a node in the line, after a word
-// for a node or a role.
+// findAddress returns the first IPv4 address that follows a word for a node or a role, or "is", "to" or "by".
 func (l *Line) findAddress() []byte {
 	for i := 1; i < len(l.Tokens); i++ {
 		t := &l.Tokens[i]
 		if t.Kind != 'n' || t.HasNumber || bytes.Count(l.text[t.Start:t.End], []byte(".")) != 3 {
 			continue
 		}
-		if w := l.firstSubword(i - 1); NodeNouns[w] || w == "is" || w == "to" || w == "by" {
+		if w := l.firstSubword(i - 1); NodeNouns[w] || isOneOf(w, "is", "to", "by") {
 			return l.tokenText(t)
 		}
 	}
 	return nil
 }
 
-// readSymptom reads what a line says of a node that it calls by its address.
+// readSymptom reads a line about a node that is identified by its address.
 func (l *Line) readSymptom(e *raftdiag.Event, level raftdiag.Level) bool {
 	node := l.findAddress()
 	if node == nil {

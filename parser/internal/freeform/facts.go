@@ -3,6 +3,7 @@ package freeform
 import (
 	"bytes"
 	"slices"
+	"strings"
 
 	"github.com/raftdiag/raftdiag"
 )
@@ -11,10 +12,10 @@ import (
 // "Requesting vote from node 1 for term 5".
 func (l *Line) readVote(m messageName, s *verbSet, from, to raftdiag.NodeID, e *raftdiag.Event, row *int) bool {
 	v := &l.values
-	forWhom := raftdiag.NodeID(0)
+	candidate := raftdiag.NodeID(0)
 	if l.subword(m.end) == "for" && !l.Tokens[l.subwords[m.end].token].isKey {
 		if x, next := l.nodeAt(l.subwords[m.end].token + 1); next > 0 {
-			forWhom = x
+			candidate = x
 		}
 	}
 	campaigns := func() bool {
@@ -40,15 +41,16 @@ func (l *Line) readVote(m messageName, s *verbSet, from, to raftdiag.NodeID, e *
 		return true
 	case asks && w == "votes":
 		return campaigns()
-	case forWhom != 0 && forWhom == l.self, l.subword(m.end) == "for" && (l.subword(m.end+1) == "self" || l.subword(m.end+1) == "itself" || l.subword(m.end+1) == "myself"), l.subword(m.start-1) == "self":
+	case candidate != 0 && candidate == l.self, l.subword(m.start-1) == "self",
+		l.subword(m.end) == "for" && isOneOf(l.subword(m.end+1), "self", "itself", "myself"):
 		return campaigns()
-	case forWhom != 0 && (w == "vote" || w == "votes" || w == "voted" || w == "voting"):
+	case candidate != 0 && isOneOf(w, "vote", "votes", "voted", "voting"):
 		*row |= Implied
-		return answer(raftdiag.Sent, 0, forWhom, s.has(refusing))
-	case to != 0 && (s.has(granting) || s.has(refusing)):
+		return answer(raftdiag.Sent, 0, candidate, s.has(refusing))
+	case to != 0 && s.hasDecision():
 		*row |= Implied
 		return answer(raftdiag.Sent, 0, to, s.has(refusing))
-	case from != 0 && (s.has(incoming) || s.has(granting) || s.has(refusing)):
+	case from != 0 && (s.has(incoming) || s.hasDecision()):
 		return answer(raftdiag.Received, from, 0, s.has(refusing))
 	case l.self != 0 && voteVerbs[l.subword(m.start-1)]: // "S1 grants vote": the earlier lines show to whom
 		*row |= Implied
@@ -70,7 +72,7 @@ var roleChangeWords = map[string]bool{"become": true, "becomes": true, "became":
 
 // findNewRole returns the role that the logging node takes.
 func (l *Line) findNewRole() (raftdiag.Role, bool) {
-	if v := &l.values[roleKey]; v.set && !v.isBare && (v.token >= l.afterSelf || l.afterSelf == 0) {
+	if v := &l.values[roleKey]; v.isExplicit() && v.token >= l.afterSelf {
 		if r, ok := parseRole(v.word); ok {
 			if n := v.token + 1; n+1 < len(l.Tokens) && l.Tokens[n].Kind == '>' { // state: follower => candidate
 				if to, ok := parseRole(l.tokenText(&l.Tokens[n+1])); ok {
@@ -91,19 +93,20 @@ func (l *Line) findNewRole() (raftdiag.Role, bool) {
 		if r == raftdiag.Candidate && l.subword(i-1) == "pre" {
 			r = raftdiag.PreCandidate
 		}
-		next := l.subwords[i].token + 1
+		next, isRole := l.subwords[i].token+1, r != raftdiag.UnknownRole
+		isTarget := isRole && (l.subword(i-1) == "to" || l.kind(next-2) == '>')
 		switch {
-		case r != raftdiag.UnknownRole && next < len(l.Tokens) && l.Tokens[next].Kind == 'n', r != raftdiag.UnknownRole && t.HasNumber:
-			return 0, false // leader 2: somebody else
-		case r != raftdiag.UnknownRole && next < len(l.Tokens) && l.Tokens[next].Kind == '>': // candidate => leader
+		case isRole && (l.kind(next) == 'n' || t.HasNumber):
+			return 0, false // "leader 2" is another node
+		case isRole && l.kind(next) == '>': // candidate => leader
 			turned = true
-		case r != raftdiag.UnknownRole && turned && (role == raftdiag.UnknownRole || l.subword(i-1) == "to" || l.Tokens[max(l.subwords[i].token-1, 0)].Kind == '>'):
+		case turned && isTarget, turned && isRole && role == raftdiag.UnknownRole:
 			role = r
 		case roleChangeWords[w]:
 			turned = true
-			down = down || w[0] == 's' && w[1] == 't' && l.subword(i+1) == "down"
+			down = down || strings.HasPrefix(w, "st") && l.subword(i+1) == "down"
 		case w == "election" && l.subword(i+1) == "timer" && !l.hasWord("timeout", "timed", "elapsed"): // followers start and reset it too
-		case w == "election" || w == "campaign" || w == "campaigning" || w == "elections":
+		case isOneOf(w, "election", "elections", "campaign", "campaigning"):
 			election = true
 		}
 	}
@@ -133,16 +136,16 @@ func parseRole(w []byte) (raftdiag.Role, bool) {
 }
 
 // readState makes the event of a line that shows no message.
-func (l *Line) readState(m messageName, said bool, e *raftdiag.Event, row *int) bool {
+func (l *Line) readState(m messageName, hasMessage bool, e *raftdiag.Event, row *int) bool {
 	v := &l.values
 	s := l.findVerbs(m, false)
-	if !said && l.readStateMessage(e) {
+	if !hasMessage && l.readStateMessage(e) {
 		return true
 	}
-	if !said && l.readHigherTerm(e, row) {
+	if !hasMessage && l.readHigherTerm(e, row) {
 		return true
 	}
-	if l.readFailure(m, said, &s, e) {
+	if l.readFailure(m, hasMessage, &s, e) {
 		return true
 	}
 	if v[matchKey].set || v[nextKey].set {
@@ -154,29 +157,30 @@ func (l *Line) readState(m messageName, said bool, e *raftdiag.Event, row *int) 
 		e.Kind = raftdiag.State
 		if l.selfRole != raftdiag.UnknownRole {
 			e.Role, e.Set = l.selfRole, raftdiag.HasRole
-			if t := v[termKey].token + 1; e.Role == raftdiag.Leader && v[termKey].set && t < len(l.Tokens) && l.Tokens[t].Kind == '>' {
+			if e.Role == raftdiag.Leader && v[termKey].set && l.kind(v[termKey].token+1) == '>' {
 				e.Role = raftdiag.Follower // "leader[2]: changing term: 2 => 3": it led in the old one
 			}
 		}
 		setField(e, raftdiag.HasTerm, &e.Term, &v[termKey])
 		setField(e, raftdiag.HasCommit, &e.Commit, &v[commitKey])
-		if x := &v[voteKey]; x.set && !x.isBare {
+		if x := &v[voteKey]; x.isExplicit() {
 			if n := l.nodeOf(x); n != 0 {
 				e.Vote, e.Set = n, e.Set|raftdiag.HasVote
 			}
 		}
-		if x := &v[leaderKey]; x.set && !x.isBare {
+		if x := &v[leaderKey]; x.isExplicit() {
 			if n := l.nodeOf(x); n != 0 {
 				e.Lead, e.Set = n, e.Set|raftdiag.HasLead
 			}
 		}
 	}
-	if r, ok := l.findNewRole(); ok && !said && (l.self != 0 || l.isShortRoleLine()) {
+	r, hasRole := l.findNewRole()
+	if isOwnRole := hasRole && (l.self != 0 || l.isShortRoleLine()); isOwnRole && !hasMessage {
 		state()
 		e.Role, e.Set = r, e.Set|raftdiag.HasRole
 		return true
 	}
-	if l.entryTerm > 0 && !said && l.hasWord("commit", "commits", "committed", "committing") { // "commits entry 7 of term 2"
+	if l.entryTerm > 0 && !hasMessage && l.hasWord("commit", "commits", "committed", "committing") { // "commits entry 7 of term 2"
 		x := Fact{Event: raftdiag.Event{Kind: raftdiag.EntryCommitted, Set: raftdiag.HasTerm}}
 		x.Event.Term = raftdiag.Term(l.entryTerm)
 		*row |= HasRaftTerms
@@ -196,7 +200,7 @@ func (l *Line) readState(m messageName, said bool, e *raftdiag.Event, row *int) 
 		}
 		switch w := l.subword(i); w {
 		case "start", "starts", "started", "starting", "restarted", "booted", "boot", "created", "initialized", "recovered":
-			starts = !l.hasWord("timer", "timeout") // "election timer started" is no restart
+			starts = !l.hasWord("timer", "timeout") // "election timer started" is not a restart
 		case "shutdown", "killed", "stopped", "stopping":
 			stops = i < 4
 		case "shutting":
@@ -217,10 +221,10 @@ func (l *Line) readState(m messageName, said bool, e *raftdiag.Event, row *int) 
 		}
 		return false
 	}
-	switch {
+	switch startsNode := starts && !asks; {
 	case stops && l.self != 0 && len(l.subwords) < 12:
 		e.Kind = raftdiag.Stopped
-	case starts && !asks && l.self != 0 && has(termKey, lastIndexKey, commitKey):
+	case startsNode && l.self != 0 && has(termKey, lastIndexKey, commitKey):
 		e.Kind = raftdiag.Booted
 		setField(e, raftdiag.HasTerm, &e.Term, &v[termKey])
 		setField(e, raftdiag.HasCommit, &e.Commit, &v[commitKey])
@@ -289,7 +293,7 @@ func (l *Line) readProgress(e *raftdiag.Event) bool {
 	}
 	if peer == 0 {
 		for i := l.afterSelf; i < len(l.Tokens); i++ { // progress of follower 2
-			if w := l.firstSubword(i); w == "of" || w == "for" || w == "peer" || w == "follower" {
+			if isOneOf(l.firstSubword(i), "of", "for", "peer", "follower") {
 				if x, next := l.nodeAt(i + 1); next > 0 {
 					peer = x
 					break
@@ -309,7 +313,7 @@ func (l *Line) readProgress(e *raftdiag.Event) bool {
 // readLogEnd reads "log ends at 5" and "last log at 4".
 func (l *Line) readLogEnd(e *raftdiag.Event) bool {
 	for i := 0; i+2 < len(l.subwords); i++ {
-		if l.subword(i) == "log" && (l.subword(i+1) == "ends" || l.subword(i+1) == "end") && (l.subword(i+2) == "at" || l.subword(i+2) == "is") {
+		if l.subword(i) == "log" && isOneOf(l.subword(i+1), "ends", "end") && isOneOf(l.subword(i+2), "at", "is") {
 			if next := l.subwords[i+2].token + 1; next < len(l.Tokens) && l.Tokens[next].Kind == 'n' {
 				e.Last, e.Set = raftdiag.Index(l.Tokens[next].num), e.Set|raftdiag.HasLast
 				return true
@@ -326,7 +330,7 @@ func (l *Line) readReachedIndex(e *raftdiag.Event) bool {
 		return true
 	}
 	for i := 1; i < len(l.Tokens); i++ {
-		if t := &l.Tokens[i]; t.Kind == 'n' && t.HasNumber && (l.firstSubword(i-1) == "entry" || l.firstSubword(i-1) == "log") {
+		if t := &l.Tokens[i]; l.isInteger(i) && isOneOf(l.firstSubword(i-1), "entry", "log") {
 			e.Index, e.Set = raftdiag.Index(t.num), e.Set|raftdiag.HasIndex
 			return true
 		}
@@ -334,9 +338,8 @@ func (l *Line) readReachedIndex(e *raftdiag.Event) bool {
 	return false
 }
 
-// readFailure reads what did not work: a message that could not be sent, a write of
-// the log, a proposal.
-func (l *Line) readFailure(m messageName, said bool, s *verbSet, e *raftdiag.Event) bool {
+// readFailure reads a failed send, apply, storage write or proposal.
+func (l *Line) readFailure(m messageName, hasMessage bool, s *verbSet, e *raftdiag.Event) bool {
 	if !s.has(failing) && !s.has(refusing) {
 		return false
 	}
@@ -346,12 +349,13 @@ func (l *Line) readFailure(m messageName, said bool, s *verbSet, e *raftdiag.Eve
 		case "propose", "proposal", "proposing", "command", "cmd", "client":
 			asks = asks || l.subword(i+1) != "term"
 		case "persist", "persisting", "save", "saving", "write", "writing", "fsync", "storage", "disk", "append":
-			stores = !said && (stores || i < 8)
+			stores = !hasMessage && (stores || i < 8)
 		case "timed", "timeout":
 			late = true
 		}
 	}
-	if x := l.values[indexKey]; !said && !asks && x.isNum && s.has(failing) && l.hasWord("commit", "apply", "applying", "committing", "applied") {
+	isLocalFailure := s.has(failing) && !hasMessage && !asks
+	if x := l.values[indexKey]; isLocalFailure && x.isNum && l.hasWord("commit", "apply", "applying", "committing", "applied") {
 		e.Kind, e.Index, e.Set = raftdiag.ApplyFailed, raftdiag.Index(x.num), raftdiag.HasIndex|raftdiag.HasText
 		e.Text = string(bytes.ToValidUTF8(l.text[:min(len(l.text), maxErrorText)], []byte("?")))
 		return true
@@ -364,45 +368,40 @@ func (l *Line) readFailure(m messageName, said bool, s *verbSet, e *raftdiag.Eve
 	if i := bytes.Index(text, []byte(": ")); i > 0 && i < len(text)-2 {
 		text = text[i+2:]
 	}
-	tell := func() {
-		e.Text, e.Set = string(bytes.ToValidUTF8(text[:min(len(text), maxErrorText)], []byte("?"))), e.Set|raftdiag.HasText
-	}
-	switch trouble := l.Classify(l.text); {
-	case to != 0 && s.has(failing) && (said || s.has(outgoing) || trouble > raftdiag.NoTrouble && trouble < raftdiag.UnclearTrouble):
+	class := l.Classify(l.text)
+	hasKnownError := class > raftdiag.NoTrouble && class < raftdiag.UnclearTrouble
+	switch mayBeSend := hasMessage || s.has(outgoing) || hasKnownError; {
+	case to != 0 && s.has(failing) && mayBeSend:
 		e.Kind, e.Peer, e.To, e.Set = raftdiag.SendFailed, to, to, raftdiag.HasPeer|raftdiag.HasTo
 		if l.self != 0 {
 			e.From, e.Set = l.self, e.Set|raftdiag.HasFrom
 		}
-		if said && !m.isProse {
+		if hasMessage && !m.isProse {
 			e.Type, e.Set = m.request, e.Set|raftdiag.HasType
 			if m.isResponse {
 				e.Type = ResponseTypes[m.request]
 			}
 		}
-		tell()
 	case asks && late:
 		e.Kind = raftdiag.ProposalTimedOut
-		tell()
-	case asks && (!said || m.request == raftdiag.MsgProp):
+	case asks && (!hasMessage || m.request == raftdiag.MsgProp):
 		e.Kind = raftdiag.ProposalDropped
-		tell()
 	case stores && s.has(failing):
 		e.Kind = raftdiag.StorageFailed
-		tell()
 	default:
 		return false
 	}
+	e.Text, e.Set = string(bytes.ToValidUTF8(text[:min(len(text), maxErrorText)], []byte("?"))), e.Set|raftdiag.HasText
 	return true
 }
 
-// readStateMessage reads a peer's state that came as a message: "message {term: 51,
-// vote: 1, state: candidate} from 1". A candidate that votes for itself asks for
-// votes; a follower's vote is its answer.
+// readStateMessage reads a message that carries a peer's state: "message {term: 51, vote: 1, state: candidate} from 1". A
+// candidate's vote for itself is a vote request, and a follower's vote is the response.
 func (l *Line) readStateMessage(e *raftdiag.Event) bool {
 	v := &l.values
 	role, ok := parseRole(v[roleKey].word)
 	from, to, _ := l.findEnds()
-	if !ok || !v[roleKey].isNested || from == 0 || to != 0 || !v[termKey].isNested {
+	if carriesState := ok && v[roleKey].isNested && v[termKey].isNested; !carriesState || from == 0 || to != 0 {
 		return false
 	}
 	e.Kind, e.Set = raftdiag.Received, raftdiag.HasType
@@ -432,8 +431,7 @@ func (l *Line) hasWord(words ...string) bool {
 	return false
 }
 
-// readHigherTerm reads "New term (7) discovered from candidate 2", and its like: a
-// candidate's request brought the term.
+// readHigherTerm reads lines such as "New term (7) discovered from candidate 2" as the request that carried the term.
 func (l *Line) readHigherTerm(e *raftdiag.Event, row *int) bool {
 	v := &l.values[termKey]
 	from, _, _ := l.findEnds()
@@ -453,10 +451,10 @@ func (l *Line) readHigherTerm(e *raftdiag.Event, row *int) bool {
 	return true
 }
 
-// readNewEntries reads "Persisting 3 new entries": what a Ready gives to store.
+// readNewEntries reads "Persisting 3 new entries" as a Ready.
 func (l *Line) readNewEntries(e *raftdiag.Event) bool {
 	for i := 0; i+2 < len(l.Tokens); i++ {
-		if t := &l.Tokens[i]; t.Kind == 'n' && t.HasNumber && l.firstSubword(i+1) == "new" && l.firstSubword(i+2) == "entries" {
+		if t := &l.Tokens[i]; l.isInteger(i) && l.firstSubword(i+1) == "new" && l.firstSubword(i+2) == "entries" {
 			e.Kind, e.Entries, e.Set = raftdiag.Ready, t.num, raftdiag.HasEntries
 			return true
 		}

@@ -1,6 +1,11 @@
 package freeform
 
-import "bytes"
+import (
+	"bytes"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/parser/internal/ascii"
+)
 
 // A FieldKey identifies a field of a message or a state, whatever the program calls it.
 type FieldKey uint8
@@ -86,16 +91,22 @@ func (l *Line) keyOf(t *Token) FieldKey {
 
 // A value is the value of a field.
 type value struct {
-	token    int // where it stands
+	token    int // index in Tokens
 	num      uint64
 	isNum    bool
-	peer     uint64 // nextIndex[2]: of whom
+	peer     uint64 // the 2 in nextIndex[2]
 	hasPeer  bool
-	word     []byte // where it is no number
-	isBare   bool   // no = or : is between name and value: term 5
+	word     []byte // set if the value is not a number
+	isBare   bool   // written without = or :, as in "term 5"
 	isNested bool   // it is within brackets
 	set      bool
 }
+
+// isExplicit reports whether the value is present and written as a field (term=5) rather than as prose (term 5).
+func (v *value) isExplicit() bool { return v.set && !v.isBare }
+
+// isNode reports whether the value is the number of node id.
+func (v *value) isNode(id raftdiag.NodeID) bool { return v.isNum && NodeID(v.num) == id }
 
 // findFields finds the values of the fields that a text names, in any notation:
 // k=v, k: v, "k":v, k(v), k [v], k v, k: v => w, nextIndex[2]: 3.
@@ -115,7 +126,7 @@ func (l *Line) findFields() {
 		default:
 			continue
 		}
-		if t.HasNumber && t.EndSubword == t.FirstSubword+1 && l.subword(t.FirstSubword) == "t" && t.End-t.Start < 12 { // T5
+		if t.HasNumber && l.simpleWord(i) == "t" && t.End-t.Start < 12 { // T5
 			l.addValue(termKey, value{token: i, num: t.num, isNum: true, isBare: true, isNested: depth > 0})
 			continue
 		}
@@ -132,7 +143,7 @@ func (l *Line) findFields() {
 			continue
 		}
 		v.isNested = depth > 0
-		if t.Key == EntriesKey && v.token < len(l.Tokens) && IsOpenBracket(l.Tokens[v.token].Kind) {
+		if t.Key == EntriesKey && v.token < len(l.Tokens) && ascii.IsOpenBracket(l.Tokens[v.token].Kind) {
 			l.addValue(EntriesKey, l.countEntries(v.token, &next))
 			i = next - 1
 			continue
@@ -149,7 +160,7 @@ func (l *Line) isEntryTerm(i int) bool {
 		case t.Kind == 'n':
 		case t.Kind != 'w':
 			return false
-		case l.firstSubword(k) == "entry" && t.EndSubword == t.FirstSubword+1:
+		case l.simpleWord(k) == "entry":
 			return true
 		case !entryPrepositions[l.firstSubword(k)]:
 			return false
@@ -160,9 +171,6 @@ func (l *Line) isEntryTerm(i int) bool {
 
 // entryPrepositions may occur between an entry and its term.
 var entryPrepositions = map[string]bool{"of": true, "in": true, "with": true, "from": true, "has": true, "at": true}
-
-// IsOpenBracket reports whether c opens a bracket of any kind.
-func IsOpenBracket(c byte) bool { return c == '[' || c == '{' || c == '(' }
 
 // addValue keeps the first value of a field. One after = or : replaces one without.
 func (l *Line) addValue(s FieldKey, v value) {
@@ -175,34 +183,33 @@ func (l *Line) addValue(s FieldKey, v value) {
 	}
 }
 
+// isSubscript reports whether the tokens from i on are like [2] or (2).
+func (l *Line) isSubscript(i int) bool {
+	return l.hasKind(i, "[(") && l.isInteger(i+1) && l.hasKind(i+2, "])")
+}
+
 // valueAt reads the value at i, after a field's name. next is the token after
 // it, 0 if there is none.
 func (l *Line) valueAt(i int) (v value, next int) {
-	k := func(i int) byte {
-		if i < len(l.Tokens) {
-			return l.Tokens[i].Kind
-		}
-		return 0
-	}
 	v.isBare = true
-	if c := k(i); (c == '[' || c == '(') && k(i+1) == 'n' && l.Tokens[i+1].HasNumber && (k(i+2) == ']' || k(i+2) == ')') {
-		if c := k(i + 3); c != ':' && c != '=' && c != '>' {
+	if l.isSubscript(i) {
+		if !l.hasKind(i+3, ":=>") {
 			return value{token: i + 1, num: l.Tokens[i+1].num, isNum: true}, i + 3
 		}
 		v.peer, v.hasPeer = l.Tokens[i+1].num, true
 		i += 3
 	}
-	if c := k(i); c == ':' || c == '=' || c == '>' && v.hasPeer {
+	if l.hasKind(i, ":=") || l.kind(i) == '>' && v.hasPeer {
 		v.isBare = false
 		i++
-		if k(i) == '=' { // :=
+		if l.kind(i) == '=' { // :=
 			i++
 		}
 	}
-	for v.isBare && k(i) == 'w' && fillers[l.firstSubword(i)] { // term is 5, commit index now at 7
+	for v.isBare && l.kind(i) == 'w' && fillers[l.firstSubword(i)] { // term is 5, commit index now at 7
 		i++
 	}
-	if k(i) == 'w' && l.firstSubword(i) == "some" && k(i+1) == '(' {
+	if l.kind(i) == 'w' && l.firstSubword(i) == "some" && l.kind(i+1) == '(' {
 		i += 2
 	}
 	t := Token{}
@@ -213,9 +220,9 @@ func (l *Line) valueAt(i int) (v value, next int) {
 	switch {
 	case t.Kind == 'n' && t.HasNumber:
 		v.num, v.isNum = t.num, true
-		if k(i+1) == '>' && k(i+2) == 'n' { // 4 => 5
+		if l.kind(i+1) == '>' && l.kind(i+2) == 'n' { // 4 => 5
 			v.num, i = l.Tokens[i+2].num, i+2
-		} else if k(i+1) == 'w' && l.firstSubword(i+1) == "to" && k(i+2) == 'n' && i > 0 && l.firstSubword(i-1) == "from" {
+		} else if l.isNumberRange(i - 1) {
 			v.num, i = l.Tokens[i+2].num, i+2
 		}
 	case v.isBare:
@@ -224,8 +231,8 @@ func (l *Line) valueAt(i int) (v value, next int) {
 		v.word, v.num, v.isNum = l.tokenText(&t), t.num, false
 	case t.Kind == 'n':
 		v.word = l.tokenText(&t)
-	case IsOpenBracket(t.Kind):
-	case t.Kind == '-' && k(i+1) == 'n': // -1 stands for nobody
+	case ascii.IsOpenBracket(t.Kind):
+	case t.Kind == '-' && l.kind(i+1) == 'n': // -1 means no node
 		v.word = []byte("-1")
 		i++
 	default:
@@ -239,7 +246,7 @@ var fillers = map[string]bool{"is": true, "now": true, "at": true, "to": true, "
 
 // firstSubword is the first subword of a token.
 func (l *Line) firstSubword(i int) string {
-	if i < 0 || i >= len(l.Tokens) || l.Tokens[i].Kind != 'w' || l.Tokens[i].EndSubword == l.Tokens[i].FirstSubword {
+	if l.kind(i) != 'w' || l.Tokens[i].EndSubword == l.Tokens[i].FirstSubword {
 		return ""
 	}
 	return l.subword(l.Tokens[i].FirstSubword)
@@ -252,7 +259,7 @@ func (l *Line) countEntries(i int, next *int) value {
 	depth, some := 0, false
 	for ; i < len(l.Tokens); i++ {
 		switch t := &l.Tokens[i]; {
-		case IsOpenBracket(t.Kind):
+		case ascii.IsOpenBracket(t.Kind):
 			depth++
 			some = some || depth > 1
 		case t.Kind == '}' || t.Kind == ']' || t.Kind == ')':

@@ -13,8 +13,8 @@ type Line struct {
 	// Classify returns the class of the error in a text. It must be set.
 	Classify func(text []byte) raftdiag.Trouble
 
-	Tokens []Token // of the newest line
-	Extra  []Fact  // what the newest line says beside its first fact
+	Tokens []Token // of the current line
+	Extra  []Fact  // the current line's facts after the first
 
 	text, lower     []byte
 	subwords        []subword
@@ -34,15 +34,15 @@ type Fact struct {
 	Flags int64
 }
 
-// Flags say how an event was read. The caller adds those that need the envelope or other lines.
+// Flags describe how an event was read. The caller adds those that need the envelope or other lines.
 const (
 	HasRaftTerms    = 1 << iota // the line has terms that only Raft uses
-	Implied                     // the response is not printed; the line says what it will be
+	Implied                     // the response is not logged, but follows from the line
 	Continues                   // the fields of the message follow on the next lines
 	FromKnownSystem             // a known system printed it, and no rule reads all of it
 	RepeatedRole                // a role that each line of the node repeats
 	UncertainNode               // the node is printed as [1], which may be a thread too
-	HasCounter                  // the line has a counter instead of a stamp
+	HasCounter                  // the line has a counter instead of a timestamp
 	FieldLine                   // the line holds fields of a message above it, or ends them
 	NamesRaft                   // the line, its logger or its process names Raft
 	Additional                  // it is not the first fact of its line
@@ -56,8 +56,9 @@ const maxErrorText = 512
 // understands nothing. Further facts are in Extra until the next call.
 func (l *Line) Read(s []byte, level raftdiag.Level, e *raftdiag.Event) (row int, ok bool) {
 	l.Extra = l.Extra[:0]
-	if ascii.HasPrefix(s, "at ") && bytes.HasSuffix(s, []byte(")")) || ascii.HasPrefix(s, "created by ") || ascii.HasPrefix(s, "goroutine ") || bytes.Contains(s, []byte(" +0x")) {
-		return 0, false // of a stack
+	isJavaFrame := ascii.HasPrefix(s, "at ") && ascii.HasSuffix(s, ")")
+	if isJavaFrame || ascii.HasAnyPrefix(s, "created by ", "goroutine ") || bytes.Contains(s, []byte(" +0x")) {
+		return 0, false // part of a stack trace
 	}
 	l.entryTerm = 0
 	l.tokenize(s)
@@ -67,11 +68,11 @@ func (l *Line) Read(s []byte, level raftdiag.Level, e *raftdiag.Event) (row int,
 	l.findFields()
 	l.self, l.afterSelf = l.findSelf()
 	if l.self == 0 {
-		if v := &l.values[selfKey]; v.set && !v.isNested && !v.isBare && v.isNum {
+		if v := &l.values[selfKey]; v.isExplicit() && !v.isNested && v.isNum {
 			l.self = NodeID(v.num)
 		}
 	}
-	if v := &l.values[groupKey]; v.set && !v.isBare {
+	if v := &l.values[groupKey]; v.isExplicit() {
 		e.Group = string(l.groupNameAt(v.token))
 	}
 	for i := 0; i+3 < len(l.Tokens) && e.Group == ""; i++ { // [group orders-1]
@@ -91,8 +92,8 @@ func (l *Line) Read(s []byte, level raftdiag.Level, e *raftdiag.Event) (row int,
 	if l.inferViolation(e, false) {
 		return HasRaftTerms, true
 	}
-	m, said := l.findMessageName()
-	ok = said && l.readMessage(m, e, &row) || l.readState(m, said, e, &row)
+	m, hasMessage := l.findMessageName()
+	ok = hasMessage && l.readMessage(m, e, &row) || l.readState(m, hasMessage, e, &row)
 	if !ok {
 		return 0, false
 	}
@@ -114,27 +115,36 @@ func (l *Line) Read(s []byte, level raftdiag.Level, e *raftdiag.Event) (row int,
 			row |= NamesRaft
 		case w == "commit" && (next == "index" || next == "idx"), w == "leader" && next == "commit":
 			row |= HasRaftTerms
-		case (w == "voted" && next == "for" || w == "current" && next == "term") && l.subwords[i].token == l.subwords[i+1].token:
-			row |= HasRaftTerms
+		case w == "voted" && next == "for", w == "current" && next == "term":
+			if l.subwords[i].token == l.subwords[i+1].token { // votedFor, but not the prose "voted for"
+				row |= HasRaftTerms
+			}
 		}
 	}
 	if l.isSelfUncertain {
 		row |= UncertainNode
 	}
-	if said && !m.isProse && m.request != raftdiag.MsgHeartbeat && m.request != raftdiag.MsgSnap && m.request != raftdiag.MsgProp {
+	isGenericName := m.request == raftdiag.MsgHeartbeat || m.request == raftdiag.MsgSnap || m.request == raftdiag.MsgProp
+	if hasMessage && !m.isProse && !isGenericName {
 		row |= HasRaftTerms
 	}
-	if last := len(l.Tokens) - 1; said && last >= 0 && IsOpenBracket(l.Tokens[last].Kind) {
+	if last := len(l.Tokens) - 1; hasMessage && last >= 0 && ascii.IsOpenBracket(l.Tokens[last].Kind) {
 		row |= Continues
 	}
 	return row, true
 }
 
+var (
+	inGroupName  = ascii.NewSet(ascii.Alnum + "_.-/")
+	inFieldName  = ascii.NewSet(ascii.Alnum + `_"`)
+	closesFields = ascii.NewSet("}]),;")
+)
+
 // groupNameAt returns the name that begins at token i, with its dots, dashes and slashes.
 func (l *Line) groupNameAt(i int) []byte {
 	s := l.text[l.Tokens[i].Start:]
 	n := 0
-	for n < len(s) && (isLetterOrUnderscore(s[n]) || ascii.IsDigit(s[n]) || s[n] >= 0x80 || s[n] == '.' || s[n] == '-' || s[n] == '/') {
+	for n < len(s) && (inGroupName[s[n]] || s[n] >= 0x80) {
 		n++
 	}
 	return bytes.TrimRight(s[:n], ".-/")
@@ -144,30 +154,26 @@ func (l *Line) groupNameAt(i int) []byte {
 // or microseconds: "012345 VOTE S2 ...".
 func (l *Line) Counter() (uint64, bool) {
 	t := l.Tokens
-	if len(t) > 1 && t[0].Kind == 'n' && t[0].HasNumber && t[1].Kind == 'w' && t[0].num < 1<<40 && t[0].End-t[0].Start > 2 {
+	if startsWithNumber := l.isInteger(0) && l.kind(1) == 'w'; startsWithNumber && t[0].num < 1<<40 && t[0].End-t[0].Start > 2 {
 		return t[0].num, true
 	}
 	return 0, false
 }
 
-// IsFieldLine reports whether a line can be one of a message's fields, as {:#?} and
-// its like print them: "term: 2,", "entries: [", "},".
+// IsFieldLine reports whether s may be a line of a pretty-printed message, as from Rust's {:#?}: "term: 2,", "entries: [",
+// "},".
 func IsFieldLine(s []byte) bool {
 	if len(s) == 0 || len(s) > 200 {
 		return false
 	}
-	i := 0
-	for i < len(s) && (s[i] == '}' || s[i] == ']' || s[i] == ')' || s[i] == ',' || s[i] == ';') {
-		i++
-	}
+	i := closesFields.Span(s, len(s))
 	if i == len(s) {
 		return true
 	}
-	if last := s[len(s)-1]; i > 0 || last != ',' && !IsOpenBracket(last) {
+	if last := s[len(s)-1]; i > 0 || last != ',' && !ascii.IsOpenBracket(last) {
 		return false
 	}
-	for i < len(s) && (isLetterOrUnderscore(s[i]) || ascii.IsDigit(s[i]) || s[i] == '"') {
-		i++
-	}
-	return i == len(s)-1 || s[i] == ':' || s[i] == '=' || s[i] == '(' || s[i] == ' ' && i == len(s)-2
+	rest := s[inFieldName.Span(s, len(s)):]
+	opensStruct := len(rest) == 2 && rest[0] == ' ' // Entry {
+	return len(rest) == 1 || opensStruct || ascii.HasAnyPrefix(rest, ":", "=", "(")
 }

@@ -2,6 +2,7 @@ package freeform
 
 import (
 	"bytes"
+	"cmp"
 
 	"github.com/raftdiag/raftdiag"
 )
@@ -17,16 +18,18 @@ func (l *Line) readMessage(m messageName, e *raftdiag.Event, row *int) bool {
 	s := l.findVerbs(m, true)
 	from, to, arrow := l.findEnds()
 	v := &l.values
-	requestFields := v[prevIndexKey].set || v[prevTermKey].set || v[EntriesKey].set && !v[EntriesKey].isBare || v[candidateKey].set && m.request != raftdiag.MsgApp || v[leaderKey].set && !v[leaderKey].isBare
-	judged := s.has(granting) || s.has(refusing)
+	hasLogFields := v[prevIndexKey].set || v[prevTermKey].set || v[EntriesKey].isExplicit()
+	hasRequester := v[candidateKey].set && m.request != raftdiag.MsgApp || v[leaderKey].isExplicit()
+	requestFields, isDecided := hasLogFields || hasRequester, s.hasDecision()
 	outcome := v[successKey].set || v[grantedKey].set || v[rejectKey].set
-	if !m.isResponse && !requestFields && (outcome || s.has(answering) || s.has(incoming) && judged) && !v[lastTermKey].set {
+	hasResponseVerb := s.has(answering) || s.has(incoming) && isDecided
+	if mayBeResponse := outcome || hasResponseVerb; mayBeResponse && !requestFields && !v[lastTermKey].set {
 		m.isResponse = true // reply to AppendEntries
 	}
 	kind := raftdiag.NoKind
 	switch {
-	case s.has(failing) && !s.has(incoming) && (!m.isResponse || s.position[failing] < s.position[outgoing] && s.position[outgoing] <= s.position[failing]+2):
-		return false // it did not leave: see readFailure
+	case s.isSendFailure(m.isResponse):
+		return false // see readFailure
 	case m.request == raftdiag.MsgProp && (m.isResponse || s.has(refusing)):
 		return false // the client's line shows whether a proposal was accepted
 	case arrow == '>' && (l.self == 0 || l.self == from):
@@ -38,15 +41,16 @@ func (l *Line) readMessage(m messageName, e *raftdiag.Event, row *int) bool {
 	case s.has(outgoing):
 		kind = raftdiag.Sent
 	}
+	hasRequesterID := requestFields && (v[leaderKey].isNum || v[candidateKey].isNum)
 	switch {
 	case m.isProse && !m.isResponse:
 		return l.readVote(m, &s, from, to, e, row)
 	case kind != raftdiag.NoKind:
-	case m.isResponse && s.has(answering), m.isResponse && from == 0 && (to != 0 || l.self != 0):
+	case m.isResponse && s.has(answering), m.isResponse && from == 0 && cmp.Or(to, l.self) != 0:
 		kind = raftdiag.Sent // "reply to AppendEntries: ..."
 	case m.isResponse && from != 0:
 		kind = raftdiag.Received
-	case !m.isResponse && judged: // Rejected AppendEntriesRequest{...}: ...
+	case !m.isResponse && isDecided: // Rejected AppendEntriesRequest{...}: ...
 		m.isResponse = true
 		*row |= Implied
 		kind = raftdiag.Sent
@@ -59,11 +63,12 @@ func (l *Line) readMessage(m messageName, e *raftdiag.Event, row *int) bool {
 		kind = raftdiag.Received
 	case to != 0 && from == 0:
 		kind = raftdiag.Sent
-	case requestFields && l.self != 0 && (v[leaderKey].isNum && NodeID(v[leaderKey].num) == l.self || v[candidateKey].isNum && NodeID(v[candidateKey].num) == l.self):
-		kind = raftdiag.Sent
-	case requestFields && (v[leaderKey].isNum || v[candidateKey].isNum) && l.self != 0:
+	case hasRequesterID && l.self != 0:
 		kind = raftdiag.Received
-	case m.isResponse && (judged || s.has(failing)): // RequestVote result: failure
+		if v[leaderKey].isNode(l.self) || v[candidateKey].isNode(l.self) {
+			kind = raftdiag.Sent
+		}
+	case m.isResponse && (isDecided || s.has(failing)): // RequestVote result: failure
 		*row |= Implied
 		kind = raftdiag.Sent
 	default:
@@ -74,7 +79,8 @@ func (l *Line) readMessage(m messageName, e *raftdiag.Event, row *int) bool {
 		return true
 	}
 	l.setRequest(from, to, m, kind, e)
-	if x := &v[errKey]; kind == raftdiag.Received && x.set && !x.isBare && m.request != raftdiag.MsgHeartbeat { // recv req vote: (...) (err=already voted)
+	// An error field implies the response: "recv req vote: (...) (err=already voted)".
+	if x := &v[errKey]; kind == raftdiag.Received && x.isExplicit() && m.request != raftdiag.MsgHeartbeat {
 		reply := Fact{Flags: int64(*row | Implied)}
 		reply.Event = raftdiag.Event{Kind: raftdiag.Sent, Node: l.self}
 		r := &reply.Event
@@ -89,12 +95,13 @@ func (l *Line) readMessage(m messageName, e *raftdiag.Event, row *int) bool {
 	return true
 }
 
-// setTerm puts the message's term in. One that is before the message's name is
-// the logging node's own: "S4 term 15 received AppendEntries from S2, term 9".
+// setTerm sets the message's term. It prefers a term after the message name, since one before it is the logging node's own:
+// "S4 term 15 received AppendEntries from S2, term 9".
 func (l *Line) setTerm(m messageName, e *raftdiag.Event) {
 	v := &l.values[termKey]
+	isAmbiguous := len(l.terms) > 1 && m.start < len(l.subwords)
 	for i := range l.terms {
-		if t := &l.terms[i]; len(l.terms) > 1 && m.start < len(l.subwords) && t.token > l.subwords[m.start].token && t.isNum {
+		if t := &l.terms[i]; isAmbiguous && t.token > l.subwords[m.start].token && t.isNum {
 			v = t
 			break
 		}
@@ -135,14 +142,15 @@ func (l *Line) setRequest(from, to raftdiag.NodeID, m messageName, kind raftdiag
 	v := &l.values
 	e.Kind, e.Type, e.Set = kind, m.request, raftdiag.HasType
 	for _, s := range [...]FieldKey{fromKey, leaderKey, candidateKey} {
-		if from == 0 && v[s].set && !v[s].isBare {
+		if from == 0 && v[s].isExplicit() {
 			from = l.nodeOf(&v[s])
 		}
 	}
 	if to == 0 && v[toKey].set {
 		to = l.nodeOf(&v[toKey])
 	}
-	if kind == raftdiag.Sent && m.request == raftdiag.MsgVote && to == 0 && from != 0 && from != l.self && !v[candidateKey].set {
+	requestsVote, isFromPeer := kind == raftdiag.Sent && m.request == raftdiag.MsgVote, to == 0 && from != 0 && from != l.self
+	if requestsVote && isFromPeer && !v[candidateKey].set {
 		from, to = 0, from // requesting a vote from 2
 	}
 	if to == 0 && kind == raftdiag.Sent && v[peerKey].set {
@@ -194,7 +202,7 @@ func (l *Line) setResponse(from, to raftdiag.NodeID, m messageName, s *verbSet, 
 		l.setTerm(m, e)
 	}
 	for _, x := range [...]FieldKey{candidateKey, leaderKey, fromKey} {
-		if wasAsked && to == 0 && v[x].set && !v[x].isBare {
+		if wasAsked && to == 0 && v[x].isExplicit() {
 			to = l.nodeOf(&v[x])
 		}
 	}
@@ -233,7 +241,7 @@ func (l *Line) setResponse(from, to raftdiag.NodeID, m messageName, s *verbSet, 
 func (l *Line) readIndexAfterPreposition(e *raftdiag.Event) {
 	for i := 1; i < len(l.Tokens); i++ {
 		if t := &l.Tokens[i]; t.Kind == 'n' && t.HasNumber {
-			if w := l.firstSubword(i - 1); w == "at" || w == "to" && l.firstSubword(i-2) == "up" || w == "through" || w == "until" {
+			if w := l.firstSubword(i - 1); isOneOf(w, "at", "through", "until") || w == "to" && l.firstSubword(i-2) == "up" {
 				e.Index, e.Set = raftdiag.Index(t.num), e.Set|raftdiag.HasIndex
 				return
 			}
@@ -252,9 +260,8 @@ func (l *Line) isRejected(s *verbSet) (reject, known bool) {
 	}
 	// {true 20 0 0 0}: Go prints a struct without the names of its fields.
 	for i := 0; i+1 < len(l.Tokens); i++ {
-		t := &l.Tokens[i+1]
-		if c := l.Tokens[i].Kind; (c == '{' || c == '&') && t.Kind == 'w' && t.EndSubword == t.FirstSubword+1 {
-			if w := l.subword(t.FirstSubword); w == "true" || w == "false" {
+		if l.hasKind(i, "{&") {
+			if w := l.simpleWord(i + 1); w == "true" || w == "false" {
 				if i+2 < len(l.Tokens) && l.Tokens[i+2].Kind == 'n' && !l.values[termKey].set {
 					l.values[termKey] = value{set: true, isNum: true, num: l.Tokens[i+2].num}
 				}

@@ -2,10 +2,11 @@ package freeform
 
 import (
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 	"github.com/raftdiag/raftdiag/parser/internal/stamp"
 )
 
-// NodeNouns are what programs call a node, also cut short: S2, node-2, peer 2.
+// NodeNouns are the words and abbreviations that programs use for a node: S2, node-2, peer 2.
 var NodeNouns = map[string]bool{"node": true, "server": true, "peer": true, "replica": true, "member": true, "raft": true, "s": true, "n": true, "p": true, "srv": true, "svr": true,
 	"host": true, "instance": true, "voter": true, "follower": true, "leader": true, "candidate": true, "id": true, "r": true, "srvr": true, "raftserver": true, "raftnode": true, "me": true, "kv": true, "port": true}
 
@@ -22,13 +23,13 @@ func NodeID(n uint64) raftdiag.NodeID {
 func (l *Line) nodeAt(i int) (raftdiag.NodeID, int) {
 	for ; i < len(l.Tokens); i++ {
 		switch t := &l.Tokens[i]; {
-		case t.Kind == '#' || t.Kind == '[' || t.Kind == '(' || t.Kind == ':' || t.Kind == '=':
+		case l.hasKind(i, "#[(:="):
 			continue
 		case t.Kind == 'n' && t.HasNumber:
 			return NodeID(t.num), i + 1
 		case t.Kind != 'w':
 			return 0, 0
-		case t.HasNumber && (NodeNouns[l.subword(t.FirstSubword)] || t.EndSubword == t.FirstSubword+1 && !nonNodeWords[l.subword(t.FirstSubword)]):
+		case t.HasNumber && l.isNodePrefix(t):
 			return NodeID(t.num), i + 1
 		case l.isFollowedByFields(i):
 			for k := i + 2; k < len(l.Tokens) && k < i+8; k++ { // Member{id=2, ...}
@@ -49,28 +50,31 @@ func (l *Line) nodeAt(i int) (raftdiag.NodeID, int) {
 	return 0, 0
 }
 
+// isNodePrefix reports whether the letters of a word such as S2 make its number a node ID.
+func (l *Line) isNodePrefix(t *Token) bool {
+	w := l.subword(t.FirstSubword)
+	return NodeNouns[w] || t.EndSubword == t.FirstSubword+1 && !nonNodeWords[w]
+}
+
 var articles = map[string]bool{"the": true, "a": true, "raft": true, "new": true, "leader": true, "candidate": true}
 
-// nonNodeWords are words whose number is no node's: T5 is a term.
+// nonNodeWords are prefixes of numbers that are not node IDs: T5 is a term.
 var nonNodeWords = map[string]bool{"t": true, "term": true, "index": true, "i": true, "idx": true, "v": true, "entry": true, "log": true, "x": true}
 
 // findSelf finds the logging node at the start of its line:
 //
 //	[2] ..., [node 2] ..., S2 ..., Node 2 ..., candidate[1]: ..., RaftServer{2-orders}
 //
-// and after a time of day, a counter and a topic. It returns the token after it.
-func (l *Line) findSelf() (n raftdiag.NodeID, behind int) {
+// A time of day, a counter and a topic may come first. It also returns the index of the token after the node.
+func (l *Line) findSelf() (n raftdiag.NodeID, after int) {
 	l.selfRole, l.selfTerm, l.isSelfUncertain = raftdiag.UnknownRole, 0, false
 	i := 0
-	_, clockEnd := stamp.ReadTimeOfDay(l.text) // no envelope takes a time without a date
+	_, clockEnd := stamp.ReadTimeOfDay(l.text) // envelopes leave a time without a date in the message
 	for i < len(l.Tokens) && l.Tokens[i].Start < clockEnd {
 		i++
 	}
 	for end := min(i+3, len(l.Tokens)); i < end; { // 012345 VOTE S2 ...
-		t := &l.Tokens[i]
-		topic := t.Kind == 'w' && t.End-t.Start <= 5 && t.End-t.Start >= 3 && isUpperCase(l.text[t.Start:t.End]) && i+1 < len(l.Tokens) && l.Tokens[i+1].Kind == 'w' &&
-			(l.Tokens[i+1].HasNumber || l.isNodeAndNumber(i+1))
-		if !(i == 0 && t.Kind == 'n' && i+1 < len(l.Tokens) && l.Tokens[i+1].Kind == 'w') && !topic {
+		if isCounter := i == 0 && l.kind(0) == 'n' && l.kind(1) == 'w'; !isCounter && !l.isTopic(i) {
 			break
 		}
 		i++
@@ -78,21 +82,16 @@ func (l *Line) findSelf() (n raftdiag.NodeID, behind int) {
 	first := i
 	for end := min(i+10, len(l.Tokens)); i < end; i++ {
 		t := &l.Tokens[i]
-		k := func(d int) *Token {
-			if i+d < len(l.Tokens) {
-				return &l.Tokens[i+d]
-			}
-			return &Token{}
-		}
+		opensNumber := ascii.IsOpenBracket(l.kind(i+1)) && l.isInteger(i+2)
 		switch {
 		case t.Kind == '[' || t.Kind == '(':
 			// [2], [node 2], [S2], [Port: 45501, ...]
-			if id, next := l.nodeAt(i + 1); id != 0 && next > 0 && next < len(l.Tokens) && (l.Tokens[next].Kind == ']' || l.Tokens[next].Kind == ')' || l.Tokens[next].Kind == ',') {
+			if id, next := l.nodeAt(i + 1); id != 0 && next > 0 && l.hasKind(next, "]),") {
 				l.isSelfUncertain = l.Tokens[i+1].Kind == 'n'
 				return id, next + 1
 			}
 			continue
-		case t.Kind == ']' || t.Kind == ')' || t.Kind == '-' || t.Kind == ':' || t.Kind == '|' || t.Kind == ',':
+		case l.hasKind(i, "])-:|,"):
 			continue
 		case t.Kind != 'w':
 			return 0, 0
@@ -103,19 +102,19 @@ func (l *Line) findSelf() (n raftdiag.NodeID, behind int) {
 				return NodeID(l.Tokens[v.token].num), next
 			}
 			return 0, 0
-		case t.HasNumber && NodeNouns[l.subword(t.FirstSubword)] && t.EndSubword == t.FirstSubword+1:
+		case t.HasNumber && NodeNouns[l.simpleWord(i)]:
 			return NodeID(t.num), l.readSelfRole(i + 1)
-		case (NodeNouns[l.subword(t.EndSubword-1)] || t.Key == roleKey) && (k(1).Kind == '[' || k(1).Kind == '{' || k(1).Kind == '(') && k(2).Kind == 'n' && k(2).HasNumber:
+		case opensNumber && (NodeNouns[l.subword(t.EndSubword-1)] || t.Key == roleKey):
 			// candidate[1]: ..., RaftServer{2-orders}
 			l.selfRole = roleNames[l.subword(t.FirstSubword)]
 			for next := i + 3; next < len(l.Tokens) && next < i+12; next++ {
-				if c := l.Tokens[next].Kind; c == ']' || c == '}' || c == ')' {
-					return NodeID(k(2).num), next + 1
+				if ascii.IsCloseBracket(l.kind(next)) {
+					return NodeID(l.Tokens[i+2].num), next + 1
 				}
 			}
-			return NodeID(k(2).num), i + 3
+			return NodeID(l.Tokens[i+2].num), i + 3
 		case i == first && l.isNodeAndNumber(i):
-			return NodeID(k(1).num), i + 2
+			return NodeID(l.Tokens[i+1].num), i + 2
 		case i > 0 && (l.Tokens[i-1].Kind == '[' || l.Tokens[i-1].Kind == '{'):
 			continue // a word in brackets: a module, a thread
 		default:
@@ -125,10 +124,19 @@ func (l *Line) findSelf() (n raftdiag.NodeID, behind int) {
 	return 0, 0
 }
 
+// isTopic reports whether token i is a short upper-case tag before a node, as in "VOTE S2".
+func (l *Line) isTopic(i int) bool {
+	if l.kind(i) != 'w' || l.kind(i+1) != 'w' {
+		return false
+	}
+	word := l.text[l.Tokens[i].Start:l.Tokens[i].End]
+	isTag := len(word) >= 3 && len(word) <= 5 && isUpperCase(word)
+	return isTag && (l.Tokens[i+1].HasNumber || l.isNodeAndNumber(i+1))
+}
+
 // isNodeAndNumber reports whether the tokens from i on name a node as in "Server 2".
 func (l *Line) isNodeAndNumber(i int) bool {
-	t := &l.Tokens[i]
-	return NodeNouns[l.subword(t.FirstSubword)] && t.EndSubword == t.FirstSubword+1 && i+1 < len(l.Tokens) && l.Tokens[i+1].Kind == 'n' && l.Tokens[i+1].HasNumber
+	return NodeNouns[l.simpleWord(i)] && l.isInteger(i+1)
 }
 
 func isUpperCase(s []byte) bool {
@@ -144,13 +152,13 @@ func isUpperCase(s []byte) bool {
 func (l *Line) findEnds() (from, to raftdiag.NodeID, arrow byte) {
 	for i := range l.Tokens {
 		t := &l.Tokens[i]
-		if (t.Kind == '>' || t.Kind == '<') && i > 0 && !l.Tokens[i-1].isKey {
+		if isArrow := t.Kind == '>' || t.Kind == '<'; isArrow && i > 0 && !l.Tokens[i-1].isKey {
 			left, right := raftdiag.NodeID(0), raftdiag.NodeID(0)
 			if b := &l.Tokens[i-1]; b.Kind == 'w' && b.HasNumber && !nonNodeWords[l.subword(b.FirstSubword)] {
 				left = NodeID(b.num)
 			} else if b.Kind == 'n' && b.HasNumber && i < 6 {
 				left = NodeID(b.num)
-			} else if (b.Kind == ']' || b.Kind == ')') && i > 1 && l.Tokens[i-2].HasNumber {
+			} else if l.hasKind(i-1, "])") && i > 1 && l.Tokens[i-2].HasNumber {
 				left = NodeID(l.Tokens[i-2].num)
 			}
 			if x, next := l.nodeAt(i + 1); next > 0 {
@@ -168,11 +176,7 @@ func (l *Line) findEnds() (from, to raftdiag.NodeID, arrow byte) {
 		}
 	}
 	for i := range l.Tokens {
-		t := &l.Tokens[i]
-		if t.Kind != 'w' || t.EndSubword != t.FirstSubword+1 {
-			continue
-		}
-		switch l.subword(t.FirstSubword) {
+		switch l.simpleWord(i) {
 		case "to", "towards":
 			if x, next := l.nodeAt(i + 1); next > 0 && to == 0 && !l.isNumberPreposition(i) {
 				to = x
@@ -186,25 +190,34 @@ func (l *Line) findEnds() (from, to raftdiag.NodeID, arrow byte) {
 	return from, to, 0
 }
 
-// isNumberPreposition reports whether "to" or "from" at i speaks of a number and not of a
-// node: "from 4 to 5", "term to 7", "up to 3".
+// isNumberPreposition reports whether the "to" or "from" at i introduces a value rather than a node: "from 4 to 5", "term to
+// 7", "up to 3".
 func (l *Line) isNumberPreposition(i int) bool {
-	if b := l.firstSubword(i - 1); b == "up" || b == "equal" || b == "index" || b == "term" || b == "advanced" || b == "updated" || b == "changed" || b == "set" {
+	if isOneOf(l.firstSubword(i-1), "up", "equal", "index", "term", "advanced", "updated", "changed", "set") {
 		return true
 	}
-	if i > 0 && l.Tokens[i-1].Kind == 'w' && l.Tokens[i-1].Key != noKey && !l.Tokens[i-1].isKey && l.Tokens[i-1].Key != errKey && l.Tokens[i-1].Key != voteKey && l.Tokens[i-1].Key != EntriesKey && l.Tokens[i-1].Key != commitKey {
-		return true
+	if l.kind(i-1) == 'w' && !l.Tokens[i-1].isKey {
+		switch l.Tokens[i-1].Key {
+		case noKey, errKey, voteKey, EntriesKey, commitKey: // "vote from 2", "entries to 3"
+		default:
+			return true
+		}
 	}
-	if l.firstSubword(i) == "from" && i+3 < len(l.Tokens) && l.Tokens[i+1].Kind == 'n' && l.firstSubword(i+2) == "to" && l.Tokens[i+3].Kind == 'n' {
-		return true
-	}
-	return l.firstSubword(i) == "to" && i > 1 && l.Tokens[i-1].Kind == 'n' && l.firstSubword(i-2) == "from"
+	return l.isNumberRange(i) || l.opensRange(i-2)
 }
 
-// readSelfRole reads the logging node's role where it is after its name, "S2 [Leader:
-// 16]", with its term, and returns the token after it.
+// opensRange reports whether the tokens from i on are like "from 4 to".
+func (l *Line) opensRange(i int) bool {
+	return l.kind(i+1) == 'n' && l.firstSubword(i) == "from" && l.firstSubword(i+2) == "to"
+}
+
+// isNumberRange reports whether the tokens from i on are like "from 4 to 5".
+func (l *Line) isNumberRange(i int) bool { return l.kind(i+3) == 'n' && l.opensRange(i) }
+
+// readSelfRole reads the role and term that may follow the logging node's name, as in "S2 [Leader: 16]", and returns the
+// index of the next token.
 func (l *Line) readSelfRole(i int) int {
-	if i+2 >= len(l.Tokens) || !IsOpenBracket(l.Tokens[i].Kind) || l.Tokens[i+1].Kind != 'w' || roleNames[l.firstSubword(i+1)] == raftdiag.UnknownRole {
+	if !ascii.IsOpenBracket(l.kind(i)) || roleNames[l.firstSubword(i+1)] == raftdiag.UnknownRole {
 		return i
 	}
 	for end := i + 2; end < len(l.Tokens) && end < i+6; end++ {

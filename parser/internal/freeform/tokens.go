@@ -2,6 +2,7 @@ package freeform
 
 import (
 	"bytes"
+	"slices"
 
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 )
@@ -41,7 +42,7 @@ func (l *Line) tokenize(s []byte) {
 				}
 			}
 			t.Kind, t.num, t.HasNumber, t.End = 'n', n, w < 20, i+w
-			for t.End < len(s)-1 && (s[t.End] == '.' || s[t.End] == ':') && ascii.IsDigit(s[t.End+1]) { // 1.5, 10.0.0.1:5103
+			for ascii.IsDigit(ascii.At(s, t.End+1)) && (s[t.End] == '.' || s[t.End] == ':') { // 1.5, 10.0.0.1:5103
 				t.HasNumber = false
 				t.End += 2
 				for t.End < len(s) && ascii.IsDigit(s[t.End]) {
@@ -50,14 +51,12 @@ func (l *Line) tokenize(s []byte) {
 			}
 			if t.End < len(s) && isLetterOrUnderscore(s[t.End]) { // 12ms, 3fa9
 				t.HasNumber = false
-				for t.End < len(s) && (isLetterOrUnderscore(s[t.End]) || ascii.IsDigit(s[t.End])) {
-					t.End++
-				}
+				t.End += ascii.InIdentifier.Span(s[t.End:], len(s))
 			}
 		case isLetterOrUnderscore(c):
 			l.readWord(&t, i)
 		case c == '"' || c == '\'' || c == '`':
-			// A quoted word is a word: JSON's keys, and names.
+			// Quotes around a single word, such as a JSON key or a name, are ignored.
 			if e := bytes.IndexByte(s[i+1:], c); e > 0 && e < 40 && isName(s[i+1:i+1+e]) {
 				if ascii.IsDigit(s[i+1]) {
 					t.Kind, t.Start = 'n', i+1
@@ -98,7 +97,7 @@ func isLetterOrUnderscore(c byte) bool { return c|0x20 >= 'a' && c|0x20 <= 'z' |
 
 func isName(s []byte) bool {
 	for _, c := range s {
-		if !isLetterOrUnderscore(c) && !ascii.IsDigit(c) && c != '-' && c != '.' {
+		if !ascii.InIdentifier[c] && c != '-' && c != '.' {
 			return false
 		}
 	}
@@ -114,9 +113,10 @@ func (l *Line) readWord(t *Token, i int) {
 			i++
 		}
 		begin := i
-		for i < len(s) && isLetterOrUnderscore(s[i]) && s[i] != '_' {
-			// AppendEntries, RPCReply: a capital before a small letter begins a word.
-			if up := s[i] < 'a'; i > begin && up && (s[i-1] >= 'a' || i+1 < len(s) && s[i+1] >= 'a' && isLetterOrUnderscore(s[i+1]) && s[i+1] != '_') {
+		for i < len(s) && ascii.IsLetter(s[i]) {
+			// AppendEntries, RPCReply: a capital next to a lower-case letter begins a subword.
+			isInnerCapital := i > begin && ascii.IsUpper(s[i])
+			if isInnerCapital && (ascii.IsLower(s[i-1]) || ascii.IsLower(ascii.At(s, i+1))) {
 				break
 			}
 			i++
@@ -131,14 +131,14 @@ func (l *Line) readWord(t *Token, i int) {
 			}
 			t.num, t.HasNumber = n, true
 			i += w
-			if i < len(s) && (isLetterOrUnderscore(s[i]) || s[i] == '-' && i+1 < len(s) && isLetterOrUnderscore(s[i+1])) && s[i] != '_' { // 3fa9, node2-east
+			if c := ascii.At(s, i); ascii.IsLetter(c) || c == '-' && isLetterOrUnderscore(ascii.At(s, i+1)) { // 3fa9, node2-east
 				t.HasNumber = s[i] == '-'
 				continue
 			}
 			break
 		}
-		// node-2 is one word; so is raft-worker, whose hyphen is no dash.
-		if i < len(s)-1 && s[i] == '-' && i > t.Start && (ascii.IsDigit(s[i+1]) || isLetterOrUnderscore(s[i+1])) {
+		// A hyphen joins words: node-2, raft-worker.
+		if ascii.At(s, i) == '-' && i > t.Start && ascii.InIdentifier[ascii.At(s, i+1)] {
 			i++
 			continue
 		}
@@ -162,10 +162,37 @@ func (l *Line) subword(i int) string {
 	return string(l.lower[l.subwords[i].start:l.subwords[i].end])
 }
 
+// simpleWord returns the only subword of token i, or "" if it has none or several.
+func (l *Line) simpleWord(i int) string {
+	if t := &l.Tokens[i]; t.EndSubword == t.FirstSubword+1 {
+		w := l.subwords[t.FirstSubword]
+		return string(l.lower[w.start:w.end])
+	}
+	return ""
+}
+
+// kind returns the Kind of token i, or 0 if i is out of range.
+func (l *Line) kind(i int) byte {
+	if uint(i) < uint(len(l.Tokens)) {
+		return l.Tokens[i].Kind
+	}
+	return 0
+}
+
+// hasKind reports whether token i exists and has one of the kinds.
+func (l *Line) hasKind(i int, kinds string) bool {
+	return slices.Contains(ascii.Bytes(kinds), l.kind(i))
+}
+
+// isInteger reports whether token i is a plain integer, unlike 1.5 or 12ms.
+func (l *Line) isInteger(i int) bool { return l.kind(i) == 'n' && l.Tokens[i].HasNumber }
+
+func isOneOf(w string, words ...string) bool { return slices.Contains(words, w) }
+
 // tokenText returns the text of a token without its quotes.
 func (l *Line) tokenText(t *Token) []byte {
 	s := l.text[t.Start:t.End]
-	if t.quoted && len(s) > 0 && !isLetterOrUnderscore(s[len(s)-1]) && !ascii.IsDigit(s[len(s)-1]) {
+	if t.quoted && len(s) > 0 && !ascii.InIdentifier[s[len(s)-1]] {
 		s = s[:len(s)-1]
 	}
 	return s

@@ -1,6 +1,9 @@
 package freeform
 
-import "github.com/raftdiag/raftdiag"
+import (
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/parser/internal/ascii"
+)
 
 // A verb is a class of words that say what happened to a message.
 type verb uint8
@@ -12,7 +15,7 @@ const (
 	granting       // grant, accept, succeed
 	refusing       // reject, deny
 	failing        // fail, could not, timed out
-	answering      // reply, response: a message's name, or what is done
+	answering      // reply, response: as a noun or as a verb
 )
 
 var verbsByWord = map[string]verb{
@@ -56,7 +59,7 @@ type messageName struct {
 	start      int                  // its first subword
 	end        int                  // after its last
 	isResponse bool                 // the name is that of the response
-	isProse    bool                 // its words are those of a sentence: vote for 2
+	isProse    bool                 // an ordinary word in a sentence: "vote for 2"
 }
 
 // findMessageName finds the name of a message: AppendEntriesRequest, "append entries
@@ -64,7 +67,7 @@ type messageName struct {
 func (l *Line) findMessageName() (m messageName, ok bool) {
 	for i := 0; i < len(l.subwords); i++ {
 		if t := l.subwords[i].token; t < l.afterSelf || l.Tokens[t].isKey && !l.isFollowedByFields(t) {
-			continue // VOTE S1 ...: a topic is no message's name
+			continue // in "VOTE S1 ...", VOTE is a topic and not a message
 		}
 		w, next := l.subword(i), l.nextSubword(i)
 		switch w {
@@ -72,7 +75,7 @@ func (l *Line) findMessageName() (m messageName, ok bool) {
 			switch {
 			case w == "append" && appendNouns[next]:
 				m = messageName{request: raftdiag.MsgApp, start: i, end: i + 2}
-			case w == "log" && (next == "append" || next == "replication"), w == "replicate" && appendNouns[next] && next != "log" && next != "logs",
+			case w == "log" && (next == "append" || next == "replication"), w == "replicate" && appendNouns[next] && !isOneOf(next, "log", "logs"),
 				w == "replication" && (next == "request" || next == "response"):
 				m = messageName{request: raftdiag.MsgApp, start: i, end: i + 2}
 			}
@@ -88,7 +91,7 @@ func (l *Line) findMessageName() (m messageName, ok bool) {
 			}
 		case "heartbeat", "heartbeats":
 			m = messageName{request: raftdiag.MsgHeartbeat, start: i, end: i + 1}
-			if next == "timeout" || next == "interval" || next == "timer" || next == "quorum" || next == "thread" {
+			if isOneOf(next, "timeout", "interval", "timer", "quorum", "thread") {
 				m.request = 0
 				continue
 			}
@@ -96,8 +99,12 @@ func (l *Line) findMessageName() (m messageName, ok bool) {
 			if next == "beat" {
 				m = messageName{request: raftdiag.MsgHeartbeat, start: i, end: i + 2}
 			}
-		case "install", "snapshot":
-			if w == "install" && next == "snapshot" || w == "snapshot" && (next == "request" || next == "response" || next == "chunk") {
+		case "install":
+			if next == "snapshot" {
+				m = messageName{request: raftdiag.MsgSnap, start: i, end: i + 2}
+			}
+		case "snapshot":
+			if isOneOf(next, "request", "response", "chunk") {
 				m = messageName{request: raftdiag.MsgSnap, start: i, end: i + 2}
 			}
 		case "forward", "forwards", "forwarding", "forwarded":
@@ -159,13 +166,12 @@ func (l *Line) nextSubword(i int) string {
 	return l.subword(i + 1)
 }
 
-// isFollowedByFields reports whether a record's fields are after the token: msg:
-// AppendEntries {...}.
+// isFollowedByFields reports whether bracketed fields follow token i, as in "AppendEntries {...}".
 func (l *Line) isFollowedByFields(i int) bool {
 	if i+2 < len(l.Tokens) && (l.Tokens[i+1].Kind == ':' || l.Tokens[i+1].Kind == '=') {
 		i++
 	}
-	return i+1 < len(l.Tokens) && IsOpenBracket(l.Tokens[i+1].Kind)
+	return i+1 < len(l.Tokens) && ascii.IsOpenBracket(l.Tokens[i+1].Kind)
 }
 
 // forwardedNouns are what a follower passes on to its leader.
@@ -176,23 +182,24 @@ var appendNouns = map[string]bool{"entries": true, "entry": true, "request": tru
 
 var voteNouns = map[string]bool{"request": true, "req": true, "requests": true, "rpc": true, "response": true, "resp": true, "reply": true, "result": true, "args": true, "ack": true, "msg": true}
 
-// messageTails may occur within a message's name, before what says that it is an
-// answer.
+// messageTails may occur in a message name before the word that marks it as a response.
 var messageTails = map[string]bool{"entries": true, "entry": true, "rpc": true, "request": true, "req": true, "args": true, "log": true, "msg": true, "message": true}
 
 // findVerbs returns the verbs of the line, except those in the names of the message and of fields.
 func (l *Line) findVerbs(m messageName, named bool) (s verbSet) {
 	for i := range l.subwords {
-		if t := l.subwords[i].token; named && i >= m.start && i < m.end || l.Tokens[t].isKey && !l.isFollowedBySentence(t) {
+		isInName := named && i >= m.start && i < m.end
+		if t := l.subwords[i].token; isInName || l.Tokens[t].isKey && !l.isFollowedBySentence(t) {
 			continue
 		}
 		w := l.subword(i)
 		at := verbOf(w)
-		if w == "not" && (verbOf(l.subword(i+1)) == granting || l.subword(i+1) == "grant") {
+		switch {
+		case w == "not" && verbOf(l.subword(i+1)) == granting:
 			at = refusing
-		} else if at == granting && l.subword(i-1) == "not" {
+		case at == granting && l.subword(i-1) == "not":
 			continue
-		} else if w == "timed" && l.subword(i+1) == "out" || w == "could" && l.subword(i+1) == "not" {
+		case w == "timed" && l.subword(i+1) == "out", w == "could" && l.subword(i+1) == "not":
 			at = failing
 		}
 		if at != noVerb && s.position[at] == 0 {
@@ -212,6 +219,19 @@ func (l *Line) isFollowedBySentence(i int) bool {
 }
 
 func (s *verbSet) has(m verb) bool { return s.position[m] > 0 }
+
+// hasDecision reports whether the line grants or refuses something.
+func (s *verbSet) hasDecision() bool { return s.has(granting) || s.has(refusing) }
+
+// isSendFailure reports whether the message could not be sent. In a response, "failed" may be the result, so it
+// counts only just before the verb, as in "failed to send".
+func (s *verbSet) isSendFailure(isResponse bool) bool {
+	if !s.has(failing) || s.has(incoming) {
+		return false
+	}
+	gap := s.position[outgoing] - s.position[failing]
+	return !isResponse || gap == 1 || gap == 2
+}
 
 // isBefore reports whether verb a occurs, and before any b.
 func (s *verbSet) isBefore(a, b verb) bool {

@@ -2,24 +2,24 @@ package freeform
 
 import "github.com/raftdiag/raftdiag"
 
-// assertionWords are words of which the message of a failed assertion contains one.
+// assertionWords are the keywords of a failed assertion.
 var assertionWords = map[string]bool{"error": true, "panic": true, "assert": true, "assertion": true, "violation": true, "violated": true, "unexpected": true, "invariant": true,
 	"requirement": true, "illegal": true, "must": true, "should": true, "check": true, "fatal": true, "bug": true, "impossible": true, "inconsistent": true}
 
 // comparisonWords compare two numbers of a check.
 var comparisonWords = map[string]bool{"higher": true, "greater": true, "larger": true, "bigger": true, "beyond": true, "exceeds": true, "above": true, "less": true, "smaller": true, "lower": true, "below": true, "ahead": true}
 
-// inferViolation guesses from its words whether a line says that a rule of Raft is broken:
+// inferViolation heuristically detects a line that reports a broken Raft invariant:
 //
 //	panic: matchIndex 382 is higher than nextIndex 381
 //
-// The event's text is the rule's name in the catalogue, marked as inferred.
-// complains says that the line is known to report a failure.
-func (l *Line) inferViolation(e *raftdiag.Event, complains bool) bool {
+// The event's text is the rule's name in the catalogue, marked as inferred. isFailure means that the line is already known
+// to report a failure.
+func (l *Line) inferViolation(e *raftdiag.Event, isFailure bool) bool {
 	compares, match, next := false, false, false
 	for i := range l.subwords {
 		w := l.subword(i)
-		complains = complains || assertionWords[w]
+		isFailure = isFailure || assertionWords[w]
 		compares = compares || comparisonWords[w]
 		match = match || w == "match" || w == "matched"
 		next = next || w == "next"
@@ -28,7 +28,7 @@ func (l *Line) inferViolation(e *raftdiag.Event, complains bool) bool {
 		*e = raftdiag.Event{Kind: raftdiag.RuleBroken, Node: l.self, Text: "log-lost", Set: raftdiag.HasText | raftdiag.InferredText}
 		return true
 	}
-	if !complains {
+	if !isFailure {
 		return false
 	}
 	unequal := 0
@@ -40,10 +40,13 @@ func (l *Line) inferViolation(e *raftdiag.Event, complains bool) bool {
 	}
 	rule := ""
 	applies := l.hasWord("apply", "applied", "applying")
+	isAboutEntry := l.hasWord("entry", "entries", "index", "log")
+	comparesEntries := unequal > 0 && isAboutEntry
+	isMisordered := l.hasWord("order") && l.hasWord("out") || l.hasWord("twice")
 	switch {
-	case applies && l.hasWord("entry", "entries", "index", "log") && (l.hasWord("order") && l.hasWord("out") || l.hasWord("twice")):
+	case applies && isAboutEntry && isMisordered:
 		rule = "applied-out-of-order"
-	case unequal > 0 && l.hasWord("entry", "entries", "index", "log") && (applies || l.hasWord("commit", "committed")):
+	case comparesEntries && (applies || l.hasWord("commit", "committed")):
 		rule = "committed-conflict"
 	case l.hasWord("conflict", "conflicts", "overwrite", "truncate", "overwriting", "truncating") && l.hasWord("committed"):
 		rule = "committed-conflict"
@@ -57,9 +60,9 @@ func (l *Line) inferViolation(e *raftdiag.Event, complains bool) bool {
 	*e = raftdiag.Event{Kind: raftdiag.RuleBroken, Node: l.self, Text: rule, Set: raftdiag.HasText | raftdiag.InferredText}
 	for i := range l.Tokens { // server=1, server 4
 		if t := &l.Tokens[i]; t.Kind == 'w' && t.Key == selfKey {
-			n, behind := l.nodeAt(i + 1)
+			n, after := l.nodeAt(i + 1)
 			switch {
-			case behind == 0:
+			case after == 0:
 			case e.Node == 0:
 				e.Node = n
 			case n != e.Node && !e.Has(raftdiag.HasPeer):
@@ -69,7 +72,7 @@ func (l *Line) inferViolation(e *raftdiag.Event, complains bool) bool {
 	}
 	setField(e, raftdiag.HasIndex, &e.Index, &l.values[indexKey])
 	setField(e, raftdiag.HasTerm, &e.Term, &l.values[termKey])
-	if last := len(l.Tokens) - 1; rule == "applied-out-of-order" && !e.Has(raftdiag.HasIndex) && last > 0 && l.Tokens[last].Kind == 'n' {
+	if last := len(l.Tokens) - 1; rule == "applied-out-of-order" && !e.Has(raftdiag.HasIndex) && l.kind(last) == 'n' {
 		e.Index, e.Set = raftdiag.Index(l.Tokens[last].num), e.Set|raftdiag.HasIndex
 	}
 	return true
@@ -87,8 +90,7 @@ func (l *Line) ReadViolation(text []byte, e *raftdiag.Event) (row int, ok bool) 
 	return HasRaftTerms, l.inferViolation(e, true)
 }
 
-// isCutBelowCommit reports whether a log is cut off below what is committed: "roll back
-// to 440, commitIndex 441".
+// isCutBelowCommit reports whether the line truncates the log below the commit index: "roll back to 440, commitIndex 441".
 func (l *Line) isCutBelowCommit() bool {
 	commit := l.values[commitKey]
 	for i := 1; i < len(l.Tokens); i++ {

@@ -13,33 +13,34 @@ import (
 	"github.com/raftdiag/raftdiag/parser/internal/scan"
 )
 
-// ReadError reads an error that no rule knows, whatever program and component prints it: the
-// last line of a process, an error of storage, or any error about Raft.
+// ReadError reads an error that matches no rule, from any program or component: a fatal error, a storage error, or any error
+// about Raft.
 func (p *Reader) ReadError(rec *envelope.Record, it *item.Item) bool {
 	err := rec.Get("error")
-	trouble := scan.Trouble(rec.Msg)
+	errClass := scan.Trouble(rec.Msg)
 	if t := scan.Trouble(err); t != raftdiag.NoTrouble && t != raftdiag.UnclearTrouble {
-		trouble = t
+		errClass = t
 	}
 	var sign raftdiag.Sign
 	switch {
 	case rec.Level >= raftdiag.Fatal:
 		sign = raftdiag.Died
-	case trouble == raftdiag.DiskFull || trouble == raftdiag.DiskBroken, trouble == raftdiag.Corrupted && isRaftStorage(rec.Logger, rec.Msg, err):
+	case errClass == raftdiag.DiskFull || errClass == raftdiag.DiskBroken, errClass == raftdiag.Corrupted && isRaftStorage(rec.Logger, rec.Msg, err):
 		sign = raftdiag.StorageBroken
-	case scan.IsExhausted(trouble), trouble != raftdiag.Cancelled && scan.BeginsWord(stopWords, rec.Logger, rec.Msg, err) && !IsAboutLease(rec):
+	case scan.IsExhausted(errClass), errClass != raftdiag.Cancelled && scan.BeginsWord(consensusWords, rec.Logger, rec.Msg, err) && !IsAboutLease(rec):
 		sign = raftdiag.UnknownError
 	default:
 		return false
 	}
-	p.setSymptom(it, rec, &raftdiag.Symptom{Sign: sign, Trouble: trouble, Level: rec.Level}, withError(rec))
-	if sign == raftdiag.Died && (rec.IsRaftServer() || rec.IsOfRaft) || scan.IsOfDisk(trouble) && isRaftStorage(rec.Logger, rec.Msg, err) {
-		it.Dialect, it.Event.Symptom.What = dialect.OtherRaft, item.LastLine // it needs no other line about Raft
+	p.setSymptom(it, rec, &raftdiag.Symptom{Sign: sign, Trouble: errClass, Level: rec.Level}, withError(rec))
+	isRaftExit := sign == raftdiag.Died && (rec.IsRaftServer() || rec.IsOfRaft)
+	if isRaftExit || scan.IsStorageError(errClass) && isRaftStorage(rec.Logger, rec.Msg, err) {
+		it.Dialect, it.Event.Symptom.What = dialect.OtherRaft, item.LastLine // counts even without other Raft lines
 	}
 	return true
 }
 
-// withError returns the message, followed by the error that a field beside it has.
+// withError returns the message followed by the record's error field, if any.
 func withError(r *envelope.Record) []byte {
 	for _, key := range [...]string{"error", "err"} {
 		if err := r.Get(key); len(err) > 0 && !bytes.Contains(r.Msg, err) {
@@ -54,34 +55,34 @@ func isRaftStorage(texts ...[]byte) bool {
 	return scan.BeginsWord([]string{"raft"}, texts...) && scan.BeginsWord([]string{"wal", "segment", "snapshot", "storage", "bolt", "log store"}, texts...)
 }
 
-// stopWords are words of errors that may keep a node from committing, in lower case.
-var stopWords = []string{"raft", "leadership", "not the leader", "quorum", "consensus", "election"}
+// consensusWords are the lower-case keywords of errors that may keep a node from committing.
+var consensusWords = []string{"raft", "leadership", "not the leader", "quorum", "consensus", "election"}
 
-// Wanted says which items AddFailures may add.
+// Wanted selects the items that AddFailures may add.
 type Wanted struct {
-	OwnFailure   bool // that of an application on a Raft library
+	OwnFailure   bool // failures of an application that embeds a Raft library
 	Hint         bool
-	OnlyRaftHint bool // a hint must speak of Raft: the caller would drop others
+	OnlyRaftHint bool // only hints that mention Raft, since the caller would drop the others
 }
 
-// An unknownLine is a record that no rule knows, with what its words tell.
+// An unknownLine is a record that matches no rule, with the classes of its keywords.
 type unknownLine struct {
 	*envelope.Record
 	classes wordClass
 
 	// Set by classify.
 	text       []byte // the beginning of the message, and the errors in its fields
-	trouble    raftdiag.Trouble
+	errClass   raftdiag.Trouble
 	isHarmless bool // it reports a cancellation, or is about a Kubernetes lease
 }
 
-// classify finds the line's error, and reports whether it can matter to Raft. Most lines are
-// dismissed before, by their level or their words.
+// classify finds the line's error, and reports whether it can matter to Raft. It runs lazily, because the level and the
+// keywords rule out most lines.
 func (l *unknownLine) classify() bool {
 	if l.text == nil {
 		l.text = bytes.Join([][]byte{l.head(), l.Get("error"), l.Get("err")}, []byte(" "))
-		l.trouble = scan.Trouble(l.text)
-		l.isHarmless = l.trouble == raftdiag.Cancelled || IsAboutLease(l.Record)
+		l.errClass = scan.Trouble(l.text)
+		l.isHarmless = l.errClass == raftdiag.Cancelled || IsAboutLease(l.Record)
 	}
 	return !l.isHarmless
 }
@@ -89,10 +90,11 @@ func (l *unknownLine) classify() bool {
 // head is as much of the message as is searched for an error.
 func (l *unknownLine) head() []byte { return l.Msg[:min(len(l.Msg), 2*maxFailureBytes)] }
 
-// AddFailures adds to Extra the failures that a record reports in words that no rule knows.
+// AddFailures appends to Extra the failures in a record that matches no rule.
 func (p *Reader) AddFailures(rec *envelope.Record, w Wanted) {
 	reaches := func(level raftdiag.Level) bool { return rec.Level == raftdiag.UnknownLevel || rec.Level >= level }
-	w.OwnFailure = w.OwnFailure && reaches(raftdiag.Warn) && (!rec.IsKnownSystem() || rec.Envelope == envelope.Capnslog)
+	mayBeApplication := !rec.IsKnownSystem() || rec.Envelope == envelope.Capnslog
+	w.OwnFailure = w.OwnFailure && reaches(raftdiag.Warn) && mayBeApplication
 	w.Hint = w.Hint && reaches(raftdiag.Info)
 	if !w.OwnFailure && !w.Hint {
 		return
@@ -108,7 +110,7 @@ func (p *Reader) AddFailures(rec *envelope.Record, w Wanted) {
 	}
 	if w.Hint && l.mayBeHint() {
 		y := l.findHint()
-		// Without the text of a hint, the filter can skip such lines.
+		// A line that produces no hint can be skipped by the line filter.
 		if role := l.hintRole(y); role != item.Hint || !w.OnlyRaftHint {
 			p.addSymptom(rec, role, y, withError(rec))
 		}
@@ -135,13 +137,14 @@ func (l *unknownLine) findOwnFailure() *raftdiag.Symptom {
 		return nil
 	}
 	// Without a level, "timeout" may be the name of a setting.
-	failed := l.classes&failureWord != 0 || l.Level >= raftdiag.Error || l.Level == raftdiag.Warn && l.trouble != raftdiag.UnclearTrouble
+	warnsOfError := l.Level == raftdiag.Warn && l.errClass != raftdiag.UnclearTrouble
+	failed := l.classes&failureWord != 0 || l.Level >= raftdiag.Error || warnsOfError
 	ofRaft := l.classes&raftWord != 0
-	y := raftdiag.Symptom{Sign: raftdiag.UnknownError, Trouble: l.trouble, Level: l.Level}
+	y := raftdiag.Symptom{Sign: raftdiag.UnknownError, Trouble: l.errClass, Level: l.Level}
 	switch {
-	case ofRaft && (l.trouble == raftdiag.DiskFull || l.trouble == raftdiag.DiskBroken):
+	case ofRaft && (l.errClass == raftdiag.DiskFull || l.errClass == raftdiag.DiskBroken):
 		y.Sign = raftdiag.StorageBroken
-	case failed && (ofRaft || isTransport[l.trouble]):
+	case failed && (ofRaft || isTransport[l.errClass]):
 		if l.classes&peerWord != 0 {
 			y.What = raftdiag.OwnSend
 		} else if l.classes&requestWord != 0 {
@@ -155,24 +158,25 @@ func (l *unknownLine) findOwnFailure() *raftdiag.Symptom {
 	return new(y)
 }
 
-// mayBeHint reports whether the line reports a failure. Below the level of warnings, that takes a word for one.
+// mayBeHint reports whether the line describes a failure. Below warning level, that requires a keyword.
 func (l *unknownLine) mayBeHint() bool {
 	thrown := l.Level == raftdiag.UnknownLevel && bytes.Contains(l.head(), []byte("Exception"))
 	hasWord := l.classes&(failureWord|slowWord) != 0 && l.classes&benignWord == 0
-	return (l.Level >= raftdiag.Warn || thrown || hasWord) && !ascii.HasPrefix(l.Msg, "at ") && l.classify()
+	isFailure, isStackFrame := l.Level >= raftdiag.Warn || thrown || hasWord, ascii.HasPrefix(l.Msg, "at ")
+	return isFailure && !isStackFrame && l.classify()
 }
 
 // findHint returns the symptom of a failure that a Raft server reports in unknown words. A hint
 // proves nothing; it suggests causes by the class of its error.
 func (l *unknownLine) findHint() *raftdiag.Symptom {
 	text := l.text
-	y := &raftdiag.Symptom{Sign: raftdiag.UnknownError, Trouble: l.trouble, Level: l.Level, What: raftdiag.Hint}
+	y := &raftdiag.Symptom{Sign: raftdiag.UnknownError, Trouble: l.errClass, Level: l.Level, What: raftdiag.Hint}
 	switch {
-	case l.Level < raftdiag.Fatal && scan.BeginsWord(clientWords, text): // its error is not one between the nodes
+	case l.Level < raftdiag.Fatal && scan.BeginsWord(clientWords, text): // not an error between members
 		y.Trouble = raftdiag.UnclearTrouble
 	case y.Trouble == raftdiag.Corrupted && isRaftStorage(l.Logger, text):
 		y.Sign = raftdiag.StorageBroken
-	case scan.IsOfDisk(y.Trouble):
+	case scan.IsStorageError(y.Trouble):
 	case scan.BeginsWord(skewWords, text) && !scan.BeginsWord([]string{"resolved"}, text):
 		y.Sign = raftdiag.ClockSkew
 	case l.Level >= raftdiag.Fatal:
@@ -199,12 +203,13 @@ func (l *unknownLine) findHint() *raftdiag.Symptom {
 	return y
 }
 
-// hintRole tells how close to Raft a hint is.
+// hintRole ranks a hint by how closely it relates to Raft.
 func (l *unknownLine) hintRole(y *raftdiag.Symptom) item.Role {
+	isSevere := l.Level >= raftdiag.Error || l.Level == raftdiag.Warn && l.classes&failureWord != 0
 	switch {
-	case (l.Level >= raftdiag.Error || l.Level == raftdiag.Warn && l.classes&failureWord != 0) && isRaftModule(l.Record):
+	case isSevere && isRaftModule(l.Record):
 		return item.ModuleHint
-	case l.classes&raftWord != 0, y.Sign == raftdiag.Overload, scan.IsOfDisk(y.Trouble),
+	case l.classes&raftWord != 0, y.Sign == raftdiag.Overload, scan.IsStorageError(y.Trouble),
 		scan.BeginsWord([]string{"raft", "vote", "join"}, l.Logger, l.text):
 		return item.RaftHint
 	}
@@ -215,12 +220,15 @@ func (l *unknownLine) hintRole(y *raftdiag.Symptom) item.Role {
 // transport or its log.
 func isRaftModule(r *envelope.Record) bool {
 	name := bytes.ToLower(r.Logger)
-	return ascii.HasSuffix(name, "raft") || ascii.HasPrefix(name, "raft") || string(name) == "wal" || bytes.Contains(name, []byte("raft.")) || r.IsOfRaft ||
-		ascii.HasPrefix(r.Msg, "Node <") || ascii.HasPrefix(r.Msg, "Replicator ") || r.Envelope == envelope.NATS && ascii.HasPrefix(r.Msg, "JetStream cluster ")
+	isRaftLogger := ascii.HasSuffix(name, "raft") || ascii.HasPrefix(name, "raft") || bytes.Contains(name, []byte("raft."))
+	if r.IsOfRaft || isRaftLogger || string(name) == "wal" {
+		return true
+	}
+	isJetStream := r.Envelope == envelope.NATS && ascii.HasPrefix(r.Msg, "JetStream cluster ")
+	return isJetStream || ascii.HasAnyPrefix(r.Msg, "Node <", "Replicator ")
 }
 
-// Beginnings of words, in lower case: of lines about clients and other services, of what passes
-// between nodes, and of clocks.
+// Lower-case word prefixes for lines about clients and other services, peer traffic, and clock skew.
 var (
 	clientWords = []string{"cid:", "mid:", "lid:", "check ", "health check", "http: ", "dns", "acl", "metric",
 		"telemetry", "plugin", "secret", "client connection", "client endpoint"}
@@ -229,6 +237,6 @@ var (
 		"clock unsynchronized", "clock considered unsynchronized", "cannot initialize clock"}
 )
 
-// isTransport has the errors of a request or message that got no answer.
+// isTransport marks the error classes of a request or message that got no response.
 var isTransport = [256]bool{raftdiag.TimedOut: true, raftdiag.Refused: true, raftdiag.NoRoute: true, raftdiag.NameUnknown: true, raftdiag.AddressUnknown: true,
 	raftdiag.BufferFull: true, raftdiag.Unavailable: true, raftdiag.TLSExpired: true, raftdiag.TLSAuthority: true, raftdiag.TLSHost: true}

@@ -13,18 +13,18 @@ import (
 	"github.com/raftdiag/raftdiag/parser/internal/template"
 )
 
-// freeformAnchors are words of which every readable line contains one.
+// freeformAnchors is a prefilter: a line without any of these words is not parsed.
 var freeformAnchors = template.NewIndex([]string{"raft", "append", "vote", "leader", "follower", "candidate", "commit", "heartbeat", "term", "snapshot", "election",
 	"index", "appl", "propos", "ommand", "log", "poll", "send", "recv", "receiv", "persist", "shut", "kill", "start", "forward"})
 
 // maxFreeformBytes is how much of a line of unknown wording is read.
 const maxFreeformBytes = 2048
 
-// counterUnit is what one step of a counter is taken for. No verdict depends on
-// it: only how waits compare with one another counts.
+// counterUnit is the duration assumed for one tick of a counter. Verdicts depend only on relative durations, not on this
+// value.
 const counterUnit = 100 * time.Microsecond
 
-// ReadFreeform reads a record that no dialect knows by the Raft terms in it.
+// ReadFreeform heuristically parses a record that matches no dialect, using its Raft vocabulary.
 func (p *Reader) ReadFreeform(rec *envelope.Record, it *item.Item) bool {
 	s := rec.Msg[:min(len(rec.Msg), maxFreeformBytes)]
 	o := &p.freeform
@@ -76,8 +76,7 @@ func (p *Reader) ReadFreeform(rec *envelope.Record, it *item.Item) bool {
 	return true
 }
 
-// signsOfMessages are what dialects make of lines that show a message, or of lines
-// that they know to be harmless.
+// signsOfMessages are the signs that rules give to lines that may contain a whole message, including noise.
 var signsOfMessages = map[raftdiag.Sign]bool{raftdiag.NoiseLine: true, raftdiag.AppendRefused: true, raftdiag.VoteAsked: true, raftdiag.VoteGranted: true,
 	raftdiag.VoteRefused: true, raftdiag.VoteGot: true, raftdiag.VoteDenied: true}
 
@@ -137,7 +136,7 @@ func (p *Reader) AddPanicViolation(it *item.Item) {
 	p.Extra = append(p.Extra, x)
 }
 
-// ReadShortField reads the shortest lines of a message's fields.
+// ReadShortField reads a very short line of a multi-line message, such as "},".
 func (p *Reader) ReadShortField(s []byte, it *item.Item) item.Outcome {
 	for len(s) > 0 && (s[0] == ' ' || s[0] == '\t') {
 		s = s[1:]

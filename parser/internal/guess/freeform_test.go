@@ -11,8 +11,8 @@ import (
 	"github.com/raftdiag/raftdiag/parser"
 )
 
-// readOwn are the events of a text, by line.
-func readOwn(t *testing.T, text string) (events []string, res *parser.Result) {
+// readFreeform parses text as a log file and returns its events.
+func readFreeform(t *testing.T, text string) (events []string, res *parser.Result) {
 	t.Helper()
 	path := filepath.Join(t.TempDir(), "all.log")
 	if err := os.WriteFile(path, []byte(text), 0o600); err != nil {
@@ -31,8 +31,7 @@ func readOwn(t *testing.T, text string) (events []string, res *parser.Result) {
 	return events, res
 }
 
-// Programs without Raft speak of leaders, terms, votes and heartbeats too: none of
-// their logs gives an event.
+// Programs without Raft mention leaders, terms, votes and heartbeats too. Their logs must produce no events.
 func TestOtherPrograms(t *testing.T) {
 	files, err := filepath.Glob("testdata/others/*.log")
 	if err != nil || len(files) < 20 {
@@ -43,15 +42,15 @@ func TestOtherPrograms(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		events, res := readOwn(t, string(text))
+		events, res := readFreeform(t, string(text))
 		if res.Inputs[0].Events > 0 {
 			t.Errorf("%s gives events: %q", name, events)
 		}
 	}
 }
 
-// Lines of programs that no dialect knows, and what is understood.
-func TestOwnWords(t *testing.T) {
+// Each case is a line that matches no dialect, and the event that it must produce.
+func TestFreeformLines(t *testing.T) {
 	for _, c := range []struct{ text, want string }{
 		{"[server 2] sends RequestVote to 1: term=4 lastLogIndex=7 lastLogTerm=3", "node 2 sent 2->1 MsgVote Term:4 Log:3/7"},
 		{"S1 <- S2 vote reply term 4: granted", "node 1 received 2->1 MsgVoteResp Term:4"},
@@ -76,17 +75,16 @@ func TestOwnWords(t *testing.T) {
 		{"apply error: server 4 apply out of order 92", `node 4 rule_broken Index:92 Text:"applied-out-of-order"`},
 		{"apply error: commit index=2 server=1 102 != server=3 103", `node 1 rule_broken Index:2 Peer:3 Text:"committed-conflict"`},
 	} {
-		events, _ := readOwn(t, c.text+"\n")
+		events, _ := readFreeform(t, c.text+"\n")
 		if !slices.Contains(events, c.want) {
 			t.Errorf("%s\nis read as %q\nand not as  %s", c.text, events, c.want)
 		}
 	}
 }
 
-// An answer that names nobody is for the node that asked last; a message's fields
-// may are on the lines below it.
-func TestOwnMemory(t *testing.T) {
-	events, res := readOwn(t, strings.Join([]string{
+// A response without a receiver goes to the last requester, and the fields of a message may follow on later lines.
+func TestFreeformContext(t *testing.T) {
+	events, res := readFreeform(t, strings.Join([]string{
 		"[node 2] recv from 1: AppendEntries {", "    term: 4,", "    prev_log_index: 7,", "    entries: [", "        Entry {", "            term: 4,", "        },", "    ],", "}",
 		"[node 2] sending AppendEntriesReply(success=true)", "",
 	}, "\n"))
@@ -95,22 +93,22 @@ func TestOwnMemory(t *testing.T) {
 		t.Errorf("%q\nand not\n%q", events, want)
 	}
 	if !slices.ContainsFunc(res.Notes, func(n string) bool { return strings.Contains(n, "was parsed heuristically") }) {
-		t.Errorf("no note tells it: %q", res.Notes)
+		t.Errorf("no note about heuristic parsing: %q", res.Notes)
 	}
 }
 
-// Who grants a vote without saying to whom grants it to the one who asked.
-func TestOwnGrant(t *testing.T) {
-	events, _ := readOwn(t, "S1 received RequestVote from S0: term 4 lastLogIndex 7 lastLogTerm 3\nS1 grants vote\n")
+// A vote that names no candidate goes to the node that requested it.
+func TestFreeformGrant(t *testing.T) {
+	events, _ := readFreeform(t, "S1 received RequestVote from S0: term 4 lastLogIndex 7 lastLogTerm 3\nS1 grants vote\n")
 	if n := len(events); n != 2 || events[1] != "node 1 sent 1->0 MsgVoteResp Term:4 (inferred: to, term)" {
 		t.Errorf("%q", events)
 	}
 }
 
-// Where two candidates ask before the first answer is printed, an answer that names
-// nobody is nobody's: a guess could make two votes of one.
-func TestOwnAnswersOfTwo(t *testing.T) {
-	events, _ := readOwn(t, strings.Join([]string{
+// With two requests outstanding, a response that names no receiver keeps it unknown: a wrong guess could look like a double
+// vote.
+func TestFreeformAmbiguousResponse(t *testing.T) {
+	events, _ := readFreeform(t, strings.Join([]string{
 		"[node 2] recv from 1: RequestVote{term=4, last_log_index=7, last_log_term=3}", "[node 2] recv from 3: RequestVote{term=4, last_log_index=7, last_log_term=3}",
 		"[node 2] sending RequestVoteReply(term=4, vote_granted=true)", "",
 	}, "\n"))

@@ -6,14 +6,14 @@ import (
 	"github.com/raftdiag/raftdiag/parser/internal/scan"
 )
 
-// A Reader guesses at records. It is for one goroutine.
+// A Reader parses records heuristically. It is not safe for concurrent use.
 type Reader struct {
 	*item.Context
 
-	freeform   freeform.Line // a line that is read by its words
-	lowered    []byte        // such a line in lower case
-	withFields []byte        // such a line with its fields
-	found      []int32       // the texts that an index found
+	freeform   freeform.Line
+	lowered    []byte  // buffer for the line in lower case
+	withFields []byte  // buffer for the message with its fields
+	found      []int32 // buffer for the results of Index.Find
 }
 
 // NewReader returns a reader that shares a context.

@@ -8,16 +8,16 @@ import (
 	"github.com/raftdiag/raftdiag/parser/internal/scan"
 )
 
-// A wordClass says what a word tells about a line.
+// A wordClass is a bit set of keyword categories.
 type wordClass uint8
 
 const (
 	failureWord wordClass = 1 << iota
 	slowWord
-	raftWord    // a part of Raft: any failure of it counts
-	trafficWord // any program has these: only errors of isTransport count
-	requestWord // what a client waits for
-	peerWord    // what goes to another node
+	raftWord    // a Raft concept: any failure counts
+	trafficWord // common in all programs: only transport errors count
+	requestWord // a client request
+	peerWord    // traffic to another node
 	benignWord
 )
 
@@ -44,15 +44,17 @@ var wordClasses = func() map[string]wordClass {
 // maxFailureBytes is how much of a message is searched for these words.
 const maxFailureBytes = 256
 
-// classesIn returns the classes of the words of a text. Keys (failed=0), parts of paths and
-// words that are denied or counted as none ("no error", "0 failed") have no class.
+var inKeyword = ascii.NewSet(ascii.Alnum + "'/_")
+
+// classesIn returns the classes of the words in text. It ignores keys (failed=0), path components, and negated failures ("no
+// error", "0 failed").
 func classesIn(text []byte) (classes wordClass) {
 	var room [maxFailureBytes]byte
 	s := room[:copy(room[:], text)]
 	var before []byte
 	for i := 0; i < len(s); i++ {
 		from := i
-		for ; i < len(s) && (ascii.IsLetter(s[i]) || ascii.IsDigit(s[i]) || s[i] == '\'' || s[i] == '/' || s[i] == '_'); i++ {
+		for ; i < len(s) && inKeyword[s[i]]; i++ {
 			s[i] |= 0x20
 		}
 		if i == from {
@@ -102,5 +104,5 @@ func IsUneventful(msg []byte) bool {
 	return classesIn(msg)&(failureWord|slowWord) == 0 && !scan.BeginsWord(stateWords, msg)
 }
 
-// stateWords begin the words of lines that may report a change of the cluster without naming a failure.
+// stateWords are word prefixes that suggest a change of cluster state, even without a failure.
 var stateWords = []string{"leader", "elect", "candidate", "vot", "quorum", "peer", "follower", "heartbeat", "replica", "snapshot"}

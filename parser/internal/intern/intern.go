@@ -7,21 +7,18 @@ import (
 	"sync"
 )
 
-// An Table returns the same string for equal names, without allocating. It is for one goroutine.
+// A Table returns the same string for equal names, without allocating. It is not safe for concurrent use.
 //
-// The names are kept as a processor's cache keeps memory: a hash selects a set
-// of four, and a new name displaces one of its set once the whole has grown to
-// its limit. So it is bounded, and names chosen to collide cost no more than
-// their allocation.
+// It is a four-way set-associative cache: a hash selects a set, and once the table has reached its maximum size, a new name
+// evicts one of that set. Memory is therefore bounded, and deliberate collisions cost only an allocation each.
 type Table struct {
 	Shared *Shared  // nil if there are no other tables
 	names  []string // sets of four
-	shift  uint     // of the hash, to the number of the set
+	shift  uint     // turns a hash into a set index
 	misses int      // since the last growth
 }
 
-// Shared are shared by the tables of a run, so that equal names have the same address
-// whichever goroutine read them.
+// Shared is the pool behind all tables of a run, so that equal names have the same address whichever goroutine read them.
 type Shared struct {
 	mu    sync.RWMutex
 	Names map[string]string
@@ -29,7 +26,7 @@ type Shared struct {
 
 const maxCommonNames = 1 << 18
 
-// string is string(b), and the same one for equal names as long as there is room.
+// string interns b. Once the pool is full, it returns a fresh copy of a new name.
 func (c *Shared) string(b []byte) string {
 	if c == nil {
 		return string(b)
@@ -57,7 +54,7 @@ func (c *Shared) string(b []byte) string {
 const (
 	minNames    = 1 << 10
 	maxNames    = 1 << 18
-	longestName = 256 // longer ones are hardly names
+	longestName = 256 // longer strings are unlikely to be names, and are not interned
 )
 
 // NewTable returns an empty table.
@@ -74,7 +71,7 @@ func (in *Table) resize(n int) {
 	in.misses = 0
 	for _, s := range old {
 		if s != "" {
-			in.place(s, in.set([]byte(s)))
+			in.insert(s, in.set([]byte(s)))
 		}
 	}
 }
@@ -85,8 +82,8 @@ func (in *Table) set(b []byte) []string {
 	return in.names[i : i+4 : i+4]
 }
 
-// place puts a name into a free place of its set, or in place of another.
-func (in *Table) place(s string, set []string) {
+// insert stores s in a free slot of set, or evicts another name.
+func (in *Table) insert(s string, set []string) {
 	for i := range set {
 		if set[i] == "" {
 			set[i] = s
@@ -96,7 +93,7 @@ func (in *Table) place(s string, set []string) {
 	set[in.misses&3] = s
 }
 
-// String is string(b), the same one for equal names as long as it is kept.
+// String returns b as a string. Equal names share memory until they are evicted.
 func (in *Table) String(b []byte) string {
 	if len(b) == 0 {
 		return ""
@@ -115,11 +112,11 @@ func (in *Table) String(b []byte) string {
 		in.resize(2 * len(in.names))
 		set = in.set(b)
 	}
-	in.place(s, set)
+	in.insert(s, set)
 	return s
 }
 
-// hash mixes all bytes of b; its upper bits are good.
+// hash mixes all bytes of b. Use the upper bits of the result.
 func hash(b []byte) uint64 {
 	const k0, k1 = 0x9e3779b97f4a7c15, 0xd6e8feb86659fd93
 	h := uint64(len(b)) * k1

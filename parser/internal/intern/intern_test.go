@@ -6,8 +6,7 @@ import (
 	"testing"
 )
 
-// Equal names share memory while they are kept, however many there are, and
-// what is kept is bounded.
+// The table stays bounded, and looking up a cached name does not allocate.
 func TestInterner(t *testing.T) {
 	in := NewTable()
 	for i := range 3 * maxNames {

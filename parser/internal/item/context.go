@@ -17,8 +17,8 @@ type Context struct {
 	Names   *intern.Table
 	Clock   stamp.Clock
 	IsCut   bool   // the end of the current line is missing
-	Extra   []Item // what the line gave beside its first item
-	OddNode []byte // the last word for a node that had no number, for tests of formats
+	Extra   []Item // the current line's items after the first
+	OddNode []byte // the last node name without a number, reported when formats are tested
 }
 
 // NewContext returns a context with an empty table of names.
@@ -35,8 +35,7 @@ func (c *Context) SetText(e *raftdiag.Event, value []byte) {
 	}
 }
 
-// Node reads a word for a node: its number, or a name that is a word and a
-// number, such as node2. It notes a word that is neither.
+// Node parses a node ID: a number, or a name that ends in one, such as node2. Anything else is recorded in OddNode.
 func (c *Context) Node(v []byte, hex bool) (raftdiag.NodeID, bool) {
 	v = scan.CleanWord(v)
 	if hex {
@@ -47,18 +46,17 @@ func (c *Context) Node(v []byte, hex bool) (raftdiag.NodeID, bool) {
 	if n, ok := ascii.ParseUint(v); ok {
 		return raftdiag.NodeID(n), true
 	}
-	letters := 0
-	for letters < len(v) && (v[letters]|0x20 >= 'a' && v[letters]|0x20 <= 'z' || v[letters] == '-' || v[letters] == '_') {
-		letters++
-	}
+	letters := inNodePrefix.Span(v, len(v))
 	if n, ok := ascii.ParseUint(v[letters:]); ok && letters > 0 {
-		return freeform.NodeID(n), true // node0 is a node, while a bare 0 is nobody
+		return freeform.NodeID(n), true // node0 is a node, while a bare 0 means none
 	}
 	c.OddNode = append(c.OddNode[:0], v...)
 	return 0, false
 }
 
-// SetGroup gives an event the group that a record names beside its message.
+var inNodePrefix = ascii.NewSet(ascii.UpperLetters + ascii.LowerLetters + "-_")
+
+// SetGroup sets the event's group from the envelope or the fields of rec.
 func (c *Context) SetGroup(e *raftdiag.Event, rec *envelope.Record) {
 	if len(rec.Group) > 0 {
 		e.Group = c.Names.String(rec.Group)

@@ -8,7 +8,7 @@ import (
 	"github.com/raftdiag/raftdiag/parser/internal/stamp"
 )
 
-// A Role says what an item is to the lines around it.
+// A Role describes how an item relates to the surrounding lines.
 type Role uint8
 
 const (
@@ -19,54 +19,53 @@ const (
 	ProgressRow       // Peer 1: ...
 	MessageRow        // Msg[0]: ...
 	EntryRow          // Committed[0]: ...
-	OnlyGroup         // names no group and concerns one: a boot line, a configuration
+	OnlyGroup         // concerns a single group but does not name it: a boot line, a configuration
 	FileHead          // ==> node1.log <==
 	PanicPart         // one of the lines of a panic
 	TraceLine         // one of the lines of a Java stack trace
-	Groupless         // names no group, and belongs to the work around it: a failed send
-	OwnFailure        // an application's own words for a failure
+	Groupless         // takes its group from the surrounding lines: a failed send
+	OwnFailure        // an application's failure that matches no rule
 	PeerFailure       // the same for a message to or from a peer
-	Hint              // a Raft server's words for a failure
-	RaftHint          // the same, with a word of Raft
+	Hint              // a Raft server's failure that matches no rule
+	RaftHint          // the same, mentioning a Raft concept
 	ModuleHint        // the same, from the part of the server that runs Raft
 )
 
-// An Item is what one line gave: an event, what binds it to the lines around
-// it, and where it is in its block. It holds nothing of the lines before,
-// so blocks parse side by side.
+// An Item is the result of parsing one line: an event, its relation to the surrounding lines, and its position in the block.
+// It does not depend on earlier lines, so blocks can be parsed in parallel.
 type Item struct {
 	Event    raftdiag.Event
 	Line     int64 // from the start of the block, counting from 0
 	Role     Role
 	Envelope envelope.Kind
 	Dialect  dialect.ID
-	Part     Part // what it is within a describer's text
+	Part     Part // for the output of etcd raft's Describe functions
 	Kafka    KafkaMode
 	Flaw     Flaw
-	Zone     stamp.Zone  // between its two stamps
-	Guess    stamp.Guess // of its time
-	Style    stamp.Style // of its time
+	Zone     stamp.Zone  // offset between the line's two timestamps
+	Guess    stamp.Guess // the part of the timestamp that was inferred
+	Style    stamp.Style // notation of the timestamp
 	Row      int64       // the number that a row prints, or -1
 	Thread   uint32      // the thread that the line prints, or 0
-	Harmless uint16      // the number, from 1, of its kind of harmless line; 0 for none
+	Harmless uint16      // 1-based index of its kind of harmless line; 0 for none
 }
 
-// An Outcome is what a reader made of a text.
+// An Outcome is a reader's classification of a text.
 type Outcome uint8
 
 const (
 	NotRaft Outcome = iota
 	Raft
-	Unreadable // it begins like a Raft line
+	Unreadable // begins like a Raft line, but is malformed
 )
 
-// OtherLine is shared by all lines that say nothing of Raft.
+// OtherLine is the symptom shared by all lines unrelated to Raft.
 var OtherLine = raftdiag.Symptom{Sign: raftdiag.OtherLine}
 
-// LastLine is the What of an error that is known to be a Raft node's, and not of which step.
+// LastLine is the What of an error that certainly comes from a Raft node, but from an unknown operation.
 const LastLine = "server"
 
-// SetOtherLine makes a zero item that of a line that says nothing of Raft.
+// SetOtherLine marks a zero item as unrelated to Raft. It always returns true.
 func (it *Item) SetOtherLine(t raftdiag.Stamp, env envelope.Kind) bool {
 	it.Event.Kind, it.Event.Set, it.Event.Time, it.Event.Symptom = raftdiag.SymptomSeen, raftdiag.HasSymptom, t, &OtherLine
 	it.Dialect, it.Envelope = dialect.None, env
@@ -101,16 +100,19 @@ func (it *Item) CopySlogContext(rec *envelope.Record) {
 	}
 }
 
-// IsUnrecognised reports whether an item stands for a line that no format reads. A rule may
-// give an unknown error too; its item has the rule's dialect.
+// IsUnrecognised reports whether no format matched the item's line. An unknown error that a rule produced counts as
+// recognised; its item has the rule's dialect.
 func IsUnrecognised(it *Item) bool {
 	e := &it.Event
-	return e.Kind == raftdiag.SymptomSeen && (e.Symptom.Sign == raftdiag.OtherLine ||
-		e.Symptom.Sign == raftdiag.UnknownError && (it.Dialect == dialect.None || it.Dialect == dialect.Freeform))
+	if e.Kind != raftdiag.SymptomSeen {
+		return false
+	}
+	isGuessed := it.Dialect == dialect.None || it.Dialect == dialect.Freeform
+	return e.Symptom.Sign == raftdiag.OtherLine || e.Symptom.Sign == raftdiag.UnknownError && isGuessed
 }
 
-// Ungrouped is the role of an event that names no group: what a process says of
-// itself or of its links concerns all of its groups, all else one.
+// Ungrouped returns the role of an event that names no group. Events about the process or its connections are not tied to
+// one group; all others are.
 func Ungrouped(k raftdiag.Kind) Role {
 	switch k {
 	case raftdiag.SendFailed, raftdiag.HandedOver, raftdiag.StepFailed:
@@ -132,6 +134,6 @@ type KafkaMode uint8
 const (
 	AnyKafka      KafkaMode = iota
 	LikelyKRaft             // it names no class, or a channel to the controller
-	WithZooKeeper           // it is from the main class of such a broker
+	WithZooKeeper           // logged by the main class of a ZooKeeper-based broker
 	WithKRaft
 )

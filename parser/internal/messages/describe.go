@@ -15,8 +15,7 @@ import (
 	"github.com/raftdiag/raftdiag/parser/internal/scan"
 )
 
-// What follows reads the texts of go.etcd.io/raft's describers, which
-// applications print after any logger and any words:
+// This file reads the output of go.etcd.io/raft's Describe functions, which applications log after any header and text:
 //
 //	sending 1->2 MsgApp Term:1 Log:1/2 Commit:2 Entries:[1/3 EntryNormal "x"]
 //
@@ -28,12 +27,10 @@ import (
 //	Messages:
 //	1->2 MsgApp Term:1 Log:1/2 Commit:2 Entries:[1/3 EntryNormal "x"]
 //
-// Node ids are hexadecimal in messages, and decimal in states, configurations
-// and Progress. A line says what it is (a part); what it belongs to, and who
-// says it, is told where the lines come in order (parser/attribute_describe.go).
+// Node IDs are hexadecimal in messages, and decimal in states, configurations and Progress. Each line is only classified
+// here, as an item.Part. Package parser sees the lines in order, and assigns them to a list and a node.
 
-// ReadLibraryText reads what go.etcd.io/raft's own printers make: describers' texts,
-// Status, and state traces.
+// ReadLibraryText reads text that go.etcd.io/raft formats itself: Describe output, Status and state traces.
 func (p *Reader) ReadLibraryText(rec *envelope.Record, it *item.Item) item.Outcome {
 	s := rec.Msg
 	if string(rec.Get("tag")) == "trace" || s[0] == '{' && scan.Mentions(s, `"nid":`) {
@@ -53,8 +50,7 @@ func (p *Reader) ReadLibraryText(rec *envelope.Record, it *item.Item) item.Outco
 	return got
 }
 
-// ReadShortPart reads the lines of a describer's text that are shorter than any
-// other dialect's.
+// ReadShortPart reads the lines of Describe output that are too short for any other dialect.
 func (p *Reader) ReadShortPart(s []byte, it *item.Item) item.Outcome {
 	s = bytes.TrimLeft(s, " \t")
 	if len(s) == 0 || p.describedPart(s, it) != item.Raft {
@@ -64,8 +60,7 @@ func (p *Reader) ReadShortPart(s []byte, it *item.Item) item.Outcome {
 	return item.Raft
 }
 
-// readDescribed reads a record whose message, or one of whose fields, is such a
-// text.
+// readDescribed reads a record that has Describe output in its message or in a field.
 func (p *Reader) readDescribed(rec *envelope.Record, it *item.Item) item.Outcome {
 	s := rec.Msg
 	if len(s) == 0 {
@@ -79,7 +74,7 @@ func (p *Reader) readDescribed(rec *envelope.Record, it *item.Item) item.Outcome
 		for i := range rec.Fields {
 			f := &rec.Fields[i]
 			if len(f.Value) < len("-> Msg") {
-				continue // nothing of a describer is as short
+				continue // too short for Describe output
 			}
 			if bytes.IndexByte(f.Value, '\n') >= 0 && IsDescribed(f.Value) {
 				return p.describeLines(rec, f.Value, it)
@@ -106,13 +101,15 @@ func HasDescribedMessage(s []byte) bool {
 	return bytes.Contains(s, arrowText) && bytes.Contains(s, msgText)
 }
 
-// IsDescribed reports whether a text over several lines is a describer's.
+// IsDescribed reports whether a multi-line text is Describe output.
 func IsDescribed(s []byte) bool {
-	return bytes.Contains(s, mustSync) || HasDescribedMessage(s) ||
-		bytes.Contains(s, []byte(": State")) && bytes.Contains(s, []byte(" match="))
+	if bytes.Contains(s, mustSync) || HasDescribedMessage(s) {
+		return true
+	}
+	return bytes.Contains(s, []byte(": State")) && bytes.Contains(s, []byte(" match="))
 }
 
-// describeLines reads a text over several lines that one record holds whole.
+// describeLines reads multi-line Describe output that is contained in one record.
 func (p *Reader) describeLines(rec *envelope.Record, s []byte, it *item.Item) item.Outcome {
 	s = bytes.Clone(s)
 	var ready *item.Item
@@ -142,7 +139,7 @@ func (p *Reader) describeLines(rec *envelope.Record, s []byte, it *item.Item) it
 		case to.Part == item.ReadyHead:
 			ready = to
 			if to != it {
-				ready = nil // it moves when more is appended; only a record's first line is counted
+				ready = nil // appending may reallocate p.Extra, so only a Ready on the first line gets counts
 			}
 			list = noList
 		case to.Part == item.SectionHead:
@@ -164,7 +161,7 @@ func (p *Reader) describeLines(rec *envelope.Record, s []byte, it *item.Item) it
 		return item.NotRaft
 	}
 	if ready != nil {
-		// The text is whole: what it does not list is not there.
+		// The output is complete, so a missing list is empty.
 		e := &ready.Event
 		e.Entries, e.Count, e.Immediate = counts[entryList], counts[commitList], counts[messageList]
 		e.Set |= raftdiag.HasEntries | raftdiag.HasCount | raftdiag.HasImmediate
@@ -202,7 +199,7 @@ var sectionTexts = map[string]item.Section{
 	"Processing:": item.ProcessingSection, "Responses:": item.ResponsesSection,
 }
 
-// describedPart reads the lines around messages.
+// describedPart reads every kind of line except messages.
 func (p *Reader) describedPart(s []byte, it *item.Item) item.Outcome {
 	e := &it.Event
 	is := func(part item.Part, sec item.Section) item.Outcome {
@@ -267,7 +264,7 @@ func (p *Reader) describedPart(s []byte, it *item.Item) item.Outcome {
 		if ascii.HasPrefix(s, "Snapshot Index:") || ascii.HasPrefix(s, "Snapshot: Index:") {
 			return p.describedSnapshot(s, it)
 		}
-	case c == 'E' || c == 'C' || c == 'M' || c == 'P' || c == 'R':
+	case c == 'E', c == 'C', c == 'M', c == 'P', c == 'R':
 		if sec := sectionTexts[string(s)]; sec != item.NoSection {
 			return is(item.SectionHead, sec)
 		}
@@ -301,7 +298,7 @@ func (p *Reader) describedPart(s []byte, it *item.Item) item.Outcome {
 			return is(item.ReadyHead, item.ReadySection)
 		}
 	}
-	if at := bytes.Index(s, []byte("Term:")); at > 0 && at < 200 && bytes.Contains(s[at:], []byte(" Commit:")) && announcesHardState(s[:at]) {
+	if at := bytes.Index(s, []byte("Term:")); at > 0 && at < 200 && announcesHardState(s[:at], s[at:]) {
 		return p.describedHard(s[at:], it)
 	}
 	if at := bytes.Index(s, []byte(": State")); at > 0 && at < 300 && bytes.Contains(s[at:], []byte(" match=")) {
@@ -316,9 +313,12 @@ func (p *Reader) describedPart(s []byte, it *item.Item) item.Outcome {
 	return item.NotRaft
 }
 
-// announcesHardState reports whether words announce a HardState.
-func announcesHardState(s []byte) bool {
-	l := bytes.ToLower(s)
+// announcesHardState reports whether fields are those of a HardState, and the text before them calls it one.
+func announcesHardState(before, fields []byte) bool {
+	if !bytes.Contains(fields, []byte(" Commit:")) {
+		return false
+	}
+	l := bytes.ToLower(before)
 	return bytes.Contains(l, []byte("hardstate")) || bytes.Contains(l, []byte("hard state")) || bytes.Contains(l, []byte("hard_state"))
 }
 
@@ -405,6 +405,8 @@ func (p *Reader) describedEntry(s []byte, it *item.Item) item.Outcome {
 	return item.Raft
 }
 
+var inEntryType = ascii.NewSet(ascii.Alnum + "\\^_`")
+
 // entryAt reads the head of an entry: 1/3 EntryNormal.
 func entryAt(s []byte) (term raftdiag.Term, index raftdiag.Index, kind raftdiag.EntryType, rest []byte, ok bool) {
 	t, w := ascii.ReadUint(s)
@@ -417,10 +419,7 @@ func entryAt(s []byte) (term raftdiag.Term, index raftdiag.Index, kind raftdiag.
 		return 0, 0, 0, nil, false
 	}
 	rest = rest[1:]
-	n := 0
-	for n < len(rest) && (rest[n] >= 'A' && rest[n] <= 'z' || ascii.IsDigit(rest[n])) && rest[n] != '[' && rest[n] != ']' {
-		n++
-	}
+	n := inEntryType.Span(rest, len(rest))
 	kind, ok = raftdiag.EntryTypeByName(string(rest[:n]))
 	return raftdiag.Term(t), raftdiag.Index(i), kind, rest[n:], ok
 }
@@ -515,7 +514,7 @@ func (p *Reader) describedMessage(rec *envelope.Record, s []byte, it *item.Item)
 		it.Row |= item.Failing
 		p.setSendFailure(rec, e, before, rest)
 	}
-	// A field that names the node as the message does is the logging node.
+	// A node field that equals the sender or the receiver identifies the logging node.
 	for i := range rec.Fields {
 		switch f := &rec.Fields[i]; string(f.Key) {
 		case "node", "node_id", "nodeID", "nodeId", "node-id", "id", "self", "local", "raft_id", "member":
@@ -530,7 +529,7 @@ func (p *Reader) describedMessage(rec *envelope.Record, s []byte, it *item.Item)
 	return item.Raft
 }
 
-// setSendFailure makes the event of a message that did not go its way.
+// setSendFailure turns e into a failure to send or step the message.
 func (p *Reader) setSendFailure(rec *envelope.Record, e *raftdiag.Event, before, after []byte) {
 	text := rec.Get("error")
 	if text == nil {
@@ -553,8 +552,8 @@ func (p *Reader) setSendFailure(rec *envelope.Record, e *raftdiag.Event, before,
 	}
 }
 
-// describedTargets finds "1->2 Msg" and returns the two words as printed, what
-// is in front, and what follows from the type on.
+// describedTargets finds "1->2 Msg". It returns the sender and the receiver as printed, the text before them, and the text
+// from the message type on.
 func (p *Reader) describedTargets(s []byte, it *item.Item) (from, to, before, rest []byte, ok bool) {
 	base := 0
 	for range 8 {
@@ -565,11 +564,11 @@ func (p *Reader) describedTargets(s []byte, it *item.Item) (from, to, before, re
 		at += base
 		base = at + 2
 		n := at
-		for n > 0 && targetByte(s[n-1]) {
+		for n > 0 && ascii.IsAlnum(s[n-1]) {
 			n--
 		}
 		m := base
-		for m < len(s) && targetByte(s[m]) {
+		for m < len(s) && ascii.IsAlnum(s[m]) {
 			m++
 		}
 		if n == at || m == base || !ascii.HasPrefix(s[m:], " Msg") {
@@ -595,11 +594,7 @@ func (p *Reader) describedTargets(s []byte, it *item.Item) (from, to, before, re
 	return nil, nil, nil, nil, false
 }
 
-func targetByte(c byte) bool {
-	return ascii.IsDigit(c) || c >= 'a' && c <= 'z' || c >= 'A' && c <= 'Z'
-}
-
-// target reads a message's end: an id in hexadecimal, None, or a storage thread.
+// target parses a sender or receiver: a hexadecimal ID, None, or a storage thread.
 func target(w []byte) (id raftdiag.NodeID, thread, ok bool) {
 	switch string(w) {
 	case "None":
@@ -678,13 +673,13 @@ func (p *Reader) describedFields(s []byte, it *item.Item) (rest []byte, ok bool)
 	return s, true
 }
 
-// listedEntries counts the entries of a list in one line, up to its ], and
-// answers what follows. If they cannot be told apart their number is unknown.
-// Between a node and its own storage the index is 0, and the entries say it.
-func (p *Reader) listedEntries(s []byte, e *raftdiag.Event, within bool) []byte {
+// listedEntries counts the entries of a single-line list and returns the text after its ]. If the entries cannot be
+// separated, their count is unknown. Messages to and from a storage thread (isLocal) print index 0, so the index is derived
+// from the first entry.
+func (p *Reader) listedEntries(s []byte, e *raftdiag.Event, isLocal bool) []byte {
 	for {
 		term, index, _, rest, ok := entryAt(s)
-		if within && ok && e.Entries == 0 {
+		if isLocal && ok && e.Entries == 0 {
 			e.Index = max(index, 1) - 1
 		}
 		if !ok || index != e.Index+raftdiag.Index(e.Entries)+1 {
@@ -701,7 +696,7 @@ func (p *Reader) listedEntries(s []byte, e *raftdiag.Event, within bool) []byte 
 		if ascii.HasPrefix(rest, "]") {
 			return rest[1:]
 		}
-		return nil // cut: there may be more
+		return nil // truncated: there may be more entries
 	}
 }
 
@@ -725,7 +720,7 @@ func afterData(s []byte) []byte {
 			if _, _, _, _, ok := entryAt(s[i+2:]); ok {
 				return s[i:]
 			}
-		case s[i] == ']' && (i+1 == len(s) || ascii.HasPrefix(s[i+1:], " Snapshot: ") || ascii.HasPrefix(s[i+1:], " Responses:[") || s[i+1] == ':' || s[i+1] == ' '):
+		case s[i] == ']' && (i+1 == len(s) || ascii.HasAnyPrefix(s[i+1:], ":", " ")):
 			return s[i:]
 		}
 	}
@@ -740,7 +735,7 @@ const (
 	inward
 )
 
-// directionWords say which way a message goes.
+// directionWords give the direction of the message that follows them.
 var directionWords = map[string]direction{
 	"send": outward, "sends": outward, "sent": outward, "sending": outward, "resend": outward, "resent": outward, "resending": outward,
 	"outgoing": outward, "outbound": outward, "tx": outward, "transmit": outward, "transmitting": outward, "transmitted": outward,
@@ -748,7 +743,7 @@ var directionWords = map[string]direction{
 	"incoming": inward, "inbound": inward, "rx": inward, "got": inward, "step": inward, "steps": inward, "stepping": inward, "stepped": inward,
 }
 
-// failWords say that it did not get there.
+// failWords indicate that the message was not delivered.
 var failWords = map[string]bool{
 	"fail": true, "fails": true, "failed": true, "failing": true, "failure": true, "error": true, "cannot": true, "couldn": true, "could": true, "unable": true,
 	"drop": true, "drops": true, "dropped": true, "dropping": true, "discard": true, "discarded": true, "discarding": true, "lost": true,
@@ -764,7 +759,7 @@ func directionOf(before []byte) (way direction, failed bool, by string) {
 	for end > 0 {
 		c := before[end-1]
 		if !ascii.IsLetter(c) {
-			if way == noDirection && end > 1 && (c == '>' && before[end-2] == '-' || c == '-' && before[end-2] == '<') {
+			if way == noDirection && (ascii.HasSuffix(before[:end], "->") || ascii.HasSuffix(before[:end], "<-")) {
 				way = outward
 				by = "->"
 				if c == '-' {
@@ -815,7 +810,7 @@ func (p *Reader) printedMessage(s []byte, it *item.Item) (before, after []byte, 
 	}
 	e := &it.Event
 	braced := s[at] == '{'
-	// String leaves out what is 0; %+v prints all.
+	// Missing fields are zero: String omits them, and %+v prints all.
 	e.Set = raftdiag.HasTerm | raftdiag.HasLogTerm | raftdiag.HasIndex | raftdiag.HasCommit | raftdiag.HasReject | raftdiag.HasEntries
 	rest := s[at:]
 	if braced {
@@ -857,7 +852,7 @@ func (p *Reader) printedMessage(s []byte, it *item.Item) (before, after []byte, 
 	return before, rest, true
 }
 
-// markThreads marks the storage threads among a message's ends by their numbers.
+// markThreads replaces the reserved IDs of storage threads by the FromThread and ToThread flags.
 func markThreads(it *item.Item) {
 	const appendThread, applyThread = 1<<64 - 1, 1<<64 - 2
 	e := &it.Event
@@ -923,8 +918,7 @@ func (p *Reader) printedField(e *raftdiag.Event, key string, val []byte, braced 
 	}
 }
 
-// valueEnd is the length of a printed value, with what its brackets hold;
-// false if it is cut.
+// valueEnd returns the length of a printed value, including nested brackets. It reports false if the value is truncated.
 func valueEnd(s []byte) (int, bool) {
 	if ascii.HasPrefix(s, "<nil>") {
 		return len("<nil>"), true
@@ -973,7 +967,8 @@ func (p *Reader) messageJSON(s []byte, it *item.Item) (before, after []byte, ok 
 	t, from, to := v.Get("type"), v.Get("from"), v.Get("to")
 	e := &it.Event
 	kind, known := raftdiag.MessageTypeByName(t.String())
-	if !known || from.Type != gjson.Number || to.Type != gjson.Number || !v.Get("logTerm").Exists() && !v.Get("term").Exists() {
+	hasHeader := known && from.Type == gjson.Number && to.Type == gjson.Number
+	if !hasHeader || !v.Get("logTerm").Exists() && !v.Get("term").Exists() {
 		return nil, nil, false
 	}
 	e.Type, e.From, e.To = kind, raftdiag.NodeID(from.Uint()), raftdiag.NodeID(to.Uint())

@@ -12,13 +12,12 @@ import (
 	"github.com/raftdiag/raftdiag/parser"
 )
 
-// describeCases are logs of etcd raft's describers, by the names of their
-// files, and the events that they hold.
+// describeCases are log files with Describe output, and the events expected from them.
 var describeCases = []struct {
 	name, file, log string
 	want            []string
 }{
-	{"words tell the direction", "a.log", `
+	{"direction from keywords", "a.log", `
 sending 1->2 MsgApp Term:1 Log:1/2 Commit:2 Entries:[1/3 EntryNormal "x]\""]
 recv: 2->1 MsgAppResp Term:2 Log:1/9 Rejected (Hint: 4)
 -> 1->a MsgHeartbeat Term:2 Log:0/0
@@ -54,21 +53,21 @@ Messages:
   1->2 MsgAppResp Term:2 Log:0/5
 ]
 2->1 MsgAppResp Term:2 Log:0/6`, []string{
-		"0 ready", // before any line that says whose it is
+		"0 ready", // no line has identified the node yet
 		"1 state Role:Leader Term:2 Vote:1 Lead:1 Commit:4",
 		"1 proposed Term:2 Index:5",
 		"1 entry Term:2 Index:4 EntryType:EntryNormal",
 		"1 sent 1->2 MsgApp Term:2 Log:2/4 Commit:4 Entries:2 EntryTerm:2",
 		"1 sent 1->3 MsgSnap Term:2 Log:0/0 Snapshot:3",
-		"1 received 2->1 MsgAppResp Term:2 Log:0/6", // not of the list: another node sends it
+		"1 received 2->1 MsgAppResp Term:2 Log:0/6", // not part of the list, since another node sent it
 	}},
-	{"whose log it is tells the direction", "node2.log", `
+	{"direction from the file name", "node2.log", `
 1->2 MsgApp Term:1 Log:1/2 Commit:2
 2->1 MsgAppResp Term:1 Log:0/2`, []string{
 		"0 received 1->2 MsgApp Term:1 Log:1/2 Commit:2",
 		"2 sent 2->1 MsgAppResp Term:1 Log:0/2",
 	}},
-	{"names that may count from 0 do not", "node1.log", `
+	{"no direction from a name that may be 0-based", "node1.log", `
 2->1 MsgApp Term:1 Log:1/2 Commit:2
 1->2 MsgAppResp Term:1 Log:0/2`, nil},
 	{"a transcript", "a.log", `
@@ -126,7 +125,7 @@ func TestDescribe(t *testing.T) {
 	}
 }
 
-// eventsOf reads a file and says each event with its node.
+// eventsOf parses a file and formats each event with its node.
 func eventsOf(t *testing.T, name string) []string {
 	t.Helper()
 	var out []string

@@ -2,6 +2,7 @@ package messages
 
 import (
 	"bytes"
+	"strings"
 	"time"
 
 	"github.com/raftdiag/raftdiag"
@@ -9,7 +10,7 @@ import (
 	"github.com/raftdiag/raftdiag/parser/internal/scan"
 )
 
-// withoutRemark cuts a remark after an arrow off a text.
+// withoutRemark strips a trailing annotation that starts with an arrow.
 func withoutRemark(s []byte) []byte {
 	for _, arrow := range [...]string{" ←", " <-", " →", " ⟵"} {
 		if i := bytes.Index(s, []byte(arrow)); i >= 0 {
@@ -23,19 +24,18 @@ func withoutRemark(s []byte) []byte {
 	return s
 }
 
-// lineExtras is what one text gave beside the event: the parts of a group's name
-// and of the error.
+// lineExtras holds the fields that are not stored directly in the event: the parts of the group name, the error and the
+// node.
 type lineExtras struct {
 	topic, partition, group []byte
 	text                    []byte
 	node                    raftdiag.NodeID
 }
 
-// readFields reads the key=value pairs of s into the event. It reports false if a
-// field that the kind has cannot be read. If the line was cut
-// off, a value that touches the end of s may be a part of one.
+// readFields reads the key=value pairs of s into e. It reports false if a field of e's kind is invalid. In a truncated line
+// it ignores the last value, which may be incomplete.
 func (p *Reader) readFields(s []byte, e *raftdiag.Event, x *lineExtras) bool {
-	at := &p.ways[e.Kind&63].begin
+	at := &p.stepRoots[e.Kind&63].begin
 	for len(s) > 0 {
 		if !p.IsCut {
 			if s, at = followSteps(s, e, at); len(s) == 0 {
@@ -60,8 +60,7 @@ func (p *Reader) readFields(s []byte, e *raftdiag.Event, x *lineExtras) bool {
 	return true
 }
 
-// hardStateAt reads HardState { term: 2, vote: 2, commit: 908 }), as
-// raft-rs prints it, at place i, and returns the place after it, or 0.
+// hardStateAt reads raft-rs's "HardState { term: 2, vote: 2, commit: 908 })" at s[i], and returns the index after it, or 0.
 func hardStateAt(s []byte, i int, e *raftdiag.Event) int {
 	var n [3]uint64
 	for k := range n {
@@ -88,13 +87,16 @@ func hardStateAt(s []byte, i int, e *raftdiag.Event) int {
 	if !ascii.HasPrefix(s[i:], end) {
 		return 0
 	}
-	if i += len(end); i < len(s) && s[i] != ',' && s[i] != ' ' {
+	if i += len(end); !endsValue(s, i) {
 		return 0
 	}
 	e.Term, e.Vote, e.Commit = raftdiag.Term(n[0]), raftdiag.NodeID(n[1]), raftdiag.Index(n[2])
 	e.Set |= raftdiag.HasTerm | raftdiag.HasVote | raftdiag.HasCommit
 	return i
 }
+
+// endsValue reports whether i is the end of s or the index of a separator.
+func endsValue(s []byte, i int) bool { return i == len(s) || i < len(s) && scan.IsPairSeparator(s[i]) }
 
 // isLastKey reports whether a line of the kind ends with this key, so that the
 // value is whole even if the line has no newline.
@@ -245,7 +247,7 @@ func (p *Reader) readField(key, val []byte, e *raftdiag.Event, x *lineExtras) bo
 	return true
 }
 
-// readReceiver reads the receiver: of a message, or the peer of a transport's line.
+// readReceiver stores "to" as the receiver of a message, the peer of a transport event, or both.
 func (p *Reader) readReceiver(e *raftdiag.Event, may raftdiag.Field, v []byte) bool {
 	n, ok := ascii.ParseUint(v)
 	if !ok {
@@ -263,7 +265,7 @@ func (p *Reader) readReceiver(e *raftdiag.Event, may raftdiag.Field, v []byte) b
 // durationAt reads 123ms, 1.5s, 200µs.
 func durationAt(s []byte) (time.Duration, bool) {
 	n := 0
-	for n < len(s) && s[n] != ' ' && s[n] != ',' && s[n] != ')' && s[n] != ':' {
+	for n < len(s) && strings.IndexByte(" ,):", s[n]) < 0 {
 		n++
 	}
 	if n == 0 || n > 24 || !ascii.IsDigit(s[0]) {

@@ -12,24 +12,23 @@ import (
 	"github.com/raftdiag/raftdiag/parser/internal/scan"
 )
 
-// A step is a pair of key and value as some line spelled it, and what came of it:
+// A step caches the result of parsing one key=value pair:
 //
 //	, term=3          the text ", term=", and where its number goes
 //	, paused=false    all of that text, and what is set
 //
-// Lines of one kind are spelled alike, so a line is read by the steps of the
-// lines before it: text and number in turn, without looking a key up. A step
-// holds what scan.CutPair and readField made of its text, which depends on that text and on
-// the event's kind alone; what no step fits, they read.
+// Lines of one kind share a layout, so a line can be parsed by replaying the steps of earlier lines, without key lookups.
+// This is safe because the result of scan.CutPair and readField depends only on the text and the event's kind. Pairs that
+// match no step fall back to those functions.
 type step struct {
-	mask, word [4]uint64 // the text, as words
-	size       uint8     // its bytes
+	mask, word [4]uint64 // the text as machine words
+	size       uint8     // length of the text
 	form       stepForm
-	value      uint8          // of a word
+	value      uint8          // the value that a wordStep stores
 	offset     uintptr        // of the event's field that is set
-	bit        raftdiag.Field // which one it is; 0 if the kind has none
-	next       *step          // what came after it first
-	other      *step          // what came in its place another time
+	bit        raftdiag.Field // the field's bit; 0 if the kind does not have the field
+	next       *step          // first successor
+	other      *step          // next alternative to this step
 }
 
 type stepForm uint8
@@ -37,13 +36,13 @@ type stepForm uint8
 const (
 	wordStep   stepForm = iota
 	numberStep          // a number follows
-	someStep            // a number follows, and a bracket that closes
+	someStep            // a number and the closing bracket of Some( follow
 	stateStep           // a HardState follows
 )
 
 const (
 	longestStep     = stepRoom - 8
-	stepRoom        = ascii.SpareCapacity // what is looked at: the text and a number's begin
+	stepRoom        = ascii.SpareCapacity // bytes loaded at a time: the text and the first digits
 	maxSteps        = 1 << 10
 	maxAlternatives = 12
 	maxTries        = 1 << 12
@@ -55,10 +54,10 @@ func (t *step) fits(b *[stepRoom]byte) bool {
 		(t.size <= 16 || (binary.LittleEndian.Uint64(b[16:])&t.mask[2]^t.word[2])|(binary.LittleEndian.Uint64(b[24:])&t.mask[3]^t.word[3]) == 0)
 }
 
-// followSteps reads the pairs of s as far as steps know them. It returns the rest and
-// the place for the step that was missing.
+// followSteps reads the pairs of s while they match cached steps. It returns the rest of s, and the link at which to insert
+// the missing step.
 func followSteps(s []byte, e *raftdiag.Event, at **step) ([]byte, **step) {
-	all := s[:cap(s)] // texts are compared beyond the line's end, but none ends there
+	all := s[:cap(s)] // comparisons may read past the line; endsValue rejects such matches
 	i := 0
 	for i < len(s) && i+stepRoom <= len(all) {
 		b := (*[stepRoom]byte)(all[i:])
@@ -93,7 +92,7 @@ func followSteps(s []byte, e *raftdiag.Event, at **step) ([]byte, **step) {
 				return s[i:], at
 			}
 		}
-		if j > len(s) || j < len(s) && s[j] != ',' && s[j] != ' ' {
+		if !endsValue(s, j) {
 			return s[i:], at
 		}
 		if t.bit != 0 {
@@ -109,21 +108,21 @@ func followSteps(s []byte, e *raftdiag.Event, at **step) ([]byte, **step) {
 	return s[i:], at
 }
 
-// maxDigits is how long a number is that steps read: none overflows.
+// maxDigits limits the numbers that steps read, so that they cannot overflow.
 const maxDigits = 18
 
-// learnStep remembers the pair that s begins with, which scan.CutPair and readField read, and
-// returns the place for what follows it. at is the place where it was missing.
+// learnStep caches the first pair of s, which the slow path has just parsed, in the list at. It returns the link for the
+// next step.
 func (p *Reader) learnStep(at **step, kind raftdiag.Kind, s, key, val []byte, n int) **step {
-	w := &p.ways[kind&63]
+	w := &p.stepRoots[kind&63]
 	if w.tries++; w.tries > maxTries || p.steps == maxSteps {
-		return &w.behind
+		return &w.resume
 	}
 	t, ok := p.stepOf(kind, s, key, val, n)
 	if !ok {
-		return &w.behind
+		return &w.resume
 	}
-	longer, others := at, 0 // longer texts come first: another may begin as they do
+	longer, others := at, 0 // longer texts come first, since a shorter one may be their prefix
 	for o := *at; o != nil; o = o.other {
 		if o.word == t.word && o.mask == t.mask && o.form == t.form {
 			return &o.next
@@ -133,7 +132,7 @@ func (p *Reader) learnStep(at **step, kind raftdiag.Kind, s, key, val []byte, n 
 		}
 	}
 	if others == maxAlternatives {
-		return &w.behind
+		return &w.resume
 	}
 	p.steps++
 	added := t
@@ -142,18 +141,16 @@ func (p *Reader) learnStep(at **step, kind raftdiag.Kind, s, key, val []byte, n 
 	return &added.next
 }
 
-// ways are where the steps of a kind begin: at the start of its fields, and
-// after a pair that is no step.
-type ways struct {
-	begin, behind *step
-	tries         int // to learn one: some pairs are never steps
+// stepRoots are the entry points into the steps of one kind: at the first field, and after a pair that cannot be cached.
+type stepRoots struct {
+	begin, resume *step
+	tries         int // attempts to learn a step; limited, since some pairs can never be cached
 }
 
-// stepOf makes a step of the pair that takes the first n bytes of s. It has none
-// for a pair that sets more than one field of the event, or something else.
+// stepOf builds a step for the pair s[:n]. It reports false if the pair sets several fields, or anything outside the event.
 func (p *Reader) stepOf(kind raftdiag.Kind, s, key, val []byte, n int) (t step, ok bool) {
 	sign := n - len(val) - 1
-	if n < len(s) && s[n] != ',' && s[n] != ' ' || bytes.IndexByte(s, '=') != sign {
+	if !endsValue(s, n) || bytes.IndexByte(s, '=') != sign {
 		return t, false // another = may come before it in another line
 	}
 	size, probe := sign+1, val
@@ -168,29 +165,30 @@ func (p *Reader) stepOf(kind raftdiag.Kind, s, key, val []byte, n int) (t step, 
 		size += len("Some(")
 	}
 	e, ok := p.eventWithField(kind, key, probe)
-	if ok && t.form == numberStep && events.FieldPlace(e.Set).Narrow { // a number that is a word
+	if ok && t.form == numberStep && events.FieldLayout(e.Set).Narrow { // an enum written as a number
 		t.form, size = wordStep, n
 		e, ok = p.eventWithField(kind, key, val)
 	} else if t.form == wordStep {
 		size = n
-		ok = ok && isIdentifier(val) && (e.Set != 0 || scan.IsPlaceholder(val))
+		isRecognised := e.Set != 0 || scan.IsPlaceholder(val)
+		ok = ok && isIdentifier(val) && isRecognised
 	}
-	place := events.FieldPlace(e.Set)
-	if !ok || bits.OnesCount64(uint64(e.Set)) > 1 || e.Set != 0 && (!place.Known || place.Narrow != (t.form == wordStep)) {
+	field := events.FieldLayout(e.Set)
+	isStorable := e.Set == 0 || field.Known && field.Narrow == (t.form == wordStep)
+	if !ok || bits.OnesCount64(uint64(e.Set)) > 1 || !isStorable {
 		return t, false
 	}
-	t.bit, t.offset = e.Set, place.Offset
-	if place.Narrow {
-		t.value = *(*uint8)(unsafe.Add(unsafe.Pointer(&e), place.Offset))
+	t.bit, t.offset = e.Set, field.Offset
+	if field.Narrow {
+		t.value = *(*uint8)(unsafe.Add(unsafe.Pointer(&e), field.Offset))
 	}
 	return t, t.setText(s[:size])
 }
 
-// someNumber stands for all numbers: a field that takes one takes each.
+// someNumber is the probe for numeric fields: a field that accepts one number accepts all.
 var someNumber = []byte("1")
 
-// eventWithField is an event with the one field, and false if the field is none of the
-// event's own.
+// eventWithField parses one pair into an empty event. It reports false if the value is invalid or belongs in lineExtras.
 func (p *Reader) eventWithField(kind raftdiag.Kind, key, val []byte) (e raftdiag.Event, ok bool) {
 	var x lineExtras
 	e.Kind = kind
@@ -220,10 +218,5 @@ func isNumber(s []byte) bool {
 }
 
 func isIdentifier(s []byte) bool {
-	for _, c := range s {
-		if !ascii.InIdentifier[c] {
-			return false
-		}
-	}
-	return len(s) > 0
+	return len(s) > 0 && ascii.InIdentifier.Span(s, len(s)) == len(s)
 }

@@ -10,7 +10,7 @@ import (
 	"github.com/raftdiag/raftdiag"
 )
 
-// A line comes to the same whatever lines came before it.
+// The result for a line must not depend on the steps cached from earlier lines.
 func TestSteps(t *testing.T) {
 	keys := rapid.SampledFrom([]string{"from", "to", "term", "log_term", "index", "commit", "committed", "entries", "unstable_entries",
 		"unstable", "applied", "last_index", "first_index", "leader", "matched", "next_idx", "pending_snapshot", "immediate_msgs",
@@ -36,11 +36,11 @@ func TestSteps(t *testing.T) {
 		var x, y lineExtras
 		ok := p.readFields(s, &got, &x)
 		slow := newReader()
-		slow.steps = maxSteps // it learns none
+		slow.steps = maxSteps // disables the cache
 		if slow.readFields(s, &want, &y) != ok || ok && (got != want || !reflect.DeepEqual(x, y)) {
 			t.Fatalf("%q: %+v %+v; pair and field: %+v %+v", s, got, x, want, y)
 		}
-		if p.steps == maxSteps || p.ways[kind&63].tries > maxTries {
+		if p.steps == maxSteps || p.stepRoots[kind&63].tries > maxTries {
 			p = newReader()
 		}
 	})

@@ -7,7 +7,7 @@ import (
 	"pgregory.net/rapid"
 )
 
-// A name comes to the same whatever names came before it.
+// The cache must not change how a name is parsed.
 func TestGroupName(t *testing.T) {
 	parts := rapid.SampledFrom([]string{"a", "orders-12", "__meta-0", "user-events-101", "日本", "\x80", "'", `"`, "`", ":", "::", ".", ",", ")", "(", "{", "<", "=",
 		" ", ": ", "\t", "\x00", "\r", "12345678", "abcdefghijklmnopqrstuvwx"})

@@ -21,19 +21,18 @@ func (p *Reader) readObject(s []byte, it *item.Item, depth int) item.Outcome {
 	return p.readJSONLine(s, it, depth)
 }
 
-// readJSONLine reads a JSON log line: its message and, after it as key=value, the
-// fields that stand beside the message.
+// readJSONLine flattens a JSON log record to its message followed by key=value fields, and parses that.
 func (p *Reader) readJSONLine(s []byte, it *item.Item, depth int) item.Outcome {
 	p.words = p.words[:0]
 	var message string
 	var stamp raftdiag.Stamp
 	var writer string
-	rank, coded := 0, false
+	rank, hasCaller := 0, false
 	var walk func(k string, v *gjson.Result, level int)
 	walk = func(k string, v *gjson.Result, level int) {
 		switch k {
 		case "caller":
-			coded = true
+			hasCaller = true
 		case "message", "msg", "log", "MESSAGE", "line", "@message":
 			if v.Type == gjson.String && message == "" {
 				message = v.Str
@@ -43,7 +42,7 @@ func (p *Reader) readJSONLine(s []byte, it *item.Item, depth int) item.Outcome {
 				stamp = p.envelopes.JSONStamp(envelope.WithNumber(v))
 			}
 		case "pod_name", "podName", "pod", "container_name", "CONTAINER_NAME", "_HOSTNAME", "host", "hostname":
-			if coded && k == "host" { // a logger's own field, see readJSONRecord
+			if hasCaller && k == "host" { // a logger's own field, see readJSONRecord
 				return
 			}
 			name := v.Str
@@ -93,7 +92,7 @@ func (p *Reader) readJSONLine(s []byte, it *item.Item, depth int) item.Outcome {
 	if message == "" {
 		return item.NotRaft
 	}
-	if stamp != raftdiag.NoStamp { // the innermost stamp wins
+	if stamp != raftdiag.NoStamp { // the innermost timestamp wins
 		it.Event.Time = stamp
 	}
 	if writer != "" && it.Event.Writer == "" {
@@ -103,7 +102,7 @@ func (p *Reader) readJSONLine(s []byte, it *item.Item, depth int) item.Outcome {
 		p.words = p.words[:0]
 	}
 	if strings.IndexByte(message, '=') >= 0 {
-		// The message says it all; of the fields only the node's name counts.
+		// The message has its own key=value pairs, so keep only the node_id field.
 		at := bytes.Index(p.words, []byte(" node_id="))
 		if at < 0 {
 			p.words = p.words[:0]

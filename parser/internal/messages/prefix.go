@@ -9,8 +9,8 @@ import (
 	"github.com/raftdiag/raftdiag/parser/internal/stamp"
 )
 
-// readPrefix completes an item whose words were found within the line s: with what the
-// envelopes of records say, or else with a stamp that stands anywhere before the words.
+// readPrefix completes an item whose message was found by searching s. It uses the line's envelopes, or else any timestamp
+// before the message.
 func (p *Reader) readPrefix(s []byte, it *item.Item, rec *envelope.Record) {
 	words := p.wordsAt
 	*rec = envelope.Record{Msg: s, Fields: rec.Fields[:0], IsCut: p.IsCut}
@@ -34,14 +34,15 @@ func (p *Reader) readPrefix(s []byte, it *item.Item, rec *envelope.Record) {
 	if it.Event.Time, it.Guess = f.Time, f.Guess; f.Guess != stamp.Exact {
 		p.Clock.Yearless++
 	}
-	if t, n := p.Clock.Read(head[f.From:]); n > 0 && t == f.Time && f.From > 0 && it.Event.Writer == "" && it.Thread == 0 {
+	isCacheable := f.From > 0 && it.Event.Writer == "" && it.Thread == 0
+	if t, n := p.Clock.Read(head[f.From:]); n > 0 && t == f.Time && isCacheable {
 		p.around.before = append(p.around.before[:0], head[:f.From]...)
 		p.around.after = append(p.around.after[:0], bytes.TrimRight(head[f.From+n:], " ")...)
 		p.around.env = it.Envelope
 	}
 }
 
-// A loopPrefix is the text around the stamp of a Ready loop's line.
+// A loopPrefix is the text around the timestamp of a Ready loop line.
 type loopPrefix struct {
 	before, after []byte
 	env           envelope.Kind

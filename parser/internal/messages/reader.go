@@ -9,26 +9,25 @@ import (
 	"github.com/raftdiag/raftdiag/parser/internal/item"
 )
 
-// A Reader reads lines with messages. It is for one goroutine, and what it remembers of one line
-// never changes what the next one means.
+// A Reader reads lines with Raft messages. It is not safe for concurrent use. Its caches never change the result for a line.
 type Reader struct {
 	*item.Context
 	envelopes *envelope.Reader
 	events    *events.Reader
 
-	target []byte      // what stood between level and message
-	before []byte      // what stood between stamp and message: blanks, level, target
-	around loopPrefix  // of the newest line in no known envelope
-	groups knownGroups // their names
-	ways   [64]ways    // by kind, how fields were spelled
-	steps  int         // how many
+	target    []byte     // the last text between level and message
+	before    []byte     // the last text between timestamp and message: blanks, level, target
+	around    loopPrefix // from the last line without a known envelope
+	groups    knownGroups
+	stepRoots [64]stepRoots // cached field layouts, by event kind
+	steps     int           // number of cached steps
 
-	wordsAt []byte       // where seekLoopText found the words of the line
-	sought  bool         // the words stood after a head that was only searched
-	join    []byte       // a text being put together
+	wordsAt []byte       // the message that seekLoopText found
+	sought  bool         // the message was found by searching, so its header is still unparsed
+	join    []byte       // scratch buffer
 	words   []byte       // the fields of a JSON log line
 	inner   [4][]byte    // its text, for each depth
-	value   gjson.Result // of a member that gjson reads: it would be allocated
+	value   gjson.Result // the current member in a gjson walk; a local would escape to the heap
 }
 
 // NewReader returns a reader that shares a context.
@@ -36,8 +35,8 @@ func NewReader(c *item.Context, envelopes *envelope.Reader, events *events.Reade
 	return &Reader{Context: c, envelopes: envelopes, events: events}
 }
 
-// ReadLine reads a whole line that has, after any prefixes, the words of a Ready loop or an
-// event. If it has to open the line's envelopes, it leaves them in rec.
+// ReadLine reads a line that has a Ready loop message or an event after any prefixes. If it has to strip envelopes, it
+// leaves the result in rec.
 func (p *Reader) ReadLine(s []byte, it *item.Item, rec *envelope.Record) (got item.Outcome) {
 	p.sought = false
 	if s[0] == '{' {
@@ -51,7 +50,7 @@ func (p *Reader) ReadLine(s []byte, it *item.Item, rec *envelope.Record) (got it
 	return got
 }
 
-// ReadWrapped is ReadLine for the message of a record whose envelopes are off.
+// ReadWrapped is ReadLine for a record whose envelopes have been stripped.
 func (p *Reader) ReadWrapped(rec *envelope.Record, it *item.Item) bool {
 	if len(rec.Msg) < 8 {
 		return false

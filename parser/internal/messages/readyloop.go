@@ -2,6 +2,7 @@ package messages
 
 import (
 	"bytes"
+	"strings"
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
@@ -9,14 +10,13 @@ import (
 	"github.com/raftdiag/raftdiag/parser/internal/scan"
 )
 
-// ReadLoopText reads a line of the text that a Ready loop prints, with its
-// envelope taken off:
+// ReadLoopText reads one message of a Ready loop, without its envelope:
 //
 //	ready() HAS_READY for __meta-0: raft_state=Leader, term=1, commit=0, leader=2
 //	Outgoing messages from __meta-0: total=1
 //	  Msg[0]: type=3, from=2, to=1, term=1, log_term=0, index=0, commit=0, entries=1
 //
-// It looks for literals first and reads only what they let through.
+// It dispatches on literal prefixes, so other lines are rejected without parsing.
 func (p *Reader) ReadLoopText(s []byte, it *item.Item) item.Outcome {
 	s = withoutEmoji(s)
 	if len(s) < 8 {
@@ -171,8 +171,7 @@ func (p *Reader) ReadLoopText(s []byte, it *item.Item) item.Outcome {
 	return item.NotRaft
 }
 
-// withoutEmoji takes symbols and spaces off the start: the application says
-// "✅ Proposed entry".
+// withoutEmoji strips leading symbols and spaces, as in "✅ Proposed entry".
 func withoutEmoji(s []byte) []byte {
 	for len(s) > 0 && (s[0] >= 0x80 || s[0] == ' ') {
 		s = s[1:]
@@ -211,8 +210,7 @@ func (p *Reader) setTrimmedText(it *item.Item, s []byte) {
 	}
 }
 
-// readGroupFields reads "G: key=value, ..."; need says that one of these fields must
-// be printed.
+// readGroupFields reads "G: key=value, ...". If need is not 0, at least one of its fields must be present.
 func (p *Reader) readGroupFields(s []byte, it *item.Item, k raftdiag.Kind, need raftdiag.Field) item.Outcome {
 	e := &it.Event
 	var ok bool
@@ -256,13 +254,13 @@ func (p *Reader) readLoopMessage(s []byte, it *item.Item, k raftdiag.Kind) item.
 	return p.readGroupFields(s, it, k, raftdiag.HasType|raftdiag.HasFrom|raftdiag.HasTo)
 }
 
-// readHeadLine reads the line above rows.
+// readHeadLine reads the header of a list of rows.
 func (p *Reader) readHeadLine(s []byte, it *item.Item, k raftdiag.Kind, r item.Role) item.Outcome {
 	it.Role = r
 	return p.readGroupFields(s, it, k, 0)
 }
 
-// cutGroup takes " for G" off the start of s, if it is there. It reports false if G is no name.
+// cutGroup strips an optional " for G" from the start of s. It reports false if G is not a valid name.
 func (p *Reader) cutGroup(s []byte, e *raftdiag.Event) (rest []byte, ok bool) {
 	if !ascii.HasPrefix(s, " for ") {
 		return s, true
@@ -271,7 +269,7 @@ func (p *Reader) cutGroup(s []byte, e *raftdiag.Event) (rest []byte, ok bool) {
 	return rest, ok
 }
 
-// readCommitted reads the head in its structured form: fields after the text.
+// readCommitted reads the structured form of the header above committed entries.
 func (p *Reader) readCommitted(s []byte, it *item.Item) item.Outcome {
 	it.Role = item.EntryHead
 	e := &it.Event
@@ -353,7 +351,7 @@ func (p *Reader) readProposing(s []byte, it *item.Item) item.Outcome {
 	return item.Raft
 }
 
-// readIndexed reads "7 ... to G", where before is before the group.
+// readIndexed reads "7 ... to G". before is the text that precedes the group, here " to ".
 func (p *Reader) readIndexed(s []byte, before string, it *item.Item, k raftdiag.Kind) item.Outcome {
 	e := &it.Event
 	n, w := ascii.ReadUint(s)
@@ -387,7 +385,7 @@ func (p *Reader) readIndexed(s []byte, before string, it *item.Item, k raftdiag.
 	return item.Raft
 }
 
-// readEntryCommitted reads "7 committed on G": the waiter of the entry woke up.
+// readEntryCommitted reads "7 committed on G", which is logged when the waiting proposer wakes up.
 func (p *Reader) readEntryCommitted(s []byte, it *item.Item) item.Outcome {
 	n, w := ascii.ReadUint(s)
 	if w == 0 || !ascii.HasPrefix(s[w:], " committed on ") {
@@ -406,7 +404,7 @@ func (p *Reader) readEntryCommitted(s []byte, it *item.Item) item.Outcome {
 func (p *Reader) readRefusedProposal(s []byte, it *item.Item) item.Outcome {
 	e := &it.Event
 	at := bytes.Index(s, []byte("to "))
-	if at < 0 || at > 40 || at > 0 && s[at-1] != ' ' {
+	if startsWord := at == 0 || ascii.At(s, at-1) == ' '; !startsWord || at > 40 {
 		return item.NotRaft
 	}
 	if what := s[:at]; ascii.HasPrefix(what, "entry of ") {
@@ -499,7 +497,7 @@ func (p *Reader) readReplicaStart(s []byte, it *item.Item) item.Outcome {
 	}
 	c := scan.Config(s[at:])
 	if c == nil && ascii.HasPrefix(s[at:], "ConfState { voters: []") {
-		c = &raftdiag.Config{} // bootstrapped with nobody
+		c = &raftdiag.Config{} // bootstrapped without voters
 	}
 	if e := &it.Event; c != nil {
 		e.Config, e.Set = c, e.Set|raftdiag.HasConfig
@@ -507,8 +505,7 @@ func (p *Reader) readReplicaStart(s []byte, it *item.Item) item.Outcome {
 	return item.Raft
 }
 
-// readPersistedMessage reads "1/2 for G: type=4, from=2, ...": a message that leaves
-// after the append is stored.
+// readPersistedMessage reads "1/2 for G: type=4, from=2, ...": a message that is sent once the append is stored.
 func (p *Reader) readPersistedMessage(s []byte, it *item.Item) item.Outcome {
 	at := bytes.Index(s, []byte(" for "))
 	if _, w := ascii.ReadUint(s); w == 0 || at < 0 || at > 24 {
@@ -544,10 +541,10 @@ func (p *Reader) readSending(s []byte, it *item.Item) item.Outcome {
 	return item.Raft
 }
 
-// Words that every Ready looks for: inlined calls may allocate a conversion.
+// These are searched for once per Ready, and converting them at the call site may allocate.
 var forWord, toPeer = []byte(" for "), []byte("to peer")
 
-// readStructured reads a text whose facts are in fields after it.
+// readStructured reads a message whose data is entirely in key=value fields.
 func (p *Reader) readStructured(s []byte, it *item.Item, k raftdiag.Kind) item.Outcome {
 	it.Event.Kind = k
 	var x lineExtras
@@ -671,13 +668,15 @@ func (p *Reader) readSenderLine(s []byte, it *item.Item) item.Outcome {
 	return item.Raft
 }
 
-// readStepFailure reads "StepBatch: replica not found for G: error", "Step: failed to
-// decode message: error" and their like; the group only where they name one.
+// readStepFailure reads lines such as "StepBatch: replica not found for G: error" and "Step: failed to decode message:
+// error".
 func (p *Reader) readStepFailure(s []byte, it *item.Item) item.Outcome {
 	it.Event.Kind, it.Role = raftdiag.StepFailed, item.Groupless
 	if at := bytes.Index(s, []byte(" for ")); at >= 0 {
-		// In "for field Type" the error speaks of something else.
-		if g, rest, ok := p.groupName(s[at+len(" for "):]); ok && (len(rest) == 0 || rest[0] != ' ' || bytes.IndexByte([]byte(g), '-') > 0 || bytes.IndexByte(s[at:len(s)-len(rest)], ':') >= 0) {
+		// In "for field Type", the word after "for" is not a group.
+		g, rest, ok := p.groupName(s[at+len(" for "):])
+		endsClause := ascii.At(rest, 0) != ' ' || bytes.IndexByte(s[at:len(s)-len(rest)], ':') >= 0
+		if ok && (endsClause || strings.IndexByte(g, '-') > 0) {
 			it.Event.Group, it.Role = g, item.Plain
 		}
 	}
@@ -799,7 +798,7 @@ func (p *Reader) readSlow(s []byte, it *item.Item, what string) item.Outcome {
 	return item.Raft
 }
 
-// readPanic reads the lines of a dying process:
+// readPanic reads the lines of a crash:
 //
 //	thread 'main' panicked at src/raft_log.rs:321:13:
 //	panic: tocommit(7) is out of range [lastIndex(1)]. Was the raft log ...
@@ -812,12 +811,12 @@ func (p *Reader) readPanic(s []byte, it *item.Item) item.Outcome {
 		}
 	case ascii.HasPrefix(s, "panic: "):
 		text = s[len("panic: "):]
-	case ascii.HasPrefix(s, "fatal error: "), ascii.HasPrefix(s, "fatal runtime error: "), ascii.HasPrefix(s, "SIGBUS: "), ascii.HasPrefix(s, "SIGSEGV: "), ascii.HasPrefix(s, "SIGABRT: "), ascii.HasPrefix(s, "SIGILL: "):
+	case ascii.HasAnyPrefix(s, "fatal error: ", "fatal runtime error: ", "SIGBUS: ", "SIGSEGV: ", "SIGABRT: ", "SIGILL: "):
 	case ascii.HasPrefix(s, "tocommit("), ascii.HasPrefix(s, "to_commit "):
 	default:
 		return item.NotRaft
 	}
-	if at := bytes.Index(text, []byte(" stacktrace=")); at > 0 { // zap's, which is in a field
+	if at := bytes.Index(text, []byte(" stacktrace=")); at > 0 { // zap logs the stack trace as a field
 		text = text[:at]
 	}
 	e := &it.Event
@@ -849,7 +848,7 @@ func (p *Reader) readPanic(s []byte, it *item.Item) item.Outcome {
 	return item.Raft
 }
 
-// readBoot reads the two libraries' first line of a node:
+// readBoot reads the line that etcd raft and raft-rs log when a node starts:
 //
 //	newRaft 1 [peers: [1,2,3], term: 5, commit: 7, applied: 7, lastindex: 8, lastterm: 5]
 //	newRaft, term: 5, commit: 7, last index: 8, peers: Configuration { ... }, raft_id: 1
@@ -891,7 +890,7 @@ func (p *Reader) readBoot(s []byte, it *item.Item) item.Outcome {
 	return item.Raft
 }
 
-// readConfigChange reads a line that says which configuration is now in force:
+// readConfigChange reads a line that reports the current configuration:
 //
 //	1 switched to configuration voters=(1 2 3)&&(1 2) learners=(4)
 //	switched to configuration, config: Configuration { voters: ... }

@@ -2,6 +2,7 @@ package messages
 
 import (
 	"bytes"
+	"slices"
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
@@ -11,7 +12,7 @@ import (
 	"github.com/raftdiag/raftdiag/parser/internal/stamp"
 )
 
-// hasSyslogHead reports whether a line may begin with a head of syslog or journald.
+// hasSyslogHead reports whether s may begin with a syslog or journald header.
 func hasSyslogHead(s []byte) bool {
 	switch c := s[0]; {
 	case len(s) < 8:
@@ -24,13 +25,12 @@ func hasSyslogHead(s []byte) bool {
 	return false
 }
 
-// readLoopLine takes one prefix after another off the line until the words of a Ready loop or an
-// event come first.
+// readLoopLine strips one prefix after another until it reaches a Ready loop message or an event.
 func (p *Reader) readLoopLine(s []byte, it *item.Item, depth int) item.Outcome {
-	logged := false // stamp or level of a logger was taken off
-	var head []byte // what is after the stamp
+	logged := false // a logger's timestamp or level has been stripped
+	var head []byte // the text after the timestamp
 	for round := 0; round < 16; round++ {
-		for len(s) > 0 && (s[0] == ' ' || s[0] == '\t' || s[0] == 0) {
+		for len(s) > 0 && (ascii.IsBlank(s[0]) || s[0] == 0) {
 			s = s[1:]
 		}
 		if len(s) < 8 {
@@ -51,7 +51,7 @@ func (p *Reader) readLoopLine(s []byte, it *item.Item, depth int) item.Outcome {
 				}
 				continue
 			}
-			// grep -n before a line, and nothing else.
+			// A line number from grep -n, without a file name.
 			if n := envelope.ReadLineNumber(s); n > 0 {
 				s = s[n:]
 				continue
@@ -89,7 +89,7 @@ func (p *Reader) readLoopLine(s []byte, it *item.Item, depth int) item.Outcome {
 					continue
 				}
 			}
-		case c == '"' || c == '`' || c == '\'' || c == '>' || c == '*' || c == '|' || c == '\\':
+		case ascii.IsQuote(c), c == '>', c == '*', c == '|', c == '\\':
 			s = bytes.TrimRight(s[1:], "`\"\\")
 			continue
 		case c == '-' && s[1] == ' ':
@@ -112,7 +112,7 @@ func (p *Reader) readLoopLine(s []byte, it *item.Item, depth int) item.Outcome {
 		if c >= 'A' && c <= 'Z' {
 			if n := envelope.ReadLevel(s); n > 0 {
 				if len(bytes.TrimLeft(head, " \t\x00")) != len(s) {
-					head = nil // something else is between
+					head = nil // the level does not directly follow the timestamp
 				}
 				return p.readAfterLevel(s[n:], it, depth, head)
 			}
@@ -148,11 +148,10 @@ func (p *Reader) markLogged(it *item.Item, logged bool) {
 	}
 }
 
-// readAfterLevel reads what tracing prints after the level: thread, spans, target and
-// the message, with colons between. head is all that
-// is after the stamp, nil where it holds more than that and the level.
+// readAfterLevel reads what tracing prints after the level: thread, spans, target and message, separated by colons. head is
+// the line after the timestamp, or nil if the level does not directly follow the timestamp.
 func (p *Reader) readAfterLevel(s []byte, it *item.Item, depth int, head []byte) item.Outcome {
-	for len(s) > 0 && (s[0] == ' ' || s[0] == '\t' || s[0] == ']') {
+	for len(s) > 0 && (ascii.IsBlank(s[0]) || s[0] == ']') {
 		s = s[1:]
 	}
 	if ascii.HasPrefix(s, "ThreadId(") {
@@ -182,24 +181,25 @@ func (p *Reader) readAfterLevel(s []byte, it *item.Item, depth int, head []byte)
 	return p.searchLoopText(s, it, true, depth)
 }
 
-// rememberTarget remembers a target (chronik_raft::replica: ), since most lines have the
-// same. No dialect's words begin like one.
+// rememberTarget caches a target such as "chronik_raft::replica: ", since most lines share it. No Ready loop message begins
+// like one.
 func (p *Reader) rememberTarget(s []byte) {
-	if len(s) < 64 && bytes.Contains(s, []byte("::")) && bytes.IndexByte(s, '(') < 0 && bytes.IndexByte(s, ' ') == len(s)-1 {
+	isOneWord := len(s) < 64 && bytes.IndexByte(s, ' ') == len(s)-1
+	if isOneWord && bytes.Contains(s, []byte("::")) && bytes.IndexByte(s, '(') < 0 {
 		p.target = append(p.target[:0], s...)
 	}
 }
 
-// maxSearchBytes is how far into a line the words of a dialect may begin, unless
-// they are after one of the first colons.
+// maxSearchBytes is how far into a line a message may begin, unless it follows one of the first colons.
 const maxSearchBytes = 4096
 
-// searchLoopText looks for the words of a dialect after each colon, and then after
-// each mark that may occur before a message.
+// searchLoopText looks for a Ready loop message after each colon, and then after each byte in breaks.
 func (p *Reader) searchLoopText(s []byte, it *item.Item, logged bool, depth int) item.Outcome {
 	p.wordsAt = nil
 	got := p.seekLoopText(s, it, logged, depth)
-	p.sought = p.sought || got == item.Raft && (!logged || hasSyslogHead(s))
+	if got == item.Raft && (!logged || hasSyslogHead(s)) {
+		p.sought = true
+	}
 	return got
 }
 
@@ -254,7 +254,7 @@ func (p *Reader) seekLoopText(s []byte, it *item.Item, logged bool, depth int) i
 		}
 		next := s[i+1]
 		if !envelope.OpensLoopText[next] {
-			if next == '{' && depth < 3 && (s[i] == ' ' || s[i] == '\t') && looksLikeEvent(s[i+1:]) {
+			if opensObject := next == '{' && ascii.IsBlank(s[i]); opensObject && depth < 3 && looksLikeEvent(s[i+1:]) {
 				return p.readObject(s[i+1:], it, depth+1)
 			}
 			continue
@@ -281,21 +281,22 @@ func (p *Reader) seekLoopText(s []byte, it *item.Item, logged bool, depth int) i
 	return item.NotRaft
 }
 
-// reset takes back what a reader left of a text that was none of its own.
+// reset discards the partial result of a failed match.
 func (p *Reader) reset(it *item.Item) {
 	e := &it.Event
 	*e = raftdiag.Event{Time: e.Time, Writer: e.Writer, Node: e.Node}
 	it.Role, it.Row = item.Plain, -1
 }
 
-// breaks are the bytes that may occur before a dialect's words.
+// breaks are the bytes that may precede a message.
 var breaks = [256]bool{' ': true, '\t': true, '"': true, '`': true, ']': true, '|': true}
 
 func looksLikeEvent(s []byte) bool {
-	return bytes.Contains(s, []byte(`"kind":"`)) || bytes.Contains(s, []byte(`"kind": "`)) || bytes.Contains(s, []byte(`"message":"`)) || bytes.Contains(s, []byte(`"msg":"`))
+	keys := []string{`"kind":"`, `"kind": "`, `"message":"`, `"msg":"`}
+	return slices.ContainsFunc(keys, func(key string) bool { return bytes.Contains(s, ascii.Bytes(key)) })
 }
 
-// readTimeKey reads the key before a stamp.
+// readTimeKey returns the length of a key such as time= before a timestamp, or 0.
 func readTimeKey(s []byte) int {
 	for _, k := range [...]string{"time=", "ts=", "timestamp=", `time="`, `ts="`, `timestamp="`} {
 		if ascii.HasPrefix(s, k) && len(s) > len(k) && ascii.IsDigit(s[len(k)]) {
@@ -305,7 +306,7 @@ func readTimeKey(s []byte) int {
 	return 0
 }
 
-// threadIn finds ThreadId(2) in a logger's head.
+// threadIn finds ThreadId(2) in a log header.
 func threadIn(s []byte) uint32 {
 	if i := bytes.Index(s, []byte("ThreadId(")); i >= 0 {
 		n, _ := ascii.ReadUint(s[i+len("ThreadId("):])

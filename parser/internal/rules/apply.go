@@ -21,13 +21,13 @@ type line struct {
 	captures []template.Capture
 }
 
-// lineOf returns a line that holds until the next call.
+// lineOf returns a line that is valid until the next call.
 func (p *Reader) lineOf(rec *envelope.Record, e *raftdiag.Event, captures []template.Capture) *line {
 	p.ruled = line{rec, p, e, captures}
 	return &p.ruled
 }
 
-// get is what a hole took, or the value of a field; nil if there is neither.
+// get returns the capture or the field with this name, or nil.
 func (l *line) get(name string) []byte {
 	for _, c := range l.captures {
 		if c.Name == name {
@@ -37,12 +37,16 @@ func (l *line) get(name string) []byte {
 	return l.Record.Get(name)
 }
 
-// apply makes the event of a record that fits. It reports false if the line is not of this rule after all.
+// apply builds the event for a record that matches the template. It reports false if a value, condition or hook rejects the
+// record.
 func (r *Rule) apply(l *line) bool {
 	if r.kind != raftdiag.NoKind {
 		return r.stateFact(l)
 	}
-	if !r.fillSymptom(l) || r.of.hook != nil && !r.of.hook(l) || l.ev.Symptom != nil && !r.refine(l) {
+	if !r.fillSymptom(l) || r.of.hook != nil && !r.of.hook(l) {
+		return false
+	}
+	if l.ev.Symptom != nil && !r.refine(l) {
 		return false
 	}
 	s := l.ev.Symptom
@@ -51,14 +55,22 @@ func (r *Rule) apply(l *line) bool {
 	}
 	if (l.Level >= raftdiag.Warn || s.Sign == raftdiag.Died) && r.of.dialect != dialect.Custom {
 		if s.Sign == raftdiag.NoiseLine && l.Level == raftdiag.Fatal {
-			return false // a process ends with this line, whatever it says
+			return false // a fatal line ends the process, so it is never noise
 		}
 		r.applyReason(l)
 	}
-	if s.Sign == raftdiag.Died && s.What == "" && len(s.Self) == 0 && (l.IsRaftServer() || r.of.dialect == dialect.EtcdServer && l.Envelope == envelope.Capnslog || l.Level == raftdiag.Fatal && scan.BeginsWord([]string{"raft"}, l.Msg)) {
+	if isBareExit := s.Sign == raftdiag.Died && s.What == "" && len(s.Self) == 0; isBareExit && r.isFromRaftNode(l) {
 		s.What = item.LastLine
 	}
 	return r.of.finish == nil || r.of.finish(l)
+}
+
+// isFromRaftNode reports whether the line alone shows that its process runs Raft.
+func (r *Rule) isFromRaftNode(l *line) bool {
+	if l.IsRaftServer() || r.of.dialect == dialect.EtcdServer && l.Envelope == envelope.Capnslog {
+		return true
+	}
+	return l.Level == raftdiag.Fatal && scan.BeginsWord([]string{"raft"}, l.Msg)
 }
 
 // fillSymptom makes the event from the rule's constants, its holes and the fields beside the message.
@@ -66,7 +78,7 @@ func (r *Rule) fillSymptom(l *line) bool {
 	p, e := l.p, l.ev
 	*e = raftdiag.Event{}
 	e.Kind, e.Set, e.Time, e.Writer = raftdiag.SymptomSeen, raftdiag.HasSymptom, l.Time, l.Writer
-	e.Symptom = &raftdiag.Symptom{Sign: r.effect.sign, Trouble: r.effect.trouble, Way: r.effect.way, Level: l.Level, What: r.What, Condition: r.Raises}
+	e.Symptom = &raftdiag.Symptom{Sign: r.effect.sign, Trouble: r.effect.errClass, Way: r.effect.way, Level: l.Level, What: r.What, Condition: r.Raises}
 	if len(l.Record.Group) > 0 {
 		e.Group = p.Names.String(l.Record.Group)
 	}
@@ -96,7 +108,7 @@ func (r *Rule) fillSymptom(l *line) bool {
 
 // refine runs the rule's applies, read, cases, hook and quote, in this order.
 func (r *Rule) refine(l *line) bool {
-	if r.applies != nil && r.t != nil && !r.applies.holds(l) { // those of otherwise are tested before
+	if r.applies != nil && r.t != nil && !r.applies.holds(l) { // an otherwise rule has already been tested
 		return false
 	}
 	for i := range r.read {
@@ -115,14 +127,14 @@ func (r *Rule) refine(l *line) bool {
 	return l.ev.Symptom == nil || r.effect.finish(l)
 }
 
-// fillTested fills the holes of the condition that held last.
+// fillTested stores the captures of the last condition that matched.
 func (r *Rule) fillTested(l *line) {
 	for _, c := range l.p.tested {
 		r.fill(l.p, l.ev, c.Name, c.Value)
 	}
 }
 
-// clearers take from an event what a case names under clear.
+// clearers reset the event fields that a case lists under clear.
 var clearers = map[string]func(e *raftdiag.Event){
 	"trouble": func(e *raftdiag.Event) { e.Symptom.Trouble = raftdiag.NoTrouble },
 	"way":     func(e *raftdiag.Event) { e.Symptom.Way = raftdiag.AnyWay },
@@ -137,7 +149,7 @@ func (r *Rule) applyCase(c *ruleCase, l *line) bool {
 	}
 	r.fillTested(l)
 	s, x := l.ev.Symptom, &c.effect
-	s.Sign, s.Trouble, s.Way, s.What = cmp.Or(x.sign, s.Sign), cmp.Or(x.trouble, s.Trouble), cmp.Or(x.way, s.Way), cmp.Or(x.What, s.What)
+	s.Sign, s.Trouble, s.Way, s.What = cmp.Or(x.sign, s.Sign), cmp.Or(x.errClass, s.Trouble), cmp.Or(x.way, s.Way), cmp.Or(x.What, s.What)
 	s.Condition = cmp.Or(x.Raises, s.Condition)
 	if x.role != raftdiag.UnknownRole {
 		l.ev.Role, l.ev.Set = x.role, l.ev.Set|raftdiag.HasRole

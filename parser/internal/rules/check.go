@@ -16,7 +16,7 @@ import (
 	"github.com/raftdiag/raftdiag/systems"
 )
 
-// A checker finds the mistakes in what a pack or a format file says. Package systems has checked its form.
+// A checker validates the content of a pack or format file. Package systems has already checked its structure.
 type checker struct {
 	problems []error
 	packs    systems.Set // the one that is checked, if it is a pack
@@ -176,7 +176,9 @@ func (c *checker) checkDialect(d *systems.Dialect) {
 		c.checkRule(&d.Rules[i], d)
 	}
 	if r := d.Otherwise; r != nil {
-		if r.Text != "" || r.Kind != "" || r.Sign == "" || len(r.When) > 0 || r.Logger != "" || len(r.Applies)+len(d.Applies) == 0 {
+		hasMatcher := r.Text+r.Logger != "" || len(r.When) > 0
+		isSymptom := r.Kind == "" && r.Sign != ""
+		if hasMatcher || !isSymptom || len(r.Applies)+len(d.Applies) == 0 {
 			c.report(r.At, "otherwise takes a sign and applies, but no text, kind, logger or when")
 		}
 		c.checkLineConditions(r.Applies)
@@ -218,7 +220,7 @@ func (c *checker) checkRule(r *systems.Rule, d *systems.Dialect) {
 	}
 	c.checkSamples(r.Samples)
 	hasHook := d.Like+d.Hook+d.Finish+r.Hook != "" || slices.ContainsFunc(r.Cases, func(c systems.Case) bool { return c.Hook != "" })
-	if !hasHook { // a hook may know holes of its own
+	if !hasHook { // a hook may read additional holes
 		for _, k := range r.Keys {
 			if k.Value != "" && k.Value != template.Unnamed {
 				c.checkHole(k.At, k.Value, kind)
@@ -266,7 +268,7 @@ func (c *checker) checkFact(r *systems.Rule, kind raftdiag.Kind) {
 	}
 	for _, value := range r.Set {
 		c.checkHole(value.At, value.Key, kind)
-		if h, ok := statedHoles[value.Key]; ok && !h.put(&Reader{Context: item.NewContext()}, &raftdiag.Event{Kind: kind}, []byte(value.Value), false) {
+		if h, ok := factHoles[value.Key]; ok && !h.put(&Reader{Context: item.NewContext()}, &raftdiag.Event{Kind: kind}, []byte(value.Value), false) {
 			c.report(value.At, "%q is not a valid %s", value.Value, value.Key)
 		}
 	}

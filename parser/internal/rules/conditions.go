@@ -16,7 +16,7 @@ type test struct {
 	name      string // of a hole or a field, if subject is nil
 	subject   *subject
 	templates []*template.Template
-	members   uint64 // of a subject with a fixed list of values, a bit for each that fits
+	members   uint64 // for an enumerated subject, the bit set of matching values
 }
 
 type (
@@ -24,7 +24,8 @@ type (
 	alternatives []condition
 )
 
-// A subject is a value that conditions can name beside holes and fields. It has text, or names and number.
+// A subject is a built-in value that conditions can test, in addition to holes and fields. It is either text, or an
+// enumeration with names and number.
 type subject struct {
 	text      func(l *line) []byte
 	names     []string
@@ -125,7 +126,7 @@ func (list alternatives) holds(l *line) bool {
 	return false
 }
 
-// holds reports whether all tests hold. It leaves what their holes took in l.p.tested.
+// holds reports whether all tests hold. It leaves their captures in l.p.tested.
 func (all condition) holds(l *line) bool {
 	l.p.tested = l.p.tested[:0]
 	for i := range all {
@@ -136,8 +137,8 @@ func (all condition) holds(l *line) bool {
 	return true
 }
 
-// holds reports whether the value fits one of the templates, and appends what the holes
-// took to l.p.tested. A value that is missing fits only the empty template.
+// holds reports whether the value matches one of the templates, and appends the captures to l.p.tested. A missing value
+// matches only the empty template.
 func (t *test) holds(l *line) bool {
 	var value []byte
 	switch {

@@ -12,7 +12,7 @@ import (
 	"github.com/raftdiag/raftdiag/systems"
 )
 
-// A familySet has a bit for each of some dialects.
+// A familySet is a bit set of dialects.
 type familySet uint32
 
 func (s familySet) has(d dialect.ID) bool { return s>>d&1 != 0 }
@@ -26,18 +26,18 @@ func familiesCalled(names []string) (s familySet) {
 	return s
 }
 
-// A systemMarker is a text, an envelope or a rule by which a log shows the system that wrote it.
+// A systemMarker is a text, an envelope or a rule that identifies the system that wrote a log.
 type systemMarker struct {
 	system   raftdiag.System
-	families familySet // the log must be mostly of one of these
+	families familySet // the log's dominant dialect must be one of these
 	text     string    // empty for the rules of the system's pack
 	env      envelope.Kind
 }
 
-// A detector tells which system wrote a log.
+// A detector identifies the system that wrote a log.
 type detector struct {
 	envelopes []systemMarker
-	markers   []systemMarker  // of those that a log has, the first one counts; those with a text come first
+	markers   []systemMarker  // in order of priority; those with a text come first
 	index     *template.Index // of their texts
 	assumed   [dialect.Count]raftdiag.System
 }
@@ -92,19 +92,19 @@ func familiesOf(e *systems.Entry, all []systems.Entry) familySet {
 	}
 	for _, d := range e.Dialects {
 		families |= 1 << familyOf(&d)
-		if d.Family == "" { // the lines that its rules leave may be read by their words
+		if d.Family == "" { // lines that its rules miss may be parsed heuristically
 			families |= 1<<dialect.Freeform | 1<<dialect.ReadyLoop
 		}
 	}
 	return cmp.Or(families, ^familySet(0))
 }
 
-// markerOfRules is the number, from 1, of the marker that the lines of a system's rules prove; 0 if there is none.
+// markerOfRules returns the 1-based index of the marker that a match of the system's rules sets, or 0.
 func (d *detector) markerOfRules(system raftdiag.System) uint16 {
 	return uint16(1 + slices.IndexFunc(d.markers, func(m systemMarker) bool { return m.system == system && m.text == "" }))
 }
 
-// NoteMarker notes that a rule has read a line of the block.
+// NoteMarker records that r matched a line of the current block.
 func (p *Reader) NoteMarker(r *Rule) {
 	if n := r.Marker(); n >= 0 && !slices.Contains(p.Markers, n) {
 		p.Markers = append(p.Markers, n)
@@ -122,13 +122,13 @@ func (s *PackSet) Detect(formats *[dialect.Count][envelope.Count]int64, markers 
 			sum += n
 			in[e] += n
 		}
-		// The library's own lines can be more than those of the server around it.
+		// The library's lines may outnumber those of the server that embeds it.
 		if dialect.ID(d) == dialect.EtcdServer && sum > 0 && best == dialect.EtcdRaft {
 			best, most = dialect.EtcdServer, most+sum
 			continue
 		}
-		switch {
-		case sum == 0 || dialect.ID(d) == dialect.None || dialect.ID(d) == dialect.Custom || dialect.ID(d) == dialect.Status && best != dialect.None:
+		switch id := dialect.ID(d); {
+		case sum == 0, id == dialect.None, id == dialect.Custom, id == dialect.Status && best != dialect.None:
 		case best == dialect.None, best == dialect.ReadyLoop, sum > most: // any program's lines can read like those of a Ready loop
 			best, most = dialect.ID(d), sum
 		}
@@ -142,7 +142,7 @@ func (s *PackSet) Detect(formats *[dialect.Count][envelope.Count]int64, markers 
 		}
 		return statusSystem
 	}
-	for _, m := range d.envelopes { // whose library a program has does not matter, where its log has a form of its own
+	for _, m := range d.envelopes { // a system's own log format outweighs the library that it uses
 		if best != dialect.None && in[m.env] >= most && m.families.has(best) {
 			return m.system
 		}
@@ -152,7 +152,7 @@ func (s *PackSet) Detect(formats *[dialect.Count][envelope.Count]int64, markers 
 		if isPort := strings.HasPrefix(m.text, ":"); isPort && in[envelope.Hclog]+in[envelope.GoLog] == 0 {
 			continue
 		}
-		// In a source whose lines are of no dialect, such as the last words of a process, any marker tells.
+		// If no line has a dialect, as in a bare crash message, any marker decides.
 		if best == dialect.None || m.families.has(best) {
 			return m.system
 		}

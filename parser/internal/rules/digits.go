@@ -13,8 +13,8 @@ import (
 // A DigitText is a template with digits in its text, such as a port. Its parts are folded shapes.
 type DigitText struct{ Parts, WithDigits [][]byte }
 
-// findDigitTexts lists the templates with digits that decide whether a rule fits, and the like words for errors.
-func (x *ruleIndex) findDigitTexts(rests []*Rule) (list []DigitText) {
+// findDigitTexts lists the templates and error keywords in which literal digits decide a match.
+func (x *ruleIndex) findDigitTexts(fallbacks []*Rule) (list []DigitText) {
 	add := func(parts ...template.Part) {
 		if !slices.ContainsFunc(parts, func(p template.Part) bool { return strings.ContainsAny(p.Text, ascii.Digits) }) {
 			return
@@ -30,7 +30,7 @@ func (x *ruleIndex) findDigitTexts(rests []*Rule) (list []DigitText) {
 	}
 	var conditions alternatives
 	sets := map[*ruleSet]bool{}
-	for _, r := range slices.Concat(x.rules, rests) {
+	for _, r := range slices.Concat(x.rules, fallbacks) {
 		if r.t != nil {
 			add(r.t.Parts...)
 		}

@@ -10,25 +10,24 @@ import (
 	"github.com/raftdiag/raftdiag/parser/internal/template"
 )
 
-// stateFact makes an event that states a fact, as a message that was sent. The
-// holes of its template, and the names under keys and set, are the keys that
-// the event has in JSON (type, from, to, term, log_term, index ...) and:
+// stateFact builds the event of a rule with a kind, such as a sent message. The holes of its template, and the names under
+// keys and set, are the event's JSON keys (type, from, to, term, log_term, index ...) and:
 //
-//	node    the node that speaks
+//	node    the logging node
 //	group   the group
 //	err     the same as text
 //	dur     the duration, in any spelling
-//	accept  the contrary of reject
+//	accept  the opposite of reject
 //	first last   of a message: the first and the last entry that it carries,
 //	        from which index and entries follow
-//	voters outgoing learners   of a configuration: ids, however parted
+//	voters outgoing learners   of a configuration: lists of IDs
 func (r *Rule) stateFact(l *line) bool {
 	p, e := l.p, l.ev
 	*e = raftdiag.Event{Kind: r.kind, Time: l.Time, Writer: l.Writer}
 	if len(l.Record.Group) > 0 {
 		e.Group = p.Names.String(l.Record.Group)
 	}
-	var span carried
+	var span entrySpan
 	put := func(name string, v []byte) bool {
 		name, v, ok := convert(name, v)
 		if !ok {
@@ -62,13 +61,12 @@ func (r *Rule) stateFact(l *line) bool {
 		}
 	}
 	span.finish(e)
-	whose(e)
+	setOwnEnd(e)
 	return true
 }
 
-// whose fills in the end of a message that its line leaves out, since it is the
-// node that speaks: it sends what it sent, and receives what it received.
-func whose(e *raftdiag.Event) {
+// setOwnEnd defaults the sender of a sent message, or the receiver of a received one, to the logging node.
+func setOwnEnd(e *raftdiag.Event) {
 	switch {
 	case e.Node == 0:
 	case e.Kind == raftdiag.Sent && !e.Has(raftdiag.HasFrom):
@@ -88,25 +86,25 @@ func (r *Rule) hexadecimal(hole string) bool {
 	return false
 }
 
-// A carried is which entries a message carries, as far as a line says.
-type carried struct {
+// An entrySpan is the range of entries in a message. set marks the bounds that the line prints.
+type entrySpan struct {
 	first, last raftdiag.Index
 	set         raftdiag.Field
 }
 
 // finish turns first and last into the previous index and a number of entries.
-func (c *carried) finish(e *raftdiag.Event) {
+func (c *entrySpan) finish(e *raftdiag.Event) {
 	if c.set.Has(raftdiag.HasFirst) && !e.Has(raftdiag.HasIndex) && c.first > 0 {
 		e.Index, e.Set = c.first-1, e.Set|raftdiag.HasIndex
 	}
-	if c.set.Has(raftdiag.HasLast) && !e.Has(raftdiag.HasEntries) && e.Has(raftdiag.HasIndex) && c.last >= e.Index {
+	hasBounds := c.set.Has(raftdiag.HasLast) && e.Has(raftdiag.HasIndex) && c.last >= e.Index
+	if hasBounds && !e.Has(raftdiag.HasEntries) {
 		e.Entries, e.Set = uint64(c.last-e.Index), e.Set|raftdiag.HasEntries
 	}
 }
 
-// put puts a value where a hole's name says; the first value stands. It reports
-// false for what is no value of that sort.
-func (p *Reader) put(e *raftdiag.Event, span *carried, name string, v []byte, hex bool) bool {
+// put stores v in the field for the hole name. The first value wins. It reports false if v is invalid for that field.
+func (p *Reader) put(e *raftdiag.Event, span *entrySpan, name string, v []byte, hex bool) bool {
 	may := scan.KindFields[e.Kind&63]
 	switch name {
 	case "node":
@@ -145,7 +143,7 @@ func (p *Reader) put(e *raftdiag.Event, span *carried, name string, v []byte, he
 		}
 		return ok
 	}
-	h, ok := statedHoles[name]
+	h, ok := factHoles[name]
 	if !ok || !may.Has(h.bit) || e.Has(h.bit) {
 		return true
 	}
@@ -161,7 +159,7 @@ func putConfig(e *raftdiag.Event, name string, v []byte) bool {
 	case name != "voters":
 		return true
 	default:
-		c = &raftdiag.Config{} // there are none
+		c = &raftdiag.Config{} // an empty list of voters
 	}
 	if e.Config == nil {
 		e.Config, e.Set = &raftdiag.Config{}, e.Set|raftdiag.HasConfig
@@ -177,31 +175,31 @@ func putConfig(e *raftdiag.Event, name string, v []byte) bool {
 	return true
 }
 
-// A statedHole is a field that a hole fills.
-type statedHole struct {
+// A factHole is a field that a hole fills.
+type factHole struct {
 	bit raftdiag.Field
 	put func(p *Reader, e *raftdiag.Event, v []byte, hex bool) bool
 }
 
-func numberHole[T ~uint64](bit raftdiag.Field, at func(*raftdiag.Event) *T) statedHole {
-	return statedHole{bit, func(_ *Reader, e *raftdiag.Event, v []byte, _ bool) bool { return scan.SetNumber(e, bit, at(e), v) }}
+func numberHole[T ~uint64](bit raftdiag.Field, at func(*raftdiag.Event) *T) factHole {
+	return factHole{bit, func(_ *Reader, e *raftdiag.Event, v []byte, _ bool) bool { return scan.SetNumber(e, bit, at(e), v) }}
 }
 
-func nodeHole(bit raftdiag.Field, at func(*raftdiag.Event) *raftdiag.NodeID) statedHole {
-	return statedHole{bit, func(p *Reader, e *raftdiag.Event, v []byte, hex bool) bool {
+func nodeHole(bit raftdiag.Field, at func(*raftdiag.Event) *raftdiag.NodeID) factHole {
+	return factHole{bit, func(p *Reader, e *raftdiag.Event, v []byte, hex bool) bool {
 		if n, ok := p.Node(v, hex); ok {
 			*at(e), e.Set = n, e.Set|bit
 		}
-		return true // a word that is no number leaves the node unknown
+		return true // a name without a number leaves the node unknown
 	}}
 }
 
-func flagHole(bit raftdiag.Field, at func(*raftdiag.Event) *bool) statedHole {
-	return statedHole{bit, func(_ *Reader, e *raftdiag.Event, v []byte, _ bool) bool { return scan.SetFlag(e, bit, at(e), v) }}
+func flagHole(bit raftdiag.Field, at func(*raftdiag.Event) *bool) factHole {
+	return factHole{bit, func(_ *Reader, e *raftdiag.Event, v []byte, _ bool) bool { return scan.SetFlag(e, bit, at(e), v) }}
 }
 
-func namedHole[T any](bit raftdiag.Field, at func(*raftdiag.Event) *T, read func([]byte) (T, bool)) statedHole {
-	return statedHole{bit, func(_ *Reader, e *raftdiag.Event, v []byte, _ bool) bool {
+func namedHole[T any](bit raftdiag.Field, at func(*raftdiag.Event) *T, read func([]byte) (T, bool)) factHole {
+	return factHole{bit, func(_ *Reader, e *raftdiag.Event, v []byte, _ bool) bool {
 		t, ok := read(v)
 		if ok {
 			*at(e), e.Set = t, e.Set|bit
@@ -210,12 +208,12 @@ func namedHole[T any](bit raftdiag.Field, at func(*raftdiag.Event) *T, read func
 	}}
 }
 
-func textHole() statedHole {
-	return statedHole{raftdiag.HasText, func(p *Reader, e *raftdiag.Event, v []byte, _ bool) bool { p.SetText(e, v); return true }}
+func textHole() factHole {
+	return factHole{raftdiag.HasText, func(p *Reader, e *raftdiag.Event, v []byte, _ bool) bool { p.SetText(e, v); return true }}
 }
 
-func durationHole() statedHole {
-	return statedHole{raftdiag.HasDuration, func(_ *Reader, e *raftdiag.Event, v []byte, _ bool) bool {
+func durationHole() factHole {
+	return factHole{raftdiag.HasDuration, func(_ *Reader, e *raftdiag.Event, v []byte, _ bool) bool {
 		d, ok := scan.Duration(v)
 		if ok {
 			e.Duration, e.Set = d, e.Set|raftdiag.HasDuration
@@ -227,9 +225,9 @@ func durationHole() statedHole {
 // anyRole reads a role in any of the systems' spellings.
 func anyRole(v []byte) (raftdiag.Role, bool) { return raftdiag.RoleByName(roleWord(v)) }
 
-// statedHoles are the holes of events that state facts, by the keys that they
+// factHoles are the holes of events that state facts, by the keys that they
 // have in JSON.
-var statedHoles = map[string]statedHole{
+var factHoles = map[string]factHole{
 	"type":             namedHole(raftdiag.HasType, func(e *raftdiag.Event) *raftdiag.MessageType { return &e.Type }, scan.MessageType),
 	"from":             nodeHole(raftdiag.HasFrom, func(e *raftdiag.Event) *raftdiag.NodeID { return &e.From }),
 	"to":               nodeHole(raftdiag.HasTo, func(e *raftdiag.Event) *raftdiag.NodeID { return &e.To }),

@@ -27,7 +27,7 @@ func newHarmlessKinds(entries []systems.Entry) (kinds []harmlessKind) {
 	return kinds
 }
 
-// PrintedBy is the system that prints the line. It is unknown for the lines of a library, which many do.
+// PrintedBy returns the system that logs the line. It is unknown for a library, which many systems embed.
 func (k harmlessKind) PrintedBy() raftdiag.System {
 	if k.System == "" && k.pack.IsLibrary() {
 		return raftdiag.UnknownSystem
@@ -41,7 +41,7 @@ func (k harmlessKind) Occasion() raftdiag.Occasion { return occasions[k.When] }
 // FindHarmless returns the kind that an item names in Harmless.
 func (s *PackSet) FindHarmless(n uint16) harmlessKind { return s.harmless[n-1] }
 
-// markHarmless gives each rule the first of its pack's kinds whose words its text holds.
+// markHarmless links each rule to the first of its pack's harmless kinds whose text it contains.
 func markHarmless(set *ruleSet, pack raftdiag.System, kinds []harmlessKind) {
 	var texts []string
 	for n, k := range kinds {
@@ -60,10 +60,12 @@ func markHarmless(set *ruleSet, pack raftdiag.System, kinds []harmlessKind) {
 	}
 }
 
-// markNoise makes a kind of each rule for noise that says why it is harmless, and returns all kinds.
+// markNoise appends a harmless kind for each noise rule that has a note, and returns the extended list.
 func markNoise(set *ruleSet, kinds []harmlessKind) []harmlessKind {
 	for i := range set.rules {
-		if r := &set.rules[i]; r.harmless == 0 && r.Note != "" && r.effect.sign == raftdiag.NoiseLine && len(kinds) < math.MaxUint16 {
+		r := &set.rules[i]
+		isExplainedNoise := r.Note != "" && r.effect.sign == raftdiag.NoiseLine
+		if isExplainedNoise && r.harmless == 0 && len(kinds) < math.MaxUint16 {
 			line := &systems.HarmlessLine{Text: strings.Trim(r.t.Anchor, " :;,.=([\"'"), When: "always", Why: r.Note}
 			kinds = append(kinds, harmlessKind{line, set.pack})
 			r.harmless, r.isHarmlessByNote = uint16(len(kinds)), true
@@ -72,12 +74,13 @@ func markNoise(set *ruleSet, kinds []harmlessKind) []harmlessKind {
 	return kinds
 }
 
-// findHarmless returns the number of the kind of a line that the rule has read, or 0.
+// findHarmless returns the 1-based index of the harmless kind for an event of this rule, or 0.
 func (r *Rule) findHarmless(e *raftdiag.Event) uint16 {
-	if r.isHarmlessByNote && (e.Symptom == nil || e.Symptom.Sign != raftdiag.NoiseLine || e.Symptom.Level < raftdiag.Warn) {
+	isNoisyWarning := e.Symptom != nil && e.Symptom.Sign == raftdiag.NoiseLine && e.Symptom.Level >= raftdiag.Warn
+	if r.isHarmlessByNote && !isNoisyWarning {
 		return 0
 	}
-	if e.Symptom != nil && errclass.For(e.Symptom.Trouble).IsLocal() { // a line is harmless only as a whole
+	if e.Symptom != nil && errclass.For(e.Symptom.Trouble).IsLocal() { // a local fault is never harmless
 		return 0
 	}
 	return r.harmless

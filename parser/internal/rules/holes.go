@@ -13,19 +13,19 @@ import (
 	"github.com/raftdiag/raftdiag/parser/internal/scan"
 )
 
-// fill puts a value where a hole's name says, as if it stood in one.
+// fill stores value as if the hole name had captured it.
 func (l *line) fill(name string, value []byte) bool { return l.p.fill(l.ev, name, value) }
 
 // fillNumber is fill for a number.
 func (l *line) fillNumber(name string, n uint64) { l.fill(name, strconv.AppendUint(nil, n, 10)) }
 
-// replaceText gives the event another text than the one that its holes took.
+// replaceText overwrites the event's text.
 func (l *line) replaceText(text []byte) {
 	l.ev.Set &^= raftdiag.HasText
 	l.p.SetText(l.ev, text)
 }
 
-// member adds a node to those that the line lists, by all words for it.
+// member adds a member with all its identifiers to the symptom.
 func (l *line) member(learner bool, words ...[]byte) {
 	var m raftdiag.Member
 	for _, w := range words {
@@ -33,16 +33,16 @@ func (l *line) member(learner bool, words ...[]byte) {
 			m.Words = append(m.Words, l.p.Names.String(w))
 		}
 	}
-	if y := l.ev.Symptom; len(m.Words) > 0 && len(y.Members) < mostMembers {
+	if y := l.ev.Symptom; len(m.Words) > 0 && len(y.Members) < maxMembers {
 		m.Learner = learner
 		y.Members = append(y.Members, m)
 	}
 }
 
-// mostMembers is how many members are read of one line.
-const mostMembers = 64
+// maxMembers limits the members read from one line.
+const maxMembers = 64
 
-// hasFields reports whether the fields beside the message say what the rule wants.
+// hasFields reports whether the record's fields satisfy the rule's when clause.
 func (r *Rule) hasFields(rec *envelope.Record) bool {
 	for _, w := range r.When {
 		if string(rec.Get(w.Key)) != w.Value {
@@ -52,7 +52,7 @@ func (r *Rule) hasFields(rec *envelope.Record) bool {
 	return true
 }
 
-// fill is the reader's, with the dialect's own words. A node then goes by both.
+// fill is Reader.fill after translating value with the dialect's words. A node keeps both identifiers.
 func (r *Rule) fill(p *Reader, e *raftdiag.Event, hole string, value []byte) bool {
 	if hole == "version" {
 		p.Versions.add(r.of.pack, value)
@@ -69,7 +69,7 @@ func (r *Rule) fill(p *Reader, e *raftdiag.Event, hole string, value []byte) boo
 	return ok
 }
 
-// word is what the dialect's own word for a hole's value means.
+// word translates a captured value with the dialect's words table.
 func (r *Rule) word(hole string, value []byte) []byte {
 	if r.of.Words == nil {
 		return value
@@ -103,8 +103,8 @@ var NodeHoles = map[string]bool{"node": true, "from": true, "to": true, "vote": 
 // configHoles are the holes that take a list of nodes.
 var configHoles = map[string]bool{"voters": true, "outgoing": true, "learners": true}
 
-// fill puts a value where a hole's name says. The first value stands. It
-// reports false for what is no value of that sort.
+// fill stores value in the field for the hole name. The first value wins. It reports false if value is invalid for that
+// field.
 func (p *Reader) fill(e *raftdiag.Event, name string, value []byte) bool {
 	s := e.Symptom
 	name, before, _ := strings.Cut(name, "=")
@@ -174,7 +174,7 @@ func (p *Reader) fill(e *raftdiag.Event, name string, value []byte) bool {
 		switch t := scan.Trouble(value); {
 		case s.Trouble == raftdiag.NoTrouble:
 			s.Trouble = t
-		case s.Trouble == raftdiag.UnclearTrouble && t != raftdiag.NoTrouble && t != s.Trouble: // of two errors, the clearer one
+		case s.Trouble == raftdiag.UnclearTrouble && t != raftdiag.NoTrouble && t != s.Trouble: // prefer the more specific error
 			s.Trouble = t
 			e.Set &^= raftdiag.HasText
 		}
@@ -235,7 +235,7 @@ func roleWord(w []byte) string {
 	return ""
 }
 
-// numbersConfig reads voters that are decimal numbers, however parted.
+// numbersConfig reads a list of decimal voter IDs.
 func numbersConfig(s []byte) *raftdiag.Config {
 	c := &raftdiag.Config{}
 	for _, w := range bytes.FieldsFunc(s, scan.IsIDSeparator) {
@@ -257,8 +257,7 @@ func holeSort(hole string) string {
 	return sort
 }
 
-// convert applies the sort in a hole's name to what the hole took. It reports false
-// for a listener that has a client's port.
+// convert applies the sort in a hole's name to the captured value. It reports false for a listener with an ephemeral port.
 func convert(hole string, value []byte) (name string, converted []byte, ok bool) {
 	name, sort, _ := strings.Cut(hole, ":")
 	switch sort {
@@ -271,7 +270,7 @@ func convert(hole string, value []byte) (name string, converted []byte, ok bool)
 	return name, slices.Concat(value, ascii.Bytes(sort)), true
 }
 
-// withoutTransport makes 10.7.0.5:6643 of ssl:10.7.0.5:6643.
+// withoutTransport turns ssl:10.7.0.5:6643 into 10.7.0.5:6643.
 func withoutTransport(w []byte) []byte {
 	if _, addr, ok := bytes.Cut(w, []byte(":")); ok && bytes.IndexByte(addr, ':') > 0 {
 		return addr
@@ -279,15 +278,14 @@ func withoutTransport(w []byte) []byte {
 	return w
 }
 
-// isListener reports whether an address has a port on which a server may listen: one
-// below those that operating systems give to outgoing connections.
+// isListener reports whether addr has a port below the ephemeral range, so that a server may listen on it.
 func isListener(addr []byte) bool {
 	i := bytes.LastIndexByte(addr, ':')
 	if i < 0 {
 		return false
 	}
-	port, w := ascii.ReadUint(addr[i+1:])
-	return w > 0 && i+1+w == len(addr) && port > 0 && port < 32768
+	port, ok := ascii.ParseUint(addr[i+1:])
+	return ok && port > 0 && port < 32768
 }
 
 // anonymized reports whether somebody replaced the end of an address before sharing the log,

@@ -2,8 +2,8 @@ package rules
 
 import "github.com/raftdiag/raftdiag"
 
-// A hook finishes a symptom where a pack cannot say it as data. It reports false if the
-// line is not of its rule after all. Any rule may name any hook, so a hook must not rely on a hole.
+// A hook completes a symptom with logic that a pack cannot express. It reports false to reject the match. Any rule may name
+// any hook, so a hook must not assume that a hole exists.
 type hook func(l *line) bool
 
 // hooks are the hooks by the names that packs give under hook and finish.

@@ -6,7 +6,7 @@ import (
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 )
 
-// isOfAtomix demands that a line without a server in front is of the library.
+// isOfAtomix accepts a line only if it has a RaftServer prefix or an Atomix logger.
 func isOfAtomix(l *line) bool {
 	return ascii.HasPrefix(l.Msg, "RaftServer{") || bytes.Contains(l.Logger, []byte("atomix"))
 }

@@ -2,7 +2,7 @@ package rules
 
 import "strings"
 
-// splitBraftNodes parts a group from its node, and reads members.
+// splitBraftNodes splits the group from braft's node IDs, and reads the member list.
 func splitBraftNodes(l *line) bool {
 	y := l.ev.Symptom
 	part := func(words []string) {

@@ -14,8 +14,8 @@ import (
 	"github.com/raftdiag/raftdiag/status"
 )
 
-// nameCockroachReplicas spells the ids of raft's own lines, which count within a range:
-// replica a of r12 is r12/10.
+// nameCockroachReplicas qualifies the Raft library's IDs, which are unique only within a range: replica a of r12 becomes
+// r12/10.
 func nameCockroachReplicas(l *line) bool {
 	if l.Envelope != envelope.CockroachDB {
 		return true
@@ -36,12 +36,12 @@ func nameCockroachReplicas(l *line) bool {
 	return true
 }
 
-// convertReplicaEvent makes an event of another kind, of the replica that speaks.
+// convertReplicaEvent returns a hook that converts a symptom to an event of the logging replica.
 func convertReplicaEvent(kind raftdiag.Kind, keep raftdiag.Field) hook {
 	return func(l *line) bool {
 		if id, n := ascii.ReadHex(l.Record.Get("raft_id")); n > 0 && l.ev.Has(keep) {
 			l.ev.Node = raftdiag.NodeID(id)
-			stateAs(l.ev, kind, keep)
+			convertSymptom(l.ev, kind, keep)
 		}
 		return true
 	}
@@ -101,8 +101,7 @@ func replicaIn(s []byte) (node, replica uint64, n int) {
 	return node, replica, i
 }
 
-// readUnavailableReplica reads why a replica serves nobody, and who is a member of
-// its range:
+// readUnavailableReplica reads why a replica is unavailable, and the members of its range:
 //
 //	(n1,s1):1 unable to serve request to r12:/Table/5 [(n1,s1):1, (n2,s2):2, next=4, gen=8]: lost quorum (down: (n2,s2):2)
 func readUnavailableReplica(l *line) bool {
@@ -155,8 +154,7 @@ func readUnavailableReplica(l *line) bool {
 	return true
 }
 
-// readRangeStatus reads where the replica stood, which stands in the error as JSON, and which
-// replicas are down.
+// readRangeStatus adds a status event from the JSON Raft status in the error and the list of replicas that are down.
 func (l *line) readRangeStatus(s, text []byte) {
 	var down []string
 	if _, list, ok := bytes.Cut(s, []byte("(down: ")); ok {
@@ -169,7 +167,7 @@ func (l *line) readRangeStatus(s, text []byte) {
 			list = bytes.TrimPrefix(list[n:], []byte(","))
 		}
 	}
-	called := map[string]string{} // nodes by the numbers of their replicas
+	called := map[string]string{} // replica ID -> node
 	for _, m := range l.ev.Symptom.Members {
 		_, replica, _ := strings.Cut(m.Words[1], "/")
 		called[replica] = m.Words[0]
@@ -180,7 +178,7 @@ func (l *line) readRangeStatus(s, text []byte) {
 	}
 }
 
-// replicaBefore reads the replica that stands before some words.
+// replicaBefore reads the last replica that precedes words.
 func replicaBefore(s []byte, words string) (node, replica uint64, n int) {
 	end := bytes.Index(s, []byte(words))
 	if end < 0 {
@@ -192,8 +190,8 @@ func replicaBefore(s []byte, words string) (node, replica uint64, n int) {
 	return 0, 0, 0
 }
 
-// readBreakerPeer reads whom a breaker is for: rpc 10.0.0.1:26257->2 (old), or the
-// tags of its connection.
+// readBreakerPeer reads a circuit breaker's peer from "rpc 10.0.0.1:26257->2" (older versions) or from the connection's
+// tags.
 func readBreakerPeer(l *line) bool {
 	before, _, _ := bytes.Cut(l.Msg, []byte(": tripped"))
 	before, _, _ = bytes.Cut(before, []byte(" tripped"))
@@ -220,8 +218,7 @@ func readBreakerPeer(l *line) bool {
 	return len(l.ev.Symptom.Peer) > 0
 }
 
-// readGRPCAddress reads whom grpc could not reach: {Addr: "10.0.0.2:26257", ...}
-// or {10.0.0.2:26257 <nil>}.
+// readGRPCAddress reads the address that gRPC could not reach: {Addr: "10.0.0.2:26257", ...} or {10.0.0.2:26257 <nil>}.
 func readGRPCAddress(l *line) bool {
 	for _, c := range l.captures {
 		if c.Name != "text" {
@@ -240,10 +237,10 @@ func readGRPCAddress(l *line) bool {
 	return true
 }
 
-// readDiskStall reads how long a write has not come back.
+// readDiskStall reads how long a write has been blocked.
 func readDiskStall(l *line) bool { return readFirstDuration(l) && markFatalAsDeath(l) }
 
-// readFirstDuration takes the first duration of the text that is none of nothing.
+// readFirstDuration reads the first non-zero duration in the text.
 func readFirstDuration(l *line) bool {
 	words := bytes.Fields([]byte(l.ev.Text))
 	for i, w := range words {
@@ -251,7 +248,8 @@ func readFirstDuration(l *line) bool {
 		if len(w) == 0 || !ascii.IsDigit(w[0]) {
 			continue
 		}
-		if whole, ok := bytes.CutSuffix(w, []byte("s")); ok && len(whole) > 0 && (ascii.IsDigit(whole[len(whole)-1]) || w[len(w)-2] == 'm' || bytes.HasSuffix(w, []byte("µs"))) {
+		isSeconds := ascii.HasSuffix(w, "s") && ascii.IsDigit(ascii.At(w, len(w)-2))
+		if isSeconds || ascii.HasSuffix(w, "ms") || ascii.HasSuffix(w, "µs") {
 			if l.fill("dur", w) && l.ev.Duration > 0 {
 				return true
 			}

@@ -9,7 +9,7 @@ import (
 	"github.com/raftdiag/raftdiag/parser/internal/scan"
 )
 
-// readAddressList reads members by their addresses with commas between.
+// readAddressList reads a comma-separated list of member addresses.
 func (l *line) readAddressList(s []byte) {
 	if len(s) == 0 {
 		return
@@ -32,7 +32,7 @@ func trimPeerPunctuation(l *line) bool {
 	return true
 }
 
-// readDgraphReady reads for how long a step took, and whether the disk was at fault.
+// readDgraphReady reads how long a step took, and whether the disk was at fault.
 func readDgraphReady(l *line) bool {
 	if disk := l.get("disk"); len(disk) > 0 {
 		l.ev.Symptom.Sign = raftdiag.DiskSlow
@@ -42,12 +42,12 @@ func readDgraphReady(l *line) bool {
 	return l.fill("dur", bytes.TrimRight(slow, ". "))
 }
 
-// isOfDqlite takes a failed assertion only if it is in a file of dqlite's Raft library.
+// isOfDqlite accepts a failed assertion only if it is in a file of dqlite's Raft library.
 func isOfDqlite(l *line) bool {
 	return scan.BeginsWord([]string{"raft", "replication", "election", "recv", "uv_", "progress", "membership"}, l.get("file"))
 }
 
-// markFatalAsDeath makes a fatal line of one that is a warning at lower levels.
+// markFatalAsDeath turns the symptom into a process exit if the line is logged at fatal level.
 func markFatalAsDeath(l *line) bool {
 	if l.Level == raftdiag.Fatal {
 		if l.ev.Symptom.What == "" {
@@ -59,21 +59,20 @@ func markFatalAsDeath(l *line) bool {
 	return true
 }
 
-// dialed finds the address that a program could not connect to and the error behind
-// it, in Go's words: dial tcp 10.0.0.2:6222: connect: connection refused.
+// dialed extracts the address and the cause from a Go dial error: "dial tcp 10.0.0.2:6222: connect: connection refused".
 func dialed(text []byte) (addr, err []byte) {
 	_, rest, _ := bytes.Cut(text, []byte("dial tcp "))
 	if from, to, ok := bytes.Cut(rest, []byte("->")); ok && bytes.IndexByte(from, ' ') < 0 {
 		rest = to
 	}
 	addr, err, ok := bytes.Cut(rest, []byte(": "))
-	if !ok || bytes.IndexByte(addr, ' ') >= 0 { // lookup: the name has no address
+	if !ok || bytes.IndexByte(addr, ' ') >= 0 { // a failed DNS lookup has no address
 		return nil, nil
 	}
 	return addr, err
 }
 
-// markNoise leaves nothing of a line but that it is known.
+// markNoise marks the line as recognised but irrelevant.
 func (l *line) markNoise() bool {
 	l.ev.Symptom.Sign = raftdiag.NoiseLine
 	return true
@@ -89,21 +88,20 @@ func (l *line) ignoreReplicaStart() {
 	}
 }
 
-// convertEvent makes an event of another kind of what the rule read; only these fields
-// stay. Node is the one that speaks.
+// convertEvent returns a hook that converts a symptom to an event of the logging node, with only the fields in keep.
 func convertEvent(kind raftdiag.Kind, keep raftdiag.Field) hook {
 	return func(l *line) bool {
 		e := l.ev
 		if e.Set&keep == 0 {
 			return false
 		}
-		stateAs(e, kind, keep)
+		convertSymptom(e, kind, keep)
 		return true
 	}
 }
 
-// stateAs turns a symptom into an event of another kind.
-func stateAs(e *raftdiag.Event, kind raftdiag.Kind, keep raftdiag.Field) {
+// convertSymptom turns a symptom into an event of another kind.
+func convertSymptom(e *raftdiag.Event, kind raftdiag.Kind, keep raftdiag.Field) {
 	if self := e.Symptom.Self; e.Node == 0 && len(self) > 0 {
 		if n, ok := ascii.ParseUint([]byte(self[0])); ok {
 			e.Node = raftdiag.NodeID(n)
@@ -124,7 +122,7 @@ func isKilledServer(l *line) bool {
 	return false
 }
 
-// readLastWords makes the event of a process's last line.
+// readLastWords takes the text and the error class from a process's exit message.
 func readLastWords(l *line) bool {
 	l.p.SetText(l.ev, l.Msg)
 	if t := scan.Trouble(l.Msg); t != raftdiag.UnclearTrouble {

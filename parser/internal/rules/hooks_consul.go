@@ -17,7 +17,7 @@ func readConsulServer(l *line) bool {
 		return l.fill("peer", name) && l.fill("peer", addr)
 	}
 	s := l.get("server")
-	if s == nil { // older ones have it in the message
+	if s == nil { // older versions have it in the message
 		i := bytes.Index(l.Msg, []byte("server "))
 		if i < 0 {
 			return false
@@ -34,7 +34,7 @@ func readConsulServer(l *line) bool {
 	return true
 }
 
-// readExpectedPeers reads the addresses with which a cluster begins.
+// readExpectedPeers reads the addresses with which a cluster is bootstrapped.
 func readExpectedPeers(l *line) bool {
 	for _, addr := range bytes.Split(l.get("peers"), []byte(",")) {
 		l.member(false, addr)
@@ -42,7 +42,7 @@ func readExpectedPeers(l *line) bool {
 	return true
 }
 
-// readVaultConfig finds a node's id in Go's print of its configuration.
+// readVaultConfig reads the node ID and the election timeout from a dump of the Raft configuration struct.
 func readVaultConfig(l *line) bool {
 	_, rest, ok := bytes.Cut(l.get("config"), []byte(`LocalID:"`))
 	if !ok {
@@ -67,7 +67,7 @@ func readVaultConfig(l *line) bool {
 	return ok
 }
 
-// readRqliteServers reads the servers with which a cluster begins.
+// readRqliteServers reads the servers with which a cluster is bootstrapped.
 func readRqliteServers(l *line) bool {
 	l.readServers(l.get("servers"))
 	return true

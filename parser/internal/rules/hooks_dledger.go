@@ -8,7 +8,7 @@ import (
 	"github.com/raftdiag/raftdiag"
 )
 
-// readDLedgerVote reads an answer to a vote request; a node answers itself, too.
+// readDLedgerVote reads a vote response. A node's response to itself is noise.
 func readDLedgerVote(l *line) bool {
 	v := gjson.ParseBytes(l.get("vote"))
 	if v.Get("remoteId").String() == v.Get("localId").String() {

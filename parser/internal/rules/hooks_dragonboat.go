@@ -7,8 +7,8 @@ import (
 	"github.com/raftdiag/raftdiag/parser/internal/envelope"
 )
 
-// nameDragonboatReplicas makes of a replica's number, n00002 or 2, the word by which its
-// own lines call it, with its shard: 00001:00002. Numbers are of one shard.
+// nameDragonboatReplicas expands a replica number, n00002 or 2, to the form in the replica's own lines, 00001:00002. Numbers
+// are unique only within a shard.
 func nameDragonboatReplicas(l *line) bool {
 	for _, c := range l.captures {
 		if c.Name != "replica" {
@@ -29,8 +29,8 @@ func nameDragonboatReplicas(l *line) bool {
 		}
 		l.fill("peer", append(word, number...))
 	}
-	// The number is the surer word.
-	if y := l.ev.Symptom; len(y.Peer) == 2 && len(l.Record.Self) > 0 && len(y.Peer[1]) >= 11 && isShardWord(y.Peer[1]) {
+	// Put the replica ID first, since it is the more reliable identifier.
+	if y := l.ev.Symptom; len(y.Peer) == 2 && len(l.Record.Self) > 0 && isShardWord(y.Peer[1]) {
 		y.Peer[0], y.Peer[1] = y.Peer[1], y.Peer[0]
 	}
 	return true

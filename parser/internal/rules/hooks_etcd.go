@@ -12,8 +12,7 @@ import (
 	"github.com/raftdiag/raftdiag/parser/internal/scan"
 )
 
-// readQuotedEtcdError keeps an answer that etcd gave a client. What etcd itself logs is another
-// dialect's.
+// readQuotedEtcdError reads an etcd error that a client logged. etcd's own lines belong to another dialect.
 func readQuotedEtcdError(l *line) bool {
 	if ascii.HasPrefix(l.Msg, "etcd") || ascii.HasPrefix(l.Logger, "etcd") {
 		return false
@@ -28,12 +27,11 @@ func readQuotedEtcdError(l *line) bool {
 // It also dials kubelets, webhooks and other API servers, so a failed connection counts only on etcd's port.
 func readAPIServerError(l *line) bool {
 	err := l.Record.Get("err")
-	return (bytes.Contains(err, []byte("etcdserver: ")) || bytes.Contains(err, []byte(":2379"))) && l.readEtcdAnswer(err)
+	return (bytes.Contains(err, []byte("etcdserver: ")) || bytes.Contains(err, []byte(":2379"))) && l.readEtcdClientError(err)
 }
 
-// readEtcdAnswer reads what an error says of etcd: no leader, no answer in time, or no
-// connection.
-func (l *line) readEtcdAnswer(err []byte) bool {
+// readEtcdClientError classifies an error that an etcd client received, and reports false if it is irrelevant.
+func (l *line) readEtcdClientError(err []byte) bool {
 	s := l.ev.Symptom
 	switch {
 	case bytes.Contains(err, []byte("etcdserver: no leader")):
@@ -58,19 +56,18 @@ func (l *line) readUnreachable(text []byte) bool {
 	addr, err := dialed(text)
 	s := l.ev.Symptom
 	s.Peer, s.Trouble = nil, scan.Trouble(err)
-	return len(addr) > 0 && l.fill("peer", addr) && s.Trouble != raftdiag.Cancelled && s.Trouble != raftdiag.Closed
+	wasClosed := s.Trouble == raftdiag.Cancelled || s.Trouble == raftdiag.Closed
+	return len(addr) > 0 && l.fill("peer", addr) && !wasClosed
 }
 
-// readEtcdStart reads an etcd that comes up: its name and the addresses by which
-// others know it, and the members that it is told of. One that comes up again
-// names none.
+// readEtcdStart reads the advertised peer addresses and the initial cluster from etcd's startup line. After a restart the
+// initial cluster is empty.
 func readEtcdStart(l *line) bool {
 	initialCluster(l, l.Record.Get("initial-cluster"))
 	return readEtcdOwnURLs(l)
 }
 
-// initialCluster reads infra0=http://10.0.0.1:2380,infra1=http://10.0.0.2:2380.
-// A name that stands twice has several addresses.
+// initialCluster reads infra0=http://10.0.0.1:2380,infra1=http://10.0.0.2:2380. A repeated name has several addresses.
 func initialCluster(l *line, s []byte) {
 	type named struct {
 		name  string
@@ -84,7 +81,7 @@ func initialCluster(l *line, s []byte) {
 		}
 		i := slices.IndexFunc(all, func(o named) bool { return o.name == string(name) })
 		if i < 0 {
-			if len(all) == mostMembers {
+			if len(all) == maxMembers {
 				return
 			}
 			i = len(all)
@@ -97,9 +94,9 @@ func initialCluster(l *line, s []byte) {
 	}
 }
 
-// addAddresses adds the addresses of a list of URLs to words that do not have them.
+// addAddresses appends the addresses in urls to list, skipping duplicates.
 func addAddresses(list []string, urls []byte) []string {
-	for _, w := range bytes.FieldsFunc(urls, func(r rune) bool { return r == ',' || r == '[' || r == ']' || r == '"' || r == ' ' }) {
+	for _, w := range bytes.FieldsFunc(urls, func(r rune) bool { return strings.ContainsRune(`,[]" `, r) }) {
 		if addr := string(scan.CleanWord(w)); bytes.Contains(w, []byte("://")) && !slices.Contains(list, addr) {
 			list = append(list, addr)
 		}
@@ -107,7 +104,7 @@ func addAddresses(list []string, urls []byte) []string {
 	return list
 }
 
-// readEtcdOwnURLs takes the line's own peer URLs apart.
+// readEtcdOwnURLs splits the logging member's peer URLs into addresses.
 func readEtcdOwnURLs(l *line) bool {
 	s := l.ev.Symptom
 	kept := s.Self[:0]
@@ -121,7 +118,7 @@ func readEtcdOwnURLs(l *line) bool {
 	return true
 }
 
-// readEtcdMember adds the addresses of the member of which a line speaks.
+// readEtcdMember adds the addresses of the member that the line describes.
 func readEtcdMember(l *line) bool {
 	s := l.ev.Symptom
 	for _, f := range l.Fields {
@@ -132,13 +129,13 @@ func readEtcdMember(l *line) bool {
 			s.Peer = addAddresses(s.Peer, f.Value)
 		}
 	}
-	if len(s.Peer) > 0 && len(s.Self) > 0 && s.Peer[0] == s.Self[0] { // it speaks of itself
+	if len(s.Peer) > 0 && len(s.Self) > 0 && s.Peer[0] == s.Self[0] { // the logging member itself
 		s.Sign, s.Self, s.Peer = raftdiag.NamesItself, s.Peer, nil
 	}
 	return true
 }
 
-// splitURLs leaves one word of a list of addresses; the others are further words.
+// splitURLs splits each list of addresses into separate identifiers.
 func splitURLs(l *line) bool {
 	for _, list := range [...]*[]string{&l.ev.Symptom.Self, &l.ev.Symptom.Peer} {
 		var words []string
@@ -154,7 +151,7 @@ func splitURLs(l *line) bool {
 	return true
 }
 
-// readEtcdRemoval reads the removal of another member, or of the one that speaks.
+// readEtcdRemoval reads the removal of a member, which may be the logging one.
 func readEtcdRemoval(l *line) bool {
 	y := l.ev.Symptom
 	y.Peer = addAddresses(y.Peer, l.Record.Get("removed-remote-peer-urls"))
@@ -164,7 +161,7 @@ func readEtcdRemoval(l *line) bool {
 	return true
 }
 
-// convertDecimalIDs is for the few lines that print ids as numbers.
+// convertDecimalIDs converts member IDs to hexadecimal, for the few lines that print them in decimal.
 func convertDecimalIDs(l *line) bool {
 	y := l.ev.Symptom
 	for _, list := range [...][]string{y.Self, y.Peer} {
@@ -180,10 +177,10 @@ func convertDecimalIDs(l *line) bool {
 	return true
 }
 
-// splitPeerIDs takes a list of ids apart: several are several members.
+// splitPeerIDs turns a list of several peer IDs into members.
 func splitPeerIDs(l *line) bool {
 	y := l.ev.Symptom
-	if ids := bytes.FieldsFunc(l.Record.Get("peer-ids"), func(r rune) bool { return r == ',' || r == ' ' || r == '[' || r == ']' }); len(ids) > 1 {
+	if ids := bytes.FieldsFunc(l.Record.Get("peer-ids"), func(r rune) bool { return strings.ContainsRune(", []", r) }); len(ids) > 1 {
 		y.Peer = nil
 		for _, id := range ids {
 			l.member(false, id)
@@ -193,7 +190,7 @@ func splitPeerIDs(l *line) bool {
 	return true
 }
 
-// trimMergedNote leaves out what capnslog adds to a line that stands for several alike.
+// trimMergedNote removes the "[merged ...]" suffix of a deduplicated capnslog line.
 func trimMergedNote(l *line) bool {
 	if at := strings.Index(l.ev.Text, " [merged "); at >= 0 {
 		l.ev.Text = l.ev.Text[:at]
@@ -201,7 +198,7 @@ func trimMergedNote(l *line) bool {
 	return true
 }
 
-// markFatalStorageAsDeath takes what storage says at fatal and panic for the process's end.
+// markFatalStorageAsDeath treats a storage error at fatal or panic level as a process exit.
 func markFatalStorageAsDeath(l *line) bool {
 	if y := l.ev.Symptom; y.Sign == raftdiag.StorageBroken && l.Level == raftdiag.Fatal {
 		y.Sign = raftdiag.Died
@@ -209,8 +206,7 @@ func markFatalStorageAsDeath(l *line) bool {
 	return true
 }
 
-// readEtcdClockDrift tells a clock that differs from a way that is slow: a drift within
-// the round trip is none.
+// readEtcdClockDrift distinguishes clock drift from a slow link: a difference within the round-trip time is not drift.
 func readEtcdClockDrift(l *line) bool {
 	if rtt, ok := scan.Duration(l.Record.Get("rtt")); ok && (rtt > l.ev.Duration || rtt > time.Second/2) {
 		l.ev.Symptom.Sign, l.ev.Duration = raftdiag.LinkSlow, rtt
@@ -218,16 +214,16 @@ func readEtcdClockDrift(l *line) bool {
 	return true
 }
 
-// readEtcdClusterIDs says which two clusters do not match.
+// readEtcdClusterIDs puts the two mismatched cluster IDs into the text.
 func readEtcdClusterIDs(l *line) bool {
 	theirs, ours := l.Record.Get("remote-peer-cluster-id"), l.Record.Get("local-member-cluster-id")
-	if len(theirs) > 0 && len(ours) > 0 && !bytes.Equal(theirs, ours) && len(l.Record.Get("error")) == 0 {
+	if differ := len(theirs) > 0 && len(ours) > 0 && !bytes.Equal(theirs, ours); differ && len(l.Record.Get("error")) == 0 {
 		l.fill("text", slices.Concat([]byte("its cluster is "), theirs, []byte(", ours is "), ours))
 	}
 	return true
 }
 
-// readEtcdInitialCluster reads the members that a node is told of, in capnslog's text.
+// readEtcdInitialCluster reads the initial cluster from a capnslog line.
 func readEtcdInitialCluster(l *line) bool {
 	initialCluster(l, l.get("urls"))
 	return len(l.ev.Symptom.Members) > 0 || l.markNoise()
@@ -273,9 +269,11 @@ func readEtcdTrace(l *line) bool {
 	return true
 }
 
-// readEtcdOwnClient reads etcd's own client, as it stands in the same stream: what the
-// servers could not do counts, not that the client did not find one.
-func readEtcdOwnClient(l *line) bool { return l.readEtcdAnswer(l.Record.Get("error")) || l.markNoise() }
+// readEtcdOwnClient reads a line of etcd's embedded client, which shares the server's log. Errors that readEtcdClientError
+// does not recognise are noise.
+func readEtcdOwnClient(l *line) bool {
+	return l.readEtcdClientError(l.Record.Get("error")) || l.markNoise()
+}
 
 // readEtcdHealth reads why etcd calls itself unhealthy. A list of checks names those
 // that pass as well:
@@ -309,5 +307,5 @@ func readEtcdHealth(l *line) bool {
 	return true
 }
 
-// readEtcdError reads the error beside the message of a client.
-func readEtcdError(l *line) bool { return l.readEtcdAnswer(l.Record.Get("error")) }
+// readEtcdError reads the error field of a client's line.
+func readEtcdError(l *line) bool { return l.readEtcdClientError(l.Record.Get("error")) }

@@ -8,7 +8,7 @@ import (
 	"github.com/raftdiag/raftdiag/parser/internal/scan"
 )
 
-// convertFabricPeer writes an id as the library does: Fabric's own are decimal.
+// convertFabricPeer converts Fabric's decimal IDs to the library's hexadecimal.
 func convertFabricPeer(l *line) bool {
 	peer := l.ev.Symptom.Peer
 	for i, w := range peer {
@@ -21,7 +21,7 @@ func convertFabricPeer(l *line) bool {
 	return true
 }
 
-// ignoreOwnAnswer leaves out what a node's own storage threads answer late.
+// ignoreOwnAnswer marks late responses from a node's own storage threads as noise.
 func ignoreOwnAnswer(l *line) bool {
 	if s := l.ev.Symptom; len(s.Peer) > 0 && len(s.Self) > 0 && s.Peer[0] == s.Self[0] {
 		s.Sign = raftdiag.NoiseLine
@@ -29,8 +29,7 @@ func ignoreOwnAnswer(l *line) bool {
 	return true
 }
 
-// classifyLostEntries tells a log that ends too early from one that holds what it
-// should not.
+// classifyLostEntries distinguishes a log that is too short from a corrupt one, which does reach the requested index.
 func classifyLostEntries(l *line) bool {
 	e := l.ev
 	want := e.Commit
@@ -44,7 +43,7 @@ func classifyLostEntries(l *line) bool {
 	return true
 }
 
-// classifyIndexBeyondEnd is classifyLostEntries for the index behind the last one that is asked for.
+// classifyIndexBeyondEnd is classifyLostEntries for a requested range with an exclusive upper bound.
 func classifyIndexBeyondEnd(l *line) bool {
 	if l.ev.Index > 0 {
 		l.ev.Index--
@@ -52,7 +51,7 @@ func classifyIndexBeyondEnd(l *line) bool {
 	return classifyLostEntries(l)
 }
 
-// classifyIndexBeyondUnstable is classifyIndexBeyondEnd where the log's end is given that way too.
+// classifyIndexBeyondUnstable is classifyIndexBeyondEnd for lines in which the end of the log is exclusive too.
 func classifyIndexBeyondUnstable(l *line) bool {
 	if l.ev.Last > 0 {
 		l.ev.Last--

@@ -10,7 +10,7 @@ import (
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 )
 
-// readHashicorpNodes reads who is meant by the fields that name nodes.
+// readHashicorpNodes extracts node identifiers from the fields and captures.
 func readHashicorpNodes(l *line) bool {
 	for _, f := range l.Fields {
 		switch string(f.Key) {
@@ -42,7 +42,7 @@ func readHashicorpNodes(l *line) bool {
 			l.readServers(c.Value)
 		}
 	}
-	// An id before an address: it is the better word.
+	// Put the ID before the address, since it is the better identifier.
 	if y := l.ev.Symptom; len(y.Peer) == 2 && strings.Contains(y.Peer[0], ":") && !strings.Contains(y.Peer[1], ":") {
 		y.Peer[0], y.Peer[1] = y.Peer[1], y.Peer[0]
 	}
@@ -57,7 +57,7 @@ func (l *line) readOwnAddress(s []byte) {
 	}
 }
 
-// readServer reads a server as Go prints it, or as JSON, or a single word for it:
+// readServer reads a server as a Go struct, as JSON, or as a single identifier:
 //
 //	{Voter n2 10.0.0.2:8300}
 //	{"Suffrage":0,"ID":"n2","Address":"10.0.0.2:8300"}
@@ -73,7 +73,7 @@ func (l *line) readServer(s []byte) {
 		return
 	}
 	for i, w := range bytes.Fields(bytes.Trim(s, "{}")) {
-		if i > 0 { // Voter, Nonvoter or Staging stands first
+		if i > 0 { // skip Voter, Nonvoter or Staging
 			l.fill("peer", w)
 		}
 	}

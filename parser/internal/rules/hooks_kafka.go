@@ -23,7 +23,7 @@ func readKafkaState(l *line) bool {
 		}
 	}
 	number("term", "epoch=")
-	if _, after, ok := bytes.Cut(text, []byte("electionTimeoutMs=")); ok { // drawn for this election
+	if _, after, ok := bytes.Cut(text, []byte("electionTimeoutMs=")); ok { // randomised for this election
 		if _, w := ascii.ReadUint(after); w > 0 {
 			l.fill("election", append(bytes.Clone(after[:w]), "ms"...))
 		}

@@ -9,8 +9,7 @@ import (
 	"github.com/raftdiag/raftdiag/parser/internal/scan"
 )
 
-// natsID is the id by which Raft calls the server of a name: digits of the
-// name's hash, as the server makes them.
+// natsID derives a server's Raft ID from the hash of its name, as the server does.
 func natsID(name []byte) [8]byte {
 	const digits = "0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz"
 	sum := sha256.Sum256(name)
@@ -21,7 +20,7 @@ func natsID(name []byte) [8]byte {
 	return id
 }
 
-// nameNATSServers gives a server both words wherever its name stands.
+// nameNATSServers records both the name and the derived Raft ID of each named server.
 func nameNATSServers(l *line) bool {
 	for _, c := range l.captures {
 		to := ""
@@ -50,7 +49,7 @@ func nameNATSServers(l *line) bool {
 	return true
 }
 
-// readNATSRouteError reads what the other end of a route complains of.
+// readNATSRouteError classifies the error that the other end of a route reported.
 func readNATSRouteError(l *line) bool {
 	y := l.ev.Symptom
 	text := bytes.ToLower(l.get("text"))
@@ -78,7 +77,7 @@ func readDialledAddress(l *line) bool {
 	return true
 }
 
-// readNATSVote reads Go's print of a vote's request or response:
+// readNATSVote reads a vote request or response that is printed as a Go struct:
 //
 //	{term:9 lastTerm:8 lastIndex:120 candidate:aB3dE5gH reply:}
 //	{term:9 peer:jK7mN9pQ granted:true}

@@ -10,7 +10,7 @@ import (
 	"github.com/raftdiag/raftdiag/parser/internal/freeform"
 )
 
-// readOpenraftVote tells a vote from a refusal: the answer names the vote that the peer holds.
+// readOpenraftVote distinguishes a granted vote from a rejection: the response carries the peer's current vote.
 func readOpenraftVote(l *line) bool {
 	if !strings.Contains(l.ev.Text, "-N"+string(l.get("vote"))+">") {
 		l.ev.Symptom.Sign = raftdiag.VoteDenied
@@ -43,7 +43,7 @@ func lastOpenraftEntry(l *line) (last raftdiag.Index, ok bool) {
 	return openraftIndex(all[len(all)-1][1])
 }
 
-// readOpenraftAppend makes a message of an AppendEntries request. A sent one has its receiver in the span.
+// readOpenraftAppend converts an AppendEntries request to a message event. A sent one has its receiver in the span.
 func readOpenraftAppend(kind raftdiag.Kind) hook {
 	return func(l *line) bool {
 		e, receiver := l.ev, l.get("self")
@@ -58,10 +58,11 @@ func readOpenraftAppend(kind raftdiag.Kind) hook {
 		if bytes.HasSuffix(l.Msg, []byte("entries=[]")) {
 			last, hasLast = prev, true
 		}
-		if !hasFrom || !hasTo || !hasPrev || !hasCommit || !hasLast || last < prev {
+		hasEnds, hasEntries := hasFrom && hasTo, hasPrev && hasLast && last >= prev
+		if !hasEnds || !hasEntries || !hasCommit {
 			return true
 		}
-		stateAs(e, kind, raftdiag.HasTerm)
+		convertSymptom(e, kind, raftdiag.HasTerm)
 		e.Set |= raftdiag.HasType | raftdiag.HasFrom | raftdiag.HasTo | raftdiag.HasIndex | raftdiag.HasCommit | raftdiag.HasEntries
 		e.Type, e.From, e.To, e.Index, e.Commit, e.Entries = raftdiag.MsgApp, from, to, prev, commit, uint64(last-prev)
 		if e.Node = to; kind == raftdiag.Sent {
@@ -71,7 +72,7 @@ func readOpenraftAppend(kind raftdiag.Kind) hook {
 	}
 }
 
-// readOpenraftSavedVote makes a role of a vote. A committed one, <T2-N1:Q>, names the leader.
+// readOpenraftSavedVote derives the node's role from its saved vote. A committed vote, <T2-N1:Q>, identifies the leader.
 func readOpenraftSavedVote(l *line) bool {
 	e := l.ev
 	self, hasSelf := openraftNode(l.get("self"))
@@ -80,7 +81,7 @@ func readOpenraftSavedVote(l *line) bool {
 		return true
 	}
 	isCommitted := string(l.get("committed")) == "Q"
-	stateAs(e, raftdiag.State, raftdiag.HasTerm)
+	convertSymptom(e, raftdiag.State, raftdiag.HasTerm)
 	if e.Node, e.Role, e.Set = self, raftdiag.Follower, e.Set|raftdiag.HasRole|raftdiag.HasLead; isCommitted {
 		e.Lead = vote
 	}
@@ -114,13 +115,13 @@ func readOpenraftEntries(l *line) bool {
 				lists[i] = append(lists[i], id)
 			}
 		}
-		stateAs(e, raftdiag.ConfigChanged, 0)
+		convertSymptom(e, raftdiag.ConfigChanged, 0)
 		e.Node, e.Set, e.Config = self, raftdiag.HasConfig, &raftdiag.Config{Voters: lists[0], Learners: lists[2]}
 		if lists[1] != nil { // joint: the new voters come last
 			e.Config.Voters, e.Config.VotersOutgoing = lists[1], lists[0]
 		}
 	} else if leader, _ := openraftNode(l.get("leader")); leader == self && last > 0 {
-		stateAs(e, raftdiag.Proposed, raftdiag.HasTerm)
+		convertSymptom(e, raftdiag.Proposed, raftdiag.HasTerm)
 		e.Node, e.Index, e.Set = self, last, e.Set|raftdiag.HasIndex
 	}
 	return true

@@ -6,11 +6,11 @@ import (
 	"github.com/raftdiag/raftdiag"
 )
 
-// readOVSAddresses reads the addresses in a line: one that other servers dial, and that
-// from which a connection came, which ties lines about it to one another.
+// readOVSAddresses reads a peer's listening address, and the source address of its connection, which links the lines about
+// that connection.
 func readOVSAddresses(l *line) bool {
 	for i, c := range l.captures {
-		if c.Name == "conn" { // behind an unknown prefix, the hole takes the head of the line too
+		if c.Name == "conn" { // after an unknown prefix, the capture includes the log header
 			l.captures[i].Value = c.Value[bytes.LastIndexByte(c.Value, '|')+1:]
 		}
 	}

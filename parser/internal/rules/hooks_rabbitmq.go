@@ -4,14 +4,13 @@ import (
 	"bytes"
 )
 
-// readRaServers reads the servers in a line: the group from the one who speaks, the
-// node from the others.
+// readRaServers takes the group from the logging ra server, and the peer node from any other.
 func readRaServers(l *line) bool {
 	for _, c := range l.captures {
 		switch c.Name {
 		case "server":
 			if bytes.Contains(c.Value, []byte("] <")) {
-				return false // a level and a process: the hole took the head of the line
+				return false // the capture includes the level and the process from the log header
 			}
 			if l.ev.Group == "" {
 				l.ev.Group = l.p.Names.String(raGroup(c.Value))
@@ -23,8 +22,8 @@ func readRaServers(l *line) bool {
 	return true
 }
 
-// raGroup is a queue's name, with its virtual host unless that is the first.
-// What else ra calls a server is the group as it is.
+// raGroup returns the group of an ra server. For a queue, that is its name, prefixed with the virtual host unless that is
+// "/".
 //
 //	queue 'q1' in vhost '/'
 func raGroup(s []byte) []byte {
@@ -58,8 +57,8 @@ func raOther(s []byte) []byte {
 	return bytes.Trim(s, "{}' ")
 }
 
-// readMnesiaPartition reads whom the database was parted from:
-// {inconsistent_database, running_partitioned_network, 'rabbit@host2'}.
+// readMnesiaPartition reads the node on the other side of a network partition: {inconsistent_database,
+// running_partitioned_network, 'rabbit@host2'}.
 func readMnesiaPartition(l *line) bool {
 	text := l.get("text")
 	if !bytes.Contains(text, []byte("partitioned")) {

@@ -21,8 +21,7 @@ func readMembersFrom(key string) hook {
 	}
 }
 
-// nameRegionPeers spells the ids of a region's peers: they are numbers as stores'
-// are, and another sort.
+// nameRegionPeers prefixes the IDs of a region's peers, to distinguish them from store IDs, which are numbers too.
 func nameRegionPeers(l *line) bool {
 	s := l.ev.Symptom
 	if !strings.HasPrefix(l.ev.Group, "region-") {
@@ -39,11 +38,11 @@ func nameRegionPeers(l *line) bool {
 	return true
 }
 
-// readRaftRsMessage makes a Sent of what raft-rs logs as it generates a message: the
-// sender's id and, but for votes, the term are filled in later and do not count.
+// readRaftRsMessage converts the line that raft-rs logs when it creates a message to a Sent event. The sender and, except in
+// votes, the term are not yet set in that message, so their zeros are ignored.
 func readRaftRsMessage(l *line) bool {
 	text := l.get("msg")
-	if text == nil { // before 0.6 it stands behind a colon
+	if text == nil { // before 0.6 it follows a colon
 		i := bytes.Index(l.Msg, []byte(": "))
 		if i < 0 {
 			return true
@@ -135,7 +134,7 @@ func eraftMessage(s []byte, cut bool, e *raftdiag.Event) bool {
 	if !e.Has(raftdiag.HasType) {
 		return false
 	}
-	if !cut && !open { // all of it is there: what is missing is zero
+	if !cut && !open { // the message is complete, so omitted fields are zero
 		e.Set |= raftdiag.HasReject
 		switch e.Type {
 		case raftdiag.MsgApp:
@@ -149,7 +148,7 @@ func eraftMessage(s []byte, cut bool, e *raftdiag.Event) bool {
 			e.Set |= raftdiag.HasIndex | raftdiag.HasLogTerm
 		}
 	}
-	switch e.Type { // of the rest, zeros say nothing
+	switch e.Type { // index and log term are meaningless for other types
 	case raftdiag.MsgApp, raftdiag.MsgAppResp, raftdiag.MsgVote, raftdiag.MsgPreVote:
 	default:
 		e.Set &^= raftdiag.HasIndex | raftdiag.HasLogTerm
@@ -185,7 +184,7 @@ func debugEnd(s []byte) int {
 			}
 		case (c == ',' || c == ' ') && depth == 0:
 			// A Debug struct has its name before its brackets.
-			if c == ' ' && i+1 < len(s) && (s[i+1] == '{' || s[i+1] == '[') {
+			if ascii.HasAnyPrefix(s[i:], " {", " [") {
 				continue
 			}
 			return i

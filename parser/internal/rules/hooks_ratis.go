@@ -7,8 +7,7 @@ import (
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 )
 
-// splitRatisMembers parts s1@group-1BB0->s2-GrpcLogAppender into node, group and
-// peer.
+// splitRatisMembers splits s1@group-1BB0->s2-GrpcLogAppender into node, group and peer.
 func splitRatisMembers(l *line) bool {
 	s := l.ev.Symptom
 	for i, w := range s.Self {

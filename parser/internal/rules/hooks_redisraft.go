@@ -18,7 +18,7 @@ func readRedisMessage(kind raftdiag.Kind) hook {
 		}
 		self, ok := ascii.ParseUint([]byte(e.Symptom.Self[0]))
 		peer, ok2 := ascii.ParseUint([]byte(e.Symptom.Peer[0]))
-		if !ok || !ok2 || self == 0 || peer == 0 {
+		if !ok || !ok2 || min(self, peer) == 0 {
 			return true
 		}
 		m := raftdiag.Event{Kind: kind, Time: e.Time, Writer: e.Writer, Group: e.Group, Node: raftdiag.NodeID(self)}
@@ -50,8 +50,8 @@ func readRedisMessage(kind raftdiag.Kind) hook {
 		switch e.Symptom.What {
 		case "appendentries_req":
 			m.Type = raftdiag.MsgApp
-			ok = take("pli:", raftdiag.HasIndex, (*uint64)(&m.Index)) && take("plt:", raftdiag.HasLogTerm, (*uint64)(&m.LogTerm)) &&
-				take("lc:", raftdiag.HasCommit, (*uint64)(&m.Commit)) && take("ent:", raftdiag.HasEntries, &m.Entries)
+			hasPrev := take("pli:", raftdiag.HasIndex, (*uint64)(&m.Index)) && take("plt:", raftdiag.HasLogTerm, (*uint64)(&m.LogTerm))
+			ok = hasPrev && take("lc:", raftdiag.HasCommit, (*uint64)(&m.Commit)) && take("ent:", raftdiag.HasEntries, &m.Entries)
 		case "appendentries_resp":
 			m.Type = raftdiag.MsgAppResp
 			success, known := value("s:")

@@ -5,7 +5,7 @@ import (
 	"strings"
 )
 
-// splitSofaNodes parts group/address.
+// splitSofaNodes splits group/address.
 func splitSofaNodes(l *line) bool {
 	s := l.ev.Symptom
 	for i, w := range s.Peer {
@@ -33,7 +33,7 @@ func splitSofaNodes(l *line) bool {
 	return true
 }
 
-// trimGroupStop takes a sentence's end off a group's name.
+// trimGroupStop strips a trailing full stop from the group name.
 func trimGroupStop(l *line) bool {
 	l.ev.Group = l.p.Names.String(bytes.TrimRight([]byte(l.ev.Group), "."))
 	return true

@@ -12,7 +12,7 @@ import (
 	"github.com/raftdiag/raftdiag/systems"
 )
 
-// Any rule of a user may name any hook, in any of the three places.
+// A user's file may name any hook as a rule's hook, or as a dialect's hook or finish.
 func TestHooksTakeAnyLine(t *testing.T) {
 	for name := range hooks {
 		d := &systems.Dialect{Hook: name, Finish: name, Rules: []systems.Rule{{Text: "dock {peer} lost", Effect: systems.Effect{Sign: "noise", Hook: name}}}}

@@ -118,8 +118,7 @@ func regionConfig(s []byte, each func(peer, store uint64)) *raftdiag.Config {
 	return c
 }
 
-// addTiKVStore adds the store to a peer that speaks, where the line shows the
-// region's members.
+// addTiKVStore adds the logging peer's store ID, if the line lists the region's members.
 func addTiKVStore(l *line) bool {
 	s := l.ev.Symptom
 	if len(s.Self) != 1 || !strings.HasPrefix(s.Self[0], "tikv-peer-") {

@@ -7,7 +7,6 @@ import (
 	"sync"
 
 	"github.com/raftdiag/raftdiag"
-	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 	"github.com/raftdiag/raftdiag/parser/internal/dialect"
 	"github.com/raftdiag/raftdiag/parser/internal/envelope"
 	"github.com/raftdiag/raftdiag/parser/internal/template"
@@ -21,14 +20,14 @@ type ruleIndex struct {
 	of         [numHeads]func() *selection
 }
 
-// A selection is the rules that the records of one head can have.
+// A selection holds the rules that can match the records of one headKind.
 type selection struct {
 	*template.Candidates
-	rests []*Rule
-	exits func() *exitRules
+	fallbacks []*Rule
+	exits     func() *exitRules
 }
 
-// A headKind is the server that a record's head names.
+// A headKind is the server that a record's header identifies.
 type headKind uint8
 
 const (
@@ -44,7 +43,7 @@ var headDialects = [numHeads][]dialect.ID{natsHead: {dialect.NATS}, etcdHead: {d
 
 func headOf(r *envelope.Record) headKind {
 	switch {
-	case r.Envelope == envelope.NATS && string(r.Logger) != "raft": // else of NATS Streaming
+	case r.Envelope == envelope.NATS && string(r.Logger) != "raft": // that logger belongs to NATS Streaming
 		return natsHead
 	case r.IsOfSystem && r.Envelope == envelope.JSON:
 		return etcdHead
@@ -54,8 +53,8 @@ func headOf(r *envelope.Record) headKind {
 	return anyHead
 }
 
-// selected returns the rules for records of a head.
-func (x *ruleIndex) selected(h headKind, rests []*Rule) *selection {
+// selected returns the rules for records with header h.
+func (x *ruleIndex) selected(h headKind, fallbacks []*Rule) *selection {
 	takes := func(r *Rule) bool {
 		return h == anyHead || r.of.isForAllHeads || slices.Contains(headDialects[h], r.of.dialect)
 	}
@@ -65,23 +64,22 @@ func (x *ruleIndex) selected(h headKind, rests []*Rule) *selection {
 			templates[i] = r.t
 		}
 	}
-	return &selection{template.NewCandidates(templates), slices.DeleteFunc(slices.Clone(rests), func(r *Rule) bool { return !takes(r) }),
+	return &selection{template.NewCandidates(templates), slices.DeleteFunc(slices.Clone(fallbacks), func(r *Rule) bool { return !takes(r) }),
 		sync.OnceValue(func() *exitRules { return newExitRules(x.rules, takes) })}
 }
 
 func newRuleIndex(sets []*ruleSet) *ruleIndex {
-	var rules, rests []*Rule
+	var rules, fallbacks []*Rule
 	for _, set := range sets {
 		for i := range set.rules {
 			rules = append(rules, &set.rules[i])
 		}
 		if set.otherwise != nil {
-			rests = append(rests, set.otherwise)
+			fallbacks = append(fallbacks, set.otherwise)
 		}
 	}
 	x := &ruleIndex{rules: make([]*Rule, 0, len(rules))}
-	// Those of a system that knows its own records first, and heavier templates:
-	// they say more.
+	// The most specific rules come first: those of dialects with an applies condition, then heavier templates.
 	order := make([]uint64, len(rules))
 	for i, r := range rules {
 		order[i] = uint64(1<<30-r.t.Weight)<<32 | uint64(i)
@@ -100,36 +98,36 @@ func newRuleIndex(sets []*ruleSet) *ruleIndex {
 		}
 		return template.NewIndex(texts)
 	})
-	x.digitTexts = sync.OnceValue(func() []DigitText { return x.findDigitTexts(rests) })
+	x.digitTexts = sync.OnceValue(func() []DigitText { return x.findDigitTexts(fallbacks) })
 	for h := range numHeads {
-		x.of[h] = sync.OnceValue(func() *selection { return x.selected(h, rests) })
+		x.of[h] = sync.OnceValue(func() *selection { return x.selected(h, fallbacks) })
 	}
 	return x
 }
 
-// mostlyText is how much text a rule must have to hold for a line whose logger is not
-// known, if its system is known by its logger.
-const mostlyText = 16
+// minHeadlessText is how much literal text a rule needs to match a record with an unknown header, without meeting its
+// dialect's applies condition. It is also the minimum for a truncated message.
+const minHeadlessText = 16
 
-// sentenceText is the same for a message that was copied without the head of its line.
-const sentenceText = 40
+// minBareText is the same for a message that was pasted without its header.
+const minBareText = 40
 
-// mostSearched is how much of a message is searched for a rule's text.
-const mostSearched = 4096
+// maxSearched is how much of a message is searched for a rule's text.
+const maxSearched = 4096
 
-// read finds what the record is a sign of.
+// read fills e from the first rule that matches rec, and returns that rule or nil.
 func (x *ruleIndex) read(p *Reader, rec *envelope.Record, e *raftdiag.Event) *Rule {
 	some := x.of[headOf(rec)]()
-	p.found = some.Find(rec.Msg[:min(len(rec.Msg), mostSearched)], p.found)
-	if r := x.fitting(p, rec, e, math.MaxInt); r != nil {
+	p.found = some.Find(rec.Msg[:min(len(rec.Msg), maxSearched)], p.found)
+	if r := x.firstMatch(p, rec, e, math.MaxInt); r != nil {
 		return r
 	}
 	if headless := rec.Envelope == envelope.Bare || rec.Envelope == envelope.Text; rec.IsHeadless || headless && len(rec.Logger) == 0 {
-		least := sentenceText
+		least := minBareText
 		if rec.IsHeadless {
-			least = mostlyText
+			least = minHeadlessText
 		}
-		if r := x.fitting(p, rec, e, least); r != nil {
+		if r := x.firstMatch(p, rec, e, least); r != nil {
 			return r
 		}
 	}
@@ -138,27 +136,28 @@ func (x *ruleIndex) read(p *Reader, rec *envelope.Record, e *raftdiag.Event) *Ru
 			return r
 		}
 	}
-	for _, r := range some.rests {
-		if (r.applies == nil || r.applies.holds(p.lineOf(rec, nil, nil))) && r.of.appliesTo(p, rec) && r.apply(p.lineOf(rec, e, nil)) {
+	for _, r := range some.fallbacks {
+		mayApply := r.applies == nil || r.applies.holds(p.lineOf(rec, nil, nil))
+		if mayApply && r.of.appliesTo(p, rec) && r.apply(p.lineOf(rec, e, nil)) {
 			return r
 		}
 	}
 	return x.fitTruncated(p, rec, e)
 }
 
-// fitting finds the first of the rules whose anchors were found that fits. For a rule with
-// at least that much text, a system that is known by its logger need not show it.
-func (x *ruleIndex) fitting(p *Reader, rec *envelope.Record, e *raftdiag.Event, least int) *Rule {
+// firstMatch applies the first matching rule among p.found. Rules with a weight of least or more are exempt from their
+// dialect's applies condition.
+func (x *ruleIndex) firstMatch(p *Reader, rec *envelope.Record, e *raftdiag.Event, least int) *Rule {
 	for _, n := range p.found {
 		r := x.rules[n]
 		if r.t.Weight < least && !r.of.appliesTo(p, rec) {
 			continue
 		}
 		if !r.hasFields(rec) {
-			p.HasFitted = true // with another value it might
+			p.HasFitted = true // it might match with another field value
 			continue
 		}
-		if logger := r.logger(); logger != "" && len(rec.Logger)+len(rec.Caller) > 0 && !bytes.Contains(rec.Logger, ascii.Bytes(logger)) && !rec.MayBeOfFile(logger) {
+		if !r.acceptsLogger(rec) {
 			continue
 		}
 		captures, ok := r.t.Fit(rec.Msg, p.captures[:0])
@@ -173,8 +172,7 @@ func (x *ruleIndex) fitting(p *Reader, rec *envelope.Record, e *raftdiag.Event, 
 	return nil
 }
 
-// truncated returns msg without the mark with which a pager ends a line that it cut, and
-// whether there is one.
+// truncated strips a pager's truncation mark from msg, and reports whether there was one.
 func truncated(msg []byte) ([]byte, bool) {
 	if rest, ok := bytes.CutSuffix(msg, []byte(">")); ok {
 		return rest, bytes.IndexByte(rest, '<') < 0
@@ -188,18 +186,18 @@ func endsInBrackets(msg []byte) bool {
 	return bytes.LastIndexByte(msg, '(') > bytes.LastIndexByte(msg, ')')
 }
 
-// fitTruncated reads a message that was cut within the text of its rule. All rules that
-// begin like it must mean the same, and none may need the rest of the line.
+// fitTruncated reads a message that was cut within the text of its rule. All rules that match the remaining prefix must
+// produce the same event, and none may need the rest of the line.
 func (x *ruleIndex) fitTruncated(p *Reader, rec *envelope.Record, e *raftdiag.Event) *Rule {
 	msg, marked := truncated(rec.Msg)
-	if !marked && !p.IsCutInText && (rec.Level < raftdiag.Warn || !endsInBrackets(msg)) {
+	if isKnownCut := marked || p.IsCutInText; !isKnownCut && (rec.Level < raftdiag.Warn || !endsInBrackets(msg)) {
 		return nil
 	}
 	var found *Rule
 	var captures []template.Capture
 	for _, r := range x.rules {
 		c, text, ok := r.t.FitBeginning(msg)
-		if !ok || text < mostlyText || !r.of.appliesTo(p, rec) {
+		if !ok || text < minHeadlessText || !r.of.appliesTo(p, rec) {
 			continue
 		}
 		if r.needsWholeLine() || found != nil && !r.meansSameAs(found) {

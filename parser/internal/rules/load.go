@@ -17,15 +17,15 @@ import (
 	"github.com/raftdiag/raftdiag/systems"
 )
 
-// Formats are the packs and format files of a user. The envelopes and dialects of a format file are
-// tried before those that are built in; a pack stands among the built-in packs. A nil *Formats has none.
+// Formats are a user's packs and format files. The envelopes and dialects of a format file are tried before the built-in
+// ones, while a pack ranks with the built-in packs. A nil *Formats is empty.
 type Formats struct {
 	Packs     []*systems.Pack
 	entries   []systems.Entry    // of packs, and of format files that change one
 	Dialects  []*systems.Dialect // all, in the order in which they were read
 	Envelopes []*envelope.Custom
 	own       []*ruleSet // the dialects of format files
-	copies    []*ruleSet // those of them that are like built-in ones
+	copies    []*ruleSet // the dialects that refer to a built-in one with like
 
 	ownIndex, copiesIndex *ruleIndex
 	packSet               *PackSet // nil if only the built-in packs are in force
@@ -180,7 +180,8 @@ func (f *Formats) addLines(file *systems.FormatFile) {
 	}
 }
 
-// resolveLikes gives a copy that an earlier release printed the conditions, cases and hooks of its built-in model.
+// resolveLikes copies conditions, cases and hooks from the built-in dialect and rules named by like, which appears in files
+// that earlier releases printed.
 func (c *checker) resolveLikes(d *systems.Dialect) {
 	model, ok := BuiltinDialect(d.Like)
 	if ok {
@@ -199,7 +200,7 @@ func (c *checker) resolveLikes(d *systems.Dialect) {
 			continue
 		}
 		k := slices.IndexFunc(model.Rules, func(m systems.Rule) bool { return m.Text == r.Like })
-		if k < 0 { // a hole that nothing read may have lost its name since
+		if k < 0 { // an unused hole may have lost its name since that release
 			holeNames := regexp.MustCompile(`\{\w+`)
 			k = slices.IndexFunc(model.Rules, func(m systems.Rule) bool {
 				return holeNames.ReplaceAllString(m.Text, "{") == holeNames.ReplaceAllString(r.Like, "{")
@@ -236,7 +237,7 @@ func (f *Formats) PacksInForce() *PackSet {
 	return f.packSet
 }
 
-// OpenEnvelope takes the first envelope that fits off.
+// OpenEnvelope strips the first custom envelope that matches.
 func (f *Formats) OpenEnvelope(p *envelope.Reader, r *envelope.Record) bool {
 	for _, e := range f.Envelopes {
 		if e.Read(p, r) {
@@ -246,7 +247,7 @@ func (f *Formats) OpenEnvelope(p *envelope.Reader, r *envelope.Record) bool {
 	return false
 }
 
-// NodeWord is the number that a dialect's words give a node, or the word itself.
+// NodeWord translates a node name with the dialects' words tables, or returns it unchanged.
 func (f *Formats) NodeWord(word []byte) []byte {
 	for _, d := range f.Dialects {
 		if known, ok := d.Words["node"][string(word)]; ok {

@@ -8,8 +8,7 @@ import (
 	"github.com/raftdiag/raftdiag/systems"
 )
 
-// A format file is read with what pages and editors put into it, and a mistake that they
-// make is named.
+// Artefacts of web pages and editors in a format file are either tolerated or reported clearly.
 func TestFormatFileText(t *testing.T) {
 	const plain = "dialects:\n  - name: x\n    rules:\n      - text: lost peer\n        sign: link_down\n"
 	for name, text := range map[string]string{

@@ -12,8 +12,8 @@ import (
 	"github.com/raftdiag/raftdiag/systems"
 )
 
-// A PackSet is all packs that are in force: the built-in ones, with those of the user beside
-// them or in their place. A user's pack works as it would if it were built in.
+// A PackSet holds the active packs: the built-in ones, extended or replaced by the user's. A user's pack behaves as if it
+// were built in.
 type PackSet struct {
 	Entries  []systems.Entry
 	harmless []harmlessKind // complete once rules has been called

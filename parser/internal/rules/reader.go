@@ -8,16 +8,16 @@ import (
 	"github.com/raftdiag/raftdiag/parser/internal/template"
 )
 
-// A Reader applies rules to records. It is for one goroutine.
+// A Reader applies rules to records. It is not safe for concurrent use.
 type Reader struct {
 	*item.Context
 	formats *Formats // nil if the user describes none
 	packs   *PackSet
 
 	IsCutInText bool     // the line was repaired, and may have been cut within its message
-	HasFitted   bool     // a rule's text fitted a line, whatever became of it; the caller resets it
-	Markers     []int32  // the numbers of the markers that the block holds
-	Versions    Versions // that the block prints
+	HasFitted   bool     // a rule may have matched, even if it then rejected the line; the caller resets it
+	Markers     []int32  // indexes of the markers found in the block
+	Versions    Versions // versions found in the block
 
 	found    []int32            // the rules whose anchors the message has
 	ruled    line               // the record that a rule reads
@@ -41,7 +41,7 @@ func (p *Reader) Match(rec *envelope.Record, e *raftdiag.Event) *Rule {
 	return p.packs.rules().read(p, rec, e)
 }
 
-// Accept completes an item whose event match has filled.
+// Accept completes an item whose event Match has filled.
 func (p *Reader) Accept(r *Rule, rec *envelope.Record, it *item.Item) {
 	it.Dialect, it.Envelope, it.Role = r.of.dialect, rec.Envelope, item.Plain
 	if r.StatesFact() && it.Event.Group == "" {
@@ -74,14 +74,14 @@ func (p *Reader) FindMarkers(data []byte) { p.Markers = p.packs.detector.index.F
 // DigitTexts returns the texts with digits that decide whether a rule fits.
 func (p *Reader) DigitTexts() []DigitText { return p.packs.rules().digitTexts() }
 
-// FindWithin returns where the words of rules begin within a text: the first places, in order, and their number.
-func (p *Reader) FindWithin(s []byte) (places [maxPlaces]int, n int) {
+// FindWithin returns the first n offsets in s at which a rule's template matches, in ascending order.
+func (p *Reader) FindWithin(s []byte) (offsets [maxOffsets]int, n int) {
 	p.HasRuleText(s)
 	return p.packs.rules().within(s, p.found)
 }
 
 // HasRuleText reports whether a text has the anchor of a rule. It leaves those rules in p.found.
 func (p *Reader) HasRuleText(s []byte) bool {
-	p.found = p.packs.rules().index().Find(s[:min(len(s), mostSearched)], p.found[:0])
+	p.found = p.packs.rules().index().Find(s[:min(len(s), maxSearched)], p.found[:0])
 	return len(p.found) > 0
 }

@@ -9,7 +9,7 @@ import (
 	"github.com/raftdiag/raftdiag/parser/internal/scan"
 )
 
-// A rule knows how a line begins. What follows may name a fault that the rule's author did not expect.
+// A rule matches the start of a line. The rest may report a fault that the rule's author did not expect.
 
 // hasReason has the signs of lines that end with an error. Others, such as a slow request, may quote a client's data.
 var hasReason = [256]bool{
@@ -17,7 +17,7 @@ var hasReason = [256]bool{
 	raftdiag.SnapshotSendFailed: true, raftdiag.LinkDown: true, raftdiag.JoinFailed: true,
 }
 
-// applyReason lets a fault that the rest of a warning or error states correct the rule's event.
+// applyReason corrects the rule's event if the rest of a warning or error reports a fault.
 func (r *Rule) applyReason(l *line) {
 	s := l.ev.Symptom
 	isOpen := s.Condition == "" && (s.Sign == raftdiag.NoiseLine || s.Trouble == raftdiag.NoTrouble)
@@ -30,27 +30,28 @@ func (r *Rule) applyReason(l *line) {
 		if RevokeNoise(s, fault) {
 			l.p.SetText(l.ev, text)
 		}
-	case fault == raftdiag.Corrupted: // its repair destroys data, so it takes a rule that expects it
+	case fault == raftdiag.Corrupted: // repairing corruption destroys data, so only an explicit rule may report it
 	case s.Trouble != raftdiag.Corrupted, errclass.For(fault).IsLocal(): // a file that cannot be opened is not corrupt
 		s.Trouble = fault
 	}
 }
 
-// findFault returns the first fault that a line states beyond the rule's own words, and the text that has it.
+// findFault returns the first fault in the line that is not part of the rule's own text, and the text that contains it.
 func (r *Rule) findFault(l *line) (raftdiag.Trouble, []byte) {
 	rest := l.Msg
 	if r.t != nil {
 		_, rest, _ = bytes.Cut(l.Msg, ascii.Bytes(r.t.Anchor))
 	}
 	for i, text := range [...][]byte{l.get("error"), l.get("err"), rest} {
-		if t := scan.Trouble(text); scan.IsSpecific(t) && errclass.For(t).IsFault() && (i < 2 || t != errclass.Trouble(r.Text)) {
+		t, isField := scan.Trouble(text), i < 2
+		if isFault := scan.IsSpecific(t) && errclass.For(t).IsFault(); isFault && (isField || t != errclass.Trouble(r.Text)) {
 			return t, text
 		}
 	}
 	return raftdiag.NoTrouble, nil
 }
 
-// RevokeNoise changes a line that is harmless with other errors into what a fault makes of it, and reports whether it did.
+// RevokeNoise upgrades a normally harmless symptom if fault is serious, and reports whether it did.
 func RevokeNoise(s *raftdiag.Symptom, fault raftdiag.Trouble) bool {
 	switch {
 	case fault == raftdiag.DiskFull, fault == raftdiag.DiskBroken:

@@ -60,7 +60,7 @@ func mayBeLastLine(r *envelope.Record) bool {
 // fitRespelled reads a record that differs from the text of an exit rule only in letter case or quotation marks.
 func (x *ruleIndex) fitRespelled(p *Reader, rec *envelope.Record, e *raftdiag.Event, exits *exitRules) *Rule {
 	original := rec.Msg
-	p.folded = appendFolded(p.folded[:0], original[:min(len(original), mostSearched)])
+	p.folded = appendFolded(p.folded[:0], original[:min(len(original), maxSearched)])
 	var room [8]int32
 	for _, k := range exits.index.Find(p.folded, room[:0]) {
 		n := exits.numbers[k]
@@ -68,7 +68,7 @@ func (x *ruleIndex) fitRespelled(p *Reader, rec *envelope.Record, e *raftdiag.Ev
 			continue
 		}
 		p.found = append(p.found[:0], n)
-		if r := x.fitting(p, rec, e, math.MaxInt); r != nil {
+		if r := x.firstMatch(p, rec, e, math.MaxInt); r != nil {
 			return r
 		}
 	}

@@ -1,6 +1,7 @@
 package rules
 
 import (
+	"bytes"
 	"cmp"
 	"math"
 	"slices"
@@ -18,36 +19,35 @@ type ruleSet struct {
 	*systems.Dialect
 	pack         raftdiag.System // empty for a format file
 	dialect      dialect.ID
-	envelopes    uint64       // a bit for each envelope to which it applies whatever the line says
+	envelopes    uint64       // bit set of the envelopes to which it applies unconditionally
 	otherApplies alternatives // its other conditions
 	hook         hook
 	finish       hook
 	rules        []Rule
 	otherwise    *Rule
-	// marker is the number, from 1, of the systemMarker that its lines prove; 0 for none.
+	// marker is the 1-based index of the systemMarker that a match sets; 0 for none.
 	marker uint16
-	// isForAllHeads says that its rules are also tried on lines that begin as those of a known server.
+	// isForAllHeads is set if its rules are also tried on lines with a known server's header.
 	isForAllHeads bool
 }
 
-// A Rule is one sort of line.
+// A Rule matches one kind of log line.
 //
 // The holes of its template are named by what they hold:
 //
-//	self, self2          words for the node that speaks
-//	peer, peer2, peer3   words for the other node
+//	self, self2          identifiers of the logging node
+//	peer, peer2, peer3   identifiers of the other node
 //	term index commit last applied logterm count   numbers
 //	dur                  a duration, in any spelling
 //	ms                   a duration in milliseconds, without a unit
-//	err                  an error: its text, and its class as trouble
+//	err                  an error, which sets the text and the error class
 //	text what group      as in the event
 //	role type            a role, a message type
 //	voters               a list of ids, for Config, where they are numbers
 //	election heartbeat   the node's election timeout and heartbeat interval
 //	version              the release of the program
 //
-// A word for a node, a group or a text may get a prefix: {peer=n:int} makes n3 of 3.
-// See facts.go for the holes of rules with a kind.
+// A node, group or text may get a prefix: {peer=n:int} turns 3 into n3. See facts.go for the holes of rules with a kind.
 type Rule struct {
 	*systems.Rule
 	of       *ruleSet
@@ -58,20 +58,20 @@ type Rule struct {
 	read     []test
 	cases    []ruleCase
 	mayKey   keyFilter // of its keys and its dialect's
-	harmless uint16    // the number, from 1, of its harmlessKind; 0 for none
+	harmless uint16    // 1-based index of its harmlessKind; 0 for none
 
 	appliesByText    bool // see alternatives.comparesOnlyText
-	isHarmlessByNote bool // only its warnings that stay noise are of that kind
+	isHarmlessByNote bool // harmless applies only to warnings that remain noise
 }
 
 // An effect is a systems.Effect with its names looked up. Zero values change nothing.
 type effect struct {
 	*systems.Effect
-	sign    raftdiag.Sign
-	trouble raftdiag.Trouble
-	way     raftdiag.Way
-	role    raftdiag.Role
-	hook    hook
+	sign     raftdiag.Sign
+	errClass raftdiag.Trouble
+	way      raftdiag.Way
+	role     raftdiag.Role
+	hook     hook
 }
 
 // A ruleCase is a systems.Case, ready for use.
@@ -130,7 +130,7 @@ func newEffect(spec *systems.Effect) effect {
 	if spec.Sign != "" {
 		e.sign, _ = raftdiag.SignByName(spec.Sign)
 	}
-	e.trouble, _ = raftdiag.TroubleByName(spec.Trouble)
+	e.errClass, _ = raftdiag.TroubleByName(spec.Trouble)
 	if spec.Role != "" {
 		e.role, _ = anyRole([]byte(spec.Role))
 	}
@@ -153,7 +153,7 @@ func splitEnvelopes(all alternatives) (envelopes uint64, others alternatives) {
 	return envelopes, others
 }
 
-// appliesTo reports whether a record can be of this dialect at all, by its logger, fields or envelope.
+// appliesTo reports whether the record's logger, fields or envelope meet the dialect's applies condition.
 func (s *ruleSet) appliesTo(p *Reader, rec *envelope.Record) bool {
 	return s.envelopes>>rec.Envelope&1 != 0 || s.otherApplies != nil && s.otherApplies.holds(p.lineOf(rec, nil, nil))
 }
@@ -167,24 +167,32 @@ func (r *Rule) Dialect() *systems.Dialect { return r.of.Dialect }
 // Family is the dialect under which the rule's lines are counted.
 func (r *Rule) Family() dialect.ID { return r.of.dialect }
 
-// Marker is the number of the marker that the rule's lines prove, or -1.
+// Marker returns the index of the marker that a match of the rule sets, or -1.
 func (r *Rule) Marker() int32 { return int32(r.of.marker) - 1 }
 
 // StatesFact reports whether the rule gives an event of another kind than a symptom.
 func (r *Rule) StatesFact() bool { return r.kind != raftdiag.NoKind }
 
-// logger is the text that the name of a record's logger must hold.
-func (r *Rule) logger() string { return cmp.Or(r.Logger, r.of.Logger) }
+// acceptsLogger reports whether the record's logger or caller, if it has one, is the one that the rule requires.
+func (r *Rule) acceptsLogger(rec *envelope.Record) bool {
+	logger := cmp.Or(r.Logger, r.of.Logger)
+	if logger == "" || len(rec.Logger)+len(rec.Caller) == 0 {
+		return true
+	}
+	return bytes.Contains(rec.Logger, ascii.Bytes(logger)) || rec.MayBeOfFile(logger)
+}
 
-// needsWholeLine reports whether what the rule makes of a line may depend on the line's end.
+// needsWholeLine reports whether the rule's event may depend on the end of the line.
 func (r *Rule) needsWholeLine() bool {
-	return len(r.applies)+len(r.read)+len(r.cases)+len(r.When) > 0 || r.Quote || r.effect.hook != nil || r.kind != raftdiag.NoKind
+	inspectsLine := len(r.applies)+len(r.read)+len(r.cases)+len(r.When) > 0 || r.effect.hook != nil
+	return inspectsLine || r.Quote || r.StatesFact()
 }
 
 // meansSameAs reports whether two rules give the same event, apart from their holes.
 func (r *Rule) meansSameAs(other *Rule) bool {
-	return r.effect.sign == other.effect.sign && r.effect.role == other.effect.role && r.effect.trouble == other.effect.trouble &&
-		slices.EqualFunc(r.Set, other.Set, func(a, b systems.Pair[string]) bool { return a.Key == b.Key && a.Value == b.Value })
+	sameEffect := r.effect.sign == other.effect.sign && r.effect.role == other.effect.role && r.effect.errClass == other.effect.errClass
+	samePair := func(a, b systems.Pair[string]) bool { return a.Key == b.Key && a.Value == b.Value }
+	return sameEffect && slices.EqualFunc(r.Set, other.Set, samePair)
 }
 
 // holeOf is the hole that a field beside the message fills, or "".
@@ -202,7 +210,7 @@ func (r *Rule) holeOf(key []byte) string {
 	return ""
 }
 
-// A keyFilter tells fast of most keys that they are not among some.
+// A keyFilter is a Bloom filter with one hash, which quickly rules out most field keys.
 type keyFilter [4]uint64
 
 func keyBit(key []byte) uint8 {

@@ -8,11 +8,11 @@ import (
 	"github.com/raftdiag/raftdiag/systems"
 )
 
-// Versions are the last version that the rules of each pack have read. A program may
-// print that of a system which it embeds beside its own.
+// Versions holds the last version that each pack's rules have read. A program may log the version of an embedded system as
+// well as its own.
 type Versions map[raftdiag.System]systems.Version
 
-// add takes the numbers with which a word begins: 1.15.2 of v1.15.2+ent.
+// add records the numeric part of a version: 1.15.2 for v1.15.2+ent.
 func (v *Versions) add(pack raftdiag.System, word []byte) {
 	word = bytes.TrimLeft(word, `"' v`)
 	word = bytes.TrimRight(word[:len(word)-len(bytes.TrimLeft(word, "0123456789."))], ".")

@@ -2,35 +2,32 @@ package rules
 
 import (
 	"bytes"
+	"slices"
 
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 	"github.com/raftdiag/raftdiag/parser/internal/template"
 )
 
-// maxPlaces is how many places of a line may be tried as the start of its message.
-const maxPlaces = 4
+// maxOffsets is how many offsets in a line are tried as the start of its message.
+const maxOffsets = 4
 
-// within finds where the words of these rules begin in a text: the first places, in
-// order, and their number.
-func (x *ruleIndex) within(s []byte, found []int32) (places [maxPlaces]int, n int) {
+// within returns the first n offsets in s at which one of the rules in found matches, in ascending order.
+func (x *ruleIndex) within(s []byte, found []int32) (offsets [maxOffsets]int, n int) {
 	for _, k := range found {
 		t := x.rules[k].t
 		if t.Weight < minWeightWithin {
 			continue
 		}
 		at := findTemplate(t, s)
-		i := 0
-		for i < n && places[i] < at {
-			i++
-		}
-		if at < 0 || i == maxPlaces || i < n && places[i] == at {
+		i, isKnown := slices.BinarySearch(offsets[:n], at)
+		if at < 0 || i == maxOffsets || isKnown {
 			continue
 		}
-		n = min(n+1, maxPlaces)
-		copy(places[i+1:n], places[i:])
-		places[i] = at
+		n = min(n+1, maxOffsets)
+		copy(offsets[i+1:n], offsets[i:])
+		offsets[i] = at
 	}
-	return places, n
+	return offsets, n
 }
 
 // minWeightWithin is how much text a rule must have to be looked for within a line.

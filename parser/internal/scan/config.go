@@ -10,8 +10,7 @@ import (
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 )
 
-// Config reads the lists of voters and learners, in either library's
-// spelling. It returns nil if no voter is named.
+// Config reads the lists of voters and learners as etcd raft or raft-rs prints them. It returns nil if there are no voters.
 func Config(s []byte) *raftdiag.Config {
 	c := &raftdiag.Config{}
 	if at := bytes.Index(s, []byte("voters=(")); at >= 0 {
@@ -52,7 +51,7 @@ func IDsAfter(s []byte, opening string) []raftdiag.NodeID {
 			return nil
 		}
 		s = s[at+len(opening):]
-		if len(s) > 0 && (s[0] == '(' || s[0] == '[' || s[0] == '{') {
+		if ascii.IsOpenBracket(ascii.At(s, 0)) {
 			return IDList(s, false)
 		}
 	}
@@ -80,9 +79,8 @@ func IDList(s []byte, hex bool) []raftdiag.NodeID {
 	return out
 }
 
-// EtcdVoters reads a configuration whose ids are decimal up to raft 3.6, and
-// hexadecimal from 3.7 on. An id with a letter tells; else it is that way of
-// reading by which the node that speaks is among them.
+// EtcdVoters reads a configuration whose IDs are decimal up to raft 3.6 and hexadecimal from 3.7. An ID with a letter
+// implies hexadecimal. Otherwise it picks the base in which self, the logging node, is a member.
 func EtcdVoters(s []byte, self uint64) *raftdiag.Config {
 	base := 10
 	for w := range bytes.FieldsFuncSeq(s[:bytes.LastIndexByte(s, ')')+1], IsIDSeparator) {
@@ -91,19 +89,18 @@ func EtcdVoters(s []byte, self uint64) *raftdiag.Config {
 		}
 	}
 	c := votersIn(s, base)
-	if base == 10 && self > 9 && !c.names(self) {
-		if x := votersIn(s, 16); x.names(self) {
+	if base == 10 && self > 9 && !c.contains(self) {
+		if x := votersIn(s, 16); x.contains(self) {
 			return x.Config
 		}
 	}
 	return c.Config
 }
 
-// A configuration is a configuration that is being read.
 type configuration struct{ *raftdiag.Config }
 
-// names reports whether a node is in the configuration.
-func (c configuration) names(id uint64) bool {
+// contains reports whether a node is a voter or a learner.
+func (c configuration) contains(id uint64) bool {
 	for _, list := range [...][]raftdiag.NodeID{c.Voters, c.VotersOutgoing, c.Learners, c.LearnersNext} {
 		if slices.Contains(list, raftdiag.NodeID(id)) {
 			return true
@@ -136,7 +133,7 @@ func votersIn(s []byte, base int) configuration {
 		Voters: list("voters=("), VotersOutgoing: list("&&("), Learners: list("learners=("), LearnersNext: list("learners_next=(")}}
 }
 
-// isHexID reports whether a word is an id with a letter, or of sixteen digits.
+// isHexID reports whether w has at most 16 hexadecimal digits, including a letter.
 func isHexID(w []byte) bool {
 	letters := false
 	for _, c := range w {
@@ -151,5 +148,5 @@ func isHexID(w []byte) bool {
 	return letters && len(w) <= 16
 }
 
-// IsIDSeparator reports whether a character parts the nodes of a list.
+// IsIDSeparator reports whether r separates or encloses the IDs of a list.
 func IsIDSeparator(r rune) bool { return strings.ContainsRune("[](){}, ", r) }

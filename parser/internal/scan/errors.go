@@ -8,10 +8,10 @@ import (
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 )
 
-// Trouble returns the class of the error in a text.
+// Trouble classifies the error in a text.
 func Trouble(text []byte) raftdiag.Trouble { return errclass.Trouble(ascii.String(text)) }
 
-// IsSpecific reports whether a class of errors says what went wrong.
+// IsSpecific reports whether an error class identifies what went wrong.
 func IsSpecific(t raftdiag.Trouble) bool {
 	return t != raftdiag.NoTrouble && t != raftdiag.UnclearTrouble && t != raftdiag.Unavailable
 }
@@ -21,9 +21,13 @@ func IsExhausted(t raftdiag.Trouble) bool {
 	return t == raftdiag.TooManyFiles || t == raftdiag.OutOfMemory
 }
 
-// IsOfDisk reports whether a trouble is one of disks.
-func IsOfDisk(t raftdiag.Trouble) bool {
-	return t == raftdiag.DiskFull || t == raftdiag.DiskBroken || t == raftdiag.Corrupted || t == raftdiag.PermissionDenied
+// IsStorageError reports whether an error class concerns a disk or a file.
+func IsStorageError(t raftdiag.Trouble) bool {
+	switch t {
+	case raftdiag.DiskFull, raftdiag.DiskBroken, raftdiag.Corrupted, raftdiag.PermissionDenied:
+		return true
+	}
+	return false
 }
 
 // BeginsWord reports whether a word of the texts begins with one of words.
@@ -31,7 +35,7 @@ func BeginsWord(words []string, texts ...[]byte) bool {
 	for _, text := range texts {
 		text = bytes.ToLower(text[:min(len(text), 512)])
 		for _, word := range words {
-			if at := bytes.Index(text, []byte(word)); at == 0 || at > 0 && (text[at-1] < 'a' || text[at-1] > 'z') {
+			if at := bytes.Index(text, []byte(word)); at >= 0 && !ascii.IsLower(ascii.At(text, at-1)) {
 				return true
 			}
 		}

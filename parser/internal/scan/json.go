@@ -12,24 +12,21 @@ import (
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 )
 
-// Mentions reports whether the text, which begins with a quote, is in the
-// line. Quotes are everywhere in it, and the search for what begins with one is
-// slow: that for the rest tells nearly always.
+// Mentions reports whether b contains text, which begins with a quote. Quotes are so frequent in JSON that searching for one
+// is slow, so it first searches for the rest, which rules out nearly all lines.
 func Mentions(b []byte, text string) bool {
 	return bytes.Contains(b, ascii.Bytes(text[1:])) && bytes.Contains(b, []byte(text))
 }
 
-// SkipBlanks is the index of the first byte at or after i that is no white space
-// of JSON.
+// SkipBlanks returns the index of the first byte at or after i that is not JSON white space.
 func SkipBlanks(b []byte, i int) int {
-	for i < len(b) && (b[i] == ' ' || b[i] == '\t' || b[i] == '\r' || b[i] == '\n') {
+	for i < len(b) && ascii.IsSpace(b[i]) {
 		i++
 	}
 	return i
 }
 
-// plainByte says which bytes stand for themselves in a JSON string: ASCII
-// without quote, backslash and control characters.
+// plainByte marks the bytes that need no decoding in a JSON string: ASCII except quote, backslash and control characters.
 var plainByte = func() (t [256]bool) {
 	for c := 0x20; c < 0x80; c++ {
 		t[c] = c != '"' && c != '\\'
@@ -37,8 +34,8 @@ var plainByte = func() (t [256]bool) {
 	return t
 }()
 
-// PlainEnd is the index of the first byte at or after i that does not stand
-// for itself in a JSON string, or len(b). It looks at eight bytes at a time.
+// PlainEnd returns the index of the first quote, backslash, control character or non-ASCII byte at or after i, or len(b). It
+// tests eight bytes at a time.
 func PlainEnd(b []byte, i int) int {
 	const ones, tops = 0x0101010101010101, 0x8080808080808080
 	for ; i+8 <= len(b); i += 8 {
@@ -85,7 +82,7 @@ func SkipString(b []byte, i int) int {
 	}
 }
 
-// Escaped gives what a backslash and a letter stand for.
+// Escaped maps the character after a backslash to the byte that it encodes.
 var Escaped = [256]byte{'"': '"', '\\': '\\', '/': '/', 'b': '\b', 'f': '\f', 'n': '\n', 'r': '\r', 't': '\t'}
 
 // Hex4 reads the four digits of a \u escape at i.
@@ -199,7 +196,7 @@ func SkipValue(b []byte, i, depth int) int {
 
 // ObjectLength is the length of the object at the start of s, 0 if it does not end.
 func ObjectLength(s []byte) int {
-	deep, quoted := 0, false
+	depth, quoted := 0, false
 	for i := 0; i < len(s); i++ {
 		switch c := s[i]; {
 		case quoted && c == '\\':
@@ -208,9 +205,9 @@ func ObjectLength(s []byte) int {
 			quoted = !quoted
 		case quoted:
 		case c == '{', c == '[':
-			deep++
+			depth++
 		case c == '}', c == ']':
-			if deep--; deep == 0 {
+			if depth--; depth == 0 {
 				return i + 1
 			}
 		}
@@ -218,9 +215,8 @@ func ObjectLength(s []byte) int {
 	return 0
 }
 
-// RepairObject is an object without what makes it no JSON although nothing is missing: a
-// comma after its last member, and letters in a code page of East Asia, whose second
-// byte may be a backslash. It returns nil for one that shows neither.
+// RepairObject fixes two defects that make a complete object invalid JSON: a trailing comma, and characters in an East Asian
+// code page, whose second byte may be a backslash. It returns nil if it changes nothing.
 func RepairObject(s []byte) []byte {
 	out := bytes.TrimRight(s, " \t\r,")
 	if n := len(out); n > 2 && out[n-1] == '}' {

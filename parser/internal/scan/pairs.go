@@ -10,9 +10,9 @@ import (
 // value ends at a comma or a space outside of brackets and quotes. A remark
 // after an arrow ends the list.
 func CutPair(s []byte) (key, val, rest []byte) {
-	// Nearly all are ", word=word".
+	// Fast path for the usual ", word=word".
 	i := 0
-	for i < len(s) && (s[i] == ' ' || s[i] == ',') {
+	for i < len(s) && IsPairSeparator(s[i]) {
 		i++
 	}
 	k := i
@@ -24,12 +24,18 @@ func CutPair(s []byte) (key, val, rest []byte) {
 		for v < len(s) && ascii.InIdentifier[s[v]] {
 			v++
 		}
-		if v == len(s) || v > k+1 && (s[v] == ',' || s[v] == ' ') {
+		if v == len(s) || v > k+1 && IsPairSeparator(s[v]) {
 			return s[i:k], s[k+1 : v], s[v:]
 		}
 	}
 	return cutAnyPair(s)
 }
+
+// IsPairSeparator reports whether c separates key=value pairs.
+func IsPairSeparator(c byte) bool { return c == ',' || c == ' ' }
+
+// precedesKey marks the bytes after which a key starts.
+var precedesKey = ascii.NewSet(" ,\t\"([{")
 
 // cutAnyPair is CutPair for all other spellings.
 func cutAnyPair(s []byte) (key, val, rest []byte) {
@@ -39,7 +45,7 @@ func cutAnyPair(s []byte) (key, val, rest []byte) {
 			return nil, nil, nil
 		}
 		k := eq
-		for k > 0 && s[k-1] != ' ' && s[k-1] != ',' && (s[k-1] != '(' || s[k] == ')') && s[k-1] != '{' && s[k-1] != '\t' && s[k-1] != '"' && s[k-1] != '[' {
+		for k > 0 && (!precedesKey[s[k-1]] || ascii.HasPrefix(s[k-1:], "()")) { // data.len() is one key
 			k--
 		}
 		if k > 1 && hasArrow(s[:k]) {
@@ -52,7 +58,7 @@ func cutAnyPair(s []byte) (key, val, rest []byte) {
 	scan:
 		for ; i < len(s); i++ {
 			c := s[i]
-			if c > ',' && c < '[' || c >= 'a' && c <= 'z' {
+			if c > ',' && c < '[' || ascii.IsLower(c) {
 				continue
 			}
 			switch {
@@ -71,7 +77,7 @@ func cutAnyPair(s []byte) (key, val, rest []byte) {
 					break scan
 				}
 				depth--
-			case c == ',' || c == ' ' || c == '\t' || c == '"':
+			case c == ',' || c == '"' || ascii.IsBlank(c):
 				if depth == 0 {
 					break scan
 				}
@@ -86,7 +92,7 @@ func cutAnyPair(s []byte) (key, val, rest []byte) {
 	}
 }
 
-// hasArrow reports whether somebody's arrow is in s.
+// hasArrow reports whether s contains an arrow, which starts a remark that was added to the log.
 func hasArrow(s []byte) bool {
 	if len(s) < 3 {
 		return false
@@ -94,7 +100,7 @@ func hasArrow(s []byte) bool {
 	for i, c := range s {
 		switch c {
 		case 0xe2:
-			if ascii.HasPrefix(s[i:], "→") || ascii.HasPrefix(s[i:], "←") || ascii.HasPrefix(s[i:], "⇐") || ascii.HasPrefix(s[i:], "⟵") {
+			if ascii.HasAnyPrefix(s[i:], "→", "←", "⇐", "⟵") {
 				return true
 			}
 		case '<':
@@ -110,13 +116,13 @@ func hasArrow(s []byte) bool {
 	return false
 }
 
-// BareValue takes Some( ) and quotes off a value.
+// BareValue strips Some(...) and quotes from a value.
 func BareValue(v []byte) []byte {
 	for len(v) > 1 {
 		switch {
 		case ascii.HasPrefix(v, "Some(") && v[len(v)-1] == ')':
 			v = v[5 : len(v)-1]
-		case (v[0] == '"' || v[0] == '\'' || v[0] == '`') && v[len(v)-1] == v[0]:
+		case ascii.IsQuote(v[0]) && v[len(v)-1] == v[0]:
 			v = v[1 : len(v)-1]
 		case ascii.HasPrefix(v, `\"`) && ascii.HasSuffix(v, `\"`) && len(v) >= 4:
 			v = v[2 : len(v)-2]
@@ -127,8 +133,7 @@ func BareValue(v []byte) []byte {
 	return v
 }
 
-// IsPlaceholder reports whether a value stands for nothing: the log was shortened by
-// hand, or the value is a placeholder.
+// IsPlaceholder reports whether v carries no value: it is a null, a placeholder, or an ellipsis in a shortened log.
 func IsPlaceholder(v []byte) bool {
 	switch string(v) {
 	case "", "...", "…", "None", "nil", "null", "<nil>", "?", "-", "_", "N", "{}", "N/A":

@@ -126,7 +126,7 @@ func NestedState(v []byte, e *raftdiag.Event) {
 		key := bytes.TrimLeft(v[:colon], " ,")
 		v = bytes.TrimLeft(v[colon+1:], " ")
 		n := 0
-		for n < len(v) && v[n] != ',' && v[n] != ' ' && v[n] != '}' && v[n] != ')' {
+		for n < len(v) && strings.IndexByte(", })", v[n]) < 0 {
 			n++
 		}
 		val := BareValue(v[:n])
@@ -189,9 +189,8 @@ func Duration(s []byte) (time.Duration, bool) {
 	return 0, false
 }
 
-// CleanWord takes quotes, brackets and the scheme of a URL off a word for a
-// node, so that one word stands for one thing: http://10.0.0.1:2380 is the
-// address 10.0.0.1:2380.
+// CleanWord normalises a node identifier by stripping quotes, brackets, and the scheme and path of a URL:
+// http://10.0.0.1:2380 becomes 10.0.0.1:2380.
 func CleanWord(w []byte) []byte {
 	w = bytes.Trim(w, "\"'`() ,;")
 	if len(w) == 0 || w[0] != '[' || !bytes.Contains(w, []byte("]:")) { // [::1]:2380

@@ -2,8 +2,8 @@
 
 package shape
 
-// vectorBytes is the least length for the functions in assembly. Their last vector overlaps the one
-// before it, so they touch nothing after the end of a slice.
+// vectorBytes is the minimum length for the assembly functions. Their last vector overlaps the previous one, so they never
+// touch memory past the end of a slice.
 const vectorBytes = 16
 
 func write(dst, line []byte) {

@@ -5,7 +5,7 @@ import (
 	"testing"
 )
 
-// Each value of a byte is tried at each place of lines of many lengths.
+// Every byte value is tried at every position, for many line lengths.
 func TestWrite(t *testing.T) {
 	for n := range 50 {
 		for first := range 256 {

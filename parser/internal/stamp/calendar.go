@@ -6,9 +6,9 @@ import (
 	"github.com/raftdiag/raftdiag"
 )
 
-// syslog prints neither the year nor the zone. Where it wraps programs that print both, some
-// lines have two stamps, and lines of programs that leave the time to syslog have one. Read
-// alone, they would be hours or years apart. The lines with two stamps correct the others.
+// syslog prints neither the year nor the zone. Lines of programs that print their own time have two timestamps, while other
+// lines have only syslog's, so the two kinds would appear hours or years apart. The lines with two timestamps supply the
+// correction for the others.
 
 // A Zone is how far syslog's time is ahead of the program's, in quarters of an hour. 0 means
 // unknown, and sameZone means no difference.
@@ -21,8 +21,7 @@ const (
 	maxZone = 14 * time.Hour
 )
 
-// ZoneBetween returns the zone between the two stamps of a line, or 0 if they do not differ by
-// quarters of an hour.
+// ZoneBetween returns the offset between the two timestamps of a line, or 0 if it is not close to a multiple of 15 minutes.
 func ZoneBetween(outer, inner raftdiag.Stamp) Zone {
 	d := time.Duration(outer-inner) % day
 	switch {
@@ -41,7 +40,7 @@ func ZoneBetween(outer, inner raftdiag.Stamp) Zone {
 	return Zone(whole / quarter)
 }
 
-// A Guess says which part of a time its line does not print.
+// A Guess identifies the part of a timestamp that was inferred because the line omits it.
 type Guess uint8
 
 const (
@@ -53,8 +52,8 @@ const (
 // A Calendar gives the lines of one stream their times. It checks each timestamp against its
 // neighbours (sequence.go), and completes it with the day and year that other lines show.
 type Calendar struct {
-	LatestWithYear raftdiag.Stamp // the newest stamp with a year
-	latestWithDay  raftdiag.Stamp // the newest stamp with a day
+	LatestWithYear raftdiag.Stamp // the latest timestamp that had a year
+	latestWithDay  raftdiag.Stamp // the latest timestamp that had a day
 
 	firstWithYear, firstWithDay raftdiag.Stamp
 
@@ -68,7 +67,7 @@ func (c *Calendar) Rewind() {
 	c.rewind()
 }
 
-// complete returns t with the day and year of the stamps around it, where g says that its line prints none.
+// complete fills in the parts of t that g marks as guessed from the neighbouring timestamps.
 func (c *Calendar) complete(t raftdiag.Stamp, g Guess) raftdiag.Stamp {
 	switch {
 	case g == Exact:

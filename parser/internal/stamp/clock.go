@@ -8,43 +8,51 @@ import (
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 )
 
-// A Clock reads stamps. It remembers the newest minute, since lines of one minute follow one
-// another. The zero value is ready for use, by one goroutine.
+// A Clock parses timestamps. It caches the last minute, which consecutive lines usually share. The zero value is ready for
+// use. It is not safe for concurrent use.
 type Clock struct {
 	minute minute // as text
 	base   int64  // nanoseconds of that minute
 	valid  bool
 
-	Written  time.Time // when the source was last written, for stamps without a year
-	Yearless int64     // how many such stamps were read
+	Written  time.Time // when the source was last written, for timestamps without a year
+	Yearless int64     // number of such timestamps read
 	DayOrder DayOrder  // of the source's dates with slashes
-	Style    Style     // of the newest stamp that Read has read
+	Style    Style     // notation of the timestamp that Read last parsed
 }
 
 // A minute is the text of a minute, 2025-10-20T12:00, as two machine words.
 type minute struct{ day, time uint64 }
 
-// UnknownYear is the year of a stamp whose year nothing shows. It is a leap year, so 29 February
-// is valid.
+// UnknownYear is used when the year cannot be inferred. It is a leap year, so 29 February is valid.
 const UnknownYear = 2000
 
-// FromMonthDay returns the stamp of a date without a year and a time since midnight. It chooses
-// the last year in which that is not after the source was written.
+// IsMonthDay reports whether month and day are in range. It allows 31 days in every month.
+func IsMonthDay(month, day int) bool { return inRange(month, 1, 12) && inRange(day, 1, 31) }
+
+func inRange(n, lo, hi int) bool { return lo <= n && n <= hi }
+
+// hasFraction reports whether s begins with fractional seconds.
+func hasFraction(s []byte) bool {
+	return ascii.IsDigit(ascii.At(s, 1)) && (s[0] == '.' || s[0] == ',')
+}
+
+// FromMonthDay combines a date without a year and a time since midnight. It chooses the latest year in which the result is
+// not after c.Written.
 func (c *Clock) FromMonthDay(month, day int, since time.Duration) raftdiag.Stamp {
 	c.Yearless++
 	year := UnknownYear
 	at := func() time.Time { return time.Date(year, time.Month(month), day, 0, 0, 0, 0, time.UTC).Add(since) }
 	if !c.Written.IsZero() {
 		year = c.Written.UTC().Year()
-		if at().After(c.Written.Add(48 * time.Hour)) { // in any zone
+		if at().After(c.Written.Add(48 * time.Hour)) { // allow for any time zone
 			year--
 		}
 	}
 	return raftdiag.Stamp(at().UnixNano())
 }
 
-// FromTimeOfDay returns the stamp of a time without a date, on the day on which the source was
-// last written.
+// FromTimeOfDay places a time without a date on the day of c.Written.
 func (c *Clock) FromTimeOfDay(since time.Duration) raftdiag.Stamp {
 	day := time.Date(UnknownYear, 1, 1, 0, 0, 0, 0, time.UTC)
 	if !c.Written.IsZero() {
@@ -90,17 +98,12 @@ func ReadMonth(s []byte) int {
 // ReadTimeOfDay reads 10:11:12.123456, and returns the time since midnight and the length of the
 // text.
 func ReadTimeOfDay(s []byte) (time.Duration, int) {
-	if len(s) < 8 || s[2] != ':' || s[5] != ':' {
+	if !ascii.HasLayout(s, "00:00:00") {
 		return 0, 0
-	}
-	for _, i := range [...]int{0, 1, 3, 4, 6, 7} {
-		if !ascii.IsDigit(s[i]) {
-			return 0, 0
-		}
 	}
 	t := time.Duration(ascii.TwoDigits(s)*3600+ascii.TwoDigits(s[3:])*60+ascii.TwoDigits(s[6:])) * time.Second
 	n := 8
-	if n+1 < len(s) && (s[n] == '.' || s[n] == ',') && ascii.IsDigit(s[n+1]) {
+	if hasFraction(s[n:]) {
 		unit := time.Second
 		for n++; n < len(s) && ascii.IsDigit(s[n]); n++ {
 			unit /= 10
@@ -118,15 +121,18 @@ func (c *Clock) Read(s []byte) (raftdiag.Stamp, int) {
 		return 0, 0
 	}
 	text := minute{binary.LittleEndian.Uint64(s), binary.LittleEndian.Uint64(s[8:])}
-	if (text != c.minute || !c.valid) && !c.setMinute(s, text) || s[16] != ':' || !ascii.IsDigit(s[17]) || !ascii.IsDigit(s[18]) {
+	if isCached := text == c.minute && c.valid; !isCached && !c.setMinute(s, text) {
+		return 0, 0
+	}
+	if s[16] != ':' || !ascii.IsDigit(s[17]) || !ascii.IsDigit(s[18]) {
 		return 0, 0
 	}
 	t := c.base + int64(ascii.TwoDigits(s[17:]))*int64(time.Second)
 	n := 19
-	if n+1 < len(s) && (s[n] == '.' || s[n] == ',') && ascii.IsDigit(s[n+1]) {
+	if hasFraction(s[n:]) {
 		n++
 		var frac, digits int64
-		if len(s)-n >= 8 { // most have six, or nine
+		if len(s)-n >= 8 { // usually six or nine digits
 			if v, w := ascii.EightDigits(binary.LittleEndian.Uint64(s[n:])); w >= 2 {
 				frac, digits, n = int64(v), int64(w), n+w
 			}
@@ -156,16 +162,15 @@ func (c *Clock) Read(s []byte) (raftdiag.Stamp, int) {
 // setMinute remembers the minute that s begins with, and reports whether it is valid. text holds
 // the same bytes.
 func (c *Clock) setMinute(s []byte, text minute) bool {
-	if s[4] != '-' && s[4] != '/' || s[7] != s[4] || s[10] != 'T' && s[10] != ' ' || s[13] != ':' {
+	if !ascii.HasLayout(s, "0000-00-00") && !ascii.HasLayout(s, "0000/00/00") {
 		return false
 	}
-	for _, i := range [...]int{0, 1, 2, 3, 5, 6, 8, 9, 11, 12, 14, 15} {
-		if !ascii.IsDigit(s[i]) {
-			return false
-		}
+	if !ascii.HasLayout(s[10:], "T00:00") && !ascii.HasLayout(s[10:], " 00:00") {
+		return false
 	}
-	year, month, day, hour, mins := ascii.TwoDigits(s)*100+ascii.TwoDigits(s[2:]), ascii.TwoDigits(s[5:]), ascii.TwoDigits(s[8:]), ascii.TwoDigits(s[11:]), ascii.TwoDigits(s[14:])
-	if year < 1970 || year > 2200 || month < 1 || month > 12 || day < 1 || day > 31 || hour > 24 || mins > 59 {
+	year, month, day := ascii.TwoDigits(s)*100+ascii.TwoDigits(s[2:]), ascii.TwoDigits(s[5:]), ascii.TwoDigits(s[8:])
+	hour, mins := ascii.TwoDigits(s[11:]), ascii.TwoDigits(s[14:])
+	if isDate := inRange(year, 1970, 2200) && IsMonthDay(month, day); !isDate || hour > 24 || mins > 59 {
 		return false
 	}
 	c.base = time.Date(year, time.Month(month), day, hour, mins, 0, 0, time.UTC).UnixNano()
@@ -190,7 +195,7 @@ func ReadOffset(s []byte) (offset int64, n int) {
 		if rest[0] == ':' {
 			rest, n = rest[1:], 6
 		}
-		if len(rest) < 2 || !ascii.IsDigit(rest[0]) || !ascii.IsDigit(rest[1]) || hours > 14 {
+		if !ascii.HasLayout(rest, "00") || hours > 14 {
 			return 0, 0
 		}
 		offset = int64(hours*60+ascii.TwoDigits(rest)) * int64(time.Minute)
@@ -202,7 +207,7 @@ func ReadOffset(s []byte) (offset int64, n int) {
 		if len(s) >= 4 && string(s[1:4]) == "UTC" {
 			return 0, 4
 		}
-		if len(s) > 5 && (s[3] == 'T' && s[4] == ' ' || s[4] == 'T' && s[5] == ' ') { // CET, CEST
+		if len(s) > 5 && (ascii.HasPrefix(s[3:], "T ") || ascii.HasPrefix(s[4:], "T ")) { // CET, CEST
 			end := 4
 			if s[4] != ' ' {
 				end = 5

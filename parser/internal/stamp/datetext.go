@@ -8,9 +8,8 @@ import (
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 )
 
-// IsDateInText reports whether a date between before and after is what its line speaks
-// of, and not the time at which the line was written. A stamp is in a head and has a
-// message after it. These are no stamps:
+// IsDateInText reports whether the date between before and after is part of the message rather than the line's timestamp,
+// which is in a header and has a message after it. These are not timestamps:
 //
 //	Build Date: '2024-10-29 19:04:05 +0000 UTC'
 //	Version: 1.15.2, built 2023-11-06T11:33:28Z
@@ -20,15 +19,16 @@ func IsDateInText(before, after []byte) bool {
 	return EndsInProse(before) || isLabel(before) && !hasMessage(after)
 }
 
-// isCounter reports whether a number between before and after is a value, although it has the size of
-// a Unix time. A timestamp has a key that says so, or stands before a message and after no key.
+// isCounter reports whether the number between before and after is an ordinary value that happens to look like a Unix time.
+// A real timestamp has a time-like key, or has no key and precedes a message.
 //
 //	go_memstats_alloc_bytes_total 1.715e+09
 //	compacted revision=1715000000 in 20ms
 func isCounter(before, after []byte) bool {
 	text := bytes.TrimRight(before, " \t'\"")
 	if !bytes.HasSuffix(text, []byte("=")) && !bytes.HasSuffix(text, []byte(`":`)) {
-		return len(text) > 0 && (!hasMessage(after) || isLabel(text) && len(bytes.Fields(text)) == 1 && isPlainWord(text[:len(text)-1]))
+		isValueName := isLabel(text) && len(bytes.Fields(text)) == 1 && isPlainWord(text[:len(text)-1])
+		return isValueName || len(text) > 0 && !hasMessage(after)
 	}
 	key := bytes.ToLower(bytes.TrimRight(text, `=":`))
 	key = key[bytes.LastIndexFunc(key, func(r rune) bool { return r < 'a' || r > 'z' })+1:]
@@ -37,7 +37,7 @@ func isCounter(before, after []byte) bool {
 
 var timeKeys = map[string]bool{"t": true, "ts": true, "at": true, "now": true, "date": true, "epoch": true, "ms": true, "us": true, "ns": true}
 
-// isLabel reports whether text has a word and ends as the name of a value does.
+// isLabel reports whether text ends like "name:" or "name=".
 func isLabel(text []byte) bool {
 	text = bytes.TrimRight(text, " \t'\"")
 	return len(text) > 1 && (text[len(text)-1] == ':' || text[len(text)-1] == '=')
@@ -49,16 +49,15 @@ func hasMessage(after []byte) bool {
 	return len(bytes.Trim(after[zone:], " \t\r'\",;.)]}")) > 0
 }
 
-// EndsInProse reports whether text ends in words that lead up to a date: one that
-// introduces a date, a label of several words, or three plain words in a row. A head has
-// levels, brackets and the names of a host and a program instead.
+// EndsInProse reports whether text ends in prose that leads up to a date: a word such as "since", a label of several words,
+// or three plain words in a row. A log header has levels, brackets, and host and program names instead.
 func EndsInProse(text []byte) bool {
 	text = bytes.TrimRight(text, "'\"")
 	if !bytes.HasSuffix(text, []byte(" ")) && !bytes.HasSuffix(text, []byte("\t")) {
 		return false // time="...", [...], raft2024/05/06
 	}
 	text, word := cutLastWord(text)
-	if IsWeekday(bytes.TrimSuffix(word, []byte(","))) { // Find leaves it before a date
+	if IsWeekday(bytes.TrimSuffix(word, []byte(","))) { // Find does not include it in the date
 		text, word = cutLastWord(text)
 	}
 	word, labels := bytes.CutSuffix(word, []byte(":"))
@@ -71,8 +70,8 @@ func EndsInProse(text []byte) bool {
 	}
 	text, second := cutLastWord(text)
 	_, third := cutLastWord(text)
-	capital := isPlainWord(second) && second[0] < 'a' // "Last login:", but not "host program:"
-	return labels && capital || isPlainWord(second) && isPlainWord(third)
+	isPhraseLabel := labels && ascii.IsUpper(ascii.At(second, 0)) // "Last login:", but not "host program:"
+	return isPlainWord(second) && (isPhraseLabel || isPlainWord(third))
 }
 
 // dateWords introduce a date within a sentence, or name one in a banner.
@@ -88,8 +87,7 @@ func cutLastWord(text []byte) (rest, word []byte) {
 	return text[:i], text[i:]
 }
 
-// isPlainWord reports whether word has only letters, small ones after the first, and is
-// no log level.
+// isPlainWord reports whether word is lower-case or capitalised, has only letters, and is not a log level.
 func isPlainWord(word []byte) bool {
 	if len(word) < 2 || !ascii.IsLetter(word[0]) || bytes.ContainsFunc(word[1:], func(r rune) bool { return r < 'a' || r > 'z' }) {
 		return false

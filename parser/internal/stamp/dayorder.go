@@ -14,16 +14,15 @@ type DayOrder uint8
 
 const (
 	noSlashedDates DayOrder = iota // there are no such dates
-	monthFirst                     // as nothing tells otherwise
+	monthFirst                     // the default
 	dayFirst
 	AmbiguousOrder // both readings fit all dates; the month is taken to be first
 )
 
 var slashedDate = regexp.MustCompile(`\b(\d{1,2})/(\d{1,2})/(\d{4})[ ,T]{1,2}(\d{1,2}):(\d\d)(?::(\d\d))?`)
 
-// FindDayOrder finds out by all dates of a text which part of them is the day: one above
-// 12 is, and of two readings the one in which the lines are in order of time, or else
-// lie close together.
+// FindDayOrder infers the day order from all dates in text. A number above 12 must be the day. Otherwise it prefers the
+// order in which time runs backwards less often, and then the one with a much shorter time span.
 func FindDayOrder(text []byte) DayOrder {
 	first := text[:min(len(text), 1<<13)]
 	if !hasSlashedYear(first) {
@@ -67,14 +66,15 @@ func FindDayOrder(text []byte) DayOrder {
 	return AmbiguousOrder
 }
 
-// hasSlashedYear reports whether a text has such a date. The expression alone is slow.
+// hasSlashedYear reports whether text matches slashedDate, without running the slow regexp over all of it.
 func hasSlashedYear(text []byte) bool {
 	for i := 0; ; i++ {
 		n := bytes.IndexByte(text[i:], '/')
 		if i += n; n < 0 || i+4 >= len(text) {
 			return false
 		}
-		if i > 0 && ascii.IsDigit(text[i-1]) && ascii.AllDigits(string(text[i+1:i+5])) && slashedDate.Match(text[max(i-6, 0):min(i+16, len(text))]) {
+		isBeforeYear := i > 0 && ascii.HasLayout(text[i-1:], "0/0000")
+		if isBeforeYear && slashedDate.Match(text[max(i-6, 0):min(i+16, len(text))]) {
 			return true
 		}
 	}

@@ -10,7 +10,7 @@ func TestOrderOfDays(t *testing.T) {
 		"05/06/2026 10:00:00 a\n05/13/2026 10:00:01 b":                             monthFirst,
 		"05/06/2026 23:59:59 a\n06/06/2026 00:00:01 b":                             dayFirst,
 		"05/06/2026 23:59:59 a\n05/07/2026 00:00:01 b":                             monthFirst,
-		"12/05/2026 23:59:59 a\n01/06/2026 00:00:01 b":                             dayFirst, // else the second would be of months before
+		"12/05/2026 23:59:59 a\n01/06/2026 00:00:01 b":                             dayFirst, // otherwise time would jump back by months
 		"06/06/2026 10:00:00 the reading makes no difference\n06/06/2026 10:00:01": monthFirst,
 	} {
 		if got := FindDayOrder([]byte(text)); got != want {

@@ -10,28 +10,27 @@ import (
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 )
 
-// A Match is a stamp that Find found within a line.
+// A Match is a timestamp that Find found within a line.
 type Match struct {
-	From, To int // its place in the line
+	From, To int // byte offsets in the line
 	Time     raftdiag.Stamp
 	Guess    Guess
-	hasZone  bool // it says how far it is from UTC
+	hasZone  bool // its offset from UTC is known
 }
 
-// Find finds the first stamp of a line at or after from:
+// Find returns the first timestamp in s at or after from:
 //
 //	2024-05-06T10:11:12.123+02:00    06/May/2024:10:11:12 +0200    May 6, 2024 10:11:12 AM
 //	24/05/06 10:11:12                6.5.2024, 10:11:12            Mo 06 Mai 2024 10:11:12 CEST
 //	1715000000.123    1.715e+09      10:11:12.123                  10:11:12 2024-05-06
 //
-// A date may occur before the time or after it, its parts in any order. Of two
-// orders that fit, the year comes first, then the month before the day where slashes
-// separate them and c.DayOrder says nothing else, else the day before the month.
+// The date may precede or follow the time, with its parts in any order. An ambiguous date is read year first if possible.
+// Otherwise dates with slashes follow c.DayOrder, month first by default, and all others are day first.
 func (c *Clock) Find(s []byte, from int) (Match, bool) {
 	for i := from; i < len(s); i++ {
 		switch {
 		case !ascii.IsDigit(s[i]):
-		case i > 0 && (ascii.IsDigit(s[i-1]) || s[i-1] == '.' && i > 1 && ascii.IsDigit(s[i-2])):
+		case ascii.IsDigit(ascii.At(s, i-1)), ascii.At(s, i-1) == '.' && ascii.IsDigit(ascii.At(s, i-2)):
 			// within a number
 		default:
 			n := i
@@ -43,8 +42,8 @@ func (c *Clock) Find(s []byte, from int) (Match, bool) {
 					return f, true
 				}
 			}
-			if n-i >= 10 || n-i == 1 && n < len(s) && s[n] == '.' {
-				if t, w := readUnixTime(s[i:]); w > 0 && (i == 0 || !ascii.IsWordByte(s[i-1])) && !isCounter(s[:i], s[i+w:]) {
+			if n-i >= 10 || n-i == 1 && ascii.At(s, n) == '.' {
+				if t, w := readUnixTime(s[i:]); w > 0 && !ascii.IsWordByte(ascii.At(s, i-1)) && !isCounter(s[:i], s[i+w:]) {
 					return Match{From: i, To: i + w, Time: t, hasZone: true}, true
 				}
 			}
@@ -54,11 +53,24 @@ func (c *Clock) Find(s []byte, from int) (Match, bool) {
 	return Match{}, false
 }
 
-// readUnixTime reads seconds since 1970, or thousandths and so on of them, as a word
-// of its own, and zap's 1.715e+09.
+// IsUnixWidth reports whether a Unix time in milliseconds, microseconds or nanoseconds has this many digits.
+func IsUnixWidth(digits int) bool { return digits == 13 || digits == 16 || digits == 19 }
+
+// continuesFloat reports whether s[i] continues a number such as 1.715e+09.
+func continuesFloat(s []byte, i int) bool {
+	switch s[i] {
+	case 'e':
+		return i > 2
+	case '+':
+		return s[i-1] == 'e'
+	}
+	return ascii.IsDigit(s[i]) || s[i] == '.'
+}
+
+// readUnixTime reads a whole word that is a Unix time in seconds or a finer unit, including zap's 1.715e+09.
 func readUnixTime(s []byte) (raftdiag.Stamp, int) {
 	n := 0
-	for n < len(s) && n < 32 && (ascii.IsDigit(s[n]) || s[n] == '.' || s[n] == 'e' && n > 2 || s[n] == '+' && s[n-1] == 'e') {
+	for n < len(s) && n < 32 && continuesFloat(s, n) {
 		n++
 	}
 	if n < len(s) && ascii.IsWordByte(s[n]) || n < 10 {
@@ -76,7 +88,7 @@ func readUnixTime(s []byte) (raftdiag.Stamp, int) {
 		t = whole
 	default:
 		v, w := ascii.ReadUint(s[:n])
-		if w != n || n != 13 && n != 16 && n != 19 {
+		if w != n || !IsUnixWidth(n) {
 			return raftdiag.NoStamp, 0
 		}
 		t = FromUnix(v)
@@ -91,7 +103,7 @@ func readUnixTime(s []byte) (raftdiag.Stamp, int) {
 func parseExponentSeconds(text string) (raftdiag.Stamp, bool) {
 	digits, power, _ := strings.Cut(text, "e+")
 	head, tail, _ := strings.Cut(digits, ".")
-	if power != "09" && power != "9" || len(head) != 1 || strings.Contains(tail, ".") {
+	if strings.TrimPrefix(power, "0") != "9" || len(head) != 1 || strings.Contains(tail, ".") {
 		return 0, false
 	}
 	for len(tail) < 9 {
@@ -104,18 +116,21 @@ func parseExponentSeconds(text string) (raftdiag.Stamp, bool) {
 func (c *Clock) readAroundTime(s []byte, i int) (Match, bool) {
 	hour, n := ascii.ReadUint(s[i:])
 	n += i
-	if hour > 24 || n+3 > len(s) || s[n] != ':' || !ascii.IsDigit(s[n+1]) || !ascii.IsDigit(s[n+2]) || i > 0 && s[i-1] == '.' ||
-		i > 1 && s[i-1] == ':' && ascii.IsDigit(s[i-2]) && (i < 4 || !ascii.IsDigit(s[i-4])) {
+	if hour > 24 || !ascii.HasLayout(s[n:], ":00") || ascii.At(s, i-1) == '.' {
+		return Match{}, false
+	}
+	// The only number that may precede the hour with a colon is a year, as in 06/May/2024:10:11:12.
+	if i > 1 && ascii.HasLayout(s[i-2:], "0:") && !ascii.IsDigit(ascii.At(s, i-4)) {
 		return Match{}, false
 	}
 	since := time.Duration(hour)*time.Hour + time.Duration(ascii.TwoDigits(s[n+1:]))*time.Minute
 	n += 3
 	exact := false
-	if n+2 < len(s) && s[n] == ':' && ascii.IsDigit(s[n+1]) && ascii.IsDigit(s[n+2]) {
+	if ascii.HasLayout(s[n:], ":00") {
 		since += time.Duration(ascii.TwoDigits(s[n+1:])) * time.Second
 		n += 3
 		exact = true
-		if n+1 < len(s) && (s[n] == '.' || s[n] == ',' || s[n] == ':') && ascii.IsDigit(s[n+1]) {
+		if hasFraction(s[n:]) || ascii.HasLayout(s[n:], ":0") {
 			unit := time.Second
 			for n++; n < len(s) && ascii.IsDigit(s[n]); n++ {
 				unit /= 10
@@ -134,7 +149,7 @@ func (c *Clock) readAroundTime(s []byte, i int) (Match, bool) {
 			since += 12 * time.Hour
 		}
 		n += bytes.IndexAny(s[n:], "mM.") + 1
-		if n < len(s) && (s[n-1] == '.' && (s[n] == 'm' || s[n] == 'M')) {
+		if ascii.HasAnyPrefix(s[n-1:], ".m", ".M") {
 			n += min(2, len(s)-n)
 		}
 		exact = true
@@ -153,7 +168,7 @@ func (c *Clock) readAroundTime(s []byte, i int) (Match, bool) {
 		f.From = from
 		if d.year == 0 { // Mon May  6 10:11:12 UTC 2024
 			if rest := bytes.TrimLeft(s[f.To:], " "); len(rest) >= 4 && len(s)-f.To-len(rest) == 1 {
-				if y, w := ascii.ReadUint(rest); w == 4 && y >= 1990 && y < 2100 && (len(rest) == 4 || !ascii.IsWordByte(rest[4])) {
+				if y, w := ascii.ReadUint(rest); w == 4 && isPlausibleYear(int(y)) && !ascii.IsWordByte(ascii.At(rest, 4)) {
 					d.year = int(y)
 					f.To += 5
 				}
@@ -181,17 +196,22 @@ func (c *Clock) readAroundTime(s []byte, i int) (Match, bool) {
 	return f, true
 }
 
+func isPlausibleYear(y int) bool { return y >= 1990 && y < 2100 }
+
 // readMeridiem returns 'A' or 'P' if s begins with AM or PM, else 0.
 func readMeridiem(s []byte) byte {
 	t := bytes.TrimPrefix(bytes.TrimPrefix(s, []byte("\u202f")), []byte(" "))
-	if len(t) < 2 || t[0]|0x20 != 'a' && t[0]|0x20 != 'p' || t[1]|0x20 != 'm' && t[1] != '.' || len(t) > 2 && ascii.IsLetter(t[2]) && t[1] != '.' {
+	if len(t) < 2 || t[0]|0x20 != 'a' && t[0]|0x20 != 'p' {
 		return 0
 	}
-	return t[0] &^ 0x20
+	if t[1] == '.' || t[1]|0x20 == 'm' && !ascii.IsLetter(ascii.At(t, 2)) {
+		return t[0] &^ 0x20
+	}
+	return 0
 }
 
-// zoneOffsets are names of time zones, in minutes from UTC. Those that several zones have
-// (CST is Chicago's and Shanghai's) say nothing: they are read as no zone is.
+// zoneOffsets maps zone abbreviations to minutes from UTC. Ambiguous ones (CST is both Chicago and Shanghai) map to 0, like
+// a missing zone.
 var zoneOffsets = map[string]int{"UTC": 0, "GMT": 0, "Z": 0, "WET": 0, "BST": 60, "WEST": 60, "CET": 60, "CEST": 120, "MEZ": 60, "MESZ": 120, "EET": 120, "EEST": 180, "SAST": 120, "MSK": 180,
 	"IST": 0, "ICT": 420, "WIB": 420, "SGT": 480, "HKT": 480, "AWST": 480, "JST": 540, "KST": 540, "AEST": 600, "AEDT": 660, "NZST": 720, "NZDT": 780, "BRT": -180, "ART": -180,
 	"EST": -300, "EDT": -240, "CST": 0, "CDT": -300, "MST": -420, "MDT": -360, "PST": -480, "PDT": -420, "AKST": -540, "AKDT": -480, "HST": -600}
@@ -209,10 +229,10 @@ func readZone(s []byte) (offset int64, n int) {
 		return off, n + w
 	}
 	end := n
-	for end < len(s) && end < n+5 && s[end] >= 'A' && s[end] <= 'Z' {
+	for end < n+5 && ascii.IsUpper(ascii.At(s, end)) {
 		end++
 	}
-	if end == n || end < len(s) && (ascii.InIdentifier[s[end]] || s[end] == ':') || end < len(s) && s[end] == '/' {
+	if next := ascii.At(s, end); ascii.InIdentifier[next] || next == ':' || next == '/' {
 		return 0, 0
 	}
 	minutes, ok := zoneOffsets[string(s[n:end])]
@@ -225,13 +245,13 @@ func readZone(s []byte) (offset int64, n int) {
 // A date is the date beside a time of day. A part that is not printed is 0.
 type date struct {
 	year, month, day int
-	slashed          bool // its month was taken to come before its day
+	slashed          bool // has slashes and was read month first, so DayOrder may swap it
 }
 
 // A datePart is a number, or the name of a month.
 type datePart struct {
 	n, digits, month int
-	from, to         int  // its place in the line
+	from, to         int  // byte offsets in the line
 	next             byte // the character that follows
 }
 
@@ -247,11 +267,11 @@ func readDatePart(s []byte, i int) datePart {
 		switch rest := s[p.to:]; {
 		case ascii.HasPrefix(rest, "月"), ascii.HasPrefix(rest, "월"): // 5 and the character for month
 			p.month, p.to = int(v), p.to+3
-		case ascii.HasPrefix(rest, "年"), ascii.HasPrefix(rest, "년"), ascii.HasPrefix(rest, "日"), ascii.HasPrefix(rest, "일"): // a year's, a day's
+		case ascii.HasPrefix(rest, "年"), ascii.HasPrefix(rest, "년"), ascii.HasPrefix(rest, "日"), ascii.HasPrefix(rest, "일"): // year, day
 			p.to += 3
 		}
 	} else {
-		for i < len(s) && (ascii.IsLetter(s[i]) || s[i] >= 0x80) && i-p.from < 24 {
+		for isNameByte(ascii.At(s, i)) && i-p.from < 24 {
 			i++
 		}
 		if p.month = parseMonth(s[p.from:i]); p.month == 0 {
@@ -264,6 +284,12 @@ func readDatePart(s []byte, i int) datePart {
 	}
 	return p
 }
+
+// isNameByte reports whether c may occur in the name of a month, in any language.
+func isNameByte(c byte) bool { return ascii.IsLetter(c) || c >= utf8.RuneSelf }
+
+// isPartByte reports whether c belongs to a word or a number rather than to a separator.
+func isPartByte(c byte) bool { return ascii.InIdentifier[c] || c >= utf8.RuneSelf }
 
 // countSeparators returns how many characters at i may separate the parts of a date and the time.
 func countSeparators(s []byte, i int) int {
@@ -278,13 +304,15 @@ func countSeparators(s []byte, i int) int {
 func dateBefore(s []byte, end int) (date, int) {
 	var parts [4]datePart
 	n, i := 0, max(0, end-32)
-	for i > 0 && i < end && (ascii.InIdentifier[s[i-1]] || s[i-1] >= 0x80) { // not within a word
+	for i > 0 && i < end && isPartByte(s[i-1]) { // do not start inside a word
 		i++
 	}
 	for i < end {
-		if !ascii.InIdentifier[s[i]] && s[i] < 0x80 {
+		if !isPartByte(s[i]) {
 			i++
-			n *= separatorFactor(s[i-1])
+			if countSeparators(s, i-1) == 0 {
+				n = 0
+			}
 			continue
 		}
 		if s[i] == 'T' && i+1 == end {
@@ -293,7 +321,7 @@ func dateBefore(s []byte, end int) (date, int) {
 		p := readDatePart(s[:end], i)
 		if p.to == 0 {
 			n = 0
-			for i++; i < end && (ascii.IsLetter(s[i]) || s[i] >= 0x80); i++ {
+			for i++; i < end && isNameByte(s[i]); i++ {
 			}
 			continue
 		}
@@ -305,20 +333,12 @@ func dateBefore(s []byte, end int) (date, int) {
 		n++
 		i = p.to
 	}
-	for k := min(n, 3); k > 0; k-- { // the most that are a date
+	for k := min(n, 3); k > 0; k-- { // prefer the longest date
 		if d, ok := orderDateParts(parts[n-k : n]); ok {
 			return d, parts[n-k].from
 		}
 	}
 	return date{}, end
-}
-
-// separatorFactor returns 1 for a character that may occur within a date, and 0 for others.
-func separatorFactor(c byte) int {
-	if strings.IndexByte(" ,:_-./", c) >= 0 {
-		return 1
-	}
-	return 0
 }
 
 // dateAfter reads a date that follows a time.
@@ -327,7 +347,7 @@ func dateAfter(s []byte, at int) (date, int) {
 	i := at
 	for n := range parts {
 		w := countSeparators(s, i)
-		if w == 0 || i+w >= len(s) || !ascii.InIdentifier[s[i+w]] && s[i+w] < 0x80 {
+		if w == 0 || !isPartByte(ascii.At(s, i+w)) {
 			return date{}, at
 		}
 		if parts[n] = readDatePart(s, i+w); parts[n].to == 0 {
@@ -335,7 +355,7 @@ func dateAfter(s []byte, at int) (date, int) {
 		}
 		i = parts[n].to
 	}
-	if d, ok := orderDateParts(parts[:]); ok && d.year > 0 && (i == len(s) || !ascii.IsWordByte(s[i])) {
+	if d, ok := orderDateParts(parts[:]); ok && d.year > 0 && !ascii.IsWordByte(ascii.At(s, i)) {
 		return d, i
 	}
 	return date{}, at
@@ -356,7 +376,7 @@ func orderDateParts(parts []datePart) (date, bool) {
 		}
 	}
 	fits := func(y, m, day int) bool {
-		return (y == 0 || y >= 1990 && y < 2100) && m >= 1 && m <= 12 && day >= 1 && day <= 31
+		return (y == 0 || isPlausibleYear(y)) && IsMonthDay(m, day)
 	}
 	full := func(p datePart) int {
 		if p.digits <= 2 {
@@ -393,7 +413,7 @@ func orderDateParts(parts []datePart) (date, bool) {
 		return d, fits(d.year, d.month, d.day)
 	case 2:
 		a, b := numbers[0], numbers[1]
-		if a.next == ' ' || a.next == ':' || a.digits > 2 || b.digits > 2 {
+		if a.next == ' ' || a.next == ':' || max(a.digits, b.digits) > 2 {
 			return d, false
 		}
 		d.month, d.day = a.n, b.n
@@ -403,18 +423,19 @@ func orderDateParts(parts []datePart) (date, bool) {
 		return d, fits(0, d.month, d.day)
 	case 3:
 		a, b, c := numbers[0], numbers[1], numbers[2]
-		if a.next == ' ' || b.next == ' ' || a.next == ':' || a.next != b.next || b.digits > 2 {
+		if hasSeparators := a.next == b.next && a.next != ' ' && a.next != ':'; !hasSeparators || b.digits > 2 {
 			return d, false
 		}
 		orders := [...]date{{year: full(a), month: b.n, day: c.n}, {year: full(c), month: a.n, day: b.n, slashed: a.next == '/'}, {year: full(c), month: b.n, day: a.n}}
 		if a.next != '/' {
 			orders[1], orders[2] = orders[2], orders[1]
 		}
+		startsWithDayOrMonth := a.digits <= 2 && (a.n < 15 || a.next == '.')
+		mayBeYearFirst, mayBeYearLast := c.digits != 4 && !startsWithDayOrMonth, a.digits != 4
 		for i, o := range orders {
-			if i == 0 && c.digits == 4 || i > 0 && a.digits == 4 || i == 0 && a.digits <= 2 && (a.n < 15 || a.next == '.') {
-				continue
-			}
-			if fits(o.year, o.month, o.day) && o.year >= 2005 {
+			switch {
+			case i == 0 && !mayBeYearFirst, i > 0 && !mayBeYearLast:
+			case fits(o.year, o.month, o.day) && o.year >= 2005:
 				return o, true
 			}
 		}
@@ -422,8 +443,7 @@ func orderDateParts(parts []datePart) (date, bool) {
 	return d, false
 }
 
-// monthNames begin the names of the months, in the languages that date and
-// journalctl write them in.
+// monthNames are the prefixes of month names in the locales of date and journalctl.
 var monthNames = [12][]string{
 	{"jan", "ene", "gen", "sty", "янв", "січ", "tammi", "oca", "led"},
 	{"feb", "fev", "fév", "lut", "фев", "лют", "helmi", "şub", "úno"},

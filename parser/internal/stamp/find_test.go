@@ -5,7 +5,7 @@ import (
 	"time"
 )
 
-// A stamp is found wherever it stands, in whatever order and language.
+// A timestamp is found at any position, in any field order and language.
 func TestFindStamp(t *testing.T) {
 	near := time.Date(2024, 6, 20, 0, 0, 0, 0, time.UTC)
 	for _, c := range []struct{ line, want string }{

@@ -57,17 +57,10 @@ func (c *JSONClock) Read(b []byte, i int) (raftdiag.Stamp, int) {
 		return raftdiag.Stamp(ns), i + 2
 	}
 	// An offset, as in +02:00.
-	if len(b)-i < len(`+00:00"`) || b[i] != '+' && b[i] != '-' || b[i+3] != ':' || b[i+6] != '"' {
+	if !ascii.HasLayout(b[i:], `?00:00"`) || b[i] != '+' && b[i] != '-' {
 		return 0, -1
 	}
-	var d [4]int64
-	for j, at := range [...]int{1, 2, 4, 5} {
-		if b[i+at]-'0' > 9 {
-			return 0, -1
-		}
-		d[j] = int64(b[i+at] - '0')
-	}
-	hours, minutes := d[0]*10+d[1], d[2]*10+d[3]
+	hours, minutes := int64(ascii.TwoDigits(b[i+1:])), int64(ascii.TwoDigits(b[i+4:]))
 	if hours > 23 || minutes > 59 {
 		return 0, -1
 	}
@@ -80,14 +73,13 @@ func (c *JSONClock) Read(b []byte, i int) (raftdiag.Stamp, int) {
 
 // setMinute remembers a minute, as in 2006-01-02T15:04, and reports whether it is valid.
 func (c *JSONClock) setMinute(text []byte, minute [2]uint64) bool {
-	for i, want := range []byte("0000-00-00T00:00") {
-		if want == '0' && !ascii.IsDigit(text[i]) || want != '0' && text[i] != want {
-			return false
-		}
+	if !ascii.HasLayout(text, "0000-00-00T00:00") {
+		return false
 	}
-	year, month, day, hour, mins := ascii.TwoDigits(text)*100+ascii.TwoDigits(text[2:]), time.Month(ascii.TwoDigits(text[5:])), ascii.TwoDigits(text[8:]), ascii.TwoDigits(text[11:]), ascii.TwoDigits(text[14:])
+	year, month, day := ascii.TwoDigits(text)*100+ascii.TwoDigits(text[2:]), time.Month(ascii.TwoDigits(text[5:])), ascii.TwoDigits(text[8:])
+	hour, mins := ascii.TwoDigits(text[11:]), ascii.TwoDigits(text[14:])
 	t := time.Date(year, month, day, hour, mins, 0, 0, time.UTC)
-	if t.Month() != month || t.Day() != day || hour > 23 || mins > 59 {
+	if isDate := t.Month() == month && t.Day() == day; !isDate || hour > 23 || mins > 59 {
 		return false
 	}
 	c.minute, c.base = minute, t.UnixNano()

@@ -50,10 +50,10 @@ const (
 	day  = 24 * time.Hour
 	year = 365 * day
 
-	maxStep      = time.Minute // between lines that agree
+	maxStep      = time.Minute // the largest gap that is not a jump
 	lookahead    = 32          // timestamps after a jump that are searched for a return
 	maxHeld      = 256         // lines, with or without a timestamp
-	maxOddInARow = 2           // lines about Raft, or at the end of the log
+	maxOddInARow = 2           // the longest run of outliers among Raft lines, or at the end of the log
 )
 
 // A sequence is the state of the check, for one stream.
@@ -61,7 +61,7 @@ type sequence struct {
 	previous  Line // the newest accepted line
 	isAtStart bool // previous is a later line, since none was accepted yet
 	held      []Line
-	stamped   int // of held
+	stamped   int // held lines that have a timestamp
 
 	syslogZone Zone
 	ahead      [256]int8   // by format, in quarters of an hour
@@ -90,8 +90,7 @@ func (c *Calendar) Pass(l *Line) (raftdiag.Stamp, bool) {
 	return raftdiag.NoStamp, false
 }
 
-// Release returns the time of the oldest line that waits, once it is decided. isEnd says that no
-// more lines follow.
+// Release returns the time of the oldest held line, once it is decided. isEnd means that no more lines follow.
 func (c *Calendar) Release(isEnd bool) (raftdiag.Stamp, bool) {
 	if len(c.held) == 0 {
 		return raftdiag.NoStamp, false
@@ -99,7 +98,8 @@ func (c *Calendar) Release(isEnd bool) (raftdiag.Stamp, bool) {
 	l, t := c.held[0], raftdiag.NoStamp
 	if l.Time != raftdiag.NoStamp {
 		isValid := c.align(&l)
-		if !isValid && !isEnd && c.stamped <= lookahead && len(c.held) < maxHeld {
+		canWait := !isEnd && c.stamped <= lookahead && len(c.held) < maxHeld
+		if !isValid && canWait {
 			return raftdiag.NoStamp, false
 		}
 		if c.previous.Time == raftdiag.NoStamp {
@@ -116,7 +116,7 @@ func (c *Calendar) Release(isEnd bool) (raftdiag.Stamp, bool) {
 	return t, true
 }
 
-// Restart says that the next line begins another log. No line may be waiting.
+// Restart marks the next line as the start of another log. No line may be held.
 func (c *Calendar) Restart() { c.previous = Line{} }
 
 // setSyslogZone replaces the offsets that were inferred by the one that a line prints.
@@ -192,14 +192,15 @@ func (s *sequence) findAnchor() Line {
 	return s.shift(slices.MaxFunc(lines, func(a, b Line) int { return count[a.Format] - count[b.Format] }))
 }
 
-// checkJump shifts a line that disagrees with the previous one, and reports false if its timestamp is odd.
+// checkJump shifts a line that disagrees with the previous one, and reports false if its timestamp is an outlier.
 func (s *sequence) checkJump(l *Line, later []Line) bool {
 	*l = s.shift(*l)
 	before := &s.previous
 	jump := distance(before, l)
 	next, run := s.findReturn(l, jump, later)
 	isOtherWriter := l.Writer != before.Writer && l.Writer != "" && before.Writer != ""
-	if l.Format != before.Format && (!isOtherWriter || l.IsOther && next != nil) {
+	isInterleaved := l.IsOther && next != nil
+	if l.Format != before.Format && (!isOtherWriter || isInterleaved) {
 		if zone := findZone(before, l, next); zone != 0 && (zone+time.Duration(s.ahead[l.Format])*quarter).Abs() <= maxZone {
 			s.ahead[l.Format] += int8(zone / quarter)
 			l.Time -= raftdiag.Stamp(zone)
@@ -210,16 +211,17 @@ func (s *sequence) checkJump(l *Line, later []Line) bool {
 	switch isAtEdge := s.isAtStart && jump < 0 || next == nil; {
 	case isOtherWriter:
 		return true
-	case isAtEdge: // the log may have been silent for so long
-		return run > maxOddInARow || jump.Abs() < 5*year && !(isForeign && (s.weight[l.Format] == 0 || jump.Abs() >= day))
+	case isAtEdge: // the jump may be a real gap in the log
+		isStray := isForeign && (s.weight[l.Format] == 0 || jump.Abs() >= day)
+		return run > maxOddInARow || jump.Abs() < 5*year && !isStray
 	case isForeign:
 		return false
 	}
 	return jump.Abs() < day || !l.IsOther && run > maxOddInARow // excerpts may be pasted in any order
 }
 
-// findReturn returns the first later line that continues the time before the jump of l, or nil. run
-// counts the lines up to it that jumped with l, and l.
+// findReturn returns the first later line that resumes the time from before l's jump, or nil. run counts l and the lines
+// that jumped with it.
 func (s *sequence) findReturn(l *Line, jump time.Duration, later []Line) (next *Line, run int) {
 	run = 1
 	for _, n := range later {
@@ -229,7 +231,7 @@ func (s *sequence) findReturn(l *Line, jump time.Duration, later []Line) (next *
 		if n = s.shift(n); distance(&s.previous, &n) >= -maxStep && (jump < 0 || distance(l, &n) < -maxStep) {
 			return new(n), run
 		}
-		if n.Time != l.Time || n.IsOther != l.IsOther || !l.IsOther { // a line may give a hint beside its own item
+		if n.Time != l.Time || n.IsOther != l.IsOther || !l.IsOther { // count a line once even if it also produced a hint
 			run++
 		}
 	}

@@ -8,22 +8,21 @@ import (
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 )
 
-// Candidates finds the templates that may fit a message from its first byte on. It looks at
-// fewer places than an Index: at the beginning for templates that begin with text, and at every
-// fourth byte for the anchors of the others.
+// Candidates finds the templates that may match a message from its start. It probes fewer positions than an Index: the start
+// for templates that begin with literal text, and every fourth byte for the anchors of the others.
 type Candidates struct {
 	texts  []candidate
-	heads  [1 << 13]int32 // by hash of a beginning: one and the place of the first text, 0 for none
+	heads  [1 << 13]int32 // hash of a prefix -> 1-based index into texts, 0 for none
 	inner  [1 << 15]int32 // likewise by hash of four bytes
 	always []int32
 }
 
 type candidate struct {
 	anchorText
-	last byte // of the text: spares most looks at it
+	last byte // last byte of the text; avoids most full comparisons
 }
 
-// headLengths are how many bytes of its beginning a template is known by: the most that it has.
+// headLengths are the prefix lengths that are hashed. A template uses the longest that its leading text allows.
 var headLengths = [...]int{26, 16, 8, 4}
 
 func headHash(s []byte, n int) uint64 {
@@ -36,7 +35,7 @@ func headHash(s []byte, n int) uint64 {
 
 func innerHash(s []byte) uint32 { return binary.LittleEndian.Uint32(s) * 0x9e3779b1 >> (32 - 15) }
 
-// NewCandidates indexes the templates that are not nil. Each has its place in the list as its number.
+// NewCandidates indexes the non-nil templates, which are identified by their index in the list.
 func NewCandidates(templates []*Template) *Candidates {
 	c := &Candidates{texts: make([]candidate, 0, len(templates))}
 	add := func(t anchorText) int32 {
@@ -48,20 +47,20 @@ func NewCandidates(templates []*Template) *Candidates {
 		if t == nil {
 			continue
 		}
-		for a := bytesOf(t.Anchor); len(a) >= 4; a = a[1:] {
+		for a := ascii.Bytes(t.Anchor); len(a) >= 4; a = a[1:] {
 			if n := &shared[innerHash(a)]; *n < math.MaxUint8 {
 				*n++
 			}
 		}
 	}
-	const window = 7 // bytes that hold four bytes at each alignment
+	const window = 7 // the shortest anchor that has four bytes at every alignment
 	for n, t := range templates {
 		if t == nil {
 			continue
 		}
-		head, anchor := t.Parts[0].Text, bytesOf(t.Anchor)
+		head, anchor := t.Parts[0].Text, ascii.Bytes(t.Anchor)
 		if k := slices.IndexFunc(headLengths[:], func(n int) bool { return n <= len(head) }); k >= 0 {
-			first := &c.heads[headHash(bytesOf(head), headLengths[k])]
+			first := &c.heads[headHash(ascii.Bytes(head), headLengths[k])]
 			*first = add(anchorText{text: head, n: int32(n), next: *first})
 			continue
 		}
@@ -83,7 +82,7 @@ func NewCandidates(templates []*Template) *Candidates {
 	return c
 }
 
-// Find returns the numbers of the templates for a message in found, each once, in order.
+// Find returns the sorted, distinct indexes of the candidates for s. It reuses the storage of found.
 func (c *Candidates) Find(s []byte, found []int32) []int32 {
 	found = append(found[:0], c.always...)
 	for _, n := range headLengths {
@@ -105,10 +104,11 @@ func (c *Candidates) Find(s []byte, found []int32) []int32 {
 	return found
 }
 
-// chain appends the numbers of those texts from place k on that s holds around i.
+// chain walks the hash chain that starts at k, and appends the templates whose text occurs in s around offset i.
 func (c *Candidates) chain(k int32, s []byte, i int, found []int32) []int32 {
 	for ; k != 0; k = c.texts[k-1].next {
-		if t := &c.texts[k-1]; i >= t.at && i-t.at+len(t.text) <= len(s) && s[i-t.at+len(t.text)-1] == t.last && ascii.HasPrefix(s[i-t.at:], t.text) {
+		t := &c.texts[k-1]
+		if start := i - t.at; start >= 0 && ascii.At(s, start+len(t.text)-1) == t.last && ascii.HasPrefix(s[start:], t.text) {
 			found = append(found, t.n)
 		}
 	}

@@ -5,35 +5,33 @@ import (
 	"slices"
 )
 
-// An Index finds which of many texts a line holds, in one pass. It knows
-// each text by three bytes of it, those that the fewest texts share, and looks
-// at the whole text where these stand in the line.
+// An Index finds which of many texts a line contains, in one pass. It keys each text by its rarest trigram, and compares the
+// whole text wherever that trigram occurs.
 //
-// An automaton (Aho and Corasick, Communications of the ACM, 1975) needs no
-// second look, but some megabytes for a thousand texts: it costs more to build
-// than most logs to read.
+// An automaton (Aho and Corasick, Communications of the ACM, 1975) would avoid the comparison, but takes megabytes for a
+// thousand texts, and longer to build than most logs take to read.
 type Index struct {
 	texts []anchorText
-	known [1 << anchorBits / 64]uint64 // by hash of three bytes: a bit where a text has them
-	first [1 << placeBits]int32        // by the upper bits of the hash: one and the place of the first text, 0 for none
-	short []int32                      // the numbers of texts of less than three bytes
+	known [1 << anchorBits / 64]uint64 // bit set of the trigram hashes in use
+	first [1 << bucketBits]int32       // upper bits of the hash -> 1-based index into texts, 0 for none
+	short []int32                      // indexes of the texts shorter than three bytes
 	all   []string
 }
 
-// An anchorText is a text by three of its bytes.
+// An anchorText is an entry in a hash chain.
 type anchorText struct {
 	text string
-	at   int   // where they stand in it
-	n    int32 // its number
-	next int32 // one and the place of the next text of this hash
+	at   int   // offset of the hashed bytes in text
+	n    int32 // index in the caller's list
+	next int32 // 1-based index of the next entry in the chain
 }
 
-const anchorBits, placeBits = 15, 12
+const anchorBits, bucketBits = 15, 12
 
 // anchorHash mixes three bytes.
 func anchorHash(three uint32) uint32 { return three * 0x9e3779b1 >> (32 - anchorBits) }
 
-// NewIndex indexes texts. Each has its place in the list as its number.
+// NewIndex indexes texts, which are identified by their index in the list.
 func NewIndex(texts []string) *Index {
 	a := &Index{all: texts, texts: make([]anchorText, 0, len(texts))}
 	three := func(t string, i int) uint32 { return uint32(t[i])<<16 | uint32(t[i+1])<<8 | uint32(t[i+2]) }
@@ -58,14 +56,14 @@ func NewIndex(texts []string) *Index {
 		}
 		h := anchorHash(three(t, best))
 		a.known[h/64] |= 1 << (h % 64)
-		head := &a.first[h>>(anchorBits-placeBits)]
+		head := &a.first[h>>(anchorBits-bucketBits)]
 		a.texts = append(a.texts, anchorText{text: t, at: best, n: int32(n), next: *head})
 		*head = int32(len(a.texts))
 	}
 	return a
 }
 
-// Find appends the numbers of the texts that the line holds, each once, in order.
+// Find appends the sorted, distinct indexes of the texts that s contains.
 func (a *Index) Find(s []byte, found []int32) []int32 {
 	from := len(found)
 	for i := 2; i < len(s); i++ {
@@ -73,7 +71,7 @@ func (a *Index) Find(s []byte, found []int32) []int32 {
 		if a.known[h/64]&(1<<(h%64)) == 0 {
 			continue
 		}
-		for k := a.first[h>>(anchorBits-placeBits)]; k != 0; {
+		for k := a.first[h>>(anchorBits-bucketBits)]; k != 0; {
 			t := &a.texts[k-1]
 			if at := i - 2 - t.at; at >= 0 && len(s)-at >= len(t.text) && string(s[at:at+len(t.text)]) == t.text {
 				found = append(found, t.n)

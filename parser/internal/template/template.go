@@ -5,30 +5,26 @@ import (
 	"bytes"
 	"fmt"
 	"strings"
-	"unsafe"
 
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 )
 
-// A Template is how a system words one sort of line, with holes for what
-// varies:
+// A Template is the pattern of one kind of log message, with holes for the parts that vary:
 //
 //	{self:hex} became leader at term {term:int}
 //
-// A hole takes as little as it can, up to the text behind it; at the end of a
-// template it takes the rest of the line. Its sort limits what it may take:
-// int digits, hex hexadecimal digits, word anything without white space,
-// name letters, digits and -_.:/@[]%. A hole without a name takes and forgets.
-// A template that ends with text also fits lines that go on behind it. Two
-// opening braces are one that the line holds.
+// A hole matches lazily, up to the literal text that follows it; a final hole matches the rest of the line. Its sort
+// restricts the bytes: digits for int, hexadecimal digits for hex, anything but white space for word, and letters, digits
+// and -_.:/@[]% for name. An unnamed hole discards its match. A template that ends in literal text also matches longer
+// lines. {{ matches a literal brace.
 //
-// The sorts s, ms, us and ns take a number, and address and listener a word. The caller
-// converts what they take, so such a sort stays in the name of its hole: "election:ms".
+// The sorts s, ms, us and ns match a number, and address and listener a word. The caller converts these values, so the sort
+// stays in the hole's name: "election:ms".
 type Template struct {
 	Parts   []Part
-	Accepts func(hole string, value []byte) bool // whether a hole may take this; nil for always
-	Anchor  string                               // the longest text, without which no line fits
-	Weight  int                                  // bytes of text: of two that fit, the heavier is meant
+	Accepts func(hole string, value []byte) bool // validates a capture; nil accepts all
+	Anchor  string                               // the longest literal; every matching line contains it
+	Weight  int                                  // bytes of literal text; the heavier of two matching templates wins
 	IsWhole bool                                 // nothing may follow what the template matches
 }
 
@@ -42,7 +38,7 @@ type Part struct {
 // Unnamed is the name of a hole that has none.
 const Unnamed = "-"
 
-// A Sort is the set of bytes that a hole may take.
+// A Sort is the type of a hole: the set of bytes that it matches.
 type Sort uint8
 
 // The sorts.
@@ -60,7 +56,7 @@ var (
 	convertingSorts = map[string]Sort{"s": Number, "ms": Number, "us": Number, "ns": Number, "address": Word, "listener": Word}
 )
 
-// ParseAnchored reads a template that has enough text to know a line by.
+// ParseAnchored is Parse for a template that must have enough literal text to be indexed.
 func ParseAnchored(s string) (*Template, error) {
 	t, err := Parse(s)
 	if err == nil && len(t.Anchor) < 3 {
@@ -140,15 +136,15 @@ func countParts(s string) int {
 	return n
 }
 
-// A Capture is what a hole took.
+// A Capture is the text that a hole matched.
 type Capture struct {
 	Name  string
 	Value []byte
 }
 
-// Fit matches the line from its start and appends what the holes took.
+// Fit matches the template at the start of s and appends its captures.
 func (t *Template) Fit(s []byte, captures []Capture) ([]Capture, bool) {
-	tries := 64 // of one line: no line takes long
+	tries := 64 // bounds backtracking
 	return t.fitParts(t.Parts, s, captures, &tries)
 }
 
@@ -173,21 +169,21 @@ func (t *Template) fitParts(parts []Part, s []byte, captures []Capture, tries *i
 			}
 		}
 		if len(parts) == 1 {
-			if t.IsWhole && end < len(s) || t.Accepts != nil && !t.Accepts(p.Hole, s[:end]) {
+			if t.IsWhole && end < len(s) || t.rejects(p.Hole, s[:end]) {
 				return captures, false
 			}
 			return append(captures, Capture{p.Hole, s[:end]}), true
 		}
 		next := parts[1].Text
-		if next == "" { // another hole: this one takes all that it may
+		if next == "" { // another hole follows, so match greedily
 			captures, s, parts = append(captures, Capture{p.Hole, s[:end]}), s[end:], parts[1:]
 			continue
 		}
 		for from := 0; ; from++ {
 			i := end
 			if p.Sort == Any || p.Sort.Takes(next[0]) {
-				i = bytes.Index(s[from:], bytesOf(next))
-			} else if from > 0 || !ascii.HasPrefix(s[end:], next) { // the text can only stand at the hole's end
+				i = bytes.Index(s[from:], ascii.Bytes(next))
+			} else if from > 0 || !ascii.HasPrefix(s[end:], next) { // the literal cannot start inside the hole
 				i = -1
 			}
 			if i < 0 || from+i > end {
@@ -200,7 +196,7 @@ func (t *Template) fitParts(parts []Part, s []byte, captures []Capture, tries *i
 			if from == 0 && p.Sort != Any {
 				continue
 			}
-			if t.Accepts != nil && !t.Accepts(p.Hole, s[:from]) {
+			if t.rejects(p.Hole, s[:from]) {
 				continue
 			}
 			if all, ok := t.fitParts(parts[2:], s[from+len(next):], append(captures, Capture{p.Hole, s[:from]}), tries); ok {
@@ -211,10 +207,14 @@ func (t *Template) fitParts(parts []Part, s []byte, captures []Capture, tries *i
 	return captures, !t.IsWhole || len(s) == 0
 }
 
-// Takes reports whether a hole of this sort may hold the byte.
+func (t *Template) rejects(hole string, value []byte) bool {
+	return t.Accepts != nil && !t.Accepts(hole, value)
+}
+
+// Takes reports whether a hole of this sort matches c.
 func (k Sort) Takes(c byte) bool { return takenBy[c]>>k&1 != 0 }
 
-// takenBy has, for each byte, a bit for each sort that may hold it.
+// takenBy has, for each byte, a bit for each sort that matches it.
 var takenBy = func() (sorts [256]uint8) {
 	for c := range sorts {
 		for k := Any; k <= Name; k++ {
@@ -231,19 +231,19 @@ func (k Sort) holds(c byte) bool {
 	case Int:
 		return ascii.IsDigit(c)
 	case Hex:
-		return ascii.IsDigit(c) || c >= 'a' && c <= 'f' || c >= 'A' && c <= 'F'
+		return strings.IndexByte(ascii.Digits+"abcdefABCDEF", c) >= 0
 	case Number:
 		return ascii.IsDigit(c) || c == '.'
 	case Word:
 		return c > ' '
 	case Name:
-		return ascii.IsDigit(c) || c >= 'a' && c <= 'z' || c >= 'A' && c <= 'Z' || strings.IndexByte("-_.:/@[]%", c) >= 0
+		return strings.IndexByte(ascii.Alnum+"-_.:/@[]%", c) >= 0
 	}
 	return true
 }
 
-// FitBeginning matches s with a beginning of the template, and returns what the whole
-// holes took and how many bytes of text matched.
+// FitBeginning matches a truncated line s against a prefix of the template. It returns the captures of the complete holes
+// and the number of literal bytes that matched.
 func (t *Template) FitBeginning(s []byte) (captures []Capture, text int, ok bool) {
 	for i, p := range t.Parts {
 		if p.Text != "" {
@@ -257,8 +257,7 @@ func (t *Template) FitBeginning(s []byte) (captures []Capture, text int, ok bool
 			continue
 		}
 		end := 0
-		for end < len(s) && p.Sort.Takes(s[end]) &&
-			!(i+1 < len(t.Parts) && t.Parts[i+1].Text != "" && ascii.HasPrefix(s[end:], t.Parts[i+1].Text)) {
+		for end < len(s) && p.Sort.Takes(s[end]) && !startsWithLiteral(s[end:], t.Parts[i+1:]) {
 			end++
 		}
 		if end == 0 || end == len(s) {
@@ -269,8 +268,10 @@ func (t *Template) FitBeginning(s []byte) (captures []Capture, text int, ok bool
 	return nil, 0, false
 }
 
-// bytesOf returns the bytes of s without a copy. They must not be changed.
-func bytesOf(s string) []byte { return unsafe.Slice(unsafe.StringData(s), len(s)) }
+// startsWithLiteral reports whether the first of parts is literal text, and s begins with it.
+func startsWithLiteral(s []byte, parts []Part) bool {
+	return len(parts) > 0 && parts[0].Text != "" && ascii.HasPrefix(s, parts[0].Text)
+}
 
 // MustParse is Parse for a text that has been checked.
 func MustParse(text string) *Template {
