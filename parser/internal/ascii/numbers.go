@@ -40,6 +40,9 @@ func EightDigits(x uint64) (num uint64, n int) {
 // TwoDigits returns the number in the first two bytes of s, which must be digits.
 func TwoDigits(s []byte) int { return int(s[0]-'0')*10 + int(s[1]-'0') }
 
+// FourDigits is TwoDigits for four bytes.
+func FourDigits(s []byte) int { return TwoDigits(s)*100 + TwoDigits(s[2:]) }
+
 // ReadHex reads up to 16 lower-case hexadecimal digits, and returns their value and count.
 func ReadHex(s []byte) (v uint64, n int) {
 	for n < len(s) && n < 16 {

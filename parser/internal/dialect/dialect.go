@@ -31,8 +31,9 @@ const (
 )
 
 // Names are the dialects as reports and packs call them.
-var Names = [Count]string{"readyloop", "events", "", "etcd raft", "etcd", "DescribeMessage", "state trace", "hashicorp/raft", "NATS", "TiKV", "raft-rs",
-	"CockroachDB", "dragonboat", "openraft", "RabbitMQ", "Redpanda", "KRaft", "NuRaft", "Raft", "custom", "own words", "status output"}
+var Names = [Count]string{"readyloop", "events", "", "etcd raft", "etcd", "DescribeMessage", "state trace", "hashicorp/raft", "NATS",
+	"TiKV", "raft-rs", "CockroachDB", "dragonboat", "openraft", "RabbitMQ", "Redpanda", "KRaft", "NuRaft", "Raft", "custom",
+	"own words", "status output"}
 
 // SometimesNamesNode reports whether some lines of a dialect name their node and others do
 // not.

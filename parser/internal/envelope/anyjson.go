@@ -2,6 +2,7 @@ package envelope
 
 import (
 	"bytes"
+	"slices"
 	"strings"
 
 	"github.com/tidwall/gjson"
@@ -29,12 +30,7 @@ var timeHints, writerHints, loggerHints = []string{"time", "date", "when", "ts"}
 	[]string{"class", "logger", "module", "component", "category"}
 
 func containsHint(key string, hints []string) bool {
-	for _, h := range hints {
-		if strings.Contains(key, h) {
-			return true
-		}
-	}
-	return false
+	return slices.ContainsFunc(hints, func(h string) bool { return strings.Contains(key, h) })
 }
 
 // readGuessedJSON reads an object that has no known message key.

@@ -59,8 +59,8 @@ func readCapnslog(p *Reader, r *Record) bool {
 }
 
 // capnslogPackages are the etcd packages whose lines are relevant to Raft.
-var capnslogPackages = map[string]bool{"raft": true, "rafthttp": true, "etcdserver": true, "etcdserver/membership": true, "membership": true,
-	"wal": true, "snap": true, "embed": true, "etcdmain": true, "mvcc": true, "backend": true, "osutil": true, "fileutil": true}
+var capnslogPackages = ascii.WordSet(`raft rafthttp etcdserver etcdserver/membership membership wal snap embed etcdmain mvcc
+	backend osutil fileutil`)
 
 // readDragonboat strips dragonboat's prefix: the first and last index, last term, commit and applied index, then shard and
 // replica, then the term. Some lines have only shard and replica.

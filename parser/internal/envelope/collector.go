@@ -203,7 +203,8 @@ func (r *Record) setPriority(pri int) {
 	}
 }
 
-var severities = [8]raftdiag.Level{raftdiag.Fatal, raftdiag.Fatal, raftdiag.Fatal, raftdiag.Error, raftdiag.Warn, raftdiag.Info, raftdiag.Info, raftdiag.Debug}
+var severities = [8]raftdiag.Level{raftdiag.Fatal, raftdiag.Fatal, raftdiag.Fatal, raftdiag.Error, raftdiag.Warn,
+	raftdiag.Info, raftdiag.Info, raftdiag.Debug}
 
 // readJournal strips the header of journalctl's other output formats:
 //
@@ -427,9 +428,7 @@ func readZerolog(p *Reader, r *Record) bool {
 	}
 	r.Level, r.Msg = level, bytes.TrimPrefix(s[4:], []byte("> "))
 	if at := bytes.IndexByte(r.Msg, '='); at > 0 {
-		for at > 0 && r.Msg[at-1] != ' ' {
-			at--
-		}
+		at = bytes.LastIndexByte(r.Msg[:at], ' ') + 1
 		if all, ok := keyValues(r.Msg[at:], r.IsCut, r.Fields); ok && at > 0 {
 			r.Fields, r.Msg = all, bytes.TrimRight(r.Msg[:at], " ")
 		}
@@ -437,7 +436,8 @@ func readZerolog(p *Reader, r *Record) bool {
 	return true
 }
 
-var zeroLevels = map[string]raftdiag.Level{"TRC": raftdiag.Trace, "DBG": raftdiag.Debug, "INF": raftdiag.Info, "WRN": raftdiag.Warn, "ERR": raftdiag.Error, "FTL": raftdiag.Fatal, "PNC": raftdiag.Fatal}
+var zeroLevels = map[string]raftdiag.Level{"TRC": raftdiag.Trace, "DBG": raftdiag.Debug, "INF": raftdiag.Info,
+	"WRN": raftdiag.Warn, "ERR": raftdiag.Error, "FTL": raftdiag.Fatal, "PNC": raftdiag.Fatal}
 
 // readManyJSON reads a line with many records: an OpenTelemetry export or a Loki query response. It puts the first record in
 // r and queues the others in p.Waiting.

@@ -3,7 +3,6 @@ package envelope
 import (
 	"bytes"
 	"strconv"
-	"time"
 	"unsafe"
 
 	"github.com/tidwall/gjson"
@@ -60,9 +59,7 @@ func readCrdbRecord(p *Reader, r *Record) bool {
 		return false
 	}
 	rest = bytes.TrimLeft(rest[1+w:], " ")
-	if ascii.HasPrefix(rest, "(gostd) ") {
-		rest = rest[len("(gostd) "):]
-	}
+	rest = bytes.TrimPrefix(rest, []byte("(gostd) "))
 	end := bytes.IndexByte(rest, ' ')
 	if end < 0 {
 		return false
@@ -126,7 +123,7 @@ func crdbStamp(s []byte) (raftdiag.Stamp, int) {
 		return 0, 0
 	}
 	n += 7
-	stamp := raftdiag.Stamp(time.Date(year, time.Month(month), day, 0, 0, 0, 0, time.UTC).UnixNano()) + raftdiag.Stamp(t)
+	stamp := stamp.FromDate(year, month, day, t)
 	if ascii.HasLayout(s[n:], "+000000") || ascii.HasLayout(s[n:], "-000000") {
 		zone := raftdiag.Stamp(ascii.TwoDigits(s[n+1:])*3600+ascii.TwoDigits(s[n+3:])*60+ascii.TwoDigits(s[n+5:])) * 1e9
 		if s[n] == '+' {
@@ -175,12 +172,8 @@ func withoutMarks(s []byte) []byte {
 //	n1,s1,r12/1:/Table/5{0-1},raft    T1,Vsystem,n2,rnode=3,raddr=10.0.0.3:26257,class=system,rpc
 func (r *Record) readTags(p *Reader, tags []byte) {
 	for len(tags) > 0 {
-		tag := tags
-		if i := bytes.IndexByte(tags, ','); i >= 0 {
-			tag, tags = tags[:i], tags[i+1:]
-		} else {
-			tags = nil
-		}
+		var tag []byte
+		tag, tags, _ = bytes.Cut(tags, []byte(","))
 		if key, value, ok := bytes.Cut(tag, []byte("=")); ok && bytes.IndexByte(key, ':') < 0 {
 			r.addTag(key, value)
 			continue

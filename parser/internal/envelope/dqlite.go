@@ -26,10 +26,7 @@ func readDqlite(p *Reader, r *Record) bool {
 	if w == 0 || end >= len(s) || s[end] != ' ' {
 		return false
 	}
-	from := i
-	for from > 0 && s[from-1] != ' ' && s[from-1] != '/' {
-		from--
-	}
+	from := bytes.LastIndexAny(s[:i], " /") + 1
 	head := bytes.Fields(s[:from])
 	level, lineTime := raftdiag.UnknownLevel, raftdiag.NoStamp
 	for _, word := range head {

@@ -28,9 +28,7 @@ func readFlogging(_ *Reader, r *Record) bool {
 	if r.Time == raftdiag.NoStamp || len(s) < 16 {
 		return false
 	}
-	if ascii.HasPrefix(s, "UTC ") {
-		s = s[4:]
-	}
+	s = bytes.TrimPrefix(s, []byte("UTC "))
 	level, n := floggingHead(s)
 	s = s[n:]
 	if s[0] != '[' {
@@ -98,4 +96,5 @@ func floggingHead(s []byte) (raftdiag.Level, int) {
 var floggingLevels = []struct {
 	word  string
 	level raftdiag.Level
-}{{"DEBU", raftdiag.Debug}, {"INFO", raftdiag.Info}, {"WARN", raftdiag.Warn}, {"ERRO", raftdiag.Error}, {"PANI", raftdiag.Fatal}, {"FATA", raftdiag.Fatal}}
+}{{"DEBU", raftdiag.Debug}, {"INFO", raftdiag.Info}, {"WARN", raftdiag.Warn}, {"ERRO", raftdiag.Error},
+	{"PANI", raftdiag.Fatal}, {"FATA", raftdiag.Fatal}}

@@ -51,5 +51,5 @@ func isKafkaLogger(s []byte) bool {
 
 // IsKafkaClass reports whether a logger is a class of Kafka's server or of its libraries.
 func IsKafkaClass(logger []byte) bool {
-	return ascii.HasPrefix(logger, "kafka.") || ascii.HasPrefix(logger, "org.apache.kafka.") || ascii.HasPrefix(logger, "org.apache.zookeeper.")
+	return ascii.HasAnyPrefix(logger, "kafka.", "org.apache.kafka.", "org.apache.zookeeper.")
 }

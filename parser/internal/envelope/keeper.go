@@ -2,7 +2,6 @@ package envelope
 
 import (
 	"bytes"
-	"time"
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
@@ -42,7 +41,7 @@ func readKeeperRecord(p *Reader, r *Record) bool {
 	if colon <= 0 || colon > 96 {
 		return false
 	}
-	r.setTime(raftdiag.Stamp(time.Date(ascii.TwoDigits(s)*100+ascii.TwoDigits(s[2:]), time.Month(month), day, 0, 0, 0, 0, time.UTC).Add(since).UnixNano()))
+	r.setTime(stamp.FromDate(ascii.FourDigits(s), month, day, since))
 	r.Level, r.Logger, r.Msg = level, rest[:colon], rest[colon+2:]
 	r.Fields = append(r.Fields, Field{[]byte("keeper"), r.Logger})
 	// Syslog writes a newline as #012.

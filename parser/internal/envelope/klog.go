@@ -2,7 +2,6 @@ package envelope
 
 import (
 	"bytes"
-	"time"
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
@@ -54,7 +53,7 @@ func readKlogRecord(p *Reader, r *Record) bool {
 		return false
 	}
 	if n == 9 {
-		r.setTime(raftdiag.Stamp(time.Date(ascii.TwoDigits(s[1:])*100+ascii.TwoDigits(s[3:]), time.Month(month), day, 0, 0, 0, 0, time.UTC).Add(since).UnixNano()))
+		r.setTime(stamp.FromDate(ascii.FourDigits(s[1:]), month, day, since))
 	} else {
 		r.setMonthDay(p, month, day, since)
 	}
@@ -69,17 +68,12 @@ func readKlogRecord(p *Reader, r *Record) bool {
 
 // klogFields splits a quoted message from the fields after it.
 func (r *Record) klogFields() {
-	end := 1
-	for ; end < len(r.Msg) && r.Msg[end] != '"'; end++ {
-		if r.Msg[end] == '\\' {
-			end++
-		}
-	}
-	if end >= len(r.Msg) {
+	end := quoteEnd(r.Msg)
+	if end == 0 {
 		return
 	}
-	rest := r.Msg[end+1:]
-	r.Msg = unquoted(r.Msg[:end+1])
+	rest := r.Msg[end:]
+	r.Msg = unquoted(r.Msg[:end])
 	for len(rest) > 0 && len(r.Fields) < 64 {
 		var key, value []byte
 		if key, value, rest = scan.CutPair(rest); len(key) == 0 {
@@ -115,4 +109,5 @@ func readSlogTerm(p *Reader, r *Record) bool {
 	return true
 }
 
-var slogLevels = map[string]raftdiag.Level{"TRCE": raftdiag.Trace, "DEBG": raftdiag.Debug, "INFO": raftdiag.Info, "WARN": raftdiag.Warn, "ERRO": raftdiag.Error, "CRIT": raftdiag.Fatal}
+var slogLevels = map[string]raftdiag.Level{"TRCE": raftdiag.Trace, "DEBG": raftdiag.Debug, "INFO": raftdiag.Info,
+	"WARN": raftdiag.Warn, "ERRO": raftdiag.Error, "CRIT": raftdiag.Fatal}

@@ -96,10 +96,7 @@ func readTTY(r *Record, name, s []byte) bool {
 	r.Level = level
 	from := len(r.Fields)
 	for i := bytes.IndexByte(s, '='); i > 0; i = -1 {
-		at := i
-		for at > 0 && s[at-1] != ' ' {
-			at--
-		}
+		at := bytes.LastIndexByte(s[:i], ' ') + 1
 		all, ok := keyValues(s[at:], r.IsCut, r.Fields)
 		if !ok {
 			break

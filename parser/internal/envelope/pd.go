@@ -14,7 +14,8 @@ var pdSamples = []Sample{
 }
 
 // pdPackages are the packages of etcd whose lines PD passes on.
-var pdPackages = [...]string{"rafthttp: [", "etcdserver: [", "etcdserver/membership: [", "wal: [", "snap: [", "embed: [", "raft: [", "pkg/netutil: ["}
+var pdPackages = [...]string{"rafthttp: [", "etcdserver: [", "etcdserver/membership: [", "wal: [", "snap: [", "embed: [", "raft: [",
+	"pkg/netutil: ["}
 
 // readPD strips the level, package and brackets with which PD before 3.0 wraps the lines of its embedded etcd.
 func readPD(p *Reader, r *Record) bool {

@@ -104,7 +104,8 @@ func ReadLevel(s []byte) int {
 		if ascii.HasPrefix(s, "WARNING") {
 			n = 7
 		}
-	case ascii.HasPrefix(s, "ERROR"), ascii.HasPrefix(s, "DEBUG"), ascii.HasPrefix(s, "TRACE"), ascii.HasPrefix(s, "FATAL"), ascii.HasPrefix(s, "PANIC"):
+	case ascii.HasPrefix(s, "ERROR"), ascii.HasPrefix(s, "DEBUG"), ascii.HasPrefix(s, "TRACE"), ascii.HasPrefix(s, "FATAL"),
+		ascii.HasPrefix(s, "PANIC"):
 		n = 5
 	case ascii.HasPrefix(s, "CRITICAL"):
 		n = 8

@@ -204,7 +204,8 @@ func (p *Reader) ReadCollectorHead(s []byte, writer *string) int {
 }
 
 // NodeWords are what people call a node in names of files and processes.
-var NodeWords = []string{"node", "raft", "server", "peer", "replica", "pod", "member", "broker", "instance", "host", "etcd", "voter", "id", "n", "r", "s"}
+var NodeWords = []string{"node", "raft", "server", "peer", "replica", "pod", "member", "broker", "instance", "host", "etcd", "voter",
+	"id", "n", "r", "s"}
 
 const loopInitials = "rRPOMCSFAEWBTLIn"
 

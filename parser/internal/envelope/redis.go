@@ -2,7 +2,6 @@ package envelope
 
 import (
 	"bytes"
-	"time"
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
@@ -30,7 +29,7 @@ func readRedisRecord(p *Reader, r *Record) bool {
 	if !ok {
 		return false
 	}
-	r.setTime(raftdiag.Stamp(time.Date(ascii.TwoDigits(rest[1:])*100+ascii.TwoDigits(rest[3:]), time.Month(month), day, 0, 0, 0, 0, time.UTC).Add(since).UnixNano()))
+	r.setTime(stamp.FromDate(ascii.FourDigits(rest[1:]), month, day, since))
 	r.Level, r.Msg = level, rest[9+w:]
 	for len(r.Msg) > 2 && r.Msg[0] == '<' {
 		end := bytes.IndexByte(r.Msg, '>')

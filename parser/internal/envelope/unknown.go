@@ -115,11 +115,10 @@ func isNodeName(w []byte) bool {
 }
 
 // threadWords are in the names of threads, and not of machines.
-var threadWords = [][]byte{[]byte("thread"), []byte("worker"), []byte("exec"), []byte("pool"), []byte("task"), []byte("conn"), []byte("queue"), []byte("shard"), []byte("processor"),
-	[]byte("appender"), []byte("http"), []byte("ipc"), []byte("timer"), []byte("utf")}
+var threadWords = bytes.Fields([]byte("thread worker exec pool task conn queue shard processor appender http ipc timer utf"))
 
 // sourceExtensions are the extensions of source files.
-var sourceExtensions = map[string]bool{"go": true, "rs": true, "java": true, "c": true, "cc": true, "cpp": true, "cxx": true, "h": true, "hpp": true, "py": true, "erl": true, "kt": true, "scala": true, "cs": true}
+var sourceExtensions = ascii.WordSet("go rs java c cc cpp cxx h hpp py erl kt scala cs")
 
 // HeadStart returns the start of the word that contains the timestamp at offset at, or of a PID before it: [7] 2024/05/06
 // 10:11:12.
@@ -165,7 +164,7 @@ func endsInSourceFile(s []byte) bool {
 }
 
 // negations invert the meaning of what follows: "failed to send", "not elected".
-var negations = map[string]bool{"to": true, "not": true, "no": true, "never": true, "cannot": true, "can't": true, "couldn't": true, "failed": true}
+var negations = ascii.WordSet("to not no never cannot can't couldn't failed")
 
 // LoggerBefore returns the name if s, the text before a message, ends in "name:".
 func LoggerBefore(s []byte) []byte {

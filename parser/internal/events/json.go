@@ -407,7 +407,8 @@ func plainConfig(b []byte, i int) (*raftdiag.Config, int) {
 		for _, k := range [...]struct {
 			key string
 			to  *[]raftdiag.NodeID
-		}{{`"voters":[`, &c.Voters}, {`"voters_outgoing":[`, &c.VotersOutgoing}, {`"learners":[`, &c.Learners}, {`"learners_next":[`, &c.LearnersNext}} {
+		}{{`"voters":[`, &c.Voters}, {`"voters_outgoing":[`, &c.VotersOutgoing}, {`"learners":[`, &c.Learners},
+			{`"learners_next":[`, &c.LearnersNext}} {
 			if ascii.HasPrefix(b[i+1:], k.key) && *k.to == nil {
 				list, i = k.to, i+1+len(k.key)
 				break

@@ -38,7 +38,8 @@ func (p *Reader) ReadText(s []byte, it *item.Item) item.Outcome {
 		j = append(append(append(j, '"'), key...), '"', ':')
 		_, isNumber := ascii.ParseUint(val)
 		switch {
-		case isNumber && string(key) != "hash", string(val) == "true", string(val) == "false", len(val) > 1 && val[0] == '"' && val[len(val)-1] == '"':
+		case isNumber && string(key) != "hash", string(val) == "true", string(val) == "false",
+			len(val) > 1 && val[0] == '"' && val[len(val)-1] == '"':
 			j = append(j, val...)
 		default:
 			j = strconv.AppendQuote(j, string(val))

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 )
 
 // readVote reads a sentence about a vote: "votes for 2", "got vote from S0",
@@ -52,7 +53,7 @@ func (l *Line) readVote(m messageName, s *verbSet, from, to raftdiag.NodeID, e *
 		return answer(raftdiag.Sent, 0, to, s.has(refusing))
 	case from != 0 && (s.has(incoming) || s.hasDecision()):
 		return answer(raftdiag.Received, from, 0, s.has(refusing))
-	case l.self != 0 && voteVerbs[l.subword(m.start-1)]: // "S1 grants vote": the earlier lines show to whom
+	case l.self != 0 && voteVerbs[l.subword(m.start-1)]: // "S1 grants vote": earlier lines identify the candidate
 		*row |= Implied
 		return answer(raftdiag.Sent, 0, 0, s.has(refusing))
 	}
@@ -60,15 +61,15 @@ func (l *Line) readVote(m messageName, s *verbSet, from, to raftdiag.NodeID, e *
 }
 
 // voteVerbs are the verbs of a node that decides on a vote.
-var voteVerbs = map[string]bool{"grant": true, "grants": true, "granting": true, "deny": true, "denies": true, "denying": true, "reject": true, "rejects": true, "rejecting": true,
-	"refuse": true, "refuses": true, "refusing": true}
+var voteVerbs = ascii.WordSet("grant grants granting deny denies denying reject rejects rejecting refuse refuses refusing")
 
-var roleNames = map[string]raftdiag.Role{"leader": raftdiag.Leader, "follower": raftdiag.Follower, "candidate": raftdiag.Candidate, "precandidate": raftdiag.PreCandidate}
+var roleNames = map[string]raftdiag.Role{"leader": raftdiag.Leader, "follower": raftdiag.Follower,
+	"candidate": raftdiag.Candidate, "precandidate": raftdiag.PreCandidate}
 
 // roleChangeWords are words that announce a change of role.
-var roleChangeWords = map[string]bool{"become": true, "becomes": true, "became": true, "becoming": true, "enter": true, "enters": true, "entering": true, "entered": true, "convert": true, "converts": true,
-	"converted": true, "converting": true, "transition": true, "transitioning": true, "transitioned": true, "switch": true, "switches": true, "switched": true, "switching": true, "turn": true, "turns": true,
-	"changed": true, "change": true, "elected": true, "won": true, "wins": true, "win": true, "now": true, "stepping": true, "steps": true, "step": true, "stepped": true, "am": true, "role": true, "state": true, "demoting": true, "running": true, "currently": true}
+var roleChangeWords = ascii.WordSet(`become becomes became becoming enter enters entering entered convert converts converted
+	converting transition transitioning transitioned switch switches switched switching turn turns changed change elected won wins
+	win now stepping steps step stepped am role state demoting running currently`)
 
 // findNewRole returns the role that the logging node takes.
 func (l *Line) findNewRole() (raftdiag.Role, bool) {
@@ -118,7 +119,8 @@ func (l *Line) findNewRole() (raftdiag.Role, bool) {
 	case election:
 		for i := range l.subwords {
 			switch w := l.subword(i); w {
-			case "start", "starts", "starting", "started", "begin", "begins", "restarting", "kicking", "kick", "timeout", "elapsed", "timed", "triggering", "initiating", "new":
+			case "start", "starts", "starting", "started", "begin", "begins", "restarting", "kicking", "kick", "timeout", "elapsed",
+				"timed", "triggering", "initiating", "new":
 				return raftdiag.Candidate, true
 			case "won", "wins", "win", "winning":
 				return raftdiag.Leader, true

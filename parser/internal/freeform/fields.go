@@ -42,37 +42,38 @@ const (
 )
 
 // keysByName are the names of fields without case and underscores.
-var keysByName = map[string]FieldKey{
-	"term": termKey, "currentterm": termKey, "curterm": termKey, "newterm": termKey, "raftterm": termKey, "myterm": termKey, "leaderterm": termKey, "candidateterm": termKey,
-	"prevlogindex": prevIndexKey, "previndex": prevIndexKey, "previouslogindex": prevIndexKey, "prevlogidx": prevIndexKey, "previdx": prevIndexKey, "pli": prevIndexKey, "prevlogid": prevIndexKey, "lastlogidsent": prevIndexKey,
-	"prevlogterm": prevTermKey, "prevterm": prevTermKey, "plt": prevTermKey, "previouslogterm": prevTermKey, "lastlogtermsent": prevTermKey,
-	"lastlogindex": lastIndexKey, "lastindex": lastIndexKey, "lastlogidx": lastIndexKey, "lastidx": lastIndexKey, "lli": lastIndexKey, "lastlogid": lastIndexKey, "lastentryindex": lastIndexKey, "loglastindex": lastIndexKey,
-	"lastlogterm": lastTermKey, "lastterm": lastTermKey, "llt": lastTermKey, "lastentryterm": lastTermKey,
-	"entries": EntriesKey, "entry": EntriesKey, "nentries": EntriesKey, "numentries": EntriesKey, "logentries": EntriesKey, "n": EntriesKey, "entrycount": EntriesKey, "entriescount": EntriesKey,
-	"leadercommit": commitKey, "commitindex": commitKey, "commit": commitKey, "committed": commitKey, "committedindex": commitKey, "leadercommitindex": commitKey, "lc": commitKey, "commitidx": commitKey, "committedlogid": commitKey, "commitlength": noKey,
-	"lastapplied": appliedKey, "applied": appliedKey, "appliedindex": appliedKey, "lastappliedindex": appliedKey,
-	"matchindex": matchKey, "match": matchKey, "matched": matchKey, "matchidx": matchKey, "matchedindex": matchKey,
-	"nextindex": nextKey, "next": nextKey, "nextidx": nextKey,
-	"success": successKey, "succeeded": successKey, "successful": successKey, "ok": successKey, "accepted": successKey, "accept": successKey,
-	"votegranted": grantedKey, "granted": grantedKey, "voted": grantedKey, "grant": grantedKey, "isgranted": grantedKey,
-	"reject": rejectKey, "rejected": rejectKey, "rejection": rejectKey, "conflict": rejectKey,
-	"leaderid": leaderKey, "leader": leaderKey, "lead": leaderKey, "currentleader": leaderKey, "leaderaddr": leaderKey,
-	"candidateid": candidateKey, "candidate": candidateKey, "cand": candidateKey, "candidateaddr": candidateKey,
-	"from": fromKey, "src": fromKey, "source": fromKey, "sender": fromKey, "fromid": fromKey, "senderid": fromKey, "frompeer": fromKey,
-	"to": toKey, "dst": toKey, "dest": toKey, "target": toKey, "toid": toKey, "receiver": toKey, "topeer": toKey, "destination": toKey,
-	"peer": peerKey, "peerid": peerKey, "follower": peerKey, "followerid": peerKey, "member": peerKey, "memberid": peerKey, "voter": peerKey, "voterid": peerKey,
-	"node": selfKey, "nodeid": selfKey, "self": selfKey, "selfid": selfKey, "me": selfKey, "server": selfKey, "serverid": selfKey, "id": selfKey, "myid": selfKey, "raftid": selfKey, "localid": selfKey, "port": selfKey,
-	"role": roleKey, "state": roleKey, "raftstate": roleKey, "newrole": roleKey, "newstate": roleKey, "raftrole": roleKey, "status": roleKey, "sync": roleKey, "mode": roleKey,
-	"votedfor": voteKey, "vote": voteKey, "votefor": voteKey, "votedforid": voteKey,
-	"conflictindex": conflictKey, "xindex": conflictKey, "rejecthint": conflictKey, "hint": conflictKey, "firstconflictindex": conflictKey, "conflictidx": conflictKey, "nextindexhint": conflictKey,
-	"index": indexKey, "idx": indexKey, "logindex": indexKey, "entryindex": indexKey, "logid": indexKey,
-	"lastincludedindex": snapshotKey, "snapshotindex": snapshotKey, "lii": snapshotKey, "snapindex": snapshotKey, "lastsnapshotindex": noKey,
-	"group": groupKey, "groupid": groupKey, "raftgroup": groupKey, "gid": groupKey, "shard": groupKey, "shardid": groupKey, "region": groupKey, "regionid": groupKey, "partition": groupKey, "partitionid": groupKey,
-	"err": errKey, "error": errKey, "reason": errKey, "cause": errKey,
-}
+var keysByName = ascii.WordMap(map[FieldKey]string{
+	termKey:      "term currentterm curterm newterm raftterm myterm leaderterm candidateterm",
+	prevIndexKey: "prevlogindex previndex previouslogindex prevlogidx previdx pli prevlogid lastlogidsent",
+	prevTermKey:  "prevlogterm prevterm plt previouslogterm lastlogtermsent",
+	lastIndexKey: "lastlogindex lastindex lastlogidx lastidx lli lastlogid lastentryindex loglastindex",
+	lastTermKey:  "lastlogterm lastterm llt lastentryterm",
+	EntriesKey:   "entries entry nentries numentries logentries n entrycount entriescount",
+	commitKey:    "leadercommit commitindex commit committed committedindex leadercommitindex lc commitidx committedlogid",
+	appliedKey:   "lastapplied applied appliedindex lastappliedindex",
+	matchKey:     "matchindex match matched matchidx matchedindex",
+	nextKey:      "nextindex next nextidx",
+	successKey:   "success succeeded successful ok accepted accept",
+	grantedKey:   "votegranted granted voted grant isgranted",
+	rejectKey:    "reject rejected rejection conflict",
+	leaderKey:    "leaderid leader lead currentleader leaderaddr",
+	candidateKey: "candidateid candidate cand candidateaddr",
+	fromKey:      "from src source sender fromid senderid frompeer",
+	toKey:        "to dst dest target toid receiver topeer destination",
+	peerKey:      "peer peerid follower followerid member memberid voter voterid",
+	selfKey:      "node nodeid self selfid me server serverid id myid raftid localid port",
+	roleKey:      "role state raftstate newrole newstate raftrole status sync mode",
+	voteKey:      "votedfor vote votefor votedforid",
+	conflictKey:  "conflictindex xindex rejecthint hint firstconflictindex conflictidx nextindexhint",
+	indexKey:     "index idx logindex entryindex logid",
+	snapshotKey:  "lastincludedindex snapshotindex lii snapindex",
+	groupKey:     "group groupid raftgroup gid shard shardid region regionid partition partitionid",
+	errKey:       "err error reason cause",
+})
 
 // raftOnlyKeys are the fields that only Raft has.
-var raftOnlyKeys = map[FieldKey]bool{prevIndexKey: true, prevTermKey: true, lastIndexKey: true, lastTermKey: true, matchKey: true, nextKey: true}
+var raftOnlyKeys = map[FieldKey]bool{prevIndexKey: true, prevTermKey: true, lastIndexKey: true, lastTermKey: true,
+	matchKey: true, nextKey: true}
 
 func (l *Line) keyOf(t *Token) FieldKey {
 	var room [24]byte
@@ -170,7 +171,7 @@ func (l *Line) isEntryTerm(i int) bool {
 }
 
 // entryPrepositions may occur between an entry and its term.
-var entryPrepositions = map[string]bool{"of": true, "in": true, "with": true, "from": true, "has": true, "at": true}
+var entryPrepositions = ascii.WordSet("of in with from has at")
 
 // addValue keeps the first value of a field. One after = or : replaces one without.
 func (l *Line) addValue(s FieldKey, v value) {
@@ -242,7 +243,7 @@ func (l *Line) valueAt(i int) (v value, next int) {
 }
 
 // fillers may occur between a field's name and its value.
-var fillers = map[string]bool{"is": true, "now": true, "at": true, "to": true, "from": true, "was": true, "updated": true, "advanced": true, "index": true, "up": true, "set": true, "number": true}
+var fillers = ascii.WordSet("is now at to from was updated advanced index up set number")
 
 // firstSubword is the first subword of a token.
 func (l *Line) firstSubword(i int) string {

@@ -7,8 +7,8 @@ import (
 )
 
 // NodeNouns are the words and abbreviations that programs use for a node: S2, node-2, peer 2.
-var NodeNouns = map[string]bool{"node": true, "server": true, "peer": true, "replica": true, "member": true, "raft": true, "s": true, "n": true, "p": true, "srv": true, "svr": true,
-	"host": true, "instance": true, "voter": true, "follower": true, "leader": true, "candidate": true, "id": true, "r": true, "srvr": true, "raftserver": true, "raftnode": true, "me": true, "kv": true, "port": true}
+var NodeNouns = ascii.WordSet(`node server peer replica member raft s n p srv svr host instance voter follower leader candidate id
+	r srvr raftserver raftnode me kv port`)
 
 // NodeID converts a number that a program uses for a node. 0 is a node too.
 func NodeID(n uint64) raftdiag.NodeID {
@@ -56,10 +56,10 @@ func (l *Line) isNodePrefix(t *Token) bool {
 	return NodeNouns[w] || t.EndSubword == t.FirstSubword+1 && !nonNodeWords[w]
 }
 
-var articles = map[string]bool{"the": true, "a": true, "raft": true, "new": true, "leader": true, "candidate": true}
+var articles = ascii.WordSet("the a raft new leader candidate")
 
 // nonNodeWords are prefixes of numbers that are not node IDs: T5 is a term.
-var nonNodeWords = map[string]bool{"t": true, "term": true, "index": true, "i": true, "idx": true, "v": true, "entry": true, "log": true, "x": true}
+var nonNodeWords = ascii.WordSet("t term index i idx v entry log x")
 
 // findSelf finds the logging node at the start of its line:
 //

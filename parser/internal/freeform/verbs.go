@@ -18,20 +18,19 @@ const (
 	answering      // reply, response: as a noun or as a verb
 )
 
-var verbsByWord = map[string]verb{
-	"send": outgoing, "sends": outgoing, "sending": outgoing, "sent": outgoing, "snd": outgoing, "broadcast": outgoing, "broadcasts": outgoing, "broadcasting": outgoing,
-	"dispatch": outgoing, "dispatching": outgoing, "transmit": outgoing, "emit": outgoing, "issue": outgoing, "issuing": outgoing, "asks": outgoing, "asking": outgoing, "ask": outgoing,
-	"requesting": outgoing, "requests": outgoing, "requested": outgoing, "replicating": outgoing, "outgoing": outgoing, "outbound": outgoing,
-	"got": incoming, "get": incoming, "gets": incoming, "getting": incoming, "rcv": incoming, "rcvd": incoming, "handle": incoming, "handles": incoming, "handling": incoming, "handled": incoming,
-	"process": incoming, "processing": incoming, "processed": incoming, "incoming": incoming, "invoked": incoming, "inbound": incoming, "arrived": incoming, "arrives": incoming, "hear": incoming, "heard": incoming,
-	"grant": granting, "grants": granting, "granted": granting, "granting": granting, "accept": granting, "accepts": granting, "accepted": granting, "accepting": granting,
-	"success": granting, "succeeds": granting, "succeeded": granting, "succeed": granting, "successful": granting, "successfully": granting, "approve": granting, "approved": granting, "ok": granting,
-	"reject": refusing, "rejects": refusing, "rejected": refusing, "rejecting": refusing, "rejection": refusing, "refuse": refusing, "refuses": refusing, "refused": refusing, "refusing": refusing,
-	"deny": refusing, "denies": refusing, "denied": refusing, "denying": refusing, "decline": refusing, "declines": refusing, "declined": refusing, "mismatch": refusing, "conflict": refusing,
-	"fail": failing, "fails": failing, "failed": failing, "failure": failing, "failing": failing, "error": failing, "cannot": failing, "unable": failing, "unreachable": failing, "timeout": failing, "dropped": failing, "dropping": failing,
-	"reply": answering, "replies": answering, "replying": answering, "replied": answering, "response": answering, "responses": answering, "resp": answering, "respond": answering, "responds": answering,
-	"responding": answering, "responded": answering, "result": answering, "results": answering, "ack": answering, "acks": answering, "acked": answering, "acknowledged": answering, "answer": answering, "answers": answering, "answering": answering,
-}
+var verbsByWord = ascii.WordMap(map[verb]string{
+	outgoing: `send sends sending sent snd broadcast broadcasts broadcasting dispatch dispatching transmit emit issue issuing
+		asks asking ask requesting requests requested replicating outgoing outbound`,
+	incoming: `got get gets getting rcv rcvd handle handles handling handled process processing processed incoming invoked
+		inbound arrived arrives hear heard`,
+	granting: `grant grants granted granting accept accepts accepted accepting success succeeds succeeded succeed successful
+		successfully approve approved ok`,
+	refusing: `reject rejects rejected rejecting rejection refuse refuses refused refusing deny denies denied denying decline
+		declines declined mismatch conflict`,
+	failing: "fail fails failed failure failing error cannot unable unreachable timeout dropped dropping",
+	answering: `reply replies replying replied response responses resp respond responds responding responded result results ack
+		acks acked acknowledged answer answers answering`,
+})
 
 // verbOf returns the class of a subword. Misspellings such as "recieve" count as "receive".
 func verbOf(w string) verb {
@@ -175,15 +174,14 @@ func (l *Line) isFollowedByFields(i int) bool {
 }
 
 // forwardedNouns are what a follower passes on to its leader.
-var forwardedNouns = map[string]bool{"command": true, "commands": true, "cmd": true, "proposal": true, "proposals": true, "request": true, "req": true, "write": true, "entry": true}
+var forwardedNouns = ascii.WordSet("command commands cmd proposal proposals request req write entry")
 
-var appendNouns = map[string]bool{"entries": true, "entry": true, "request": true, "req": true, "rpc": true, "response": true, "resp": true, "reply": true, "result": true,
-	"args": true, "log": true, "logs": true, "msg": true, "message": true, "ack": true}
+var appendNouns = ascii.WordSet("entries entry request req rpc response resp reply result args log logs msg message ack")
 
-var voteNouns = map[string]bool{"request": true, "req": true, "requests": true, "rpc": true, "response": true, "resp": true, "reply": true, "result": true, "args": true, "ack": true, "msg": true}
+var voteNouns = ascii.WordSet("request req requests rpc response resp reply result args ack msg")
 
 // messageTails may occur in a message name before the word that marks it as a response.
-var messageTails = map[string]bool{"entries": true, "entry": true, "rpc": true, "request": true, "req": true, "args": true, "log": true, "msg": true, "message": true}
+var messageTails = ascii.WordSet("entries entry rpc request req args log msg message")
 
 // findVerbs returns the verbs of the line, except those in the names of the message and of fields.
 func (l *Line) findVerbs(m messageName, named bool) (s verbSet) {

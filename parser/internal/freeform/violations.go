@@ -1,13 +1,16 @@
 package freeform
 
-import "github.com/raftdiag/raftdiag"
+import (
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/parser/internal/ascii"
+)
 
 // assertionWords are the keywords of a failed assertion.
-var assertionWords = map[string]bool{"error": true, "panic": true, "assert": true, "assertion": true, "violation": true, "violated": true, "unexpected": true, "invariant": true,
-	"requirement": true, "illegal": true, "must": true, "should": true, "check": true, "fatal": true, "bug": true, "impossible": true, "inconsistent": true}
+var assertionWords = ascii.WordSet(`error panic assert assertion violation violated unexpected invariant requirement illegal must
+	should check fatal bug impossible inconsistent`)
 
 // comparisonWords compare two numbers of a check.
-var comparisonWords = map[string]bool{"higher": true, "greater": true, "larger": true, "bigger": true, "beyond": true, "exceeds": true, "above": true, "less": true, "smaller": true, "lower": true, "below": true, "ahead": true}
+var comparisonWords = ascii.WordSet("higher greater larger bigger beyond exceeds above less smaller lower below ahead")
 
 // inferViolation heuristically detects a line that reports a broken Raft invariant:
 //

@@ -25,9 +25,11 @@ func (p *Reader) ReadError(rec *envelope.Record, it *item.Item) bool {
 	switch {
 	case rec.Level >= raftdiag.Fatal:
 		sign = raftdiag.Died
-	case errClass == raftdiag.DiskFull || errClass == raftdiag.DiskBroken, errClass == raftdiag.Corrupted && isRaftStorage(rec.Logger, rec.Msg, err):
+	case errClass == raftdiag.DiskFull || errClass == raftdiag.DiskBroken,
+		errClass == raftdiag.Corrupted && isRaftStorage(rec.Logger, rec.Msg, err):
 		sign = raftdiag.StorageBroken
-	case scan.IsExhausted(errClass), errClass != raftdiag.Cancelled && scan.BeginsWord(consensusWords, rec.Logger, rec.Msg, err) && !IsAboutLease(rec):
+	case scan.IsExhausted(errClass),
+		errClass != raftdiag.Cancelled && scan.BeginsWord(consensusWords, rec.Logger, rec.Msg, err) && !IsAboutLease(rec):
 		sign = raftdiag.UnknownError
 	default:
 		return false
@@ -52,7 +54,8 @@ func withError(r *envelope.Record) []byte {
 
 // isRaftStorage reports whether the texts name Raft and a file of its storage.
 func isRaftStorage(texts ...[]byte) bool {
-	return scan.BeginsWord([]string{"raft"}, texts...) && scan.BeginsWord([]string{"wal", "segment", "snapshot", "storage", "bolt", "log store"}, texts...)
+	return scan.BeginsWord([]string{"raft"}, texts...) &&
+		scan.BeginsWord([]string{"wal", "segment", "snapshot", "storage", "bolt", "log store"}, texts...)
 }
 
 // consensusWords are the lower-case keywords of errors that may keep a node from committing.
@@ -238,5 +241,6 @@ var (
 )
 
 // isTransport marks the error classes of a request or message that got no response.
-var isTransport = [256]bool{raftdiag.TimedOut: true, raftdiag.Refused: true, raftdiag.NoRoute: true, raftdiag.NameUnknown: true, raftdiag.AddressUnknown: true,
+var isTransport = [256]bool{raftdiag.TimedOut: true, raftdiag.Refused: true, raftdiag.NoRoute: true,
+	raftdiag.NameUnknown: true, raftdiag.AddressUnknown: true,
 	raftdiag.BufferFull: true, raftdiag.Unavailable: true, raftdiag.TLSExpired: true, raftdiag.TLSAuthority: true, raftdiag.TLSHost: true}

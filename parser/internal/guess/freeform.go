@@ -14,8 +14,9 @@ import (
 )
 
 // freeformAnchors is a prefilter: a line without any of these words is not parsed.
-var freeformAnchors = template.NewIndex([]string{"raft", "append", "vote", "leader", "follower", "candidate", "commit", "heartbeat", "term", "snapshot", "election",
-	"index", "appl", "propos", "ommand", "log", "poll", "send", "recv", "receiv", "persist", "shut", "kill", "start", "forward"})
+var freeformAnchors = template.NewIndex([]string{"raft", "append", "vote", "leader", "follower", "candidate", "commit", "heartbeat",
+	"term", "snapshot", "election", "index", "appl", "propos", "ommand", "log", "poll", "send", "recv", "receiv", "persist", "shut",
+	"kill", "start", "forward"})
 
 // maxFreeformBytes is how much of a line of unknown wording is read.
 const maxFreeformBytes = 2048
@@ -77,7 +78,8 @@ func (p *Reader) ReadFreeform(rec *envelope.Record, it *item.Item) bool {
 }
 
 // signsOfMessages are the signs that rules give to lines that may contain a whole message, including noise.
-var signsOfMessages = map[raftdiag.Sign]bool{raftdiag.NoiseLine: true, raftdiag.AppendRefused: true, raftdiag.VoteAsked: true, raftdiag.VoteGranted: true,
+var signsOfMessages = map[raftdiag.Sign]bool{raftdiag.NoiseLine: true, raftdiag.AppendRefused: true, raftdiag.VoteAsked: true,
+	raftdiag.VoteGranted: true,
 	raftdiag.VoteRefused: true, raftdiag.VoteGot: true, raftdiag.VoteDenied: true}
 
 // ReadFullMessage reads a line of a known system again as free text, and uses the result if it is
@@ -138,9 +140,7 @@ func (p *Reader) AddPanicViolation(it *item.Item) {
 
 // ReadShortField reads a very short line of a multi-line message, such as "},".
 func (p *Reader) ReadShortField(s []byte, it *item.Item) item.Outcome {
-	for len(s) > 0 && (s[0] == ' ' || s[0] == '\t') {
-		s = s[1:]
-	}
+	s = bytes.TrimLeft(s, " \t")
 	if !freeform.IsFieldLine(s) {
 		return item.NotRaft
 	}

@@ -9,13 +9,12 @@ import (
 )
 
 // serverMarks are substrings that identify the log of a Raft server.
-var serverMarks = template.NewIndex([]string{
-	"raft:", "raft.", "raft_", "raft-", "raft]", "raft ", "Raft", "RAFT", "dqlite", "Dqlite", "io.atomix", "ra_server", "ratis.", "@group-", "[Follower]", "[Leader]",
-	"etcdserver", "rafthttp", "etcdmain", "[etcd]", "consul: ", "consul[", "nomad: ", "nomad[", "agent.server", "JetStream", "] STREAM: ", "/jetstream/", "consensus_manager",
-	"[region_id=", "region_id: ", "pd_client", "PD cluster", "tso.go:", "] cluster - ", "groups.go:", "oracle.go:", "heartbeat round", "/internal/database",
-	"QuorumController", "NodeToController", "ControllerRegistration", "io.zeebe", "as voter",
-	"catalog manager", "hybrid_clock.cc", "tablet_bootstrap.cc", "master_main.cc", "tablet_server_main.cc", "] CONN: ",
-})
+var serverMarks = template.NewIndex([]string{"raft:", "raft.", "raft_", "raft-", "raft]", "raft ", "Raft", "RAFT", "dqlite",
+	"Dqlite", "io.atomix", "ra_server", "ratis.", "@group-", "[Follower]", "[Leader]", "etcdserver", "rafthttp", "etcdmain", "[etcd]",
+	"consul: ", "consul[", "nomad: ", "nomad[", "agent.server", "JetStream", "] STREAM: ", "/jetstream/", "consensus_manager",
+	"[region_id=", "region_id: ", "pd_client", "PD cluster", "tso.go:", "] cluster - ", "groups.go:", "oracle.go:", "heartbeat round",
+	"/internal/database", "QuorumController", "NodeToController", "ControllerRegistration", "io.zeebe", "as voter", "catalog manager",
+	"hybrid_clock.cc", "tablet_bootstrap.cc", "master_main.cc", "tablet_server_main.cc", "] CONN: "})
 
 // notMarks are unrelated words that end in "raft".
 var notMarks = []string{"craft", "draft ", "draft_", "draft-", "draft:", "graft"}
@@ -32,12 +31,14 @@ func (p *Reader) IsServerText(text []byte) bool {
 }
 
 // raftWords are the lower-case keywords of lines about Raft.
-var raftWords = template.NewIndex([]string{"raft", "leader", "follower", "candidate", "election", "quorum", "consensus", "heartbeat", "snapshot",
-	"replica", " vote", "voter", "voting", "learner", "append entries", "appendentries", "commit index", "commitindex", "lastindex", "proposal", "proposing", "msgapp", "msgvote",
-	" wal ", "wal:", "fsync", "fdatasync", " peer", "membership", "conf change", "confchange"})
+var raftWords = template.NewIndex([]string{"raft", "leader", "follower", "candidate", "election", "quorum", "consensus", "heartbeat",
+	"snapshot", "replica", " vote", "voter", "voting", "learner", "append entries", "appendentries", "commit index", "commitindex",
+	"lastindex", "proposal", "proposing", "msgapp", "msgvote", " wal ", "wal:", "fsync", "fdatasync", " peer", "membership",
+	"conf change", "confchange"})
 
 // leaseWords are the lower-case keywords of Kubernetes' leader election client.
-var leaseWords = template.NewIndex([]string{"leaderelection", "leader election lost", "leader lease", "acquired lease", "acquire lease", "renew lease", "leaselock", "leader-elect", "resourcelock", "resource lock", "coordination.k8s.io", "/leases/"})
+var leaseWords = template.NewIndex([]string{"leaderelection", "leader election lost", "leader lease", "acquired lease",
+	"acquire lease", "renew lease", "leaselock", "leader-elect", "resourcelock", "resource lock", "coordination.k8s.io", "/leases/"})
 
 // IsAboutLease reports whether a line is about lease-based leader election among Kubernetes controllers.
 func IsAboutLease(r *envelope.Record) bool {

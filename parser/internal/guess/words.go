@@ -25,10 +25,12 @@ const (
 var wordClasses = func() map[string]wordClass {
 	classes := map[string]wordClass{}
 	for class, words := range map[wordClass]string{
-		failureWord: "fail fails failed failing failure error cannot can't couldn't unable timed dropped dropping refused rejected unreachable unavailable offline exceeded stuck stalled skew",
-		slowWord:    "slow",
-		raftWord: "raft consensus quorum propose syncpropose proposing proposal proposals commit committing committed apply applying append appending entries replicate replicating replication " +
-			"leader follower heartbeat snapshot wal peer peers persist fsync",
+		failureWord: `fail fails failed failing failure error cannot can't couldn't unable timed dropped dropping refused rejected
+			unreachable unavailable offline exceeded stuck stalled skew`,
+		slowWord: "slow",
+		raftWord: `raft consensus quorum propose syncpropose proposing proposal proposals commit committing committed apply
+			applying append appending entries replicate replicating replication leader follower heartbeat snapshot wal peer peers
+			persist fsync`,
 		trafficWord: "request requests write writes put set command operation send sending message messages rpc transport node member replica",
 		requestWord: "request requests write writes put set command operation propose syncpropose proposing proposal proposals commit",
 		peerWord:    "send sending message messages peer peers follower replica transport tcp",

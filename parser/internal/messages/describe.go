@@ -378,7 +378,8 @@ func (p *Reader) describedSnapshot(s []byte, it *item.Item) item.Outcome {
 	if at := bytes.Index(rest, []byte("ConfState:")); at >= 0 {
 		rest = rest[at:]
 		c := &raftdiag.Config{
-			Voters: scan.IDsAfter(rest, "ConfState:Voters:"), VotersOutgoing: scan.IDsAfter(rest, "VotersOutgoing:"), Learners: scan.IDsAfter(rest, "Learners:"),
+			Voters: scan.IDsAfter(rest, "ConfState:Voters:"), VotersOutgoing: scan.IDsAfter(rest, "VotersOutgoing:"),
+			Learners:     scan.IDsAfter(rest, "Learners:"),
 			LearnersNext: scan.IDsAfter(rest, "LearnersNext:"), AutoLeave: bytes.Contains(rest, []byte("AutoLeave:true")),
 		}
 		if len(c.Voters) > 0 {
@@ -438,7 +439,8 @@ func (p *Reader) describedProgress(s []byte, it *item.Item) item.Outcome {
 	e := &it.Event
 	x := &e.Progress
 	x.Peer, x.State, x.RecentActive = raftdiag.NodeID(peer), state, true
-	e.Set = raftdiag.HasPeer | raftdiag.HasProgressState | raftdiag.HasPaused | raftdiag.HasRecentActive | raftdiag.HasLearner | raftdiag.HasInflight | raftdiag.HasPendingSnapshot
+	e.Set = raftdiag.HasPeer | raftdiag.HasProgressState | raftdiag.HasPaused | raftdiag.HasRecentActive | raftdiag.HasLearner |
+		raftdiag.HasInflight | raftdiag.HasPendingSnapshot
 	for _, word := range words[1:] {
 		key, val, _ := bytes.Cut(word, []byte("="))
 		n, width := ascii.ReadUint(val)
@@ -636,7 +638,8 @@ func (p *Reader) describedFields(s []byte, it *item.Item) (rest []byte, ok bool)
 		return nil, false
 	}
 	e.Term, e.LogTerm, e.Index = raftdiag.Term(term), raftdiag.Term(logTerm), raftdiag.Index(index)
-	e.Set |= raftdiag.HasType | raftdiag.HasTerm | raftdiag.HasLogTerm | raftdiag.HasIndex | raftdiag.HasCommit | raftdiag.HasReject | raftdiag.HasEntries
+	e.Set |= raftdiag.HasType | raftdiag.HasTerm | raftdiag.HasLogTerm | raftdiag.HasIndex | raftdiag.HasCommit |
+		raftdiag.HasReject | raftdiag.HasEntries
 	for _, opening := range [...]string{" Rejected (Hint: ", " Rejected(Hint:", " Rejected (Hint:"} {
 		if hint, ok := number(opening); ok {
 			e.Reject, e.Hint, e.Set = true, raftdiag.Index(hint), e.Set|raftdiag.HasHint
@@ -736,20 +739,14 @@ const (
 )
 
 // directionWords give the direction of the message that follows them.
-var directionWords = map[string]direction{
-	"send": outward, "sends": outward, "sent": outward, "sending": outward, "resend": outward, "resent": outward, "resending": outward,
-	"outgoing": outward, "outbound": outward, "tx": outward, "transmit": outward, "transmitting": outward, "transmitted": outward,
-	"recv": inward, "recvd": inward, "rcv": inward, "rcvd": inward, "receive": inward, "receives": inward, "received": inward, "receiving": inward,
-	"incoming": inward, "inbound": inward, "rx": inward, "got": inward, "step": inward, "steps": inward, "stepping": inward, "stepped": inward,
-}
+var directionWords = ascii.WordMap(map[direction]string{
+	outward: "send sends sent sending resend resent resending outgoing outbound tx transmit transmitting transmitted",
+	inward:  "recv recvd rcv rcvd receive receives received receiving incoming inbound rx got step steps stepping stepped",
+})
 
 // failWords indicate that the message was not delivered.
-var failWords = map[string]bool{
-	"fail": true, "fails": true, "failed": true, "failing": true, "failure": true, "error": true, "cannot": true, "couldn": true, "could": true, "unable": true,
-	"drop": true, "drops": true, "dropped": true, "dropping": true, "discard": true, "discarded": true, "discarding": true, "lost": true,
-	"not": true, "never": true, "skip": true, "skipped": true, "skipping": true, "ignore": true, "ignored": true, "ignoring": true, "unreachable": true,
-	"timeout": true, "refused": true,
-}
+var failWords = ascii.WordSet(`fail fails failed failing failure error cannot couldn could unable drop drops dropped dropping
+	discard discarded discarding lost not never skip skipped skipping ignore ignored ignoring unreachable timeout refused`)
 
 // directionOf reads the words before a message. The nearest one decides.
 func directionOf(before []byte) (way direction, failed bool, by string) {
@@ -1020,7 +1017,8 @@ func (p *Reader) statusJSON(rec *envelope.Record, s []byte, it *item.Item) item.
 	}
 	e := &it.Event
 	e.Kind, e.Node, e.Role, e.Set = raftdiag.State, self, role, raftdiag.HasRole
-	e.Term, e.Commit, e.Applied = raftdiag.Term(v.Get("term").Uint()), raftdiag.Index(v.Get("commit").Uint()), raftdiag.Index(v.Get("applied").Uint())
+	e.Term, e.Commit, e.Applied = raftdiag.Term(v.Get("term").Uint()), raftdiag.Index(v.Get("commit").Uint()),
+		raftdiag.Index(v.Get("applied").Uint())
 	e.Set |= raftdiag.HasTerm | raftdiag.HasCommit | raftdiag.HasApplied
 	if e.Vote, ok = id("vote"); ok {
 		e.Set |= raftdiag.HasVote
@@ -1040,7 +1038,8 @@ func (p *Reader) statusJSON(rec *envelope.Record, s []byte, it *item.Item) item.
 		row := item.Item{Row: -1, Dialect: dialect.Describe, Envelope: rec.Envelope}
 		row.Event = raftdiag.Event{Kind: raftdiag.ProgressRow, Node: self, Time: e.Time, Writer: e.Writer, Group: e.Group,
 			Set: raftdiag.HasPeer | raftdiag.HasMatch | raftdiag.HasNext | raftdiag.HasProgressState}
-		row.Event.Progress = raftdiag.Progress{Peer: raftdiag.NodeID(peer), Match: raftdiag.Index(x.Get("match").Uint()), Next: raftdiag.Index(x.Get("next").Uint()), State: state}
+		row.Event.Progress = raftdiag.Progress{Peer: raftdiag.NodeID(peer), Match: raftdiag.Index(x.Get("match").Uint()),
+			Next: raftdiag.Index(x.Get("next").Uint()), State: state}
 		p.Extra = append(p.Extra, row)
 		return true
 	})

@@ -32,7 +32,8 @@ func (p *Reader) ReadLoopText(s []byte, it *item.Item) item.Outcome {
 		case ascii.HasPrefix(s, "Received Raft message for "):
 			return p.readLoopMessage(s[len("Received Raft message for "):], it, raftdiag.Received)
 		case ascii.HasPrefix(s, "Raft log for "):
-			return p.readGroupFields(s[len("Raft log for "):], it, raftdiag.LogRow, raftdiag.HasLast|raftdiag.HasCommit|raftdiag.HasApplied|raftdiag.HasUnstable)
+			return p.readGroupFields(s[len("Raft log for "):], it, raftdiag.LogRow,
+				raftdiag.HasLast|raftdiag.HasCommit|raftdiag.HasApplied|raftdiag.HasUnstable)
 		case ascii.HasPrefix(s, "Received snapshot for "):
 			return p.readGroupFields(s[len("Received snapshot for "):], it, raftdiag.SnapshotReceived, 0)
 		case ascii.HasPrefix(s, "Received SIGTERM"), ascii.HasPrefix(s, "Received SIGINT"), ascii.HasPrefix(s, "Received signal "),
@@ -46,7 +47,8 @@ func (p *Reader) ReadLoopText(s []byte, it *item.Item) item.Outcome {
 			return p.readTransition(s[len("Raft state transition"):], it)
 		case ascii.HasPrefix(s, "Raft RPC succeeded"):
 			return p.readStructured(s[len("Raft RPC succeeded"):], it, raftdiag.HandedOver)
-		case ascii.HasPrefix(s, "Raft RPC rejected by peer"), ascii.HasPrefix(s, "Raft RPC failed "), ascii.HasPrefix(s, "Raft RPC connection error"):
+		case ascii.HasPrefix(s, "Raft RPC rejected by peer"), ascii.HasPrefix(s, "Raft RPC failed "),
+			ascii.HasPrefix(s, "Raft RPC connection error"):
 			return p.readRPCFailure(s, it)
 		case ascii.HasPrefix(s, "Raft I/O took "):
 			return p.readSlow(s[len("Raft I/O took "):], it, "Raft I/O")
@@ -202,9 +204,7 @@ const maxText = 512
 
 func (p *Reader) setTrimmedText(it *item.Item, s []byte) {
 	s = bytes.TrimRight(s, " \t")
-	if len(s) > maxText {
-		s = s[:maxText]
-	}
+	s = s[:min(len(s), maxText)]
 	if len(s) > 0 {
 		it.Event.Text, it.Event.Set = p.Names.String(s), it.Event.Set|raftdiag.HasText
 	}
@@ -238,9 +238,11 @@ func (p *Reader) readReady(s []byte, it *item.Item) item.Outcome {
 	}
 	switch {
 	case ascii.HasPrefix(s, "HAS_READY for "):
-		return p.readGroupFields(s[len("HAS_READY for "):], it, raftdiag.State, raftdiag.HasRole|raftdiag.HasTerm|raftdiag.HasCommit|raftdiag.HasLead)
+		return p.readGroupFields(s[len("HAS_READY for "):], it, raftdiag.State,
+			raftdiag.HasRole|raftdiag.HasTerm|raftdiag.HasCommit|raftdiag.HasLead)
 	case ascii.HasPrefix(s, "EXTRACTING for "):
-		return p.readGroupFields(s[len("EXTRACTING for "):], it, raftdiag.Ready, raftdiag.HasImmediate|raftdiag.HasEntries|raftdiag.HasCount|raftdiag.HasPersisted)
+		return p.readGroupFields(s[len("EXTRACTING for "):], it, raftdiag.Ready,
+			raftdiag.HasImmediate|raftdiag.HasEntries|raftdiag.HasCount|raftdiag.HasPersisted)
 	case ascii.HasPrefix(s, "for "):
 		if bytes.Contains(s, []byte("raft_state=")) {
 			return p.readGroupFields(s[len("for "):], it, raftdiag.State, raftdiag.HasRole|raftdiag.HasTerm|raftdiag.HasCommit)
@@ -781,11 +783,7 @@ func firstWord(s []byte) []byte {
 
 func lastWord(s []byte) []byte {
 	s = bytes.TrimRight(s, " ")
-	n := len(s)
-	for n > 0 && s[n-1] != ' ' && s[n-1] != ':' {
-		n--
-	}
-	return s[n:]
+	return s[bytes.LastIndexAny(s, " :")+1:]
 }
 
 func (p *Reader) readSlow(s []byte, it *item.Item, what string) item.Outcome {

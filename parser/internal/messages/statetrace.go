@@ -41,7 +41,8 @@ func (p *Reader) readStateTrace(rec *envelope.Record, it *item.Item) item.Outcom
 	}
 	e := &it.Event
 	e.Kind, e.Node, e.Time, e.Writer = raftdiag.State, self, rec.Time, rec.Writer
-	e.Role, e.Term, e.Commit, e.Set = role, raftdiag.Term(state.Get("term").Uint()), raftdiag.Index(state.Get("commit").Uint()), raftdiag.HasRole|raftdiag.HasTerm|raftdiag.HasCommit
+	e.Role, e.Term, e.Commit, e.Set = role, raftdiag.Term(state.Get("term").Uint()), raftdiag.Index(state.Get("commit").Uint()),
+		raftdiag.HasRole|raftdiag.HasTerm|raftdiag.HasCommit
 	if e.Vote, ok = decimalID(state.Get("vote")); ok {
 		e.Set |= raftdiag.HasVote
 	}
@@ -96,7 +97,8 @@ func (p *Reader) readStateTrace(rec *envelope.Record, it *item.Item) item.Outcom
 	msg.Type, msg.From, msg.To = kind, from, to
 	msg.Term, msg.Commit, msg.Reject = raftdiag.Term(m.Get("term").Uint()), raftdiag.Index(m.Get("commit").Uint()), m.Get("reject").Bool()
 	msg.LogTerm, msg.Index = raftdiag.Term(m.Get("logTerm").Uint()), raftdiag.Index(m.Get("index").Uint())
-	msg.Set = raftdiag.HasType | raftdiag.HasFrom | raftdiag.HasTo | raftdiag.HasTerm | raftdiag.HasLogTerm | raftdiag.HasIndex | raftdiag.HasCommit | raftdiag.HasReject
+	msg.Set = raftdiag.HasType | raftdiag.HasFrom | raftdiag.HasTo | raftdiag.HasTerm | raftdiag.HasLogTerm | raftdiag.HasIndex |
+		raftdiag.HasCommit | raftdiag.HasReject
 	if msg.Reject {
 		msg.Hint, msg.Set = raftdiag.Index(m.Get("rejectHint").Uint()), msg.Set|raftdiag.HasHint
 	}

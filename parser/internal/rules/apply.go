@@ -78,7 +78,8 @@ func (r *Rule) fillSymptom(l *line) bool {
 	p, e := l.p, l.ev
 	*e = raftdiag.Event{}
 	e.Kind, e.Set, e.Time, e.Writer = raftdiag.SymptomSeen, raftdiag.HasSymptom, l.Time, l.Writer
-	e.Symptom = &raftdiag.Symptom{Sign: r.effect.sign, Trouble: r.effect.errClass, Way: r.effect.way, Level: l.Level, What: r.What, Condition: r.Raises}
+	e.Symptom = &raftdiag.Symptom{Sign: r.effect.sign, Trouble: r.effect.errClass, Way: r.effect.way, Level: l.Level,
+		What: r.What, Condition: r.Raises}
 	if len(l.Record.Group) > 0 {
 		e.Group = p.Names.String(l.Record.Group)
 	}

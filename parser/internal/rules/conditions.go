@@ -43,7 +43,8 @@ var subjects = map[string]*subject{
 	"envelope":  {names: envelope.Names[:], number: func(l *line) uint8 { return uint8(l.Envelope) }},
 	"level":     {names: levelNames(), number: func(l *line) uint8 { return uint8(l.Level) }},
 
-	"trouble":    {isOfEvent: true, names: append([]string{""}, raftdiag.Troubles()...), number: func(l *line) uint8 { return uint8(l.ev.Symptom.Trouble) }},
+	"trouble": {isOfEvent: true, names: append([]string{""}, raftdiag.Troubles()...),
+		number: func(l *line) uint8 { return uint8(l.ev.Symptom.Trouble) }},
 	"event.text": {isOfEvent: true, text: func(l *line) []byte { return bytesOrNil(l.ev.Text) }},
 	"event.what": {isOfEvent: true, text: func(l *line) []byte { return bytesOrNil(l.ev.Symptom.What) }},
 	"event.peer": {isOfEvent: true, text: func(l *line) []byte {

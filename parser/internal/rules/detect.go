@@ -52,7 +52,8 @@ func newDetector(entries []systems.Entry, order []string) *detector {
 			d.markers = append(d.markers, systemMarker{system: e.Name, families: families, text: text})
 		}
 		if env := slices.Index(envelope.Names[:], e.Envelope); env > 0 {
-			d.envelopes = append(d.envelopes, systemMarker{system: e.Name, families: cmp.Or(familiesCalled(e.Writes), ^familySet(0)), env: envelope.Kind(env)})
+			d.envelopes = append(d.envelopes,
+				systemMarker{system: e.Name, families: cmp.Or(familiesCalled(e.Writes), ^familySet(0)), env: envelope.Kind(env)})
 		}
 		if e.Name != "" && slices.ContainsFunc(e.Dialects, func(d systems.Dialect) bool { return d.Family == "" }) {
 			byRules = append(byRules, systemMarker{system: e.Name, families: families})

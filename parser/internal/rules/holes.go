@@ -97,11 +97,10 @@ func (r *Rule) word(hole string, value []byte) []byte {
 }
 
 // NodeHoles are the holes that take a node.
-var NodeHoles = map[string]bool{"node": true, "from": true, "to": true, "vote": true, "lead": true,
-	"self": true, "self2": true, "peer": true, "peer2": true, "peer3": true}
+var NodeHoles = ascii.WordSet("node from to vote lead self self2 peer peer2 peer3")
 
 // configHoles are the holes that take a list of nodes.
-var configHoles = map[string]bool{"voters": true, "outgoing": true, "learners": true}
+var configHoles = ascii.WordSet("voters outgoing learners")
 
 // fill stores value in the field for the hole name. The first value wins. It reports false if value is invalid for that
 // field.
@@ -288,7 +287,7 @@ func isListener(addr []byte) bool {
 	return ok && port > 0 && port < 32768
 }
 
-// anonymized reports whether somebody replaced the end of an address before sharing the log,
+// anonymized reports whether the end of an address was redacted before the log was shared,
 // as in 10.0.x.x:8300. The node's peers may then have the same one.
 func anonymized(address []byte) bool {
 	dot := bytes.LastIndexByte(address, '.')

@@ -37,7 +37,8 @@ func readKafkaState(l *line) bool {
 // readKafkaCandidate reads who asked for a vote.
 func readKafkaCandidate(l *line) bool {
 	text := []byte(l.ev.Text)
-	for _, f := range [...]struct{ key, hole string }{{"candidateId=", "peer"}, {"replicaId=", "peer"}, {"id=", "peer"}, {"lastOffset=", "index"}, {"lastOffsetEpoch=", "logterm"}} {
+	for _, f := range [...]struct{ key, hole string }{{"candidateId=", "peer"}, {"replicaId=", "peer"}, {"id=", "peer"},
+		{"lastOffset=", "index"}, {"lastOffsetEpoch=", "logterm"}} {
 		if f.hole == "peer" && len(l.ev.Symptom.Peer) > 0 {
 			continue
 		}

@@ -82,10 +82,7 @@ func eraftMessage(s []byte, cut bool, e *raftdiag.Event) bool {
 	entries, open := uint64(0), false
 	for len(s) > 0 {
 		s = bytes.TrimLeft(s, " ,")
-		n := 0
-		for n < len(s) && ascii.InIdentifier[s[n]] {
-			n++
-		}
+		n := ascii.InIdentifier.Span(s, len(s))
 		if n == 0 {
 			break
 		}

@@ -39,7 +39,8 @@ const (
 )
 
 // headDialects are the dialects that the servers print.
-var headDialects = [numHeads][]dialect.ID{natsHead: {dialect.NATS}, etcdHead: {dialect.EtcdServer, dialect.EtcdRaft}, consulHead: {dialect.HashicorpRaft}}
+var headDialects = [numHeads][]dialect.ID{natsHead: {dialect.NATS}, etcdHead: {dialect.EtcdServer, dialect.EtcdRaft},
+	consulHead: {dialect.HashicorpRaft}}
 
 func headOf(r *envelope.Record) headKind {
 	switch {

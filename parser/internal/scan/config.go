@@ -23,7 +23,8 @@ func Config(s []byte) *raftdiag.Config {
 		c.LearnersNext = IDsAfter(s, "learners_next=")
 		c.AutoLeave = bytes.Contains(s, []byte("autoleave"))
 	} else {
-		for _, opening := range [...]string{"incoming: Configuration { voters: ", "voters: ", "voters: Configuration { incoming: Configuration { voters: "} {
+		for _, opening := range [...]string{"incoming: Configuration { voters: ", "voters: ",
+			"voters: Configuration { incoming: Configuration { voters: "} {
 			if c.Voters = IDsAfter(s, opening); len(c.Voters) > 0 {
 				break
 			}
@@ -89,27 +90,20 @@ func EtcdVoters(s []byte, self uint64) *raftdiag.Config {
 		}
 	}
 	c := votersIn(s, base)
-	if base == 10 && self > 9 && !c.contains(self) {
-		if x := votersIn(s, 16); x.contains(self) {
-			return x.Config
+	if base == 10 && self > 9 && !isMember(c, self) {
+		if x := votersIn(s, 16); isMember(x, self) {
+			return x
 		}
 	}
-	return c.Config
+	return c
 }
 
-type configuration struct{ *raftdiag.Config }
-
-// contains reports whether a node is a voter or a learner.
-func (c configuration) contains(id uint64) bool {
-	for _, list := range [...][]raftdiag.NodeID{c.Voters, c.VotersOutgoing, c.Learners, c.LearnersNext} {
-		if slices.Contains(list, raftdiag.NodeID(id)) {
-			return true
-		}
-	}
-	return false
+// isMember reports whether a node is a voter or a learner.
+func isMember(c *raftdiag.Config, id uint64) bool {
+	return slices.Contains(slices.Concat(c.Voters, c.VotersOutgoing, c.Learners, c.LearnersNext), raftdiag.NodeID(id))
 }
 
-func votersIn(s []byte, base int) configuration {
+func votersIn(s []byte, base int) *raftdiag.Config {
 	list := func(after string) (out []raftdiag.NodeID) {
 		i := bytes.Index(s, []byte(after))
 		if i < 0 {
@@ -129,8 +123,8 @@ func votersIn(s []byte, base int) configuration {
 		}
 		return out
 	}
-	return configuration{&raftdiag.Config{AutoLeave: bytes.Contains(s, []byte("autoleave")),
-		Voters: list("voters=("), VotersOutgoing: list("&&("), Learners: list("learners=("), LearnersNext: list("learners_next=(")}}
+	return &raftdiag.Config{AutoLeave: bytes.Contains(s, []byte("autoleave")),
+		Voters: list("voters=("), VotersOutgoing: list("&&("), Learners: list("learners=("), LearnersNext: list("learners_next=(")}
 }
 
 // isHexID reports whether w has at most 16 hexadecimal digits, including a letter.

@@ -37,6 +37,11 @@ func hasFraction(s []byte) bool {
 	return ascii.IsDigit(ascii.At(s, 1)) && (s[0] == '.' || s[0] == ',')
 }
 
+// FromDate combines a date in UTC and a time since midnight.
+func FromDate(year, month, day int, since time.Duration) raftdiag.Stamp {
+	return raftdiag.Stamp(time.Date(year, time.Month(month), day, 0, 0, 0, 0, time.UTC).Add(since).UnixNano())
+}
+
 // FromMonthDay combines a date without a year and a time since midnight. It chooses the latest year in which the result is
 // not after c.Written.
 func (c *Clock) FromMonthDay(month, day int, since time.Duration) raftdiag.Stamp {
@@ -168,7 +173,7 @@ func (c *Clock) setMinute(s []byte, text minute) bool {
 	if !ascii.HasLayout(s[10:], "T00:00") && !ascii.HasLayout(s[10:], " 00:00") {
 		return false
 	}
-	year, month, day := ascii.TwoDigits(s)*100+ascii.TwoDigits(s[2:]), ascii.TwoDigits(s[5:]), ascii.TwoDigits(s[8:])
+	year, month, day := ascii.FourDigits(s), ascii.TwoDigits(s[5:]), ascii.TwoDigits(s[8:])
 	hour, mins := ascii.TwoDigits(s[11:]), ascii.TwoDigits(s[14:])
 	if isDate := inRange(year, 1970, 2200) && IsMonthDay(month, day); !isDate || hour > 24 || mins > 59 {
 		return false

@@ -35,7 +35,7 @@ func isCounter(before, after []byte) bool {
 	return !bytes.Contains(key, []byte("time")) && !timeKeys[string(key)]
 }
 
-var timeKeys = map[string]bool{"t": true, "ts": true, "at": true, "now": true, "date": true, "epoch": true, "ms": true, "us": true, "ns": true}
+var timeKeys = ascii.WordSet("t ts at now date epoch ms us ns")
 
 // isLabel reports whether text ends like "name:" or "name=".
 func isLabel(text []byte) bool {
@@ -75,10 +75,8 @@ func EndsInProse(text []byte) bool {
 }
 
 // dateWords introduce a date within a sentence, or name one in a banner.
-var dateWords = map[string]bool{
-	"at": true, "on": true, "since": true, "until": true, "before": true, "after": true, "from": true, "to": true, "of": true, "is": true, "was": true,
-	"built": true, "compiled": true, "released": true, "created": true, "modified": true, "updated": true, "started": true, "expires": true, "expired": true,
-}
+var dateWords = ascii.WordSet(`at on since until before after from to of is was built compiled released created modified updated
+	started expires expired`)
 
 // cutLastWord splits text before its last word, which ends at blanks.
 func cutLastWord(text []byte) (rest, word []byte) {

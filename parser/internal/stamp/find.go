@@ -190,7 +190,7 @@ func (c *Clock) readAroundTime(s []byte, i int) (Match, bool) {
 		c.Yearless = guessed
 		f.Guess = YearGuessed
 	default:
-		f.Time = raftdiag.Stamp(time.Date(d.year, time.Month(d.month), d.day, 0, 0, 0, 0, time.UTC).Add(since).UnixNano())
+		f.Time = FromDate(d.year, d.month, d.day, since)
 	}
 	f.Time -= raftdiag.Stamp(offset)
 	return f, true
@@ -212,9 +212,10 @@ func readMeridiem(s []byte) byte {
 
 // zoneOffsets maps zone abbreviations to minutes from UTC. Ambiguous ones (CST is both Chicago and Shanghai) map to 0, like
 // a missing zone.
-var zoneOffsets = map[string]int{"UTC": 0, "GMT": 0, "Z": 0, "WET": 0, "BST": 60, "WEST": 60, "CET": 60, "CEST": 120, "MEZ": 60, "MESZ": 120, "EET": 120, "EEST": 180, "SAST": 120, "MSK": 180,
-	"IST": 0, "ICT": 420, "WIB": 420, "SGT": 480, "HKT": 480, "AWST": 480, "JST": 540, "KST": 540, "AEST": 600, "AEDT": 660, "NZST": 720, "NZDT": 780, "BRT": -180, "ART": -180,
-	"EST": -300, "EDT": -240, "CST": 0, "CDT": -300, "MST": -420, "MDT": -360, "PST": -480, "PDT": -420, "AKST": -540, "AKDT": -480, "HST": -600}
+var zoneOffsets = map[string]int{"UTC": 0, "GMT": 0, "Z": 0, "WET": 0, "BST": 60, "WEST": 60, "CET": 60, "CEST": 120, "MEZ": 60,
+	"MESZ": 120, "EET": 120, "EEST": 180, "SAST": 120, "MSK": 180, "IST": 0, "ICT": 420, "WIB": 420, "SGT": 480, "HKT": 480,
+	"AWST": 480, "JST": 540, "KST": 540, "AEST": 600, "AEDT": 660, "NZST": 720, "NZDT": 780, "BRT": -180, "ART": -180, "EST": -300,
+	"EDT": -240, "CST": 0, "CDT": -300, "MST": -420, "MDT": -360, "PST": -480, "PDT": -420, "AKST": -540, "AKDT": -480, "HST": -600}
 
 // readZone reads a zone after a time, as a number or by its name.
 func readZone(s []byte) (offset int64, n int) {
@@ -426,7 +427,8 @@ func orderDateParts(parts []datePart) (date, bool) {
 		if hasSeparators := a.next == b.next && a.next != ' ' && a.next != ':'; !hasSeparators || b.digits > 2 {
 			return d, false
 		}
-		orders := [...]date{{year: full(a), month: b.n, day: c.n}, {year: full(c), month: a.n, day: b.n, slashed: a.next == '/'}, {year: full(c), month: b.n, day: a.n}}
+		orders := [...]date{{year: full(a), month: b.n, day: c.n}, {year: full(c), month: a.n, day: b.n, slashed: a.next == '/'},
+			{year: full(c), month: b.n, day: a.n}}
 		if a.next != '/' {
 			orders[1], orders[2] = orders[2], orders[1]
 		}

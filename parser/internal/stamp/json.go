@@ -76,7 +76,7 @@ func (c *JSONClock) setMinute(text []byte, minute [2]uint64) bool {
 	if !ascii.HasLayout(text, "0000-00-00T00:00") {
 		return false
 	}
-	year, month, day := ascii.TwoDigits(text)*100+ascii.TwoDigits(text[2:]), time.Month(ascii.TwoDigits(text[5:])), ascii.TwoDigits(text[8:])
+	year, month, day := ascii.FourDigits(text), time.Month(ascii.TwoDigits(text[5:])), ascii.TwoDigits(text[8:])
 	hour, mins := ascii.TwoDigits(text[11:]), ascii.TwoDigits(text[14:])
 	t := time.Date(year, month, day, hour, mins, 0, 0, time.UTC)
 	if isDate := t.Month() == month && t.Day() == day; !isDate || hour > 23 || mins > 59 {
