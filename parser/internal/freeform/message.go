@@ -1,10 +1,10 @@
 package freeform
 
 import (
-	"bytes"
 	"cmp"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 )
 
 // ResponseTypes maps the type of a request to that of its response.
@@ -84,8 +84,7 @@ func (l *Line) readMessage(m messageName, e *raftdiag.Event, row *int) bool {
 		reply := Fact{Flags: int64(*row | Implied)}
 		reply.Event = raftdiag.Event{Kind: raftdiag.Sent, Node: l.self}
 		r := &reply.Event
-		r.Type, r.To, r.Reject = ResponseTypes[m.request], e.From,
-			!bytes.HasPrefix(x.word, []byte("nil")) && !bytes.HasPrefix(x.word, []byte("none"))
+		r.Type, r.To, r.Reject = ResponseTypes[m.request], e.From, !ascii.HasAnyPrefix(x.word, "nil", "none")
 		r.Set = raftdiag.HasType | raftdiag.HasReject
 		if r.To != 0 {
 			r.Set |= raftdiag.HasTo

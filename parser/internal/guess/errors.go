@@ -242,5 +242,5 @@ var (
 
 // isTransport marks the error classes of a request or message that got no response.
 var isTransport = [256]bool{raftdiag.TimedOut: true, raftdiag.Refused: true, raftdiag.NoRoute: true,
-	raftdiag.NameUnknown: true, raftdiag.AddressUnknown: true,
-	raftdiag.BufferFull: true, raftdiag.Unavailable: true, raftdiag.TLSExpired: true, raftdiag.TLSAuthority: true, raftdiag.TLSHost: true}
+	raftdiag.NameUnknown: true, raftdiag.AddressUnknown: true, raftdiag.BufferFull: true, raftdiag.Unavailable: true,
+	raftdiag.TLSExpired: true, raftdiag.TLSAuthority: true, raftdiag.TLSHost: true}

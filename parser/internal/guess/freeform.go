@@ -79,8 +79,7 @@ func (p *Reader) ReadFreeform(rec *envelope.Record, it *item.Item) bool {
 
 // signsOfMessages are the signs that rules give to lines that may contain a whole message, including noise.
 var signsOfMessages = map[raftdiag.Sign]bool{raftdiag.NoiseLine: true, raftdiag.AppendRefused: true, raftdiag.VoteAsked: true,
-	raftdiag.VoteGranted: true,
-	raftdiag.VoteRefused: true, raftdiag.VoteGot: true, raftdiag.VoteDenied: true}
+	raftdiag.VoteGranted: true, raftdiag.VoteRefused: true, raftdiag.VoteGot: true, raftdiag.VoteDenied: true}
 
 // ReadFullMessage reads a line of a known system again as free text, and uses the result if it is
 // a complete message or a violation.

@@ -41,8 +41,8 @@ func (p *Reader) readStateTrace(rec *envelope.Record, it *item.Item) item.Outcom
 	}
 	e := &it.Event
 	e.Kind, e.Node, e.Time, e.Writer = raftdiag.State, self, rec.Time, rec.Writer
-	e.Role, e.Term, e.Commit, e.Set = role, raftdiag.Term(state.Get("term").Uint()), raftdiag.Index(state.Get("commit").Uint()),
-		raftdiag.HasRole|raftdiag.HasTerm|raftdiag.HasCommit
+	e.Role, e.Term, e.Commit = role, raftdiag.Term(state.Get("term").Uint()), raftdiag.Index(state.Get("commit").Uint())
+	e.Set = raftdiag.HasRole | raftdiag.HasTerm | raftdiag.HasCommit
 	if e.Vote, ok = decimalID(state.Get("vote")); ok {
 		e.Set |= raftdiag.HasVote
 	}

@@ -241,8 +241,8 @@ func (p *Reader) statusJSON(rec *envelope.Record, s []byte, it *item.Item) item.
 	}
 	e := &it.Event
 	e.Kind, e.Node, e.Role, e.Set = raftdiag.State, self, role, raftdiag.HasRole
-	e.Term, e.Commit, e.Applied = raftdiag.Term(v.Get("term").Uint()), raftdiag.Index(v.Get("commit").Uint()),
-		raftdiag.Index(v.Get("applied").Uint())
+	e.Term, e.Commit = raftdiag.Term(v.Get("term").Uint()), raftdiag.Index(v.Get("commit").Uint())
+	e.Applied = raftdiag.Index(v.Get("applied").Uint())
 	e.Set |= raftdiag.HasTerm | raftdiag.HasCommit | raftdiag.HasApplied
 	if e.Vote, ok = id("vote"); ok {
 		e.Set |= raftdiag.HasVote

@@ -268,8 +268,8 @@ func (c *checker) checkFact(r *systems.Rule, kind raftdiag.Kind) {
 	}
 	for _, value := range r.Set {
 		c.checkHole(value.At, value.Key, kind)
-		if h, ok := factHoles[value.Key]; ok &&
-			!h.put(&Reader{Context: item.NewContext()}, &raftdiag.Event{Kind: kind}, []byte(value.Value), false) {
+		h, ok := factHoles[value.Key]
+		if ok && !h.put(&Reader{Context: item.NewContext()}, &raftdiag.Event{Kind: kind}, []byte(value.Value), false) {
 			c.report(value.At, "%q is not a valid %s", value.Value, value.Key)
 		}
 	}

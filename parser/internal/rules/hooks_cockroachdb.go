@@ -118,9 +118,9 @@ func readUnavailableReplica(l *line) bool {
 					break
 				}
 				list = list[n:]
-				l.ev.Symptom.Members = append(l.ev.Symptom.Members,
-					raftdiag.Member{Words: []string{"n" + strconv.FormatUint(node, 10), l.ev.Group + "/" + strconv.FormatUint(replica, 10)},
-						Learner: ascii.HasPrefix(list, "LEARNER") || ascii.HasPrefix(list, "NON_VOTER")})
+				words := []string{"n" + strconv.FormatUint(node, 10), l.ev.Group + "/" + strconv.FormatUint(replica, 10)}
+				isLearner := ascii.HasAnyPrefix(list, "LEARNER", "NON_VOTER")
+				l.ev.Symptom.Members = append(l.ev.Symptom.Members, raftdiag.Member{Words: words, Learner: isLearner})
 				end := bytes.Index(list, []byte(", "))
 				if end < 0 {
 					break

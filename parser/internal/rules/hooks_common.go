@@ -116,8 +116,7 @@ func isKilledServer(l *line) bool {
 	program, _, _ := strings.Cut(string(l.get("program")), "@")
 	switch strings.TrimSuffix(strings.TrimRight(program, "-0123456789"), "-server") {
 	case "etcd", "etcd-member", "consul", "nomad", "vault", "openbao", "nats", "k3s", "rke2", "tikv", "pd", "cockroach",
-		"rabbitmq", "redpanda", "rqlited", "nacos",
-		"clickhouse-keeper", "ovn-ovsdb-server-nb", "ovn-ovsdb-server-sb":
+		"rabbitmq", "redpanda", "rqlited", "nacos", "clickhouse-keeper", "ovn-ovsdb-server-nb", "ovn-ovsdb-server-sb":
 		return l.fill("what", []byte(program)) && l.fill("text", l.Msg)
 	}
 	return false
