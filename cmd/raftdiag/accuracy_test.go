@@ -20,7 +20,7 @@ func TestAccuracy(t *testing.T) {
 	}
 	m := regexp.MustCompile(`(\d+) runs with an impact, the failure point right in (\d+), wrong confirmed in (\d+); (\d+) calm runs, (\d+) false alarms`).FindSubmatch(doc)
 	if m == nil {
-		t.Fatal("docs/ACCURACY.md does not tell of the small run")
+		t.Fatal("docs/ACCURACY.md has no figures for the small run")
 	}
 	var want [5]int
 	for i := range want {
@@ -39,10 +39,10 @@ func TestAccuracy(t *testing.T) {
 	got := tally.Small()
 	t.Logf("%d runs with an impact, the failure point right in %d, wrong confirmed in %d; %d calm runs, %d false alarms", got[0], got[1], got[2], got[3], got[4])
 	if got[0] != want[0] || got[3] != want[3] {
-		t.Errorf("the runs are others than those of docs/ACCURACY.md: %v and not %v (hint: grade anew, and write down what changed)", got, want)
+		t.Errorf("the run counts differ from docs/ACCURACY.md: got %v, want %v (hint: grade again and update the page)", got, want)
 	}
 	if got[1] < want[1] || got[2] > want[2] || got[4] > want[4] {
-		t.Errorf("worse than docs/ACCURACY.md says: %v and not %v", got, want)
+		t.Errorf("worse than docs/ACCURACY.md states: got %v, want %v", got, want)
 	}
 	for _, m := range tally.Marks {
 		if m.Grade == lab.Wrong {

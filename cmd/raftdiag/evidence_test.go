@@ -123,7 +123,7 @@ func evidenceOf(t *testing.T, f fixture, part string) int {
 		}
 	}
 	if lines != cut.Lines {
-		t.Errorf("%d lines are written, %d are said", lines, cut.Lines)
+		t.Errorf("wrote %d lines, but reported %d", lines, cut.Lines)
 	}
 	return lines
 }

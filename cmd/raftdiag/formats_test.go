@@ -210,7 +210,7 @@ func TestHomeGrown(t *testing.T) {
 					}
 				}
 				if a, b := gist(want, findings), gist(got, findings); a != b {
-					t.Errorf("the incident\n%s\nas the system tells it\n%s", a, b)
+					t.Errorf("the incident\n%s\nin the custom format\n%s", a, b)
 				}
 			})
 		}

@@ -136,7 +136,7 @@ func commandsOf(g *raftdiag.Group) (runs []string) {
 // names of files in it reach the program as they are.
 func TestOfferedLines(t *testing.T) {
 	if runtime.GOOS == "windows" {
-		t.Skip("these are no names of files there")
+		t.Skip("these file names are invalid on Windows")
 	}
 	log, err := os.ReadFile("../../diagnose/testdata/node2.log")
 	if err != nil {

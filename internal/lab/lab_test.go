@@ -88,7 +88,7 @@ func TestRecordingChangesNothing(t *testing.T) {
 		t.Fatal(err)
 	}
 	if !reflect.DeepEqual(unrecorded.Proposals, r.Truth.Proposals) || len(unrecorded.Messages) != len(r.Truth.Messages) {
-		t.Error("a cluster that nobody listens to does something else")
+		t.Error("recording changed the cluster's behaviour")
 	}
 }
 
@@ -150,7 +150,7 @@ func TestPlain(t *testing.T) {
 		g := r.Expect().Groups["orders-0"]
 		for _, p := range g.FailurePoint {
 			if slices.Contains(g.NotConfirmed, p) {
-				t.Errorf("%s must be said and must not", p)
+				t.Errorf("%s is both required and forbidden", p)
 			}
 		}
 	}

@@ -23,7 +23,7 @@ func TestOwnStyles(t *testing.T) {
 		}
 		for _, w := range want {
 			if !strings.Contains(all.String(), w) {
-				t.Errorf("%s: %q stands nowhere", name, w)
+				t.Errorf("%s: %q is missing", name, w)
 			}
 		}
 	}
@@ -32,7 +32,7 @@ func TestOwnStyles(t *testing.T) {
 	for _, l := range r.Logs(d)[0].Lines {
 		stamp, _, _ := strings.Cut(l.Text, " ")
 		if len(stamp) >= 6 && len(stamp) == len(before) && stamp < before {
-			t.Fatalf("%s comes behind %s", stamp, before)
+			t.Fatalf("%s comes after %s", stamp, before)
 		}
 		before = stamp
 	}
