@@ -92,7 +92,7 @@ func (w *groupStats) entry(i raftdiag.Index, ordinal int) string {
 	case s.committed >= i:
 		return fmt.Sprintf("entry %d of term %d committed", i, s.term)
 	case s.committed > 0:
-		return fmt.Sprintf("the entries of term %d committed, up to %d", s.term, s.committed)
+		return fmt.Sprintf("term %d committed up to entry %d", s.term, s.committed)
 	}
 	return ""
 }

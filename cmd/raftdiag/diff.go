@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"fmt"
@@ -177,7 +178,7 @@ func diffText(w io.Writer, r *diff.Result) error {
 			case c.Good == "":
 				line("new        %s", c.Name)
 			default:
-				line("gone       %s", c.Name)
+				line("resolved   %s", c.Name)
 			}
 		}
 		if g.First != nil {
@@ -185,7 +186,7 @@ func diffText(w io.Writer, r *diff.Result) error {
 		}
 		for _, s := range g.Slower {
 			line("slower     %s, %s to %s: median %s, was %s; p90 %s, was %s",
-				s.Role, s.From, s.To, short(s.Bad.Median), short(s.Good.Median), short(s.Bad.Most), short(s.Good.Most))
+				s.Role, stageName(s.From), stageName(s.To), short(s.Bad.Median), short(s.Good.Median), short(s.Bad.Most), short(s.Good.Most))
 		}
 	}
 	for _, n := range r.Notes {
@@ -193,6 +194,11 @@ func diffText(w io.Writer, r *diff.Result) error {
 	}
 	_, err := io.WriteString(w, b.String())
 	return err
+}
+
+// stageName returns the term that raftdiag timeline prints for a gate. JSON keeps the released names.
+func stageName(gate string) string {
+	return cmp.Or(map[string]string{"answered": "responded", "heard": "acknowledged", "replied": "client notified"}[gate], gate)
 }
 
 // side summarises one run in a line.
@@ -213,7 +219,7 @@ func divergence(line func(string, ...any), d *diff.Divergence) {
 		where = append(where, fmt.Sprintf("entry %d", *d.Index))
 	}
 	if d.Gate != nil {
-		where = append(where, "stage "+*d.Gate)
+		where = append(where, "stage "+stageName(*d.Gate))
 	}
 	if d.At != nil {
 		where = append(where, fmt.Sprintf("%s:%d", report.Safe(d.At.Source), d.At.Line))
@@ -226,9 +232,9 @@ func divergence(line func(string, ...any), d *diff.Divergence) {
 	if len(d.Followers) > 0 {
 		var gates []string
 		for _, f := range d.Followers {
-			gates = append(gates, fmt.Sprintf("%s %d", f.Gate, f.Passed))
+			gates = append(gates, fmt.Sprintf("%s %d/%d", stageName(f.Gate), f.Passed, f.Of))
 		}
-		line("           of %d followers: %s", d.Followers[0].Of, strings.Join(gates, ", "))
+		line("           followers: %s", strings.Join(gates, ", "))
 	}
 }
 
