@@ -24,7 +24,7 @@ directory: etcd's member/, or the raft.db of Consul, Nomad and Vault. It opens t
 files read-only, takes no lock, and prints no keys or values.
 
 analyze reads both these directories and this output, so the data can stay on its
-host. Stop the server first if you need final figures.`,
+host. Stop the server first for a consistent result.`,
 		Example: `  raftdiag data /var/lib/etcd > m1-data.txt
   raftdiag analyze m1-data.txt m2-data.txt logs/`,
 		RunE: func(cmd *cobra.Command, args []string) error {
