@@ -18,7 +18,8 @@ func TestAccuracy(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	m := regexp.MustCompile(`(\d+) runs with an impact, the failure point right in (\d+), wrong confirmed in (\d+); (\d+) calm runs, (\d+) false alarms`).FindSubmatch(doc)
+	m := regexp.MustCompile(`(\d+) runs with an impact, (\d+) correct failure points, (\d+) false findings; ` +
+		`(\d+) healthy runs, (\d+) false alarms`).FindSubmatch(doc)
 	if m == nil {
 		t.Fatal("docs/ACCURACY.md has no figures for the small run")
 	}
@@ -37,7 +38,8 @@ func TestAccuracy(t *testing.T) {
 		t.Fatal(err)
 	}
 	got := tally.Small()
-	t.Logf("%d runs with an impact, the failure point right in %d, wrong confirmed in %d; %d calm runs, %d false alarms", got[0], got[1], got[2], got[3], got[4])
+	t.Logf("%d runs with an impact, %d correct failure points, %d false findings; %d healthy runs, %d false alarms",
+		got[0], got[1], got[2], got[3], got[4])
 	if got[0] != want[0] || got[3] != want[3] {
 		t.Errorf("the run counts differ from docs/ACCURACY.md: got %v, want %v (hint: grade again and update the page)", got, want)
 	}

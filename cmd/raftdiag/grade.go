@@ -43,7 +43,7 @@ func newGrade() *cobra.Command {
 		Short: "Measure diagnostic accuracy on injected faults",
 		Long: `grade runs the reference cluster on a virtual clock with known faults and with
 harmless look-alikes, damages the logs, diagnoses them, and compares each diagnosis
-with the truth. The seed varies the nodes, groups, timers, latencies, clocks,
+with the ground truth. The seed varies the nodes, groups, timers, latencies, clocks,
 election settings and log format. The same seed always produces identical logs.
 
 A fault that has no impact, compared with the same run without it, is graded as
@@ -124,7 +124,7 @@ Damages: ` + damageNames() + `.`,
 	flags.BoolVar(&e.fromBoot, "from-boot", false, "inject each fault as NAME:at=0s, before the first message")
 	cmd.MarkFlagsMutuallyExclusive("full", "from-boot")
 	flags.IntVar(&e.parallel, "parallel", runtime.NumCPU(), "number of concurrent runs")
-	flags.StringVar(&e.keep, "keep", "", "keep the logs and truth of each misdiagnosed run in `DIR`")
+	flags.StringVar(&e.keep, "keep", "", "keep the logs and truth.json of each misdiagnosed run in `DIR`")
 	flags.BoolVar(&e.noBaselines, "no-baselines", false, "grade raftdiag only")
 	flags.BoolVarP(&verbose, "verbose", "v", false, "print each misdiagnosed run")
 	flags.BoolVarP(&quiet, "quiet", "q", false, "suppress progress")

@@ -234,7 +234,7 @@ func (r *Run) judge(m *Mark, isLossy bool, got Diagnosis) (Grade, string) {
 	case verdict == raftdiag.Unsafe && !slices.Contains(right, verdict):
 		return Wrong, "unsafe"
 	case verdict == raftdiag.Undecided:
-		return Unknown, fmt.Sprint("undecided, suspects rank ", m.Rank)
+		return Unknown, fmt.Sprint("undecided, rank among suspects ", m.Rank)
 	case quiet && slices.Contains(right, verdict) && hasAcceptableCause:
 		return Right, ""
 	case hasCorrectPoint && (m.Cause == 1 || len(r.Case.Causes) == 0):
@@ -242,7 +242,7 @@ func (r *Run) judge(m *Mark, isLossy bool, got Diagnosis) (Grade, string) {
 	case hasCorrectPoint:
 		return Near, "cause " + strings.Join(causes, " ")
 	case verdict == raftdiag.Fault && m.Cause == 1:
-		return Right, "by its cause"
+		return Right, "correct cause"
 	case slices.Contains(right, verdict):
 		return Near, "cause " + strings.Join(causes, " ")
 	case slices.Contains(quietVerdicts, verdict):

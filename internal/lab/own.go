@@ -119,10 +119,10 @@ func (p *ownPrinter) since(e *raftdiag.Event) time.Duration {
 
 // ownStyles compares heuristically parsed logs with the same runs in a known format.
 func (t *Tally) ownStyles() Table {
-	x := Table{Title: "Programs with their own log lines",
+	x := Table{Title: "Custom log formats",
 		Note: "Runs with an impact whose failure point is right in a known format, read without configuration. " +
-			"Another point: it is true of the logged lines, and is not the injected one.",
-		Head: []string{"style", "runs", "point right", "another point", "undecided", "nothing found", "wrong confirmed"}}
+			"Other point: consistent with the logs, but not the injected one.",
+		Head: []string{"style", "runs", "point correct", "other point", "undecided", "no alarm", "false findings"}}
 	exact := map[string]bool{}
 	for _, m := range t.Marks {
 		if m.isUnder("none") && hasImpact(m) && m.Grade <= Near {

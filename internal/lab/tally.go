@@ -181,9 +181,9 @@ func (t *Tally) tools() Table {
 	x := Table{Title: "Undamaged logs of all nodes",
 		Note: "Left: runs whose fault had an impact. Right: false alarms (a fault or violation reported, " +
 			"or anything confirmed) per 1,000 runs that are healthy, harmless or without impact. " +
-			"\"Cause within 3\" accepts causes that no log can distinguish (raftdiag explain limits); \"by its name\" requires the exact cause.",
-		Head: []string{"", "runs", "point first", "of those decided", "point within 3", "cause within 3", "by its name",
-			"unknown", "missed", "wrong confirmed", "healthy runs", "alarms per 1,000"}}
+			"\"Cause in top 3\" accepts causes that no log can distinguish (raftdiag explain limits); \"exact cause\" does not.",
+		Head: []string{"", "runs", "point correct", "among decided", "point in top 3", "cause in top 3", "exact cause",
+			"unknown", "missed", "false findings", "healthy runs", "alarms per 1,000"}}
 	tools := []string{"raftdiag"}
 	for _, b := range Baselines() {
 		tools = append(tools, b.Name)
@@ -201,8 +201,8 @@ func (t *Tally) tools() Table {
 
 // falseAlarms summarises the runs that should be diagnosed as healthy.
 func (t *Tally) falseAlarms() Table {
-	x := Table{Title: "Healthy and distractor runs",
-		Note: "Runs with nothing to blame, and the number in which a fault or violation was reported, or anything confirmed.",
+	x := Table{Title: "Healthy and harmless runs",
+		Note: "Runs that should raise no alarm, and the number in which a fault or violation was reported, or anything confirmed.",
 		Head: []string{"", "undamaged", "false alarms", "undecided", "damaged", "false alarms", "per 1,000"}}
 	harmless := map[string]bool{}
 	for _, c := range Cases() {
@@ -217,7 +217,7 @@ func (t *Tally) falseAlarms() Table {
 		}
 	}
 	row("healthy", func(m *Mark) bool { return m.Case == "healthy" })
-	row("distractors", func(m *Mark) bool { return m.Case != "healthy" && harmless[m.Case] })
+	row("harmless look-alikes", func(m *Mark) bool { return m.Case != "healthy" && harmless[m.Case] })
 	row("faults without impact", func(m *Mark) bool { return !harmless[m.Case] })
 	row("all", func(*Mark) bool { return true })
 	return x
@@ -232,7 +232,7 @@ func perThousand(n, of int) string {
 
 func (t *Tally) heldOut() Table {
 	x := Table{Title: "Held out", Note: "Cases and seeds that were not looked at during development.",
-		Head: []string{"", "runs", "point first", "cause within 3", "by its name", "unknown", "missed", "wrong confirmed"}}
+		Head: []string{"", "runs", "point correct", "cause in top 3", "exact cause", "unknown", "missed", "false findings"}}
 	add := func(name string, want func(m *Mark) bool) {
 		s := t.score(func(m *Mark) bool { return m.Tool == "raftdiag" && m.Damage == "none" && want(m) })
 		if s.N > 0 {
@@ -251,8 +251,9 @@ func (t *Tally) heldOut() Table {
 
 func (t *Tally) byDamage() Table {
 	x := Table{Title: "Damaged logs",
-		Note: "Runs with an impact; how many of the unknown ones say what would decide them; then the healthy runs.",
-		Head: []string{"damage", "runs", "right", "near", "unknown", "that ask", "missed", "wrong confirmed", "healthy runs", "wrong"}}
+		Note: "Left: runs with an impact. \"With next step\" is the share of unknown runs that ask for more evidence. Right: healthy runs.",
+		Head: []string{"damage", "runs", "right", "near", "unknown", "with next step", "missed", "false findings",
+			"healthy runs", "false alarms"}}
 	for _, d := range t.damages() {
 		s, c := t.scoreByImpact(func(m *Mark) bool { return m.isUnder(d) })
 		x.row(d, s.N, share(s.Right, s.N), share(s.Near, s.N), share(s.Unknown, s.N), share(s.Asks, s.Unknown),
@@ -284,9 +285,9 @@ func (t *Tally) curve() Table {
 		}
 		x.row(cells...)
 	}
-	row("point right", false, func(s *Score) string { return share(s.Point(), s.N) })
-	row("right or honestly unknown", false, func(s *Score) string { return share(s.Point()+s.Unknown, s.N) })
-	row("wrong confirmed", false, func(s *Score) string { return share(s.Wrong, s.N) })
+	row("point correct", false, func(s *Score) string { return share(s.Point(), s.N) })
+	row("correct or unknown", false, func(s *Score) string { return share(s.Point()+s.Unknown, s.N) })
+	row("false findings", false, func(s *Score) string { return share(s.Wrong, s.N) })
 	row("runs", false, func(s *Score) string { return fmt.Sprint(s.N) })
 	row("false alarms in healthy runs", true, func(s *Score) string { return share(s.Wrong, s.N) })
 	return x
@@ -297,8 +298,8 @@ func (t *Tally) library() Table {
 	x := Table{Title: "The library's own logger",
 		Note: "The logs contain what go.etcd.io/raft prints through its logger and a few application lines: no messages, " +
 			"progress or commits. Rows are the cases' failure points. Undecided: a stall is reported without its failure point. " +
-			"Quiet: the lines do not show the fault, or it is reported as delaying no write. Neither counts as wrong.",
-		Head: []string{"failure point", "runs", "right", "near", "undecided", "quiet", "wrong confirmed"}}
+			"No alarm: the lines do not show the fault, or it is reported as delaying no write. Neither counts as wrong.",
+		Head: []string{"failure point", "runs", "right", "near", "undecided", "no alarm", "false findings"}}
 	row := func(name string, want func(m *Mark) bool) {
 		is := func(m *Mark) bool { return m.isUnder("library") && want(m) }
 		s := t.score(is)
@@ -310,8 +311,8 @@ func (t *Tally) library() Table {
 	for _, p := range pointNames {
 		row(p, func(m *Mark) bool { return m.Expect == p })
 	}
-	row("elsewhere", func(m *Mark) bool { return m.Expect == "" && !m.ExpectHealthy })
-	row("calm", func(m *Mark) bool { return m.ExpectHealthy })
+	row("no failure point", func(m *Mark) bool { return m.Expect == "" && !m.ExpectHealthy })
+	row("healthy", func(m *Mark) bool { return m.ExpectHealthy })
 	return x
 }
 
@@ -319,11 +320,11 @@ func (t *Tally) library() Table {
 // logs.
 func (t *Tally) oneLog() Table {
 	x := Table{Title: "One log missing",
-		Note: "Runs with an impact. Open: neither right nor wrong. The next columns count the open runs whose report asks for anything, " +
-			"for a log, and for a missing log, and how many of those the logs of all nodes decide. Quiet: " +
+		Note: "Runs with an impact. Inconclusive: neither right nor wrong. The next columns count those that ask for more evidence, " +
+			"for a log, and for a missing log, and the share of the last that is decided with all logs. No alarm: " +
 			"the remaining logs show a working cluster, and the report says which log is missing.",
-		Head: []string{"damage", "runs", "decided", "wrong confirmed", "open", "that ask", "for a log", "for a missing one",
-			"decided when it is given", "quiet", "that name the log", "decided when it is given"}}
+		Head: []string{"damage", "runs", "decided", "false findings", "inconclusive", "with next step", "asks for a log",
+			"asks for the missing log", "decided with all logs", "no alarm", "names the missing log", "decided with all logs"}}
 	type run struct {
 		name string
 		seed uint64
@@ -403,7 +404,8 @@ func (t *Tally) points() Table {
 }
 
 func (t *Tally) confusion() Table {
-	x := Table{Title: "Confusion", Note: "Undamaged logs: the case's failure point by row, the first one that was confirmed by column.",
+	x := Table{Title: "Confusion matrix",
+		Note: "Undamaged logs: the case's failure point by row, the first one that was confirmed by column.",
 		Head: append([]string{""}, append(slices.Clone(pointNames), "none")...)}
 	for _, p := range append(slices.Clone(pointNames), "") {
 		counts := map[string]int{}
@@ -429,8 +431,8 @@ func (t *Tally) confusion() Table {
 func (t *Tally) messages() Table {
 	x := Table{Title: "Messages and clocks",
 		Note: "Sends paired with their receives, among messages for which both lines are present, in every fifth seed; " +
-			"and the clock offset intervals that contain the true offset.",
-		Head: []string{"damage", "pairs", "recall", "precision", "clock intervals", "that contain the truth"}}
+			"coverage is the share of clock offset intervals that contain the true offset.",
+		Head: []string{"damage", "pairs", "recall", "precision", "clock intervals", "coverage"}}
 	for _, d := range t.damages() {
 		var pairs, mine, right, clocks, covered int
 		for _, m := range t.Marks {
@@ -446,8 +448,8 @@ func (t *Tally) messages() Table {
 // evidence summarises the size of the minimised evidence.
 func (t *Tally) evidence() Table {
 	x := Table{Title: "Minimal evidence",
-		Note: "Undamaged runs whose verdict is neither healthy nor missing: what --evidence-out writes, analysed alone.",
-		Head: []string{"runs", "same verdict", "median lines", "nine of ten have at most", "most lines", "median share of all lines"}}
+		Note: "Undamaged runs whose verdict is neither healthy nor missing: the output of --evidence-out, analyzed on its own.",
+		Head: []string{"runs", "same verdict", "median lines", "p90 lines", "max lines", "median share of all lines"}}
 	var sizes []int
 	var shares []float64
 	same := 0
@@ -470,8 +472,8 @@ func (t *Tally) evidence() Table {
 
 func (t *Tally) calibration() Table {
 	x := Table{Title: "Calibration",
-		Note: "How often a statement is true: a confirmed failure point, and the first suspect of an undecided run by its score. All damages.",
-		Head: []string{"said", "runs", "so"}}
+		Note: "How often a claim is correct: a confirmed failure point, and the first suspect of an undecided run by its score. All damages.",
+		Head: []string{"claim", "runs", "correct"}}
 	type bin struct{ n, correct int }
 	bins := map[string]*bin{}
 	order := []string{"confirmed", "suspect 0.8 to 1", "suspect 0.6 to 0.8", "suspect 0.4 to 0.6", "suspect 0.2 to 0.4", "suspect below 0.2"}

@@ -53,12 +53,12 @@ func hasRightPoint(m *Mark) bool {
 var gradedVoices = []cluster.Voice{cluster.Transport, cluster.Mixed}
 
 func (t *Tally) voices() Table {
-	x := Table{Title: "Message logs in other voices",
+	x := Table{Title: "Other logging styles",
 		Note: "Transport: only sends, receives and their errors. Mixed: the Ready loop with the library's logger. " +
-			"The lines of a run show the failure point if its fault has one, had an impact, and is not in the next table. " +
-			"Wrong confirmed counts all runs with an impact.",
-		Head: []string{"voice", "runs that show the point", "point right", "other runs with an impact",
-			"wrong confirmed", "healthy runs", "false alarms", "healthy and undecided"}}
+			"A run is diagnosable if its fault has a failure point, had an impact, and is not in the next table. " +
+			"False findings are counted over all runs with an impact.",
+		Head: []string{"style", "diagnosable runs", "point correct", "other runs with an impact",
+			"false findings", "healthy runs", "false alarms", "healthy and undecided"}}
 	for _, v := range gradedVoices {
 		if s := t.ScoreVoice(v); s != (VoiceScore{}) {
 			x.row(v, s.Shown, share(s.Right, s.Shown), s.Others, s.Wrong, s.Healthy, s.FalseAlarms, s.Undecided)
@@ -68,8 +68,8 @@ func (t *Tally) voices() Table {
 }
 
 func (t *Tally) hiddenFaults() Table {
-	x := Table{Title: "Faults that a voice cannot show", Note: "Decided from what the fault does and what the voice prints.",
-		Head: []string{"faults", "voice", "reason"}}
+	x := Table{Title: "Faults that a logging style cannot show", Note: "Derived from the fault's effect and the lines that the style logs.",
+		Head: []string{"faults", "style", "reason"}}
 	for _, v := range gradedVoices {
 		var reasons []string
 		faults := map[string][]string{}
