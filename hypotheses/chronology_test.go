@@ -27,7 +27,7 @@ func TestChronology(t *testing.T) {
 		}
 		return out.String()
 	}
-	want := `01 etcd-1 leads in term 2 (ruling) 1
+	want := `01 etcd-1 is the leader in term 2 (ruling) 1
 02 etcd-1 has lost its quorum (ailing) 1
 03 etcd-0 has no connection with etcd-1: connection refused (ailing) 9
 01 etcd-0 campaigns in term 2 (ruling) 1
@@ -36,7 +36,7 @@ func TestChronology(t *testing.T) {
 	if got := render(); got != want {
 		t.Errorf("got\n%swant\n%s", got, want)
 	}
-	if got := render("db"); strings.Contains(got, "quorum") || !strings.Contains(got, "leads") {
+	if got := render("db"); strings.Contains(got, "quorum") || !strings.Contains(got, "is the leader") {
 		t.Errorf("of another group:\n%s", got)
 	}
 }

@@ -165,7 +165,7 @@ func checkNodeNames(list []raftdiag.Transcript, nodes ...string) error {
 	for _, node := range nodes {
 		id := parseNode(node)
 		if id == raftdiag.HashName(node) && (len(list) == 0 || list[0].Names[id.String()] == "") {
-			return usagef("unknown node %q (hint: --from and --to take a node's ID as the logs have it)", node)
+			return usagef("unknown node %q (hint: --from and --to take a node's ID as it appears in the logs)", node)
 		}
 	}
 	return nil

@@ -71,7 +71,7 @@ func describeEvent(e *raftdiag.Event, by *history.Member, nameOf map[string]stri
 		case raftdiag.Booted:
 			return fillTemplate("starts[ in term TERM]", e, ""), raftdiag.Routine
 		case raftdiag.ConfigChanged:
-			return "has members " + describeConfig(e.Config, nameOf), raftdiag.Routine
+			return "membership: " + describeConfig(e.Config, nameOf), raftdiag.Routine
 		}
 		return "", ""
 	}
@@ -194,8 +194,8 @@ type signTemplate struct {
 }
 
 var roleTemplates = map[raftdiag.Role]signTemplate{
-	raftdiag.Leader:       {raftdiag.Ruling, "leads[ in term TERM]"},
-	raftdiag.Follower:     {raftdiag.Ruling, "follows[ PEER][ in term TERM]"},
+	raftdiag.Leader:       {raftdiag.Ruling, "is the leader[ in term TERM]"},
+	raftdiag.Follower:     {raftdiag.Ruling, "is a follower[ of PEER][ in term TERM]"},
 	raftdiag.Candidate:    {raftdiag.Ruling, "is a candidate[ in term TERM]"},
 	raftdiag.PreCandidate: {raftdiag.Ruling, "starts a pre-vote[ in term TERM]"},
 }
