@@ -63,7 +63,9 @@ func (p *page) newEndpointAnswer(line int, r endpointRow) *answer {
 	}
 	if r.leads == "true" {
 		a.setRole("Leader")
-		a.setLeader(a.Self[0])
+		if len(a.Self) > 0 {
+			a.setLeader(a.Self[0])
+		}
 	}
 	if r.learns == "true" {
 		a.Peers = []raftdiag.Standing{{Words: a.Self, Self: true, Learner: true, Line: int64(line)}}

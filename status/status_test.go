@@ -106,3 +106,11 @@ func TestWhole(t *testing.T) {
 		}
 	}
 }
+
+// A user may have blanked the addresses and IDs before sharing a table.
+func TestLeaderRowWithoutIdentity(t *testing.T) {
+	got := read("| ENDPOINT | ID | IS LEADER | RAFT TERM | RAFT INDEX |\n| | | true | 7 | 8 |\n")
+	if !strings.Contains(got, "Role:Leader") || strings.Contains(got, "NoLeader") {
+		t.Errorf("got %q", got)
+	}
+}
