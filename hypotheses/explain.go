@@ -2,13 +2,14 @@ package hypotheses
 
 import (
 	"github.com/raftdiag/raftdiag"
+	released "github.com/raftdiag/raftdiag/hypotheses/internal/conditions"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/serverlogs/conditions"
 	"github.com/raftdiag/raftdiag/systems"
 )
 
 // An Explanation says in whole sentences what one line or one error means, whether it matters
 // and what to do first.
-type Explanation = conditions.Explanation
+type Explanation = released.Explanation
 
 // ExplainEvent explains the event of a line without the lines around it. packs are the user's, or nil.
 func ExplainEvent(e *raftdiag.Event, packs systems.Set) Explanation {

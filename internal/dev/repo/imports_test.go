@@ -39,7 +39,7 @@ var stacks = map[string]stack{
 		{"internal/dev"},
 	},
 	"hypotheses/": {
-		{"internal/generic", "internal/catalogue", "internal/verify"},
+		{"internal/generic", "internal/catalogue", "internal/verify", "internal/conditions"},
 		{"internal/check"},
 		{"internal/serverlogs/history", "internal/replay"},
 		{"internal/members", "internal/decision"},

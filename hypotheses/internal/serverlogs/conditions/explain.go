@@ -6,29 +6,17 @@ import (
 	"strings"
 
 	"github.com/raftdiag/raftdiag"
+	released "github.com/raftdiag/raftdiag/hypotheses/internal/conditions"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/serverlogs/history"
 	"github.com/raftdiag/raftdiag/systems"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
-// An Explanation says what one line or one error means, without the lines around it.
-type Explanation struct {
-	Means   string // empty if the line shows no fault
-	Matters string
-	Step    string
-	Run     []string
-	Cause   string // a name of the catalogue, or empty
-
-	Condition string // the condition that the line raises; empty if there is none, or the error is not recognised
-	IsStated  bool   // the line's error names the fault itself
-	IsProven  bool   // one such line proves the cause
-}
-
 // lineTests are the tests that need no other line.
 var lineTests = []string{"", "lacks-entries", "loses-connection", "names-storage", "is-fatal"}
 
 // ExplainEvent explains the condition that an event raises.
-func ExplainEvent(e *raftdiag.Event, packs systems.Set) Explanation {
+func ExplainEvent(e *raftdiag.Event, packs systems.Set) released.Explanation {
 	t := *loadTables()
 	f := &history.Fact{Sighting: &timeline.Sighting{Event: *e, Times: 1}, Sign: history.SignOf(e)}
 	if e.Symptom != nil {
@@ -39,9 +27,9 @@ func ExplainEvent(e *raftdiag.Event, packs systems.Set) Explanation {
 	row := (&Judge{tables: &t, packs: packs}).findRow(f)
 	if row == nil || len(row.Raises) == 0 {
 		if f.Sign != raftdiag.NoiseLine && e.Symptom != nil && e.Symptom.Level >= raftdiag.Error {
-			return Explanation{Matters: t.Matters["unclear"]}
+			return released.Explanation{Matters: t.Matters["unclear"]}
 		}
-		return Explanation{Matters: t.Matters["no"]}
+		return released.Explanation{Matters: t.Matters["no"]}
 	}
 	c := &condition{NodeCondition: packs.Condition(row.Raises[0]), events: 1, isProven: row.Proves}
 	if r := t.reasonOf(f); r != nil && slices.Contains(c.Takes, r.Family) {
@@ -57,7 +45,7 @@ func ExplainEvent(e *raftdiag.Event, packs systems.Set) Explanation {
 	if slices.Contains(row.Raises, "exited") {
 		effect = stopped
 	}
-	found := Explanation{Means: x.fill(m.Says), Step: x.fill(m.Step.Says), Run: x.fillCommands(m.Step.Run), Cause: m.Cause,
+	found := released.Explanation{Means: x.fill(m.Says), Step: x.fill(m.Step.Says), Run: x.fillCommands(m.Step.Run), Cause: m.Cause,
 		IsStated: c.isStated()}
 	found.IsProven = c.counts() && m.Certainty == raftdiag.Proven && effect != noEffect
 	if row.Raises[0] != unknownError {
@@ -87,13 +75,13 @@ func DescribeExcuse(why, unless string) string {
 }
 
 // ExplainError explains an error class. Means is empty if the class has no entry.
-func ExplainError(class raftdiag.Trouble) Explanation {
+func ExplainError(class raftdiag.Trouble) released.Explanation {
 	t := loadTables()
 	r := t.reasons[class.String()]
 	if r == nil {
-		return Explanation{}
+		return released.Explanation{}
 	}
 	x := values{nodes: []string{thisNode}}
-	return Explanation{Means: x.fill(r.Says), Matters: t.Matters["unclear"], Step: x.fill(cmp.Or(r.Step.Says, t.Step.Says)),
+	return released.Explanation{Means: x.fill(r.Says), Matters: t.Matters["unclear"], Step: x.fill(cmp.Or(r.Step.Says, t.Step.Says)),
 		Run: x.fillCommands(r.Step.Run), Cause: r.Cause}
 }
