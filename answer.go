@@ -5,14 +5,14 @@ import (
 	"time"
 )
 
-// An Answer is what raftdiag says first: whether the cluster is down at the end of the
-// logs, why, and what to do. Every output takes its head from it.
+// An Answer is the conclusion of a report: whether the cluster is down at the end of the logs, why, and what to do. Every
+// output format starts with it.
 type Answer struct {
 	State        AnswerState `json:"state"`
 	Scope        Scope       `json:"scope"`
-	Group        string      `json:"group"`         // empty where the system names none
+	Group        string      `json:"group"`         // empty if the system does not name its groups
 	Nodes        []string    `json:"nodes"`         // the nodes that the state is about
-	Cause        *string     `json:"cause"`         // a name of the catalogue
+	Cause        *string     `json:"cause"`         // a name from the cause catalogue
 	CauseNodes   []string    `json:"cause_nodes"`   // the nodes to repair; if empty, those of Nodes
 	Certainty    Certainty   `json:"certainty"`     // of the cause; without one, of the state
 	FailurePoint *string     `json:"failure_point"` // the hypothesis that is confirmed, for the group or for the members named
@@ -30,24 +30,24 @@ type Answer struct {
 	// Each of these is one or more whole sentences.
 	Headline string   `json:"headline"` // the state
 	Because  string   `json:"because"`  // the cause; empty if there is none, or the headline has it
-	Detail   string   `json:"detail"`   // figures, such as where commit stands; may be empty
-	Rule     string   `json:"rule"`     // of the Raft paper or the library, for the author of a Raft; may be empty
-	Also     []string `json:"also"`     // other trouble, which the cause does not explain
+	Detail   string   `json:"detail"`   // figures, such as the commit index; may be empty
+	Rule     string   `json:"rule"`     // the relevant rule of the Raft paper or the library; may be empty
+	Also     []string `json:"also"`     // other problems, which the cause does not explain
 	Unknown  []string `json:"unknown"`  // what the logs do not show
 
-	Since    *string      `json:"since"` // RFC 3339: the first line of the trouble
+	Since    *string      `json:"since"` // RFC 3339: the first line of the incident
 	Until    *string      `json:"until"` // RFC 3339: the line that shows its end
-	Proof    []Quote      `json:"proof"` // the most telling line first
+	Proof    []Quote      `json:"proof"` // the strongest evidence first
 	Harmless []Harmless   `json:"harmless"`
-	Steps    []AnswerStep `json:"steps"` // in order; the first only reads unless the cause is proven
+	Steps    []AnswerStep `json:"steps"` // in order; the first is read-only unless the cause is proven
 
 	// Deviations are the rules that a hand-written Raft broke, best first. It is nil for other logs.
 	Deviations []Deviation `json:"deviations,omitzero"`
 
-	// IsStartUnknown says that the logs do not show the state before Since, so the incident may be older.
+	// IsStartUnknown is set if the logs do not show the state before Since, so the incident may be older.
 	IsStartUnknown bool `json:"start_unknown,omitempty"`
 
-	// Data says whose data to keep. It is nil where no node is in trouble, or nothing tells of their data.
+	// Data identifies whose data to keep. It is nil if no node has a problem, or nothing is known about their data.
 	Data *Data `json:"data,omitempty"`
 	// These are set in the report's answer only.
 	Members      Members    `json:"members,omitzero"` // those of its group
@@ -56,76 +56,76 @@ type Answer struct {
 	UnknownError *ErrorLine `json:"unknown_error,omitempty"`
 }
 
-// An AnswerState is how a cluster or a node is at the end of the logs.
+// An AnswerState is the state of a cluster or a node at the end of the logs.
 type AnswerState string
 
 // The states, worst first.
 const (
-	Down      AnswerState = "down"      // writes do not pass, or the node is out and does not come back by itself
-	Impaired  AnswerState = "impaired"  // it works, and trouble goes on
-	Open      AnswerState = "open"      // the lines do not tell
-	Recovered AnswerState = "recovered" // there was trouble, and a later line shows that it ended
+	Down      AnswerState = "down"      // writes fail, or the node is down and will not recover by itself
+	Impaired  AnswerState = "impaired"  // it works, but a problem persists
+	Open      AnswerState = "open"      // the logs are inconclusive
+	Recovered AnswerState = "recovered" // there was an incident, and a later line shows that it ended
 	Fine      AnswerState = "fine"      // the lines were understood, and none shows a fault
 )
 
-// A Scope says of what the lines prove a state.
+// A Scope is the part of the cluster that a state is proven for.
 type Scope string
 
 // The scopes.
 const (
-	NodeScope    Scope = "node" // of the answer's nodes only
+	NodeScope    Scope = "node" // only the answer's nodes
 	ClusterScope Scope = "cluster"
 )
 
-// A Certainty says how far the lines bear out a cause.
+// A Certainty is how strongly the logs support a cause.
 type Certainty string
 
 // The certainties.
 const (
-	Proven   Certainty = "proven"   // a line states it, or several leave nothing else
+	Proven   Certainty = "proven"   // a line states it, or several lines rule out everything else
 	Likely   Certainty = "likely"   // it explains the lines best
 	Possible Certainty = "possible" // it is one of several that fit
 )
 
-// An AnswerStep is one thing to do, or to look at.
+// An AnswerStep is one recommended action or check.
 type AnswerStep struct {
 	Says     string   `json:"says"`     // a whole sentence
-	Run      []string `json:"run"`      // commands as typed, without remarks
+	Run      []string `json:"run"`      // commands as typed, without comments
 	On       *string  `json:"on"`       // where to run them: a node, or words such as "every member"
 	When     *string  `json:"when"`     // the condition under which to take it; nil for always
 	Destroys bool     `json:"destroys"` // it moves or deletes data, or is part of a repair that does
 
 	// Heading is set on the step that introduces a procedure. Says has the same facts as sentences.
 	Heading *Heading `json:"heading,omitempty"`
-	// IsPart says that the step belongs to the procedure of the last heading before it.
+	// IsPart is set if the step belongs to the procedure of the preceding heading.
 	IsPart   bool `json:"in_procedure,omitempty"`
 	ReadOnly bool `json:"read_only,omitempty"` // its commands are known to change nothing
 	IsBackup bool `json:"backup,omitempty"`    // it copies the data of every member before any other step
 }
 
-// A Heading says what a procedure does, and what it risks.
+// A Heading describes a procedure and its risks.
 type Heading struct {
 	Title    string `json:"title"`              // an imperative sentence, without its condition
-	Destroys string `json:"destroys,omitempty"` // what is lost if all goes well
+	Destroys string `json:"destroys,omitempty"` // what is lost even if it succeeds
 	NotWhen  string `json:"not_when,omitempty"` // when not to do it
-	Keep     string `json:"keep,omitempty"`     // whose data must stay
+	Keep     string `json:"keep,omitempty"`     // whose data must be kept
 	Versions string `json:"versions,omitempty"` // of the system, where it matters
 	Origin   string `json:"origin,omitempty"`   // whether it was tested, and on what
-	Source   string `json:"source,omitempty"`   // address of the page that describes it
+	Source   string `json:"source,omitempty"`   // the URL of its documentation
 }
 
-// A KnownBug is a documented defect of the version that a log prints, of which the log has a line.
+// A KnownBug is a documented defect that matches both the version and a line of a log.
 type KnownBug struct {
 	Product   string `json:"product"`
 	Version   string `json:"version"`
 	Fixed     string `json:"fixed"` // the first version of the same branch, or of a later one, without it
 	Says      string `json:"says"`  // a whole sentence
 	LosesData bool   `json:"loses_data"`
-	Source    string `json:"source"` // the address of the makers' changelog entry, advisory or fix
+	Source    string `json:"source"` // the URL of the upstream changelog entry, advisory or fix
 	Shown     Quote  `json:"shown"`
 }
 
-// An ErrorLine is the last line of a server's log that is an error or worse, and that no rule explains.
+// An ErrorLine is the last unrecognised line at level error or above in a server's log.
 type ErrorLine struct {
 	Lines   int64  `json:"lines"` // how many such lines that log has
 	Last    Quote  `json:"last"`
@@ -133,16 +133,16 @@ type ErrorLine struct {
 	Reason  string `json:"reason"`  // what an error of its class means; may be empty
 }
 
-// A ClaimKind is a kind of statement that an answer makes. docs/REPORT.md says when each holds.
+// A ClaimKind is a kind of statement that an answer makes. docs/REPORT.md defines when each holds.
 type ClaimKind string
 
 // The kinds of claims.
 const (
-	ClaimMember       ClaimKind = "member"        // the nodes are members, and no other programs
+	ClaimMember       ClaimKind = "member"        // the nodes are members, not clients or other programs
 	ClaimDown         ClaimKind = "down"          // the nodes have exited or refuse connections
 	ClaimAbsent       ClaimKind = "absent"        // no line shows the nodes running
 	ClaimRunning      ClaimKind = "running"       // the nodes have not exited
-	ClaimMajorityDown ClaimKind = "majority-down" // so many voters are absent that the others are no quorum
+	ClaimMajorityDown ClaimKind = "majority-down" // too many voters are absent for a quorum
 	ClaimQuorumLost   ClaimKind = "quorum-lost"
 	ClaimFailurePoint ClaimKind = "failure-point" // one of H1 to H5
 	ClaimNoLeader     ClaimKind = "no-leader"
@@ -224,7 +224,7 @@ func (t Members) StatusOf(name string) MemberStatus {
 	return MemberUnknown
 }
 
-// CountVoters returns the number of voters. It is a lower bound where no line lists them.
+// CountVoters returns the number of voters. It is a lower bound if no line lists them.
 func (t Members) CountVoters() (n int) {
 	for _, m := range t {
 		if m.Voter {
@@ -244,20 +244,21 @@ func (t Members) AbsentVoters() (names []string) {
 	return names
 }
 
-// AbsentAfter returns the voters that are still absent after an incident that ended at a time, which may be zero.
-// A clean shutdown counts only if it came before that time: a later one is no part of the incident.
+// AbsentAfter returns the voters that are still absent after an incident that ended at end, which may be zero. A clean
+// shutdown counts only if it precedes end: a later one is not part of the incident.
 func (t Members) AbsentAfter(end time.Time) (names []string) {
 	isBefore := func(line *LineTime) bool { return line != nil && !line.Time.IsZero() && line.Time.Before(end) }
 	for _, m := range t {
-		if m.Voter && m.Status.IsAbsent() && (m.Status != MemberStopped || isBefore(m.Evidence)) {
+		isUnrelatedShutdown := m.Status == MemberStopped && !isBefore(m.Evidence)
+		if m.Voter && m.Status.IsAbsent() && !isUnrelatedShutdown {
 			names = append(names, m.Name)
 		}
 	}
 	return names
 }
 
-// LacksQuorum reports whether so many voters are absent that the others are no majority. A joint
-// configuration needs one in each half.
+// LacksQuorum reports whether too many voters are absent for a majority. A joint configuration needs a majority in each
+// half.
 func (t Members) LacksQuorum() bool {
 	return slices.ContainsFunc([]string{"old", "new"}, func(otherHalf string) bool {
 		half := slices.DeleteFunc(slices.Clone(t), func(m MemberState) bool { return m.Joint == otherHalf })
@@ -266,10 +267,10 @@ func (t Members) LacksQuorum() bool {
 	})
 }
 
-// Data compares what the nodes of a group have stored, and says whose data to keep.
+// Data compares what the nodes of a group have stored, and recommends whose data to keep.
 type Data struct {
 	Risk  DataRisk   `json:"risk"`
-	Keep  []string   `json:"keep"` // each of these has all that the compared nodes have; empty if the figures do not decide
+	Keep  []string   `json:"keep"` // nodes that have every entry of the compared nodes; empty if inconclusive
 	Says  string     `json:"says"` // whose data to keep and why, in whole sentences
 	Nodes []NodeData `json:"nodes"`
 }
@@ -280,7 +281,7 @@ type DataRisk string
 // The risks. With any but NoRisk, starting or replacing a member can destroy the only copy of a write.
 const (
 	NoRisk       DataRisk = "none"     // the figures show no loss
-	DataLost     DataRisk = "lost"     // the nodes that serve lack committed entries that they once had
+	DataLost     DataRisk = "lost"     // the serving nodes lack committed entries that they once had
 	DataDiverged DataRisk = "diverged" // nodes hold different entries at one index, or belong to different clusters
 	DataForced   DataRisk = "forced"   // a node was forced to form a cluster, and others hold entries that it lacks
 )
@@ -293,18 +294,17 @@ type NodeData struct {
 	LastIndex    *uint64 `json:"last_index"`
 	Commit       *uint64 `json:"commit"`
 	Applied      *uint64 `json:"applied"`
-	IsCurrent    bool    `json:"current"` // LastIndex holds at the end; else the node may have got more entries since
+	IsCurrent    bool    `json:"current"` // LastIndex is final; otherwise it is a lower bound
 	ClusterID    string  `json:"cluster_id"`
 	StartedEmpty bool    `json:"started_empty"` // it started without data after the group had had a leader
 	Forced       bool    `json:"forced"`        // it was forced to form a cluster, by a flag or a recovery file
-	Damage       string  `json:"damage"`        // what cannot be read or is missing; empty if nothing shows any
-	IsOut        bool    `json:"out"`           // it has ended, or the others get no answer from it
+	Damage       string  `json:"damage"`        // what is unreadable or missing; empty if no damage is known
+	IsOut        bool    `json:"out"`           // it has exited or is unreachable
 	IsStored     bool    `json:"stored"`        // the figures were read from its data directory
 	From         *Where  `json:"from"`          // the line that gives LastIndex
 }
 
-// FindNewest returns one of the given nodes that has all that the others of them have, or the
-// empty string if the figures do not decide. d may be nil.
+// FindNewest returns one of nodes that has all the data of the others, or "" if the figures are inconclusive. d may be nil.
 func (d *Data) FindNewest(nodes []string) string {
 	if d == nil || d.Risk == DataDiverged || d.Risk == DataForced {
 		return ""
@@ -315,9 +315,14 @@ func (d *Data) FindNewest(nodes []string) string {
 	}
 	for _, n := range rows {
 		isBehind := slices.ContainsFunc(rows, func(o NodeData) bool {
-			return o.Node != n.Node && !o.IsEmpty() && (n.Forced != o.Forced || !n.Covers(&o))
+			if o.Node == n.Node || o.IsEmpty() {
+				return false
+			}
+			return n.Forced != o.Forced || !n.Covers(&o)
 		})
-		if slices.Contains(d.Keep, n.Node) || d.Risk == NoRisk && !isBehind && !n.IsEmpty() && n.Damage == "" {
+		hasIntactData := !n.IsEmpty() && n.Damage == ""
+		isNewest := d.Risk == NoRisk && hasIntactData && !isBehind
+		if isNewest || slices.Contains(d.Keep, n.Node) {
 			return n.Node
 		}
 	}
@@ -326,7 +331,8 @@ func (d *Data) FindNewest(nodes []string) string {
 
 // IsEmpty reports whether the node is known to have no entry.
 func (n *NodeData) IsEmpty() bool {
-	return n.IsCurrent && orZero(n.LastIndex) == 0 && orZero(n.Applied) == 0 && n.Damage == ""
+	showsNoEntries := orZero(n.LastIndex) == 0 && orZero(n.Applied) == 0
+	return showsNoEntries && n.IsCurrent && n.Damage == ""
 }
 
 // Covers reports whether the log of n is at least as up to date as that of o (Raft section 5.4.1).
@@ -356,7 +362,7 @@ type Replay struct {
 
 	// Untraced lists the fields whose trace failed its self-check, such as commit. The rules that need them were skipped.
 	Untraced []string `json:"untraced,omitzero"`
-	// IsIncomplete says that lines are missing from the trace. A deviation that rests on an absent line may be wrong.
+	// IsIncomplete is set if lines are missing from the trace. A deviation that rests on an absent line may be wrong.
 	IsIncomplete bool `json:"incomplete,omitempty"`
 }
 
@@ -381,7 +387,7 @@ type Deviation struct {
 	Nodes    []string `json:"nodes"`    // all that broke the rule there
 	Unsafe   bool     `json:"unsafe"`   // the trace proves a safety violation
 	Explains bool     `json:"explains"` // it leads to the failure at the end of the trace
-	Cause    *string  `json:"cause"`    // the name of the catalogue that fits it
+	Cause    *string  `json:"cause"`    // the matching name from the cause catalogue
 
 	// Each of these is one or more whole sentences.
 	Summary  string `json:"summary"`
@@ -406,7 +412,7 @@ type SceneNode struct {
 	Injected     string       `json:"injected,omitempty"` // what the test did to it: disconnected or crashed
 }
 
-// A EntryRange is a range of log entries of one term.
+// An EntryRange is a range of log entries of one term.
 type EntryRange struct {
 	First uint64  `json:"first"`
 	Last  uint64  `json:"last"`

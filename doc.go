@@ -1,21 +1,32 @@
-// Package raftdiag has the types that all parts of raftdiag share. To diagnose logs
+// Package raftdiag defines the types that all parts of raftdiag share. To diagnose logs
 // from a program, start with package diagnose:
 //
 //	r, err := diagnose.Files(ctx, "node1.log", "node2.log", "node3.log")
 //
-// The logs of a stuck Raft cluster become a report in steps:
+// The logs of a stuck Raft cluster become a report in stages:
 //
 //	bytes -> lines -> events -> lanes -> timelines -> findings -> report
 //	parser  . . . . . . . . .  timeline . . . . . .   hypotheses  report
 //
-// An [Event] is one fact that one node states, with its [Position]. Where a
-// system prints no messages, the fact is a [Symptom]: what a line is a sign of
-// (who campaigned, who was not reached, what was slow), and whom it names. A
-// [Sign] says it in one word for all systems. A [Report]
-// is what the hypotheses made of the events: per [Group] its [Episode]s, each
-// with the [Finding]s, [Cause]s and the [Quote]d lines that prove them. A
-// [Transcript] is the group's messages and proposals, paired across nodes.
+// An [Event] is one fact that one node logged, with its [Position]. Most servers
+// do not log Raft messages. Their events carry a [Symptom], such as a campaign, an
+// unreachable peer or a slow disk, whose [Sign] has the same name in every system.
 //
-// This package imports the standard library only. It knows no log format and
-// judges nothing.
+// A [Report] is the result of the analysis. Its [Answer] gives the state of the cluster,
+// the cause and the next steps. Each [Group] has an [Episode] for every stall, with
+// findings, causes and the lines that prove them. A [Transcript] lists a group's
+// messages and proposals, paired across nodes.
+//
+// This package imports only the standard library. It contains no log formats and no analysis.
+//
+// # Files
+//
+//	event.go       Event, its kinds and fields, and the basic Raft types
+//	sign.go        Symptom: signs, error classes and log levels
+//	status.go      Status: the output of a status command
+//	json.go        the JSON encoding of events
+//	system.go      the supported systems; system_gen.go is generated from systems/
+//	report.go      Report: groups, episodes, causes, remedies and test runs
+//	answer.go      Answer: claims, the member table, stored data and deviations
+//	transcript.go  Transcript: paired messages, entry paths and per-node timelines
 package raftdiag

@@ -12,9 +12,8 @@ import (
 
 // An Event is one fact that one node states in its log.
 //
-// Set says which of the optional fields the line printed; the others are
-// unknown and hold zero. Node 0 and an empty Group mean that the line names
-// none; lines that name no group concern every group of their node.
+// Set lists the optional fields that the line printed; the others are unknown and hold zero. Node 0 and an empty Group mean
+// that the line names none. A line without a group applies to every group of its node.
 type Event struct {
 	Kind  Kind
 	Set   Field
@@ -22,9 +21,8 @@ type Event struct {
 	Time  Stamp
 	Node  NodeID
 	Group string
-	// Writer is what a prefix calls the process that wrote the line (node1,
-	// pod/raft-0/app); empty without a prefix. Events of one source with one
-	// writer and one group come from one node, unless the stream is merged.
+	// Writer is the process name in the line's prefix (node1, pod/raft-0/app), or empty without a prefix. Events with the
+	// same source, writer and group come from one node, unless the stream is merged.
 	Writer string
 
 	Message  // of Sent, HandedOver, SendFailed, Received, StepFailed; Term, Index and Commit also of other kinds
@@ -64,15 +62,15 @@ type Message struct {
 	To        NodeID
 	Term      Term
 	LogTerm   Term  // MsgApp: term at Index; MsgVote: the candidate's last term
-	Index     Index // MsgApp: the previous index; MsgAppResp: covered up to here, or the rejected previous index
+	Index     Index // MsgApp: the previous index; MsgAppResp: the last acknowledged index, or the rejected previous index
 	Commit    Index
-	Entries   uint64 // how many
+	Entries   uint64 // the number of entries
 	EntryTerm Term   // term of the last entry
-	Hint      Index  // of a reject
+	Hint      Index  // the index that a rejection suggests
 	Snapshot  Index  // the index of the snapshot that a MsgSnap carries, or that is restored at boot or applied
 }
 
-// A Progress is what a leader knows of one peer.
+// A Progress is a leader's replication state for one peer.
 type Progress struct {
 	Peer            NodeID
 	Match           Index
@@ -133,7 +131,7 @@ func (e *Event) Has(want Field) bool { return e.Set&want == want }
 // previous entry when it carries none. It is known if Index and Entries are.
 func (m *Message) LastIndex() Index { return m.Index + Index(m.Entries) }
 
-// A writer of words with single spaces between.
+// words builds a space-separated string.
 type words struct{ strings.Builder }
 
 func (w *words) add(s string) {
@@ -193,8 +191,7 @@ func (e *Event) message(w *words) {
 	}
 }
 
-// String says the fact in the words that Raft people use. It leaves out
-// position, time, node and group.
+// String describes the event in Raft's terms, without its position, time, node and group.
 func (e *Event) String() string {
 	var w words
 	w.add(e.Kind.String())
@@ -233,7 +230,7 @@ func (e *Event) fields(w *words) {
 	}
 }
 
-// Text positions, times and nodes in front of the fact:
+// Line is like String, prefixed with the position, time, node and group:
 // "node1.log:12 node 1 __meta-0 sent 1->2 MsgApp Term:1".
 func (e *Event) Line() string {
 	var w words
@@ -251,11 +248,10 @@ func (e *Event) Line() string {
 	return w.String()
 }
 
-// A Kind says which fact an event states.
+// A Kind is the type of fact that an event states.
 type Kind uint8
 
-// The kinds of events. What each one means and which fields it may set stands
-// in the table below, from which docs/event.schema.json is made.
+// The kinds of events. [Kind.Info] gives the meaning and the fields of each, and is the source of docs/event.schema.json.
 const (
 	NoKind Kind = iota
 	Booted
@@ -303,8 +299,8 @@ const (
 	numKinds
 )
 
-// A KindInfo describes one kind: its name in JSON, the fields that an event of
-// that kind may set beside time, node, group and position, and its meaning.
+// A KindInfo describes one kind: its name in JSON, the fields that its events may set in addition to time, node, group and
+// position, and its meaning.
 type KindInfo struct {
 	Kind   Kind
 	Name   string
@@ -458,7 +454,7 @@ const (
 	HasText
 	HasSymptom
 
-	// What the line leaves out, and earlier lines of its node tell.
+	// These mark fields that the line omits and that were inferred from earlier lines of its node.
 	InferredTerm
 	InferredTo
 	InferredIndex
@@ -467,20 +463,20 @@ const (
 
 	HasStatus
 
-	// Of a RuleBroken event: its rule was guessed from the line's words; its line names no node.
+	// For a RuleBroken event: InferredText marks a rule that was identified heuristically, and InferredNode a line that
+	// names no node.
 	InferredText
 	InferredNode
 )
 
-// inferredKeys are the bits of what was inferred, by the keys of the fields.
+// inferredKeys maps the Inferred bits to the JSON keys of their fields.
 var inferredKeys = [...]struct {
 	bit Field
 	key string
 }{{InferredTo, "to"}, {InferredRole, "role"}, {InferredTerm, "term"}, {InferredIndex, "index"}, {InferredCommit, "commit"},
 	{InferredText, "text"}, {InferredNode, "node"}}
 
-// Inferred lists the keys of the fields that the line leaves out, and that earlier
-// lines of its node tell.
+// Inferred returns the JSON keys of the fields that were inferred rather than printed.
 func (f Field) Inferred() (keys []string) {
 	for _, x := range inferredKeys {
 		if f.Has(x.bit) {
@@ -493,11 +489,11 @@ func (f Field) Inferred() (keys []string) {
 // Has reports whether every field of want is in the set.
 func (f Field) Has(want Field) bool { return f&want == want }
 
-// A NodeID names a node within a group; 0 is nobody.
+// A NodeID identifies a node within a group; 0 means none.
 type NodeID uint64
 
-// NodeZero stands for the node that its program calls 0: many count from there,
-// while to Raft's libraries 0 is nobody.
+// NodeZero represents the node that its program calls 0. Many programs number their nodes from 0, whereas Raft libraries
+// reserve 0 for none.
 const NodeZero NodeID = 1<<64 - 1<<16
 
 // String is the id in decimal, or "none".
@@ -525,14 +521,13 @@ type Term uint64
 // An Index is a position in a Raft log; the first entry has index 1.
 type Index uint64
 
-// A Stamp is a wall-clock time in nanoseconds since 1970, as the node that
-// wrote the line read its own clock. NoStamp means that none was printed.
+// A Stamp is a timestamp in nanoseconds since the Unix epoch, by the clock of the node that wrote the line.
 type Stamp int64
 
 // NoStamp marks a line without a time.
 const NoStamp Stamp = 0
 
-// Time converts the stamp; the zero time stands for NoStamp.
+// Time returns s in UTC, or the zero time for NoStamp.
 func (s Stamp) Time() time.Time {
 	if s == NoStamp {
 		return time.Time{}
@@ -540,8 +535,7 @@ func (s Stamp) Time() time.Time {
 	return time.Unix(0, int64(s)).UTC()
 }
 
-// String is the stamp in RFC 3339 with as many fraction digits as it needs, or
-// the empty string.
+// String formats s as [time.RFC3339Nano], or returns "" for NoStamp.
 func (s Stamp) String() string {
 	if s == NoStamp {
 		return ""
@@ -561,10 +555,10 @@ func (p Position) String() string { return p.Source + ":" + strconv.FormatInt(p.
 // IsZero reports whether the position names no line.
 func (p Position) IsZero() bool { return p.Line == 0 }
 
-// A Role is a node's part in a term.
+// A Role is a node's Raft role in a term.
 type Role uint8
 
-// The roles, with UnknownRole for what was not printed.
+// The roles. UnknownRole means that none was printed.
 const (
 	UnknownRole Role = iota
 	Follower
@@ -596,7 +590,7 @@ func RoleByName(s string) (Role, bool) {
 	return UnknownRole, false
 }
 
-// A ProgressState is how a leader treats a peer.
+// A ProgressState is the mode in which a leader replicates to a peer.
 type ProgressState uint8
 
 // The progress states of etcd raft and raft-rs.
@@ -708,7 +702,7 @@ func MessageTypeByName(s string) (MessageType, bool) {
 	return MessageType(n), err == nil
 }
 
-// IsResponse reports whether the type answers another message.
+// IsResponse reports whether the type is the response to another message.
 func (t MessageType) IsResponse() bool {
 	switch t {
 	case MsgAppResp, MsgVoteResp, MsgHeartbeatResp, MsgPreVoteResp, MsgReadIndexResp,
@@ -718,10 +712,14 @@ func (t MessageType) IsResponse() bool {
 	return false
 }
 
-// IsNetwork reports whether the type travels between nodes and carries its
-// sender's own term and id: 3 to 9, 17 and 18. A forwarded MsgProp does not.
+// IsNetwork reports whether the type travels between nodes and carries its sender's own term and ID. A forwarded MsgProp
+// does not.
 func (t MessageType) IsNetwork() bool {
-	return t >= MsgApp && t <= MsgHeartbeatResp || t == MsgPreVote || t == MsgPreVoteResp
+	switch t {
+	case MsgApp, MsgAppResp, MsgVote, MsgVoteResp, MsgSnap, MsgHeartbeat, MsgHeartbeatResp, MsgPreVote, MsgPreVoteResp:
+		return true
+	}
+	return false
 }
 
 // An EntryType is the type of a log entry, numbered as in raftpb.
@@ -771,7 +769,7 @@ func (n NodeNames) Add(name string) { n[HashName(name).String()] = name }
 
 var wholeNumber = regexp.MustCompile(`\b\d+\b`)
 
-// Replace returns text with the names in the place of their hashes.
+// Replace returns text with each hash replaced by its name.
 func (n NodeNames) Replace(text string) string {
 	if len(n) == 0 {
 		return text

@@ -8,7 +8,7 @@ import (
 	"github.com/raftdiag/raftdiag"
 )
 
-// Events come back from their JSON with what was inferred, and a node may be called 0.
+// Events survive a JSON round trip, including inferred fields and a node with ID 0.
 func TestEventJSON(t *testing.T) {
 	for _, c := range []struct{ line, says string }{
 		{`{"node":"0","kind":"sent","type":"MsgVoteResp","from":"0","to":"1","term":4,"reject":false,"inferred":["to","term"]}`, "sent 0->1 MsgVoteResp Term:4 (inferred: to, term)"},

@@ -11,6 +11,7 @@ import (
 	"strconv"
 	"strings"
 	"time"
+	"unicode"
 	"unicode/utf8"
 )
 
@@ -151,15 +152,14 @@ var fieldByKey = func() map[string]*fieldInfo {
 	return m
 }()
 
-// A FieldInfo describes an optional field: its key in JSON, its type there
-// (integer, string, boolean, id, config, symptom
-// or status) and its meaning.
+// A FieldInfo describes an optional field: its JSON key, its JSON type (integer, string, boolean, id, config, symptom or
+// status) and its meaning.
 type FieldInfo struct {
 	Bit            Field
 	Key, Type, Doc string
 }
 
-// FieldList lists the optional fields in the order in which JSON has them.
+// FieldList lists the optional fields in the order in which they are encoded.
 func FieldList() []FieldInfo {
 	list := make([]FieldInfo, len(fieldTable))
 	for i, f := range fieldTable {
@@ -168,25 +168,22 @@ func FieldList() []FieldInfo {
 	return list
 }
 
-// appendString appends a JSON string in which nothing acts on a terminal:
-// control characters above U+007E and those that turn the direction of text are
-// escaped as well.
+// appendString appends s as a JSON string that is safe to print on a terminal.
 func appendString(b []byte, s string) []byte {
 	q, err := json.Marshal(s)
 	if err != nil { // strings always marshal
 		panic(err)
 	}
-	return appendHarmless(b, string(q))
+	return appendTerminalSafe(b, string(q))
 }
 
-// appendHarmless appends JSON with an escape for each character that acts on a
-// terminal.
-func appendHarmless(b []byte, j string) []byte {
-	if !strings.ContainsFunc(j, acts) {
+// appendTerminalSafe appends the JSON text j, escaping the control characters that encoding/json leaves in it.
+func appendTerminalSafe(b []byte, j string) []byte {
+	if !strings.ContainsFunc(j, isTerminalControl) {
 		return append(b, j...)
 	}
 	for _, r := range j {
-		if acts(r) {
+		if isTerminalControl(r) {
 			b = fmt.Appendf(b, "\\u%04x", r)
 		} else {
 			b = utf8.AppendRune(b, r)
@@ -195,9 +192,12 @@ func appendHarmless(b []byte, j string) []byte {
 	return b
 }
 
-// acts reports whether a terminal obeys the character rather than shows it.
-func acts(r rune) bool {
-	return r >= 0x7f && r <= 0x9f || r == 0x061c || r >= 0x200e && r <= 0x200f || r >= 0x2028 && r <= 0x202e || r >= 0x2066 && r <= 0x2069
+// isTerminalControl reports whether r is a character above U+007E that a terminal interprets instead of displaying.
+func isTerminalControl(r rune) bool {
+	if r <= 0x9f {
+		return r >= 0x7f // DEL and the C1 controls
+	}
+	return unicode.In(r, unicode.Bidi_Control, unicode.Zl, unicode.Zp)
 }
 
 func appendID(b []byte, n NodeID) []byte {
@@ -267,7 +267,7 @@ func readConfig(e *Event, raw json.RawMessage) error {
 			if err := readID(id, &n); err != nil {
 				return err
 			}
-			if n == 0 { // a list of members has no place for "none"
+			if n == 0 { // in a member list, 0 cannot mean none
 				n = NodeZero
 			}
 			*to = append(*to, n)
@@ -333,35 +333,35 @@ func (e *Event) AppendJSON(b []byte) []byte {
 // MarshalJSON is AppendJSON.
 func (e Event) MarshalJSON() ([]byte, error) { return e.AppendJSON(nil), nil }
 
-// ResolveNodeZero takes 0 for the node of that name where a line cannot be without one: at the
-// ends of a message between nodes, in a row of progress, where a leader names itself. Who
-// votes for 0 or knows 0 as its leader has none. UnmarshalJSON calls it; other decoders must too.
+// ResolveNodeZero replaces 0 with [NodeZero] in the fields that must name a node: the sender and receiver of a network
+// message, the peer of a progress row, and the Lead of a leader. A Vote of 0, or any other Lead of 0, still means none.
+// UnmarshalJSON calls it; other decoders must too.
 func (e *Event) ResolveNodeZero() {
-	own := e.Node == NodeZero
-	if e.Kind == ProgressRow && e.Has(HasPeer) && e.Peer == 0 {
+	isNodeZero := e.Node == NodeZero
+	printsZero := func(f Field, id NodeID) bool { return e.Has(f) && id == 0 }
+	if e.Kind == ProgressRow && printsZero(HasPeer, e.Peer) {
 		e.Peer = NodeZero
 	}
-	if own && e.Role == Leader && e.Has(HasLead) && e.Lead == 0 {
+	if isNodeZero && e.Role == Leader && printsZero(HasLead, e.Lead) {
 		e.Lead = NodeZero
 	}
 	if !e.Type.IsNetwork() {
 		return
 	}
-	if e.Has(HasFrom) && e.From == 0 && (own || e.Kind == Received) {
+	if printsZero(HasFrom, e.From) && (isNodeZero || e.Kind == Received) {
 		e.From = NodeZero
 	}
-	if e.Has(HasTo) && e.To == 0 && (own || e.Kind != Received) {
+	if printsZero(HasTo, e.To) && (isNodeZero || e.Kind != Received) {
 		e.To = NodeZero
 	}
 }
 
-// ErrNoKind says that a JSON object is no event: it has no known kind.
+// ErrNoKind is returned for a JSON object that has no known kind, and is therefore not an event.
 var ErrNoKind = errors.New("no event kind")
 
-// UnmarshalJSON reads what AppendJSON writes. It ignores keys that it does not
-// know, fields that the event's kind does not have, and null. It also ignores a
-// source or line of another JSON type than AppendJSON writes: slog prints the
-// place in the program as an object under source.
+// UnmarshalJSON decodes the output of AppendJSON. It ignores unknown keys, nulls, and fields that the event's kind does not
+// have. It also ignores a source or line of an unexpected JSON type, because slog prints the call site as an object under
+// source.
 func (e *Event) UnmarshalJSON(data []byte) error {
 	var m map[string]json.RawMessage
 	if err := json.Unmarshal(data, &m); err != nil {
@@ -509,7 +509,7 @@ func valueOrZero[T any](raw json.RawMessage) T {
 	return value
 }
 
-// readTrace ignores a value of another form, because loggers add keys of their own such as request, at and func.
+// readTrace ignores malformed values, because loggers add keys of their own such as request, at and func.
 func readTrace(kind Kind, m jsonObject) EventTrace {
 	t := EventTrace{Seq: valueOrZero[uint64](m["seq"]), Request: valueOrZero[uint64](m["request"]), Site: readSite(m)}
 	if hex := valueOrZero[string](m["hash"]); hex != "" {
@@ -526,7 +526,7 @@ func readTrace(kind Kind, m jsonObject) EventTrace {
 	return t
 }
 
-// fileAndLine requires an extension, which tells a location from a time of day or an IP address.
+// fileAndLine requires an extension, which distinguishes a location from a time of day or an IP address.
 var fileAndLine = regexp.MustCompile(`^(.+\.[A-Za-z]\w*):([1-9]\d{0,8})$`)
 
 func readSite(m jsonObject) *Location {

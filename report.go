@@ -8,16 +8,16 @@ import (
 // ReportSchema is the version of the report's JSON form, docs/report.schema.json.
 const ReportSchema = "raftdiag/report/v1"
 
-// A RunVerdict sums up a run or a group; the worst of its parts decides.
+// A RunVerdict is the overall result for a run or a group: the worst verdict of its parts.
 type RunVerdict string
 
 // The run verdicts, worst first.
 const (
 	Unsafe    RunVerdict = "unsafe"    // a safety property of Raft is broken
 	Fault     RunVerdict = "fault"     // a failure point is confirmed, healed or not
-	Undecided RunVerdict = "undecided" // a stall is proven and its point is not, or nothing shows that what was proposed commits
+	Undecided RunVerdict = "undecided" // a stall is proven but not its failure point, or no proposal is shown to commit
 	Degraded  RunVerdict = "degraded"  // a fault that cost no write
-	Healthy   RunVerdict = "healthy"   // no sign of a fault in what the logs carry
+	Healthy   RunVerdict = "healthy"   // the logs show no fault
 )
 
 var runVerdicts = []RunVerdict{Unsafe, Fault, Undecided, Degraded, Healthy}
@@ -34,7 +34,7 @@ func (v RunVerdict) rank() int {
 	return len(runVerdicts)
 }
 
-// A Verdict is what a hypothesis came to.
+// A Verdict is the result of testing a hypothesis.
 type Verdict string
 
 // The verdicts on a hypothesis.
@@ -44,14 +44,14 @@ const (
 	Unknown   Verdict = "unknown"
 )
 
-// An Impact is what an episode cost its proposals.
+// An Impact is the effect of an episode on its proposals.
 type Impact string
 
 // The impacts.
 const (
 	NoImpact Impact = "none"
 	SlowedBy Impact = "slow"    // committed, late
-	Blocked  Impact = "blocked" // not committed while the log lasts
+	Blocked  Impact = "blocked" // not committed by the end of the logs
 	Lost     Impact = "lost"    // replaced by another leader's entry
 )
 
@@ -65,7 +65,7 @@ type Report struct {
 	Groups  []Group     `json:"groups"`
 	Notes   []string    `json:"notes"` // about the inputs as a whole: what could not be attributed, ranges that do not overlap
 
-	System   System     `json:"system" schema:"optional"`   // UnknownSystem where the logs do not tell, or are of several
+	System   System     `json:"system" schema:"optional"`   // UnknownSystem if it is unidentified, or the logs mix systems
 	Harmless []Harmless `json:"harmless" schema:"optional"` // the most alarming first
 	Headline string     `json:"headline" schema:"optional"` // the worst finding in a few words
 	Ongoing  bool       `json:"ongoing" schema:"optional"`  // an episode is not over when the logs end
@@ -74,22 +74,21 @@ type Report struct {
 	HealthyGroups []HealthyGroup `json:"healthy_groups,omitempty"`
 }
 
-// MostWhole is how many groups a report tells in full. Where there are more, healthy
-// ones but for the first group are short.
+// MostWhole is the maximum number of groups for which a report keeps every detail. Beyond it, all healthy groups except the
+// report's first group are reduced to a summary; see [Group.Short].
 const MostWhole = 1000
 
-// MostTables is how many groups a report may have for healthy ones to keep their member tables.
-// The first group always does.
+// MostTables is the maximum number of groups for which healthy groups keep their member tables. The first group always keeps
+// its table.
 const MostTables = 16
 
-// A HealthyGroup is the row of a healthy group among very many.
+// A HealthyGroup summarises a healthy group in a report with more than [MostWhole] groups.
 type HealthyGroup struct {
 	Group   string `json:"group"`
 	Summary string `json:"summary"`
 }
 
-// Short reports whether a group is one of very many and healthy, so that only its
-// name, verdict and summary are kept.
+// Short reports whether the group was reduced to its name, verdict and summary; see [MostWhole].
 func (g *Group) Short() bool { return g.Verdict == Healthy && g.Nodes == nil && g.Hypotheses == nil }
 
 // An Input is one source and what was read from it.
@@ -100,23 +99,23 @@ type Input struct {
 	Lines         int64   `json:"lines"`
 	Events        int64   `json:"events"`
 	Garbled       int64   `json:"garbled"`
-	Unknown       int64   `json:"unattributed"` // events whose node could not be told
+	Unknown       int64   `json:"unattributed"` // events that could not be attributed to a node
 	First         *string `json:"first"`        // RFC 3339
 	Last          *string `json:"last"`
-	LastLine      string  `json:"last_line,omitempty"`    // where lines that say nothing of Raft follow the last event
+	LastLine      string  `json:"last_line,omitempty"`    // set if lines unrelated to Raft follow the last event
 	IsDateGuessed bool    `json:"date_guessed,omitempty"` // its lines print no year, or no date
 	Incarnation   int     `json:"incarnations"`
 	Error         *string `json:"error"`
 	System        System  `json:"system" schema:"optional"`
-	Missed        int64   `json:"missed" schema:"optional"` // of its first lines, those about Raft that were not understood; counted where few were
+	Missed        int64   `json:"missed" schema:"optional"` // unrecognised Raft lines near its start; counted if few were recognised
 
-	// IsHeuristic says that no exact rule recognised a line of it: all its events were parsed heuristically.
+	// IsHeuristic is set if no exact rule matched any line, so that all events were parsed heuristically.
 	IsHeuristic bool `json:"heuristic,omitempty"`
 
-	// IsPassedOver says that it is a file of another program, beside the logs of servers. Such rows come last.
+	// IsPassedOver marks another program's file that was found among server logs. Such rows come last.
 	IsPassedOver bool `json:"passed_over,omitempty"`
 
-	// WithoutRaft is set if nothing was read, and the log is of a known program that has no Raft.
+	// WithoutRaft is set if no event was read and the log comes from a known program that does not use Raft.
 	WithoutRaft *WithoutRaft `json:"without_raft,omitempty"`
 }
 
@@ -127,14 +126,14 @@ type WithoutRaft struct {
 	Hint    string `json:"hint"` // where to look instead
 }
 
-// A Group is the findings of one Raft group.
+// A Group holds the findings for one Raft group.
 type Group struct {
 	Group      string      `json:"group"`
 	Verdict    RunVerdict  `json:"verdict"`
 	Summary    string      `json:"summary"`
 	Answer     *Answer     `json:"answer,omitempty"`
-	Test       string      `json:"test,omitempty"` // the Go test that failed, where these are its logs
-	Alike      int         `json:"alike"`          // how many groups it stands for, itself among them, where one is told for all
+	Test       string      `json:"test,omitempty"` // the failed Go test that wrote these logs, if any
+	Alike      int         `json:"alike"`          // the number of similar groups that it represents, including itself
 	Voters     []string    `json:"voters"`         // as far as known
 	Nodes      []NodeState `json:"nodes"`
 	Hypotheses []Finding   `json:"hypotheses"` // over the whole log
@@ -144,14 +143,14 @@ type Group struct {
 	Ledgers    Ledgers     `json:"ledgers"`
 	Headline   string      `json:"headline" schema:"optional"`
 	Ongoing    bool        `json:"ongoing" schema:"optional"` // an episode is not over when the logs end
-	Lanes      []Lane      `json:"lanes" schema:"optional"`   // of the group that is worst off, where analyze writes JSON
+	Lanes      []Lane      `json:"lanes" schema:"optional"`   // set for the worst group, in the JSON output of analyze
 
 	// Members is the status of each member at the end of the logs. It is nil in reports of older
 	// releases, and for the healthy ones of more than [MostTables] groups.
 	Members Members `json:"members,omitzero"`
 
-	// IsInstrumented says that a program's author has made it log Raft messages or proposals.
-	// The advice is then about its code.
+	// IsInstrumented is set if the program's author made it log Raft messages or proposals. The advice is then about its
+	// code.
 	IsInstrumented bool `json:"instrumented,omitempty"`
 
 	// Library is the Raft library of an instrumented program, if its trace or its log shows one. The advice uses its terms.
@@ -163,17 +162,17 @@ type Group struct {
 	// Replay is set for the trace of a hand-written Raft.
 	Replay *Replay `json:"replay,omitempty"`
 
-	// History folds the incidents and events of logs without messages by kind, the newest first.
+	// History groups the incidents and events of logs without messages by kind, newest first.
 	History []HistoryRow `json:"history,omitzero"`
 
-	// Messages are those around the beginning of the incident, where Lanes are.
+	// Messages are those around the start of the incident. They are set together with Lanes.
 	Messages []MessageRow `json:"messages" schema:"optional"`
 
-	// ToDecide is what would decide the hypotheses that are unknown; nil if none is.
+	// ToDecide is the evidence that would decide the unknown hypotheses; nil if there are none.
 	ToDecide *Question `json:"to_decide,omitempty"`
 }
 
-// A NodeState is where a node stood at the end of its log.
+// A NodeState is the state of a node at the end of its log.
 type NodeState struct {
 	Node    string  `json:"node"`
 	Logged  bool    `json:"logged"` // its own log is among the inputs
@@ -184,16 +183,16 @@ type NodeState struct {
 	Applied *uint64 `json:"applied"`
 	Summary string  `json:"summary"`
 
-	Also    []string `json:"also"`    // other words for it: ids, addresses
-	Sources []string `json:"sources"` // the inputs that it wrote, where their words told
+	Also    []string `json:"also"`    // its aliases: IDs and addresses
+	Sources []string `json:"sources"` // the inputs that it wrote, if their content identifies it
 
 	// For the commands of remedies.
-	OwnWords   []string `json:"own_words,omitzero"`    // those by which it called itself, the latest last
-	DataDir    string   `json:"data_dir,omitempty"`    // with which it started last; empty if no line tells
-	PeerScheme string   `json:"peer_scheme,omitempty"` // of its peer URL, http or https; likewise
+	OwnWords   []string `json:"own_words,omitzero"`    // the identifiers that it logged for itself, newest last
+	DataDir    string   `json:"data_dir,omitempty"`    // at its last start; empty if unknown
+	PeerScheme string   `json:"peer_scheme,omitempty"` // of its peer URL, http or https; empty if unknown
 
-	// ZoneSeconds is how far its log's stamps are ahead of the others', through a time zone or a
-	// guessed year. The report's times are without it.
+	// ZoneSeconds is how far its timestamps are ahead of the other nodes', because of a time zone or a guessed year. The
+	// report's times are already corrected for it.
 	ZoneSeconds int64 `json:"zone_seconds,omitempty"`
 
 	// UnreadLog is an input that is named after a node without events, and in which no line was recognised.
@@ -210,10 +209,10 @@ type Quote struct {
 	Node   string `json:"node,omitempty"` // who wrote it; empty if unknown
 }
 
-// Position is the quote's place.
+// Position returns the source and line of the quote.
 func (q Quote) Position() Position { return Position{q.Source, q.Line} }
 
-// A Finding is one hypothesis weighed.
+// A Finding is the verdict on one hypothesis, with its evidence.
 type Finding struct {
 	ID       *string  `json:"id"` // H1 to H5, or nil
 	Name     string   `json:"name"`
@@ -223,11 +222,11 @@ type Finding struct {
 	Missing  []string `json:"missing"`
 	Ask      string   `json:"ask"`
 
-	// IsConsequence says that the verdict is ruled_out only because what the logs show of it follows from an impossible state.
+	// IsConsequence is set if the verdict is ruled_out only because the hypothesis's symptoms follow from a [Violation].
 	IsConsequence bool `json:"consequence,omitempty"`
 }
 
-// A Violation is an impossible state.
+// A Violation is a state that a correct Raft cannot reach.
 type Violation struct {
 	Name     string   `json:"name"`
 	Nodes    []string `json:"nodes"`
@@ -236,16 +235,16 @@ type Violation struct {
 	Unsafe   bool     `json:"unsafe"`
 	Remedy   string   `json:"remedy"`                  // what to do now
 	Title    string   `json:"title" schema:"optional"` // what the name means
-	Rule     string   `json:"rule,omitempty"`          // of the Raft paper, where code that shows this breaks one
+	Rule     string   `json:"rule,omitempty"`          // the rule of the Raft paper that this breaks, if any
 
-	// SelfReported says that the program's own check found it, so it does not depend on how lines were attributed.
+	// SelfReported is set if the program's own check found it, so it does not depend on how lines were attributed.
 	SelfReported bool `json:"self_reported,omitempty"`
 
 	// Mistake is as in [Episode].
 	Mistake string `json:"mistake,omitempty"`
 }
 
-// A Cause is what lies beneath a failure point, by a name of the catalogue.
+// A Cause is the underlying reason for a failure point. Its Name is from the cause catalogue.
 type Cause struct {
 	Name     string   `json:"name"`
 	Nodes    []string `json:"nodes"`
@@ -253,28 +252,28 @@ type Cause struct {
 	Evidence []Quote  `json:"evidence"`
 	Remedy   string   `json:"remedy"`
 	Title    string   `json:"title" schema:"optional"` // what the name means
-	// Proven says that a line proves it, such as a full disk, also where the failure
-	// point stays open.
+	// Proven is set if a line proves the cause, such as a full disk, even if the failure point is undecided.
 	Proven bool `json:"proven" schema:"optional"`
-	// Suggested says that a line fits this cause among others, and nothing speaks for one of them.
+	// Suggested is set if a line fits several causes, including this one, and nothing favours any of them.
 	Suggested bool   `json:"suggested,omitempty"`
-	Rule      string `json:"rule,omitempty"` // of the Raft paper, where code that shows this breaks one
+	Rule      string `json:"rule,omitempty"` // the rule of the Raft paper that this breaks, if any
 }
 
-// A Suspect is a hypothesis that was not ruled out. Scores of one episode are
-// comparable with one another, between 0 and 1, and are no probabilities.
+// A Suspect is a hypothesis that was not ruled out. Scores range from 0 to 1 and are comparable within an episode. They are
+// not probabilities.
 type Suspect struct {
 	Name  string  `json:"name"`
 	Score float64 `json:"score"`
 }
 
-// A Place is how far one voter's lane came for the stuck entry.
+// A Place is how far the stuck entry got with one node. A gate is a step that every write must pass, such as sent, received
+// or matched.
 type Place struct {
 	Node     string   `json:"node"`
 	Leader   bool     `json:"leader"`
 	Voter    bool     `json:"voter"`
 	Logged   bool     `json:"logged"`
-	Gate     string   `json:"gate"`   // the gate at which the lane stopped, or "matched"
+	Gate     string   `json:"gate"`   // the gate at which the entry stopped, or "matched"
 	Status   string   `json:"status"` // passed, late, blocked, unknown, down
 	Summary  string   `json:"summary"`
 	Passed   []string `json:"passed"` // gates passed, in order
@@ -299,7 +298,7 @@ type Traffic struct {
 	Match              *uint64 `json:"match"`               // the follower's match index on the leader, at the end
 }
 
-// Where is a line without its text.
+// Where is the position of a line.
 type Where struct {
 	Source string `json:"source"`
 	Line   int64  `json:"line"`
@@ -329,60 +328,60 @@ type Episode struct {
 	Headline string   `json:"headline" schema:"optional"`
 	Ongoing  bool     `json:"ongoing" schema:"optional"` // not over when the logs end
 
-	// Served is a line that shows a commit or a served write after an episode began that
-	// cost none; null where no line does: then nothing tells whether writes went on.
+	// Served is a line that shows a commit or a served write after the start of an episode without impact. If it is nil, it
+	// is unknown whether writes continued.
 	Served *Where `json:"served" schema:"optional"`
 
-	// MemberPoint names the hypothesis that holds for single members, where a quorum commits without
-	// them. FailurePoint is then nil, and the episode is no fault.
+	// MemberPoint names the hypothesis that holds for individual members while a quorum commits without them. FailurePoint
+	// is then nil, and the episode is not a fault.
 	MemberPoint string `json:"member_point,omitempty"`
 
 	// Assumes is set where the episode rests on the absence of a kind of line that the logs never
 	// show, such as "the program logs every MsgApp that it sends". It is then likely, not proven.
 	Assumes string `json:"assumes,omitempty"`
 
-	// IsTentative says that the entry is not committed where the logs end, and has not been shown to wait for too long.
+	// IsTentative is set if the entry is uncommitted at the end of the logs, but is not known to be overdue.
 	IsTentative bool `json:"tentative,omitempty"`
 
 	// Mistake identifies what a program on a Raft library did wrong, more narrowly than the cause does: snapshot-not-restored,
 	// joiner-bootstraps. If it is set, Summary is the answer's headline and Remedy its next step.
 	Mistake string `json:"mistake,omitempty"`
 
-	// ToDecide is what would name the failure point; nil if it is confirmed, or if
-	// the episode cost nothing.
+	// ToDecide is the evidence that would identify the failure point; nil if that is confirmed, or if the episode had no
+	// impact.
 	ToDecide *Question `json:"to_decide,omitempty"`
 }
 
-// A Question is what would decide a verdict that is open: a command that asks the
-// system itself, and logs. Text in capitals stands for what the logs do not tell.
+// A Question requests the evidence that would decide an open verdict: more logs, and a command that queries the system. Text
+// in capitals is a placeholder for a value that the logs do not provide.
 type Question struct {
 	Logs string `json:"logs"` // the log, the lines or the log level that would decide, as a request
 
-	// A command that only reads. Run is empty where none decides: what is over cannot
-	// be asked, and no output has the messages that were sent.
+	// Run is a read-only command. It is empty if no command would help: a past incident cannot be queried, and no status
+	// output lists the messages that were sent.
 	Run     string   `json:"run"`
-	Shows   string   `json:"shows"`   // what its output has
+	Shows   string   `json:"shows"`   // what its output contains
 	Decides []string `json:"decides"` // hypotheses and causes that the output confirms or rules out
 	On      string   `json:"on"`      // where to run it
-	Takes   string   `json:"takes"`   // how long
-	Heed    string   `json:"heed"`    // what misleads, or fails
-	Read    bool     `json:"read"`    // raftdiag reads the output beside the logs
+	Takes   string   `json:"takes"`   // how long it takes
+	Heed    string   `json:"heed"`    // caveats: how it can mislead or fail
+	Read    bool     `json:"read"`    // raftdiag accepts the output together with the logs
 	Collect string   `json:"collect"` // prints a script that gathers such outputs and the logs of all nodes; empty if none does
 }
 
-// A Remedy is one way to mend a cause in the system that the logs are of. Text
-// in capitals, such as MEMBER_ID, stands for what the logs do not tell.
+// A Remedy is one way to fix a cause in the system that wrote the logs. Text in capitals, such as MEMBER_ID, is a
+// placeholder for a value that the logs do not provide.
 type Remedy struct {
-	Cause    string       `json:"cause"` // a name of the catalogue
+	Cause    string       `json:"cause"` // a name from the cause catalogue
 	Title    string       `json:"title"`
-	Destroys string       `json:"destroys"` // what is lost if all goes well; empty if nothing
+	Destroys string       `json:"destroys"` // what is lost even if it succeeds; empty if nothing
 	NotWhen  string       `json:"not_when"` // when not to do it
-	Keep     string       `json:"keep"`     // whose data must stay
+	Keep     string       `json:"keep"`     // whose data must be kept
 	Steps    []RemedyStep `json:"steps"`
 	Versions string       `json:"versions"` // of the system, where it matters
-	Source   string       `json:"source"`   // address of the page that describes it; empty if no official one does
+	Source   string       `json:"source"`   // the URL of its official documentation, if any
 
-	If    string `json:"if,omitempty"`    // what must be true for it, where its cause is not proven
+	If    string `json:"if,omitempty"`    // its precondition, if the cause is not proven
 	Tried string `json:"tried,omitempty"` // the servers on which a drill has run it; empty if none has
 
 	// The parts of a Title that has a condition.
@@ -391,7 +390,7 @@ type Remedy struct {
 	IsSpecialCase bool   `json:"special_case,omitempty"` // another remedy is the usual one
 }
 
-// Origin says whether a drill has run the remedy, as a clause.
+// Origin returns a clause that states whether the remedy was tested.
 func (r *Remedy) Origin() string {
 	switch {
 	case r.Tried != "":
@@ -402,15 +401,15 @@ func (r *Remedy) Origin() string {
 	return "untested"
 }
 
-// A RemedyStep is one thing to do, or to look at.
+// A RemedyStep is one action or check of a remedy.
 type RemedyStep struct {
-	Run      string `json:"run"`      // the command as typed; empty where there is none
+	Run      string `json:"run"`      // the command as typed, if there is one
 	Does     string `json:"does"`     // what it does, and where to run it
 	Destroys string `json:"destroys"` // what this step destroys; empty if nothing
 
-	// The parts of a Does that names a place.
+	// The parts of a Does that states where to run the step.
 	Place    string `json:"place,omitempty"` // as in "on m1, one at a time"
-	On       string `json:"on,omitempty"`    // the nodes of that place
+	On       string `json:"on,omitempty"`    // the nodes in Place
 	Action   string `json:"action,omitempty"`
 	ReadOnly bool   `json:"read_only,omitempty"`
 }
@@ -418,23 +417,23 @@ type RemedyStep struct {
 // Harmless is a kind of line that looks alarming and is not the cause here.
 type Harmless struct {
 	System System `json:"system"`
-	Kind   string `json:"kind"` // the words by which the line is known
+	Kind   string `json:"kind"` // the text that identifies the line
 	Level  string `json:"level"`
 	Times  int64  `json:"times"`
 	First  Quote  `json:"first"`
 	Why    string `json:"why"`
-	Unless string `json:"unless"` // when it would count
+	Unless string `json:"unless"` // when it would matter
 }
 
-// A Note is something worth knowing that is no fault, such as entries of an
-// older term that wait, legally, for one of the leader's own.
+// A Note is a relevant observation that is not a fault, such as entries of an older term that correctly wait for an entry of
+// the leader's own term.
 type Note struct {
 	Name     string  `json:"name"`
 	Summary  string  `json:"summary"`
 	Evidence []Quote `json:"evidence"`
 }
 
-// Ledgers are the group's books.
+// Ledgers are a group's tables of message counts, terms, membership and clock offsets.
 type Ledgers struct {
 	Pairs      []PairRow   `json:"pairs"`
 	Leadership []TermRow   `json:"leadership"`
@@ -442,8 +441,8 @@ type Ledgers struct {
 	Clocks     []ClockRow  `json:"clocks"`
 }
 
-// A PairRow counts the messages of one type between two nodes. Lost counts
-// those proven lost, Open those of which the log cannot tell.
+// A PairRow counts the messages of one type between two nodes. Lost counts those proven lost, and Open those whose fate is
+// unknown.
 type PairRow struct {
 	From      string `json:"from"`
 	To        string `json:"to"`
@@ -457,7 +456,7 @@ type PairRow struct {
 	Last      *Where `json:"last"`
 }
 
-// LogEnd is how a leadership ended that lasts as long as the logs.
+// LogEnd is the [TermRow.Ended] of a leadership that lasts until the end of the logs.
 const LogEnd = "log end"
 
 // A TermRow is one term's election and leadership.
@@ -469,11 +468,11 @@ type TermRow struct {
 	Refusals   []string `json:"refusals"`
 	Ended      string   `json:"ended"`
 	At         *Where   `json:"at"`
-	From       *string  `json:"from,omitempty" schema:"optional"` // since when it is known that the leader leads
-	To         *string  `json:"to,omitempty" schema:"optional"`   // until when it led, or took itself for the leader; null at the end of the logs
+	From       *string  `json:"from,omitempty" schema:"optional"` // the earliest time at which the leader is known to lead
+	To         *string  `json:"to,omitempty" schema:"optional"`   // until when it led, or believed that it did; nil at the end of the logs
 }
 
-// A MemberRow is whom one node takes for a voter.
+// A MemberRow is one node's view of the voters.
 type MemberRow struct {
 	Node   string   `json:"node"`
 	Voters []string `json:"voters"`
@@ -537,9 +536,8 @@ func (g *Group) Rank() RunVerdict {
 	return worst
 }
 
-// WorstEpisode returns the episode that sums the group up, or nil if it has none. A failure
-// point counts most, then that writes were held up, then that the episode has not ended,
-// then that writes failed. Of equal episodes it returns the first.
+// WorstEpisode returns the group's most severe episode, or nil if it has none. The criteria, in order, are: a confirmed
+// failure point, any impact on writes, being ongoing, and failed writes. The first episode wins a tie.
 func (g *Group) WorstEpisode() *Episode {
 	var worst *Episode
 	for i := range g.Episodes {
@@ -570,46 +568,46 @@ func (e *Episode) severity() int {
 // A HistoryRow counts the incidents of one cause, or the events of one kind, over the whole logs.
 type HistoryRow struct {
 	Kind      string `json:"kind"`    // a cause of the catalogue, or one of the kinds below
-	IsRoutine bool   `json:"routine"` // it is no fault
+	IsRoutine bool   `json:"routine"` // it is not a fault
 	Count     int    `json:"count"`
 
-	// Of incidents only: their cause as a sentence about the past, and the certainty of the least certain.
+	// Set for incidents only: their cause as a sentence in the past tense, and their lowest certainty.
 	Says      string    `json:"says,omitempty"`
 	Certainty Certainty `json:"certainty,omitempty"`
 
-	First  *string     `json:"first"` // RFC 3339; nil where the logs print no times
+	First  *string     `json:"first"` // RFC 3339; nil if the logs have no timestamps
 	Last   *string     `json:"last"`  // when the newest began
 	LastAt Where       `json:"last_at"`
 	Days   []DayCount  `json:"days"`  // in order, without those on which nothing happened
-	Nodes  []NodeCount `json:"nodes"` // the most first
+	Nodes  []NodeCount `json:"nodes"` // highest count first
 }
 
-// A DayCount says how often something happened on one day.
+// A DayCount is the number of occurrences on one day.
 type DayCount struct {
 	Day   string `json:"day"` // 2006-01-02, in UTC
 	Count int    `json:"count"`
 }
 
-// A NodeCount says how often something happened to one node.
+// A NodeCount is the number of occurrences on one node.
 type NodeCount struct {
 	Node  string `json:"node"`
 	Count int    `json:"count"`
 }
 
-// The kinds of a HistoryRow that are no causes. The What of a [Maintenance] line is a kind too.
+// The kinds of a HistoryRow that are not causes. The What of a [Maintenance] line is a kind too.
 const (
-	KindIncident      = "incident"      // no line names its cause
-	KindOutage        = "outage"        // writes were held up, and no line proves why
-	KindLeaderChange  = "leader-change" // nobody asked for it; its node is the leader that was replaced
-	KindHandover      = "handover"      // a change of leader after a transfer or an orderly stop
-	KindStart         = "start"         // the first in the logs of a node that nobody knew to run before
+	KindIncident      = "incident"      // no line identifies its cause
+	KindOutage        = "outage"        // writes were blocked, and no line proves why
+	KindLeaderChange  = "leader-change" // unplanned; its node is the leader that was replaced
+	KindHandover      = "handover"      // a change of leader after a transfer or a clean shutdown
+	KindStart         = "start"         // the first start of a node that is not known to have run before
 	KindRestart       = "restart"
 	KindStop          = "stop"
 	KindMemberAdded   = "member-added"
 	KindMemberRetired = "member-retired" // it was removed on purpose
 )
 
-// A TestOutcome says whether logs come from a run of a Go test, and how that run ended.
+// A TestOutcome records whether logs come from a run of a Go test, and how that run ended.
 type TestOutcome string
 
 // The outcomes of a test run.
@@ -620,10 +618,10 @@ const (
 	TestFailed     TestOutcome = "failed" // also by a panic or a timeout
 )
 
-// IsFinished reports whether the run has ended, so that no line of it is still to come.
+// IsFinished reports whether the run has ended, so that its output is complete.
 func (o TestOutcome) IsFinished() bool { return o == TestPassed || o == TestFailed }
 
-// A TestRun is one run of a Go test. The zero value stands for logs that are not of a test.
+// A TestRun is one run of a Go test. The zero value means that the logs do not come from a test.
 type TestRun struct {
 	Outcome TestOutcome `json:"outcome"`
 	Package string      `json:"package,omitempty"`
@@ -649,20 +647,20 @@ type TestFailure struct {
 	Shown    Quote     `json:"shown"`              // the line of the output
 }
 
-// A TestTimeout is the end of a test binary at the -timeout of go test.
+// A TestTimeout describes a test binary that exceeded the -timeout of go test.
 type TestTimeout struct {
 	Limit   time.Duration // for all runs of the package together
 	Ran     time.Duration // how long the test that was running had taken
 	Blocked []BlockedCall // the most suspect first
 }
 
-// IsHang reports whether the running test used up a large part of the limit, which earlier runs otherwise did.
+// IsHang reports whether the running test used a large part of the limit. If not, earlier runs used it up.
 func (t *TestTimeout) IsHang() bool { return t.Ran >= min(t.Limit/4, time.Minute) }
 
 // A BlockedCall is a place in a program at which goroutines wait.
 type BlockedCall struct {
 	Call       string // such as sync.(*Mutex).Lock, or chan send
-	Function   string // of the program, which makes the call
+	Function   string // the program's function that makes the call
 	Position   string // FILE:LINE
 	Goroutines int
 	IsTest     bool // it is the goroutine of a test function

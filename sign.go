@@ -8,79 +8,72 @@ import (
 	"time"
 )
 
-// A Symptom is what a system's own log gives away in a line that shows no
-// Raft message: who campaigned, who could not be reached, what was slow.
-// Terms, indexes, durations, roles, configurations and texts stand in the
-// event itself; the event's Node is not used, since such logs name nodes by
-// ids, names and addresses at will.
+// A Symptom is the meaning of a server log line that shows no Raft message, such as a campaign, an unreachable peer or a
+// slow operation. Terms, indexes, durations, roles, configurations and text are in the [Event] itself. The event's Node is
+// unused, because such logs refer to nodes by IDs, names and addresses interchangeably.
 type Symptom struct {
 	Sign    Sign
 	Trouble Trouble
 	Level   Level
 	Way     Way
-	// Self and Peer are what the line calls the node that wrote it and the
-	// other node of the matter: all its words for the node, the best first.
-	// That they stand in one list says that they mean one node.
+	// Self and Peer are the line's identifiers for the node that wrote it and for the other node involved, best first. All
+	// identifiers in one list refer to the same node.
 	Self []string
 	Peer []string
-	// Members are the other nodes that a line names at once, as a list of
-	// members does.
+	// Members is set if the line lists several other nodes, as a member list does.
 	Members []Member
-	What    string // the link, file or step of which the line speaks, as it names it
-	// Condition is the condition that the line raises, or the signal that it shows, where
-	// its sign does not say enough. docs/FORMATS.md lists them.
+	What    string // the link, file or operation that the line is about
+	// Condition is the condition that the line raises, or the signal that it shows, if its sign is not specific enough.
+	// docs/FORMATS.md lists them.
 	Condition string
-	// Election and Heartbeat are settings of the node that wrote the line, where
-	// it prints them, as etcd does at its start: for how long it waits for a
-	// leader before it campaigns, and how often a leader sends. 0 is unknown.
+	// Election and Heartbeat are the election timeout and the heartbeat interval of the node that wrote the line, if it
+	// prints them, as etcd does at startup. 0 means unknown.
 	Election  time.Duration
 	Heartbeat time.Duration
 }
 
 // A Member is one of the nodes in a line that lists several.
 type Member struct {
-	Words   []string `json:"words"`             // as in Self and Peer
+	Words   []string `json:"words"`             // its identifiers, as in Self and Peer
 	Learner bool     `json:"learner,omitempty"` // it has no vote
 }
 
-// EndsSilently is the What of a StartedUp whose program says nothing when it is
-// stopped in order: then a new start does not tell a crash from a restart.
+// EndsSilently is the What of a StartedUp whose program logs nothing on a clean shutdown, so that a crash cannot be
+// distinguished from a restart.
 const EndsSilently = "ends silently"
 
 // Suspended is the What of a ShuttingDown after which the process keeps running without Raft, until its next Serving.
 const Suspended = "sealed"
 
-// What the lines of a program speak of that asks the servers and is no member itself:
-// its connection to a server, and an answer that it got.
+// The What of a line from a client of the cluster, about its connection to a server or a response that it received.
 const (
 	ClientLink    = "client"
 	ClientRequest = "client request"
 )
 
-// MemberAddress is the What of a PeerRefuses of a node whose address is not the one that
-// the members have for it.
+// MemberAddress is the What of a PeerRefuses from a node whose address differs from the one in the member list.
 const MemberAddress = "member address"
 
-// AnyCaller is the What of a PeerRefused that clients, or a peer that is starting, cause
-// as well. It counts only where the node knows no leader afterwards.
+// AnyCaller is the What of a PeerRefused that a client or a starting peer can also cause. It matters only if the node has no
+// leader afterwards.
 const AnyCaller = "peer or client"
 
-// The What of an UnknownError in which an application says in its own words that a
-// request failed, or that a message to a peer did.
+// The What of an UnknownError in which an application reports, in free-form text, a failed request or a failed send to a
+// peer.
 const (
 	OwnRequest = "own request"
 	OwnSend    = "own send"
 )
 
-// Hint is the What of a failure that a Raft server reports in words that no rule knows. It
-// suggests causes and proves none. Logs that end with one, or have nothing else, are undecided.
+// Hint is the What of a failure that a Raft server reports in a line that matches no rule. It suggests causes and proves
+// none. Logs that end with one, or have nothing else, are undecided.
 const Hint = "hint"
 
 // Joined is the What of a LinkUp with which a node has joined its cluster.
 const Joined = "joined"
 
-// Connection is the What of a NamesPeer whose last word is the far end of one connection,
-// not an address at which the peer listens.
+// Connection is the What of a NamesPeer whose last identifier is the remote address of one connection, not an address on
+// which the peer listens.
 const Connection = "connection"
 
 // InCluster is the What of a NamesItself whose text is the id of the node's cluster.
@@ -95,26 +88,26 @@ const NoState = "no state"
 // VotedAlready is the What of a VoteRefused by a node that has voted in that term.
 const VotedAlready = "voted already"
 
-// NotInConfiguration is the What of a VoteRefused for a candidate that is no member.
+// NotInConfiguration is the What of a VoteRefused for a candidate that is not a member.
 const NotInConfiguration = "not in configuration"
 
 // Unconfirmed is the What of a RequestSlow whose client stopped waiting for its write.
 const Unconfirmed = "publish"
 
-// AnyWriteError is the What of a StorageBroken whose Trouble is only the most common one: the line
-// follows any write that fails.
+// AnyWriteError is the What of a StorageBroken that is logged after any failed write, so that its error class is only the
+// most common one.
 const AnyWriteError = "any write"
 
 // Backlog is the What of a CommitStuck in which a leader has proposed far more than it has applied.
 const Backlog = "backlog"
 
-// MeasuredPause is the What of a LoopSlow in which the whole process did not run.
+// MeasuredPause is the What of a LoopSlow in which the whole process was paused.
 const MeasuredPause = "JVM pause"
 
-// A Sign says what a symptom is a symptom of.
+// A Sign is the type of a symptom.
 type Sign uint8
 
-// The signs. Their meanings stand in the table below.
+// The signs. [Sign.Info] gives the meaning of each.
 const (
 	NoSign Sign = iota
 	OtherLine
@@ -319,44 +312,44 @@ func SignByName(name string) (Sign, bool) {
 	return s, ok
 }
 
-// A Trouble is a class of errors, whatever the words.
+// A Trouble is an error class, independent of how a system words the error.
 type Trouble uint8
 
-// The troubles.
+// The error classes.
 const (
 	NoTrouble        Trouble = iota
-	Refused                  // nobody listens
-	TimedOut                 // no answer in time
+	Refused                  // connection refused
+	TimedOut                 // no response in time
 	Reset                    // the connection broke
-	Closed                   // the other side ended the connection
-	NoRoute                  // the network does not lead there
-	NameUnknown              // the host's name does not resolve
+	Closed                   // the peer closed the connection
+	NoRoute                  // the host or network is unreachable
+	NameUnknown              // the host name does not resolve
 	TLSExpired               // a certificate is not valid at this time
 	TLSAuthority             // a certificate is signed by an authority that is not trusted
 	TLSHost                  // a certificate is for another host
-	TLSOther                 // another error of TLS, or one side speaks TLS and the other does not
-	ClusterMismatch          // the other side belongs to another cluster
-	PeerMismatch             // the other side is another node than the one meant
-	PeerRemoved              // the other side, or this one, was removed from the members
-	VersionMismatch          // the other side's version does not fit
+	TLSOther                 // any other TLS error, or only one side uses TLS
+	ClusterMismatch          // the peer belongs to another cluster
+	PeerMismatch             // the peer is not the intended node
+	PeerRemoved              // the peer or this node was removed from the cluster
+	VersionMismatch          // the peer's version is incompatible
 	AddressUnknown           // no address is known for the peer
 	BufferFull               // a queue is full
 	DiskFull                 // no space left
 	DiskBroken               // an I/O error
-	Corrupted                // data that cannot be right
-	PermissionDenied         // the operating system or the peer denies
-	Cancelled                // given up by this side, mostly at its own end
-	TooLarge                 // beyond a limit of size
-	Unavailable              // the other side says that it cannot serve now
+	Corrupted                // corrupt data
+	PermissionDenied         // denied by the operating system or the peer
+	Cancelled                // cancelled locally, usually during shutdown
+	TooLarge                 // a size limit is exceeded
+	Unavailable              // the peer reports that it cannot serve now
 	UnclearTrouble           // an error of no known class
 	FileMissing              // no such file or directory
 	FileLocked               // another process holds a lock
 	TooManyFiles             // no file descriptor is left
 	OutOfMemory              // no memory is left
-	PortInUse                // another process listens there
+	PortInUse                // another process listens on the port
 	AddressNotLocal          // the machine does not have the address
-	Sealed                   // the other side is sealed
-	LeaderUnknown            // the other side knows no leader
+	Sealed                   // the peer is sealed
+	LeaderUnknown            // the peer has no leader
 	numTroubles
 )
 
@@ -367,7 +360,7 @@ var troubleNames = [numTroubles]string{"", "refused", "timed_out", "reset", "clo
 	"disk_broken", "corrupted", "permission_denied", "cancelled", "too_large", "unavailable", "unclear",
 	"file_missing", "file_locked", "too_many_files", "out_of_memory", "port_in_use", "address_not_local", "sealed", "no_leader"}
 
-// String is the trouble's name in JSON, empty for none.
+// String is the error class's name in JSON, empty for none.
 func (t Trouble) String() string {
 	if t < numTroubles {
 		return troubleNames[t]
@@ -375,10 +368,10 @@ func (t Trouble) String() string {
 	return fmt.Sprintf("trouble(%d)", uint8(t))
 }
 
-// Troubles are the names of the troubles.
+// Troubles returns the names of all error classes.
 func Troubles() []string { return append([]string(nil), troubleNames[1:]...) }
 
-// TroubleByName finds a trouble by its name in JSON.
+// TroubleByName finds an error class by its name in JSON.
 func TroubleByName(name string) (Trouble, bool) {
 	for i, n := range troubleNames {
 		if n == name {
@@ -388,10 +381,10 @@ func TroubleByName(name string) (Trouble, bool) {
 	return NoTrouble, false
 }
 
-// A Level is how important a logger took a line to be.
+// A Level is the severity of a log line.
 type Level uint8
 
-// The levels, UnknownLevel where none was printed.
+// The levels. UnknownLevel means that none was printed.
 const (
 	UnknownLevel Level = iota
 	Trace
@@ -441,10 +434,10 @@ func LevelByName(s string) (Level, bool) {
 	return UnknownLevel, false
 }
 
-// A Way is the direction of a link, seen from the node that speaks.
+// A Way is the direction of a link, seen from the node that wrote the line.
 type Way uint8
 
-// The ways.
+// The directions.
 const (
 	AnyWay   Way = iota
 	Outbound     // towards the peer
@@ -453,7 +446,7 @@ const (
 
 var wayNames = [...]string{"", "out", "in"}
 
-// String is the way's name in JSON, empty for AnyWay.
+// String is the direction's name in JSON, empty for AnyWay.
 func (w Way) String() string {
 	if int(w) < len(wayNames) {
 		return wayNames[w]
@@ -484,18 +477,10 @@ func appendSymptom(b []byte, e *Event) []byte {
 		s = &Symptom{}
 	}
 	list := func(b []byte, key string, words []string) []byte {
-		for i, w := range words {
-			if i == 0 {
-				b = append(append(append(b, `,"`...), key...), `":[`...)
-			} else {
-				b = append(b, ',')
-			}
-			b = appendString(b, w)
+		if len(words) == 0 {
+			return b
 		}
-		if len(words) > 0 {
-			b = append(b, ']')
-		}
-		return b
+		return appendStrings(append(append(append(b, `,"`...), key...), `":`...), words)
 	}
 	b = append(append(append(b, `{"sign":"`...), s.Sign.String()...), '"')
 	for _, f := range [...]struct{ key, value string }{{"trouble", s.Trouble.String()}, {"level", s.Level.String()}, {"way", s.Way.String()}} {
@@ -507,17 +492,11 @@ func appendSymptom(b []byte, e *Event) []byte {
 	b = list(b, "peer", s.Peer)
 	for i, m := range s.Members {
 		if i == 0 {
-			b = append(b, `,"members":[{"words":[`...)
+			b = append(b, `,"members":[{"words":`...)
 		} else {
-			b = append(b, `,{"words":[`...)
+			b = append(b, `,{"words":`...)
 		}
-		for k, w := range m.Words {
-			if k > 0 {
-				b = append(b, ',')
-			}
-			b = appendString(b, w)
-		}
-		b = append(b, ']')
+		b = appendStrings(b, m.Words)
 		if m.Learner {
 			b = append(b, `,"learner":true`...)
 		}
@@ -569,7 +548,7 @@ func readSymptom(e *Event, raw json.RawMessage) error {
 	return nil
 }
 
-// String says the symptom as raftdiag events and its errors show it.
+// String formats the symptom for the events command and for error messages.
 func (s *Symptom) String() string {
 	if s == nil {
 		return "none"
@@ -612,24 +591,24 @@ func (s *Symptom) String() string {
 	return w.String()
 }
 
-// An Alarm is a kind of line that looks alarming and is often harmless, as one
-// input shows it, with what decides whether it is harmless there.
+// An Alarm summarises one input's lines of a kind that looks alarming but is often harmless. Its statistics decide whether
+// they are harmless in that input.
 type Alarm struct {
 	Harmless
 	Only     Occasion
 	From, To Stamp         // of its first and last line; NoStamp if they print none
-	End      Stamp         // the last stamp of the input
+	End      Stamp         // the last timestamp of the input
 	Gap      time.Duration // the longest time between two of its lines
-	Busiest  int64         // how many of its lines came within one minute at most
+	Busiest  int64         // the highest number of its lines within one minute
 	Longest  time.Duration // the longest duration that its lines print
 }
 
-// An Occasion says when an alarm is harmless.
+// An Occasion is the condition under which an alarm is harmless.
 type Occasion uint8
 
 // The occasions.
 const (
-	AnyTime Occasion = iota // whenever it comes
-	Passing                 // if it stops while the log goes on: a start, a restart, an election
-	Rarely                  // if it comes a few times and tells of short waits
+	AnyTime Occasion = iota // always
+	Passing                 // if it stops before the log ends, as after a start, a restart or an election
+	Rarely                  // if it occurs only a few times and reports short waits
 )

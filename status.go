@@ -6,69 +6,67 @@ import (
 	"time"
 )
 
-// A Status is what the output of a status command says of one Raft group, by the
-// word of the node that answered. Its role, term, last index, commit and applied
-// index stand in the event. What the output does not print is unknown: a pointer
-// is then nil, and a list empty.
+// A Status is the state of one Raft group as one node reported it to a status command. The node's role, term, last index,
+// commit index and applied index are in the [Event]. Values that the output omits are unknown: pointers are nil and lists
+// are empty.
 type Status struct {
 	System  System `json:"system"`
 	Format  string `json:"format"`            // the command that prints such an output
-	Command string `json:"command,omitempty"` // the line that was typed, if it stands above
-	Typed   bool   `json:"typed,omitempty"`   // that line was typed for this output alone
-	Begin   int64  `json:"begin"`             // the line where the output begins; answers of one output share it
+	Command string `json:"command,omitempty"` // the command line, if it precedes the output
+	Typed   bool   `json:"typed,omitempty"`   // that command line produced only this output
+	Begin   int64  `json:"begin"`             // the first line of the output, shared by all responses in it
 
-	// Self are the words for the node that answered, the best first; none if the
-	// output does not tell.
+	// Self lists the identifiers of the responding node, best first. It is empty if the output has none.
 	Self     []string   `json:"self,omitempty"`
 	Leader   []string   `json:"leader,omitempty"`    // the leader that it knows
-	NoLeader bool       `json:"no_leader,omitempty"` // it says that it knows none
+	NoLeader bool       `json:"no_leader,omitempty"` // it reports that it has no leader
 	Peers    []Standing `json:"peers,omitempty"`
-	Complete bool       `json:"complete,omitempty"` // the peers are all members of the group
+	Complete bool       `json:"complete,omitempty"` // Peers lists every member of the group
 
 	Waiting  *uint64       `json:"waiting,omitempty"`     // proposals that are accepted and not finished
 	Undone   *uint64       `json:"undone,omitempty"`      // committed entries, or batches of them, that wait for the state machine
 	Election time.Duration `json:"election_ns,omitempty"` // its election timeout
-	Contact  *Contact      `json:"contact,omitempty"`     // with the leader, of a node that follows
-	Troubles []string      `json:"troubles,omitempty"`    // by the names of causes: quota-exceeded, log-corrupt
+	Contact  *Contact      `json:"contact,omitempty"`     // a follower's last contact with the leader
+	Troubles []string      `json:"troubles,omitempty"`    // cause names, such as quota-exceeded or log-corrupt
 	Syncs    *Syncs        `json:"syncs,omitempty"`       // of its log, since the process started
 	Timings  []Timing      `json:"timings,omitempty"`     // from its metrics
-	Healthy  bool          `json:"healthy,omitempty"`     // it says that a proposal committed just now
-	Failed   string        `json:"failed,omitempty"`      // why the node gave no answer, in the words of the one who asked
+	Healthy  bool          `json:"healthy,omitempty"`     // it reports that a proposal has just committed
+	Failed   string        `json:"failed,omitempty"`      // the client's error, if the node did not respond
 	Refused  bool          `json:"refused,omitempty"`     // its address refuses connections
 
 	Cluster string  `json:"cluster,omitempty"` // the id of its cluster
-	Stored  *Stored `json:"stored,omitempty"`  // set if the output tells of a data directory, and not of a process
+	Stored  *Stored `json:"stored,omitempty"`  // set if the output describes a data directory rather than a process
 
-	LeaderLine int64   `json:"leader_line,omitempty"` // that tells of the leader, where it is another one than the event's
-	Lines      []int64 `json:"lines,omitempty"`       // the line of its last index, where that is another one
-	Saved      Stamp   `json:"saved_ns,omitempty"`    // when the file was written, where the output has no time
+	LeaderLine int64   `json:"leader_line,omitempty"` // the line that names the leader, if not the event's line
+	Lines      []int64 `json:"lines,omitempty"`       // the line with its last index, if not the event's line
+	Saved      Stamp   `json:"saved_ns,omitempty"`    // when the file was written, if the output has no time
 }
 
-// A Standing is what an output says of one member.
+// A Standing is the state of one member according to a status output.
 type Standing struct {
-	Words    []string `json:"words"` // ids, names and addresses that mean it
+	Words    []string `json:"words"` // its IDs, names and addresses
 	Self     bool     `json:"self,omitempty"`
 	Learner  bool     `json:"learner,omitempty"` // it has no vote
-	Match    *Index   `json:"match,omitempty"`   // what the leader knows to be in its log
-	Last     *Index   `json:"last,omitempty"`    // the last index of its log, as it said itself
+	Match    *Index   `json:"match,omitempty"`   // its match index on the leader
+	Last     *Index   `json:"last,omitempty"`    // its self-reported last index
 	Next     *Index   `json:"next,omitempty"`
-	State    string   `json:"state,omitempty"` // of its progress, as the output calls it
+	State    string   `json:"state,omitempty"` // its progress state, as printed
 	Paused   bool     `json:"paused,omitempty"`
 	Contact  *Contact `json:"contact,omitempty"`
 	Sent     *uint64  `json:"sent_bytes,omitempty"`     // to it, since the process started
 	Received *uint64  `json:"received_bytes,omitempty"` // from it
-	Down     bool     `json:"down,omitempty"`           // there is no connection to it, or its process is gone
-	Vote     []string `json:"vote,omitempty"`           // for whom it voted, as the output tells
+	Down     bool     `json:"down,omitempty"`           // there is no connection to it, or its process has exited
+	Vote     []string `json:"vote,omitempty"`           // the candidate that it voted for
 	Unknown  bool     `json:"unknown,omitempty"`        // a member that has never joined
 	Line     int64    `json:"line,omitempty"`
 }
 
-// Stored is what a data directory shows beside the figures of its event.
+// Stored is what a data directory shows in addition to the fields of its event.
 type Stored struct {
 	Terms      []TermRun `json:"terms,omitempty"` // the newest terms of its log, in order
 	Damage     string    `json:"damage,omitempty"`
 	DamageLine int64     `json:"damage_line,omitempty"`
-	IsPartial  bool      `json:"partial,omitempty"` // the log may go on after the last entry that could be read
+	IsPartial  bool      `json:"partial,omitempty"` // the log may continue after the last readable entry
 }
 
 // A TermRun is the entries of one term in a log.
@@ -80,7 +78,7 @@ type TermRun struct {
 	Line  int64  `json:"line"`
 }
 
-// Syncs are how often a node synced its log to the disk.
+// Syncs counts the times that a node synced its log to disk.
 type Syncs struct {
 	Count uint64 `json:"count"`
 	Slow  uint64 `json:"slow"` // of these, how many took half a second or longer
@@ -92,7 +90,7 @@ type Timing struct {
 	Peer   string        `json:"peer,omitempty"` // the other end of a round trip; it is among the status's peers
 	Count  uint64        `json:"count"`
 	Total  time.Duration `json:"total_ns"`
-	Period time.Duration `json:"period_ns,omitempty"` // that it covers, up to the scrape; 0 means since the process started
+	Period time.Duration `json:"period_ns,omitempty"` // the interval covered, up to the scrape; 0 means since the process started
 	Line   int64         `json:"line"`
 }
 
@@ -107,13 +105,13 @@ const (
 	RoundTripTime     TimingKind = "round-trip" // of a request that the peer handles without its disk
 )
 
-// A Contact is how long ago a node was heard.
+// A Contact is the time since a node was last heard from.
 type Contact struct {
 	Ago   time.Duration `json:"ago_ns"`
-	Never bool          `json:"never,omitempty"` // not since the start of the one who says so
+	Never bool          `json:"never,omitempty"` // not since the reporting node started
 }
 
-// String says what the output shows in the words that events are shown in.
+// String formats the status in the style of [Event.String].
 func (s *Status) String() string {
 	var w words
 	w.add(strings.Join(append([]string{s.Format}, s.Self...), " "))
@@ -158,7 +156,7 @@ func appendStatus(b []byte, e *Event) []byte {
 	if err != nil { // numbers, strings and lists always marshal
 		panic(err)
 	}
-	return appendHarmless(b, string(j))
+	return appendTerminalSafe(b, string(j))
 }
 
 func readStatus(e *Event, raw json.RawMessage) error {

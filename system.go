@@ -5,12 +5,11 @@ import (
 	"time"
 )
 
-// A System is the program that wrote a log, or the distribution that runs it.
-// Remedies depend on it: etcd under kubeadm is mended with other commands than
-// etcd under k3s.
+// A System is the program that wrote a log, or the distribution that runs it. Remedies depend on it: repairing etcd takes
+// different commands under kubeadm and under k3s.
 type System string
 
-// The systems. UnknownSystem is the answer where the log does not tell.
+// The systems. UnknownSystem means that the log does not identify one.
 const (
 	UnknownSystem       System = ""
 	Etcd                System = "etcd"
@@ -50,11 +49,9 @@ const (
 type SystemInfo struct {
 	System System
 	Title  string
-	// Runs is the system that this one is a distribution of, or is built on:
-	// what holds for that one holds here, unless this one has its own way.
+	// Runs is the system that this one distributes or is built on. This one inherits whatever it does not override.
 	Runs System
-	// ElectionTimeout is the one that the system is shipped with. It is 0 if that is
-	// not known, or is that of the system that it runs.
+	// ElectionTimeout is the system's default. It is 0 if unknown, or inherited from Runs.
 	ElectionTimeout time.Duration
 	// IsLibrary is set for a Raft library, as opposed to a product.
 	IsLibrary bool
@@ -73,11 +70,11 @@ func (s System) Info() SystemInfo {
 	return SystemInfo{System: s, Title: string(s)}
 }
 
-// IsLibrary reports whether the system is a program that somebody built on a Raft
-// library: they can change what it logs. Those who run a product cannot.
+// IsLibrary reports whether the system is the user's own program on a Raft library. Its author can change what it logs,
+// unlike the operator of a product.
 func (s System) IsLibrary() bool { return s.Info().IsLibrary }
 
-// SystemByName finds a system by its name, in any case.
+// SystemByName finds a system by its name, ignoring case.
 func SystemByName(name string) (System, bool) {
 	for _, i := range systemTable {
 		if strings.EqualFold(string(i.System), name) {
@@ -87,9 +84,8 @@ func SystemByName(name string) (System, bool) {
 	return UnknownSystem, false
 }
 
-// CommonSystem is the one system that all of a list are, those unknown left out. A
-// distribution stands for the system that it runs: logs of etcd and of k3s are
-// of k3s. It reports false, and no system, where they contradict one another.
+// CommonSystem returns the system that the known elements of all agree on. A distribution takes precedence over the system
+// that it runs: etcd and k3s yield k3s. On a conflict it returns UnknownSystem and false.
 func CommonSystem(all []System) (System, bool) {
 	one := UnknownSystem
 	for _, s := range all {

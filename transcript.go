@@ -5,18 +5,17 @@ import (
 	"time"
 )
 
-// A Fate is what became of a message.
+// A Fate is the delivery outcome of a message.
 type Fate string
 
-// The fates. CannotTell is an answer: the receiver's log is missing, does not
-// print such messages, or does not reach that far.
+// The fates. CannotTell means that the receiver's log is missing, does not print such messages, or does not cover that time.
 const (
 	Delivered  Fate = "delivered"
 	LostOnWay  Fate = "lost"
 	Duplicated Fate = "duplicated"  // received more than once
 	Reordered  Fate = "reordered"   // received after a message that was sent later
 	InFlight   Fate = "in_flight"   // the log ends before it could have arrived
-	Superseded Fate = "superseded"  // an answer that a later one covers
+	Superseded Fate = "superseded"  // a response that a later one covers
 	NotSent    Fate = "not_sent"    // generated, and dropped before the transport
 	Unsent     Fate = "unseen_send" // received, and its send is not in the logs
 	CannotTell Fate = "unknown"
@@ -34,13 +33,13 @@ type Passage struct {
 	Ambiguous bool           `json:"ambiguous,omitempty"` // other pairings are possible
 }
 
-// A Step is one gate on one node's lane, passed at an event.
+// A Step is a gate that an entry passed on one node, with the event that shows it.
 type Step struct {
 	Gate string `json:"gate"`
 	At   *Event `json:"at"`
 }
 
-// A PeerPath is how far an entry came with one peer.
+// A PeerPath is how far an entry got with one peer.
 type PeerPath struct {
 	Node  NodeID `json:"node"`
 	Steps []Step `json:"steps"`
@@ -55,7 +54,7 @@ type ProposalPath struct {
 	Peers   []PeerPath `json:"peers"`
 	Decider NodeID     `json:"decider"` // whose match completed the quorum, 0 if unknown
 	Fate    string     `json:"fate"`    // committed, stuck, replaced, unknown
-	// Waits inside the leader's own log, in nanoseconds; nil if unknown.
+	// Latencies measured within the leader's own log; nil if unknown.
 	ToCommit *time.Duration `json:"to_commit_ns"`
 	ToApply  *time.Duration `json:"to_apply_ns"`
 }
@@ -109,19 +108,18 @@ const (
 	ResponseLost    EntryStop = "response_lost"
 )
 
-// A Saying is what a node's log says beside messages, at a moment or again and
-// again for a while: a line of a chronology.
+// A Saying is one row of a chronology: something other than a Raft message that a node logged, once or repeatedly.
 type Saying struct {
 	Node    string        `json:"node"` // as the logs call it
 	Says    string        `json:"says"` // in a few words
 	Mood    Mood          `json:"mood"`
 	Times   int           `json:"times"`
 	Event   *Event        `json:"first"`
-	Until   Stamp         `json:"-"`          // when it was said for the last time
-	Longest time.Duration `json:"longest_ns"` // of the durations that were told; 0 if none was
+	Until   Stamp         `json:"-"`          // the time of the last occurrence
+	Longest time.Duration `json:"longest_ns"` // the longest logged duration; 0 if there is none
 }
 
-// MarshalJSON writes the saying with its end as the JSON of events writes times.
+// MarshalJSON encodes s, with Until in the time format of events.
 func (s Saying) MarshalJSON() ([]byte, error) {
 	type plain Saying
 	return json.Marshal(struct {
@@ -130,18 +128,18 @@ func (s Saying) MarshalJSON() ([]byte, error) {
 	}{plain(s), s.Until.String()})
 }
 
-// A Mood is what sort of thing a saying is.
+// A Mood is the category of a [Saying].
 type Mood string
 
 // The moods.
 const (
-	Routine Mood = "routine" // healthy systems say it as well
-	Ruling  Mood = "ruling"  // who campaigns, votes and leads
+	Routine Mood = "routine" // healthy systems log it too
+	Ruling  Mood = "ruling"  // elections and leadership
 	Ailing  Mood = "ailing"  // something is wrong
 )
 
-// A MessageRow is one message between two nodes, with what became of it. Times are
-// RFC 3339, by the clocks of the sender and of the receiver.
+// A MessageRow is one message between two nodes, with its fate. Times are RFC 3339, by the clocks of the sender and of the
+// receiver.
 type MessageRow struct {
 	Type       string  `json:"type"`
 	From       string  `json:"from"`
@@ -155,13 +153,12 @@ type MessageRow struct {
 	Fate       Fate    `json:"fate"`
 }
 
-// A Lane is what one node did while the logs last. Times are RFC 3339, by the clock of
-// the node.
+// A Lane is the timeline of one node over the whole logs. Times are RFC 3339, by the node's clock.
 type Lane struct {
 	Node     string      `json:"node"`
 	Lives    []Life      `json:"lives"`
 	Roles    []RoleTime  `json:"roles"`
-	Paused   *Span       `json:"paused"` // when the process stood still; nil if it did not
+	Paused   *Span       `json:"paused"` // when the process was paused; nil if it was not
 	Troubles []Complaint `json:"troubles"`
 }
 
@@ -173,8 +170,7 @@ type Life struct {
 	End      string `json:"end"` // runs, stopped or died
 }
 
-// A RoleTime is a time as leader or candidate. In all other times a node that runs
-// follows.
+// A RoleTime is a period as leader or candidate. At all other times a running node is a follower.
 type RoleTime struct {
 	From      string `json:"from"`
 	To        string `json:"to"`
@@ -183,19 +179,19 @@ type RoleTime struct {
 	Campaigns int    `json:"campaigns"`
 }
 
-// A Span is a time with its ends.
+// A Span is a time interval.
 type Span struct {
 	From string `json:"from"`
 	To   string `json:"to"`
 }
 
-// A Complaint is trouble that the log of a node tells of.
+// A Complaint is a series of errors in a node's log.
 type Complaint struct {
 	From  string   `json:"from"`
-	To    string   `json:"to"`    // the last line that tells of it
+	To    string   `json:"to"`    // the last line that reports the error
 	Until string   `json:"until"` // when the logs show that it was over
 	Kind  string   `json:"kind"`  // link, or the sign of an event
-	Peers []string `json:"peers"` // whom a link leads to
+	Peers []string `json:"peers"` // the remote ends of a link
 	Times int      `json:"times"`
 	Says  string   `json:"says"`
 }
