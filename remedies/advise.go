@@ -10,21 +10,19 @@ import (
 	"github.com/raftdiag/raftdiag/internal/causes"
 )
 
-// mostCauses is how many causes of an episode get remedies.
-const mostCauses = 3
+// maxCauses is how many causes of an episode get remedies.
+const maxCauses = 3
 
 // Advise is Advisor.Advise with the built-in packs.
 func Advise(r *raftdiag.Report, system func(source string) raftdiag.System) {
 	Advisor{}.Advise(r, system)
 }
 
-// Advise names the system of each episode and adds the remedies of its causes, and
-// adds steps to the answers that groups have.
-// system tells which system wrote an input; nil means that nobody knows. An
-// episode whose inputs do not tell is of the report's system.
+// Advise sets the system of each episode, adds the remedies for its causes, and adds steps to the groups' answers. system
+// returns the system that wrote an input, and may be nil. An episode whose inputs identify no system gets that of the
+// report.
 //
-// Where the advice depends on the system or on the number of voters, it also
-// takes the place of the catalogue's sentence in the older fields.
+// Advice that depends on the system or on the number of voters also replaces the catalogue's sentence in the Remedy fields.
 func (a Advisor) Advise(r *raftdiag.Report, system func(source string) raftdiag.System) {
 	if system == nil {
 		system = func(string) raftdiag.System { return raftdiag.UnknownSystem }
@@ -65,7 +63,8 @@ func (a Advisor) adviseEpisode(g *raftdiag.Group, e *raftdiag.Episode) {
 	if a.isForAuthor(g, e.System) {
 		dropServerSteps(e.Remedies)
 	}
-	if g.IsOfTest() && a.isGuessed(g) && e.FailurePoint == nil && len(e.Causes) == 0 {
+	isUnexplained := e.FailurePoint == nil && len(e.Causes) == 0
+	if isUnexplained && g.IsOfTest() && a.isGuessed(g) {
 		e.Remedy = askForEvents
 	}
 }
@@ -77,7 +76,7 @@ func addCodeRemedies(e *raftdiag.Episode) {
 	if e.FailurePoint != nil {
 		point = *e.FailurePoint
 	}
-	for i := range e.Causes[:min(len(e.Causes), mostCauses)] {
+	for i := range e.Causes[:min(len(e.Causes), maxCauses)] {
 		c := &e.Causes[i]
 		step := cmp.Or(answer.CodeStep(c.Name, point), c.Remedy)
 		if i == 0 && e.Mistake != "" {
@@ -119,7 +118,7 @@ func (a Advisor) addRemedies(g *raftdiag.Group, e *raftdiag.Episode) {
 		}
 		return len(list) > 0
 	}
-	top := e.Causes[:min(len(e.Causes), mostCauses)]
+	top := e.Causes[:min(len(e.Causes), maxCauses)]
 	for i := range top {
 		c := &top[i]
 		if causes.Has(c.Name, causes.NeedsStart) && slices.ContainsFunc(top, func(o raftdiag.Cause) bool {
@@ -142,13 +141,17 @@ func (a Advisor) addRemedies(g *raftdiag.Group, e *raftdiag.Episode) {
 			}
 		}
 	}
-	// Where every node has a log and the system is not known, nobody is to be started.
-	if len(e.Causes) == 0 && e.FailurePoint != nil && !(causes.Has(*e.FailurePoint, causes.NamesObservers) && e.System == raftdiag.UnknownSystem && len(g.Nodes) > 1 && len(absentVoters(g, nil)) == 0) {
-		if causes.Has(*e.FailurePoint, causes.NamesObservers) && len(absentVoters(g, nil)) == 0 {
-			e.Remedies = append(e.Remedies, a.askCluster(e.System)...) // no line tells who is missing, if anybody is
-		}
-		if from := len(e.Remedies); add(*e.FailurePoint, nil, nil) && from < len(e.Remedies) && answer.IsProduct(e.System) {
-			e.Remedy = summarize(e.Remedies[from])
+	if len(e.Causes) == 0 && e.FailurePoint != nil {
+		noneKnownAbsent := causes.Has(*e.FailurePoint, causes.NamesObservers) && len(absentVoters(g, nil)) == 0
+		// If every node of an unknown system has a log, there is no node to start.
+		hasNothingToStart := noneKnownAbsent && e.System == raftdiag.UnknownSystem && len(g.Nodes) > 1
+		if !hasNothingToStart {
+			if noneKnownAbsent {
+				e.Remedies = append(e.Remedies, a.askCluster(e.System)...)
+			}
+			if from := len(e.Remedies); add(*e.FailurePoint, nil, nil) && from < len(e.Remedies) && answer.IsProduct(e.System) {
+				e.Remedy = summarize(e.Remedies[from])
+			}
 		}
 	}
 	if len(e.Remedies) == 0 {
@@ -157,8 +160,8 @@ func (a Advisor) addRemedies(g *raftdiag.Group, e *raftdiag.Episode) {
 	sortSafestFirst(e.Remedies)
 }
 
-// askCluster returns the command by which a system itself says who runs and who leads, for an
-// episode whose cause is not known.
+// askCluster returns the status command that shows the running members and the leader, for an episode whose cause is
+// unknown.
 func (a Advisor) askCluster(system raftdiag.System) []raftdiag.Remedy {
 	probe := a.chooseProbe(system, []string{"quorum-lost", "no-leader"}, nil)
 	if probe == nil {
@@ -171,8 +174,8 @@ func (a Advisor) askCluster(system raftdiag.System) []raftdiag.Remedy {
 			Place: "on " + c.On, On: c.On, Action: action, ReadOnly: true}}}}
 }
 
-// findConcerned returns the nodes to repair. For a cause that may name those who noticed
-// it, they are the named nodes if none of them has a log, and else the absent voters.
+// findConcerned returns the nodes to repair. Some causes may name their observers instead; for those, it returns the named
+// nodes if none of them has a log, and otherwise the absent voters.
 func findConcerned(g *raftdiag.Group, cause string, nodes []string) []string {
 	hasLog := slices.ContainsFunc(g.Nodes, func(n raftdiag.NodeState) bool { return n.Logged && slices.Contains(nodes, n.Node) })
 	if causes.Has(cause, causes.NamesObservers) && (hasLog || len(nodes) == 0) {
@@ -181,29 +184,28 @@ func findConcerned(g *raftdiag.Group, cause string, nodes []string) []string {
 	return nodes
 }
 
-// absentVoters are the voters that have no log of their own, gave no answer to a status
-// command, and are not among those present. Where there are no logs at all, nobody is
-// missed.
+// absentVoters returns the voters that have no log, did not respond to a status command, and are not in present. It returns
+// nil if no node has a log.
 func absentVoters(g *raftdiag.Group, present []string) []string {
 	var out []string
 	if !slices.ContainsFunc(g.Nodes, func(n raftdiag.NodeState) bool { return n.Logged }) {
 		return nil
 	}
 	for _, n := range g.Nodes {
-		if !n.Logged && n.Commit == nil && slices.Contains(g.Voters, n.Node) && !slices.Contains(present, n.Node) {
+		isUnseen := !n.Logged && n.Commit == nil
+		if isUnseen && slices.Contains(g.Voters, n.Node) && !slices.Contains(present, n.Node) {
 			out = append(out, n.Node)
 		}
 	}
 	return out
 }
 
-// containsAll reports whether all of some nodes are among others.
 func containsAll(all, some []string) bool {
 	return !slices.ContainsFunc(some, func(n string) bool { return !slices.Contains(all, n) })
 }
 
-// countVoters returns the number of voters in the group's configuration, or 0 if no log
-// shows it: nodes that were only seen are not all.
+// countVoters returns the number of voters in the group's configuration, or 0 if no log shows it: the nodes that were merely
+// seen may be a subset.
 func countVoters(g *raftdiag.Group) int {
 	n := 0
 	for _, m := range g.Ledgers.Membership {
@@ -214,7 +216,7 @@ func countVoters(g *raftdiag.Group) int {
 	return n
 }
 
-// summarize says a remedy in one or two sentences, what it loses first.
+// summarize describes a remedy in one or two sentences, starting with what it destroys.
 func summarize(r raftdiag.Remedy) string {
 	s := strings.TrimSuffix(r.Title, ".") + "."
 	if r.Destroys != "" {
@@ -223,7 +225,7 @@ func summarize(r raftdiag.Remedy) string {
 	return s
 }
 
-// systemOfGroup is the system that most of the group's inputs are of.
+// systemOfGroup returns the system that wrote most of the group's inputs.
 func (a Advisor) systemOfGroup(g *raftdiag.Group, system func(string) raftdiag.System) raftdiag.System {
 	var all []raftdiag.System
 	for _, n := range g.Nodes {
@@ -235,7 +237,7 @@ func (a Advisor) systemOfGroup(g *raftdiag.Group, system func(string) raftdiag.S
 	return s
 }
 
-// systemOfEpisode is the system that the lines of its evidence are of.
+// systemOfEpisode returns the system that wrote the episode's evidence.
 func (a Advisor) systemOfEpisode(e *raftdiag.Episode, system func(string) raftdiag.System) raftdiag.System {
 	var all []raftdiag.System
 	if e.StartAt != nil {

@@ -21,8 +21,9 @@ func (a Advisor) addSteps(g *raftdiag.Group, system raftdiag.System) {
 		name = *known
 	}
 	nodes := answer.CauseNodes(found)
-	if absent := g.Members.AbsentVoters(); name == "node-down" && found.State == raftdiag.Down && len(absent) > 1 && g.Members.LacksQuorum() {
-		name, nodes = "dead-voters", absent // its remedies include the way out if they are lost
+	isNodeOutage := name == "node-down" && found.State == raftdiag.Down
+	if absent := g.Members.AbsentVoters(); isNodeOutage && len(absent) > 1 && g.Members.LacksQuorum() {
+		name, nodes = "dead-voters", absent // its remedies cover the permanent loss of those voters
 	}
 	s := a.newScene(g, system, name, addDamaged(g, name, findConcerned(g, name, nodes)))
 	c := Cluster{System: system, Voters: countVoters(g), Stuck: isStuck(g, s), AllDamaged: s.isAllDamaged(), Quoted: joinQuotes(found.Proof)}
@@ -38,7 +39,7 @@ func (a Advisor) addSteps(g *raftdiag.Group, system raftdiag.System) {
 		}
 	}
 	if d := found.Data; d != nil && d.Risk != raftdiag.NoRisk {
-		// Most remedies take the majority's data to be right. Those that drills have run name the side that they keep.
+		// Most remedies assume that the majority's data is right. Those tested in drills name the side that they keep.
 		isKept := len(s.voters) > 1 && slices.ContainsFunc(nodes, func(n string) bool { return slices.Contains(d.Keep, n) })
 		list = slices.DeleteFunc(list, func(r raftdiag.Remedy) bool { return r.Tried == "" || r.Destroys == "" && len(s.voters) > 1 })
 		readerChooses := d.Risk == raftdiag.DataForced || c.AllDamaged || name == "one-node-groups"
@@ -70,7 +71,7 @@ func (a Advisor) addSteps(g *raftdiag.Group, system raftdiag.System) {
 	}
 }
 
-// isStuck reports whether no majority of the voters is known to be sound at the end of the logs.
+// isStuck reports whether no majority of the voters is known to be healthy at the end of the logs.
 func isStuck(g *raftdiag.Group, s *scene) bool {
 	found, voters := g.Answer, cmp.Or(countVoters(g), len(g.Voters))
 	switch {
@@ -84,8 +85,8 @@ func isStuck(g *raftdiag.Group, s *scene) bool {
 	return found.Scope == raftdiag.ClusterScope || causes.Has(s.cause, causes.LacksQuorum)
 }
 
-// adviseOperator gives the users of a product the packs' advice on impossible states, in
-// place of the catalogue's, which is for those who can change the code.
+// adviseOperator replaces the catalogue's advice on violations, which is for those who can change the code, with the packs'
+// advice for operators.
 func (a Advisor) adviseOperator(g *raftdiag.Group, system raftdiag.System) {
 	for i := range g.Violations {
 		v := &g.Violations[i]

@@ -48,7 +48,7 @@ func TestStepsOfLikelyCause(t *testing.T) {
 	}
 }
 
-// Where no line shows a better copy, even a proven cause begins with a step that reads.
+// If no line shows a better copy, even a proven cause begins with a read-only step.
 func TestStepsReadBeforeTheyDestroy(t *testing.T) {
 	if s := advisedSteps(raftdiag.Etcd, "log-lost", raftdiag.Proven)[1]; s.Destroys || len(s.Run) == 0 {
 		t.Errorf("%+v", s)
@@ -62,7 +62,7 @@ func TestNewCauseGetsTheNearestRemedy(t *testing.T) {
 	}
 }
 
-// No operator of a product is sent into code, and no author to kubectl.
+// Operators are never pointed at code, and authors never at kubectl.
 func TestAdviceFitsTheReader(t *testing.T) {
 	inCode := regexp.MustCompile(`\b((?:every|of|the|each) Ready|Ready(?: loop|\.\w|'s)|Step|HardState|ConfState|Advance|Msg[A-Z]\w+|Max[A-Z]\w+|PreVote|Report[A-Z]\w+|Progress|commitIndex|currentTerm)\b`)
 	for _, doc := range hypotheses.Catalogue() {

@@ -59,7 +59,7 @@ func dropServerSteps(list []raftdiag.Remedy) {
 	}
 }
 
-// askForMessages says how a program on this library can log its Raft messages.
+// askForMessages explains how a program on this library can log its Raft messages.
 func askForMessages(system raftdiag.System) string {
 	const goal = "To see where a write stops, "
 	switch system {

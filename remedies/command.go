@@ -8,29 +8,27 @@ import (
 	"github.com/raftdiag/raftdiag/systems"
 )
 
-// A Command shows where the Raft of a system stands. It only reads. Words in
-// capitals stand for what its user fills in.
+// A Command is a read-only command that shows a system's Raft state. Words in capitals are placeholders.
 type Command struct {
 	Run     string   // as typed
-	Shows   string   // what its output has
+	Shows   string   // what its output contains
 	Decides []string // hypotheses and causes that the output confirms or rules out
 	Hints   []string // those that it only makes more or less likely
 	On      string   // where to run it
-	Takes   string   // how long, where the nodes answer
-	Heed    string   // what misleads, or fails; empty if nothing does
-	// Probe are the lines that run it in the script of raftdiag collect; empty where
-	// another command's output has the same.
+	Takes   string   // how long it takes if the nodes respond
+	Heed    string   // caveats: how it can mislead or fail; may be empty
+	// Probe holds the lines that run it in the script of raftdiag collect. It is empty if another command's output has the
+	// same information.
 	Probe string
-	// Unread says that the output is for people: raftdiag does not read it.
+	// Unread is set if the output is only for people: raftdiag does not parse it.
 	Unread bool
 }
 
 // Commands is Advisor.Commands with the built-in packs.
 func Commands(system raftdiag.System) []Command { return Advisor{}.Commands(system) }
 
-// Commands lists the commands that show where the Raft of a system stands, the one to
-// begin with first. A distribution has those of the system that it runs, unless it has
-// its own. UnknownSystem has those for a process of any system.
+// Commands lists a system's status commands, the one to start with first. A distribution without its own inherits those of
+// the system that it runs. UnknownSystem has the commands that work for any process.
 func (a Advisor) Commands(system raftdiag.System) []Command {
 	probes, _ := a.Packs.Probes(system)
 	var list []Command
@@ -64,9 +62,8 @@ func (a Advisor) CollectCommand(system raftdiag.System) string {
 	return command
 }
 
-// chooseProbe returns the probe whose output decides most of what is open: of the causes
-// that are likely and not proven, best first, and of the suspected hypotheses. Of equal
-// ones it returns the first, and nil if none decides anything.
+// chooseProbe returns the probe that decides the most of causes (likely but unproven, best first) and suspects (hypotheses).
+// The first probe wins a tie. It returns nil if none decides anything.
 func (a Advisor) chooseProbe(system raftdiag.System, causes, suspects []string) *systems.Probe {
 	probes, _ := a.Packs.Probes(system)
 	var best *systems.Probe

@@ -11,10 +11,10 @@ import (
 	"github.com/raftdiag/raftdiag/remedies"
 )
 
-// changes are words of commands that change something.
+// changes matches the commands that are not read-only.
 var changes = regexp.MustCompile(`\b(rm|mv|stop|start|restart|remove|kick|reset|disarm|compact|defrag|delete|put|set|update|leave|step-down|POST|PUT|DELETE)\b`)
 
-// Every command only reads, says where it runs, and decides what the catalogue knows.
+// Every command is read-only, states where it runs, and decides only names from the catalogue.
 func TestCommands(t *testing.T) {
 	for _, s := range append(raftdiag.Systems(), raftdiag.SystemInfo{}) {
 		list := remedies.Commands(s.System)
@@ -51,8 +51,7 @@ func open(system raftdiag.System, names ...string) *raftdiag.Report {
 		Ledgers: raftdiag.Ledgers{Membership: []raftdiag.MemberRow{{Voters: []string{"red", "green", "blue"}, From: "config"}}}}}}
 }
 
-// An open verdict names the command that decides it, in the system at hand and on the
-// nodes of the group. Where none decides, it names the logs.
+// An open verdict offers the command that decides it, for the group's system and nodes. If there is none, it asks for logs.
 func TestQuestion(t *testing.T) {
 	for _, c := range []struct {
 		system raftdiag.System
@@ -91,7 +90,7 @@ func TestQuestion(t *testing.T) {
 		t.Errorf("got %+v", q)
 	}
 
-	// A judge who has read outputs says where one is missing, or that they tell no more.
+	// A judge that has read status outputs reports where one is missing, or that more would not help.
 	for _, c := range []struct {
 		by raftdiag.Question
 		on string
@@ -104,7 +103,7 @@ func TestQuestion(t *testing.T) {
 		}
 	}
 
-	// What is over cannot be asked.
+	// A past incident cannot be queried.
 	r = open(raftdiag.Etcd, "no-quorum")
 	r.Groups[0].Episodes[0].EndAt = &raftdiag.Where{Source: "a.log", Line: 9}
 	remedies.Advise(r, nil)
@@ -112,7 +111,7 @@ func TestQuestion(t *testing.T) {
 		t.Errorf("asks today's cluster for what is over: %s", q.Run)
 	}
 
-	// What is confirmed is not asked.
+	// A confirmed failure point needs no question.
 	r = open(raftdiag.Etcd)
 	point := "no-quorum"
 	r.Groups[0].Verdict, r.Groups[0].Episodes[0].FailurePoint = raftdiag.Fault, &point
@@ -122,7 +121,7 @@ func TestQuestion(t *testing.T) {
 	}
 }
 
-// The group of the incident stands in the command.
+// The command contains the name of the affected group.
 func TestQuestionNamesTheGroup(t *testing.T) {
 	for _, c := range []struct {
 		system      raftdiag.System

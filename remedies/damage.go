@@ -16,7 +16,8 @@ func isDamage(cause string) bool {
 
 // addDamaged returns the nodes that have such a cause, and those whose data is damaged in another way.
 func addDamaged(g *raftdiag.Group, cause string, nodes []string) []string {
-	if !isDamage(cause) || g.Answer == nil || g.Answer.Data == nil || len(nodes) == 0 {
+	hasDataTable := g.Answer != nil && g.Answer.Data != nil
+	if !isDamage(cause) || !hasDataTable || len(nodes) == 0 {
 		return nodes
 	}
 	for _, n := range g.Answer.Data.Nodes {
@@ -30,7 +31,10 @@ func addDamaged(g *raftdiag.Group, cause string, nodes []string) []string {
 // isAllDamaged reports whether the cause concerns every one of several voters, so that none can be rebuilt from a peer.
 func (s *scene) isAllDamaged() bool {
 	nodes := s.roles[concerned]
-	return isDamage(s.cause) && len(nodes) > 1 && len(nodes) >= countVoters(s.group) && containsAll(nodes, s.voters)
+	if !isDamage(s.cause) || len(nodes) <= 1 {
+		return false
+	}
+	return len(nodes) >= countVoters(s.group) && containsAll(nodes, s.voters)
 }
 
 // mayBeAlone reports whether a damaged node may be the only member: no line lists the voters or mentions a peer.

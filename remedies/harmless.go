@@ -10,8 +10,8 @@ import (
 	"github.com/raftdiag/raftdiag/internal/phrase"
 )
 
-// mostHarmless is how many kinds of harmless lines a report names.
-const mostHarmless = 8
+// maxHarmless is how many kinds of harmless lines a report names.
+const maxHarmless = 8
 
 // Harmless picks the alarms that are harmless in the report's incident, the most
 // alarming first. A kind is left out if it is not harmless in one of the inputs.
@@ -40,7 +40,7 @@ func Harmless(r *raftdiag.Report, alarms []raftdiag.Alarm) []raftdiag.Harmless {
 	slices.SortStableFunc(out, func(a, b raftdiag.Harmless) int {
 		return cmp.Or(cmp.Compare(level(b.Level), level(a.Level)), cmp.Compare(b.Times, a.Times), strings.Compare(a.Kind, b.Kind))
 	})
-	return out[:min(len(out), mostHarmless)]
+	return out[:min(len(out), maxHarmless)]
 }
 
 func level(name string) raftdiag.Level {
@@ -48,14 +48,14 @@ func level(name string) raftdiag.Level {
 	return l
 }
 
-// Limits of what is harmless when it comes rarely.
+// The limits for an alarm that is harmless only if it is rare.
 const (
 	fewInMinute = 5
 	shortWait   = time.Second
 )
 
-// isHarmless reports whether the lines are harmless in their input: not fatal, no
-// evidence of a cause, and on their occasion.
+// isHarmless reports whether the lines are harmless in their input: not fatal, not evidence of a cause, and within the
+// limits of their Occasion.
 func isHarmless(r *raftdiag.Report, a *raftdiag.Alarm) bool {
 	if level(a.Level) >= raftdiag.Fatal || isEvidence(r, a) {
 		return false
@@ -66,11 +66,11 @@ func isHarmless(r *raftdiag.Report, a *raftdiag.Alarm) bool {
 	case raftdiag.Passing:
 		return hasStopped(a) && !isDuringEpisode(r, a, true)
 	}
-	return hasStopped(a) && a.Busiest <= fewInMinute && a.Longest <= shortWait && !isDuringEpisode(r, a, false)
+	isRareAndBrief := a.Busiest <= fewInMinute && a.Longest <= shortWait
+	return isRareAndBrief && hasStopped(a) && !isDuringEpisode(r, a, false)
 }
 
-// hasStopped reports whether the input goes on without such lines for longer than
-// they ever paused.
+// hasStopped reports whether the input continues without such lines for much longer than their longest gap.
 func hasStopped(a *raftdiag.Alarm) bool {
 	const least = 10 * time.Second
 	return a.To != raftdiag.NoStamp && time.Duration(a.End-a.To) > max(2*a.Gap, least)
@@ -98,16 +98,21 @@ func isEvidence(r *raftdiag.Report, a *raftdiag.Alarm) bool {
 	return false
 }
 
-// isDuringEpisode reports whether some of the lines may have come in an episode that lasts
-// to the end of the logs, or in any that clients noticed.
+// isDuringEpisode reports whether the lines may overlap an episode: an ongoing one if lasting is set, and otherwise any that
+// affected clients.
 func isDuringEpisode(r *raftdiag.Report, a *raftdiag.Alarm, lasting bool) bool {
 	for _, g := range r.Groups {
 		for _, e := range g.Episodes {
-			if lasting && e.EndAt != nil || !lasting && e.Impact == raftdiag.NoImpact {
+			isRelevant := e.Impact != raftdiag.NoImpact
+			if lasting {
+				isRelevant = e.EndAt == nil
+			}
+			if !isRelevant {
 				continue
 			}
 			from, to := phrase.DecodeStamp(e.Start), phrase.DecodeStamp(e.End)
-			if from == raftdiag.NoStamp || a.To == raftdiag.NoStamp || a.To >= from && (to == raftdiag.NoStamp || a.From <= to) {
+			overlaps := a.To >= from && (to == raftdiag.NoStamp || a.From <= to)
+			if overlaps || from == raftdiag.NoStamp || a.To == raftdiag.NoStamp {
 				return true
 			}
 		}

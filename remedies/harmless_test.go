@@ -8,8 +8,7 @@ import (
 	"github.com/raftdiag/raftdiag/remedies"
 )
 
-// An alarm is harmless only if it is not fatal, proves nothing, and stops or
-// stays rare while the log goes on.
+// An alarm is harmless only if it is not fatal, proves nothing, and stops or stays rare while the log continues.
 func TestHarmless(t *testing.T) {
 	at := func(minute int) raftdiag.Stamp {
 		return raftdiag.Stamp(time.Date(2025, 3, 1, 10, minute, 0, 0, time.UTC).UnixNano())

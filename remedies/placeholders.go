@@ -16,13 +16,13 @@ var (
 	uuidID       = regexp.MustCompile(`^[0-9a-f]{8}-([0-9a-f]{4}-){3}[0-9a-f]{12}$`)
 	address      = regexp.MustCompile(`^(\[[0-9a-fA-F:]+\]|[0-9A-Za-z.-]+):[0-9]{2,5}$`)
 	absolutePath = regexp.MustCompile(`(?:^|[ "'=])(/[\w./-]+)`)
-	// placeholder is a word of a command that may be filled in. docs/FORMATS.md says what each stands for.
+	// placeholder matches the words of a command that may be filled in. docs/FORMATS.md defines them.
 	placeholder = regexp.MustCompile(`\b(SUCCESSOR_ID|NODE_ID|NODE_ADDR|NODE|HEALTHY|PEER_HOST|PEER_PORT|PEER_URL|MEMBERS|JOINED|PEERS)\b`)
-	// dataDirWord is what the packs call a data directory.
+	// dataDirWord matches the packs' placeholders for a data directory.
 	dataDirWord = regexp.MustCompile(`\b(DATA_DIR|STORAGE_PATH|STORE_DIR)\b`)
 )
 
-// fillRemedy returns a remedy with the scene's nodes and values in the place of its placeholders.
+// fillRemedy returns r with its placeholders replaced by the scene's nodes and values.
 func (s *scene) fillRemedy(r systems.Remedy) raftdiag.Remedy {
 	fill := func(text string) string { return s.fillProse(text, s.roles[concerned]) }
 	out := raftdiag.Remedy{Cause: s.cause, Title: fill(r.Title), If: fill(r.If), Destroys: fill(r.Destroys), NotWhen: fill(r.NotWhen), Keep: fill(r.Keep),
@@ -68,7 +68,7 @@ func (s *scene) fillBlock(block []systems.Step) (out []raftdiag.RemedyStep) {
 
 var nodeWord = regexp.MustCompile(`\bNODE\b`)
 
-// fillStep fills a step in which NODE stands for subject. done are the nodes of its block so far.
+// fillStep fills a step, with subject as NODE. done lists the nodes that its block has already handled.
 func (s *scene) fillStep(step systems.Step, subject, done []string) raftdiag.RemedyStep {
 	run := placeholder.ReplaceAllStringFunc(step.Run, func(word string) string {
 		if value := s.findValue(word, subject, done); value != "" && !s.isGuessed {
@@ -84,7 +84,7 @@ func (s *scene) fillStep(step systems.Step, subject, done []string) raftdiag.Rem
 	return out
 }
 
-// findValue returns what a placeholder of a command stands for, or "" if the logs do not tell.
+// findValue returns the value of a command's placeholder, or "" if it is unknown.
 func (s *scene) findValue(word string, subject, done []string) string {
 	switch word {
 	case "HEALTHY":
@@ -160,8 +160,8 @@ func (s *scene) formatPeer(node string) string {
 	return `{"id":"` + id + `","address":"` + at + `","non_voter":false}`
 }
 
-// fillDataDir puts the data directory into a remedy: the one that the logs give for all members
-// at hand, else a variable of the shell, with a step before its first use that sets it.
+// fillDataDir fills in the data directory if the logs give the same one for all available members. Otherwise it uses a shell
+// variable, and inserts a step that sets it before its first use.
 func (s *scene) fillDataDir(r *raftdiag.Remedy, proof []raftdiag.Quote) {
 	first := slices.IndexFunc(r.Steps, func(step raftdiag.RemedyStep) bool { return dataDirWord.MatchString(step.Run) })
 	dir := s.findDataDir()
@@ -216,19 +216,19 @@ func findDirInPaths(folder string, lines []raftdiag.Quote) string {
 	return ""
 }
 
-// isSafeArgument reports whether a word from a log may replace a placeholder. A word that
-// needs quotes may not, since the placeholder can stand within quotes; nor may one that
-// looks like a flag or a relative path.
+// isSafeArgument reports whether a word from a log may replace a placeholder. It must not need quoting, since the
+// placeholder may already be inside quotes, and must not look like a flag or a relative path.
 func isSafeArgument(word string) bool {
-	return len(word) <= 128 && shell.IsPlain(word) && word[0] != '-' && word[0] != '.'
+	return len(word) <= 128 && shell.IsPlain(word) && !strings.ContainsAny(word[:1], "-.")
 }
 
 // isSafeDir reports whether a path from a log is absolute, below the root, and a safe argument.
 func isSafeDir(dir string) bool {
-	return isSafeArgument(dir) && dir[0] == '/' && strings.Trim(dir, "/.") != "" && !strings.Contains(dir, "..")
+	isBelowRoot := strings.HasPrefix(dir, "/") && strings.Trim(dir, "/.") != "" && !strings.Contains(dir, "..")
+	return isBelowRoot && isSafeArgument(dir)
 }
 
-// fillGroup puts the name of a Raft group into a command, as far as the probe says how.
+// fillGroup puts the name of a Raft group into a command, if the probe defines how.
 func fillGroup(command string, how *systems.GroupName, group string) string {
 	if how == nil {
 		return command

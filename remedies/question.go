@@ -10,10 +10,9 @@ import (
 	"github.com/raftdiag/raftdiag/internal/phrase"
 )
 
-// episodeQuestion is what would name the failure point of an episode: the logs that its
-// judge misses, and the command by which the system itself tells, while it lasts. A judge
-// who has read such outputs says where the command is to be run too, or, by Read, that it
-// tells no more.
+// episodeQuestion returns the evidence that would identify an episode's failure point: the missing logs and, while the
+// episode lasts, a status command. A judge that has already read status outputs sets ToDecide.On to where one is still
+// missing, or ToDecide.Read if more would not help.
 func (a Advisor) episodeQuestion(g *raftdiag.Group, e *raftdiag.Episode) *raftdiag.Question {
 	if e.FailurePoint != nil || e.Impact == raftdiag.NoImpact {
 		return nil
@@ -28,7 +27,7 @@ func (a Advisor) episodeQuestion(g *raftdiag.Group, e *raftdiag.Episode) *raftdi
 	}
 	q.Logs = cmp.Or(askAboutUnreadLog(g), q.Logs, askForLogs(g, e.System))
 	if e.End != nil || e.EndAt != nil || asked {
-		return q // what is over, its nodes do not show
+		return q // a status command would add nothing
 	}
 	var causes []string
 	for _, c := range e.Causes {
@@ -41,7 +40,7 @@ func (a Advisor) episodeQuestion(g *raftdiag.Group, e *raftdiag.Episode) *raftdi
 	return q
 }
 
-// groupQuestion is what would decide the hypotheses about a group that are unknown.
+// groupQuestion returns the evidence that would decide a group's unknown hypotheses.
 func (a Advisor) groupQuestion(g *raftdiag.Group, system raftdiag.System) *raftdiag.Question {
 	open := unknownHypotheses(g.Hypotheses)
 	if len(open) == 0 && g.Verdict != raftdiag.Undecided {
@@ -52,7 +51,6 @@ func (a Advisor) groupQuestion(g *raftdiag.Group, system raftdiag.System) *raftd
 	return q
 }
 
-// unknownHypotheses are the hypotheses that are unknown, by name.
 func unknownHypotheses(findings []raftdiag.Finding) []string {
 	var names []string
 	for _, f := range findings {
@@ -63,10 +61,13 @@ func unknownHypotheses(findings []raftdiag.Finding) []string {
 	return names
 }
 
-// addCommand adds the command that decides most of what is open.
+// addCommand adds the command that decides the most open causes and hypotheses.
 func (a Advisor) addCommand(q *raftdiag.Question, g *raftdiag.Group, system raftdiag.System, causes, open []string) {
 	probe := a.chooseProbe(system, causes, open)
-	if probe == nil || g.IsInstrumented || strings.HasPrefix(probe.Run, "kubectl ") && !runsOnKubernetes(g) {
+	if probe == nil || g.IsInstrumented {
+		return
+	}
+	if strings.HasPrefix(probe.Run, "kubectl ") && !runsOnKubernetes(g) {
 		return
 	}
 	c := newCommand(probe)
@@ -100,15 +101,15 @@ func nameVoters(g *raftdiag.Group) string {
 	return ""
 }
 
-// askForLogs says which logs would tell most about what is open: those of the nodes
-// that gave none, else lines with the messages where a program can log them.
+// askForLogs requests the most useful missing logs: those of nodes without one, or else message logging, if the program can
+// add it.
 func askForLogs(g *raftdiag.Group, system raftdiag.System) string {
 	if ask := askAboutUnreadLog(g); ask != "" {
 		return ask
 	}
 	var unlogged []string
 	for _, n := range g.Nodes {
-		if !n.Logged && !strings.Contains(n.Node, " ") { // else it has no name: the node that was asked
+		if !n.Logged && !strings.Contains(n.Node, " ") { // a space marks a description, such as phrase.UnnamedNode
 			unlogged = append(unlogged, n.Node)
 		}
 	}
@@ -132,7 +133,7 @@ func askForLogs(g *raftdiag.Group, system raftdiag.System) string {
 	return ""
 }
 
-// askAboutUnreadLog says what to do about a member's log that was passed and not recognised. It is empty if there is none.
+// askAboutUnreadLog returns the advice for a member's log that was given but not recognised, or "" if there is none.
 func askAboutUnreadLog(g *raftdiag.Group) string {
 	for _, n := range g.Nodes {
 		if n.UnreadLog != "" {

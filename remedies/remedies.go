@@ -1,9 +1,8 @@
-// Package remedies says what to do about a cause, in the commands of the system
-// whose logs show it: what each command destroys, when not to run it, and whose
-// data must stay.
+// Package remedies recommends how to fix a cause, in the commands of the system that wrote the logs. A remedy states what
+// each command destroys, when not to run it, and whose data must be kept.
 //
-// The texts and commands are data in the packs of package systems. This package
-// chooses among them and fills in the names of an incident. It runs no command.
+// The texts and commands are data in the packs of package systems. This package chooses among them and fills in the names
+// from an incident. It runs no command.
 package remedies
 
 import (
@@ -25,11 +24,11 @@ type Advisor struct {
 	ByWords func(source string) bool
 }
 
-// A Cluster is what the remedies of a cause depend on.
+// A Cluster holds the facts that determine which remedies apply.
 type Cluster struct {
 	System raftdiag.System
-	Voters int  // 0 if unknown; then there are several
-	Stuck  bool // no majority of them runs
+	Voters int  // 0 if unknown, which is treated as several
+	Stuck  bool // no majority of the voters is running
 
 	AllDamaged bool   // there are several, and none has intact data
 	Quoted     string // the log lines that show the cause
@@ -59,7 +58,7 @@ func (c Cluster) hasSize(size systems.ClusterSize) bool {
 	return true
 }
 
-// quotes reports whether the quoted lines contain one of some texts, in any case.
+// quotes reports whether the quoted lines contain one of texts, ignoring case.
 func (c Cluster) quotes(texts []string) bool {
 	quoted := strings.ToLower(c.Quoted)
 	return slices.ContainsFunc(texts, func(text string) bool { return strings.Contains(quoted, strings.ToLower(text)) })
@@ -121,8 +120,10 @@ func (a Advisor) findRemedies(cause string, c Cluster) []systems.Remedy {
 		isInherited := i > 0 && i < len(lineage)
 		var list []systems.Remedy
 		for _, r := range remediesOf(p, cause) {
-			fits := c.hasSize(r.Cluster) && (!r.ProductsOnly || answer.IsProduct(c.System)) && (len(r.Errors) == 0 || c.quotes(r.Errors))
-			fits = fits && !(r.OfLeader && c.isOfOtherNode)
+			matchesError := len(r.Errors) == 0 || c.quotes(r.Errors)
+			matchesSystem := !r.ProductsOnly || answer.IsProduct(c.System)
+			matchesCluster := c.hasSize(r.Cluster) && (!r.OfLeader || !c.isOfOtherNode)
+			fits := matchesError && matchesSystem && matchesCluster
 			if fits && isInherited {
 				r.Steps, fits = inheritSteps(r.Steps, p.Client, lineage[0].ClientSetup)
 			}

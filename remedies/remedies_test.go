@@ -27,11 +27,10 @@ func each(f func(cause string, c remedies.Cluster, list []raftdiag.Remedy)) {
 	}
 }
 
-// deletes are commands that delete data for good.
+// deletes matches the commands that delete data permanently.
 var deletes = regexp.MustCompile(`\brm -|--force-new-cluster|--cluster-reset|reset --|EPHEMERAL|unsafe|snapshot restore|recover-from-quorum-loss|leave --force`)
 
-// Whoever follows a remedy knows first what it costs, and can undo what can be
-// undone.
+// A remedy states its cost up front, and keeps its steps reversible where possible.
 func TestRemediesSayWhatTheyDestroy(t *testing.T) {
 	each(func(cause string, c remedies.Cluster, list []raftdiag.Remedy) {
 		if (cause == "dead-voters" || cause == "quorum-lost") && (len(list) == 0 || list[0].Destroys != "") {
@@ -71,8 +70,8 @@ func TestRemediesSayWhatTheyDestroy(t *testing.T) {
 	})
 }
 
-// A single voter has no peers: nobody is told to wipe it or to rebuild it from
-// them. Where none can be taken off the members, nobody is told to do so.
+// A single voter has no peers, so no remedy wipes it or rebuilds it from them. No remedy removes a member when that is
+// impossible.
 func TestRemediesFitTheCluster(t *testing.T) {
 	peers := regexp.MustCompile(`member remove|remove-peer|remove-member|add it again|add it back|rejoin|join again|from its peers|\bwipe it`)
 	each(func(cause string, c remedies.Cluster, list []raftdiag.Remedy) {
@@ -95,7 +94,7 @@ func TestRemediesFitTheCluster(t *testing.T) {
 	})
 }
 
-// Without an intact member, every system restores first. None is told to rely on a leader or a healthy peer that does not exist.
+// Without an intact member, every system restores first. No remedy relies on a leader or a healthy peer that does not exist.
 func TestAllDamagedIsRestored(t *testing.T) {
 	needsPeer := regexp.MustCompile(`(?i)healthy member|others have a leader|member remove|remove-peer|undamaged|FORCE_NEW_CLUSTER`)
 	restores := regexp.MustCompile(`(?i)restore|recover from`)
@@ -116,14 +115,13 @@ func TestAllDamagedIsRestored(t *testing.T) {
 	}
 }
 
-// a report of one group, whose episode has one cause.
+// incident returns a report of one group, whose episode has one cause.
 func incident(cause raftdiag.Cause, voters []string, nodes ...raftdiag.NodeState) *raftdiag.Report {
 	return &raftdiag.Report{System: raftdiag.Etcd, Groups: []raftdiag.Group{{Voters: voters, Nodes: nodes,
 		Episodes: []raftdiag.Episode{{Causes: []raftdiag.Cause{cause}, Remedy: cause.Remedy}}}}}
 }
 
-// Commands name the nodes of the incident, as far as a shell takes them for
-// nothing but a word.
+// Commands name the nodes of the incident, provided that the names are shell-safe.
 func TestAdviseNamesTheNodes(t *testing.T) {
 	r := incident(raftdiag.Cause{Name: "log-lost", Nodes: []string{"red"}, Remedy: "old"}, []string{"red", "green", "blue"},
 		raftdiag.NodeState{Node: "red", Also: []string{"10.4.0.1:2380", "7c1d09e2b4a86f35"}}, raftdiag.NodeState{Node: "green", Role: "Leader", Logged: true})
@@ -151,7 +149,7 @@ func TestAdviseNamesTheNodes(t *testing.T) {
 	}
 }
 
-// A cause that no table has is answered by the catalogue's sentence.
+// A cause without a remedy in any pack gets the catalogue's sentence.
 func TestAdviseAlwaysAnswers(t *testing.T) {
 	for _, d := range hypotheses.Catalogue() {
 		if d.Class != "cause" {
@@ -166,8 +164,7 @@ func TestAdviseAlwaysAnswers(t *testing.T) {
 	}
 }
 
-// How many voters there are is told by a configuration, not by the nodes that
-// were seen. A node that lost its log is not started again.
+// The voter count comes from a configuration, not from the nodes that were seen. A node that lost its log is not restarted.
 func TestAdviseCountsVoters(t *testing.T) {
 	for _, c := range []struct {
 		config []string
@@ -187,7 +184,7 @@ func TestAdviseCountsVoters(t *testing.T) {
 	}
 }
 
-// A loss of the quorum names who noticed it; the others are to be started.
+// A lost quorum names its observers; the other nodes are the ones to start.
 func TestAdviseStartsTheMissing(t *testing.T) {
 	r := incident(raftdiag.Cause{Name: "quorum-lost", Nodes: []string{"red"}}, []string{"red", "green", "blue"},
 		raftdiag.NodeState{Node: "red", Logged: true}, raftdiag.NodeState{Node: "green"}, raftdiag.NodeState{Node: "blue"})
@@ -205,7 +202,7 @@ func TestAdviseStartsTheMissing(t *testing.T) {
 		t.Errorf("advice: %s", e.Remedies[0].Title)
 	}
 
-	// Without a cause, the system itself is asked.
+	// Without a cause, the advice is a status command.
 	r = incident(raftdiag.Cause{}, nil)
 	r.Groups[0].Episodes[0].Causes = nil
 	remedies.Advise(r, nil)

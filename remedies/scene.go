@@ -12,29 +12,29 @@ import (
 	"github.com/raftdiag/raftdiag/systems"
 )
 
-// A role is a part that nodes have in a repair, by its placeholder.
+// A role is a node's part in a repair. Its value is the placeholder.
 type role string
 
 const (
 	concerned role = "NODE"      // the nodes to repair; MISSING is the same
-	healthy   role = "HEALTHY"   // one that is not concerned, the leader if there is one
-	remaining role = "REMAINING" // the members whose machines are at hand
+	healthy   role = "HEALTHY"   // an unaffected node, the leader if there is one
+	remaining role = "REMAINING" // the members whose machines are available
 	intact    role = "INTACT"    // the remaining ones whose data is not damaged
 	newest    role = "NEWEST"    // the remaining one whose data to keep
 	others    role = "OTHERS"    // the remaining ones but the newest
 )
 
-// roleWords stand for nodes that the logs do not name.
+// roleWords describe the nodes that the logs do not name.
 var roleWords = map[string]string{"NODE": "the node", "MISSING": "the missing members", "HEALTHY": "a healthy member",
 	"REMAINING": "every remaining member", "INTACT": "every member with intact data",
 	"NEWEST": "the member with the newest data", "OTHERS": "each other member in turn"}
 
-// A scene is what the logs tell of one cause: who has which role, and the nodes' ids, addresses and directories.
+// A scene holds the values for one cause's placeholders: the nodes in each role, with their IDs, addresses and directories.
 type scene struct {
 	cause  string
 	group  *raftdiag.Group
 	voters []string
-	roles  map[role][]string // nil where the logs do not tell; empty where nobody has the role
+	roles  map[role][]string // nil if unknown; empty if no node has the role
 
 	settings   systems.Settings
 	dataFolder string
@@ -48,7 +48,7 @@ func (a Advisor) newScene(g *raftdiag.Group, system raftdiag.System, cause strin
 		if p.DataFolder != "" {
 			s.dataFolder = p.DataFolder
 		}
-		if p.Settings != nil && i == 0 { // a distribution keeps its data where it likes
+		if p.Settings != nil && i == 0 { // not inherited: a distribution has its own data layout
 			s.settings = *p.Settings
 		}
 	}
@@ -64,7 +64,8 @@ func (a Advisor) newScene(g *raftdiag.Group, system raftdiag.System, cause strin
 	members := slices.Clone(g.Voters)
 	for _, n := range g.Nodes {
 		// The configuration may be unknown, or that of the wrong cluster.
-		if n.Logged && !slices.Contains(members, n.Node) && (isDamaged || countVoters(g) == 0 && strings.HasSuffix(n.Role, "Candidate")) {
+		countsAsMember := isDamaged || strings.HasSuffix(n.Role, "Candidate") && countVoters(g) == 0
+		if n.Logged && countsAsMember && !slices.Contains(members, n.Node) {
 			members = append(members, n.Node)
 		}
 	}
@@ -91,13 +92,17 @@ func (a Advisor) newScene(g *raftdiag.Group, system raftdiag.System, cause strin
 	return s
 }
 
-// findHealthy returns the node that led last, else a voter with a log, of those that are not concerned.
+// findHealthy returns an unaffected node: the most recent leader, or else a voter with a log.
 func (s *scene) findHealthy(isConcerned func(string) bool) (node string) {
 	var term uint64
 	for _, n := range s.group.Nodes {
+		isNewest := term == 0
+		if n.Term != nil {
+			isNewest = *n.Term > term
+		}
 		switch {
 		case !n.Logged || isConcerned(n.Node) || answer.IsNamedByFile(s.group, n.Node):
-		case n.Role == "Leader" && (n.Term == nil && term == 0 || n.Term != nil && *n.Term > term):
+		case n.Role == "Leader" && isNewest:
 			if node = n.Node; n.Term != nil {
 				term = *n.Term
 			}
@@ -119,7 +124,7 @@ func (s *scene) concernsLeader() bool {
 	return len(leaders) == 1 && slices.Equal(leaders, s.roles[concerned]) && len(s.group.Nodes) > 1
 }
 
-// findSuccessor returns a running voter that is not concerned, or nil.
+// findSuccessor returns a running, unaffected voter, or nil.
 func (s *scene) findSuccessor() []string {
 	for _, m := range s.group.Members {
 		mayVote := m.Voter || s.group.Members.CountVoters() == 0
@@ -152,11 +157,11 @@ func findNewest(g *raftdiag.Group, candidates []string) string {
 
 var (
 	roleWord = regexp.MustCompile(`\b(NODE|MISSING|HEALTHY|REMAINING|INTACT|NEWEST|OTHERS)\b`)
-	// {is|are}: by the number of the nodes concerned
+	// numberHole matches {is|are}, which agrees with the number of affected nodes.
 	numberHole = regexp.MustCompile(`\{([a-z ]+)\|([a-z ]+)\}`)
 )
 
-// fillProse names the nodes of each role in a text in which NODE stands for subject.
+// fillProse replaces the role placeholders in text by node names, with subject as NODE.
 func (s *scene) fillProse(text string, subject []string) string {
 	number := "$1"
 	if len(subject) > 1 || len(subject) == 0 && strings.Contains(text, "MISSING") {
@@ -186,7 +191,7 @@ func (s *scene) findNode(name string) *raftdiag.NodeState {
 	return &raftdiag.NodeState{Node: name}
 }
 
-// findName returns a node's name if a command may have it.
+// findName returns a node's name if it may be used in a command.
 func (s *scene) findName(node string) string {
 	if !isSafeArgument(node) || strings.Contains(node, "/") || answer.IsNamedByFile(s.group, node) {
 		return ""
@@ -194,8 +199,8 @@ func (s *scene) findName(node string) string {
 	return node
 }
 
-// findAlias returns the word of some form by which a node called itself last, else the only
-// one that it has. A node that was replaced or moved has several.
+// findAlias returns the newest self-reported identifier of a node that matches one of forms, or else its only matching
+// alias. A node that was replaced or moved has several.
 func (s *scene) findAlias(node string, forms ...*regexp.Regexp) string {
 	isOther := func(word string) bool {
 		return !slices.ContainsFunc(forms, func(form *regexp.Regexp) bool { return form.MatchString(word) }) || !isSafeArgument(word)
@@ -221,7 +226,7 @@ func (s *scene) findPeerURL(node string) string {
 	return ""
 }
 
-// findDataDir returns the data directory if all members at hand started with the same.
+// findDataDir returns the data directory if all available members started with the same one.
 func (s *scene) findDataDir() (dir string) {
 	for i, node := range s.roles[remaining] {
 		own := strings.TrimSuffix(s.findNode(node).DataDir, "/")

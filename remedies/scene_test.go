@@ -110,7 +110,7 @@ func TestNoStepNeedsAMissingQuorum(t *testing.T) {
 	}
 }
 
-// A step that only shows something says what follows if it shows nothing wrong.
+// A diagnostic step states what to do if it finds nothing wrong.
 func TestReadingStepsSayWhatFollows(t *testing.T) {
 	for _, system := range []raftdiag.System{"etcd", "kubeadm", "k3s", "rke2", "talos", "vault", "consul", "nomad", "nats"} {
 		seen := map[string]bool{}
