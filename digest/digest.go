@@ -1,10 +1,10 @@
-// Package digest folds the logs of all nodes into one page, for a person or a language model.
-// The page holds no judgement, and the logs need not be of a known system.
+// Package digest summarises the logs of all nodes on one page, for a person or a language model. The page contains no
+// diagnosis, and the logs need not come from a known system.
 //
-// A kind of line is a message with its numbers, ids, addresses and paths masked (kind.go). For each
-// kind and node the digest keeps the count, the runs between pauses (runs.go), and the values of the
-// masked words (series.go). The kinds are ranked (rank.go), and those that fit the budget are printed
-// in the order of time (page.go). Times are those of the diagnosis (clocks.go).
+// A kind of line is a message with its numbers, IDs, addresses and paths masked (kind.go). Lines are grouped by kind and
+// node (aggregate.go). For each, the digest keeps the count, the runs between pauses (runs.go), and the values of the masked
+// words (series.go). The kinds are ranked (rank.go), and those that fit the budget are printed chronologically (page.go).
+// Times are corrected as in the diagnosis (clocks.go).
 package digest
 
 import (
@@ -29,30 +29,30 @@ const (
 	MinBudget     = 2000
 )
 
-// Options say which lines to fold. The zero value folds all of them into DefaultBudget.
+// Options select the lines to summarise. The zero value fits all of them into DefaultBudget.
 type Options struct {
 	// Since and Until limit the lines by their time: RFC 3339, 12:00:00 on the last day of
 	// the logs, or a duration before their end, such as 5m. Empty leaves that end open.
 	Since, Until string
 	// Group keeps the lines that name this Raft group, and the known lines about Raft that name none.
 	Group string
-	// Budget is the most bytes that the page may have.
+	// Budget is the maximum size of the page in bytes.
 	Budget int
-	// Redact replaces names, addresses and secrets, as raftdiag analyze --redact does. The same
-	// RedactKey gives the same pseudonyms; an empty one stands for a random key.
+	// Redact replaces names, addresses and secrets, as raftdiag analyze --redact does. The same RedactKey gives the same
+	// pseudonyms; if it is empty, a random key is used.
 	Redact    bool
 	RedactKey string
 
 	Stdin    io.Reader               // is read for the input "-"
-	Held     []parser.Held           // logs of which the caller holds the text
+	Held     []parser.Held           // logs whose text the caller supplies
 	Formats  *parser.Described       // log formats of your own; may be nil
 	Progress func(done, total int64) // may be nil
 }
 
-// ErrNoLines is wrapped by the error for inputs that have no line to fold.
+// ErrNoLines is wrapped by the error for inputs that have no line to summarise.
 var ErrNoLines = errors.New("no lines to summarise")
 
-// An OptionError says that a value of Options is wrong, or does not fit the logs.
+// An OptionError reports a value of Options that is invalid or does not fit the logs.
 type OptionError struct{ error }
 
 // Page returns the digest of the inputs, which are files, directories, archives, globs or
@@ -65,7 +65,7 @@ func Page(ctx context.Context, inputs []string, o Options) (string, error) {
 	if o.Budget < MinBudget {
 		return "", OptionError{fmt.Errorf("a budget of %d bytes is too small (hint: the minimum is %d)", o.Budget, MinBudget)}
 	}
-	f := newFolder(o.Group)
+	f := newAggregator(o.Group)
 	if err := f.setWindow(o, time.Unix(0, 1)); err != nil { // before the inputs are read
 		return "", err
 	}
@@ -111,7 +111,7 @@ func Page(ctx context.Context, inputs []string, o Options) (string, error) {
 	return newPage(f).write(o.Budget, unread), nil
 }
 
-func (f *folder) setWindow(o Options, end time.Time) (err error) {
+func (f *aggregator) setWindow(o Options, end time.Time) (err error) {
 	if f.since, err = moment.Parse("since", o.Since, end); err == nil {
 		f.until, err = moment.Parse("until", o.Until, end)
 	}

@@ -12,8 +12,8 @@ import (
 type kind struct {
 	level    raftdiag.Level
 	isKnown  bool
-	isPooled bool // its lines only begin alike
-	variant  int  // how many earlier kinds begin as it does
+	isPooled bool // its lines share only a prefix
+	variant  int  // the number of earlier kinds with the same prefix
 	labels   []string
 	series   map[seriesKey]*series
 	example  example // the earliest line
@@ -44,7 +44,7 @@ type slot struct {
 	at           int // of value in the text
 }
 
-// A shape is a line taken apart.
+// A shape is a line split into constant text and slots.
 type shape struct {
 	text  []byte // the whole line
 	key   []byte // the same with a mark for each slot
@@ -98,7 +98,8 @@ func (s *shape) addWords(text []byte) {
 		} else if s.text = append(s.text, text[:n]...); len(s.key) < maxKeyBytes && (text[0] != ' ' || s.key[len(s.key)-1] != ' ') {
 			s.key = append(s.key, text[:n]...)
 		}
-		if !isSlot && (isAlphanumeric(text[0]) || text[0] == '>' || label == nil && text[0] == '/') {
+		isSeparatorLabel := text[0] == '>' || label == nil && text[0] == '/'
+		if !isSlot && (isAlphanumeric(text[0]) || isSeparatorLabel) {
 			label = text[:n]
 		}
 		text = text[n:]
@@ -115,7 +116,7 @@ func (s *shape) addSlot(label, value []byte) {
 	}
 }
 
-// keep returns a label as a part of the text, since the line that it came from does not last.
+// keep returns label as a slice of s.text, since the buffer of its line is reused.
 func (s *shape) keep(label []byte) []byte {
 	i := bytes.LastIndex(s.text, label)
 	if i < 0 {
@@ -138,8 +139,7 @@ func measureWord(text []byte) (n int, isSlot bool) {
 	}
 	for ; n < len(text); n++ {
 		c := text[n]
-		joins := n > 0 && n+1 < len(text) && isAlphanumeric(text[n+1]) && (c == '.' || c == '-' || isSlot && c == ':' && isDigit(text[n+1]))
-		if !isAlphanumeric(c) && !joins {
+		if !isAlphanumeric(c) && !joinsWord(text, n, isSlot) {
 			break
 		}
 		isSlot = isSlot || isDigit(c)
@@ -147,13 +147,25 @@ func measureWord(text []byte) (n int, isSlot bool) {
 	return max(n, 1), isSlot
 }
 
+// joinsWord reports whether the punctuation at text[n] is inside a word, as in a host name or before a port.
+func joinsWord(text []byte, n int, isSlot bool) bool {
+	if n == 0 || n+1 == len(text) {
+		return false
+	}
+	if text[n] == ':' {
+		return isSlot && isDigit(text[n+1])
+	}
+	return (text[n] == '.' || text[n] == '-') && isAlphanumeric(text[n+1])
+}
+
 func isDigit(c byte) bool { return c >= '0' && c <= '9' }
 
 func isAlphanumeric(c byte) bool {
-	return isDigit(c) || c|0x20 >= 'a' && c|0x20 <= 'z' || c == '_' || c >= 0x80
+	isLetter := c|0x20 >= 'a' && c|0x20 <= 'z' || c >= 0x80
+	return isLetter || isDigit(c) || c == '_'
 }
 
-// headWords is how many words two kinds must share to begin alike.
+// headWords is the length in words of the prefix that variants share.
 const headWords = 5
 
 // head returns the level and the first words of the key.
@@ -171,7 +183,8 @@ func (s *shape) head() []byte {
 
 // parseCount reads a slot that is a whole number.
 func parseCount(value []byte) (int64, bool) {
-	if len(value) == 0 || !isDigit(value[0]) || !isDigit(value[len(value)-1]) || bytes.ContainsAny(value, ".:-abcdef") {
+	hasDigitsAtEnds := len(value) > 0 && isDigit(value[0]) && isDigit(value[len(value)-1])
+	if !hasDigitsAtEnds || bytes.ContainsAny(value, ".:-abcdef") {
 		return 0, false
 	}
 	n, err := strconv.ParseInt(string(value), 10, 64)

@@ -17,26 +17,29 @@ import (
 
 const second = int64(time.Second)
 
-// A page writes what a folder kept.
+// A page renders the contents of an aggregator.
 type page struct {
-	*folder
+	*aggregator
 	from, to int64  // of the logs with times; 0 if there are none
 	layout   string // of a time
-	dir      string // that all logs are in
+	dir      string // the common directory of the logs
 	bursts   map[*node]runs
 
 	redactor *redact.Redactor // nil while the rows are chosen; see redact.go
 	learned  map[string]bool
 }
 
-func newPage(f *folder) *page {
+func newPage(f *aggregator) *page {
 	slices.SortStableFunc(f.nodes, compareRelevance)
-	p := &page{folder: f, dir: f.nodes[0].last.pos.Source, learned: map[string]bool{}}
+	p := &page{aggregator: f, dir: f.nodes[0].last.pos.Source, learned: map[string]bool{}}
 	for _, n := range f.nodes {
 		if n.isDated {
 			p.from, p.to = min(cmp.Or(p.from, n.runs.first()), n.runs.first()), max(p.to, n.runs.last())
 		}
-		for n.relevance != parser.Unrelated && p.dir != "" && !(strings.HasPrefix(n.last.pos.Source, p.dir) && strings.ContainsAny(p.dir[len(p.dir)-1:], `/\`)) {
+		isInDir := func() bool {
+			return strings.HasPrefix(n.last.pos.Source, p.dir) && strings.ContainsAny(p.dir[len(p.dir)-1:], `/\`)
+		}
+		for n.relevance != parser.Unrelated && p.dir != "" && !isInDir() {
 			p.dir = p.dir[:len(p.dir)-1]
 		}
 	}
@@ -58,7 +61,7 @@ func newPage(f *folder) *page {
 // compareRelevance puts the logs of other programs last.
 func compareRelevance(a, b *node) int { return cmp.Compare(a.relevance, b.relevance) }
 
-// nameNodes calls each node by its prefix or its file, and by both where that is not enough.
+// nameNodes names each node after its prefix or its file, or both if one is ambiguous.
 func (p *page) nameNodes() {
 	uses := map[string]int{}
 	for _, n := range p.nodes {
@@ -79,8 +82,8 @@ func (p *page) nameNodes() {
 	}
 }
 
-// scaleOf says which pauses count on a node: always a sixteenth of the logs, and a minute if
-// the lines come much more often.
+// scaleOf returns a node's pause thresholds. A sixteenth of the logs is always a pause; a minute is one for lines that are
+// much more frequent.
 func (p *page) scaleOf(n *node) scale {
 	if !n.isDated {
 		lines := max((n.runs.last()-n.runs.first())/16, steadyCount)
@@ -96,8 +99,8 @@ func (p *page) write(budget int, unread []error) string {
 	for i, k := range p.kinds {
 		rows[i] = p.makeRow(k)
 	}
-	if p.folder.redactor != nil {
-		p.redactor, rows = p.folder.redactor, chooseRows(rows, budget)
+	if p.aggregator.redactor != nil {
+		p.redactor, rows = p.aggregator.redactor, chooseRows(rows, budget)
 		p.learnNames(rows)
 		p.nameNodes()
 		for i := range rows {
@@ -189,7 +192,7 @@ func (p *page) listLastThree(n *node, title string, all runs) string {
 	return "\n  " + title + " " + strings.Join(words, ", ")
 }
 
-// describeRest says what the page leaves out.
+// describeRest lists what the page omits.
 func (p *page) describeRest(shown int, unread []error) string {
 	text := fmt.Sprintf("\nShown: %s of %s.", phrase.Count(shown), phrase.CountOf(len(p.kinds), "kind"))
 	if shown < len(p.kinds) {

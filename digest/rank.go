@@ -46,8 +46,7 @@ func (p *page) isInBursts(s *series) bool {
 	})
 }
 
-// score says how much a reader would miss a kind. hasNotes says that its row tells of steady
-// lines that stop or of a counter that stands.
+// score rates the importance of a kind. hasNotes is set if its row reports steady lines that stop, or a stuck counter.
 func (p *page) score(k *kind, hasNotes bool) float64 {
 	var count int64
 	isNew, isAtEnd, isRoutine := true, false, true

@@ -12,7 +12,7 @@ import (
 	"github.com/raftdiag/raftdiag/internal/phrase"
 )
 
-// A row is what the page says of one kind of line.
+// A row is the page's entry for one kind of line.
 type row struct {
 	kind  *kind
 	text  string
@@ -107,8 +107,8 @@ func labelValue(label, value string) string {
 	return strings.TrimSpace(shorten(label, maxValueShown) + " " + value)
 }
 
-// findNotes tells of steady lines that stop while their node goes on logging, also for one
-// value of a slot alone, and of counters that stand or fall.
+// findNotes reports steady lines that stop while their node keeps logging, even if only for one value of a slot, and
+// counters that get stuck or fall.
 func (p *page) findNotes(k *kind, s *series) (notes []string) {
 	n, sc := s.node, p.scaleOf(s.node)
 	if s.runs.stops(sc, n.runs.last()) {
@@ -137,7 +137,7 @@ func (p *page) findNotes(k *kind, s *series) (notes []string) {
 		if c.now.to-c.now.from > sc.shortest {
 			st = c.now
 		}
-		// A counter that always rises slowly does not stand.
+		// A counter that always rises slowly is not stuck.
 		if length := st.to - st.from; st.count >= steadyCount && length > max(sc.shortest,
 			pauseFactor/2*((s.runs.last()-s.runs.first()-length)/int64(c.rises))) {
 			notes = append(notes, fmt.Sprintf("%s STANDS %s", describe(st.value), p.formatRange(n, st.from, st.to)))
@@ -150,16 +150,19 @@ func (p *page) findNotes(k *kind, s *series) (notes []string) {
 	return notes
 }
 
-// findInterrupted returns a value whose steady lines pause or stop while those with other values go on.
-// Values that only follow one another, such as terms, are not of this sort.
+// findInterrupted returns a value whose steady lines pause or stop while those with other values continue. It ignores values
+// that merely succeed one another, such as terms.
 func findInterrupted(few []valueRuns, all runs, sc scale) *valueRuns {
 	for i := range few {
 		v := &few[i]
 		isBesideOther := slices.ContainsFunc(few, func(o valueRuns) bool {
 			return o.value != v.value && o.runs.first() < v.runs.joined(sc)[0].to
 		})
-		if isBesideOther && (v.runs.stops(sc, all.last()) ||
-			v.runs.isInterrupted(sc, all.last()) && len(all.joined(sc)) < len(v.runs.joined(sc))) {
+		if !isBesideOther {
+			continue
+		}
+		pausesAlone := v.runs.isInterrupted(sc, all.last()) && len(all.joined(sc)) < len(v.runs.joined(sc))
+		if pausesAlone || v.runs.stops(sc, all.last()) {
 			return v
 		}
 	}

@@ -2,8 +2,8 @@ package digest
 
 import "slices"
 
-// A run is lines without a long pause between them. Its ends are nanoseconds, or line numbers in
-// a log without times.
+// A run is a sequence of lines without a long pause. Its bounds are nanoseconds, or line numbers in a log without
+// timestamps.
 type run struct{ from, to, count int64 }
 
 // maxRuns is how many runs are kept apart. The pauses between them are the longest ones.
@@ -12,7 +12,7 @@ const maxRuns = 12
 // runs are in the order of time and do not overlap.
 type runs []run
 
-// add takes a line at any time, and joins the two nearest runs if there are too many.
+// add accepts lines in any order, and merges the two nearest runs if there are too many.
 func (rs *runs) add(at int64) {
 	list := *rs
 	i := len(list)
@@ -49,13 +49,13 @@ func (rs runs) count() (n int64) {
 	return n
 }
 
-// A scale says which pauses count, in the unit of the runs.
+// A scale holds the thresholds for a pause, in the unit of the runs.
 type scale struct{ shortest, always int64 }
 
 // pauseFactor is how many of its usual intervals a kind of line must be missing for a pause.
 const pauseFactor = 10
 
-// pause returns the shortest pause that parts two runs.
+// pause returns the shortest gap that separates two runs.
 func (rs runs) pause(s scale) int64 {
 	var length int64
 	for _, r := range rs {
@@ -68,7 +68,7 @@ func (rs runs) pause(s scale) int64 {
 	return max(s.shortest, pauseFactor*(length/intervals))
 }
 
-// joined returns the runs that remain if only the pauses of the scale part them.
+// joined merges the runs whose gaps are too short to be pauses.
 func (rs runs) joined(s scale) runs {
 	pause, out := rs.pause(s), runs{rs[0]}
 	for i, r := range rs[1:] {
@@ -95,5 +95,7 @@ func (rs runs) stops(s scale, end int64) bool {
 // isInterrupted reports whether steady lines pause, or stop before end.
 func (rs runs) isInterrupted(s scale, end int64) bool {
 	all := rs.joined(s)
-	return rs.stops(s, end) || len(all) > 1 && len(all) <= 3 && all[0].count >= steadyCount && all[0].to-all[0].from >= s.shortest
+	hasFewPauses := len(all) > 1 && len(all) <= 3
+	pausesAfterSteadyRun := hasFewPauses && all[0].count >= steadyCount && all[0].to-all[0].from >= s.shortest
+	return pausesAfterSteadyRun || rs.stops(s, end)
 }

@@ -71,13 +71,13 @@ func (s *series) add(at int64, slots []slot) {
 
 // A counter follows a slot of whole numbers.
 type counter struct {
-	now, longest stand
+	now, longest plateau
 	rises, falls int
 	fall         struct{ at, from, to int64 } // the last one
 }
 
-// A stand is consecutive lines with one value.
-type stand struct {
+// A plateau is a run of consecutive lines with the same value.
+type plateau struct {
 	run
 	value int64
 }
@@ -97,7 +97,7 @@ func (c *counter) add(at, value int64) {
 		c.falls++
 		c.fall.at, c.fall.from, c.fall.to = at, c.now.value, value
 	}
-	c.now = stand{run{at, at, 1}, value}
+	c.now = plateau{run{at, at, 1}, value}
 }
 
 // countsUp reports whether the values rise steadily, as an index does and a duration does not.

@@ -10,15 +10,15 @@ import (
 	"github.com/raftdiag/raftdiag/parser"
 )
 
-// Limits on what is told apart. The page counts the lines beyond them.
+// Limits on cardinality. The page only counts the lines beyond them.
 const (
 	maxSeries   = 50_000
-	maxVariants = 16 // kinds that begin alike; further ones are pooled
+	maxVariants = 16 // kinds with a common prefix; further ones are pooled
 	maxGroups   = 8  // with series of their own
 	maxNamed    = 1 << 20
 )
 
-// otherGroups stands for the groups after the first maxGroups.
+// otherGroups is the name shared by the groups after the first maxGroups.
 const otherGroups = "other groups"
 
 // A node is one process, as its file or a prefix names it.
@@ -26,7 +26,7 @@ type node struct {
 	nodeKey
 	name  string
 	runs  runs
-	known int64 // lines that a rule knows
+	known int64 // lines that match a rule
 	last  example
 
 	relevance parser.Relevance
@@ -40,8 +40,8 @@ type nodeKey struct {
 	isDated     bool
 }
 
-// A folder takes lines and keeps their kinds.
-type folder struct {
+// An aggregator groups lines by kind.
+type aggregator struct {
 	since, until raftdiag.Stamp
 	group        string
 	namesGroup   *regexp.Regexp
@@ -63,22 +63,23 @@ type folder struct {
 	outsideWindow, outsideGroup, beyond int64 // lines
 
 	pending   parser.Line // the newest line, which the next ones may continue; its slices are not valid
-	shape     shape       // of it
+	shape     shape       // of pending
 	isPending bool
 }
 
-func newFolder(group string) *folder {
-	return &folder{group: group, namesGroup: regexp.MustCompile(`(^|[^\w-])` + regexp.QuoteMeta(string(bytes.ToValidUTF8([]byte(group), nil))) + `($|[^\w-])`),
-		nodeOf: map[nodeKey]*node{}, kindOf: map[string]*kind{}, variants: map[string]int{}, hasOwn: map[string]bool{}}
+func newAggregator(group string) *aggregator {
+	return &aggregator{group: group,
+		namesGroup: regexp.MustCompile(`(^|[^\w-])` + regexp.QuoteMeta(string(bytes.ToValidUTF8([]byte(group), nil))) + `($|[^\w-])`),
+		nodeOf:     map[nodeKey]*node{}, kindOf: map[string]*kind{}, variants: map[string]int{}, hasOwn: map[string]bool{}}
 }
 
-// crash finds the first line of a panic or an exception, which has no stamp and no level.
+// crash matches the first line of a panic or an exception, which has no timestamp and no level.
 var crash = regexp.MustCompile(`^(?i:panic|fatal|error)\b|^thread '.*' panicked|^Exception in thread|^Traceback `)
 
-// maxContinuedBytes is up to which length a line takes the unstamped lines after it.
+// maxContinuedBytes is the length up to which a line absorbs the continuation lines after it.
 const maxContinuedBytes = 500
 
-func (f *folder) addLine(l *parser.Line) {
+func (f *aggregator) addLine(l *parser.Line) {
 	if l.Level == raftdiag.UnknownLevel && crash.Match(l.Message[:min(len(l.Message), 80)]) {
 		if l.Level = raftdiag.Fatal; l.HasStamp && l.Message[0]|0x20 == 'e' {
 			l.Level = raftdiag.Error // a logger without levels
@@ -87,11 +88,12 @@ func (f *folder) addLine(l *parser.Line) {
 	if l.Time != raftdiag.NoStamp {
 		l.Time -= f.offsets[l.Pos.Source]
 	}
-	continues := !l.HasStamp && l.Time != raftdiag.NoStamp && !l.IsKnown && l.Level == raftdiag.UnknownLevel && l.Pos.Source == f.pending.Pos.Source && l.Writer == f.pending.Writer
-	if continues {
+	inheritsTime := !l.HasStamp && l.Time != raftdiag.NoStamp
+	isBare := inheritsTime && !l.IsKnown && l.Level == raftdiag.UnknownLevel
+	if continues := isBare && l.Pos.Source == f.pending.Pos.Source && l.Writer == f.pending.Writer; continues {
 		if f.isPending && len(f.shape.text) < maxContinuedBytes {
 			text := bytes.TrimSpace(l.Message[:min(len(l.Message), 200)])
-			if f.redactor != nil { // a line of a private key is recognised only while it stands alone
+			if f.redactor != nil { // a line of a private key is recognised only before it is joined
 				text = []byte(secrets.MaskCredentials(string(text)))
 			}
 			f.shape.addWords([]byte(" / "))
@@ -101,7 +103,8 @@ func (f *folder) addLine(l *parser.Line) {
 	}
 	f.flush()
 	f.pending = *l
-	if l.Time != raftdiag.NoStamp && (l.Time < f.since || f.until != raftdiag.NoStamp && l.Time > f.until) {
+	isAfterWindow := f.until != raftdiag.NoStamp && l.Time > f.until
+	if l.Time != raftdiag.NoStamp && (l.Time < f.since || isAfterWindow) {
 		f.outsideWindow++
 		return
 	}
@@ -117,7 +120,7 @@ func (f *folder) addLine(l *parser.Line) {
 }
 
 // flush counts the pending line.
-func (f *folder) flush() {
+func (f *aggregator) flush() {
 	if !f.isPending {
 		return
 	}
@@ -161,12 +164,12 @@ func (f *folder) flush() {
 	s.add(at, slots)
 }
 
-// isUnrelatedFull reports whether the pending line is of another program, and those have used their share of the series.
-func (f *folder) isUnrelatedFull() bool {
+// isUnrelatedFull reports whether the pending line comes from an unrelated program, and those have used up their series.
+func (f *aggregator) isUnrelatedFull() bool {
 	return f.pending.Relevance == parser.Unrelated && f.unrelatedSeries >= maxSeries/4
 }
 
-func (f *folder) findNode(key nodeKey) *node {
+func (f *aggregator) findNode(key nodeKey) *node {
 	n := f.nodeOf[key]
 	if n == nil {
 		n = &node{nodeKey: key}
@@ -175,9 +178,9 @@ func (f *folder) findNode(key nodeKey) *node {
 	return n
 }
 
-// findKind returns the kind of the pending line, or nil if there is no room for a new one.
-// Warnings and errors have room when other lines have none left.
-func (f *folder) findKind() *kind {
+// findKind returns the kind of the pending line, or nil if there is no room for a new one. Half of the series are reserved
+// for warnings and errors.
+func (f *aggregator) findKind() *kind {
 	key, head := f.shape.key, f.shape.head()
 	if k := f.kindOf[string(key)]; k != nil {
 		return k
@@ -189,7 +192,8 @@ func (f *folder) findKind() *kind {
 			return pool
 		}
 	}
-	if f.series >= maxSeries/2 && k.level < raftdiag.Warn || f.series >= maxSeries || f.isUnrelatedFull() {
+	isFull := f.series >= maxSeries || f.series >= maxSeries/2 && k.level < raftdiag.Warn
+	if isFull || f.isUnrelatedFull() {
 		return nil
 	}
 	if !k.isPooled {
@@ -204,7 +208,7 @@ func (f *folder) findKind() *kind {
 }
 
 // findGroup returns the name under which the lines of a group are counted.
-func (f *folder) findGroup(group string) string {
+func (f *aggregator) findGroup(group string) string {
 	if group == "" {
 		return ""
 	}
