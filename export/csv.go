@@ -25,7 +25,7 @@ var columns = []string{"record", "group", "node", "direction", "peer", "type", "
 	"index", "entries", "start", "end", "fate", "latency_us",
 	"source", "line", "peer_source", "peer_line", "note"}
 
-// A tableRow is a row before it is text; names are those of columns.
+// A tableRow is a row before formatting. Its fields are named after the columns.
 type tableRow struct {
 	record, group, node, direction, peer, kind string
 	term, index, entries                       *uint64
@@ -36,8 +36,8 @@ type tableRow struct {
 	note                                       string
 }
 
-// CSV writes the messages and proposals of all groups as a table (RFC 4180), a row
-// each. Logs without any get one row that says so.
+// CSV writes the messages and proposals of all groups as a table (RFC 4180), one per row. If the logs have none, a single
+// row explains that.
 func CSV(w io.Writer, r *Run) error {
 	out := csv.NewWriter(w)
 	out.UseCRLF = true
@@ -60,32 +60,31 @@ func CSV(w io.Writer, r *Run) error {
 				names = picture.Names(g)
 			}
 		}
-		call := func(n raftdiag.NodeID) string {
+		nodeName := func(n raftdiag.NodeID) string {
 			if name, ok := names[n.String()]; ok {
 				return name
 			}
 			return n.String()
 		}
 		for p := range t.Messages {
-			if !put(messageRow(t.Group, &p, call)) {
+			if !put(messageRow(t.Group, &p, nodeName)) {
 				break
 			}
 		}
 		for p := range t.Proposals {
-			if !put(proposalRow(t.Group, &p, call)) {
+			if !put(proposalRow(t.Group, &p, nodeName)) {
 				break
 			}
 		}
 	}
 	if rows == 0 {
-		put(&tableRow{record: "note", note: r.silent()})
+		put(&tableRow{record: "note", note: r.explainNoMessages()})
 	}
 	out.Flush()
 	return out.Error()
 }
 
-// silent says why there are no messages.
-func (r *Run) silent() string {
+func (r *Run) explainNoMessages() string {
 	switch {
 	case r.Report.Verdict == nil:
 		return "no Raft log lines found"
@@ -95,9 +94,8 @@ func (r *Run) silent() string {
 	return "no messages: these logs contain none, or none in the requested time range (raftdiag explain logging shows what to log)"
 }
 
-// messageRow is a message as the log of its sender has it, or that of its receiver
-// where the send is not logged.
-func messageRow(group string, p *raftdiag.Passage, call func(raftdiag.NodeID) string) *tableRow {
+// messageRow describes a message from its sender's log, or from its receiver's if the send is not logged.
+func messageRow(group string, p *raftdiag.Passage, nodeName func(raftdiag.NodeID) string) *tableRow {
 	x := &tableRow{record: "message", group: group, direction: "sent", fate: string(p.Fate), from: p.Sent, to: p.Received, note: p.Why}
 	one := p.Sent
 	if one == nil {
@@ -106,7 +104,7 @@ func messageRow(group string, p *raftdiag.Passage, call func(raftdiag.NodeID) st
 	if one == nil {
 		return x
 	}
-	x.node, x.peer = call(one.From), call(one.To)
+	x.node, x.peer = nodeName(one.From), nodeName(one.To)
 	if p.Sent == nil {
 		x.node, x.peer = x.peer, x.node
 		x.end = one.Time
@@ -132,9 +130,9 @@ func messageRow(group string, p *raftdiag.Passage, call func(raftdiag.NodeID) st
 }
 
 // proposalRow is an entry from its proposal to its commit, in the leader's log.
-func proposalRow(group string, p *raftdiag.ProposalPath, call func(raftdiag.NodeID) string) *tableRow {
+func proposalRow(group string, p *raftdiag.ProposalPath, nodeName func(raftdiag.NodeID) string) *tableRow {
 	index := uint64(p.Index)
-	x := &tableRow{record: "proposal", group: group, node: call(p.Leader), direction: "proposed", kind: "entry",
+	x := &tableRow{record: "proposal", group: group, node: nodeName(p.Leader), direction: "proposed", kind: "entry",
 		term: p.Term, index: &index, fate: p.Fate, latency: p.ToCommit}
 	for _, s := range p.Steps {
 		switch s.Gate {
@@ -148,7 +146,7 @@ func proposalRow(group string, p *raftdiag.ProposalPath, call func(raftdiag.Node
 		}
 	}
 	if p.Decider != 0 {
-		x.peer, x.note = call(p.Decider), "the peer's response completed the majority"
+		x.peer, x.note = nodeName(p.Decider), "the peer's response completed the majority"
 	}
 	return x
 }
@@ -187,8 +185,8 @@ func count(n *uint64) string {
 	return strconv.FormatUint(*n, 10)
 }
 
-// cell is text that no spreadsheet takes for a formula: an apostrophe stands before
-// one that begins as formulas do, also after spaces and in full width.
+// cell guards against formula injection in spreadsheets: it puts an apostrophe before text that starts like a formula, even
+// after spaces or with full-width characters.
 func cell(s string) string {
 	if s == "" {
 		return s

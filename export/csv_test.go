@@ -26,7 +26,7 @@ func table(t *testing.T, run *export.Run) []map[string]string {
 	if strings.Count(b.String(), "\n") != strings.Count(b.String(), "\r\n") {
 		t.Error("a line does not end in CR LF")
 	}
-	rows, err := csv.NewReader(&b).ReadAll() // which wants as many cells in each row
+	rows, err := csv.NewReader(&b).ReadAll() // fails unless all rows have the same number of cells
 	if err != nil {
 		t.Fatal(err)
 	}

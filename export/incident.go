@@ -11,7 +11,7 @@ import (
 	"github.com/raftdiag/raftdiag/picture"
 )
 
-// A link is what messages that become one arrow have in common.
+// A link is the key by which messages are merged into one arrow.
 type link struct {
 	from, to int
 	kind     string
@@ -25,18 +25,17 @@ type step struct {
 	note  bool
 	gap   bool // where steps are left out
 	text  string
-	times int    // messages that the arrow stands for
+	times int    // the number of messages merged into the arrow
 	index uint64 // the last entry that they are about
 
 	message *picture.Message // the first of them
 }
 
-// An excerpt is what happened in the incident, or in the whole log if there was
-// none, in order of time.
+// An excerpt is the chronological steps of the incident, or of the whole log if there was none.
 type excerpt struct {
 	*Run
 	steps         []step
-	beats         int64 // delivered heartbeats, which are no steps
+	beats         int64 // delivered heartbeats, which get no step
 	before, after int64 // messages outside of the incident
 	from, to      int64
 }
@@ -83,7 +82,7 @@ func (r *Run) excerpt() *excerpt {
 		}
 	}
 	for i := range m.Nodes {
-		d.life(i)
+		d.addNodeNotes(i)
 	}
 	for _, t := range m.Troubles {
 		if at := m.Aligned(t.Node, t.From); t.Kind != "lost" && at <= d.to && m.Aligned(t.Node, t.Until) >= d.from {
@@ -105,9 +104,8 @@ func (d *excerpt) note(at int64, node int, text string) {
 	d.steps = append(d.steps, step{at: at, link: link{from: node, to: node}, note: true, text: text})
 }
 
-// life notes the changes of one node within the incident, and what it was at the
-// beginning.
-func (d *excerpt) life(i int) {
+// addNodeNotes adds a node's state at the start of the incident, and its changes during it.
+func (d *excerpt) addNodeNotes(i int) {
 	n := &d.Model.Nodes[i]
 	at := func(us int64) int64 { return d.Model.Aligned(i, us) }
 	within := func(us int64) bool { return at(us) >= d.from && at(us) <= d.to }
@@ -142,7 +140,8 @@ func (d *excerpt) life(i int) {
 		case at(r.From) < d.from && at(r.To) >= d.from:
 			d.note(d.from, i, text+", since "+d.clock(at(r.From)))
 		}
-		if r.Role == "leader" && within(r.To) && r.To < d.Model.End && !d.ends(n, r.To) {
+		endsInIncident := within(r.To) && r.To < d.Model.End
+		if r.Role == "leader" && endsInIncident && !d.ends(n, r.To) {
 			d.note(at(r.To), i, "loses leadership")
 		}
 	}
@@ -154,20 +153,18 @@ func (d *excerpt) life(i int) {
 	}
 }
 
-// ends reports whether a process run or the log of a node ends at a time: then that
-// is why it lost leadership.
+// ends reports whether a node's process or log ends at the given time, which would explain its loss of leadership.
 func (d *excerpt) ends(n *picture.Node, at int64) bool {
 	return slices.ContainsFunc(n.Runs, func(r picture.Run) bool { return r.To == at || r.Last == at }) || n.Pause != nil && n.Pause[0] == at
 }
 
-// middle takes steps out of the middle, so that most stay, and returns how many
-// messages they stood for.
-func middle(steps []step, most int) ([]step, int) {
-	if len(steps) <= most {
+// cutMiddle shortens steps to the limit by removing those in the middle, and returns the number of messages removed.
+func cutMiddle(steps []step, limit int) ([]step, int) {
+	if len(steps) <= limit {
 		return steps, 0
 	}
-	head := most * 2 / 3
-	tail := len(steps) - (most - head - 1)
+	head := limit * 2 / 3
+	tail := len(steps) - (limit - head - 1)
 	cut := 0
 	for _, s := range steps[head:tail] {
 		cut += s.times
@@ -181,8 +178,8 @@ func (d *excerpt) clock(at int64) string {
 	return time.UnixMicro(d.Model.Start + at).UTC().Format("15:04:05.000")
 }
 
-// left says how many messages are left out.
-func (d *excerpt) left(cut int) string {
+// describeOmitted reports how many messages are left out.
+func (d *excerpt) describeOmitted(cut int) string {
 	var parts []string
 	for _, p := range []struct {
 		n    int64
@@ -202,18 +199,17 @@ func (d *excerpt) left(cut int) string {
 	return ""
 }
 
-func (s *step) says() string { return s.what() + s.came() + times(s.times) }
+func (s *step) describe() string { return s.describeMessage() + s.describeFate() + times(s.times) }
 
-// what names the message.
-func (s *step) what() string {
+func (s *step) describeMessage() string {
 	if s.index > 0 && (s.kind == "append" || s.kind == "answer") {
 		return fmt.Sprintf("%s up to %d", s.message.Label, s.index)
 	}
 	return s.message.Label
 }
 
-// came says what became of it, unless it arrived.
-func (s *step) came() string {
+// describeFate describes the fate of a message, unless it arrived.
+func (s *step) describeFate() string {
 	if w := fateWords[s.fate]; w != "" {
 		return ", " + w
 	}

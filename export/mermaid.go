@@ -13,9 +13,9 @@ import (
 )
 
 const (
-	mostDiagram = 45_000 // characters; GitHub and GitLab draw up to 50,000
-	mostSteps   = 120    // lines of the diagram that can be read
-	mostLabel   = 240    // characters of a label
+	maxDiagram = 45_000 // characters; GitHub and GitLab draw up to 50,000
+	maxSteps   = 120    // a longer diagram is unreadable
+	maxLabel   = 240    // characters of a label
 )
 
 // Mermaid writes a sequence diagram of the incident, for a Markdown page on GitHub
@@ -26,14 +26,14 @@ const (
 func Mermaid(w io.Writer, r *Run) error {
 	d := &diagram{excerpt: r.excerpt(), used: map[int]bool{}}
 	steps := d.merge(func(x, y *step) bool { return false })
-	if len(steps) > mostSteps {
+	if len(steps) > maxSteps {
 		steps = d.merge(func(x, y *step) bool { return x.link == y.link })
 	}
-	steps, cut := middle(steps, mostSteps)
+	steps, cut := cutMiddle(steps, maxSteps)
 	text := d.write(steps, cut)
-	for len(text) > mostDiagram && len(steps) > 2 {
+	for len(text) > maxDiagram && len(steps) > 2 {
 		var more int
-		steps, more = middle(steps, len(steps)*3/4)
+		steps, more = cutMiddle(steps, len(steps)*3/4)
 		cut += more
 		text = d.write(steps, cut)
 	}
@@ -46,8 +46,8 @@ type diagram struct {
 	used map[int]bool // the nodes that take part
 }
 
-// merge makes one arrow of messages that are alike, as far as no note stands
-// between them: always of those next to one another, and of others if far says so.
+// merge combines similar messages into one arrow, but never across a note. Adjacent ones are always merged, and others if
+// far returns true.
 func (d *diagram) merge(far func(x, y *step) bool) []step {
 	var out []step
 	since := 0 // the first arrow after the last note
@@ -71,7 +71,6 @@ func (d *diagram) merge(far func(x, y *step) bool) []step {
 	return out
 }
 
-// write puts the diagram into text.
 func (d *diagram) write(steps []step, cut int) string {
 	clear(d.used)
 	for _, s := range steps {
@@ -83,7 +82,7 @@ func (d *diagram) write(steps []step, cut int) string {
 	first, last := -1, -1
 	for i := range d.Model.Nodes {
 		if d.used[i] || len(d.used) == 0 {
-			fmt.Fprintf(&b, "    participant n%d as %s\n", i, label(d.call(i)))
+			fmt.Fprintf(&b, "    participant n%d as %s\n", i, label(d.nodeName(i)))
 			if last = i; first < 0 {
 				first = i
 			}
@@ -107,17 +106,16 @@ func (d *diagram) write(steps []step, cut int) string {
 		case s.note:
 			fmt.Fprintf(&b, "    Note over n%d: %s\n", s.from, label(d.clock(s.at)+" "+s.text))
 		default:
-			fmt.Fprintf(&b, "    n%d%sn%d: %s\n", s.from, arrow(&s), s.to, label(s.says()))
+			fmt.Fprintf(&b, "    n%d%sn%d: %s\n", s.from, arrow(&s), s.to, label(s.describe()))
 		}
 	}
-	if left := d.left(cut); left != "" {
+	if left := d.describeOmitted(cut); left != "" {
 		fmt.Fprintf(&b, "    Note over %s:%s\n", over, label(left))
 	}
 	return b.String()
 }
 
-// arrow is solid for a message that arrived, ends in a cross for one that did not,
-// and is dotted where the logs do not tell.
+// arrow is solid for a message that arrived, ends in a cross for one that did not, and is dotted if its fate is unknown.
 func arrow(s *step) string {
 	switch s.fate {
 	case raftdiag.LostOnWay, raftdiag.NotSent:
@@ -128,14 +126,13 @@ func arrow(s *step) string {
 	return "--)"
 }
 
-// label is text that has no meaning in Mermaid: what is no letter, digit or plain
-// punctuation is written as its number. A colon stays only in a time and at the end
-// of a word: Mermaid breaks a number that follows one without a space, in a line that
-// it takes for a style.
+// label escapes text for Mermaid: anything but letters, digits and plain punctuation becomes a numeric entity. A colon is
+// kept only in a time and at the end of a word, because Mermaid corrupts an entity that directly follows a colon in a line
+// that it mistakes for a style.
 func label(s string) string {
 	s = report.Safe(s)
-	if r := []rune(s); len(r) > mostLabel {
-		s = string(r[:mostLabel-1]) + "…"
+	if r := []rune(s); len(r) > maxLabel {
+		s = string(r[:maxLabel-1]) + "…"
 	}
 	words := strings.Fields(s)
 	for i, w := range words {
@@ -144,11 +141,12 @@ func label(s string) string {
 		}
 		var b strings.Builder
 		for k, r := range w {
-			if r == ':' && k == len(w)-1 && !strings.HasSuffix(w, "wrap:") { // which is an option
+			if r == ':' && k == len(w)-1 && !strings.HasSuffix(w, "wrap:") { // wrap: is a Mermaid option
 				b.WriteByte(':')
 				continue
 			}
-			if r < unicode.MaxASCII && !unicode.IsLetter(r) && !unicode.IsDigit(r) && !strings.ContainsRune(".,()/'_-", r) {
+			isPlain := unicode.IsLetter(r) || unicode.IsDigit(r) || strings.ContainsRune(".,()/'_-", r)
+			if r < unicode.MaxASCII && !isPlain {
 				fmt.Fprintf(&b, "#%d;", r)
 				continue
 			}

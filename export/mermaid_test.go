@@ -11,8 +11,7 @@ import (
 	"github.com/raftdiag/raftdiag/picture"
 )
 
-// mermaidLine is what a line of a diagram may be. A label has no character with a
-// meaning, but numbers of characters.
+// mermaidLine matches a valid line of a diagram. A label has no special characters except numeric entities.
 var mermaidLine = regexp.MustCompile(`^    (participant n\d+ as|Note over n\d+(?:,n\d+: wrap)?:|n\d+(?:->>|-x|--\))n\d+:) ?((?:[^\x00-\x7f]|[\w .,()/':-]|#\d+;)+)$`)
 
 var (
@@ -20,13 +19,12 @@ var (
 	leftOut   = regexp.MustCompile(`\d+`)
 )
 
-// TestMermaid holds diagrams to the limits of GitHub and GitLab, to lines that log
-// text cannot change, and to a count of all messages.
+// Diagrams stay within the limits of GitHub and GitLab, resist injection from log text, and account for every message.
 func TestMermaid(t *testing.T) {
 	for _, dir := range fixtures {
-		t.Run(dir, func(t *testing.T) { lawfulDiagram(t, analyze(t, dir)) })
+		t.Run(dir, func(t *testing.T) { checkDiagram(t, analyze(t, dir)) })
 	}
-	t.Run("crowded", func(t *testing.T) { lawfulDiagram(t, crowded(t)) })
+	t.Run("crowded", func(t *testing.T) { checkDiagram(t, crowded(t)) })
 	t.Run("restless", func(t *testing.T) {
 		run := crowded(t)
 		n := &run.Model.Nodes[0]
@@ -34,13 +32,13 @@ func TestMermaid(t *testing.T) {
 		for at := int64(0); at < run.Model.End; at += run.Model.End / 5000 {
 			n.Roles = append(n.Roles, picture.Role{From: at, To: at + 1, Role: "leader", Term: uint64(at)})
 		}
-		if text := lawfulDiagram(t, run); !strings.Contains(text, "steps omitted") {
+		if text := checkDiagram(t, run); !strings.Contains(text, "steps omitted") {
 			t.Error("the diagram does not say where steps are left out")
 		}
 	})
 }
 
-func lawfulDiagram(t *testing.T, run *export.Run) string {
+func checkDiagram(t *testing.T, run *export.Run) string {
 	t.Helper()
 	var b bytes.Buffer
 	if err := export.Mermaid(&b, run); err != nil {

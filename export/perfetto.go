@@ -13,9 +13,9 @@ import (
 	"github.com/raftdiag/raftdiag/report"
 )
 
-// mostTraced bounds the messages of a trace: each is up to four events, and the
+// maxTraced bounds the messages of a trace: each is up to four events, and the
 // viewers hold all of them in a browser's memory.
-const mostTraced = 200_000
+const maxTraced = 200_000
 
 // A traceEvent is one event of the JSON trace event format. Times are microseconds.
 type traceEvent struct {
@@ -33,13 +33,11 @@ type traceEvent struct {
 	Args  map[string]any `json:"args,omitempty"`
 }
 
-// Perfetto writes a trace for ui.perfetto.dev and chrome://tracing: a track for the
-// incidents and one for each node.
+// Perfetto writes a trace for ui.perfetto.dev and chrome://tracing: a track for the incidents and one for each node.
 //
-// Slices of one track must lie within one another or apart. A node's track has its
-// process runs, its roles within them, and its messages within these, each one
-// microsecond long. Messages of the same microsecond stand one after the other, so
-// that an arrow begins and ends at its own.
+// Slices on one track must be nested or disjoint. A node's track nests its messages, each one microsecond long, in its
+// roles, and those in its process runs. Messages of the same microsecond are placed one after another, so that each arrow
+// binds to its own slices.
 func Perfetto(w io.Writer, r *Run) error {
 	t := &trace{Run: r, w: bufio.NewWriter(w)}
 	start := time.UnixMicro(r.Model.Start).UTC().Format(time.RFC3339Nano)
@@ -94,7 +92,7 @@ func (t *trace) put(e traceEvent) {
 	t.w.Write(report.Harmless(data))
 }
 
-// track begins a track below those before it.
+// track adds a track below the existing ones.
 func (t *trace) track(name string) int {
 	t.tracks++
 	t.put(traceEvent{Name: "thread_name", Phase: "M", PID: 1, TID: t.tracks, Args: map[string]any{"name": name}})
@@ -102,7 +100,7 @@ func (t *trace) track(name string) int {
 	return t.tracks
 }
 
-// A slice is a time on a track.
+// A slice is an interval on a track.
 type slice struct {
 	from, to int64
 	name     string
@@ -115,9 +113,8 @@ func (t *trace) slice(track int, cat string, s slice) {
 	t.put(traceEvent{Name: report.Safe(s.name), Cat: cat, Phase: "X", At: s.from, Dur: &dur, PID: 1, TID: track, Color: s.color, Args: s.args})
 }
 
-// apart puts slices that may overlap onto as many tracks as they need. The first
-// one is made even if there are none.
-func (t *trace) apart(name, cat string, first int, list []slice) {
+// spread distributes possibly overlapping slices over the track first and as many new tracks as they need.
+func (t *trace) spread(name, cat string, first int, list []slice) {
 	slices.SortStableFunc(list, func(x, y slice) int { return cmp.Compare(x.from, y.from) })
 	tracks, ends := []int{first}, []int64{0}
 	for _, s := range list {
@@ -131,8 +128,7 @@ func (t *trace) apart(name, cat string, first int, list []slice) {
 	}
 }
 
-// incidents has the verdict over the whole log, and below it when something was
-// wrong.
+// incidents draws the verdict across the whole log, and the incidents below it.
 func (t *trace) incidents() {
 	m, track := t.Model, t.track("incidents")
 	whole := slice{from: 0, to: m.End + 1, name: cmp.Or(m.Headline, m.Summary, "no verdict"),
@@ -151,14 +147,13 @@ func (t *trace) incidents() {
 		}
 		list = append(list, s)
 	}
-	t.apart("incidents", "incident", track, list)
+	t.spread("incidents", "incident", track, list)
 }
 
-// node has when a process ran and which role it had, and on a track below what its
-// log complains of.
+// node draws a node's process runs and roles, and its errors on a track below.
 func (t *trace) node(i int) int {
 	n := &t.Model.Nodes[i]
-	track := t.track(t.call(i))
+	track := t.track(t.nodeName(i))
 	at := func(us int64) int64 { return max(t.Model.Aligned(i, us), 0) }
 	var runs, inside []slice
 	for k, run := range n.Runs {
@@ -191,29 +186,29 @@ func (t *trace) node(i int) int {
 	if n.Pause != nil {
 		inside = append(inside, slice{from: at(n.Pause[0]), to: at(n.Pause[1]), name: "paused", color: "terrible"})
 	}
-	runs = inTurn(runs)
+	runs = makeDisjoint(runs)
 	for _, s := range runs {
 		t.slice(track, "process", s)
 	}
-	for _, s := range within(inTurn(inside), runs) {
+	for _, s := range clip(makeDisjoint(inside), runs) {
 		t.slice(track, "role", s)
 	}
-	var troubles []slice
+	var failures []slice
 	for _, x := range t.Model.Troubles {
-		if x.Node == i && x.Kind != "lost" { // lost messages stand on the node's own track
-			troubles = append(troubles,
+		if x.Node == i && x.Kind != "lost" { // lost messages are on the node's own track
+			failures = append(failures,
 				slice{from: at(x.From), to: max(at(x.Until), at(x.To)), name: x.Says, color: "bad", args: map[string]any{"lines": x.Times}})
 		}
 	}
-	if len(troubles) > 0 {
-		name := t.call(i) + " reports"
-		t.apart(name, "trouble", t.track(name), troubles)
+	if len(failures) > 0 {
+		name := t.nodeName(i) + " reports"
+		t.spread(name, "trouble", t.track(name), failures)
 	}
 	return track
 }
 
-// inTurn ends each slice where the next one begins.
-func inTurn(list []slice) []slice {
+// makeDisjoint ends each slice no later than the next one begins.
+func makeDisjoint(list []slice) []slice {
 	slices.SortStableFunc(list, func(x, y slice) int { return cmp.Compare(x.from, y.from) })
 	for i := range list {
 		s := &list[i]
@@ -228,8 +223,8 @@ func inTurn(list []slice) []slice {
 	return list
 }
 
-// within cuts slices at the ends of those that they begin in.
-func within(list, around []slice) []slice {
+// clip shortens the slices of list so that none crosses a boundary of a slice in around.
+func clip(list, around []slice) []slice {
 	for i := range list {
 		s := &list[i]
 		for _, a := range around {
@@ -252,7 +247,7 @@ type end struct {
 
 // messages draws an arrow for each message that arrived and a mark for each other.
 func (t *trace) messages(tracks []int) {
-	list, left := t.Run.messages(mostTraced)
+	list, left := t.Run.messages(maxTraced)
 	if left > 0 {
 		t.put(traceEvent{Name: fmt.Sprintf("%d messages are omitted from this trace: delivered heartbeats, and messages far from the incident",
 			left),
@@ -276,7 +271,7 @@ func (t *trace) messages(tracks []int) {
 		}
 		return cmp.Compare(x.at, y.at)
 	})
-	free := make([]int64, len(tracks)) // from when on a track has room for a message
+	free := make([]int64, len(tracks)) // the earliest free time of each track
 	sent := make([]int64, len(list))   // when each message left, as drawn
 	for _, e := range ends {
 		m := &list[e.message]
@@ -299,17 +294,17 @@ func (t *trace) message(m *picture.Message, e end, at int64, track int, files []
 		args["entries"] = m.Entries
 	}
 	if m.SentLine > 0 {
-		args["sent"] = place(files[m.From], m.SentLine)
+		args["sent"] = formatPosition(files[m.From], m.SentLine)
 	}
 	if m.ReadLine > 0 {
-		args["received"] = place(files[m.To], m.ReadLine)
+		args["received"] = formatPosition(files[m.To], m.ReadLine)
 	}
 	if m.Why != "" {
 		args["why"] = report.Safe(m.Why)
 	}
-	name := m.Label + " to " + t.call(m.To)
+	name := m.Label + " to " + t.nodeName(m.To)
 	if e.arrives || m.SentLine == 0 {
-		name = m.Label + " from " + t.call(m.From)
+		name = m.Label + " from " + t.nodeName(m.From)
 	}
 	if !m.Arrived || m.SentLine == 0 {
 		x := traceEvent{Name: name + ": " + cmp.Or(fateWords[m.Fate], string(m.Fate)),

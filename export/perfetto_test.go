@@ -25,17 +25,16 @@ type traceEvent struct {
 	Args map[string]any `json:"args"`
 }
 
-// TestPerfetto holds traces to the rules of the trace event format: required keys,
-// slices of a track that lie within one another or apart, and flows that begin and
-// end at a slice of their own.
+// Traces follow the trace event format: required keys are present, the slices of a track are nested or disjoint, and each
+// flow begins and ends at its own slice.
 func TestPerfetto(t *testing.T) {
 	for _, dir := range fixtures {
-		t.Run(dir, func(t *testing.T) { lawfulTrace(t, analyze(t, dir)) })
+		t.Run(dir, func(t *testing.T) { checkTrace(t, analyze(t, dir)) })
 	}
-	t.Run("crowded", func(t *testing.T) { lawfulTrace(t, crowded(t)) })
+	t.Run("crowded", func(t *testing.T) { checkTrace(t, crowded(t)) })
 }
 
-func lawfulTrace(t *testing.T, run *export.Run) {
+func checkTrace(t *testing.T, run *export.Run) {
 	var b bytes.Buffer
 	if err := export.Perfetto(&b, run); err != nil {
 		t.Fatal(err)

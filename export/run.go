@@ -1,6 +1,5 @@
-// Package export writes an analysis for other programs: trace viewers, diagrams in
-// Markdown, ShiViz and spreadsheets. All but the table are made of the model that
-// the HTML report draws, so that they show the same.
+// Package export writes an analysis for other programs: trace viewers, diagrams in Markdown, ShiViz and spreadsheets. All
+// formats except CSV are built from the model that the HTML report draws, so that they agree with it.
 package export
 
 import (
@@ -18,13 +17,13 @@ import (
 // A Run is one analysis.
 type Run struct {
 	Report *raftdiag.Report
-	Model  *picture.Model // of the group that is worst off
+	Model  *picture.Model // of the worst group
 	// Traffic yields the messages of each group; nil if they were not kept.
 	Traffic iter.Seq[Traffic]
 }
 
-// call is a node's name in a sentence.
-func (r *Run) call(node int) string {
+// nodeName returns a node's name for use in a sentence.
+func (r *Run) nodeName(node int) string {
 	if node < 0 {
 		return "an unknown node"
 	}
@@ -52,8 +51,8 @@ func (r *Run) files() []string {
 	return out
 }
 
-// place names a line of a node's log, as far as it is known in which file it is.
-func place(file string, line int64) string {
+// formatPosition identifies a line of a node's log, with its file if that is known.
+func formatPosition(file string, line int64) string {
 	switch {
 	case line == 0:
 		return ""
@@ -63,7 +62,7 @@ func place(file string, line int64) string {
 	return fmt.Sprintf("%s:%d", file, line)
 }
 
-// fateWords say what became of a message that is not known to have arrived.
+// fateWords describe the messages that are not known to have arrived.
 var fateWords = map[raftdiag.Fate]string{
 	raftdiag.LostOnWay:  "lost",
 	raftdiag.NotSent:    "never sent",
@@ -83,26 +82,26 @@ func routine(m *picture.Message) bool {
 	return !failed(m) && (m.Type == "heartbeat" || m.Type == "heartbeat answer")
 }
 
-// messages returns up to most messages, and how many were left out: heartbeats that
-// arrived first, then those that are far from the incident.
-func (r *Run) messages(most int) (kept []picture.Message, left int64) {
+// messages returns at most limit messages, and the number omitted. It drops delivered heartbeats first, then the messages
+// furthest from the incident.
+func (r *Run) messages(limit int) (kept []picture.Message, left int64) {
 	left = r.Model.Messages.Left
 	all := len(r.Model.Messages.Sent)
 	for m := range r.Model.All() {
-		if all > most && routine(&m) {
+		if all > limit && routine(&m) {
 			continue
 		}
 		kept = append(kept, m)
 	}
-	if len(kept) > most {
-		from := len(kept) - most
+	if len(kept) > limit {
+		from := len(kept) - limit
 		if e := r.incident(); e != nil {
 			begin := slices.IndexFunc(kept, func(m picture.Message) bool { return m.Sent >= e.From })
 			if begin >= 0 {
-				from = min(from, max(0, begin-most/4))
+				from = min(from, max(0, begin-limit/4))
 			}
 		}
-		kept = kept[from : from+most]
+		kept = kept[from : from+limit]
 	}
 	return kept, left + int64(all-len(kept))
 }

@@ -11,7 +11,7 @@ import (
 	"github.com/raftdiag/raftdiag/picture"
 )
 
-// fixtures are incidents with messages, without, and no incident.
+// fixtures cover incidents with and without messages, and a healthy cluster.
 var fixtures = []string{"all-well", "answers-lost", "leader-restarts", "two-of-three-dead", "elections-never-end-text", "real/etcd-leader-paused", "real/etcd-crash-loop"}
 
 // analyze reads the logs of a fixture.
@@ -31,11 +31,10 @@ func analyze(t testing.TB, dir string) *export.Run {
 	return &export.Run{Report: r, Model: logs.Picture(r, rec)}
 }
 
-// hostile is text that means something to one of the formats.
+// hostile contains the special syntax of each format.
 const hostile = "=1+1\n\"; end --> <script>alert(1)</script> #quot; %%{init: {}}%% ```\x1b[31m : | ##vso[task]\r\n\t@x"
 
-// crowded is a run in which many messages have the same stamps, some go back in
-// time, and all carry text that is made to break out.
+// crowded returns a run in which many messages share a timestamp, some go back in time, and all carry hostile text.
 func crowded(t testing.TB) *export.Run {
 	t.Helper()
 	run := analyze(t, "all-well")

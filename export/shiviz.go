@@ -14,29 +14,27 @@ import (
 	"github.com/raftdiag/raftdiag/report"
 )
 
-// mostShown bounds the steps of a log for ShiViz, which draws each as one or two
-// events, and a browser bears some hundred of them.
-const mostShown = 200
+// maxShown bounds the steps of a log for ShiViz, which draws each as one or two events. A browser can handle a few hundred.
+const maxShown = 200
 
-// shivizForm is the regular expression by which ShiViz reads the log. It takes it
-// from the first line of a file; the second line is empty, for one execution.
+// shivizForm is the regular expression that ShiViz parses the log with. It is the first line of the file; an empty
+// second line means a single execution.
 const shivizForm = `(?<host>\S+) (?<clock>{.*?}) (?<time>\S+) (?<event>.*)`
 
-// ShiViz writes the incident as a log for ShiViz: an event a line, with a vector
-// clock that is rebuilt from the messages whose two ends are known. A host of its own
-// has the verdict, the incident and what is left out.
+// ShiViz writes the incident as a log for ShiViz: one event per line, with a vector clock that is rebuilt from the paired
+// messages. An extra host carries the verdict, the incident and the count of omitted messages.
 func ShiViz(w io.Writer, r *Run) error {
 	d := r.excerpt()
-	steps, cut := middle(d.steps, mostShown)
+	steps, cut := cutMiddle(d.steps, maxShown)
 	s := &shiviz{excerpt: d, hosts: hosts(r)}
-	s.lanes = make([][]*happening, len(s.hosts))
-	s.add(len(r.Model.Nodes), &happening{at: d.from, text: cmp.Or(r.Model.Headline, r.Model.Summary, "no verdict")})
-	sends := map[send]*happening{}
+	s.lanes = make([][]*hostEvent, len(s.hosts))
+	s.add(len(r.Model.Nodes), &hostEvent{at: d.from, text: cmp.Or(r.Model.Headline, r.Model.Summary, "no verdict")})
+	sends := map[send]*hostEvent{}
 	for i := range steps {
 		s.step(&steps[i], sends)
 	}
-	if left := d.left(cut); left != "" {
-		s.add(len(r.Model.Nodes), &happening{at: d.to, text: left})
+	if left := d.describeOmitted(cut); left != "" {
+		s.add(len(r.Model.Nodes), &hostEvent{at: d.to, text: left})
 	}
 	out := bufio.NewWriter(w)
 	fmt.Fprintf(out, "%s\n\n", shivizForm)
@@ -52,21 +50,21 @@ func ShiViz(w io.Writer, r *Run) error {
 
 type shiviz struct {
 	*excerpt
-	hosts []string // of the nodes, and last the one of the incident
-	lanes [][]*happening
+	hosts []string // one per node, then one for the incident
+	lanes [][]*hostEvent
 }
 
-// A happening is one event on one host.
-type happening struct {
+// A hostEvent is one event on one host.
+type hostEvent struct {
 	host  int
 	at    int64
 	line  int64
 	text  string
-	cause *happening // the send of what was received; nil if it is unknown
-	clock []int      // by host; nil until it has its place in the order
+	cause *hostEvent // the matching send of a receive; nil if unknown
+	clock []int      // by host; nil until the event is ordered
 }
 
-// A send is what makes two messages of the model one that was received twice.
+// A send identifies a transmission, so that duplicate deliveries share one send event.
 type send struct {
 	from, to int
 	line, at int64
@@ -74,14 +72,14 @@ type send struct {
 	kind     string
 }
 
-func (s *shiviz) add(host int, h *happening) *happening {
+func (s *shiviz) add(host int, h *hostEvent) *hostEvent {
 	h.host = host
 	s.lanes[host] = append(s.lanes[host], h)
 	return h
 }
 
 // step adds the one or two events of a step.
-func (s *shiviz) step(x *step, sends map[send]*happening) {
+func (s *shiviz) step(x *step, sends map[send]*hostEvent) {
 	m := x.message
 	if m == nil {
 		host, text := x.from, x.text
@@ -91,14 +89,14 @@ func (s *shiviz) step(x *step, sends map[send]*happening) {
 		if x.gap {
 			text = "steps omitted"
 		}
-		s.add(host, &happening{at: x.at, text: text})
+		s.add(host, &hostEvent{at: x.at, text: text})
 		return
 	}
-	var sent *happening
+	var sent *hostEvent
 	if m.SentLine > 0 {
 		key := send{m.From, m.To, m.SentLine, m.Sent, m.Index, m.Type}
 		if sent = sends[key]; sent == nil {
-			sent = s.add(m.From, &happening{at: m.Sent, line: m.SentLine, text: x.what() + " to " + s.call(m.To) + x.came()})
+			sent = s.add(m.From, &hostEvent{at: m.Sent, line: m.SentLine, text: x.describeMessage() + " to " + s.nodeName(m.To) + x.describeFate()})
 			sends[key] = sent
 		}
 	}
@@ -107,21 +105,20 @@ func (s *shiviz) step(x *step, sends map[send]*happening) {
 		if m.Arrived {
 			at = m.Received
 		}
-		text := x.what() + " from " + s.call(m.From)
+		text := x.describeMessage() + " from " + s.nodeName(m.From)
 		if m.Fate == raftdiag.Unsent {
-			text += x.came()
+			text += x.describeFate()
 		}
-		s.add(m.To, &happening{at: at, line: m.ReadLine, text: text, cause: sent})
+		s.add(m.To, &hostEvent{at: at, line: m.ReadLine, text: text, cause: sent})
 	}
 }
 
-// order puts the events in an order in which each host's agree with its log, and no
-// message is received before it is sent. Where the logs allow none, the message that
-// stands in the way is no cause any more.
-func (s *shiviz) order() []*happening {
-	var out []*happening
+// order sorts the events so that each host's follow its log, and no message is received before it is sent. If the logs allow
+// no such order, it drops the causal edge of the blocking message.
+func (s *shiviz) order() []*hostEvent {
+	var out []*hostEvent
 	for _, lane := range s.lanes {
-		slices.SortStableFunc(lane, func(x, y *happening) int { return cmp.Or(cmp.Compare(x.at, y.at), cmp.Compare(x.line, y.line)) })
+		slices.SortStableFunc(lane, func(x, y *hostEvent) int { return cmp.Or(cmp.Compare(x.at, y.at), cmp.Compare(x.line, y.line)) })
 	}
 	next := make([]int, len(s.lanes))
 	latest := make([][]int, len(s.lanes))
@@ -129,7 +126,7 @@ func (s *shiviz) order() []*happening {
 		latest[i] = make([]int, len(s.lanes))
 	}
 	for {
-		var first, stuck *happening
+		var first, stuck *hostEvent
 		for i, lane := range s.lanes {
 			if next[i] == len(lane) {
 				continue
@@ -162,8 +159,8 @@ func (s *shiviz) order() []*happening {
 	}
 }
 
-// clockOf is the vector clock of an event, without the hosts that it knows nothing of.
-func (s *shiviz) clockOf(h *happening) ([]byte, error) {
+// clockOf encodes the vector clock of an event, omitting zero entries.
+func (s *shiviz) clockOf(h *hostEvent) ([]byte, error) {
 	clock := map[string]int{}
 	for i, n := range h.clock {
 		if n > 0 {
@@ -173,7 +170,7 @@ func (s *shiviz) clockOf(h *happening) ([]byte, error) {
 	return json.Marshal(clock)
 }
 
-// hosts names the nodes by words without spaces and braces, each by another.
+// hosts gives each node a unique name without spaces or braces.
 func hosts(r *Run) []string {
 	var out []string
 	add := func(name string) {

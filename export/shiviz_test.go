@@ -10,20 +10,19 @@ import (
 	"github.com/raftdiag/raftdiag/export"
 )
 
-// TestShiViz holds the log to what ShiViz wants: its first line reads every other
-// one, each host counts its events from 1 on, and a clock never knows of an event
-// that comes later.
+// The log meets ShiViz's requirements: the pattern on its first line matches all others, each host counts its events from 1,
+// and no clock includes a later event.
 func TestShiViz(t *testing.T) {
 	for _, dir := range fixtures {
-		t.Run(dir, func(t *testing.T) { lawfulClocks(t, analyze(t, dir)) })
+		t.Run(dir, func(t *testing.T) { checkClocks(t, analyze(t, dir)) })
 	}
 	t.Run("crowded", func(t *testing.T) {
 		run := crowded(t)
 		run.Model.Nodes[1].Name = run.Model.Nodes[0].Name
-		lawfulClocks(t, run)
+		checkClocks(t, run)
 	})
-	// An answer that arrives knows of the append that it answers.
-	text := lawfulClocks(t, analyze(t, "answers-lost"))
+	// The clock of a received response includes the append that it responds to.
+	text := checkClocks(t, analyze(t, "answers-lost"))
 	for _, want := range []string{`(?m)^1 {"1":(\d+),"2":\d+,"3":\d+} \S+ append response up to 4 from node 3$`, `(?m)^2 \S+ \S+ append response up to 5 to node 1, lost`, `(?m)^incident \S+ \S+ Omitted: \d+ delivered heartbeats`} {
 		if !regexp.MustCompile(want).MatchString(text) {
 			t.Errorf("no line is like %s", want)
@@ -31,7 +30,7 @@ func TestShiViz(t *testing.T) {
 	}
 }
 
-func lawfulClocks(t *testing.T, run *export.Run) string {
+func checkClocks(t *testing.T, run *export.Run) string {
 	t.Helper()
 	var b bytes.Buffer
 	if err := export.ShiViz(&b, run); err != nil {
