@@ -13,23 +13,21 @@ import (
 	"time"
 )
 
-// A Dir is a sink that writes one file for each writer or object into a
-// directory. The files appear there when all is fetched: until then they are in a
-// hidden directory within it, which raftdiag does not read. A log that ends too
-// early would look like a node that died.
+// A Dir is a sink that writes one file per writer or object into a directory. Until the fetch is complete, the files stay in
+// a hidden subdirectory that raftdiag does not read, because a truncated log would look like a node that died.
 type Dir struct {
 	path string
 	work string // the hidden directory
 
 	mu      sync.Mutex
 	writers map[Writer]*file
-	order   []*file // of writers, as they came
+	order   []*file // the writers' files, in order of first appearance
 	objects []string
 	pending int // bytes that are not yet in files
 	records int
 }
 
-// A file holds the newest lines of one writer, until they are worth a write.
+// A file buffers the newest lines of one writer.
 type file struct {
 	writer Writer
 	path   string
@@ -38,8 +36,8 @@ type file struct {
 }
 
 const (
-	mostOfFile = 64 << 10 // bytes of one writer that are held in memory
-	mostOfAll  = 64 << 20 // of all writers
+	maxFileBuffer  = 64 << 10 // bytes of one writer that are held in memory
+	maxTotalBuffer = 64 << 20 // of all writers
 )
 
 // NewDir returns a sink that writes into the directory at path, which is made if
@@ -75,22 +73,22 @@ func (d *Dir) Line(l Line) error {
 		d.writers[l.Writer] = f
 		d.order = append(d.order, f)
 	}
-	text := stamp(l)
+	text := withTimestamp(l)
 	f.text.WriteString(text)
 	f.text.WriteByte('\n')
 	f.last = l.Time
 	d.records++
 	d.pending += len(text) + 1
-	if f.text.Len() > mostOfFile {
+	if f.text.Len() > maxFileBuffer {
 		return d.flush(f)
 	}
-	if d.pending > mostOfAll {
+	if d.pending > maxTotalBuffer {
 		return d.flushAll()
 	}
 	return nil
 }
 
-// flush appends what is held of a writer to its file.
+// flush appends a writer's buffer to its file.
 func (d *Dir) flush(f *file) error {
 	d.pending -= f.text.Len()
 	return appendTo(f.path, &f.text)
@@ -105,7 +103,7 @@ func (d *Dir) flushAll() error {
 	return nil
 }
 
-// Object writes a file as it is. Several may be written at once.
+// Object writes a file unchanged. It is safe for concurrent use.
 func (d *Dir) Object(name string, modified time.Time, content io.Reader) error {
 	parts := strings.Split(name, "/")
 	for i, p := range parts {
@@ -145,7 +143,7 @@ func (d *Dir) create(path string) (*os.File, error) {
 	return os.OpenFile(path, os.O_CREATE|os.O_EXCL|os.O_WRONLY, 0o666)
 }
 
-// Counts returns how many records or objects came, and of how many writers.
+// Counts returns the number of records or objects received, and the number of writers.
 func (d *Dir) Counts() (records, writers int) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
@@ -155,8 +153,8 @@ func (d *Dir) Counts() (records, writers int) {
 // Unfinished returns where the files are before Close.
 func (d *Dir) Unfinished() string { return d.work }
 
-// Close gives the files their names and moves them into the directory. Do not call
-// it after an error: what came is incomplete.
+// Close gives the files their final names and moves them into the directory. Do not call it after an error, since the files
+// are then incomplete.
 func (d *Dir) Close() error {
 	d.mu.Lock()
 	defer d.mu.Unlock()
@@ -170,7 +168,7 @@ func (d *Dir) Close() error {
 	for i, name := range FileNames(writers) {
 		f := d.order[i]
 		if !f.last.IsZero() {
-			// Stamps without a year are read with the year of the file.
+			// raftdiag takes a missing year from the file's modification time.
 			if err := os.Chtimes(f.path, f.last, f.last); err != nil {
 				return err
 			}

@@ -1,15 +1,11 @@
-// Package fetch brings the logs of a time range from where they are stored into
-// files that raftdiag reads: one file for each process that wrote them.
+// Package fetch downloads the logs of a time range from a log store into files that raftdiag reads, one file per process.
 //
-// A [Source] is a store: [Loki], [Elastic] (Elasticsearch and OpenSearch),
-// [Kafka] and [S3]. A [Sink] takes what it finds: [Dir] writes files, [Stream]
-// one stream with the writer's name in front of each line. The program
-// raftdiag-fetch connects the two.
+// A [Source] is a store: [Loki], [Elastic] (Elasticsearch and OpenSearch), [Kafka] or [S3]. A [Sink] receives the results:
+// [Dir] writes files, and [Stream] writes one stream with the writer's name before each line. The program raftdiag-fetch
+// connects the two.
 //
-// Within one writer, lines keep the order that the store gives them. No line is
-// lost or doubled where one page of results ends and the next begins; where a
-// store cannot promise that, the source returns an error.
+// The lines of one writer keep the store's order. No line is lost or duplicated at a page boundary; if a store cannot
+// guarantee that, the source returns an error.
 //
-// The package is a module of its own, so that raftdiag itself connects to
-// nothing.
+// The package is a separate module, so that raftdiag itself makes no network connections.
 package fetch

@@ -26,8 +26,8 @@ var (
 	whenFields = []string{"@timestamp", "timestamp", "time", "date"}
 )
 
-// aboutOrigin are the top-level fields that collectors add. A document that has
-// others was split by a parser, and its line no longer says all.
+// aboutOrigin lists the top-level fields that collectors add. A document with other fields was split by a parser, so its
+// message field is no longer the whole line.
 var aboutOrigin = map[string]bool{}
 
 func init() {
@@ -38,8 +38,8 @@ func init() {
 	}
 }
 
-// fields returns the texts and numbers of a document by their paths. Some stores
-// keep the dots of a path in one key, so both forms give the same.
+// fields returns a document's strings and numbers by their dotted paths. Some stores keep a dotted path as one key; both
+// forms give the same result.
 func fields(doc gjson.Result) map[string]string {
 	all := map[string]string{}
 	var add func(prefix string, v gjson.Result, depth int)
@@ -68,8 +68,8 @@ func firstField(get func(string) string, names []string) string {
 	return ""
 }
 
-// writerOf finds who wrote a line in its fields or labels. If by is not empty, it
-// names the field that says so. The name is empty if no field tells.
+// writerOf identifies a line's writer from its fields or labels. A non-empty by names the field to use. The name is empty if
+// no field has one.
 func writerOf(get func(string) string, by string) Writer {
 	if by != "" {
 		return Writer{Name: get(by)}
@@ -88,9 +88,8 @@ func writerOf(get func(string) string, by string) Writer {
 	return w
 }
 
-// readDocument takes the line out of a collector's document, and its place in the
-// log file if the document has it. It returns false if text is none: then it is the
-// line itself.
+// readDocument extracts the line from a collector's document, with its offset in the log file if present. It returns false
+// if text is not such a document but the line itself.
 func readDocument(text string, by *nodeField) (l Line, offset int64, ok bool) {
 	if !strings.HasPrefix(text, "{") || !gjson.Valid(text) {
 		return Line{}, 0, false
@@ -110,7 +109,7 @@ func readDocument(text string, by *nodeField) (l Line, offset int64, ok bool) {
 		if line == "" {
 			continue
 		}
-		if name == "event.original" || name == "log" || whole(doc) {
+		if name == "event.original" || name == "log" || isUnparsed(doc) {
 			l.Text = line
 		}
 		break
@@ -120,8 +119,8 @@ func readDocument(text string, by *nodeField) (l Line, offset int64, ok bool) {
 	return l, offset, true
 }
 
-// whole says whether the document has no fields of the program's own.
-func whole(doc gjson.Result) bool {
+// isUnparsed reports whether the document has only the collector's fields.
+func isUnparsed(doc gjson.Result) bool {
 	only := true
 	doc.ForEach(func(key, _ gjson.Result) bool {
 		name, _, _ := strings.Cut(key.Str, ".")

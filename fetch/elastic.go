@@ -8,6 +8,7 @@ import (
 	"errors"
 	"fmt"
 	"net/url"
+	"slices"
 	"strings"
 	"time"
 
@@ -21,7 +22,7 @@ type Elastic struct {
 	Address string // its URL
 	Index   string // the names of indices, data streams or aliases, with commas and asterisks
 	Query   string // in Lucene's query string syntax; empty: all
-	By      string // the field that names the writer; empty: pod, host or what else there is
+	By      string // the field that names the writer; empty: pod, host or a similar field
 	Time    string // the field that holds the time; empty: @timestamp
 
 	APIKey             string // encoded, or ID:KEY
@@ -30,7 +31,7 @@ type Elastic struct {
 	CA, Cert, Key string // files in PEM
 	SkipVerify    bool
 
-	Page int // documents in one answer; 0 means 2000
+	Page int // documents per response; 0 means 2000
 }
 
 // keep is how long the server keeps the point in time between two pages.
@@ -43,7 +44,7 @@ type snapshot struct {
 	failed int64 // shards that it leaves out
 }
 
-// Fetch asks for one page after the other, the oldest lines first.
+// Fetch pages through the range, oldest lines first.
 func (e Elastic) Fetch(ctx context.Context, r Range, to Sink) (err error) {
 	c, err := newClient(e.Address, transport{CA: e.CA, Cert: e.Cert, Key: e.Key, SkipVerify: e.SkipVerify})
 	if err != nil {
@@ -71,8 +72,7 @@ func (e Elastic) Fetch(ctx context.Context, r Range, to Sink) (err error) {
 		return fmt.Errorf("open a point in time on %s: %w", e.Index, err)
 	}
 	defer func() {
-		// The server would keep it for some minutes. That it cannot be closed is no
-		// reason to distrust the lines.
+		// Otherwise the server would keep the point in time for minutes. A failure to close it does not affect the lines.
 		ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), 10*time.Second)
 		defer cancel()
 		e.release(ctx, c, at)
@@ -85,16 +85,17 @@ func (e Elastic) Fetch(ctx context.Context, r Range, to Sink) (err error) {
 	if size <= 0 {
 		size = 2000
 	}
-	// _shard_doc tells documents of the same time apart. OpenSearch knows it since 3.3;
-	// before, _doc keeps the order within a shard. It repeats in other shards, so a page
-	// that ends between two of them would lose a line without _id.
+	// _shard_doc breaks ties between documents of the same time. OpenSearch supports it since 3.3; before that, _doc keeps
+	// the order within a shard. Its values repeat across shards, so without _id a page boundary between two equal values
+	// would lose a line.
 	ties := []string{"_shard_doc"}
 	by := &nodeField{name: e.By}
 	var after json.RawMessage
 	for {
 		page, err := e.page(ctx, c, r, &at, size, ties, after)
-		if refused := (*statusError)(nil); errors.As(err, &refused) && refused.status == 400 && ties[0] == "_shard_doc" &&
-			after == nil && strings.Contains(refused.text, ties[0]) {
+		var refused *statusError
+		rejectsTiebreaker := errors.As(err, &refused) && refused.status == 400 && strings.Contains(refused.text, ties[0])
+		if rejectsTiebreaker && ties[0] == "_shard_doc" && after == nil {
 			ties = []string{"_doc", "_id"}
 			continue
 		}
@@ -126,8 +127,8 @@ func (e Elastic) time() string {
 	return "@timestamp"
 }
 
-// checkIndices explains an empty result: it returns an error if no index matches, or if none has the time field.
-// It returns nil if the server does not tell.
+// checkIndices explains an empty result: it returns an error if no index matches, or if none has the time field. It returns
+// nil if the server does not provide that information.
 func (e Elastic) checkIndices(ctx context.Context, c *client) error {
 	body, err := c.do(ctx, "GET", e.Index+"/_field_caps", url.Values{"fields": {e.time()}, "ignore_unavailable": {"true"}}, nil)
 	indices := gjson.GetBytes(body, "indices")
@@ -153,7 +154,7 @@ func (e Elastic) freeze(ctx context.Context, c *client) (snapshot, error) {
 	if !isUnknownRequest(err) {
 		return snapshot{}, err
 	}
-	// By default OpenSearch leaves out the shards that are down, and no search misses them later.
+	// By default OpenSearch omits the shards that are down, and later searches do not report them.
 	body, errOpen := c.do(ctx, "POST", e.Index+"/_search/point_in_time",
 		url.Values{"keep_alive": {keep}, "allow_partial_pit_creation": {"false"}}, nil)
 	if errOpen != nil {
@@ -168,10 +169,10 @@ func (e Elastic) freeze(ctx context.Context, c *client) (snapshot, error) {
 	return snapshot{}, errors.New("not an OpenSearch response: it has no pit_id")
 }
 
-// isUnknownRequest reports whether the server may be of the other make.
+// isUnknownRequest reports whether the server lacks the endpoint, which differs between Elasticsearch and OpenSearch.
 func isUnknownRequest(err error) bool {
 	refused := (*statusError)(nil)
-	return errors.As(err, &refused) && (refused.status == 400 || refused.status == 404 || refused.status == 405) &&
+	return errors.As(err, &refused) && slices.Contains([]int{400, 404, 405}, refused.status) &&
 		!strings.Contains(refused.text, "index_not_found")
 }
 
@@ -185,8 +186,7 @@ func (e Elastic) release(ctx context.Context, c *client, at snapshot) {
 	_, _ = c.do(ctx, "DELETE", "_pit", nil, body)
 }
 
-// page returns the documents after those that sort up to after. The fields of ties
-// order the documents of one time.
+// page returns the documents that follow the sort key after. The fields in ties order documents of the same time.
 func (e Elastic) page(ctx context.Context, c *client, r Range, at *snapshot, size int,
 	ties []string, after json.RawMessage) ([]gjson.Result, error) {
 	type object = map[string]any
@@ -197,8 +197,7 @@ func (e Elastic) page(ctx context.Context, c *client, r Range, at *snapshot, siz
 	order := []any{
 		// An empty index has no mapping yet.
 		object{e.time(): object{"order": "asc", "numeric_type": "date_nanos", "unmapped_type": "date_nanos"}},
-		// Filebeat's stamps have milliseconds; the place in the file orders what
-		// they do not.
+		// Filebeat's timestamps have only milliseconds; the file offset breaks ties.
 		object{"log.offset": object{"order": "asc", "unmapped_type": "long"}},
 	}
 	for _, field := range ties {
@@ -218,7 +217,7 @@ func (e Elastic) page(ctx context.Context, c *client, r Range, at *snapshot, siz
 	if err != nil {
 		return nil, err
 	}
-	// Without the parameter, a shard that fails is left out in silence.
+	// Without the parameter, a failed shard is silently omitted.
 	body, err = c.do(ctx, "POST", "_search", url.Values{"allow_partial_search_results": {"false"}}, body)
 	if err != nil {
 		return nil, err

@@ -13,8 +13,8 @@ import (
 	"github.com/raftdiag/raftdiag/fetch"
 )
 
-// Every line of the range comes once and in the order of its file, wherever a page
-// ends; from Elasticsearch and from new and old OpenSearch.
+// Every line of the range arrives once and in file order, wherever a page ends, from Elasticsearch and from new and old
+// OpenSearch.
 func TestElasticPages(t *testing.T) {
 	for _, x := range []struct {
 		name      string
@@ -24,7 +24,7 @@ func TestElasticPages(t *testing.T) {
 			t.Parallel()
 			random := rand.New(rand.NewPCG(3, 4))
 			for _, page := range []int{3, 7, 400} {
-				f := &fakeElastic{query: "app:etcd", open: x.open, old: x.old, trouble: 4}
+				f := &fakeElastic{query: "app:etcd", open: x.open, old: x.old, failFrom: 4}
 				want := map[string][]string{}
 				at := begin
 				for i := range 120 {
@@ -85,7 +85,7 @@ func TestElasticLogin(t *testing.T) {
 	}
 }
 
-// What collectors make of a line, and what of it raftdiag gets.
+// The original line is extracted from each collector's document.
 func TestDocuments(t *testing.T) {
 	for _, x := range []struct{ name, document, writer, text string }{
 		{"Filebeat", `{"@timestamp":"2026-12-01T10:00:00Z","message":"raft: L","kubernetes":{"pod":{"name":"etcd-0"},"container":{"name":"etcd"}},"host":{"name":"worker-1"}}`, "etcd-0", "raft: L"},

@@ -19,12 +19,10 @@ import (
 	"github.com/twmb/franz-go/pkg/kgo"
 )
 
-// recordings are logs of clusters in trouble, from the repository's fixtures: etcd as
-// it logs by default, and a program that logs its messages.
+// recordings are fixtures of failing clusters: etcd with default logging, and a program that logs its messages.
 var recordings = []string{"real/etcd-two-killed", "answers-lost-text"}
 
-// What the program fetches from each store leads to the same diagnosis as the files
-// that were put there.
+// Logs fetched from each store give the same diagnosis as the original files.
 func TestEndToEnd(t *testing.T) {
 	bin := t.TempDir()
 	build(t, "..", filepath.Join(bin, "raftdiag"), "./cmd/raftdiag")
@@ -62,8 +60,7 @@ func TestEndToEnd(t *testing.T) {
 	}
 }
 
-// fetched runs the program as its documentation says, into a directory and into a
-// pipe, and compares what raftdiag makes of it.
+// fetched runs the program as documented, into a directory and into a pipe, and compares each diagnosis with want.
 func fetched(t *testing.T, environment, arguments []string, want string) {
 	t.Helper()
 	logs := filepath.Join(t.TempDir(), "logs")
@@ -105,8 +102,7 @@ func build(t *testing.T, module, out, what string) {
 	}
 }
 
-// diagnosis is what matters of raftdiag's report: verdicts, failure points, causes
-// and their nodes.
+// diagnosis returns the essentials of raftdiag's report: verdicts, failure points, causes and their nodes.
 func diagnosis(t *testing.T, stdin []byte, input string) string {
 	t.Helper()
 	cmd := exec.Command("raftdiag", "analyze", "-o", "json", input)

@@ -16,17 +16,16 @@ import (
 	"github.com/tidwall/gjson"
 )
 
-// A fakeElastic answers as the documentation of Elasticsearch and OpenSearch says:
-// a point in time is opened, searched with search_after, and closed. It is neither;
-// it knows a range of times and one query string.
+// A fakeElastic follows the documentation of Elasticsearch and OpenSearch: a point in time is opened, searched with
+// search_after, and closed. It supports only a time range and one query string.
 type fakeElastic struct {
 	query     string
 	documents []string // _source
-	open      bool     // speaks as OpenSearch
-	old       bool     // and as one before 3.3, without _shard_doc
-	down      int      // shards that do not answer
-	lenient   bool     // it opens a point in time without them, whatever it is asked
-	trouble   int32
+	open      bool     // behaves as OpenSearch
+	old       bool     // a version before 3.3, without _shard_doc
+	down      int      // shards that do not respond
+	lenient   bool     // opens a point in time without those shards, regardless of the request
+	failFrom  int32
 	check     func(*http.Request) int
 
 	asked  atomic.Int32
@@ -46,7 +45,7 @@ func (f *fakeElastic) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 			return
 		}
 	}
-	if interrupt(w, f.asked.Add(1), f.trouble) {
+	if interrupt(w, f.asked.Add(1), f.failFrom) {
 		return
 	}
 	freeze, release, id := "POST /logs-*/_pit", "DELETE /_pit", "id"

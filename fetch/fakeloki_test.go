@@ -13,9 +13,8 @@ import (
 	"time"
 )
 
-// A fakeLoki answers query_range as Loki's documentation says: entries at or after
-// start and before end, the oldest first, no more than limit over all streams. It
-// is no Loki; it knows one query.
+// A fakeLoki implements query_range as Loki documents it: entries at or after start and before end, oldest first, at most
+// limit over all streams. It supports only one query.
 type fakeLoki struct {
 	query   string
 	entries []lokiEntry
@@ -23,9 +22,9 @@ type fakeLoki struct {
 
 	// check returns a status that refuses the request, or 0.
 	check func(*http.Request) int
-	// From this request on, one gets an answer that breaks off, one 429 and one 503.
-	trouble int32
-	asked   atomic.Int32
+	// From this request on, one gets a truncated response, one 429 and one 503.
+	failFrom int32
+	asked    atomic.Int32
 }
 
 type lokiEntry struct {
@@ -49,7 +48,7 @@ func (f *fakeLoki) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		}
 	}
 	n := f.asked.Add(1)
-	if interrupt(w, n, f.trouble) {
+	if interrupt(w, n, f.failFrom) {
 		return
 	}
 	q := r.URL.Query()
@@ -91,8 +90,7 @@ func (f *fakeLoki) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	_ = json.NewEncoder(w).Encode(map[string]any{"status": "success", "data": map[string]any{"resultType": "streams", "result": order}})
 }
 
-// interrupt fails three requests in a row, from number first on, in the ways that
-// pass; 0 lets all pass.
+// interrupt fails three consecutive requests with transient errors, starting at number first. If first is 0, none fails.
 func interrupt(w http.ResponseWriter, n, first int32) bool {
 	if first == 0 {
 		return false

@@ -8,12 +8,12 @@ import (
 
 // A Source is a store of logs.
 type Source interface {
-	// Fetch gives all lines of the range to the sink. Within a writer, they are
-	// in order. After an error, what the sink has is incomplete.
+	// Fetch sends all lines of the range to the sink, in order for each writer. After an error, the sink's contents are
+	// incomplete.
 	Fetch(ctx context.Context, r Range, to Sink) error
 }
 
-// A Sink takes logs.
+// A Sink receives logs.
 type Sink interface {
 	// Line takes one log record.
 	Line(Line) error
@@ -32,7 +32,7 @@ type Line struct {
 
 // A Writer is a process that writes a log. Only Name is always known.
 type Writer struct {
-	Name      string // of the pod, or of the host, or of what else holds the log
+	Name      string // of the pod, the host or another origin of the log
 	Container string // within the pod or on the host
 	Space     string // the namespace of the pod
 }

@@ -22,12 +22,11 @@ const (
 	attempts      = 8
 	shortestWait  = 500 * time.Millisecond
 	longestWait   = 30 * time.Second
-	longestAsked  = 5 * time.Minute // that a Retry-After is followed
+	longestAsked  = 5 * time.Minute // the longest Retry-After that is honoured
 	answerTimeout = 10 * time.Minute
 )
 
-// A client sends requests to one HTTP API. It repeats those that fail for a
-// reason that passes: status 429 and 5xx, and connections that break.
+// A client sends requests to one HTTP API. It retries transient failures: status 429 and 5xx, and broken connections.
 type client struct {
 	base   *url.URL
 	header http.Header
@@ -35,11 +34,11 @@ type client struct {
 	secret secrets
 }
 
-// A transport says how a server is reached and trusted.
+// A transport holds the proxy and TLS settings for a server.
 type transport struct {
 	CA, Cert, Key string // files in PEM
 	SkipVerify    bool
-	Proxy         string // its URL; empty: as the environment says
+	Proxy         string // its URL; empty: taken from the environment
 }
 
 func (t transport) config() (*tls.Config, error) {
@@ -64,11 +63,13 @@ func (t transport) config() (*tls.Config, error) {
 	return c, nil
 }
 
+func isHTTPURL(u *url.URL) bool { return u.Host != "" && (u.Scheme == "http" || u.Scheme == "https") }
+
 // newClient returns a client for the API at address. A user and password in the
 // address become a header, so that no error shows them.
 func newClient(address string, t transport) (*client, error) {
 	base, err := url.Parse(address)
-	if err != nil || base.Host == "" || base.Scheme != "http" && base.Scheme != "https" {
+	if err != nil || !isHTTPURL(base) {
 		return nil, errors.New("the server's address is not a URL such as https://logs.example.com")
 	}
 	c := &client{base: base, header: http.Header{}}
@@ -100,11 +101,11 @@ func newClient(address string, t transport) (*client, error) {
 		ErrorHandler: retryablehttp.PassthroughErrorHandler,
 		CheckRetry: func(ctx context.Context, resp *http.Response, err error) (bool, error) {
 			if err != nil && !reached {
-				return false, nil // a wrong address is told at once
+				return false, nil // report a wrong address at once
 			}
 			reached = true
 			if err == nil {
-				// An answer that breaks off is asked for again.
+				// A truncated response is retried.
 				body, readErr := io.ReadAll(resp.Body)
 				resp.Body.Close()
 				resp.Body = io.NopCloser(bytes.NewReader(body))
@@ -133,8 +134,8 @@ func (c *client) authorize(scheme, token string) {
 	c.secret.add(token)
 }
 
-// moveLogin sends the credentials in another header than Authorization. Like that one,
-// it does not follow a redirect to another host.
+// moveLogin sends the credentials in a header other than Authorization. Like Authorization, it is dropped on a redirect to
+// another host.
 func (c *client) moveLogin(header string) {
 	login := c.header.Get("Authorization")
 	if login == "" {
@@ -153,10 +154,10 @@ func (c *client) moveLogin(header string) {
 	}
 }
 
-// A statusError is an answer of a server that refuses a request.
+// A statusError is an HTTP error response.
 type statusError struct {
 	status int
-	text   string // what the server says about it
+	text   string // the server's explanation
 	wait   string // its Retry-After
 }
 
@@ -171,7 +172,7 @@ func (e *statusError) Error() string {
 	return s
 }
 
-// do sends a request and returns the answer's body.
+// do sends a request and returns the response body.
 func (c *client) do(ctx context.Context, method, path string, query url.Values, body []byte) ([]byte, error) {
 	at := c.base.JoinPath(path)
 	at.RawQuery = query.Encode()

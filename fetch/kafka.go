@@ -26,8 +26,8 @@ type Kafka struct {
 	Config map[string]string
 }
 
-// silence is how long nothing may come while a partition is not at its end.
-const silence = time.Minute
+// idleTimeout is how long to wait for records while a partition is unfinished.
+const idleTimeout = time.Minute
 
 // A Partition is the records of one partition that may be in a time range.
 type Partition struct {
@@ -39,8 +39,8 @@ type Partition struct {
 
 func (p *Partition) done() bool { return p.Next >= p.End }
 
-// Fetch reads all partitions from the range's begin up to where they end now. A
-// writer's lines may be spread over partitions; they are merged by time.
+// Fetch reads all partitions from the start of the range to their current end. A writer's lines may be spread over
+// partitions; they are merged by time.
 func (k Kafka) Fetch(ctx context.Context, r Range, to Sink) error {
 	parts, err := k.Partitions(ctx, r)
 	if err != nil || len(parts) == 0 {
@@ -55,7 +55,7 @@ func (k Kafka) Fetch(ctx context.Context, r Range, to Sink) error {
 		if err := by.check(); err != nil {
 			return err
 		}
-		return s.give(to)
+		return s.drain(to)
 	})
 }
 
@@ -132,8 +132,8 @@ func (k Kafka) consume(ctx context.Context, r Range, parts []Partition, by *node
 	return then(wait)
 }
 
-// partitions returns those that may have records in the range. Each is to be read to its
-// end: producers set the times, so no record's time says anything about those after it.
+// partitions returns those that may have records in the range. Each must be read to its end, because producers set the
+// timestamps, which therefore need not increase.
 func (k Kafka) partitions(ctx context.Context, r Range, options []kgo.Opt) ([]Partition, error) {
 	cl, err := kgo.NewClient(options...)
 	if err != nil {
@@ -213,7 +213,8 @@ func (k Kafka) read(ctx context.Context, cl *kgo.Client, parts []Partition, r Ra
 				continue
 			}
 			p := &parts[n]
-			if rec.Offset < p.End && !rec.Attrs.IsControl() && r.Holds(rec.Timestamp) && len(rec.Value) > 0 {
+			hasLine := !rec.Attrs.IsControl() && len(rec.Value) > 0
+			if hasLine && rec.Offset < p.End && r.Holds(rec.Timestamp) {
 				if err := to.add(n, k.record(rec, by)); err != nil {
 					return fmt.Errorf("store the lines of %s: %w", p.Topic, err)
 				}
@@ -227,8 +228,8 @@ func (k Kafka) read(ctx context.Context, cl *kgo.Client, parts []Partition, r Ra
 				continue
 			}
 			left++
-			if time.Since(heard) > silence {
-				return fmt.Errorf("read partition %d of %s: no data received for %s, at offset %d of %d", p.Number, p.Topic, silence, p.Next, p.End)
+			if time.Since(heard) > idleTimeout {
+				return fmt.Errorf("read partition %d of %s: no data received for %s, at offset %d of %d", p.Number, p.Topic, idleTimeout, p.Next, p.End)
 			}
 		}
 	}

@@ -37,8 +37,8 @@ func produce(t *testing.T, brokers []string, records ...*kgo.Record) {
 	}
 }
 
-// Every line of the range comes once. A node's lines are in order again, although
-// they went to partitions in turn, and one node's came late.
+// Every line of the range arrives once. Each node's order is restored, although its lines were partitioned round-robin and
+// one node's were late.
 func TestKafkaPartitions(t *testing.T) {
 	brokers := startKafka(t, 3)
 	want := map[string][]string{}
@@ -46,7 +46,7 @@ func TestKafkaPartitions(t *testing.T) {
 	var late []*kgo.Record
 	const n = 12000
 	for i := range n {
-		at := begin.Add(time.Duration(i/7) * time.Millisecond) // so that many have the same
+		at := begin.Add(time.Duration(i/7) * time.Millisecond) // so that many share a timestamp
 		host := fmt.Sprintf("m%d", i%2)
 		text := fmt.Sprintf("%s line %d", at.Format(time.RFC3339Nano), i)
 		partition := int32(i % 3)
@@ -95,8 +95,7 @@ func TestKafkaPlainLines(t *testing.T) {
 	}
 }
 
-// The properties file of Kafka's own clients logs in. A refused login does not show
-// the password.
+// A standard Kafka properties file works for authentication. A rejected login does not reveal the password.
 func TestKafkaLogin(t *testing.T) {
 	for _, mechanism := range []string{"PLAIN", "SCRAM-SHA-256", "SCRAM-SHA-512"} {
 		t.Run(mechanism, func(t *testing.T) {
@@ -132,7 +131,7 @@ func TestKafkaNoTopic(t *testing.T) {
 	}
 }
 
-// A record from a host whose clock is ahead ends nothing, before the range or in it.
+// A record from a host whose clock is ahead does not end the fetch, whether it is before the range or in it.
 func TestKafkaRecordFromTheFuture(t *testing.T) {
 	brokers := startKafka(t, 2)
 	var records []*kgo.Record

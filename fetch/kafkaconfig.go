@@ -34,7 +34,7 @@ func ReadProperties(path string) (map[string]string, error) {
 	return p.Map(), nil
 }
 
-// kafkaConfig is what a client's properties mean.
+// kafkaConfig holds a client's parsed properties.
 type kafkaConfig struct {
 	brokers []string
 	options []kgo.Opt
@@ -130,7 +130,7 @@ func kafkaTLS(p map[string]string) (*tls.Config, error) {
 		config.Certificates = []tls.Certificate{pair}
 	}
 	if check, set := p["ssl.endpoint.identification.algorithm"]; set && check == "" {
-		// The chain is checked all the same, the host's name is not.
+		// Only the host name check is skipped; the chain is still verified.
 		config.InsecureSkipVerify = true
 		config.VerifyConnection = func(state tls.ConnectionState) error {
 			options := x509.VerifyOptions{Roots: config.RootCAs, Intermediates: x509.NewCertPool()}

@@ -18,19 +18,19 @@ import (
 type Loki struct {
 	Address string // its URL, to which /loki/api/v1/query_range is added
 	Query   string // a log query in LogQL
-	By      string // the label that names the writer; empty: pod, host or what else there is
+	By      string // the label that names the writer; empty: pod, host or a similar label
 
 	Username, Password string
 	BearerToken        string
-	Tenant             string // of a server with several
+	Tenant             string // for a multi-tenant server
 	AuthHeader         string // the header for the password or token; empty: Authorization
 	Proxy              string // the URL of an HTTP proxy; empty: that of HTTPS_PROXY or HTTP_PROXY
 
 	CA, Cert, Key string // files in PEM
 	SkipVerify    bool
 
-	// Page is how many lines are asked for at once; 0 means 5000, the server's
-	// default limit. A server that allows fewer is asked for fewer.
+	// Page is the number of lines per request; 0 means 5000, the server's default limit. It is lowered if the server allows
+	// fewer.
 	Page int
 }
 
@@ -51,7 +51,7 @@ type entry struct {
 	text   string
 }
 
-// Fetch asks for one page after the other, the oldest lines first.
+// Fetch pages through the range, oldest lines first.
 func (l Loki) Fetch(ctx context.Context, r Range, to Sink) error {
 	c, err := newClient(l.Address, transport{CA: l.CA, Cert: l.Cert, Key: l.Key, SkipVerify: l.SkipVerify, Proxy: l.Proxy})
 	if err != nil {
@@ -76,16 +76,16 @@ func (l Loki) Fetch(ctx context.Context, r Range, to Sink) error {
 		size = 5000
 	}
 
-	// A page may end between lines of the same time. The next one begins with that
-	// time again, and leaves out as many of its lines as came before.
+	// A page may end between lines with the same timestamp. The next page starts at that timestamp again, and skips the
+	// lines that were already delivered.
 	from, end := r.Since.UnixNano(), r.Until.UnixNano()
-	came := map[string]int{} // the lines at the time from that the sink has
-	limit, most := size, 0   // most is what the server allows, once it has said so
+	delivered := map[string]int{} // the delivered lines whose timestamp is from
+	limit, most := size, 0        // most is the server's limit, once it is known
 	for from < end {
 		until := min(end, from+int64(window))
 		page, err := l.page(ctx, c, from, until, limit)
 		if allowed := allowedLimit(err); allowed > 0 && allowed < limit {
-			if total(came) >= allowed {
+			if total(delivered) >= allowed {
 				return tooManyAt(from, allowed)
 			}
 			size, limit, most = min(size, allowed), allowed, allowed
@@ -95,7 +95,7 @@ func (l Loki) Fetch(ctx context.Context, r Range, to Sink) error {
 			return fmt.Errorf("query Loki: %w", err)
 		}
 		last := from
-		left := maps.Clone(came)
+		left := maps.Clone(delivered)
 		for _, e := range page {
 			key := e.stream + "\x00" + e.text
 			if e.at == from && left[key] > 0 {
@@ -104,9 +104,9 @@ func (l Loki) Fetch(ctx context.Context, r Range, to Sink) error {
 			}
 			if e.at > last {
 				last = e.at
-				clear(came)
+				clear(delivered)
 			}
-			came[key]++
+			delivered[key]++
 			if err := to.Line(Line{Writer: e.writer, Time: time.Unix(0, e.at), Text: strings.TrimRight(e.text, "\r\n")}); err != nil {
 				return err
 			}
@@ -114,14 +114,14 @@ func (l Loki) Fetch(ctx context.Context, r Range, to Sink) error {
 		switch {
 		case len(page) < limit: // the rest of the window is empty
 			from = until
-			clear(came)
+			clear(delivered)
 			limit = size
 		case last > from:
 			from = last
 			limit = size
 		case limit == most:
 			return tooManyAt(from, limit)
-		default: // a whole page of one time
+		default: // a whole page with one timestamp
 			limit *= 2
 		}
 	}
@@ -212,7 +212,7 @@ func labelText(labels map[string]string) string {
 // limit > max_entries_limit_per_query (10000 > 5000)".
 var tooMany = regexp.MustCompile(`max entries limit.*\(\d+ > (\d+)\)`)
 
-// allowedLimit returns the limit that an error names as the highest, or 0.
+// allowedLimit extracts the server's limit from an error, or returns 0.
 func allowedLimit(err error) int {
 	if s := (*statusError)(nil); errors.As(err, &s) {
 		if m := tooMany.FindStringSubmatch(s.text); m != nil {

@@ -45,14 +45,14 @@ func sameLines(t *testing.T, writer string, got, want []string) {
 	}
 }
 
-// Every line of the range comes once and in order, wherever a page ends, and also
-// when the server is busy or breaks off.
+// Every line of the range arrives once and in order, wherever a page ends, even if the server is busy or drops the
+// connection.
 func TestLokiPages(t *testing.T) {
 	t.Parallel()
 	random := rand.New(rand.NewPCG(1, 2))
 	for _, page := range []int{1, 2, 3, 7, 50, 5000} {
 		want := map[string][]string{}
-		f := &fakeLoki{query: `{app="etcd"} |= "raft"`, most: 64, trouble: 2}
+		f := &fakeLoki{query: `{app="etcd"} |= "raft"`, most: 64, failFrom: 2}
 		at := begin
 		for i := range 300 {
 			pod := fmt.Sprintf("etcd-%d", random.IntN(3))
@@ -81,8 +81,7 @@ func TestLokiPages(t *testing.T) {
 	}
 }
 
-// More lines of one time than the server gives at once cannot be read. They are not
-// left out in silence.
+// More lines with one timestamp than fit in a page cannot be read. That is an error, not a silent loss.
 func TestLokiTooManyAtOnce(t *testing.T) {
 	f := &fakeLoki{query: "{}", most: 20}
 	for i := range 21 {
@@ -96,7 +95,7 @@ func TestLokiTooManyAtOnce(t *testing.T) {
 	}
 }
 
-// The documented ways to log in, and errors that do not show how.
+// The documented login methods work, and errors do not reveal credentials.
 func TestLokiLogin(t *testing.T) {
 	for _, x := range []struct {
 		name   string
@@ -127,7 +126,7 @@ func TestLokiLogin(t *testing.T) {
 			if err := x.source.Fetch(t.Context(), r, &got); err != nil || len(got.all) != 1 {
 				t.Errorf("%d lines, error %v", len(got.all), err)
 			}
-			f.check = func(*http.Request) int { return http.StatusForbidden } // its answer repeats the credentials
+			f.check = func(*http.Request) int { return http.StatusForbidden } // its response echoes the credentials
 			err := x.source.Fetch(t.Context(), r, &got)
 			if err == nil || !strings.Contains(err.Error(), "403 Forbidden") {
 				t.Fatalf("error %v", err)

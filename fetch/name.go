@@ -6,9 +6,8 @@ import (
 	"unicode"
 )
 
-// FileNames returns the names of the writers' files: the shortest part of a
-// writer that tells all apart, so that etcd-0.log is the usual name. What differs
-// most often between nodes stands last, where raftdiag looks for a node's number.
+// FileNames returns the shortest file names that distinguish the writers, typically like etcd-0.log. The part that most
+// often differs between nodes comes last, where raftdiag looks for a node's number.
 func FileNames(writers []Writer) []string {
 	ways := []func(Writer) []string{
 		func(w Writer) []string { return []string{w.Name} },
@@ -37,7 +36,7 @@ func FileNames(writers []Writer) []string {
 			break
 		}
 	}
-	// Names that differ only in what a file name cannot hold get a number.
+	// Names that collide after sanitising get a number.
 	taken := map[string]bool{}
 	for i := range names {
 		name := names[i]

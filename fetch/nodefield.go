@@ -11,7 +11,7 @@ import (
 // ErrNoNodeField is returned if no document has the field that is to identify its node.
 var ErrNoNodeField = errors.New("no document has the field")
 
-// A nodeField is the field that the user chose to identify a document's node. Without a name, it stands for the default fields.
+// A nodeField is the field that the user chose to identify a document's node. An empty name selects the default fields.
 type nodeField struct {
 	name   string
 	found  bool

@@ -6,12 +6,12 @@ import (
 	"time"
 )
 
-// A Range is a time range: from Since, which is in it, to Until, which is not.
+// A Range is the half-open time range [Since, Until).
 type Range struct {
 	Since, Until time.Time
 }
 
-// Holds says whether t is in the range.
+// Holds reports whether t is in the range.
 func (r Range) Holds(t time.Time) bool {
 	return !t.Before(r.Since) && t.Before(r.Until)
 }
@@ -22,8 +22,8 @@ func (r Range) String() string {
 	return "from " + r.Since.UTC().Format(layout) + " to " + r.Until.UTC().Format(layout)
 }
 
-// ParseRange reads the values of --since and --until: times, or how long before the end
-// of the range and before now. An empty until is now.
+// ParseRange parses the values of --since and --until. Each is a time or a duration: since counts back from the end of the
+// range, and until from now. An empty until means now.
 func ParseRange(since, until string, now time.Time) (Range, error) {
 	r := Range{Until: now}
 	var err error

@@ -15,19 +15,16 @@ import (
 	"github.com/minio/minio-go/v7/pkg/credentials"
 )
 
-// S3 is a prefix of a bucket in Amazon S3 or a store with its interface. Objects
-// are taken as they are, compressed ones too.
+// S3 is a prefix of a bucket in Amazon S3 or a compatible store. Objects are copied unchanged, even compressed ones.
 //
-// Credentials come from AWS's environment variables or shared files. The machine's
-// metadata service is never asked.
+// Credentials come from AWS's environment variables or shared files. The machine's metadata service is never queried.
 type S3 struct {
 	URL      string // s3://BUCKET/PREFIX
 	Endpoint string // the server's URL; empty: Amazon's
 	Region   string // empty: the server is asked
 
-	// Delay is how far the date of an object may be from the times of its lines. Objects
-	// are taken from this long before the range to this long after it: an upload follows
-	// its lines, but one in parts has the date at which it began.
+	// Delay is how far an object's date may be from the times of its lines. It widens the range at both ends: an upload
+	// follows its lines, but a multipart upload is dated when it began.
 	Delay time.Duration
 }
 
@@ -43,7 +40,7 @@ func (s S3) Fetch(ctx context.Context, r Range, to Sink) error {
 		where = "https://s3.amazonaws.com"
 	}
 	endpoint, err := url.Parse(where)
-	if err != nil || endpoint.Host == "" || endpoint.User != nil || endpoint.Scheme != "http" && endpoint.Scheme != "https" {
+	if err != nil || !isHTTPURL(endpoint) || endpoint.User != nil {
 		return errors.New("the endpoint is not a URL such as https://minio.example.com:9000")
 	}
 	var secret secrets
@@ -66,8 +63,8 @@ func (s S3) Fetch(ctx context.Context, r Range, to Sink) error {
 
 const exportHint = `log in, then run eval "$(aws configure export-credentials --format env)"`
 
-// findAWSLogin returns the credentials of the environment or else of the profile, and adds
-// them to secret. If there are none, it says why; a public bucket can still be read.
+// findAWSLogin returns the credentials from the environment or else the profile, and adds them to secret. If there are none,
+// the error explains why; a public bucket can still be read.
 func findAWSLogin(secret *secrets) (*credentials.Credentials, error) {
 	var why error
 	for _, from := range []credentials.Provider{&credentials.EnvAWS{}, &credentials.FileAWSCredentials{}} {
@@ -94,7 +91,8 @@ func (s S3) copy(ctx context.Context, cl *minio.Client, bucket, prefix string, r
 		if o.Err != nil {
 			return fmt.Errorf("list s3://%s/%s: %w", bucket, prefix, o.Err)
 		}
-		if strings.HasSuffix(o.Key, "/") || o.Size == 0 || o.LastModified.Before(earliest) || o.LastModified.After(latest) {
+		isOutOfRange := o.LastModified.Before(earliest) || o.LastModified.After(latest)
+		if strings.HasSuffix(o.Key, "/") || o.Size == 0 || isOutOfRange {
 			continue
 		}
 		content := &object{ctx: ctx, cl: cl, bucket: bucket, info: o}
@@ -107,7 +105,7 @@ func (s S3) copy(ctx context.Context, cl *minio.Client, bucket, prefix string, r
 	return ctx.Err()
 }
 
-// An object reads one object. Where the connection breaks, it goes on from there.
+// An object reads one S3 object, and resumes after a broken connection.
 type object struct {
 	ctx    context.Context
 	cl     *minio.Client
@@ -116,7 +114,7 @@ type object struct {
 
 	body   io.ReadCloser
 	at     int64
-	broken int // times in a row
+	broken int // consecutive failures
 }
 
 func (o *object) Read(p []byte) (int, error) {
@@ -156,7 +154,7 @@ func (o *object) Read(p []byte) (int, error) {
 // open asks for the rest of the object. One that was replaced meanwhile is an error.
 func (o *object) open() error {
 	var options minio.GetObjectOptions
-	options.Set("Accept-Encoding", "identity") // compressed files stay so
+	options.Set("Accept-Encoding", "identity") // keep compressed files compressed
 	if o.at > 0 {
 		if err := options.SetRange(o.at, 0); err != nil {
 			return err

@@ -60,8 +60,7 @@ func now() fetch.Range {
 	return fetch.Range{Since: time.Now().Add(-time.Hour), Until: time.Now().Add(time.Hour)}
 }
 
-// Objects come as they are, in their folders. One whose connection breaks is read to
-// its end.
+// Objects arrive unchanged, in their folders. A download resumes after a broken connection.
 func TestS3Objects(t *testing.T) {
 	large := make([]byte, 300<<10)
 	random := rand.New(rand.NewPCG(1, 2))
@@ -156,7 +155,7 @@ func TestS3Range(t *testing.T) {
 		{time.Now().Add(hour), time.Now().Add(2 * hour), 0},
 		{time.Now().Add(-3 * hour), time.Now().Add(-2 * hour), 0},
 		{time.Now().Add(-3 * hour), time.Now().Add(-hour / 2), 1},  // uploaded within the delay
-		{time.Now().Add(5 * time.Minute), time.Now().Add(hour), 1}, // an upload in parts began before the range
+		{time.Now().Add(5 * time.Minute), time.Now().Add(hour), 1}, // a multipart upload began before the range
 	} {
 		var out bytes.Buffer
 		to := fetch.NewStream(&out)

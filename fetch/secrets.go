@@ -2,8 +2,7 @@ package fetch
 
 import "strings"
 
-// Secrets are the credentials of a source. They never reach a message, also where
-// a server or a library repeats them.
+// secrets are the credentials of a source. They never appear in a message, even if a server or a library echoes them.
 type secrets []string
 
 func (s *secrets) add(values ...string) {

@@ -12,7 +12,7 @@ import (
 	"github.com/raftdiag/raftdiag/fetch"
 )
 
-// A writer's file has the shortest name that tells it from the others.
+// A writer's file has the shortest name that distinguishes it from the others.
 func TestFileNames(t *testing.T) {
 	for _, x := range []struct {
 		name    string

@@ -14,9 +14,8 @@ import (
 	"time"
 )
 
-// A spool brings the lines of each writer into order when they come in several
-// runs, such as the partitions of a topic. A run is in order; how far it is ahead of
-// others is unknown, so all lines wait in files until the last one is there.
+// A spool orders each writer's lines when they arrive in several runs, such as the partitions of a topic. Each run is
+// ordered, but its lag behind the others is unknown, so all lines are buffered in files until the end.
 type spool struct {
 	dir     string
 	runs    map[runKey]*run
@@ -71,10 +70,10 @@ func (s *spool) add(number int, r record) error {
 	to.text.Write(head)
 	to.text.WriteString(r.line.Text)
 	s.pending += to.text.Len() - before
-	if to.text.Len() > mostOfFile {
+	if to.text.Len() > maxFileBuffer {
 		return s.flush(to)
 	}
-	if s.pending > mostOfAll {
+	if s.pending > maxTotalBuffer {
 		for _, r := range s.order {
 			if err := s.flush(r); err != nil {
 				return err
@@ -104,8 +103,8 @@ func appendTo(path string, text *bytes.Buffer) error {
 	return errors.Join(err, out.Close())
 }
 
-// give hands all lines to the sink, one writer after the other, each in order.
-func (s *spool) give(to Sink) error {
+// drain sends all lines to the sink in order, one writer at a time.
+func (s *spool) drain(to Sink) error {
 	return s.eachWriter(func(w Writer, runs []io.Reader) error { return MergeRuns(w, runs, to) })
 }
 

@@ -31,7 +31,7 @@ func (s *Stream) Line(l Line) error {
 	if l.Writer.Container != "" {
 		name = "pod/" + name + "/" + l.Writer.Container
 	}
-	return s.write(name, stamp(l))
+	return s.write(name, withTimestamp(l))
 }
 
 func (s *Stream) write(name, text string) error {
@@ -69,10 +69,10 @@ func (s *Stream) Object(name string, _ time.Time, content io.Reader) error {
 	}
 }
 
-// Counts returns how many records came, and of how many writers.
+// Counts returns the number of records received, and the number of writers.
 func (s *Stream) Counts() (records, writers int) { return s.lines, len(s.seen) }
 
-// Close writes what is still held back.
+// Close flushes the buffered output.
 func (s *Stream) Close() error { return s.out.Flush() }
 
 // unpack returns the content of a file that may be compressed with gzip or zstd.

@@ -1,5 +1,5 @@
-// Raftdiag-fetch brings the logs of a time range from Loki, Elasticsearch,
-// OpenSearch, Kafka or S3 into files that raftdiag analyzes.
+// Raftdiag-fetch downloads the logs of a time range from Loki, Elasticsearch, OpenSearch, Kafka or S3 into files for
+// raftdiag.
 package main
 
 import (

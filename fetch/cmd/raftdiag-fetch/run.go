@@ -28,7 +28,7 @@ func (j *job) flags(cmd *cobra.Command) {
 	f.StringVarP(&j.out, "output", "o", "", "write one file per node to `DIRECTORY` (default: standard output, with the node as a prefix)")
 }
 
-// run fetches the range, and tells in messages where the result is and what to do next.
+// run fetches the range, and writes the location of the result and the next step to messages.
 func (j *job) run(ctx context.Context, messages, out io.Writer, from fetch.Source) error {
 	r, err := fetch.ParseRange(j.since, j.until, time.Now())
 	if err != nil {
@@ -104,19 +104,16 @@ func plural(n int, what string) string {
 	return fmt.Sprintf("%d %s", n, what)
 }
 
-// quote returns a path as a shell takes it. This module is installed without the
-// main one, so it cannot use internal/shell.
+// quote quotes a path for a shell. This module is installed without the main one, so it cannot use internal/shell.
 func quote(path string) string {
-	if strings.ContainsFunc(path, func(r rune) bool {
-		return !strings.ContainsRune("/._-+:@%", r) && (r < '0' || r > '9') && (r < 'A' || r > 'Z') && (r < 'a' || r > 'z')
-	}) {
+	const plain = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789/._-+:@%"
+	if strings.Trim(path, plain) != "" {
 		return "'" + strings.ReplaceAll(path, "'", `'\''`) + "'"
 	}
 	return path
 }
 
-// progress tells on a terminal how much has come, until the function that it
-// returns is called.
+// progress shows the download's progress on a terminal until the returned function is called.
 func progress(w io.Writer, dir *fetch.Dir) func() {
 	f, ok := w.(*os.File)
 	if !ok {

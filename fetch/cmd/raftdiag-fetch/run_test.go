@@ -50,7 +50,7 @@ func (s source) Fetch(_ context.Context, r fetch.Range, to fetch.Sink) error {
 	return s.err
 }
 
-// Only a complete result is there for raftdiag to read.
+// An incomplete result is never visible to raftdiag.
 func TestIncomplete(t *testing.T) {
 	broken := errors.New("the server is gone")
 	for _, x := range []struct {
