@@ -8,30 +8,31 @@ import (
 	"github.com/raftdiag/raftdiag/internal/screen"
 )
 
-// StateSilent is the state of an alert when all logs have stopped. It takes the place of
-// every state but down, since old lines do not tell that a cluster still works.
+// StateSilent is the state of an alert when all logs have stopped. It replaces every state except down, since old lines do
+// not show that a cluster still works.
 const StateSilent raftdiag.AnswerState = "silent"
 
-// An Alert tells that the answer has changed: its state, cause, certainty, group or nodes.
+// An Alert announces a change in the answer's state, cause, certainty, group or nodes.
 type Alert struct {
-	Time     time.Time            `json:"time"`     // when it was told, by this machine's clock
+	Time     time.Time            `json:"time"`     // when it was announced, by this machine's clock
 	State    raftdiag.AnswerState `json:"state"`    // that of Answer, or StateSilent
-	Previous raftdiag.AnswerState `json:"previous"` // the state of the alert before; empty in the first
+	Previous raftdiag.AnswerState `json:"previous"` // the state of the previous alert; empty in the first
 	Summary  string               `json:"summary"`  // one or two sentences
 	Answer   *raftdiag.Answer     `json:"answer"`
 }
 
-// isChangeFrom reports whether the alert says something else than an earlier one, or than nil.
+// isChangeFrom reports whether the alert differs from earlier, which may be nil.
 func (a *Alert) isChangeFrom(earlier *Alert) bool {
 	if earlier == nil || a.State != earlier.State {
 		return true
 	}
 	now, before := a.Answer, earlier.Answer
 	if a.State == raftdiag.Recovered && before.Until != nil && parseReportTime(now.Until).Sub(parseReportTime(before.Until)) > settleEnd {
-		return true // more trouble came and went
+		return true // another incident began and ended in between
 	}
-	return now.Scope != before.Scope || now.Group != before.Group || causeOf(now) != causeOf(before) || now.Certainty != before.Certainty ||
-		!slices.Equal(now.Nodes, before.Nodes) || !slices.Equal(now.CauseNodes, before.CauseNodes)
+	isSameSubject := now.Scope == before.Scope && now.Group == before.Group && slices.Equal(now.Nodes, before.Nodes)
+	isSameCause := causeOf(now) == causeOf(before) && now.Certainty == before.Certainty && slices.Equal(now.CauseNodes, before.CauseNodes)
+	return !isSameSubject || !isSameCause
 }
 
 func causeOf(a *raftdiag.Answer) string {
@@ -41,15 +42,15 @@ func causeOf(a *raftdiag.Answer) string {
 	return *a.Cause
 }
 
-// An alerter decides when an answer has held for long enough to be told.
+// An alerter debounces answers: it decides when one has been stable long enough to announce.
 type alerter struct {
 	sent    *Alert
 	pending *Alert    // the newest answer, if it is a change
-	changed time.Time // since when every answer has been a change
+	changed time.Time // since when the answers have differed from the last alert
 	entered time.Time // since when they have had the state of pending
 }
 
-// observe takes in the newest answer, and the silence of the logs or nil.
+// observe records the newest answer. silence is nil unless all logs have stopped.
 func (t *alerter) observe(a *raftdiag.Answer, silence *Incident, now time.Time) {
 	next := &Alert{State: a.State, Summary: screen.Summary(a), Answer: a}
 	if silence != nil && a.State != raftdiag.Down {
@@ -66,8 +67,8 @@ func (t *alerter) observe(a *raftdiag.Answer, silence *Incident, now time.Time) 
 	t.pending = next
 }
 
-// isDue reports whether a change has held. Trouble is told soon, even while its cause
-// wavers. An all-clear waits longer, since trouble often comes back within seconds.
+// isDue reports whether a change has been stable long enough. A failure is announced quickly, even while its cause flaps. An
+// all-clear waits longer, since failures often recur within seconds.
 func (t *alerter) isDue(now time.Time) bool {
 	switch {
 	case t.pending == nil:

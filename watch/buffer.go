@@ -9,7 +9,7 @@ import (
 	"github.com/klauspost/compress/s2"
 )
 
-// pieceSize is how much text is compressed, and given up, at a time.
+// pieceSize is the unit in which text is compressed and evicted.
 const pieceSize = 1 << 17
 
 // A logBuffer holds the newest part of a log in memory.
@@ -17,7 +17,7 @@ type logBuffer struct {
 	pieces []compressedBlock
 	rest   []byte // not yet in a piece; it is only appended to
 	size   int64  // bytes, before compression
-	before int64  // lines that were given up
+	before int64  // the number of evicted lines
 }
 
 // A compressedBlock is a compressed run of lines.
@@ -27,7 +27,6 @@ type compressedBlock struct {
 	lines  int64
 }
 
-// add appends what was read.
 func (t *logBuffer) add(data []byte) {
 	for len(data) > 0 {
 		n := min(len(data), pieceSize)
@@ -68,7 +67,7 @@ func (t *logBuffer) dropOldest() int64 {
 		t.compressBlock(end)
 	}
 	p := t.pieces[0]
-	t.pieces[0] = compressedBlock{} // its memory is free though the array is not
+	t.pieces[0] = compressedBlock{} // release the block, which the backing array would keep alive
 	t.pieces = t.pieces[1:]
 	t.before += p.lines
 	t.size -= int64(p.size)

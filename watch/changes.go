@@ -8,65 +8,64 @@ import (
 	"github.com/raftdiag/raftdiag"
 )
 
-// A News is what has become of an incident.
+// A News is the type of a [Change].
 type News string
 
-// The news, in the order in which they come.
+// The types of changes, in the order in which they occur.
 const (
 	Opened    News = "begins"
-	Explained News = "cause"     // its cause became clear, or is another one
+	Explained News = "cause"     // its cause became known or changed
 	Ended     News = "ended"     // it is over
-	Withdrawn News = "withdrawn" // the lines that are held now do not show it
+	Withdrawn News = "withdrawn" // the buffered lines no longer show it
 )
 
-// A Change is news of one incident.
+// A Change is a transition of one incident.
 type Change struct {
 	News
 	Incident
 }
 
-// settle is how long a finding must hold before it is told: the logs of several
-// nodes do not arrive at once, and an election takes a moment.
+// settle is how long a finding must be stable before it is announced: the logs of different nodes arrive at different times,
+// and an election takes a moment.
 const settle = 2 * time.Second
 
-// settleEnd is how long an incident must be over before that is told: trouble often
-// comes back within seconds.
+// settleEnd is how long an incident must be over before its end is announced: failures often recur within seconds.
 const settleEnd = 10 * time.Second
 
-// settleEarly is the same for what began with the logs, and for what is not proven.
+// settleEarly replaces settle for incidents that began with the logs, and for undecided ones.
 const settleEarly = 10 * time.Second
 
-// settleVague is how long it must be that too little was understood: a log that has
-// only begun says little.
+// settleVague replaces settle if too few lines were recognised, which is normal for a log that has just begun.
 const settleVague = 30 * time.Second
 
-// endedRecently reports whether the incident ended at or near the newest line, so that it may still
-// be going on.
+// endedRecently reports whether the incident ended at or near the newest line, so that it may still be ongoing.
 func (x *Incident) endedRecently() bool { return !x.seen.IsZero() && x.seen.Sub(x.End) < settleEnd }
+
+// isOver reports whether the incident has ended. A violation never does.
+func (x *Incident) isOver() bool { return !x.Open && !x.State }
 
 // An incidentTracker remembers which incidents have been announced.
 type incidentTracker struct {
 	entries []*trackedIncident
-	began   bool      // there was a look
-	end     time.Time // of the logs at the newest look
-	at      time.Time // when that was
-	past    int       // incidents that were over before the first look
+	began   bool      // there has been a diagnosis
+	end     time.Time // the end of the logs at the newest diagnosis
+	at      time.Time // when that diagnosis ran
+	past    int       // incidents that were over before the first diagnosis
 }
 
 // A trackedIncident is an incident as last diagnosed and as last announced.
 type trackedIncident struct {
 	Incident
 	announced *Incident // nil until then
-	since     time.Time // when it was first found as it is
-	past      bool      // it was over before the watching began
+	since     time.Time // when it last changed
+	past      bool      // it was over before the watch began
 }
 
 // observe records the incidents of a report. end is the time of the newest line.
 func (l *incidentTracker) observe(found []Incident, end, now time.Time) {
-	// A pipe may begin with old lines. While time passes faster in the logs than here,
-	// the watching has not begun.
-	told := slices.ContainsFunc(l.entries, func(e *trackedIncident) bool { return e.announced != nil })
-	if l.began && !told && end.Sub(l.end) > 2*now.Sub(l.at)+3*time.Second {
+	// A pipe may begin with a backlog. As long as log time advances faster than wall time, the watch has not begun.
+	hasAnnounced := slices.ContainsFunc(l.entries, func(e *trackedIncident) bool { return e.announced != nil })
+	if l.began && !hasAnnounced && end.Sub(l.end) > 2*now.Sub(l.at)+3*time.Second {
 		l.entries, l.began, l.past = nil, false, 0
 	}
 	l.end, l.at = end, now
@@ -75,7 +74,7 @@ func (l *incidentTracker) observe(found []Incident, end, now time.Time) {
 	for _, x := range found {
 		i := slices.IndexFunc(rest, func(e *trackedIncident) bool { return e.isSameAs(&x) })
 		if i < 0 {
-			e := &trackedIncident{Incident: x, since: now, past: !l.began && !x.Open && !x.State && !x.endedRecently()}
+			e := &trackedIncident{Incident: x, since: now, past: !l.began && x.isOver() && !x.endedRecently()}
 			if e.past {
 				l.past++
 			}
@@ -85,7 +84,9 @@ func (l *incidentTracker) observe(found []Incident, end, now time.Time) {
 		e := rest[i]
 		rest = slices.Delete(rest, i, i+1)
 		x.keepCause(&e.Incident)
-		if e.Open != x.Open || e.Cause != x.Cause || e.Verdict != x.Verdict || e.What != x.What || !x.Open && x.End.Sub(e.End) > near {
+		hasNewDiagnosis := e.Cause != x.Cause || e.Verdict != x.Verdict || e.What != x.What
+		hasNewEnd := e.Open != x.Open || !x.Open && x.End.Sub(e.End) > timeTolerance
+		if hasNewDiagnosis || hasNewEnd {
 			e.since = now
 		}
 		e.past = e.past && !x.Open
@@ -118,7 +119,7 @@ func (l *incidentTracker) takeChanges(now time.Time, final bool) []Change {
 		if e.past || !final && now.Sub(e.since) < needs {
 			return false
 		}
-		over := !e.Open && !e.State && (final || now.Sub(e.since) >= settleEnd)
+		over := e.isOver() && (final || now.Sub(e.since) >= settleEnd)
 		if e.Verdict == "" {
 			out = append(out, Change{Withdrawn, *e.announced})
 			return true
@@ -128,18 +129,18 @@ func (l *incidentTracker) takeChanges(now time.Time, final bool) []Change {
 		} else if e.hasNewCause() {
 			out = append(out, Change{Explained, e.Incident})
 		}
-		told := e.Incident
+		announced := e.Incident
 		if e.announced != nil {
-			told.also = cmp.Or(told.also, e.announced.also)
+			announced.also = cmp.Or(announced.also, e.announced.also)
 		}
 		if over && (e.announced == nil || e.announced.Open) {
 			out = append(out, Change{Ended, e.Incident})
 		} else if !e.State && (e.announced == nil || e.announced.Open) {
-			told.Open = true // as far as was told
+			announced.Open = true // its end has not been announced yet
 		} else if e.announced != nil {
-			told.End = e.announced.End
+			announced.End = e.announced.End
 		}
-		e.announced = &told
+		e.announced = &announced
 		return false
 	})
 	return out
@@ -151,13 +152,18 @@ func (e *trackedIncident) hasNewCause() bool {
 	if !e.announced.Open && !e.State && e.announced.Verdict != raftdiag.Undecided {
 		return false
 	}
-	return e.announced.Cause != e.Cause || e.announced.Verdict != e.Verdict &&
-		(e.Cause == "" || e.Verdict.Worse(e.announced.Verdict)) || e.announced.also == "" && e.also != ""
+	hasNewVerdict := e.announced.Verdict != e.Verdict && (e.Cause == "" || e.Verdict.Worse(e.announced.Verdict))
+	hasSecondFault := e.announced.also == "" && e.also != ""
+	return e.announced.Cause != e.Cause || hasNewVerdict || hasSecondFault
 }
 
 // hasPending reports whether a change is waiting to be announced.
 func (l *incidentTracker) hasPending() bool {
 	return slices.ContainsFunc(l.entries, func(e *trackedIncident) bool {
-		return !e.past && (e.announced == nil || e.Verdict == "" || e.announced.Open != e.Open || e.hasNewCause())
+		if e.past {
+			return false
+		}
+		isNewOrWithdrawn := e.announced == nil || e.Verdict == ""
+		return isNewOrWithdrawn || e.announced.Open != e.Open || e.hasNewCause()
 	})
 }

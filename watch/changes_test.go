@@ -9,9 +9,8 @@ import (
 	"github.com/raftdiag/raftdiag"
 )
 
-// Each case is looks, a second apart, and the news that they give. A look lists
-// incidents as CAUSE:FROM-TO, in seconds; without TO they are open. The end of a
-// case is the end of the input.
+// Each case is a series of diagnoses, a second apart, and the expected changes. A diagnosis lists incidents as
+// CAUSE:FROM-TO, in seconds; without TO they are open. The input ends with the case.
 func TestNews(t *testing.T) {
 	for _, c := range []struct{ name, looks, want string }{
 		{"an incident is told when it has held for a while, and its end later", "; a:2-; a:2-; a:2-; a:2-; a:2-7" + strings.Repeat("; a:2-7", 12), "3 begins a, 15 ended a"},
@@ -47,12 +46,12 @@ func TestNews(t *testing.T) {
 	}
 }
 
-// Old lines that a pipe begins with are no news, however slowly they come.
+// A pipe's backlog causes no announcements, however slowly it arrives.
 func TestOldLines(t *testing.T) {
 	start := time.Date(2026, 1, 2, 3, 4, 5, 0, time.UTC)
 	var l incidentTracker
 	for i := range 30 {
-		end := start.Add(time.Duration(min(i, 10)*60+i) * time.Second) // an hour in ten seconds, then as time passes
+		end := start.Add(time.Duration(min(i, 10)*60+i) * time.Second) // a fast backlog for ten seconds, then real time
 		look := ""
 		switch {
 		case i > 2 && i < 6:

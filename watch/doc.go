@@ -1,11 +1,9 @@
-// Package watch follows the logs of a running cluster and says when an incident
-// opens, when its cause becomes clear or changes, and when it ends. It is what the
-// command raftdiag watch does.
+// Package watch follows the logs of a running cluster and announces when an incident begins, when its cause becomes known or
+// changes, and when it ends. It implements raftdiag watch.
 //
 //	files, directories, pipes -> window -> diagnose -> incidents -> lines, screen, page, alerts
 //
-// [Run] holds the newest part of every log in memory, compressed and up to a
-// limit, and judges all of it anew when lines have come: after the same bytes the
-// findings are those of package diagnose. How much of a processor that may take is
-// bounded, so a fast log is judged less often, not less well.
+// [Run] buffers the newest part of every log in memory, compressed and up to a limit. When lines arrive it diagnoses the
+// whole buffer again, so the same bytes give the same findings as in package diagnose. Its CPU use is bounded: a busy log is
+// diagnosed less often, not less thoroughly.
 package watch

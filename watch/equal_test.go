@@ -82,8 +82,7 @@ func differ(t *testing.T, got, want string) {
 	}
 }
 
-// After the same bytes, the findings are those of package diagnose: whatever the
-// pieces in which the logs grow, and however they are rotated meanwhile.
+// The same bytes give the same findings as in package diagnose, however the logs grow and are rotated.
 func TestSameFindings(t *testing.T) {
 	for name, logs := range recorded(t) {
 		for seed := range uint64(4) {
@@ -136,7 +135,7 @@ func TestSameFindings(t *testing.T) {
 	}
 }
 
-// written is how much of a log was written, its elders among it.
+// written returns how much of a log was written, including its rotated files.
 func written(t *testing.T, path string) int {
 	t.Helper()
 	files, err := filepath.Glob(path + "*")
@@ -166,8 +165,8 @@ func write(t *testing.T, path string, data []byte) {
 	f.Close()
 }
 
-// elder moves the elders of a log on and returns the name of the next one.
-func elder(t *testing.T, path string) string {
+// shiftRotated renumbers the rotated files of a log, and returns the name for the next one.
+func shiftRotated(t *testing.T, path string) string {
 	t.Helper()
 	if _, err := os.Stat(path + ".1"); err == nil {
 		if err := os.Rename(path+".1", path+".2"); err != nil {
@@ -182,7 +181,7 @@ func rename(t *testing.T, path string) {
 	if _, err := os.Stat(path + ".2"); err == nil {
 		return // enough
 	}
-	if err := os.Rename(path, elder(t, path)); err != nil {
+	if err := os.Rename(path, shiftRotated(t, path)); err != nil {
 		t.Fatal(err)
 	}
 }
@@ -196,7 +195,7 @@ func copyAndEmpty(t *testing.T, path string) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	write(t, elder(t, path), data)
+	write(t, shiftRotated(t, path), data)
 	if err := os.Truncate(path, 0); err != nil {
 		t.Fatal(err)
 	}

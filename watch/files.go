@@ -19,12 +19,12 @@ import (
 )
 
 const (
-	headSize  = 1 << 10     // bytes by which a copy of a log is known
-	leastHead = 32          // of those that a copy must share
-	goneAfter = time.Hour   // how long the lines of a removed file are held
-	shutAfter = time.Minute // when a removed file is closed, and one that still grows is no copy
-	mostIdle  = 1 << 20     // bytes that are held of a file without a line about Raft
-	unpacksTo = 10          // bytes of text in a packed byte, about
+	headSize  = 1 << 10     // leading bytes that identify a copy of a log
+	minHead   = 32          // how many of them a copy must share
+	goneAfter = time.Hour   // how long the lines of a removed file stay buffered
+	shutAfter = time.Minute // after this, a removed file is closed, and a growing file no longer counts as a copy
+	maxIdle   = 1 << 20     // bytes buffered for a file without Raft lines
+	unpacksTo = 10          // the estimated compression ratio
 )
 
 // A logFile is the buffered content of one log file, current or rotated.
@@ -33,9 +33,9 @@ type logFile struct {
 	name  string // of the file now
 	real  string // the path when it was opened, without links
 	label string
-	log   string // equal for a log and its elders
+	log   string // shared by a log and its rotated files
 	age   int    // higher for newer parts of a log
-	place int    // among the inputs
+	place int    // its position among the inputs
 
 	pipe    bool
 	ended   bool     // of a pipe
@@ -44,10 +44,10 @@ type logFile struct {
 	read    int64     // bytes of the file that were read
 	written time.Time // when the file was last changed
 	head    []byte    // its first bytes, unpacked
-	whole   bool      // packed or an archive: of no use without its beginning
-	copied  bool      // a copy of what is held already: nothing of it is read
+	whole   bool      // compressed or an archive, so it must be read from the start
+	copied  bool      // a copy of lines that are already buffered; it is not read
 	idle    bool      // it has no line about Raft
-	gone    time.Time // when no file had these lines any more
+	gone    time.Time // when its lines disappeared from disk
 	err     error     // of a pipe
 }
 
@@ -63,7 +63,7 @@ func (p *logFile) bufferShare() int64 {
 type fileSet struct {
 	inputs   []string
 	stdin    io.Reader
-	limit    int64 // bytes of text that are held
+	limit    int64 // the most bytes of text to buffer
 	parts    []*logFile
 	ages     int
 	errors   map[string]error // of inputs that cannot be read now
@@ -91,8 +91,7 @@ func (p *logFile) closeFile() {
 	}
 }
 
-// scan finds files that are new, have another name or are gone, and reports
-// whether anything changed.
+// scan finds new, renamed and removed files, and reports whether anything changed.
 func (f *fileSet) scan(ctx context.Context) bool {
 	changed, now := false, f.clock()
 	names := map[string]*logFile{}
@@ -101,7 +100,7 @@ func (f *fileSet) scan(ctx context.Context) bool {
 	}
 	listed, logs, places := map[*logFile]bool{}, map[string]bool{}, map[string]int{}
 	clear(f.errors)
-	for _, x := range slices.Backward(parser.Find(f.inputs)) { // a log before its elders
+	for _, x := range slices.Backward(parser.Find(f.inputs)) { // a log before its rotated files
 		newest := !logs[x.Log]
 		logs[x.Log], places[x.Name] = true, x.Place
 		if x.Err != nil {
@@ -109,7 +108,8 @@ func (f *fileSet) scan(ctx context.Context) bool {
 			continue
 		}
 		p := names[x.Name] // most files keep their names
-		if p == nil || p.copied || p.info == nil || x.Pipe || !os.SameFile(p.info, x.Info) {
+		isFollowed := p != nil && !p.copied && p.info != nil
+		if !isFollowed || x.Pipe || !os.SameFile(p.info, x.Info) {
 			p = f.findTracked(x, now)
 		}
 		if p == nil {
@@ -132,11 +132,12 @@ func (f *fileSet) scan(ctx context.Context) bool {
 		}
 	}
 	f.parts = slices.DeleteFunc(f.parts, func(p *logFile) bool {
-		over := !p.gone.IsZero() && (p.size == 0 || p.copied || now.Sub(p.gone) > goneAfter)
+		isDisposable := p.size == 0 || p.copied || now.Sub(p.gone) > goneAfter
+		over := !p.gone.IsZero() && isDisposable
 		if over || !p.gone.IsZero() && now.Sub(p.gone) > shutAfter {
 			changed = changed || over && p.size > 0
 			p.closeFile()
-			p.info = nil // another file may get its number
+			p.info = nil // its inode may be reused
 		}
 		return over
 	})
@@ -154,7 +155,7 @@ func (f *fileSet) findTracked(x parser.File, now time.Time) *logFile {
 			}
 		case p.info != nil && os.SameFile(p.info, x.Info):
 			if p.copied && !p.whole && x.Info.Size() != p.info.Size() {
-				if p.info = x.Info; now.Sub(p.written) > shutAfter { // a log of its own
+				if p.info = x.Info; now.Sub(p.written) > shutAfter { // still growing, so it is a separate log
 					p.copied, p.written = false, time.Time{}
 					p.file, _ = os.Open(x.Name)
 				}
@@ -165,13 +166,12 @@ func (f *fileSet) findTracked(x parser.File, now time.Time) *logFile {
 	return nil
 }
 
-// open begins to follow a file. Before the first scan is over, a long log is read
-// from where its newest part begins.
+// open starts following a file. During the first scan, only the tail of a long log is read.
 func (f *fileSet) open(ctx context.Context, x parser.File, newest bool, now time.Time) *logFile {
 	f.ages++
 	p := &logFile{name: x.Name, real: x.Name, label: x.Label, log: x.Log, age: f.ages, pipe: x.Pipe}
 	if !f.started {
-		p.age = -f.ages // elders come later
+		p.age = -f.ages // older files are opened later
 	}
 	if x.Pipe {
 		f.parts = append(f.parts, p)
@@ -191,7 +191,7 @@ func (f *fileSet) open(ctx context.Context, x parser.File, newest bool, now time
 	if real, err := filepath.EvalSymlinks(x.Name); err == nil {
 		p.real = real
 	}
-	if p.head, p.whole = headOf(file); p.whole && len(p.head) == 0 && f.started { // it is being packed
+	if p.head, p.whole = headOf(file); p.whole && len(p.head) == 0 && f.started { // it is still being compressed
 		file.Close()
 		return nil
 	}
@@ -208,7 +208,7 @@ func (f *fileSet) open(ctx context.Context, x parser.File, newest bool, now time
 			held += o.bufferShare()
 		}
 	}
-	if !newest && held >= f.limit { // an elder for which there is no room
+	if !newest && held >= f.limit { // no room for this rotated file
 		p.read = p.info.Size()
 		return p
 	}
@@ -228,7 +228,7 @@ func (f *fileSet) isBuffered(p *logFile) bool {
 // isPrefixOfOther reports whether one of a and b is a prefix of the other.
 func isPrefixOfOther(a, b []byte) bool {
 	n := min(len(a), len(b))
-	return n >= leastHead && bytes.Equal(a[:n], b[:n])
+	return n >= minHead && bytes.Equal(a[:n], b[:n])
 }
 
 // headOf returns the first bytes of a file, unpacked, and whether it has to be
@@ -310,8 +310,7 @@ func (p *logFile) skip(ctx context.Context, n int64) {
 	}
 }
 
-// readAll reads what has been written since, and reports whether there was
-// anything.
+// readAll reads the new data of all files, and reports whether there was any.
 func (f *fileSet) readAll(ctx context.Context) bool {
 	grew := false
 	for _, p := range slices.Clone(f.parts) {
@@ -386,7 +385,7 @@ func (f *fileSet) splitAtTruncation(p *logFile, now time.Time) {
 func (f *fileSet) trimToLimit() {
 	total := int64(0)
 	for _, p := range f.parts {
-		for p.idle && !p.whole && p.size > mostIdle {
+		for p.idle && !p.whole && p.size > maxIdle {
 			p.dropOldest()
 		}
 		total += p.bufferShare()
@@ -407,7 +406,8 @@ func (f *fileSet) trimToLimit() {
 		}
 		var oldest *logFile
 		for _, p := range f.parts {
-			if p.log == longest && p.size > 0 && (oldest == nil || p.age < oldest.age) {
+			isOlder := oldest == nil || p.age < oldest.age
+			if p.log == longest && p.size > 0 && isOlder {
 				oldest = p
 			}
 		}
@@ -429,7 +429,8 @@ func (f *fileSet) snapshot() []parser.Held {
 	parts := slices.Clone(f.parts)
 	slices.SortStableFunc(parts, func(a, b *logFile) int { return cmp.Compare(a.place, b.place) })
 	for _, p := range parts {
-		if p.copied || p.size == 0 && p.before > 0 || p.size == 0 && p.read > 0 {
+		isEvicted := p.size == 0 && (p.before > 0 || p.read > 0)
+		if p.copied || isEvicted {
 			continue
 		}
 		out = append(out, parser.Held{Name: p.name, Label: p.label, Pipe: p.pipe, Written: p.written, Size: p.size, Before: p.before, Open: p.snapshot()})
@@ -448,7 +449,7 @@ func (f *fileSet) lastWriteTime() time.Time {
 	return last
 }
 
-// size is how much is held.
+// size returns the number of buffered bytes.
 func (f *fileSet) size() int64 {
 	n := int64(0)
 	for _, p := range f.parts {

@@ -24,7 +24,7 @@ func lines(name string, from, n int) []byte {
 	return b.Bytes()
 }
 
-// holds lists what is held, as NAME FROM-TO in lines of the file.
+// holds lists the buffered line ranges, as NAME FROM-TO.
 func holds(f *fileSet) string {
 	var out []string
 	for _, p := range f.parts {
@@ -36,7 +36,7 @@ func holds(f *fileSet) string {
 	return strings.Join(out, ", ")
 }
 
-// Rotation gives lines another name; they are neither lost nor read twice.
+// Rotation renames files; their lines are neither lost nor read twice.
 func TestRotation(t *testing.T) {
 	pack := func(t *testing.T, from, to string) {
 		data, err := os.ReadFile(from)
@@ -143,8 +143,7 @@ func TestLinks(t *testing.T) {
 	}
 }
 
-// What is held is bounded. The longest log gives up its oldest lines, also at the
-// start, and lines keep their numbers.
+// The buffer is bounded. The longest log loses its oldest lines, even at startup, and lines keep their numbers.
 func TestBound(t *testing.T) {
 	dir := t.TempDir()
 	const limit = 4 * pieceSize
@@ -186,7 +185,7 @@ func TestBound(t *testing.T) {
 	}
 }
 
-// What comes through a pipe gives the findings of analyze too, and ends the watching.
+// Piped input also gives the findings of analyze, and its end stops the watch.
 func TestPipe(t *testing.T) {
 	for name, logs := range recorded(t) {
 		var all bytes.Buffer

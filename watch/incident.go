@@ -10,24 +10,23 @@ import (
 	"github.com/raftdiag/raftdiag/internal/screen"
 )
 
-// An Incident is a time in which something was wrong with a cluster, or a state
-// that Raft does not allow.
+// An Incident is a period in which a cluster had a problem, or a state that Raft does not allow.
 type Incident struct {
 	Groups  []string // the Raft groups that it concerns
 	Verdict raftdiag.RunVerdict
 	What    string   // in one or two sentences
-	Cause   string   // a name of the catalogue, empty if unknown
-	Nodes   []string // whom the cause concerns
+	Cause   string   // a name from the cause catalogue; empty if unknown
+	Nodes   []string // the nodes that the cause applies to
 	Do      string   // the first command of its steps, empty if there is none
 	Proof   raftdiag.Where
 	Quote   string    // the line at Proof, empty if it is not known
-	Start   time.Time // zero if the logs do not tell
+	Start   time.Time // zero if unknown
 	End     time.Time // zero while it lasts, or where the logs print no times
-	Open    bool      // it lasts as far as the logs go
-	State   bool      // a state that Raft does not allow, which has no length
+	Open    bool      // it is ongoing at the end of the logs
+	State   bool      // it is a state that Raft does not allow, and has no duration
 
-	stated string    // its cause as a past one, if a line proves it and it is more than a missing node or quorum
-	also   string    // a second fault beside it
+	stated string    // its cause in the past tense, if that is proven and more specific than a missing node or quorum
+	also   string    // a second, concurrent fault
 	isMain bool      // the answer of its group is about it
 	seen   time.Time // the newest line when it was found
 	early  bool      // it began with the logs
@@ -45,7 +44,7 @@ func listIncidents(r *raftdiag.Report) []Incident {
 				o.Groups = append(o.Groups, group)
 				return
 			}
-			if o.isOneFault(&x) { // it may last in one group, or after writes pass again
+			if o.isOneFault(&x) { // the fault may persist in one group, or after writes succeed again
 				if !slices.Contains(o.Groups, group) {
 					o.Groups = append(o.Groups, group)
 				}
@@ -72,7 +71,7 @@ func listIncidents(r *raftdiag.Report) []Incident {
 			a := source.OfEpisode(g, e)
 			if isAnswered := e == mainEpisode && g.Answer != nil && g.Answer.State != raftdiag.Fine; isAnswered && e.Ongoing {
 				a = *g.Answer
-			} else if isAnswered && g.Answer.State == raftdiag.Recovered && g.Answer.Because != "" && k == len(g.Episodes)-1 {
+			} else if isLast := k == len(g.Episodes)-1; isAnswered && isLast && explainsRecovery(g.Answer) {
 				a.Cause, a.CauseNodes, a.Certainty, a.Because = g.Answer.Cause, g.Answer.CauseNodes, g.Answer.Certainty, g.Answer.Because
 			}
 			x := incidentOfEpisode(e, a)
@@ -85,15 +84,23 @@ func listIncidents(r *raftdiag.Report) []Incident {
 	campaign := campaigningNodes(r)
 	for i := range out {
 		x := &out[i]
-		x.seen, x.early = end, x.Start.Sub(first) < beginning
-		// Writes may go on again while a node that was cut off still is.
-		if !x.Open && !x.State && x.endedRecently() &&
-			slices.ContainsFunc(x.Nodes, func(n string) bool { return slices.Contains(campaign, n) }) {
+		x.seen, x.early = end, x.Start.Sub(first) < startupTime
+		// Writes may resume while a partitioned node is still cut off.
+		isCampaigning := slices.ContainsFunc(x.Nodes, func(n string) bool { return slices.Contains(campaign, n) })
+		if x.isOver() && x.endedRecently() && isCampaigning {
 			x.Open, x.End = true, time.Time{}
 		}
 	}
 	slices.SortStableFunc(out, func(a, b Incident) int { return a.Start.Compare(b.Start) })
 	return out
+}
+
+func explainsRecovery(a *raftdiag.Answer) bool {
+	return a.State == raftdiag.Recovered && a.Because != ""
+}
+
+func isSubset(some, all []string) bool {
+	return !slices.ContainsFunc(some, func(n string) bool { return !slices.Contains(all, n) })
 }
 
 // incidentOfEpisode converts an episode to an incident, worded as in its answer a.
@@ -139,10 +146,10 @@ func (x *Incident) takeCause(g *raftdiag.Group, a *raftdiag.Answer) {
 	}
 }
 
-// keepCause gives an incident the stated cause that it had, where the newer lines show only what follows from that.
+// keepCause restores the proven cause from before if the newer lines show only its symptoms.
 func (x *Incident) keepCause(before *Incident) {
-	isSymptom := x.Cause == "" || causes.Has(x.Cause, causes.IsConsequence) ||
-		causes.Has(x.Cause, causes.EndsProcess|causes.LooksLikeDown) && !slices.ContainsFunc(x.Nodes, func(n string) bool { return !slices.Contains(before.Nodes, n) })
+	areSameNodesDown := causes.Has(x.Cause, causes.EndsProcess|causes.LooksLikeDown) && isSubset(x.Nodes, before.Nodes)
+	isSymptom := x.Cause == "" || causes.Has(x.Cause, causes.IsConsequence) || areSameNodesDown
 	if before.stated == "" || x.stated != "" || !isSymptom {
 		return
 	}
@@ -157,39 +164,44 @@ func (x *Incident) lacksEvidence() bool { return x.Start.IsZero() && x.Proof.Sou
 
 // isSameInOtherGroup reports whether two incidents are the same problem in different groups.
 func (x *Incident) isSameInOtherGroup(o *Incident) bool {
-	if x.Verdict != o.Verdict || x.Open != o.Open || x.State != o.State || x.Cause != o.Cause || len(x.Nodes) != len(o.Nodes) {
+	isSameStatus := x.Verdict == o.Verdict && x.Open == o.Open && x.State == o.State
+	if !isSameStatus || x.Cause != o.Cause || len(x.Nodes) != len(o.Nodes) {
 		return false
 	}
-	return x.What == o.What || x.Cause != "" && !slices.ContainsFunc(x.Nodes, func(n string) bool { return !slices.Contains(o.Nodes, n) })
+	return x.What == o.What || x.Cause != "" && isSubset(x.Nodes, o.Nodes)
 }
 
 // isOneFault reports whether two episodes have one cause at the same nodes and time.
 func (x *Incident) isOneFault(o *Incident) bool {
+	if sharesCause := x.Cause != "" && x.Cause == o.Cause; !sharesCause || x.State || o.State {
+		return false
+	}
 	isOpenInSameGroup := o.Open && slices.Equal(x.Groups, o.Groups)
-	return x.Cause != "" && x.Cause == o.Cause && !x.State && !o.State && x.overlaps(o) &&
-		(isOpenInSameGroup || slices.Equal(x.Nodes, o.Nodes))
+	return x.overlaps(o) && (isOpenInSameGroup || slices.Equal(x.Nodes, o.Nodes))
 }
 
-// beginning is how long a cluster takes to start, during which nodes miss one another.
-const beginning = 5 * time.Second
+// startupTime is how long a cluster takes to start, during which nodes cannot reach each other.
+const startupTime = 5 * time.Second
 
-// near is how far apart two findings of one incident may begin or end: later lines
-// move its limits.
-const near = 2 * time.Second
+// timeTolerance is how far the start or end of one incident may differ between diagnoses, as later lines move them.
+const timeTolerance = 2 * time.Second
 
 // overlaps reports whether two incidents overlap in time, or nearly.
 func (x *Incident) overlaps(o *Incident) bool {
 	if x.Start.IsZero() || o.Start.IsZero() {
 		return x.Start.IsZero() && o.Start.IsZero()
 	}
-	before := func(a, b *Incident) bool { return !a.Open && !a.End.IsZero() && a.End.Add(near).Before(b.Start) }
+	before := func(a, b *Incident) bool {
+		return !a.Open && !a.End.IsZero() && a.End.Add(timeTolerance).Before(b.Start)
+	}
 	return !before(x, o) && !before(o, x)
 }
 
 // isSameAs reports whether a later diagnosis found the same incident.
 func (x *Incident) isSameAs(o *Incident) bool {
 	shared := slices.ContainsFunc(x.Groups, func(g string) bool { return slices.Contains(o.Groups, g) })
-	return shared && x.overlaps(o) && x.State == o.State && (!x.State || x.Cause == o.Cause)
+	isSameKind := x.State == o.State && (!x.State || x.Cause == o.Cause)
+	return shared && isSameKind && x.overlaps(o)
 }
 
 // parseReportTime parses a timestamp of a report. It returns the zero time if there is none.

@@ -7,8 +7,8 @@ import (
 	"github.com/raftdiag/raftdiag/internal/abort"
 )
 
-// canReadKeys reports whether a screen that shows u reads the keyboard. Until lines have
-// come, the program before a pipe may be asking for a password there.
+// canReadKeys reports whether a screen that shows u may read the keyboard. Until lines arrive, the program that feeds the
+// pipe may be prompting for a password.
 func canReadKeys(u Update) bool { return keyboardPath != "" && u.Look != nil && u.Held > 0 }
 
 // Quit is closed when the user presses q.

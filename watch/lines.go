@@ -7,8 +7,8 @@ import (
 	"github.com/raftdiag/raftdiag/report"
 )
 
-// String is the change on one line: when, the verdict, what became of the incident,
-// what it is, what to do first and the line that proves it.
+// String formats the change on one line: the time, the verdict, the type of change, the incident, its evidence and the first
+// command to run.
 func (c Change) String() string {
 	at := c.Start
 	if c.News == Ended && !c.End.IsZero() {

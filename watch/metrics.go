@@ -10,8 +10,8 @@ import (
 	"github.com/raftdiag/raftdiag"
 )
 
-// writeMetrics answers in Prometheus' text format, version 0.0.4. The state is that of
-// the newest alert, so that all ways to be alerted agree.
+// writeMetrics responds in Prometheus' text format, version 0.0.4. The state is that of the newest alert, so that all
+// alerting channels agree.
 func (s *Server) writeMetrics(w http.ResponseWriter) {
 	s.mu.Lock()
 	u, alert, alerts := s.update, s.alert, s.alerts
@@ -52,7 +52,7 @@ func (s *Server) writeMetrics(w http.ResponseWriter) {
 		m.addSample(u.Newest.Unix())
 	}
 	w.Header().Set("Content-Type", "text/plain; version=0.0.4; charset=utf-8")
-	_, _ = m.text.WriteTo(w) // who went away needs no answer
+	_, _ = m.text.WriteTo(w) // fails only if the client has disconnected
 }
 
 // metrics is a page of metrics that is being written.

@@ -16,8 +16,7 @@ type pipeChunk struct {
 	err  error // io.EOF at its end
 }
 
-// readPipe reads a pipe until it ends. A read that blocks is left behind when ctx
-// ends.
+// readPipe reads a pipe until it ends. A blocked read is abandoned when ctx ends.
 func (f *fileSet) readPipe(ctx context.Context, p *logFile) {
 	in, name := f.stdin, p.name
 	go func() {

@@ -14,8 +14,7 @@ import (
 
 var clock = regexp.MustCompile(`\d\d:\d\d:\d\d(\.\d+)?`)
 
-// replay writes recorded logs as they were written, looks each second, and returns
-// the news.
+// replay writes recorded logs in their original order, diagnoses them each second, and returns the changes.
 func replay(t *testing.T, logs map[string][]byte) []Change {
 	t.Helper()
 	type line struct {
@@ -63,8 +62,7 @@ func replay(t *testing.T, logs map[string][]byte) []Change {
 	return append(news, w.incidents.takeChanges(now, true)...)
 }
 
-// Who watches a healthy cluster from its first line on, through restarts, transfers and
-// new members, hears of no fault.
+// A healthy cluster raises no fault from its first line on, through restarts, transfers and new members.
 func TestHealthyIsQuiet(t *testing.T) {
 	t.Parallel()
 	dirs, err := filepath.Glob(filepath.Join("..", "fixtures", "real", "*-healthy-*"))
@@ -83,8 +81,8 @@ func TestHealthyIsQuiet(t *testing.T) {
 	}
 }
 
-// Faults of real clusters are told while they last, with the right cause in the end.
-func TestFaultsAreTold(t *testing.T) {
+// Faults of real clusters are announced while they last, and end up with the right cause.
+func TestFaultsAreAnnounced(t *testing.T) {
 	for dir, want := range map[string]string{
 		"etcd-dead-voters":          "begins dead-voters",
 		"etcd-leader-partitioned":   "begins partition, ended partition",

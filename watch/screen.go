@@ -13,8 +13,7 @@ import (
 	"github.com/raftdiag/raftdiag/internal/abort"
 )
 
-// A Screen shows updates on a terminal, redrawn in place. What was on the terminal
-// before comes back when it is closed.
+// A Screen shows updates on a terminal, redrawn in place. Closing it restores the terminal's previous contents.
 type Screen struct {
 	mu     sync.Mutex
 	tty    *os.File
@@ -24,21 +23,21 @@ type Screen struct {
 	closed bool
 	done   chan struct{}
 	quit   chan struct{}
-	keys   sync.Once // begins to read them
-	reset  func()    // how typed text is treated
+	keys   sync.Once // starts the keyboard reader
+	reset  func()    // restores the terminal's input mode
 }
 
 const (
-	enter = "\x1b[?1049h\x1b[?25l\x1b[?7l" // another screen, no cursor, no wrapping
+	enter = "\x1b[?1049h\x1b[?25l\x1b[?7l" // alternate screen, no cursor, no wrapping
 	leave = "\x1b[?7h\x1b[?25h\x1b[?1049l"
 )
 
-// OpenScreen takes a terminal over until Close. It returns nil where there is none
-// to draw on: not a terminal, one that knows no positions, or a process in the
-// background. Notes stand at its foot.
+// OpenScreen takes over a terminal until Close, and shows notes at the bottom. It returns nil if out is not a terminal, the
+// terminal is dumb, or the process is in the background.
 func OpenScreen(out io.Writer, color bool, notes ...string) *Screen {
 	tty, ok := out.(*os.File)
-	if !ok || !term.IsTerminal(int(tty.Fd())) || os.Getenv("TERM") == "dumb" || !isForeground(tty) {
+	isCapable := ok && term.IsTerminal(int(tty.Fd())) && os.Getenv("TERM") != "dumb"
+	if !isCapable || !isForeground(tty) {
 		return nil
 	}
 	s := &Screen{tty: tty, color: color, notes: notes, done: make(chan struct{}), quit: make(chan struct{})}
@@ -60,7 +59,7 @@ func (s *Screen) Show(u Update) {
 	s.draw(time.Now())
 }
 
-// Close gives the terminal back. It may be called more than once.
+// Close restores the terminal. It may be called more than once.
 func (s *Screen) Close() {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -73,8 +72,7 @@ func (s *Screen) Close() {
 	s.reset()
 }
 
-// refresh draws anew when the terminal has another size, when the process goes on
-// after a stop, and as time passes.
+// refresh redraws when the terminal is resized, when the process resumes after a suspend, and once a second.
 func (s *Screen) refresh() {
 	defer abort.ExitOnPanic()
 	stops, end := notifySuspend()
@@ -100,7 +98,8 @@ func (s *Screen) refresh() {
 			drawn = time.Time{}
 		case now := <-tick.C:
 			w, h, err := term.GetSize(int(s.tty.Fd()))
-			if err == nil && (w != width || h != height) || now.Sub(drawn) >= time.Second {
+			isResized := err == nil && (w != width || h != height)
+			if isResized || now.Sub(drawn) >= time.Second {
 				width, height, drawn = w, h, now
 				s.draw(now)
 			}

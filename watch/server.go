@@ -24,11 +24,11 @@ import (
 //go:embed page
 var pages embed.FS
 
-// A Server shows the newest report to browsers, and its answer to Prometheus. It
-// answers GET and HEAD alone, and nothing that cross-site requests are not allowed for.
+// A Server serves the newest report to browsers, and its answer to Prometheus. It accepts only GET and HEAD, and rejects
+// cross-site requests other than a link to its main page.
 type Server struct {
 	address net.Addr
-	names   []string // by which it may be asked for, beside addresses
+	names   []string // the accepted host names, in addition to addresses
 	local   bool     // only this machine can reach it
 	begun   time.Time
 
@@ -37,13 +37,12 @@ type Server struct {
 	alert   *Alert // the newest
 	alerts  int64  // how many there were
 	version int
-	drawn   int // the version that page is
+	drawn   int // the version of the cached page
 	page    []byte
 	err     error
 }
 
-// Serve answers at an address such as 127.0.0.1:8080 until ctx ends. Without a host
-// it is the loopback address.
+// Serve listens on an address such as 127.0.0.1:8080 until ctx ends. The host defaults to loopback.
 func Serve(ctx context.Context, address string) (*Server, error) {
 	host, port, err := net.SplitHostPort(address)
 	if err != nil {
@@ -61,7 +60,7 @@ func Serve(ctx context.Context, address string) (*Server, error) {
 	}
 	s := newServer(l.Addr(), host)
 	h := &http.Server{Handler: s, ReadHeaderTimeout: 5 * time.Second, ReadTimeout: 10 * time.Second, WriteTimeout: time.Minute, IdleTimeout: time.Minute, MaxHeaderBytes: 1 << 14,
-		ErrorLog: log.New(io.Discard, "", 0)} // of clients that break off
+		ErrorLog: log.New(io.Discard, "", 0)} // it would log clients that disconnect
 	go func() {
 		defer abort.ExitOnPanic()
 		_ = h.Serve(l) // ends with Close
@@ -93,7 +92,7 @@ func (s *Server) URL() string {
 	return "http://" + net.JoinHostPort(host, port) + "/"
 }
 
-// Exposes says what the server shows, and to whom.
+// Exposes describes what the server shows, and to whom.
 func (s *Server) Exposes() string {
 	whom := "every user of this machine"
 	if !s.local {
@@ -106,7 +105,7 @@ func (s *Server) Exposes() string {
 func (s *Server) Show(u Update) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if u.Look != nil && u.Picture != nil && (s.update.Look == nil || u.Look != s.update.Look) {
+	if u.Look != nil && u.Picture != nil && u.Look != s.update.Look {
 		s.version++
 	}
 	if u.Alert != nil {
@@ -123,7 +122,7 @@ func (s *Server) refusalReason(r *http.Request) string {
 		host = h
 	}
 	host = strings.Trim(host, "[]")
-	// A page of another site reaches us by a name of its own that leads here.
+	// Check the host against DNS rebinding, in which another site's name resolves to this server.
 	known := false
 	if ip := net.ParseIP(host); ip != nil {
 		known = !s.local || ip.IsLoopback()
@@ -194,7 +193,7 @@ func (s *Server) serveFile(w http.ResponseWriter, name, kind string) {
 		return
 	}
 	w.Header().Set("Content-Type", kind)
-	_, _ = w.Write(data) // who went away needs no answer
+	_, _ = w.Write(data) // fails only if the client has disconnected
 }
 
 // reportStatus returns the version of the report (empty without one) and a status line.

@@ -11,8 +11,7 @@ import (
 	"github.com/raftdiag/raftdiag/picture"
 )
 
-// Requests are answered only if they ask by a name of this machine, to read, and no
-// other site made them.
+// A request is served only if it is read-only, uses one of this machine's names, and is not cross-site.
 func TestRequests(t *testing.T) {
 	local := newServer(&net.TCPAddr{IP: net.IPv4(127, 0, 0, 1), Port: 8080}, "127.0.0.1")
 	open := newServer(&net.TCPAddr{IP: net.IPv4zero, Port: 8080}, "logs.example")
@@ -67,7 +66,7 @@ func TestRequests(t *testing.T) {
 	}
 }
 
-// The report has a version, which changes with each look and not without one.
+// The report's version changes with each diagnosis, and only then.
 func TestVersion(t *testing.T) {
 	s := newServer(&net.TCPAddr{IP: net.IPv4(127, 0, 0, 1), Port: 8080}, "127.0.0.1")
 	get := func(path string) (int, string) {
@@ -100,8 +99,7 @@ func TestVersion(t *testing.T) {
 	}
 }
 
-// Addresses without a port, or with one that cannot be, are refused before anything
-// listens.
+// An address with a missing or invalid port is rejected before anything listens.
 func TestAddresses(t *testing.T) {
 	for _, a := range []string{"", "127.0.0.1", "127.0.0.1:http", "127.0.0.1:70000", "nonsense"} {
 		if s, err := Serve(t.Context(), a); err == nil {

@@ -6,8 +6,7 @@ import (
 	"time"
 )
 
-// When busy logs stop all at once, that is told, and when lines come again. Logs that
-// say little may be silent for long.
+// It is announced when busy logs all stop, and when they resume. Sparse logs may be silent for a long time.
 func TestSilence(t *testing.T) {
 	for _, c := range []struct {
 		name  string

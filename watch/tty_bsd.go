@@ -4,7 +4,7 @@ package watch
 
 import "golang.org/x/sys/unix"
 
-// The second one forgets what was typed.
+// The second request also discards pending input.
 const (
 	getTermios = unix.TIOCGETA
 	setTermios = unix.TIOCSETAF

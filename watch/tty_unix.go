@@ -19,8 +19,7 @@ func isForeground(tty *os.File) bool {
 	return err == nil && group == unix.Getpgrp()
 }
 
-// disableEcho keeps typed text off the screen until the function that it returns is
-// called, which forgets that text. Ctrl-C and Ctrl-Z still work.
+// disableEcho keeps typed text off the screen until reset is called, which discards that text. Ctrl-C and Ctrl-Z still work.
 func disableEcho(tty *os.File) (reset func()) {
 	fd := int(tty.Fd())
 	old, err := unix.IoctlGetTermios(fd, getTermios)

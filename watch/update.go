@@ -9,24 +9,24 @@ import (
 	"github.com/raftdiag/raftdiag"
 )
 
-// An Update is given to who watches, after a look or when news are due.
+// An Update is passed to the callback of [Run] after a diagnosis, or when changes are due.
 type Update struct {
 	*Look
 	News    []Change
 	Alert   *Alert           // nil unless the answer has changed
-	Past    int              // incidents that were over before the watching began
+	Past    int              // incidents that were over before the watch began
 	Errors  map[string]error // of inputs that cannot be read
-	Settled bool             // nothing that was found is still to be told
-	Newest  time.Time        // when lines came last
+	Settled bool             // no change is waiting to be announced
+	Newest  time.Time        // when lines last arrived
 	Silent  *Incident        // all logs have stopped; nil while lines come as usual
-	Calm    bool             // Healthy for 10 seconds, or when nothing more can come
+	Calm    bool             // Healthy for 10 seconds, or Healthy at the end of the input
 	Final   bool             // no update follows
 }
 
 // Healthy reports whether no incident is open at the end of the logs, as far as
 // they show it.
 func (u Update) Healthy() bool {
-	if u.Look == nil || u.Report == nil || u.Report.Verdict == nil || !u.Settled || u.Silent != nil {
+	if !u.Look.hasVerdict() || !u.Settled || u.Silent != nil {
 		return false
 	}
 	if a := u.Report.Answer; a != nil && a.State == raftdiag.Down {
@@ -47,7 +47,8 @@ func campaigningNodes(r *raftdiag.Report) []string {
 	var out []string
 	for _, g := range r.Groups {
 		for _, n := range g.Nodes {
-			if n.Logged && (n.Role == raftdiag.Candidate.String() || n.Role == raftdiag.PreCandidate.String()) && !slices.Contains(out, n.Node) {
+			isCampaigning := n.Role == raftdiag.Candidate.String() || n.Role == raftdiag.PreCandidate.String()
+			if n.Logged && isCampaigning && !slices.Contains(out, n.Node) {
 				out = append(out, n.Node)
 			}
 		}
@@ -55,7 +56,7 @@ func campaigningNodes(r *raftdiag.Report) []string {
 	return out
 }
 
-// Notes say what cannot be read, in a line each.
+// Notes returns one line for each input that cannot be read.
 func (u Update) Notes() []string {
 	var out []string
 	for _, name := range slices.Sorted(maps.Keys(u.Errors)) {

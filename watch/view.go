@@ -23,7 +23,7 @@ import (
 	"github.com/raftdiag/raftdiag/report"
 )
 
-// A tone is what a piece of text is for; the colour follows from it.
+// A tone is the semantic style of a text, which determines its colour.
 type tone string
 
 const (
@@ -45,7 +45,7 @@ func toneOf(v raftdiag.RunVerdict) tone {
 	return warn
 }
 
-// A view writes what a terminal of its size shows of an update.
+// A view renders an update for a terminal of a given size.
 type view struct {
 	width, height int
 	color, ascii  bool
@@ -129,7 +129,7 @@ func (v *view) writeDiagnosis(u Update, now time.Time) {
 	})
 	a, g := hypotheses.AnswersOf(r).OfReport()
 	v.writeStatus(u, end, now)
-	if u.Silent != nil { // the answer is of logs that have stopped
+	if u.Silent != nil { // the answer is based on logs that have stopped
 		for i, part := range v.wrap(u.Silent.What, 2) {
 			v.addLine(v.styled(warn, "%-*s", fieldIndent, []string{"SILENT", ""}[i]), v.styled(strong, "%s", part))
 		}
@@ -138,7 +138,7 @@ func (v *view) writeDiagnosis(u Update, now time.Time) {
 	if nodes := campaigningNodes(r); len(nodes) > 0 && a.State != raftdiag.Down {
 		v.addLine(v.styled(warn, "No leader is known to %s.", strings.Join(nodes, ", ")))
 	}
-	isStale := now.Sub(u.Newest) > leastSilence || !u.Settled
+	isStale := now.Sub(u.Newest) > minSilence || !u.Settled
 	v.writeFirstScreen(r, v.color && !(isStale && answer.IsCalm(a))) // an all-clear that may be outdated is not green
 	if g != nil && (answer.SeesCommits(g) || screen.New(r, a, g, screen.Options{}).Members == nil) {
 		v.writeGroups(r, g, end)
@@ -180,7 +180,7 @@ func (v *view) writeStatus(u Update, end, now time.Time) {
 // writeFirstScreen writes the first screen of raftdiag analyze into the rows that are left.
 func (v *view) writeFirstScreen(r *raftdiag.Report, color bool) {
 	var b strings.Builder
-	_ = report.Brief(&b, r, report.Options{Width: v.width, Rows: max(v.rowsLeft(), 1), Color: color, ASCII: v.ascii}) // a builder takes all
+	_ = report.Brief(&b, r, report.Options{Width: v.width, Rows: max(v.rowsLeft(), 1), Color: color, ASCII: v.ascii}) // cannot fail
 	for line := range strings.Lines(b.String()) {
 		v.addLine(strings.TrimSuffix(line, "\n"))
 	}
@@ -212,7 +212,7 @@ func formatIncidentDuration(x *Incident) string {
 	return "for " + report.Lasting(x.End.Sub(x.Start)) + ": "
 }
 
-// writeIncident writes an open incident with what to do and what proves it.
+// writeIncident writes an open incident with its next step and evidence.
 func (v *view) writeIncident(x *Incident, end time.Time) {
 	if v.rowsLeft() < 1 {
 		return
@@ -260,8 +260,7 @@ func (v *view) writeGroups(r *raftdiag.Report, g *raftdiag.Group, end time.Time)
 	v.writeNodeTable(r, g, end)
 }
 
-// A column is a heading and its cells; those of higher cost go first where the
-// terminal is narrow.
+// A column is a heading and its cells. On a narrow terminal, the columns with the highest cost are dropped first.
 type column struct {
 	head  string
 	cells []string
@@ -303,7 +302,7 @@ func (v *view) writeNodeTable(r *raftdiag.Report, g *raftdiag.Group, end time.Ti
 		}
 	}
 	columns = slices.DeleteFunc(columns, func(c column) bool { return !slices.ContainsFunc(c.cells, func(s string) bool { return s != "" }) })
-	for i := range columns { // a long name must not cost the other columns
+	for i := range columns { // a long name must not displace the other columns
 		for k, s := range columns[i].cells {
 			if columns[i].cost < 6 {
 				columns[i].cells[k] = ansi.Truncate(s, 24, v.ellipsis())

@@ -9,7 +9,7 @@ import (
 	"github.com/charmbracelet/x/ansi"
 )
 
-// updateOn is the update after a look at recorded logs.
+// updateOn returns the update after a diagnosis of recorded logs.
 func updateOn(t *testing.T, fixture string) Update {
 	t.Helper()
 	w := newWatcher(Options{Inputs: []string{filepath.Join("..", "fixtures", fixture)}})
@@ -22,8 +22,8 @@ func updateOn(t *testing.T, fixture string) Update {
 	return Update{Look: w.look, Settled: true}
 }
 
-// A terminal shows who leads, who is down, and the incident with its proof, also
-// where it is narrow. No line is wider and none is below it.
+// Even a narrow terminal shows the leader, the nodes that are down, and the incident with its evidence. The output never
+// exceeds its width or height.
 func TestView(t *testing.T) {
 	stuck, well := updateOn(t, "two-of-three-dead"), updateOn(t, "all-well")
 	for _, size := range [][2]int{{200, 60}, {80, 24}, {44, 16}, {30, 10}, {12, 4}, {1, 1}} {

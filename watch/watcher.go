@@ -14,39 +14,41 @@ import (
 	"github.com/raftdiag/raftdiag/picture"
 )
 
-// DefaultHold is how many bytes of text are held if Options do not say.
+// DefaultHold is the default of [Options.Hold].
 const DefaultHold = 64 << 20
 
-// Options say what to follow and how to judge it.
+// Options select the logs to follow and configure their diagnosis.
 type Options struct {
 	Inputs   []string  // files, directories, globs, LABEL=FILE, or - for Stdin
 	Stdin    io.Reader // may be nil
-	Hold     int64     // bytes of text that are held of all logs; 0 means DefaultHold
+	Hold     int64     // bytes of text to buffer for all logs; 0 means DefaultHold
 	Groups   []string  // only these; nil means all
 	Patience int       // as in diagnose.Options
 	Formats  *parser.Described
-	Picture  bool // make the diagram with each look
+	Picture  bool // build the diagram with each diagnosis
 }
 
-// A Look is what one analysis found. It is not changed later.
+// A Look is the immutable result of one diagnosis.
 type Look struct {
 	Report  *raftdiag.Report
 	Picture *picture.Model // nil unless Options ask for it
 	Err     error          // why there is no report, or no verdict in it
 	At      time.Time      // when it was made
 	Took    time.Duration
-	Held    int64 // bytes of text
+	Held    int64 // bytes of buffered text
 }
 
 const (
-	readEvery = 250 * time.Millisecond
-	scanEvery = 2 * time.Second
-	scanTimes = 20               // after a scan, the time that it took passes this often without one
-	burst     = 30 * time.Second // how long the first look waits for a pipe that brings old lines
-	fast      = 1 << 17          // bytes between two reads, from which on lines are taken for old ones
-	idleTimes = 4                // after a look, the time that it took passes this often without one
-	leastGap  = time.Second      // between looks
+	readEvery   = 250 * time.Millisecond
+	scanEvery   = 2 * time.Second
+	scanTimes   = 20               // the pause after a scan, as a multiple of its duration
+	backlogWait = 30 * time.Second // how long the first diagnosis waits for a pipe's backlog
+	backlogRate = 1 << 17          // bytes per tick from which piped input counts as a backlog
+	idleTimes   = 4                // the pause after a diagnosis, as a multiple of its duration
+	minGap      = time.Second      // between diagnoses
 )
+
+func (l *Look) hasVerdict() bool { return l != nil && l.Report != nil && l.Report.Verdict != nil }
 
 // A watcher is the state of Run.
 type watcher struct {
@@ -55,32 +57,31 @@ type watcher struct {
 	incidents    incidentTracker
 	alerts       alerter
 	look         *Look
-	dirty        bool      // lines came since the newest look
-	next         time.Time // when a look may be made
-	pulse        silenceDetector
+	dirty        bool      // lines have arrived since the newest diagnosis
+	next         time.Time // the earliest time for the next diagnosis
+	silence      silenceDetector
 	healthySince time.Time // since when no incident is open; zero if one is
-	calm         bool      // as the newest update says
+	wasStable    bool      // as reported in the newest update
 }
 
-// Run follows the inputs until ctx ends, nothing more can come, or show returns
-// false. It calls show after each look and when news are due, and returns the last
-// update. An input that does not exist yet is waited for.
+// Run follows the inputs until ctx ends, all inputs have ended, or show returns false. It calls show after each diagnosis
+// and when changes are due, and returns the last update. It waits for inputs that do not exist yet.
 func Run(ctx context.Context, o Options, show func(Update) bool) Update {
 	w := newWatcher(o)
 	defer w.files.close()
 	stopped, stop := context.WithCancel(ctx)
 	defer stop()
 	w.files.scan(ctx)
-	w.dirty, w.pulse.last = true, w.files.lastWriteTime()
+	w.dirty, w.silence.last = true, w.files.lastWriteTime()
 	var (
-		tick  = time.NewTicker(readEvery)
-		looks = make(chan *Look, 1)
-		busy  = false
-		begun = time.Now()
-		quiet = !slices.ContainsFunc(w.files.parts, func(p *logFile) bool { return p.pipe })
-		came  = false // since the last tick
-		piped = 0     // bytes since then
-		scan  = begun.Add(scanEvery)
+		tick       = time.NewTicker(readEvery)
+		looks      = make(chan *Look, 1)
+		busy       = false
+		begun      = time.Now()
+		isCaughtUp = !slices.ContainsFunc(w.files.parts, func(p *logFile) bool { return p.pipe })
+		came       = false // since the last tick
+		piped      = 0     // bytes since then
+		scan       = begun.Add(scanEvery)
 	)
 	defer tick.Stop()
 	for {
@@ -109,12 +110,13 @@ func Run(ctx context.Context, o Options, show func(Update) bool) Update {
 				w.dirty = w.files.scan(ctx) || w.dirty
 				scan = time.Now().Add(max(scanEvery, scanTimes*time.Since(now)))
 			}
-			quiet = quiet || piped < fast && w.files.size() > 0 || now.Sub(begun) > burst
+			hasSlowed := !isCaughtUp && piped < backlogRate && w.files.size() > 0
+			isCaughtUp = isCaughtUp || hasSlowed || now.Sub(begun) > backlogWait
 			if came {
-				w.pulse.noteArrival(now)
+				w.silence.noteArrival(now)
 			}
 			came, piped = false, 0
-			if w.dirty && !busy && quiet && now.After(w.next) {
+			if mayDiagnose := !busy && isCaughtUp && now.After(w.next); mayDiagnose && w.dirty {
 				busy, w.dirty = true, false
 				held := w.files.snapshot()
 				go func() {
@@ -124,7 +126,9 @@ func Run(ctx context.Context, o Options, show func(Update) bool) Update {
 			}
 			if w.look != nil {
 				news := append(w.incidents.takeChanges(now, false), w.checkSilence(now)...)
-				if (len(news) > 0 || w.alerts.isDue(now) || !w.calm && w.isCalm(now)) && !show(w.currentUpdate(news, false)) {
+				becameStable := !w.wasStable && w.isStable(now)
+				hasUpdate := len(news) > 0 || w.alerts.isDue(now) || becameStable
+				if hasUpdate && !show(w.currentUpdate(news, false)) {
 					return w.finalUpdate(false)
 				}
 			}
@@ -148,18 +152,18 @@ func newWatcher(o Options) *watcher {
 // finalUpdate returns the last update. If judge is set, lines that arrived after the newest
 // diagnosis are diagnosed first.
 func (w *watcher) finalUpdate(judge bool) Update {
-	if judge && (w.dirty || w.look == nil || errors.Is(w.look.Err, context.Canceled)) {
+	isOutdated := w.dirty || w.look == nil || errors.Is(w.look.Err, context.Canceled)
+	if judge && isOutdated {
 		w.recordDiagnosis(w.runDiagnosis(context.Background(), w.files.snapshot()))
 	}
 	return w.currentUpdate(w.incidents.takeChanges(time.Now(), true), true)
 }
 
-// currentUpdate returns the current state.
 func (w *watcher) currentUpdate(news []Change, final bool) Update {
 	now := time.Now()
 	u := Update{Look: w.look, News: news, Past: w.incidents.past, Errors: w.files.readErrors(), Settled: !w.incidents.hasPending(),
-		Newest: w.pulse.last, Silent: w.pulse.silent, Final: final}
-	if w.look != nil && w.look.Report != nil && w.look.Report.Verdict != nil && w.look.Report.Answer != nil {
+		Newest: w.silence.last, Silent: w.silence.silent, Final: final}
+	if w.look.hasVerdict() && w.look.Report.Answer != nil {
 		w.alerts.observe(w.look.Report.Answer, u.Silent, now)
 		u.Alert = w.alerts.takeDue(now, final)
 	}
@@ -169,25 +173,24 @@ func (w *watcher) currentUpdate(news []Change, final bool) Update {
 	case w.healthySince.IsZero():
 		w.healthySince = now
 	}
-	w.calm = w.isCalm(now) || !w.healthySince.IsZero() && w.files.allPipesEnded()
-	u.Calm = w.calm
+	w.wasStable = w.isStable(now) || !w.healthySince.IsZero() && w.files.allPipesEnded()
+	u.Calm = w.wasStable
 	return u
 }
 
-// isCalm reports whether no incident has been open for a while: a fault takes some
+// isStable reports whether no incident has been open for a while: a fault takes some
 // seconds to show in the logs.
-func (w *watcher) isCalm(now time.Time) bool {
+func (w *watcher) isStable(now time.Time) bool {
 	return !w.healthySince.IsZero() && now.Sub(w.healthySince) >= settleEnd
 }
 
-// recordDiagnosis records the result of a diagnosis.
 func (w *watcher) recordDiagnosis(l *Look) {
-	w.next = time.Now().Add(max(leastGap, idleTimes*l.Took))
+	w.next = time.Now().Add(max(minGap, idleTimes*l.Took))
 	if errors.Is(l.Err, context.Canceled) {
 		w.dirty = true
 		return
 	}
-	if l.Report == nil && w.look != nil { // the newest report still tells most
+	if l.Report == nil && w.look != nil { // the previous report is better than none
 		l.Report, l.Picture = w.look.Report, w.look.Picture
 	}
 	w.look = l
@@ -203,7 +206,7 @@ func (w *watcher) checkSilence(now time.Time) []Change {
 	if w.look.Report == nil {
 		return nil
 	}
-	return w.pulse.check(now, newestLineTime(w.look.Report))
+	return w.silence.check(now, newestLineTime(w.look.Report))
 }
 
 // runDiagnosis parses and diagnoses the buffered logs on one CPU.

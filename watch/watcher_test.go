@@ -11,8 +11,7 @@ import (
 	"github.com/raftdiag/raftdiag"
 )
 
-// Run follows logs that grow until it is told to end, while browsers read the page,
-// and tells then what it still had to tell.
+// Run follows growing logs while browsers read the page. When it is stopped, it flushes its pending changes.
 func TestRun(t *testing.T) {
 	dir := t.TempDir()
 	logs := logsIn(t, filepath.Join("..", "fixtures", "two-of-three-dead"))
