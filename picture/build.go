@@ -16,15 +16,15 @@ import (
 	"github.com/raftdiag/raftdiag/report"
 )
 
-// An Input is what a picture is made of.
+// An Input holds the data that a model is built from.
 type Input struct {
 	Report    *raftdiag.Report
 	Group     *raftdiag.Group                                    // the one to draw; nil means the worst of the report
 	Recorder  *Recorder                                          // of the run that read the inputs
-	Node      func(source, writer, group string) raftdiag.NodeID // whose log it is, if the lines do not say; may be nil
+	Node      func(source, writer, group string) raftdiag.NodeID // attributes lines that name no node; may be nil
 	Messages  iter.Seq[raftdiag.Passage]                         // all messages of the group; nil where the logs have none
 	Proposals iter.Seq[raftdiag.ProposalPath]                    // all entries of the group; nil as above
-	Sayings   []raftdiag.Saying                                  // what the logs say beside messages
+	Sayings   []raftdiag.Saying                                  // the chronology of everything other than messages
 }
 
 // Worst returns the group that the report's answer is about. Without an answer it is the
@@ -50,7 +50,7 @@ type builder struct {
 	answer *raftdiag.Answer  // nil if nothing was read
 	main   *raftdiag.Episode // the episode that the page is about
 	names  []string          // of the lanes
-	lane   map[string]int    // by every word for a node
+	lane   map[string]int    // by each alias of a node
 	start  raftdiag.Stamp
 }
 
@@ -63,7 +63,9 @@ func Build(in Input) *Model {
 		b.m.Verdict = string(*v)
 	}
 	for _, g := range in.Report.Groups {
-		b.m.Unproven = b.m.Unproven || b.m.Verdict == string(raftdiag.Healthy) && len(g.Nodes) > 0 && !report.SeesCommits(&g)
+		if !b.m.Unproven && b.m.Verdict == string(raftdiag.Healthy) {
+			b.m.Unproven = len(g.Nodes) > 0 && !report.SeesCommits(&g)
+		}
 		b.m.Groups = append(b.m.Groups, GroupRow{g.Group, string(g.Verdict), g.Summary, g.Alike})
 	}
 	if b.Group == nil {
@@ -74,7 +76,7 @@ func Build(in Input) *Model {
 	if r := b.Group.Replay; r != nil && r.Scene != nil && len(r.Deviations) > 0 {
 		b.m.Deviation = &Deviation{r.Deviations[0].Node, r.Deviations[0].Summary, r.Scene}
 	}
-	b.main = chief(b.Group, b.answer)
+	b.main = mainEpisode(b.Group, b.answer)
 	b.order()
 	b.nodes()
 	b.clocks()
@@ -83,9 +85,9 @@ func Build(in Input) *Model {
 	b.stuck()
 	b.messages()
 	b.entries()
-	b.troubles()
+	b.loggedErrors()
 	b.proof()
-	b.words()
+	b.texts()
 	return b.m
 }
 
@@ -132,8 +134,8 @@ func listRows(s *screen.Screen) []Row {
 	return rows
 }
 
-// chief is the episode that the page draws: that of the answer, else the first.
-func chief(g *raftdiag.Group, a *raftdiag.Answer) *raftdiag.Episode {
+// mainEpisode returns the episode that the page draws: that of the answer, or else the first.
+func mainEpisode(g *raftdiag.Group, a *raftdiag.Answer) *raftdiag.Episode {
 	if a != nil && len(g.History) > 0 { // logs without messages: the answer is about their end
 		return answer.FindIncident(a, g)
 	}
@@ -143,8 +145,7 @@ func chief(g *raftdiag.Group, a *raftdiag.Answer) *raftdiag.Episode {
 	return &g.Episodes[max(slices.IndexFunc(g.Episodes, func(e raftdiag.Episode) bool { return e.FailurePoint != nil }), 0)]
 }
 
-// order puts the leader during the incident into the middle, so that its messages
-// cross no other lane.
+// order puts the incident's leader in the middle lane, so that its messages cross no other lane.
 func (b *builder) order() {
 	alias := Names(b.Group)
 	for _, n := range b.Group.Nodes {
@@ -156,8 +157,8 @@ func (b *builder) order() {
 		}
 	}
 	for i, n := range b.names {
-		for w, of := range alias {
-			if of == n {
+		for w, node := range alias {
+			if node == n {
 				b.lane[w], b.lane[raftdiag.HashName(w).String()] = i, i
 			}
 		}
@@ -178,25 +179,25 @@ func (b *builder) leader() string {
 	return last
 }
 
-// of returns the lane of a node by any word for it, or -1.
-func (b *builder) of(word string) int {
+// laneOf returns the lane of the node with the given alias, or -1.
+func (b *builder) laneOf(word string) int {
 	if i, ok := b.lane[word]; ok {
 		return i
 	}
 	return -1
 }
 
-// writer returns the lane whose log a track is, or -1.
+// writer returns the lane of the node that wrote t, or -1.
 func (b *builder) writer(t *track) int {
 	if t.node != 0 {
-		return b.of(t.node.String())
+		return b.laneOf(t.node.String())
 	}
-	if i := b.of(t.writer); i >= 0 && t.writer != "" {
+	if i := b.laneOf(t.writer); i >= 0 && t.writer != "" {
 		return i
 	}
 	if b.Node != nil {
 		if n := b.Node(t.source, t.writer, t.group); n != 0 {
-			if i := b.of(n.String()); i >= 0 {
+			if i := b.laneOf(n.String()); i >= 0 {
 				return i
 			}
 		}
@@ -207,7 +208,7 @@ func (b *builder) writer(t *track) int {
 			if found >= 0 {
 				return -1 // several nodes write into it
 			}
-			found = b.of(n.Node)
+			found = b.laneOf(n.Node)
 		}
 	}
 	return found
@@ -216,7 +217,6 @@ func (b *builder) writer(t *track) int {
 // at converts a timestamp to the time of the model, in microseconds after its start.
 func (b *builder) at(t raftdiag.Stamp) int64 { return int64(t-b.start) / 1000 }
 
-// episodes lists when something was wrong.
 func (b *builder) episodes() {
 	for i, e := range b.Group.Episodes {
 		start, ok := parse(e.Start)
@@ -234,7 +234,6 @@ func (b *builder) episodes() {
 	}
 }
 
-// history lists what happened by kind.
 func (b *builder) history() {
 	for _, row := range b.Group.History {
 		if last, ok := parse(row.Last); ok {
@@ -249,7 +248,7 @@ func (b *builder) stuck() {
 	if e == nil || e.Leader == nil || len(e.Followers) == 0 {
 		return
 	}
-	s := &Stuck{Leader: b.of(*e.Leader), Followers: []Follower{}}
+	s := &Stuck{Leader: b.laneOf(*e.Leader), Followers: []Follower{}}
 	if e.Index != nil {
 		s.Index = *e.Index
 	}
@@ -257,7 +256,7 @@ func (b *builder) stuck() {
 		s.Gate = *e.Gate
 	}
 	for _, f := range e.Followers {
-		if i := b.of(f.Node); i >= 0 && !f.Leader {
+		if i := b.laneOf(f.Node); i >= 0 && !f.Leader {
 			s.Followers = append(s.Followers, Follower{i, f.Gate, f.Status, append([]string{}, f.Passed...), f.Summary})
 		}
 	}
@@ -284,8 +283,8 @@ func (b *builder) proof() {
 	}
 }
 
-// words fills in what the page says in words.
-func (b *builder) words() {
+// texts fills in the prose parts of the model.
+func (b *builder) texts() {
 	m := b.m
 	m.Summary = b.capital(b.Group.Summary)
 	files := []string{}
@@ -331,7 +330,7 @@ func (b *builder) words() {
 	}
 	if len(b.main.Causes) > 0 {
 		for _, n := range b.main.Causes[0].Nodes {
-			if i := b.of(n); i >= 0 {
+			if i := b.laneOf(n); i >= 0 {
 				m.Culprits = append(m.Culprits, i)
 			}
 		}
@@ -348,9 +347,9 @@ func (b *builder) words() {
 	}
 }
 
-// quote is a line of evidence with its place on the lanes.
+// quote positions a line of evidence on the lanes.
 func (b *builder) quote(q raftdiag.Quote) Proof {
-	p := Proof{Node: b.of(q.Node), Says: q.Says, Text: q.Text, Place: path.Base(q.Source) + ":" + number(uint64(q.Line))}
+	p := Proof{Node: b.laneOf(q.Node), Says: q.Says, Text: q.Text, Place: path.Base(q.Source) + ":" + number(uint64(q.Line))}
 	if t, ok := parse(&q.Time); ok {
 		at := b.at(t)
 		p.At = &at

@@ -1,19 +1,21 @@
 package picture
 
-// clocks finds how far each node's clock is off the leader's, where paired
-// messages prove that it is: lines that go back in time cannot be read. The model
-// keeps the stamps as they are logged, and the page adds the shift.
+// clocks sets each node's offset from the leader's clock if paired messages prove one, because arrows that go back in time
+// are unreadable. The model keeps the logged timestamps, and the page adds the offset.
 func (b *builder) clocks() {
 	if b.Messages == nil {
 		return
 	}
-	middle := b.of(b.leader())
+	middle := b.laneOf(b.leader())
 	if middle < 0 {
 		return
 	}
 	for _, c := range b.Group.Ledgers.Clocks {
-		from, to := b.of(c.From), b.of(c.To)
-		if c.Low == nil || c.High == nil || from != middle && to != middle || from < 0 || to < 0 || *c.Low <= 0 && *c.High >= 0 {
+		from, to := b.laneOf(c.From), b.laneOf(c.To)
+		isBounded := c.Low != nil && c.High != nil
+		provesSkew := isBounded && (*c.Low > 0 || *c.High < 0)
+		involvesLeader := from == middle || to == middle
+		if !provesSkew || !involvesLeader || min(from, to) < 0 {
 			continue
 		}
 		off, drift := (*c.Low+*c.High)/2000, 0.0

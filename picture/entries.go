@@ -7,9 +7,9 @@ import (
 	"github.com/raftdiag/raftdiag"
 )
 
-// mostEntries is how many proposals the page can follow: those of the incident and some
+// maxEntries is how many proposals the page can follow: those of the incident and some
 // before it, else the last ones.
-const mostEntries = 5000
+const maxEntries = 5000
 
 // entries lists the gates that each proposal passed, and how long stages took.
 func (b *builder) entries() {
@@ -23,31 +23,31 @@ func (b *builder) entries() {
 		}
 	}
 	var took waits
-	var before, since []raftdiag.ProposalPath // the incident began
+	var before, since []raftdiag.ProposalPath // relative to the start of the incident
 	for p := range b.Proposals {
 		took.add(&p)
-		if len(since) > 0 || b.born(&p) >= begin || p.Fate != "committed" {
-			if len(since) < mostEntries {
+		if len(since) > 0 || b.startOf(&p) >= begin || p.Fate != "committed" {
+			if len(since) < maxEntries {
 				since = append(since, p)
 			}
-		} else if before = append(before, p); len(before) >= 2*mostEntries {
-			before = append(before[:0], before[mostEntries:]...)
+		} else if before = append(before, p); len(before) >= 2*maxEntries {
+			before = append(before[:0], before[maxEntries:]...)
 		}
 	}
 	b.stages(&took)
-	room := mostEntries - len(since)
+	room := maxEntries - len(since)
 	if len(since) > 0 {
-		room = max(room, mostEntries/4)
+		room = max(room, maxEntries/4)
 	}
 	for _, p := range slices.Concat(before[max(len(before)-room, 0):], since) {
-		leader := b.of(p.Leader.String())
+		leader := b.laneOf(p.Leader.String())
 		e := Entry{Index: uint64(p.Index), Leader: leader, Fate: p.Fate, Steps: []Step{}}
 		if p.Term != nil {
 			e.Term = *p.Term
 		}
 		e.Steps = b.steps(e.Steps, leader, p.Steps)
 		for _, q := range p.Peers {
-			if i := b.of(q.Node.String()); i >= 0 {
+			if i := b.laneOf(q.Node.String()); i >= 0 {
 				e.Steps = b.steps(e.Steps, i, q.Steps)
 			}
 		}
@@ -55,8 +55,8 @@ func (b *builder) entries() {
 	}
 }
 
-// born is the time of an entry's first gate, or the earliest one if none has a time.
-func (b *builder) born(p *raftdiag.ProposalPath) int64 {
+// startOf returns the time of an entry's first gate, or the earliest possible time if no gate has one.
+func (b *builder) startOf(p *raftdiag.ProposalPath) int64 {
 	for _, s := range p.Steps {
 		if s.At != nil && s.At.Time != raftdiag.NoStamp {
 			return b.at(s.At.Time)
@@ -74,7 +74,7 @@ func (b *builder) steps(out []Step, node int, list []raftdiag.Step) []Step {
 	return out
 }
 
-// waits are the leader's own waits, which need no comparison of clocks.
+// waits are latencies measured on the leader, so they need no clock alignment.
 type waits struct {
 	commit, apply []int64
 	deciders      map[raftdiag.NodeID]int
@@ -97,11 +97,12 @@ func (w *waits) add(p *raftdiag.ProposalPath) {
 func (b *builder) stages(w *waits) {
 	decider, most := raftdiag.NodeID(0), 0
 	for n, times := range w.deciders {
-		if n != 0 && (times > most || times == most && n < decider) {
+		isBetter := times > most || times == most && n < decider
+		if n != 0 && isBetter {
 			decider, most = n, times
 		}
 	}
-	b.stage("proposed to committed", w.commit, b.of(decider.String()))
+	b.stage("proposed to committed", w.commit, b.laneOf(decider.String()))
 	b.stage("committed to applied", w.apply, -1)
 }
 

@@ -8,8 +8,8 @@ import (
 	"github.com/raftdiag/raftdiag"
 )
 
-// Lanes is what the model shows of each node, for the JSON report: process runs, roles
-// and troubles. It is nil where the logs print no times.
+// Lanes returns each node's process runs, roles and errors, for the JSON report. It returns nil if the logs have no
+// timestamps.
 func (m *Model) Lanes() []raftdiag.Lane {
 	if m.End == 0 {
 		return nil

@@ -8,8 +8,8 @@ import (
 	"github.com/raftdiag/raftdiag"
 )
 
-// A follower that has nothing to log is not drawn as dead, though a node that is cut off
-// misses it; and a node that never names itself has one lane.
+// A follower with nothing to log is not drawn as dead, even though a partitioned node cannot reach it. A node that never
+// names itself has one lane.
 func TestQuietNodes(t *testing.T) {
 	for _, dir := range []string{"hraft-leader-partitioned-reset", "hraft-two-killed-healed"} {
 		lanes := build(t, "../fixtures/real/"+dir).Lanes()
@@ -24,8 +24,7 @@ func TestQuietNodes(t *testing.T) {
 	}
 }
 
-// The lanes of the JSON report tell who led, who died and who was missed, in order of
-// time and with the names that the report uses.
+// The lanes of the JSON report show leaders, crashes and unreachable peers, chronologically and with the report's names.
 func TestLanes(t *testing.T) {
 	lanes := build(t, "../fixtures/real/etcd-two-killed").Lanes()
 	if len(lanes) != 3 {

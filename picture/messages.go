@@ -35,7 +35,7 @@ func typeOf(t raftdiag.MessageType) int {
 	return len(messageTypes) - 1
 }
 
-// The fates as the page knows them: two of them are broken lines.
+// The fates in the order that the page expects. Two of them are drawn as broken lines.
 var messageFates = []raftdiag.Fate{raftdiag.Delivered, raftdiag.LostOnWay, raftdiag.NotSent, raftdiag.CannotTell, raftdiag.InFlight,
 	raftdiag.Superseded, raftdiag.Unsent, raftdiag.Duplicated, raftdiag.Reordered}
 
@@ -45,8 +45,8 @@ const (
 	fateNotSent
 )
 
-// mostMessages keeps the page below 20 MB. Beyond it, those of the incident stay.
-const mostMessages = 1_000_000
+// maxMessages keeps the page below 20 MB. Beyond it, only the messages around the incident are kept.
+const maxMessages = 1_000_000
 
 // A row is one message while the columns are made.
 type row struct {
@@ -87,7 +87,7 @@ func (b *builder) messages() {
 		rows = append(rows, r)
 	}
 	slices.SortStableFunc(rows, func(x, y row) int { return cmp.Compare(x.at, y.at) })
-	if len(rows) > mostMessages {
+	if len(rows) > maxMessages {
 		all := len(rows)
 		rows = b.nearby(rows)
 		m.Left = int64(all - len(rows))
@@ -113,7 +113,7 @@ func (b *builder) row(p *raftdiag.Passage) (row, bool) {
 	if one == nil || one.Time == raftdiag.NoStamp {
 		return row{}, false
 	}
-	from, to := b.of(one.From.String()), b.of(one.To.String())
+	from, to := b.laneOf(one.From.String()), b.laneOf(one.To.String())
 	if from < 0 || to < 0 || from == to {
 		return row{}, false
 	}
@@ -128,14 +128,14 @@ func (b *builder) row(p *raftdiag.Passage) (row, bool) {
 			r.latency = b.at(p.Received.Time) - r.at
 		}
 	}
-	if p.Fate == raftdiag.Superseded && p.Received == nil && b.costly(r.at) {
+	if p.Fate == raftdiag.Superseded && p.Received == nil && b.isDuringStall(r.at) {
 		r.fate = fateLost // it did not arrive while writes waited for it
 	}
 	return r, true
 }
 
-// costly reports whether writes waited at a time.
-func (b *builder) costly(at int64) bool {
+// isDuringStall reports whether writes were waiting at the given time.
+func (b *builder) isDuringStall(at int64) bool {
 	for _, e := range b.m.Episodes {
 		if e.Impact != string(raftdiag.NoImpact) && at >= e.From && at <= e.To {
 			return true
@@ -147,11 +147,11 @@ func (b *builder) costly(at int64) bool {
 // nearby keeps the messages of the incident, with as much before and after as
 // there is room for.
 func (b *builder) nearby(rows []row) []row {
-	from, to := len(rows)-mostMessages, len(rows)
+	from, to := len(rows)-maxMessages, len(rows)
 	if e := b.incident(); e != nil {
 		begin, _ := slices.BinarySearchFunc(rows, e.From, func(r row, t int64) int { return cmp.Compare(r.at, t) })
-		from = min(max(begin-mostMessages/4, 0), from)
-		to = from + mostMessages
+		from = min(max(begin-maxMessages/4, 0), from)
+		to = from + maxMessages
 	}
 	return rows[from:to]
 }
@@ -176,10 +176,10 @@ type loss struct {
 	fate     int8
 }
 
-// healed is how many messages in a row must arrive before a run of losses is over.
-const healed = 3
+// healedAfter is how many consecutive messages must arrive to end a run of losses.
+const healedAfter = 3
 
-// losses says in words which messages did not arrive.
+// losses describes the runs of messages that did not arrive.
 func (b *builder) losses(rows []row) {
 	type link struct{ from, to, kind int8 }
 	open, arrived := map[link]*loss{}, map[link]int{}
@@ -198,20 +198,21 @@ func (b *builder) losses(rows []row) {
 			x.times++
 			x.kinds[r.kind] = true
 		case fateDelivered:
-			if arrived[k]++; arrived[k] >= healed {
+			if arrived[k]++; arrived[k] >= healedAfter {
 				delete(open, k)
 			}
 		}
 	}
 	for pair, list := range found {
-		for _, x := range joined(list) {
-			b.m.Troubles = append(b.m.Troubles, Trouble{Node: int(pair[0]), Peers: []int{int(pair[1])}, From: x.from, To: x.to, Until: x.to, Times: x.times, Kind: "lost", Says: x.says(b.call(int(pair[1])))})
+		for _, x := range mergeLosses(list) {
+			b.m.Troubles = append(b.m.Troubles, Trouble{Node: int(pair[0]), Peers: []int{int(pair[1])}, From: x.from, To: x.to, Until: x.to,
+				Times: x.times, Kind: "lost", Says: x.says(b.nodeName(int(pair[1])))})
 		}
 	}
 }
 
-// joined makes one run of losses of different types that overlap.
-func joined(list []*loss) []*loss {
+// mergeLosses merges overlapping runs of losses of different message types.
+func mergeLosses(list []*loss) []*loss {
 	slices.SortStableFunc(list, func(x, y *loss) int { return cmp.Compare(x.from, y.from) })
 	var out []*loss
 	for _, x := range list {

@@ -5,8 +5,8 @@ import (
 	"github.com/raftdiag/raftdiag/internal/screen"
 )
 
-// A Model is what the page draws. Times are microseconds after Start, as the logs
-// print them; nodes stand for their places in Nodes, and -1 for none.
+// A Model is the data that the page draws. Times are microseconds after Start, as logged. Nodes are referred to by their
+// index in Nodes, or -1 for none.
 type Model struct {
 	Version  int    `json:"version"`
 	Start    int64  `json:"start"` // microseconds since 1970, UTC
@@ -32,7 +32,7 @@ type Model struct {
 	Decide *Question `json:"decide"` // what would decide an open verdict; null if it is decided
 
 	Nodes    []Node       `json:"nodes"`    // in the order of the lanes
-	Clock    int          `json:"clock"`    // the node onto whose clock others were moved, or -1
+	Clock    int          `json:"clock"`    // the node whose clock the others are aligned to, or -1
 	Culprits []int        `json:"culprits"` // of the first cause
 	Episodes []Episode    `json:"episodes"`
 	History  []HistoryRow `json:"history"` // the newest first
@@ -43,7 +43,7 @@ type Model struct {
 	Entries  []Entry      `json:"entries"`
 	Stages   []Stage      `json:"stages"`
 
-	Remedies   []Remedy   `json:"remedies"` // of the system that the logs are of, the safest first
+	Remedies   []Remedy   `json:"remedies"` // for the system that wrote the logs, safest first
 	Hypotheses []Finding  `json:"hypotheses"`
 	Harmless   []Harmless `json:"harmless"`
 	Groups     []GroupRow `json:"groups"`
@@ -69,7 +69,7 @@ type Row struct {
 // A Node is one lane.
 type Node struct {
 	Name   string    `json:"name"`
-	Says   string    `json:"says"`   // where it stood when its log ended
+	Says   string    `json:"says"`   // its state at the end of its log
 	Logged bool      `json:"logged"` // its own log was given
 	Shift  int64     `json:"shift"`  // added to its timestamps, to bring them onto the clock of Model.Clock
 	Drift  float64   `json:"drift"`  // microseconds a second, on top of Shift, from the middle of the log on
@@ -78,7 +78,7 @@ type Node struct {
 	Pause  *[2]int64 `json:"pause"` // when the process was paused
 }
 
-// A Run is one life of a process.
+// A Run is the lifetime of one process.
 type Run struct {
 	From int64  `json:"from"`
 	To   int64  `json:"to"`
@@ -86,7 +86,7 @@ type Run struct {
 	End  string `json:"end"`  // runs, stopped or died
 }
 
-// A Role is a time as leader or candidate.
+// A Role is a period as leader or candidate.
 type Role struct {
 	From  int64  `json:"from"`
 	To    int64  `json:"to"`
@@ -95,12 +95,12 @@ type Role struct {
 	Times int    `json:"times"` // elections that a candidate began
 }
 
-// An Episode is a time in which something was wrong.
+// An Episode is the period of one incident.
 type Episode struct {
 	From   int64  `json:"from"`
 	To     int64  `json:"to"`
 	IsMain bool   `json:"main"` // the answer is about it
-	Open   bool   `json:"open"` // it lasts when the logs end
+	Open   bool   `json:"open"` // it is ongoing at the end of the logs
 	Impact string `json:"impact"`
 	Point  string `json:"point"`
 	Says   string `json:"says"`
@@ -117,7 +117,7 @@ type HistoryRow struct {
 	Nodes     string              `json:"nodes"` // with their counts
 }
 
-// Stuck is how far one entry came.
+// Stuck is how far one entry got.
 type Stuck struct {
 	Index     uint64     `json:"index"` // 0 if unknown
 	Leader    int        `json:"leader"`
@@ -125,7 +125,7 @@ type Stuck struct {
 	Followers []Follower `json:"followers"`
 }
 
-// A Follower is how far the entry came with one peer of the leader.
+// A Follower is how far the entry got with one peer of the leader.
 type Follower struct {
 	Node   int      `json:"node"`
 	Gate   string   `json:"gate"`
@@ -143,12 +143,12 @@ type Proof struct {
 	Place string `json:"place"` // file:line
 }
 
-// A Trouble is a time of which a node's log says that something was wrong.
+// A Trouble is a period in which a node logged errors or lost messages.
 type Trouble struct {
 	Node  int    `json:"node"`
 	Peers []int  `json:"peers"` // of a link
 	From  int64  `json:"from"`
-	To    int64  `json:"to"`    // the last line that says so
+	To    int64  `json:"to"`    // the last line that reports it
 	Until int64  `json:"until"` // when the logs show that it was over
 	Times int    `json:"times"`
 	Kind  string `json:"kind"` // link, lost (messages) or a sign's name
@@ -160,20 +160,20 @@ type Trouble struct {
 // Messages are columns, one value for each message, in the order in which they
 // were sent.
 type Messages struct {
-	Sent     []int64  `json:"sent"`    // difference to the message before
+	Sent     []int64  `json:"sent"`    // delta from the previous message
 	Latency  []int64  `json:"latency"` // received minus sent; noTime if it is not known to have arrived
 	From     []int    `json:"from"`
 	To       []int    `json:"to"`
-	Type     []int    `json:"type"` // a place in Types
-	Fate     []int    `json:"fate"` // a place in Fates
+	Type     []int    `json:"type"` // an index into Types
+	Fate     []int    `json:"fate"` // an index into Fates
 	Term     []uint64 `json:"term"`
 	Index    []uint64 `json:"index"`
 	Entries  []uint64 `json:"entries"`
 	SentLine []int64  `json:"sent_line"`
 	ReadLine []int64  `json:"read_line"`
-	Why      []int    `json:"why"` // a place in Whys
+	Why      []int    `json:"why"` // an index into Whys
 	Types    []string `json:"types"`
-	Labels   []string `json:"labels"` // what a diagram calls each of Types
+	Labels   []string `json:"labels"` // the display name of each of Types
 	Fates    []string `json:"fates"`
 	Whys     []string `json:"whys"`
 	Left     int64    `json:"left"` // messages outside of the incident that are not in the columns
@@ -182,7 +182,7 @@ type Messages struct {
 // noTime is the latency of a message that is not known to have arrived.
 const noTime = -1 << 40
 
-// An Entry is the way of one proposal.
+// An Entry is the path of one proposal.
 type Entry struct {
 	Index  uint64 `json:"index"`
 	Term   uint64 `json:"term"`
@@ -231,7 +231,7 @@ type RemedyStep struct {
 	Destroys string `json:"destroys"`
 }
 
-// A Finding is a hypothesis and what was made of it.
+// A Finding is a hypothesis with its verdict.
 type Finding struct {
 	Name    string `json:"name"`
 	Verdict string `json:"verdict"`

@@ -8,7 +8,7 @@ import (
 	"github.com/raftdiag/raftdiag"
 )
 
-// decimalID returns an id that logs print in hexadecimal as events have it.
+// decimalID converts a hexadecimal ID from a log to the decimal form that events use.
 func decimalID(word string) (string, bool) {
 	if len(word) < 12 || len(word) > 16 {
 		return "", false
@@ -17,8 +17,7 @@ func decimalID(word string) (string, bool) {
 	return strconv.FormatUint(n, 10), err == nil
 }
 
-// Names returns what a group calls its nodes, by every word that its logs have for
-// them: names, addresses, and ids as events have them.
+// Names maps every alias of a group's nodes (names, addresses and decimal IDs) to the node's name in the report.
 func Names(g *raftdiag.Group) map[string]string {
 	names := map[string]string{}
 	for _, n := range g.Nodes {
@@ -43,8 +42,8 @@ func parse(s *string) (raftdiag.Stamp, bool) {
 	return raftdiag.Stamp(t.UnixNano()), err == nil
 }
 
-// call is a node's name in a sentence.
-func (b *builder) call(i int) string {
+// nodeName returns a node's name for use in a sentence.
+func (b *builder) nodeName(i int) string {
 	if _, err := strconv.ParseUint(b.names[i], 10, 64); err == nil {
 		return "node " + b.names[i]
 	}
@@ -59,7 +58,7 @@ func list(words []string) string {
 	return strings.Join(words, "")
 }
 
-// capital begins a sentence with a capital letter, unless a node's name does.
+// capital capitalises a sentence, unless it begins with a node's name.
 func (b *builder) capital(head string) string {
 	for _, n := range b.names {
 		if strings.HasPrefix(head, n) {

@@ -32,7 +32,7 @@ func (b *builder) nodes() {
 					tracks[i] = append(tracks[i], t)
 				}
 			}
-			for _, v := range f.voices {
+			for _, v := range f.activities {
 				first, last = min(first, v.first), max(last, v.last)
 			}
 		}
@@ -50,7 +50,7 @@ func (b *builder) nodes() {
 			}
 		}
 		if len(tracks[i]) > 0 {
-			b.lives(&n, tracks[i], missed[i])
+			b.addRuns(&n, tracks[i], missed[i])
 			n.Pause = b.pause(name, tracks[i])
 			n.interrupt()
 		}
@@ -58,8 +58,7 @@ func (b *builder) nodes() {
 	}
 }
 
-// interrupt ends the role that a node had when it was paused: it had it no more
-// when it went on, or a later line says that it had.
+// interrupt ends a node's role when its pause begins. If it still has the role after resuming, a later line shows that.
 func (n *Node) interrupt() {
 	if n.Pause == nil {
 		return
@@ -77,10 +76,10 @@ func (b *builder) missed(tracks [][]*track) [][]raftdiag.Stamp {
 	for by, list := range tracks {
 		for _, t := range list {
 			for _, m := range t.marks {
-				if m.what != missed {
+				if m.what != unreachable {
 					continue
 				}
-				if of := b.of(m.word); of >= 0 && of != by {
+				if of := b.laneOf(m.word); of >= 0 && of != by {
 					out[of] = append(out[of], m.at)
 				}
 			}
@@ -92,16 +91,16 @@ func (b *builder) missed(tracks [][]*track) [][]raftdiag.Stamp {
 	return out
 }
 
-// longestGap is the most time, in microseconds, between two lines of one candidacy or of one trouble with a link.
+// longestGap is the longest time, in microseconds, between two lines of one candidacy or one link failure.
 const longestGap = 600e6
 
-// lives cuts what a node says into process runs and roles.
-func (b *builder) lives(n *Node, tracks []*track, missed []raftdiag.Stamp) {
+// addRuns splits a node's tracks into process runs and roles.
+func (b *builder) addRuns(n *Node, tracks []*track, missed []raftdiag.Stamp) {
 	var marks []mark
-	first, last := tracks[0].voice.first, tracks[0].voice.last
+	first, last := tracks[0].activity.first, tracks[0].activity.last
 	for _, t := range tracks {
 		marks = append(marks, t.marks...)
-		first, last = min(first, t.voice.first), max(last, t.voice.last)
+		first, last = min(first, t.activity.first), max(last, t.activity.last)
 	}
 	slices.SortStableFunc(marks, func(x, y mark) int { return cmp.Compare(x.at, y.at) })
 	run := Run{From: b.at(first), End: "runs"}
@@ -130,7 +129,7 @@ func (b *builder) lives(n *Node, tracks []*track, missed []raftdiag.Stamp) {
 				} else if run.End == "runs" {
 					run.End = "stopped"
 				}
-				run.To = b.heardUntil(run.Last, b.at(m.down.to), missed)
+				run.To = b.estimateExit(run.Last, b.at(m.down.to), missed)
 				closeRole(run.To)
 				n.Runs = append(n.Runs, run)
 				run = Run{From: b.at(m.down.to), End: "runs"}
@@ -145,7 +144,7 @@ func (b *builder) lives(n *Node, tracks []*track, missed []raftdiag.Stamp) {
 				run.End = "stopped"
 			}
 			closeRole(at)
-		case sought:
+		case campaigned:
 			if role != nil && role.Role == "candidate" {
 				role.Times++
 				role.Term = max(role.Term, uint64(m.term))
@@ -154,7 +153,7 @@ func (b *builder) lives(n *Node, tracks []*track, missed []raftdiag.Stamp) {
 			closeRole(at)
 			role = &Role{From: at, Role: "candidate", Term: uint64(m.term), Times: 1}
 		case took:
-			role = b.take(n, role, m, closeRole)
+			role = b.enterRole(n, role, m, closeRole)
 		}
 	}
 	run.To, run.Last = b.at(last), b.at(last)
@@ -163,9 +162,9 @@ func (b *builder) lives(n *Node, tracks []*track, missed []raftdiag.Stamp) {
 	n.Runs = append(n.Runs, run)
 }
 
-// heardUntil returns when a process ended between its last line and its next
-// start: when others first missed it, for a healthy server may say nothing for long.
-func (b *builder) heardUntil(last, next int64, missed []raftdiag.Stamp) int64 {
+// estimateExit estimates when a process ended between its last line and its next start. It uses the time at which peers
+// first failed to reach it, since a healthy server may log nothing for a long time.
+func (b *builder) estimateExit(last, next int64, missed []raftdiag.Stamp) int64 {
 	i := sort.Search(len(missed), func(i int) bool { return b.at(missed[i]) >= last-1000 })
 	if i < len(missed) && b.at(missed[i]) <= next {
 		return max(b.at(missed[i]), last)
@@ -173,12 +172,13 @@ func (b *builder) heardUntil(last, next int64, missed []raftdiag.Stamp) int64 {
 	return last
 }
 
-// take moves a node into the role of m and returns the role that is now open.
-func (b *builder) take(n *Node, role *Role, m mark, closeRole func(int64)) *Role {
+// enterRole moves a node into the role of m and returns the role that is now open.
+func (b *builder) enterRole(n *Node, role *Role, m mark, closeRole func(int64)) *Role {
 	at := b.at(m.at)
 	switch m.role {
 	case raftdiag.Leader:
-		if role != nil && role.Role == "leader" && (role.Term == uint64(m.term) || m.term == 0) {
+		isLeading := role != nil && role.Role == "leader"
+		if isLeading && (role.Term == uint64(m.term) || m.term == 0) {
 			return role
 		}
 		closeRole(at)
@@ -198,12 +198,15 @@ func (b *builder) take(n *Node, role *Role, m mark, closeRole func(int64)) *Role
 	return nil
 }
 
-// down reports whether the report says that a node is down when the logs end, or in an
-// episode of its last run after which its log has no line.
+// down reports whether the report finds a node down at the end of the logs, or in an episode of its last run after which it
+// logged nothing.
 func (b *builder) down(name string, last Run) bool {
 	for _, e := range b.Group.Episodes {
 		start, _ := parse(e.Start)
-		if end, ok := parse(e.End); !e.Ongoing && (!ok || b.at(start) < last.From || b.at(end) <= last.Last || !causes.Has(findFirstCause(e, name), causes.NodeIsDown)) {
+		end, hasEnd := parse(e.End)
+		outlastsLog := hasEnd && b.at(start) >= last.From && b.at(end) > last.Last
+		endsLastRun := outlastsLog && causes.Has(findFirstCause(e, name), causes.NodeIsDown)
+		if !e.Ongoing && !endsLastRun {
 			continue
 		}
 		for _, c := range e.Causes {
@@ -215,13 +218,13 @@ func (b *builder) down(name string, last Run) bool {
 	return false
 }
 
-// end decides how the last run ended. A process that the report finds down lived until
-// others first missed it; any other may just have had nothing to log.
+// end decides how the last run ended. A process that the report finds down ran until peers first failed to reach it; any
+// other may just have had nothing to log.
 func (b *builder) end(run *Run, missed []raftdiag.Stamp, down bool) {
 	switch {
 	case run.End != "runs":
 	case down:
-		run.End, run.To = "died", b.heardUntil(run.Last, b.m.End, missed)
+		run.End, run.To = "died", b.estimateExit(run.Last, b.m.End, missed)
 	default:
 		run.To = b.m.End
 	}
@@ -237,18 +240,19 @@ func findFirstCause(e raftdiag.Episode, node string) string {
 	return ""
 }
 
-// pause is when a node stood still, if that is the cause that the report names first for it.
+// pause returns when a node was paused, if that is the report's first cause for it.
 func (b *builder) pause(name string, tracks []*track) *[2]int64 {
 	isOfPause := func(s silence) bool {
 		return slices.ContainsFunc(b.Group.Episodes, func(e raftdiag.Episode) bool {
 			from, _ := parse(e.Start)
 			to, hasEnd := parse(e.End)
-			return s.to >= from && (!hasEnd || s.from < to) && findFirstCause(e, name) == "process-paused"
+			overlaps := s.to >= from && (!hasEnd || s.from < to)
+			return overlaps && findFirstCause(e, name) == "process-paused"
 		})
 	}
 	var longest silence
 	for _, t := range tracks {
-		for _, s := range t.voice.silences {
+		for _, s := range t.activity.silences {
 			if s.to-s.from > longest.to-longest.from && isOfPause(s) {
 				longest = s
 			}

@@ -34,8 +34,7 @@ func build(t *testing.T, dir string) *picture.Model {
 	return logs.Picture(r, rec)
 }
 
-// TestModels compares what the page shows of recorded incidents with what it
-// showed before: the lanes, what is wrong on them, and what became of messages.
+// The models of recorded incidents match their golden files: lanes, errors and message fates.
 func TestModels(t *testing.T) {
 	for _, dir := range []string{"answers-lost", "answers-lost-text", "appends-rejected", "elections-never-end", "leader-restarts", "state-machine-blocked", "two-of-three-dead",
 		"real/etcd-leader-paused", "real/etcd-crash-loop", "real/etcd-two-killed-healed", "real/hraft-leader-partitioned", "real/nats-two-killed"} {
@@ -58,7 +57,7 @@ func TestModels(t *testing.T) {
 	}
 }
 
-// outline says in lines of text what a model draws, without the judge's sentences.
+// outline describes a model as text, without the judge's sentences.
 func outline(m *picture.Model) string {
 	var b strings.Builder
 	name := func(i int) string {
@@ -100,7 +99,7 @@ func outline(m *picture.Model) string {
 	return b.String()
 }
 
-// TestProofIsOnLanes holds the lines of proof to their places in the diagram.
+// Lines of evidence have their positions in the diagram.
 func TestProofIsOnLanes(t *testing.T) {
 	m := build(t, "../fixtures/answers-lost")
 	if len(m.Proof) == 0 {
@@ -113,7 +112,7 @@ func TestProofIsOnLanes(t *testing.T) {
 	}
 }
 
-// TestWrite holds the page to one file in which log text stays text.
+// The page is one file, in which log text cannot become markup.
 func TestWrite(t *testing.T) {
 	m := build(t, "../fixtures/answers-lost")
 	m.Headline = `</script><img src=x onerror="alert(1)">` + "\x1b[31m##vso[task]"

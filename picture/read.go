@@ -12,9 +12,9 @@ type Message struct {
 	Sent     int64 // when it was received, if its send is not in the logs
 	Received int64 // only if Arrived
 	Arrived  bool
-	From, To int    // places in Model.Nodes
+	From, To int    // indexes into Model.Nodes
 	Type     string // one of Messages.Types
-	Label    string // what a diagram calls that type
+	Label    string // the display name of Type
 	Fate     raftdiag.Fate
 	Why      string
 	Term     uint64

@@ -17,16 +17,16 @@ type Recorder struct {
 
 // A feed is one source as it is read.
 type feed struct {
-	source string
-	order  int
-	tracks map[trackKey]*track
-	recent []*track // by the place of the group's name in memory; spares most looks into tracks
-	newest *track
-	voices map[string]*voice
+	source     string
+	order      int
+	tracks     map[trackKey]*track
+	recent     []*track // a cache of tracks, keyed by the address of the group's name
+	newest     *track
+	activities map[string]*activity
 }
 
-// A voice is when one writer of a source wrote anything.
-type voice struct {
+// An activity records when one writer of a source logged anything.
+type activity struct {
 	first, last raftdiag.Stamp
 	silences    []silence      // the longest ones
 	shortest    raftdiag.Stamp // no silence in a full list is shorter
@@ -34,29 +34,28 @@ type voice struct {
 	lines       int
 }
 
-// bannerLines is how many lines a program prints, at most, before the one by which
-// its start is known.
+// bannerLines is the most lines that a program prints before its recognised startup line.
 const bannerLines = 16
 
 // A silence is a time between two lines of one writer.
 type silence struct{ from, to raftdiag.Stamp }
 
-// mostSilences is how many silences of a writer are kept.
-const mostSilences = 8
+// maxSilences is how many silences of a writer are kept.
+const maxSilences = 8
 
-// A trackKey tells whose log a line is, as far as the line says.
+// A trackKey identifies the author of a line, as far as the line itself does.
 type trackKey struct {
 	node          raftdiag.NodeID
 	writer, group string
 }
 
-// A track is what one node says about one group, in order of its lines.
+// A track is one node's marks for one group, in log order.
 type track struct {
 	trackKey
-	source string
-	voice  *voice
-	marks  []mark
-	took   roleIn // of the newest mark, if that is of a role
+	source   string
+	activity *activity
+	marks    []mark
+	took     roleIn // of the newest mark, if that is a role change
 }
 
 // A roleIn is a role in a term.
@@ -66,32 +65,31 @@ type roleIn struct {
 	known bool
 }
 
-// A mark is a change in the life of a node.
+// A mark is a change in a node's state.
 type mark struct {
 	at   raftdiag.Stamp
 	what change
 	role raftdiag.Role
 	term raftdiag.Term
-	down silence // began: from the last line of the run before to the first of this one
-	word string  // began: which line says so; missed: the peer
+	down silence // began: from the last line of the previous run to the first of this one
+	word string  // began: identifies the startup line; unreachable: the peer
 }
 
 type change uint8
 
 const (
-	began  change = iota // a process run, or a group on it, begins
-	ended                // an orderly stop
-	died                 // a panic or fatal error
-	took                 // a role
-	sought               // an election
-	missed               // a peer that cannot be reached
+	began       change = iota // a process run, or a group on it, begins
+	ended                     // a clean shutdown
+	died                      // a panic or fatal error
+	took                      // a role change
+	campaigned                // an election
+	unreachable               // a peer that cannot be reached
 )
 
-// mostMarks bounds the marks of one track. A log with more changes is drawn as far
-// as they go.
-const mostMarks = 1 << 14
+// maxMarks bounds the marks of one track. Later changes are not drawn.
+const maxMarks = 1 << 14
 
-// Tap returns a function that records each event of a source and hands it on.
+// Tap returns a function that records each event of a source and passes it to next.
 func (r *Recorder) Tap(source string, order int, next func(*raftdiag.Event)) func(*raftdiag.Event) {
 	f := r.feed(source, order)
 	return func(e *raftdiag.Event) {
@@ -101,7 +99,7 @@ func (r *Recorder) Tap(source string, order int, next func(*raftdiag.Event)) fun
 }
 
 func (r *Recorder) feed(source string, order int) *feed {
-	f := &feed{source: source, order: order, recent: make([]*track, 16), tracks: map[trackKey]*track{}, voices: map[string]*voice{}}
+	f := &feed{source: source, order: order, recent: make([]*track, 16), tracks: map[trackKey]*track{}, activities: map[string]*activity{}}
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	r.feeds = append(r.feeds, f)
@@ -137,30 +135,33 @@ func (t *track) isOf(e *raftdiag.Event) bool {
 	return t.node == e.Node && same(t.group, e.Group) && same(t.writer, e.Writer)
 }
 
-// same reports whether two strings are equal. The parser has one copy of each name.
+// same compares strings, with a fast path for the names that the parser has interned.
 func same(a, b string) bool {
 	return len(a) == len(b) && (unsafe.StringData(a) == unsafe.StringData(b) || a == b)
 }
 
-// begin makes a track whose writer writes its first line at a moment, or wrote before.
+// begin creates a track. If its writer is new, at is the time of the writer's first line.
 func (f *feed) begin(key trackKey, at raftdiag.Stamp) *track {
-	v := f.voices[key.writer]
+	v := f.activities[key.writer]
 	if v == nil {
-		v = &voice{first: at, last: at}
-		f.voices[key.writer] = v
+		v = &activity{first: at, last: at}
+		f.activities[key.writer] = v
 	}
-	t := &track{trackKey: key, source: f.source, voice: v}
+	t := &track{trackKey: key, source: f.source, activity: v}
 	f.tracks[key] = t
 	return t
 }
 
 func (t *track) add(e *raftdiag.Event) {
-	t.voice.hear(e.Time)
-	if changeKinds>>e.Kind&1 == 0 || e.Symptom != nil && (e.Symptom.Sign == raftdiag.OtherLine || e.Symptom.Sign == raftdiag.NoiseLine) {
+	t.activity.observe(e.Time)
+	if changeKinds>>e.Kind&1 == 0 {
+		return
+	}
+	if e.Symptom != nil && (e.Symptom.Sign == raftdiag.OtherLine || e.Symptom.Sign == raftdiag.NoiseLine) {
 		return
 	}
 	if e.Kind == raftdiag.State && t.took == (roleIn{e.Role, e.Term, true}) {
-		return // as nearly always
+		return // the common case
 	}
 	m, ok := changeIn(e)
 	if !ok {
@@ -169,18 +170,18 @@ func (t *track) add(e *raftdiag.Event) {
 	if m.what == took && t.took == (roleIn{m.role, m.term, true}) {
 		return // a sample that shows no change
 	}
-	if len(t.marks) >= mostMarks {
+	if len(t.marks) >= maxMarks {
 		return
 	}
 	m.at, m.word = e.Time, strings.Clone(m.word)
 	if m.what == began {
-		m.down = t.voice.restart()
+		m.down = t.activity.restart()
 	}
 	t.marks, t.took = append(t.marks, m), roleIn{m.role, m.term, m.what == took}
 }
 
-// hear notes that a line was written at t.
-func (v *voice) hear(t raftdiag.Stamp) {
+// observe records that a line was written at t.
+func (v *activity) observe(t raftdiag.Stamp) {
 	if t <= v.last {
 		v.first = min(v.first, t)
 		return
@@ -189,7 +190,7 @@ func (v *voice) hear(t raftdiag.Stamp) {
 	v.last = t
 	v.recent[uint(v.lines)%bannerLines] = gap
 	v.lines++
-	if len(v.silences) < mostSilences {
+	if len(v.silences) < maxSilences {
 		v.silences = append(v.silences, gap)
 		return
 	}
@@ -207,10 +208,9 @@ func (v *voice) hear(t raftdiag.Stamp) {
 	}
 }
 
-// restart returns the time between the runs of a process of which the newest line
-// says that it started: of the silences before its last lines the newest one that
-// is not much shorter than the longest.
-func (v *voice) restart() silence {
+// restart returns the downtime before a startup that the newest line reports. Among the gaps between the last few lines, it
+// is the newest one that is not much shorter than the longest.
+func (v *activity) restart() silence {
 	longest := raftdiag.Stamp(0)
 	for _, s := range v.recent {
 		longest = max(longest, s.to-s.from)
@@ -223,7 +223,7 @@ func (v *voice) restart() silence {
 	return silence{v.last, v.last}
 }
 
-// changeKinds are the kinds of events in which changeIn can find one.
+// changeKinds is the set of event kinds in which changeIn can find a change.
 const changeKinds uint64 = 1<<raftdiag.Booted | 1<<raftdiag.Stopped | 1<<raftdiag.Panicked | 1<<raftdiag.RoleChanged | 1<<raftdiag.State | 1<<raftdiag.SymptomSeen
 
 // changeIn returns the change that an event states, if it states one.
@@ -259,14 +259,14 @@ func symptomChange(e *raftdiag.Event, m mark) (mark, bool) {
 		m.what = took
 		return m, e.Has(raftdiag.HasRole)
 	case raftdiag.CampaignBegun:
-		m.what, m.role = sought, raftdiag.Candidate
+		m.what, m.role = campaigned, raftdiag.Candidate
 	case raftdiag.QuorumLost:
 		m.what, m.role = took, raftdiag.Follower
 	case raftdiag.LinkDown:
 		if len(e.Symptom.Peer) == 0 {
 			return m, false
 		}
-		m.what, m.word = missed, e.Symptom.Peer[0]
+		m.what, m.word = unreachable, e.Symptom.Peer[0]
 	default:
 		return m, false
 	}

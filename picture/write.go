@@ -21,11 +21,10 @@ var page []byte
 // hole is where the model goes in the page.
 var hole = []byte("<!--model-->")
 
-// packFrom is the size from which the model is compressed. Below it, a reader of
-// the file's source can read it.
+// packFrom is the size from which the model is compressed. A smaller one stays readable in the page's source.
 const packFrom = 1 << 20
 
-// Write writes the page with the model in it: one file that needs no other.
+// Write writes a self-contained page that shows m.
 func Write(w io.Writer, m *Model) error {
 	before, after, ok := bytes.Cut(page, hole)
 	if !ok {
@@ -55,7 +54,7 @@ func Write(w io.Writer, m *Model) error {
 	return nil
 }
 
-// safe makes all texts of a model fit to be shown.
+// safe sanitises all strings of a model for display.
 func safe(v reflect.Value) {
 	switch v.Kind() {
 	case reflect.String:

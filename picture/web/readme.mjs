@@ -1,4 +1,4 @@
-// Draws the picture of the README: the page of its example down to the timeline, light and dark.
+// Draws the README's screenshot, light and dark: the example's page down to the timeline.
 // RAFTDIAG is the program; CHROMIUM the browser, if it has another name. pngquant must
 // be installed.
 import { execFileSync } from "node:child_process";

@@ -18,7 +18,7 @@ export function showUnread(reasons: string) {
   find("#unread").scrollIntoView({ block: "nearest" });
 }
 
-/** Fits the page of -o html into this one, which has its own margins and theme, and no address for a view. */
+/** Adapts the page of -o html to this one, which has its own margins and theme, and no URL for a view. */
 const FRAMED_STYLE = `main { padding: 4px } #theme, #filters > button:has(+ .hint) { display: none }`;
 
 export function showResult(result: Result) {

@@ -29,7 +29,7 @@ async function download({ program, programBytes }: Settings, onProgress: OnProgr
   return WebAssembly.compile(decompress(new Uint8Array(packed)) as Uint8Array<ArrayBuffer>);
 }
 
-/** Adds a content security policy. No script can take it back. */
+/** Adds a content security policy, which no script can revoke. */
 function addPolicy(policy: string) {
   document.head.append(Object.assign(document.createElement("meta"), { httpEquiv: "Content-Security-Policy", content: policy }));
 }
@@ -55,7 +55,7 @@ export class Engine {
     return engine;
   }
 
-  /** Diagnoses logs, and takes their data. The outcome is null if the run was cancelled. */
+  /** Diagnoses logs, taking ownership of their buffers. The outcome is null if the run was cancelled. */
   analyze(logs: Log[], onProgress: OnProgress): Promise<Outcome | null> {
     this.cancel();
     this.onProgress = onProgress;

@@ -1,4 +1,4 @@
-// The diagram under the pointer and the keys.
+// Pointer and keyboard interaction with the diagram.
 import { messageAt } from "./lines";
 import { paint } from "./paint";
 import type { Scene, Spot } from "./scene";
@@ -50,7 +50,7 @@ export class Diagram {
   private pan(by: number) { const s = this.scene, d = (s.to - s.from) * by; this.view(s.from + d, s.to + d); }
   private release() { this.pinned = false; this.tip.hidden = true; this.tip.className = ""; }
 
-  /** A short trouble in a long log opens with some room about it. */
+  /** Opens a short incident in a long log with a margin around it. */
   private opening(): [number, number] {
     const s = this.scene, e = s.model.episodes.find(x => x.main && (x.impact !== "none" || s.model.history.length));
     if (!e) return s.whole;
@@ -72,7 +72,7 @@ export class Diagram {
     this.view(e.from - room, e.to + room);
   }
 
-  /** Chooses a line of proof, and goes to its place if asked to. */
+  /** Selects a line of evidence, and optionally moves the view to it. */
   pick(k: number, go: boolean) {
     const s = this.scene, proof = s.model.proof;
     if (!proof.length) return;
@@ -96,7 +96,7 @@ export class Diagram {
     keys[e.key]();
   }
 
-  /** What is at a point: a mark, a message, or how many messages. */
+  /** Describes the mark, message or message count at a point. */
   private under(x: number, y: number): Spot | undefined {
     const s = this.scene, spot = s.spotAt(x, y);
     if (spot || !s.messages.count || x < s.gutter) return spot;
@@ -158,7 +158,7 @@ export class Diagram {
     canvas.addEventListener("pointercancel", lift);
     canvas.addEventListener("pointerleave", () => { if (!this.pinned) this.tip.hidden = true; this.point(null); this.moved(null); });
     canvas.addEventListener("dblclick", e => this.zoom(.35, s.time(at(e)[0])));
-    canvas.addEventListener("wheel", e => { // the plain wheel belongs to the page
+    canvas.addEventListener("wheel", e => { // without a modifier, the wheel scrolls the page
       if (e.ctrlKey || e.metaKey) { e.preventDefault(); this.zoom(Math.exp(clamp(e.deltaY, -60, 60) * .008), s.time(at(e)[0])); }
       else if (e.shiftKey || Math.abs(e.deltaX) > Math.abs(e.deltaY)) { e.preventDefault(); this.pan((e.deltaX || e.deltaY) / (s.width - s.gutter)); }
     }, { passive: false });
@@ -176,7 +176,7 @@ export class Diagram {
   }
 }
 
-/** The stretch of time that the page's address asks for, as in #12:00:00.5/12:00:03, in UTC. A date may come before each time, with a T. */
+/** The time range in the URL's fragment, as in #12:00:00.5/12:00:03, in UTC. A date and a T may precede each time. */
 export function fromAddress(s: Scene): [number, number] | null {
   const parts = decodeURIComponent(location.hash.slice(1)).split("/");
   const moment = (text: string) => {
@@ -187,5 +187,5 @@ export function fromAddress(s: Scene): [number, number] | null {
   return parts.length === 2 && to > from ? [from, to] : null;
 }
 
-/** The address of a view, for a link that opens it. */
+/** The URL that opens a view. */
 export const address = (s: Scene) => "#" + [s.from, s.to].map(at => s.names.moment(at, 6).replace(" ", "T")).join("/");

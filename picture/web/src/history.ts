@@ -3,7 +3,7 @@ import { type Diagram, LEAST_ROOM } from "./diagram";
 import type { HistoryRow, Model } from "./model";
 import { DAY, type Names, element } from "./text";
 
-/** The most cells of a row; each has several days where the logs have more. */
+/** The maximum number of cells in a row. In longer logs, a cell covers several days. */
 const MOST_CELLS = 92;
 
 /** Whether the logs contain more than the reported incident. */

@@ -1,4 +1,4 @@
-// Messages: a line that arrives, or one that breaks off where the message ended.
+// Draws messages: a full line if delivered, and a broken one if lost.
 import { NOT_SENT } from "./model";
 import type { Scene } from "./scene";
 import { clamp } from "./text";
@@ -9,7 +9,7 @@ export type Density = "none" | "few" | "near" | "lines" | "fields";
 /** The side of a lane from which messages to another node leave. */
 const edge = (s: Scene, node: number, to: number) => s.middle(node) + (s.middle(to) > s.middle(node) ? 9 : -9);
 
-/** How far a lost message came, as a share of the way: the place is a convention, since no log tells it. */
+/** The fraction of its path that a lost message is drawn with. It is a convention, since no log shows where it was lost. */
 function reach(s: Scene, row: number, from: number, to: number): number {
   const lanes = s.lanes.slice(Math.min(from, to), Math.max(from, to)).filter(Boolean).length || 1;
   return (row >= 0 && s.model.messages.fate[row] === NOT_SENT ? .14 : .6) / lanes;
@@ -33,7 +33,7 @@ export function drawMessages(s: Scene): Density {
   g.globalAlpha = 1;
   if (near) for (const i of shown) if (!s.broken(i) && !isNaN(m.received[i])) { g.fillStyle = s.colour.life; g.beginPath(); g.arc(s.x(m.received[i]), ends(i)[1], 3, 0, 7); g.fill(); }
 
-  g.lineWidth = 1.5; g.setLineDash([1, 4]); g.beginPath(); // nobody can tell
+  g.lineWidth = 1.5; g.setLineDash([1, 4]); g.beginPath(); // fate unknown
   for (const i of shown) if (!s.broken(i) && isNaN(m.received[i])) { const [a, b] = ends(i); g.moveTo(s.x(m.sent[i]), a); g.lineTo(s.x(m.sent[i] + s.usual * .5), a + (b - a) * .5); }
   g.stroke(); g.setLineDash([]);
 
@@ -43,7 +43,7 @@ export function drawMessages(s: Scene): Density {
   return shown.length < 25 ? "few" : near ? "near" : "lines";
 }
 
-/** Adds a line to the path that ends on the way, with a cross. */
+/** Adds a line to the path that stops midway, with a cross. */
 function breakOff(s: Scene, i: number, size: number) {
   const { g, messages: m } = s, c = s.model.messages, r = m.row[i], from = c.from[r], to = c.to[r], share = reach(s, r, from, to);
   const x = s.x(m.sent[i]), a = edge(s, from, to), b = a + (edge(s, to, from) - a) * share, e = x + (s.x(m.sent[i] + s.usual) - x) * share;
@@ -74,7 +74,7 @@ function drawFields(s: Scene, begin: number, end: number) {
   g.globalAlpha = 1;
 }
 
-/** Says what a message is, beside it, where there is room; the lost ones first. */
+/** Labels messages where there is room, lost ones first. */
 export function captions(s: Scene) {
   const { g, messages: m } = s, c = s.model.messages, [begin, end] = inView(s), taken: [number, number, number][] = s.texts.map(t => [t.x, t.y, t.width]);
   for (const lost of [true, false]) for (let i = begin; i < end; i++) {
@@ -93,7 +93,7 @@ export function captions(s: Scene) {
   }
 }
 
-/** Says beside the lane that sent them how many messages were lost. */
+/** Labels each sender's lane with its number of lost messages. */
 export function lossWords(s: Scene) {
   const many = s.model.troubles.length > 12;
   s.font(12, 600);

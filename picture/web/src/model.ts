@@ -1,4 +1,4 @@
-// The model that picture/model.go writes; its comments say what the fields mean.
+// The model that picture/model.go writes and documents.
 
 export interface Model {
   version: number; start: number; end: number;
@@ -61,7 +61,7 @@ export async function load(): Promise<Model> {
   return new Response(new Blob([bytes]).stream().pipeThrough(new DecompressionStream("gzip"))).json();
 }
 
-/** What became of a message, as far as the diagram tells it apart. */
+/** The message fates that the diagram distinguishes. */
 export const LOST = 1, NOT_SENT = 2;
 
 /** The messages as the diagram uses them: times on one clock, in the order in which they were sent. */
@@ -69,25 +69,25 @@ export interface Messages {
   count: number;
   sent: Float64Array;
   received: Float64Array; // NaN where a message is not known to have arrived
-  row: Uint32Array;       // its place in the columns
+  row: Uint32Array;       // its index in the columns
 }
 
 const NO_TIME = -(2 ** 40);
 
-/** Returns what to add to a stamp of a node, to bring it onto the clock of the picture. */
+/** Returns the offset that aligns a node's timestamp with the reference clock. */
 export function offset(m: Model, node: number, at: number, asLogged: boolean): number {
   const n = m.nodes[node];
   return asLogged || !n ? 0 : n.shift + n.drift * (at - m.end / 2) / 1e6;
 }
 
-/** Brings the messages onto one clock, or leaves the stamps as they were logged. */
+/** Aligns the messages to one clock, or keeps their logged timestamps. */
 export function arrange(m: Model, asLogged: boolean): Messages {
   const c = m.messages, count = c.sent.length, sent = new Float64Array(count), received = new Float64Array(count), row = new Uint32Array(count);
   let at = 0, ordered = true;
   for (let i = 0; i < count; i++) {
     at += c.sent[i];
     const arrived = c.latency[i] !== NO_TIME;
-    const seenOnly = c.sent_line[i] === 0; // then `sent` is the receiver's stamp
+    const seenOnly = c.sent_line[i] === 0; // then `sent` is the receiver's timestamp
     sent[i] = at + offset(m, seenOnly ? c.to[i] : c.from[i], at, asLogged);
     received[i] = arrived ? at + c.latency[i] + offset(m, c.to[i], at, asLogged) : NaN;
     row[i] = i;

@@ -38,7 +38,7 @@ const STEPS = [1, 2, 5, 10, 20, 50, 100, 200, 500].flatMap(a => [a, a * 1e3]).co
 function axis(s: Scene) {
   const { g } = s, room = s.width < 600 ? 86 : 120, least = (s.to - s.from) / Math.max(s.width - s.gutter, 1) * room;
   const step = STEPS.find(x => x >= least) ?? DAY * Math.ceil(least / DAY), digits = step >= 1e6 ? 0 : step >= 1e3 ? 3 : 6;
-  let free = 0; // where the next words may begin
+  let free = 0; // where the next label may begin
   s.font(12);
   for (let t = Math.ceil((s.model.start + s.from) / step) * step - s.model.start; t < s.to; t += step) {
     const x = Math.round(s.x(t)) + .5, text = step >= DAY ? s.names.day(t) : free ? s.names.stamp(t, digits) : s.names.moment(t, digits), width = s.measure(text);
@@ -54,7 +54,7 @@ function axis(s: Scene) {
 }
 
 function episodes(s: Scene) {
-  const { g } = s, taken: [number, number][] = []; // by words
+  const { g } = s, taken: [number, number][] = []; // by labels
   const costs = (e: Episode) => e.impact !== "none", seen = s.model.episodes.filter(e => s.x(e.to) > s.gutter && s.x(e.from) < s.width);
   const edges = (e: Episode) => { const from = clamp(s.x(e.from), s.gutter, s.width); return { from, width: Math.max(clamp(s.x(e.to), s.gutter, s.width) - from, 2) }; };
   for (const e of seen) {
@@ -65,12 +65,12 @@ function episodes(s: Scene) {
   }
   s.font(12, 600);
   const weight = (e: Episode) => 2 * +e.main + +costs(e);
-  for (const e of seen.sort((a, b) => weight(b) - weight(a) || b.from - a.from)) { // that of the answer is said first, then what cost writes
+  for (const e of seen.sort((a, b) => weight(b) - weight(a) || b.from - a.from)) { // label the answer's episode first, then those that cost writes
     const { from, width } = edges(e), what = !costs(e) ? "degraded for " : !e.point || !s.messages.count && e.to - e.from > 6e8 ? "incident lasting " : e.point === "apply-stalled" ? "apply stalled for " : e.point === "proposal-dropped" ? "proposals failed for "
       : e.impact === "slow" ? (e.point === "no-leader" ? "incident lasting " : "writes delayed by ") : "no commits for ";
     const brief = e.to - e.from < 1e3 && e.open ? "incident as the logs end" : what + duration(e.to - e.from), whole = e.open && !brief.endsWith("end") ? brief + ", until the logs end" : brief;
     let said = 8;
-    for (const text of e.main || width > 6 || seen.length < 4 ? [whole, brief] : []) { // words beside one of many thin marks fit any of them
+    for (const text of e.main || width > 6 || seen.length < 4 ? [whole, brief] : []) { // a label beside one of many thin marks would be ambiguous
       const long = s.measure(text), x = clamp(from + 4, s.gutter, Math.max(s.gutter, s.width - long - 4));
       if (text === whole && whole !== brief && long > s.width - s.gutter - 8 || taken.some(([a, b]) => x < b + 10 && a < x + long + 10)) continue;
       s.write(text, x, 37, "bad");
@@ -170,7 +170,7 @@ function troubles(s: Scene) {
     g.globalAlpha = .13; g.fillRect(p.from, y, width, 17);
     g.globalAlpha = 1; g.fillRect(p.from, y, 3, 17);
     const until = s.x(s.at(t.node, t.until)), rest = Math.max(p.to, p.x + p.width + 5);
-    if (until > rest) g.fillRect(rest, y + 8, until - rest, 1); // nothing says that it ended before
+    if (until > rest) g.fillRect(rest, y + 8, until - rest, 1); // no line shows an earlier end
     s.spots.push({ x: Math.min(p.from, p.x), y, width: Math.max(width, p.width + 10), height: 17, text: `${s.names.node(t.node)} ${t.says}${t.times > 1 ? `, ${t.times} times` : ""}`, more: s.names.moment(t.from, 3) + (t.to > t.from ? " to " + s.names.stamp(t.to, 3) : "") });
     if (written.some(w => w[0] === y && p.x < w[2] + 8 && p.x + p.width > w[1] - 8)) continue;
     written.push([y, p.x, p.x + p.width]);
@@ -202,7 +202,7 @@ function pins(s: Scene) {
   }
 }
 
-/** Writes the nodes' names; the end of a name tells more than its beginning. */
+/** Writes the nodes' names. The end of a name is more distinctive than its beginning. */
 function labels(s: Scene) {
   s.model.nodes.forEach((n, i) => {
     if (!s.lanes[i]) return;

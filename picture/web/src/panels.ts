@@ -95,7 +95,7 @@ export function sections(model: Model, names: Names) {
   if (model.command) $("more").appendChild(element("footer", "In a terminal:")).append(command(model.command));
 }
 
-/** The most groups that the table shows at once: finding is by typing. */
+/** The maximum number of groups that the table shows at once. The filter finds the rest. */
 const SHOWN = 200;
 
 function groups(model: Model) {

@@ -7,12 +7,12 @@ const MOST = 9;
 /** How wide a letter of a name is, at most. */
 const LETTER = 9;
 
-/** A long name without its middle, or without its beginning where there is little room: ends tell names apart. */
+/** Drops the middle of a long name, or its beginning if there is little room, since names differ at the end. */
 const middled = (name: string, most: number) => name.length <= most ? name : most < 12 ? "…" + name.slice(-Math.max(Math.floor(most) - 1, 3)) : name.slice(0, Math.floor(most / 2) - 1) + "…" + name.slice(-Math.max(Math.ceil(most / 2) - 2, 1));
 
 const during = (from: number, to: number, at: number) => at >= from && at <= to;
 
-/** Draws who reaches whom at a moment: only what logs said. Returns a function that moves the moment. */
+/** Draws the logged connectivity at one moment. Returns a function that changes the moment. */
 export function drawReach(model: Model, names: Names): ((at: number | null) => void) | null {
   const figure = document.getElementById("reach")!, count = model.nodes.length;
   if (count < 2 || count > MOST) return null;

@@ -1,4 +1,4 @@
-// The report in the layout that all outputs share. internal/screen decides what it says.
+// The report in the layout that all outputs share. internal/screen decides its content.
 import type { Diagram } from "./diagram";
 import type { Hypothesis, Members, Model, Note, Procedure, Screen } from "./model";
 import { command, section, table } from "./panels";

@@ -1,7 +1,7 @@
 import { type Messages, type Model, type Trouble, LOST, NOT_SENT, arrange, offset } from "./model";
 import { type Names, clamp, element } from "./text";
 
-/** A place of the canvas that tells something when pointed at. */
+/** A region of the canvas with a tooltip. */
 export interface Spot { x: number; y: number; width: number; height: number; text: string; more?: string; proof?: number; node?: number }
 
 /** Where a lane lies on the canvas. */
@@ -15,10 +15,10 @@ const FONT = 'system-ui, -apple-system, "Segoe UI", Roboto, "Liberation Sans", "
 /** Lanes that are shown unless all are asked for. */
 const FEW_LANES = 9;
 
-/** The longest view, in microseconds, that shows the troubles outside of episodes. */
+/** The longest view, in microseconds, that shows the errors outside of episodes. */
 const CLOSE_VIEW = 6e8;
 
-/** How many troubles of a node are tried in one view. */
+/** How many of a node's errors are considered for one view. */
 const MOST_TROUBLES = 200;
 
 /** The state of the diagram: what is in view, and how it is laid out. Times are microseconds of the model. */
@@ -28,7 +28,7 @@ export class Scene {
   width = 0; height = 0; gutter = 0;
   from = 0; to = 0;
   readonly whole: [number, number];
-  lanes: (Lane | null)[] = []; // null: the lane is folded away
+  lanes: (Lane | null)[] = []; // null: the lane is collapsed
   folded: number[] = [];
   unfold = false;
   rows = new Map<Trouble, number>();
@@ -49,12 +49,12 @@ export class Scene {
     this.whole = [-margin, model.end + margin];
     [this.from, this.to] = this.whole;
     this.entry = model.stuck?.index ?? 0;
-    this.shown = model.messages.labels.map((_, i) => i !== 2 && i !== 3); // heartbeats that arrive say nothing
+    this.shown = model.messages.labels.map((_, i) => i !== 2 && i !== 3); // delivered heartbeats are noise
     this.serious = new Set(model.troubles.filter(t => t.kind !== "request_slow" && model.episodes.some(e => t.until >= e.from - 2e6 && t.from <= e.to + 2e6)));
     this.clocks(false);
   }
 
-  /** Puts all stamps onto one clock, or shows them as they were logged. */
+  /** Aligns all timestamps to one clock, or shows them as logged. */
   clocks(asLogged: boolean) {
     this.asLogged = asLogged;
     this.messages = arrange(this.model, asLogged);
@@ -65,7 +65,7 @@ export class Scene {
     this.slow = took[took.length * .99 | 0] ?? 0;
   }
 
-  /** A stamp of a node, on the clock of the picture. */
+  /** A node's timestamp on the reference clock. */
   at(node: number, time: number): number { return node < 0 ? time : time + offset(this.model, node, time, this.asLogged); }
 
   x(time: number): number { return this.gutter + (time - this.from) / (this.to - this.from) * (this.width - this.gutter); }
@@ -73,7 +73,7 @@ export class Scene {
   middle(node: number): number { return this.lanes[node]!.y + 9; }
   get zoomed(): boolean { return this.to - this.from < (this.whole[1] - this.whole[0]) * .999; }
 
-  /** Shows a stretch of the log. */
+  /** Shows a time range. */
   look(from: number, to: number) {
     const full = this.whole[1] - this.whole[0], span = clamp(to - from, 200, full), start = clamp((from + to - span) / 2, this.whole[0], this.whole[1] - span);
     this.from = start;
@@ -82,7 +82,7 @@ export class Scene {
 
   broken(i: number): boolean { const f = this.model.messages.fate[this.messages.row[i]]; return f === LOST || f === NOT_SENT; }
 
-  /** Whether a message is drawn: what fails always is, whatever the filter. */
+  /** Whether a message is drawn. Failed messages ignore the filter. */
   visible(i: number): boolean {
     const c = this.model.messages, r = this.messages.row[i], from = c.from[r], to = c.to[r];
     return (this.shown[c.type[r]] || this.broken(i)) && (this.only < 0 || from === this.only || to === this.only) && !!this.lanes[from] && !!this.lanes[to];
@@ -110,7 +110,7 @@ export class Scene {
     this.texts.push({ x, y, width, text });
   }
 
-  /** Whether words would lie over no others. */
+  /** Whether a label would overlap no other. */
   free(x: number, y: number, width: number): boolean {
     return !this.texts.some(t => Math.abs(t.y - y) < 17 && x < t.x + t.width + 8 && t.x < x + width + 8);
   }
@@ -120,7 +120,7 @@ export class Scene {
     for (const c of COLOURS) this.colour[c] = style.getPropertyValue("--" + c).trim();
   }
 
-  /** Places the lanes, with the troubles below the lane that suffers them. */
+  /** Lays out the lanes, each with its errors below it. */
   layout() {
     const { model } = this;
     this.fold();
@@ -134,7 +134,7 @@ export class Scene {
     let y = 40 + (model.episodes.length ? 20 : 0), last = y;
     this.lanes = model.nodes.map((_, i) => {
       if (this.folded.includes(i)) return null;
-      const most = crowded ? 1 : 3, isLong = model.end > CLOSE_VIEW; // a closer view then has other troubles than the whole
+      const most = crowded ? 1 : 3, isLong = model.end > CLOSE_VIEW; // zooming in then reveals other errors
       const rows = isLong ? Math.min(most, model.troubles.filter(t => t.node === i).length) : this.stack(i, most), lane = { y, height: 18, rows, bottom: y + 18 + rows * 20 + (rows ? 4 : 0) };
       last = lane.bottom;
       y = last + (this.messages.count ? crowded ? 26 : 58 : crowded ? 8 : 26);
@@ -149,14 +149,14 @@ export class Scene {
     [this.from, this.to] = view;
   }
 
-  /** Places the troubles of a long log anew, for the stretch that is in view. */
+  /** Lays out the errors of a long log again for the visible range. */
   restack() {
     if (this.model.end <= CLOSE_VIEW) return;
     this.rows.clear();
     this.lanes.forEach((lane, i) => lane && this.stack(i, lane.rows));
   }
 
-  /** The troubles of a node that are in view, those that get the room first: in a long log the serious and the new. */
+  /** A node's visible errors, by priority: in a long log, the serious and the recent ones first. */
   private troublesInView(node: number): Trouble[] {
     const own = this.model.troubles.filter(t => t.node === node && t.kind !== "lost");
     if (this.model.end <= CLOSE_VIEW) return own;
@@ -164,7 +164,7 @@ export class Scene {
     return seen.sort((a, b) => +this.serious.has(b) - +this.serious.has(a) || b.to - a.to).slice(0, MOST_TROUBLES);
   }
 
-  /** Folds the lanes that say least away, where there are many. */
+  /** Collapses the least informative lanes if there are many. */
   private fold() {
     const { model } = this, all = model.nodes.map((_, i) => i);
     this.folded = [];
@@ -176,7 +176,7 @@ export class Scene {
     this.folded = all.sort((a, b) => weight[b] - weight[a] || a - b).slice(FEW_LANES);
   }
 
-  /** Gives each trouble of a node the first row where its words have room; returns how many rows there are. */
+  /** Puts each error of a node into the first row with room for its label. Returns the number of rows. */
   private stack(node: number, most: number): number {
     const rows: [number, number][][] = [];
     this.font(12);
@@ -191,7 +191,7 @@ export class Scene {
     return rows.length;
   }
 
-  /** Where a trouble and its words stand: after its beginning, else before it; shorter if there is no room. */
+  /** Positions an error's label after its start, or else before it, and shortens it if there is no room. */
   place(t: Trouble) {
     const from = this.x(this.at(t.node, t.from)), to = Math.max(this.x(this.at(t.node, t.to)), from + 3), start = Math.max(from, this.gutter) + 7;
     const brief = t.says.split(": ")[0];
@@ -208,7 +208,7 @@ export class Scene {
     return this.spots.findLast(s => x >= s.x - 2 && x <= s.x + s.width + 2 && y >= s.y && y <= s.y + s.height);
   }
 
-  /** Shows a spot's words in the tip. */
+  /** Shows a spot's text in the tooltip. */
   tell(tip: HTMLElement, spot: Spot | undefined, x: number, y: number) {
     tip.hidden = !spot;
     if (!spot) return;

@@ -48,7 +48,7 @@ export function pencil(svg: SVGSVGElement) {
   return { put, line, cross };
 }
 
-/** How the page calls nodes and moments. */
+/** Formats node names and times. */
 export class Names {
   readonly brief: string[];
 
@@ -56,7 +56,7 @@ export class Names {
 
   node(i: number): string { return /^\d{1,9}$/.test(this.model.nodes[i].name) ? "node " + this.model.nodes[i].name : this.brief[i]; }
 
-  /** A moment as the logs print it, in UTC, with so many digits of a second. */
+  /** Formats a logged time in UTC, with the given number of fractional digits. */
   stamp(at: number, digits = 0): string {
     const us = this.model.start + at, part = String(((us % 1e6) + 1e6) % 1e6 | 0).padStart(6, "0");
     return new Date(Math.floor(us / 1000)).toISOString().slice(11, 19) + (digits ? "." + part.slice(0, digits) : "");
@@ -68,7 +68,7 @@ export class Names {
   day(at: number): string { return new Date((this.model.start + at) / 1000).toISOString().slice(0, 10); }
 }
 
-/** Long names are told apart by the part that differs, with the word before it. */
+/** Shortens long names to the part that differs, with the word before it. */
 function shorten(names: string[]): string[] {
   if (names.length < 2 || Math.max(...names.map(n => n.length)) < 17) return names;
   const common = (words: string[]) => words.reduce((a, b) => { let k = 0; while (k < a.length && a[k] === b[k]) k++; return a.slice(0, k); });

@@ -3,7 +3,7 @@ import { type Names, pencil } from "./text";
 
 const STATIONS = ["sent", "received", "answered", "heard", "matched", "committed"];
 
-/** Draws how far the stuck entry came with each follower: the lanes of the diagram, with even steps in place of time. */
+/** Draws how far the stuck entry got with each follower: the diagram's lanes, with evenly spaced stages instead of time. */
 export function drawWay(model: Model, names: Names): boolean {
   const box = document.getElementById("way")!, stuck = model.stuck;
   if (!stuck || !stuck.followers.length) return false;
@@ -23,8 +23,8 @@ export function drawWay(model: Model, names: Names): boolean {
   const dot = (at: number, row: number, reached: boolean) =>
     put("circle", { cx: at, cy: row, r: 5.5, fill: reached ? "var(--ink)" : "var(--paper)", stroke: reached ? "var(--ink)" : "var(--quiet)", "stroke-width": 2 });
   const anchors = small ? ["middle", "middle", "end", "start", "start", "middle", "middle"] : Array(7).fill("middle");
-  const stopped = new Set<number>(); // stations at which the write stops
-  const clear = (k: number) => k === 4 && stopped.has(4); // of the crosses before that station
+  const stopped = new Set<number>(); // stages at which the write stops
+  const clear = (k: number) => k === 4 && stopped.has(4); // of the crosses before that stage
   const say = (k: number, row: number, text: string, reached: boolean, wrong: boolean) => put("text", {
     x: x(k) + (clear(k) ? (small ? 0 : -6) : small ? [0, 0, 6, -6, -8, 0, 0][k] : 0), y: small && k === 5 ? row - 32 : row, fill: `var(--${wrong ? "bad" : reached ? "ink" : "dim"})`, "font-size": small ? 11 : 13,
     "text-anchor": k === 1 && wrong ? "end" : clear(k) ? "start" : anchors[k], "font-weight": wrong ? 700 : 400, stroke: "var(--paper)", "stroke-width": 4, "paint-order": "stroke",
@@ -49,7 +49,7 @@ export function drawWay(model: Model, names: Names): boolean {
       if (halted) cross(...end);
       else put("text", { x: end[0] + 8, y: end[1] + 4, fill: "var(--dim)", "font-size": 13, "font-weight": 700 }, "?");
     });
-    if (halted && f.status !== "late" && (way.stop === 0 || way.stop === 4)) { // never sent, or heard and not counted
+    if (halted && f.status !== "late" && (way.stop === 0 || way.stop === 4)) { // never sent, or acknowledged but not counted
       const share = way.stop === 0 ? (small ? .4 : .24) : .8, leg = legs[way.stop === 0 ? 0 : 2];
       const end = [leg[0] + (leg[2] - leg[0]) * share, leg[1] + (leg[3] - leg[1]) * share] as const;
       if (way.stop === 0) line(leg[0], leg[1], ...end, "bad", 3);
@@ -85,10 +85,10 @@ export function drawWay(model: Model, names: Names): boolean {
   return true;
 }
 
-/** How far an entry came with a follower: the station at which it stopped, and whether it passed one. */
+/** How far an entry got with a follower: the stage at which it stopped, and whether it passed a given one. */
 function progress(f: Follower) {
   const stop = STATIONS.indexOf(f.status === "passed" ? "committed" : f.gate);
-  // A status output tells what the leader accepted, and nothing of the messages before.
+  // A status output shows what the leader accepted, but not the preceding messages.
   const seen = f.gate !== "matched" || f.passed.length > 0;
   return { stop, reached: (k: number) => seen && stop > k || f.passed.includes(STATIONS[k]) };
 }

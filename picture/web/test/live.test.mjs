@@ -1,5 +1,5 @@
 // Opens the live page of `raftdiag watch --serve` in headless Chromium while a log
-// grows: the page follows, and the reader stays where they were.
+// grows: the page updates and keeps the reader's position.
 // RAFTDIAG is the program; CHROMIUM the browser, if it has another name.
 import assert from "node:assert/strict";
 import { spawn } from "node:child_process";
@@ -13,7 +13,7 @@ import { chromium } from "playwright-core";
 const program = process.env.RAFTDIAG, browserPath = process.env.CHROMIUM ?? "/usr/bin/chromium";
 const skip = !program ? "RAFTDIAG names no program" : !existsSync(browserPath) ? "no Chromium" : false;
 
-/** Starts the program and returns it with the address that it says. */
+/** Starts the program and returns it with the URL that it prints. */
 async function serve(folder) {
   const watch = spawn(program, ["watch", "--plain", "--serve", "127.0.0.1:0", folder], { stdio: ["ignore", "ignore", "pipe"] });
   let said = "";

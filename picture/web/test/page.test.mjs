@@ -1,5 +1,5 @@
 // Opens the page of recorded incidents in headless Chromium: no error, no request,
-// no sideways scroll, no words over others, and keys and pointer work.
+// no horizontal scrolling, no overlapping labels, and working keyboard and pointer input.
 // RAFTDIAG is the program; CHROMIUM the browser, if it has another name.
 // FIXTURES=all opens every fixture, not only one of each kind.
 import assert from "node:assert/strict";
@@ -49,7 +49,7 @@ async function open(address, width, colorScheme) {
   return { page, wrong };
 }
 
-/** Words of the diagram that lie over one another. */
+/** The diagram's overlapping labels. */
 const collisions = page => page.evaluate(() => {
   const { texts } = globalThis.picture, found = [];
   texts.forEach((a, i) => texts.slice(i + 1).forEach(b => {

@@ -9,22 +9,22 @@ import (
 	"github.com/raftdiag/raftdiag/internal/errclass"
 )
 
-// troubles lists what the logs complain of, beside messages that did not arrive.
-func (b *builder) troubles() {
-	links, waits := map[[2]int]*complaints{}, b.waits()
+// loggedErrors adds the errors that the nodes logged. Lost messages are added by losses.
+func (b *builder) loggedErrors() {
+	links, waits := map[[2]int]*linkReports{}, b.waits()
 	for _, s := range b.Sayings {
-		node := b.of(s.Node)
+		node := b.laneOf(s.Node)
 		if node < 0 || s.Event == nil || s.Event.Time == raftdiag.NoStamp {
 			continue
 		}
 		from, to := b.at(s.Event.Time), b.at(max(s.Until, s.Event.Time))
-		if y := s.Event.Symptom; y != nil && len(y.Peer) > 0 && (y.Sign == raftdiag.LinkDown || y.Sign == raftdiag.ContactLost || y.Sign == raftdiag.LinkUp) {
+		if y := s.Event.Symptom; y != nil && len(y.Peer) > 0 && isAboutLink(y.Sign) {
 			if peer := b.peer(y.Peer); peer >= 0 && peer != node {
 				pair := [2]int{node, peer}
 				if links[pair] == nil {
-					links[pair] = &complaints{}
+					links[pair] = &linkReports{}
 				}
-				links[pair].list = append(links[pair].list, complaint{from, to, y.Sign == raftdiag.LinkUp, s.Times, errclass.For(y.Trouble).Label})
+				links[pair].list = append(links[pair].list, linkReport{from, to, y.Sign == raftdiag.LinkUp, s.Times, errclass.For(y.Trouble).Label})
 				continue
 			}
 		}
@@ -36,34 +36,38 @@ func (b *builder) troubles() {
 			kind = s.Event.Symptom.Sign.String()
 		}
 		if took := s.Longest.Microseconds(); slow(s.Event) && took > 0 {
-			from -= took // the line stands where the wait ended
+			from -= took // the line is logged when the wait ends
 		}
 		t := Trouble{Node: node, Peers: []int{}, From: max(from, 0), To: to, Until: to, Times: s.Times, Kind: kind, Says: s.Says}
-		if kind == raftdiag.RequestSlow.String() && isTold(t, waits) {
+		if kind == raftdiag.RequestSlow.String() && isCovered(t, waits) {
 			continue
 		}
 		b.m.Troubles = append(b.m.Troubles, t)
 	}
 	for pair, c := range links {
-		b.m.Troubles = append(b.m.Troubles, b.unreached(pair, c)...)
+		b.m.Troubles = append(b.m.Troubles, b.linkFailures(pair, c)...)
 	}
-	b.m.Troubles = together(b.m.Troubles, b)
+	b.m.Troubles = mergeLinkFailures(b.m.Troubles, b)
 	slices.SortStableFunc(b.m.Troubles, func(x, y Trouble) int {
 		return cmp.Or(cmp.Compare(x.From, y.From), cmp.Compare(x.Node, y.Node), cmp.Compare(x.Says, y.Says))
 	})
 }
 
-// peer returns the lane of the node that a line speaks of.
+func isAboutLink(s raftdiag.Sign) bool {
+	return s == raftdiag.LinkDown || s == raftdiag.ContactLost || s == raftdiag.LinkUp
+}
+
+// peer returns the lane of the node with one of the given aliases.
 func (b *builder) peer(words []string) int {
 	for _, w := range words {
-		if i := b.of(w); i >= 0 {
+		if i := b.laneOf(w); i >= 0 {
 			return i
 		}
 	}
 	return -1
 }
 
-// slow reports whether the line of an event ends the wait that it tells of.
+// slow reports whether e is logged at the end of the wait that it reports.
 func slow(e *raftdiag.Event) bool {
 	if e.Symptom == nil {
 		return false
@@ -75,8 +79,7 @@ func slow(e *raftdiag.Event) bool {
 	return false
 }
 
-// waits returns the times in which episodes held up requests, in order. Episodes that
-// overlap are joined.
+// waits returns the periods in which episodes blocked requests, in order. Overlapping episodes are merged.
 func (b *builder) waits() (out []Episode) {
 	for _, e := range slices.SortedFunc(slices.Values(b.m.Episodes), func(x, y Episode) int { return cmp.Compare(x.From, y.From) }) {
 		switch n := len(out); {
@@ -90,25 +93,25 @@ func (b *builder) waits() (out []Episode) {
 	return out
 }
 
-// isTold reports whether four fifths of t lie within one of waits, which then hold its middle.
-func isTold(t Trouble, waits []Episode) bool {
+// isCovered reports whether four fifths of t lie within one of waits. Only the one that contains its midpoint can qualify.
+func isCovered(t Trouble, waits []Episode) bool {
 	i := sort.Search(len(waits), func(i int) bool { return waits[i].To >= (t.From+t.To)/2 })
 	return i < len(waits) && (min(t.To, waits[i].To)-max(t.From, waits[i].From))*5 >= (t.To-t.From)*4
 }
 
-// complaints are what one node says of its link to another.
-type complaints struct{ list []complaint }
+// linkReports are one node's lines about its link to another.
+type linkReports struct{ list []linkReport }
 
-type complaint struct {
+type linkReport struct {
 	from, to int64
 	up       bool
 	times    int
 	why      string
 }
 
-// unreached cuts the complaints about one link where it worked again.
-func (b *builder) unreached(pair [2]int, c *complaints) []Trouble {
-	slices.SortStableFunc(c.list, func(x, y complaint) int { return cmp.Compare(x.from, y.from) })
+// linkFailures splits the reports on one link into periods of failure, which end when the link works again.
+func (b *builder) linkFailures(pair [2]int, c *linkReports) []Trouble {
+	slices.SortStableFunc(c.list, func(x, y linkReport) int { return cmp.Compare(x.from, y.from) })
 	var out []Trouble
 	var now *Trouble
 	why := map[string]int{}
@@ -125,11 +128,12 @@ func (b *builder) unreached(pair [2]int, c *complaints) []Trouble {
 		now.Until = max(now.To, until)
 		best := ""
 		for w, n := range why {
-			if w != "" && (n > why[best] || best == "" || n == why[best] && w < best) {
+			isMoreCommon := n > why[best] || n == why[best] && w < best
+			if w != "" && (best == "" || isMoreCommon) {
 				best = w
 			}
 		}
-		now.reason, now.Says = best, cannotReach([]string{b.call(pair[1])}, best)
+		now.reason, now.Says = best, cannotReach([]string{b.nodeName(pair[1])}, best)
 		out, now = append(out, *now), nil
 		clear(why)
 	}
@@ -151,7 +155,7 @@ func (b *builder) unreached(pair [2]int, c *complaints) []Trouble {
 	if now != nil {
 		end := now.To
 		if runs := b.m.Nodes[pair[1]].Runs; len(runs) > 0 && runs[len(runs)-1].End == "died" {
-			end = b.m.End // nothing says that it came back
+			end = b.m.End // no line shows that it recovered
 		}
 		finish(end)
 	}
@@ -165,9 +169,8 @@ func cannotReach(names []string, why string) string {
 	return "cannot reach " + list(names) + why
 }
 
-// together makes one trouble of links of one node that fail at the same time for
-// the same reason.
-func together(all []Trouble, b *builder) []Trouble {
+// mergeLinkFailures merges the links of one node that fail at the same time for the same reason.
+func mergeLinkFailures(all []Trouble, b *builder) []Trouble {
 	slices.SortStableFunc(all, func(x, y Trouble) int {
 		return cmp.Or(cmp.Compare(x.Node, y.Node), cmp.Compare(x.From, y.From), cmp.Compare(x.Says, y.Says))
 	})
@@ -179,14 +182,15 @@ func together(all []Trouble, b *builder) []Trouble {
 		for _, i := range open {
 			o := &out[i]
 			over := min(t.To, o.To) - max(t.From, o.From)
-			if t.Kind != "link" || o.reason != t.reason || 2*over < max(t.To-t.From, o.To-o.From) || slices.Contains(o.Peers, t.Peers[0]) {
+			isSameFailure := t.Kind == "link" && o.reason == t.reason && 2*over >= max(t.To-t.From, o.To-o.From)
+			if !isSameFailure || slices.Contains(o.Peers, t.Peers[0]) {
 				continue
 			}
 			o.From, o.To, o.Until, o.Times = min(o.From, t.From), max(o.To, t.To), max(o.Until, t.Until), o.Times+t.Times
 			o.Peers = append(o.Peers, t.Peers...)
 			names := make([]string, len(o.Peers))
 			for k, p := range o.Peers {
-				names[k] = b.call(p)
+				names[k] = b.nodeName(p)
 			}
 			o.Says, joined = cannotReach(names, o.reason), true
 			break

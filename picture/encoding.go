@@ -7,17 +7,15 @@ import (
 	"github.com/raftdiag/raftdiag"
 )
 
-// What a Recorder keeps can be written down group by group, and read elsewhere for the
-// one group that is drawn.
+// This file serialises a Recorder group by group, so that another process can load only the group that it draws.
 
-// A Track records what one node says about one group.
+// A Track records one node's events for one group.
 type Track struct{ t *track }
 
-// A Source records one source. Unlike a Tap it leaves it to the caller to find the track
-// of an event.
+// A Source records one input. Unlike with [Recorder.Tap], the caller finds the track of each event.
 type Source struct{ f *feed }
 
-// Source begins a source.
+// Source starts recording an input.
 func (r *Recorder) Source(name string, order int) *Source { return &Source{r.feed(name, order)} }
 
 // Track begins the track of a writer, group and node with its first event that has a
@@ -29,7 +27,7 @@ func (s *Source) Track(e *raftdiag.Event, writer, group string) *Track {
 // Add records an event that has a time.
 func (t *Track) Add(e *raftdiag.Event) { t.t.add(e) }
 
-// AppendTo writes the track.
+// AppendTo appends the encoded track to b.
 func (t *Track) AppendTo(b []byte) []byte {
 	b = text(b, t.t.writer)
 	b = text(b, t.t.group)
@@ -46,11 +44,11 @@ func (t *Track) AppendTo(b []byte) []byte {
 	return b
 }
 
-// AppendVoices writes when the writers of the source wrote. writers are all of them.
+// AppendVoices appends the activity of the source's writers to b: when each one logged. writers must list them all.
 func (s *Source) AppendVoices(b []byte, writers []string) []byte {
 	b = binary.AppendUvarint(b, uint64(len(writers)))
 	for _, w := range writers {
-		v := s.f.voices[w]
+		v := s.f.activities[w]
 		b = text(b, w)
 		b = binary.AppendVarint(b, int64(v.first))
 		b = binary.AppendVarint(b, int64(v.last))
@@ -68,17 +66,17 @@ func (s *Source) ReadVoices(b []byte) ([]byte, error) {
 	r := &wire{b: b}
 	for n := r.number(); n > 0 && !r.bad; n-- {
 		w := r.text()
-		v := &voice{first: r.stamp(), last: r.stamp()}
+		v := &activity{first: r.stamp(), last: r.stamp()}
 		for k := r.number(); k > 0 && !r.bad; k-- {
 			v.silences = append(v.silences, silence{r.stamp(), r.stamp()})
 		}
-		s.f.voices[w] = v
+		s.f.activities[w] = v
 	}
 	return r.end()
 }
 
-// ReadTrack reads what AppendTo wrote, once the voices were read. It keeps the track if
-// it is of the group or of none.
+// ReadTrack decodes the output of AppendTo, and must follow ReadVoices. It keeps the track if it belongs to group or to no
+// group.
 func (s *Source) ReadTrack(b []byte, group string) ([]byte, error) {
 	r := &wire{b: b}
 	t := &track{source: s.f.source}
@@ -89,7 +87,7 @@ func (s *Source) ReadTrack(b []byte, group string) ([]byte, error) {
 		m.word = r.text()
 		t.marks = append(t.marks, m)
 	}
-	if t.voice = s.f.voices[t.writer]; t.voice == nil {
+	if t.activity = s.f.activities[t.writer]; t.activity == nil {
 		return nil, errDamaged
 	}
 	if t.group == "" || t.group == group {
@@ -102,7 +100,7 @@ var errDamaged = errors.New("what was recorded for the diagram is damaged")
 
 func text(b []byte, s string) []byte { return append(binary.AppendUvarint(b, uint64(len(s))), s...) }
 
-// A wire reads numbers and texts.
+// A wire decodes numbers and strings.
 type wire struct {
 	b   []byte
 	bad bool
