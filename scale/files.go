@@ -34,7 +34,7 @@ type logFiles struct{ Pieces []piece }
 type piece struct {
 	Name     string
 	Size     int64
-	Modified int64 // Unix nanoseconds; stamps without a year take it from here
+	Modified int64 // Unix nanoseconds; supplies the year for timestamps without one
 }
 
 // list returns the logs that inputs name. Local files are grouped as analyze groups them; objects are not opened, so their names decide.
@@ -145,7 +145,7 @@ func (f *scanFilesFn) ProcessElement(ctx context.Context, l logFiles, emit func(
 	return inTempDir(func(dir string) error {
 		originals := map[string]string{}
 		for _, p := range l.Pieces {
-			// The whole path tells which files are pieces of one log, as in /var/log/pods.
+			// The whole path determines which files are pieces of one log, as in /var/log/pods.
 			name := strings.ReplaceAll(filepath.ToSlash(p.Name), ":", "_")
 			local := filepath.Join(dir, "logs", path.Clean("/"+name))
 			if err := p.copyTo(ctx, local); err != nil {

@@ -118,7 +118,7 @@ func mergeRuns(w fetch.Writer, dir string) (string, error) {
 	return filepath.Join(logs, fetch.FileNames([]fetch.Writer{w})[0]), sink.Close()
 }
 
-// logName returns the name that tells the log of w apart from those of all writers.
+// logName returns a name for the log of w that is unique among writers.
 func logName(w fetch.Writer, writers func(*fetch.Writer) bool) string {
 	var all []fetch.Writer
 	for x := (fetch.Writer{}); writers(&x); {

@@ -6,8 +6,8 @@ import (
 	"syscall"
 )
 
-// restrictToLoopback binds the socket with which this process listens on port to the
-// loopback interface, and reports whether it could. Prism does not give its listener out.
+// restrictToLoopback binds this process's listening socket on port to the loopback interface, and reports whether it
+// succeeded. Prism does not expose its listener.
 func restrictToLoopback(port int) bool {
 	open, _ := os.ReadDir("/proc/self/fd")
 	for _, e := range open {

@@ -22,7 +22,7 @@ import (
 	"github.com/raftdiag/raftdiag/steps"
 )
 
-// A Job says which logs to diagnose and where the report goes.
+// A Job specifies the logs to diagnose and the destination of the report.
 type Job struct {
 	// Files are files, directories and patterns that all workers can read: local
 	// paths, or URLs of a file system that is registered with Beam.
@@ -37,7 +37,7 @@ type Job struct {
 	Options
 }
 
-// Options are what all tasks of a job share.
+// Options are the settings that all tasks of a job share.
 type Options struct {
 	Parts    int    // as in steps.ScanOptions
 	Patience int    // as in steps.JudgeOptions

@@ -30,8 +30,8 @@ func init() {
 // a process than it has memory for.
 var slots sync.Map
 
-// task waits for a free slot and calls do, which should use one processor. It must not
-// wait for the engine: a task that waits for a slot may hold up the engine's connection.
+// task waits for a free slot and calls do, which should use one processor. do must not wait for the engine: a task that
+// waits for a slot may block the engine's connection.
 func (o Options) task(ctx context.Context, do func(*parser.Described) error) error {
 	formats, err := o.formats()
 	if err != nil {
@@ -117,7 +117,7 @@ func (o Options) merge(ctx context.Context, files func(*chunk) bool, then func(*
 			return err
 		}
 		m, err := steps.Merge(ctx, []fs.FS{os.DirFS(dir)}, partials, steps.MergeOptions{Formats: formats, Workers: o.Tasks})
-		if err != nil && !errors.Is(err, diagnose.ErrNothingRead) { // which the report says too
+		if err != nil && !errors.Is(err, diagnose.ErrNothingRead) { // the report already states that
 			return err
 		}
 		return errors.Join(then(m), m.Close())

@@ -80,8 +80,7 @@ func parseFlags(args []string) (job scale.Job, verbose bool, err error) {
 	return job, verbose, err
 }
 
-// checkFlags refuses flags that would do nothing, or end in an exit code that is no verdict
-// on the logs.
+// checkFlags rejects flags that would have no effect, or lead to an exit code that is not a verdict on the logs.
 func checkFlags(job scale.Job) (err error) {
 	if job.Tasks < 0 || job.Patience < 0 {
 		return errors.New("--workers and --patience must be at least 1")
