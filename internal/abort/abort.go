@@ -1,9 +1,8 @@
-// Package abort ends the program where deferred calls do not run: at an interrupt that kills,
-// and at a panic in a goroutine. It removes the temporary files first, since they hold
-// lines of the user's logs.
+// Package abort ends the program when deferred calls would not run: on a fatal interrupt, or a panic in a goroutine. It
+// first removes the temporary files, since they hold lines of the user's logs.
 //
-// Its state is that of the process. In a program that calls neither [EnableExit] nor
-// [RemoveTemporary], as one that uses raftdiag as a library, it changes nothing.
+// Its state is process-wide. It has no effect in a program that calls neither [EnableExit] nor [RemoveTemporary], such as
+// one that uses raftdiag as a library.
 package abort
 
 import (
@@ -15,7 +14,7 @@ import (
 )
 
 var (
-	ending    sync.RWMutex // locked for good by RemoveTemporary
+	ending    sync.RWMutex // locked permanently by RemoveTemporary
 	temporary sync.Map     // paths
 	panicCode atomic.Int32
 )
@@ -48,15 +47,15 @@ func RemoveTemporary() {
 	}
 }
 
-// Delay runs create, and holds an abort back until it returns. It is for short work that
-// would bring a removed folder back, as os.MkdirAll does. Calls must not be nested.
+// Delay runs create and blocks an abort until it returns. It is for short operations that would recreate a removed folder,
+// as os.MkdirAll does. Calls must not be nested.
 func Delay(create func() error) error {
 	ending.RLock()
 	defer ending.RUnlock()
 	return create()
 }
 
-// Track calls create, and has an abort remove the path that it returns.
+// Track calls create, and registers the returned path for removal on an abort.
 func Track(create func() (string, error)) (path string, err error) {
 	err = Delay(func() error {
 		if path, err = create(); err == nil {

@@ -4,7 +4,7 @@ package causes
 
 import "cmp"
 
-// A Row holds everything that is said about one name.
+// A Row is one entry of the catalogue.
 type Row struct {
 	Name   string   `yaml:"name,required"`
 	ID     string   `yaml:"id"`    // H1 to H5

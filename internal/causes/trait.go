@@ -8,17 +8,17 @@ type Trait uint32
 // The traits.
 const (
 	NodeIsDown      Trait = 1 << iota // the processes of its nodes do not run
-	LooksLikeDown                     // one observer cannot tell it from a node that is down
+	LooksLikeDown                     // to a single observer, it looks like a node that is down
 	NeedsStart                        // its remedy is to start the node
 	PreventsStart                     // starting the node alone does not help while it lasts
 	LacksQuorum                       // too few voters are left to change the members
 	NamesObservers                    // its nodes are those that noticed it, not those to be repaired
-	IsConsequence                     // any loss of a quorum leads to it, so it does not say which fault it was
-	BreaksSafety                      // a program's own check that names it shows that state machines differ
+	IsConsequence                     // any loss of quorum leads to it, so it does not identify the fault
+	BreaksSafety                      // if a program's own check reports it, state machines have diverged
 	IsOfIdentity                      // it is about which process has an id or an address
-	IsInferred                        // messages fit it and do not state it
+	IsInferred                        // messages imply it without stating it
 	EndsProcess                       // a process ends, for whatever reason
-	StopsNode                         // its nodes cannot go on until it is repaired
+	StopsNode                         // its nodes cannot continue until it is repaired
 	RemedyMovesData                   // the catalogue's remedy moves or deletes data
 	IsInjectable                      // a test that stops nodes or cuts links causes it on purpose
 	IsOfLeader                        // the leader is at fault, and its nodes are the followers that it affects

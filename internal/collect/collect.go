@@ -21,7 +21,7 @@ import (
 // A Way is how the script reaches the nodes.
 type Way string
 
-// The ways. SSH is this machine where the script is given no other.
+// The access methods. SSH without any hosts runs on this machine.
 const (
 	SSH     Way = "ssh"
 	Local   Way = "local"
@@ -29,17 +29,17 @@ const (
 	Kubectl Way = "kubectl"
 )
 
-// Ways lists them.
+// Ways lists the names of the access methods.
 func Ways() []string { return []string{string(SSH), string(Local), string(Docker), string(Kubectl)} }
 
-// Options say how to gather. What is empty is as the system usually has it.
+// Options configure the script. Empty fields take the system's defaults.
 type Options struct {
 	Packs     systems.Set // a user's packs
 	Way       Way
 	Nodes     []string // machines, containers or pods
 	Minutes   int      // of logs
 	Group     string   // queue, range, region or account
-	URL       string   // at which a node answers on its own machine
+	URL       string   // a node's endpoint, as seen from its own machine
 	TLS       TLS
 	Unit      string // of systemd
 	Namespace string
@@ -47,7 +47,7 @@ type Options struct {
 	Container string
 
 	KubectlFlags []string // for each call of kubectl, such as --context and its value
-	Folder       string   // a new folder that gets all, in place of an archive
+	Folder       string   // a new output folder, used instead of an archive
 }
 
 // TLS names the files on a node with which a client connects.
@@ -71,10 +71,10 @@ var ways = map[Way]string{SSH: sshPart, Local: localPart, Docker: dockerPart, Ku
 // mainBegins is the line of main.sh at which its functions end.
 const mainBegins = "\nonly=\n"
 
-// ErrNoScript is returned for a system that no script can ask.
+// ErrNoScript is returned for a system that has no collection script.
 var ErrNoScript = errors.New("the system has no collection script")
 
-// withOptions returns a system's usual settings with those of the user in their place.
+// withOptions overrides a system's defaults with the user's options.
 func withOptions(c systems.Collect, o Options) *systems.Collect {
 	c.Via, c.URL, c.Group = cmp.Or(string(o.Way), c.Via), cmp.Or(o.URL, c.URL), cmp.Or(o.Group, c.Group)
 	c.Namespace, c.Selector = cmp.Or(o.Namespace, c.Namespace), cmp.Or(o.Selector, c.Selector)
@@ -205,7 +205,7 @@ state() {`)
 	return b.String(), nil
 }
 
-// quoteAll returns words as a shell reads them.
+// quoteAll quotes words for a shell.
 func quoteAll(words []string) string {
 	quoted := make([]string, len(words))
 	for i, word := range words {
@@ -238,16 +238,17 @@ func usesVariable(script, name string) bool {
 // forwards begins a line of the script that needs kubectl port-forward.
 const forwards = "get_forwarded "
 
-// isHTTP reports whether lines of the script ask a node over HTTP.
+// isHTTP reports whether lines of the script query a node over HTTP.
 func isHTTP(lines string) bool {
 	return strings.Contains(lines, "get ") || strings.Contains(lines, "get_peer ")
 }
 
-// stateLines returns the lines that ask a node for its state.
+// stateLines returns the lines that query a node's state.
 func stateLines(c *systems.Collect, probes []systems.Probe) string {
 	var lines []string
 	way := Way(c.Via)
 	canReadSettings := way == SSH || way == Local // etcd's images have no shell
+	lacksClient := c.ClientInContainer && way != Kubectl && way != Docker
 	for _, p := range probes {
 		switch {
 		case p.Script == "" || slices.Contains(lines, p.Script):
@@ -255,7 +256,7 @@ func stateLines(c *systems.Collect, probes []systems.Probe) string {
 		case strings.HasPrefix(p.Script, "get_peer ") && !canReadSettings: // nothing shows whether that port uses TLS
 		case c.URL == "" && strings.Contains(p.Script, `"$url`): // another program's address
 		case isHTTP(p.Script) && way == Kubectl && c.TLS != TLS{}: // the API server has no certificate for it
-		case !isHTTP(p.Script) && c.ClientInContainer && way != Kubectl && way != Docker:
+		case !isHTTP(p.Script) && lacksClient:
 		default:
 			lines = append(lines, strings.TrimSpace(p.Script))
 		}
@@ -290,7 +291,7 @@ func quoteGlob(pattern string) string {
 	return strings.Join(parts, "*")
 }
 
-// Systems lists the built-in systems that a script can ask, by name.
+// Systems lists the names of the built-in systems that have a script.
 func Systems() []string {
 	var names []string
 	for _, s := range raftdiag.Systems() {

@@ -17,7 +17,7 @@ import (
 	"github.com/raftdiag/raftdiag/remedies"
 )
 
-// shells are those on this machine, of the ones that operators have.
+// shells returns the common shells that are installed on this machine.
 func shells(t *testing.T) [][]string {
 	t.Helper()
 	var out [][]string
@@ -41,7 +41,7 @@ func script(t *testing.T, system raftdiag.System, o collect.Options) string {
 	return s
 }
 
-// Every system has a script for every way, which each shell understands.
+// Every system has a script for every access method, and each shell can parse it.
 func TestScriptsParse(t *testing.T) {
 	list := shells(t)
 	dir := t.TempDir()
@@ -64,7 +64,7 @@ func TestScriptsParse(t *testing.T) {
 			t.Errorf("no script for %s", want)
 		}
 	}
-	for _, s := range raftdiag.Systems() { // a report names the script where one of the commands has its part in it
+	for _, s := range raftdiag.Systems() { // a report offers the script if it includes one of the commands
 		probe := slices.ContainsFunc(remedies.Commands(s.System), func(c remedies.Command) bool { return c.Probe != "" })
 		if probe != slices.Contains(collect.Systems(), string(s.System)) {
 			t.Errorf("%s: a part of a script: %v, a script: %v", s.System, probe, !probe)
@@ -87,7 +87,7 @@ func TestScriptsParse(t *testing.T) {
 	}
 }
 
-// fakes stand for the programs that the script calls. m1 and m2 answer, m3 does not.
+// fakes replace the programs that the script calls. m1 and m2 respond; m3 does not.
 var fakes = map[string]string{
 	"ssh": `while [ "${1#-o}" != "$1" ]; do shift 2; done
 host=${1#*@}; shift
@@ -127,8 +127,8 @@ esac`,
 	"etcdctl": `echo '{"level":"warn","error":"context deadline exceeded"}'; exit 1`,
 }
 
-// The script gathers what answers, says what does not, leaves credentials out, and
-// raftdiag reads the archive.
+// The script collects from the nodes that respond, reports those that do not, omits credentials, and writes an archive that
+// raftdiag reads.
 func TestGather(t *testing.T) {
 	if runtime.GOOS == "windows" {
 		t.Skip("needs programs that are scripts")
@@ -147,7 +147,7 @@ func TestGather(t *testing.T) {
 	for _, way := range collect.Ways() {
 		for i, shell := range list {
 			if i > 0 && way != "ssh" {
-				continue // the ways differ in what is called, not in the shell's words
+				continue // the access methods differ in their commands, not in shell syntax
 			}
 			t.Run(way+" in "+strings.Join(shell, " "), func(t *testing.T) {
 				t.Parallel()
@@ -208,7 +208,7 @@ func TestGather(t *testing.T) {
 				case "local":
 					want = want[:2]
 				case "docker":
-					want = append(want, "m3/status.txt") // that it gives no answer in time
+					want = append(want, "m3/status.txt") // records the timeout
 				}
 				if !slices.Equal(read, want) {
 					t.Errorf("raftdiag reads %q of the archive, want %q", read, want)
@@ -218,7 +218,7 @@ func TestGather(t *testing.T) {
 	}
 }
 
-// What a user gives is a word for the shell, whatever is in it.
+// A user's value is always a single shell word, whatever it contains.
 func TestWords(t *testing.T) {
 	s := script(t, raftdiag.RabbitMQ, collect.Options{Group: "a'; reboot; '", Nodes: []string{"$(reboot)"}})
 	for _, want := range []string{`group='a'\''; reboot; '\'''`, `echo '$(reboot)'`} {
@@ -228,8 +228,8 @@ func TestWords(t *testing.T) {
 	}
 }
 
-// The script asks where each system answers, with its files of keys whole, and lists
-// an HTTP error as no answer. A port for peers that refuses is listed too.
+// The script queries each system's endpoints with the paths of its key files intact, and lists an HTTP error as no response.
+// It also lists a peer port that refuses connections.
 func TestRequests(t *testing.T) {
 	if runtime.GOOS == "windows" {
 		t.Skip("needs programs that are scripts")

@@ -14,8 +14,7 @@ var flagVariables = map[string][]string{
 	"namespace": {"namespace"}, "selector": {"selector"}, "container": {"container", "logged", "name"},
 }
 
-// ListUnusedFlags returns the flags of the command that change nothing in what the script for
-// these options does.
+// ListUnusedFlags returns the command's flags that have no effect on the script for these options.
 func ListUnusedFlags(system raftdiag.System, o Options) (unused []string) {
 	if o.Unit != "" {
 		o.Unit = "the-given-unit"

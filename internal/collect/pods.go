@@ -12,7 +12,7 @@ import (
 	"github.com/raftdiag/raftdiag/systems"
 )
 
-// A Pod holds the fields of Kubernetes' object that tell which cluster it belongs to.
+// A Pod holds the fields of the Kubernetes object that identify its cluster.
 type Pod struct {
 	Metadata struct {
 		Name, Namespace string
@@ -57,12 +57,11 @@ func (c Cluster) Target() *inpod.Target {
 		URL: c.URL, CACert: s.TLS.CACert, Cert: s.TLS.Cert, Key: s.TLS.Key, Pods: c.pods}
 }
 
-// installationLabels tell the installations in one namespace apart.
+// installationLabels distinguish the installations in one namespace.
 var installationLabels = []string{"app.kubernetes.io/instance", "app.kubernetes.io/name", "release", "strimzi.io/cluster"}
 
-// FindClusters sorts pods into the clusters of built-in systems, each with the options o.
-// If a system is named, only its pods are looked for; if o has a selector too, all pods are
-// taken for that system's.
+// FindClusters groups pods into clusters of built-in systems, each with the options o. If named is set, it looks only for
+// that system; if o also has a selector, it assumes that all pods belong to that system.
 func FindClusters(pods []Pod, named raftdiag.System, o Options) []Cluster {
 	var clusters []Cluster
 	for _, pod := range pods {
@@ -142,7 +141,7 @@ func (p *Pod) hasLabels(selector string) bool {
 	return true
 }
 
-// hasContainer is true for the empty name, which stands for the pod's default container.
+// hasContainer is true for the empty name, which means the pod's default container.
 func (p *Pod) hasContainer(name string) bool {
 	return name == "" || slices.ContainsFunc(p.Spec.Containers, func(c container) bool { return c.Name == name })
 }

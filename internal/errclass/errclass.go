@@ -18,7 +18,7 @@ type File struct {
 	AboutNetwork []string `yaml:"about_network"`
 }
 
-// A Class is a kind of error, whatever program words it.
+// A Class is a kind of error, independent of how a program words it.
 type Class struct {
 	Name    string   `yaml:"name,required"`
 	Trouble string   `yaml:"trouble"` // the raftdiag.Trouble of its events, if that is not Name
@@ -31,8 +31,8 @@ type Class struct {
 	// The rest is what the class adds to a condition that takes its Family.
 	Family          string `yaml:"family"`
 	Rank            int    `yaml:"rank"`
-	Proves          bool   `yaml:"proves"`   // one such error shows that a peer is not reached
-	Majority        string `yaml:"majority"` // the cause where it takes a majority of the voters away
+	Proves          bool   `yaml:"proves"`   // one such error proves that a peer is unreachable
+	Majority        string `yaml:"majority"` // the cause if it affects a majority of the voters
 	systems.Meaning `yaml:",inline"`
 }
 
@@ -83,8 +83,8 @@ func For(t raftdiag.Trouble) *Class {
 	return &Class{}
 }
 
-// Trouble returns the class of an error as events have it: UnclearTrouble for an error of no
-// known class, and NoTrouble for a blank text.
+// Trouble returns the error class that events carry for text: UnclearTrouble for an unknown error, and NoTrouble for a
+// blank text.
 func Trouble(text string) raftdiag.Trouble {
 	if strings.TrimSpace(text) == "" {
 		return raftdiag.NoTrouble

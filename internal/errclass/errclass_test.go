@@ -33,7 +33,7 @@ func TestOneTextHasOneClass(t *testing.T) {
 		{`truncate C:\data\raft.db: There is not enough space on the disk.`, "disk_full", ""},
 		{"WAL error cannot be repaired: unexpected EOF", "corrupted", "undecodable"},
 
-		// Parts of words, of paths and of keys are no errors.
+		// Parts of words, paths and keys are not errors.
 		{"lastStableOffset is 7", "unclear", ""},
 		{"open /home/geoff/wal: no such file or directory", "file_missing", ""},
 		{"open /etc/certificates/ca.pem: permission denied", "permission_denied", ""},

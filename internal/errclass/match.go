@@ -2,11 +2,11 @@ package errclass
 
 import "strings"
 
-// A matcher finds phrases in a text, as whole words and in any case.
+// A matcher finds phrases in a text as whole words, ignoring case.
 //
-// A space in a phrase also matches an underscore, a hyphen or nothing, so "timed out" matches
-// TIMED_OUT and TimedOut. A final * lets the last word go on. A phrase does not match
-// as a part of a path (/etc/certificate/), as a key (timeout=5s), or inside a longer phrase.
+// A space in a phrase also matches an underscore, a hyphen or nothing, so "timed out" matches TIMED_OUT and TimedOut. A
+// final * allows any suffix on the last word. A phrase does not match as a part of a path (/etc/certificate/), as a key
+// (timeout=5s), or inside a longer phrase.
 type matcher struct {
 	phrases []phrase
 	first   [1 << 10]int16 // by the hash of two letters: one more than the index of a phrase that begins with them
@@ -57,7 +57,7 @@ func (m *matcher) find(s string) int {
 	return best
 }
 
-// match returns where the phrase ends if it stands in s at i, or else 0.
+// match returns the end of the phrase if it occurs in s at i, and otherwise 0.
 func (p *phrase) match(s string, i int) int {
 	for k := range len(p.text) {
 		switch want := p.text[k]; {
@@ -72,15 +72,19 @@ func (p *phrase) match(s string, i int) int {
 	for p.isStem && !isBoundary(s, i) {
 		i++
 	}
-	if !isBoundary(s, i) || i < len(s) && (s[i] == '=' || s[i] == '/') {
+	isKeyOrPath := i < len(s) && (s[i] == '=' || s[i] == '/')
+	if isKeyOrPath || !isBoundary(s, i) {
 		return 0
 	}
 	return i
 }
 
 func beginsWord(s string, i int) bool {
-	isAfterEscape := i >= 2 && s[i-2] == '\\' && (s[i-1] == 'n' || s[i-1] == 't')
-	return i == 0 || isAfterEscape || isBoundary(s, i) && s[i-1] != '/'
+	if i == 0 {
+		return true
+	}
+	isAfterEscape := i >= 2 && (s[i-2:i] == `\n` || s[i-2:i] == `\t`)
+	return isAfterEscape || isBoundary(s, i) && s[i-1] != '/'
 }
 
 // isBoundary reports whether s[i-1] and s[i] belong to different words. EOFException has two.
@@ -88,7 +92,10 @@ func isBoundary(s string, i int) bool {
 	if i == len(s) || !isInWord(s[i-1]) || !isInWord(s[i]) {
 		return true
 	}
-	return isUpper(s[i]) && (!isUpper(s[i-1]) || i+1 < len(s) && isLower(s[i+1]))
+	if !isUpper(s[i]) {
+		return false
+	}
+	return !isUpper(s[i-1]) || i+1 < len(s) && isLower(s[i+1])
 }
 
 func isUpper(c byte) bool  { return c-'A' < 26 }

@@ -19,10 +19,10 @@ type Rewriter interface {
 	Text(line string) string
 }
 
-// ErrOtherVerdict says that rewritten lines do not give the verdict any more.
+// ErrOtherVerdict is returned if the rewritten lines no longer reproduce the verdict.
 var ErrOtherVerdict = errors.New("the redacted lines do not reproduce the verdict, so they were not written")
 
-// Learn shows a Rewriter the lines of the slice in the directory from.
+// Learn passes the slice's lines, which are in the directory from, to w.Learn.
 func (s *Slice) Learn(from string, w Rewriter) error {
 	for _, x := range s.sources {
 		data, err := os.ReadFile(filepath.Join(from, x.path))
@@ -39,9 +39,8 @@ func (s *Slice) Learn(from string, w Rewriter) error {
 	return nil
 }
 
-// Rewrite writes the lines of the slice, which are in the directory from, into the directory
-// to as w changes them. Analysed alone they must give the verdict of want, a report
-// that w has changed too; otherwise nothing stays in to.
+// Rewrite copies the slice from the directory from to the directory to, rewriting it with w. The result must reproduce the
+// verdict of want, a report that w has also rewritten; otherwise it is removed.
 func (s *Slice) Rewrite(ctx context.Context, from, to string, w Rewriter, want *raftdiag.Report, o diagnose.Options) error {
 	var written []string
 	undo := func(err error) error {

@@ -57,20 +57,20 @@ func (c *cutter) write(units []unit, dir string) error {
 	return nil
 }
 
-// same analyses the units alone and reports whether the verdict is the same.
-func (c *cutter) same(units []unit) bool {
-	if c.err != nil || c.spent() {
+// reproduces reports whether the units alone give the same verdict.
+func (c *cutter) reproduces(units []unit) bool {
+	if c.err != nil || c.isExhausted() {
 		return false
 	}
 	c.out.analyses++
 	if c.err = c.write(units, c.tmp); c.err != nil {
 		return false
 	}
-	return c.alone(c.tmp)
+	return c.reproducesFrom(c.tmp)
 }
 
-// alone analyses what stands in a directory.
-func (c *cutter) alone(dir string) bool {
+// reproducesFrom reports whether the files in dir give the same verdict.
+func (c *cutter) reproducesFrom(dir string) bool {
 	files := c.out.Files(dir)
 	if len(files) == 0 {
 		return false
@@ -84,34 +84,34 @@ func (c *cutter) alone(dir string) bool {
 	return verdictOf(l.Judge(c.Options)) == c.want
 }
 
-// spent reports whether the search must end.
-func (c *cutter) spent() bool {
-	return c.out.analyses >= c.Effort.Analyses || c.out.analyses > 6 && time.Now().After(c.end) || c.ctx.Err() != nil
+// isExhausted reports whether the search must end.
+func (c *cutter) isExhausted() bool {
+	isOutOfTime := c.out.analyses > 6 && time.Now().After(c.end)
+	return c.out.analyses >= c.Effort.Analyses || isOutOfTime || c.ctx.Err() != nil
 }
 
-// reduce leaves out what the verdict does not need: first whole sorts of
-// lines, of all sources and of each, then whole sources, then runs of lines,
-// shorter and shorter ones.
+// reduce removes the lines that the verdict does not need: first whole classes of lines, across all sources and then per
+// source, then whole sources, then ever shorter runs of lines.
 func (c *cutter) reduce(units []unit) []unit {
 	without := func(drop func(u unit) bool) bool {
 		rest := slices.DeleteFunc(slices.Clone(units), func(u unit) bool { return !u.pinned && drop(u) })
-		if len(rest) == len(units) || len(rest) == 0 || !c.same(rest) {
+		if len(rest) == len(units) || len(rest) == 0 || !c.reproduces(rest) {
 			return false
 		}
 		units = rest
 		return true
 	}
-	for _, x := range sorts(units, func(u unit) class { return u.class }) {
+	for _, x := range distinctKeys(units, func(u unit) class { return u.class }) {
 		without(func(u unit) bool { return u.class == x })
 	}
-	for _, x := range sorts(units, func(u unit) int { return u.src }) {
+	for _, x := range distinctKeys(units, func(u unit) int { return u.src }) {
 		without(func(u unit) bool { return u.src == x })
 	}
 	type one struct {
 		src   int
 		class class
 	}
-	for _, x := range sorts(units, func(u unit) one { return one{u.src, u.class} }) {
+	for _, x := range distinctKeys(units, func(u unit) one { return one{u.src, u.class} }) {
 		without(func(u unit) bool { return u.src == x.src && u.class == x.class })
 	}
 	for size := len(units) / 2; size >= 1; size /= 2 {
@@ -126,24 +126,24 @@ func (c *cutter) reduce(units []unit) []unit {
 				switch {
 				case without(func(u unit) bool { return drop[u] }):
 					again = size == 1
-					for from < len(units) && units[from].pinned { // they stayed
+					for from < len(units) && units[from].pinned { // pinned units were not removed
 						from++
 					}
 				default:
 					from += size
 				}
 			}
-			if c.spent() {
+			if c.isExhausted() {
 				return units
 			}
 		}
 	}
-	c.out.Minimal = !c.spent()
+	c.out.Minimal = !c.isExhausted()
 	return units
 }
 
-// sorts are the different values of the units, those of most lines first.
-func sorts[K comparable](units []unit, of func(unit) K) []K {
+// distinctKeys returns the distinct keys of the units, those with the most lines first.
+func distinctKeys[K comparable](units []unit, of func(unit) K) []K {
 	var order []K
 	count := map[K]int{}
 	for _, u := range units {

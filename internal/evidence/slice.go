@@ -1,5 +1,5 @@
-// Package evidence finds the fewest lines of logs that give the same verdict
-// alone: for a ticket, a test or the artifacts of a CI job.
+// Package evidence reduces logs to the fewest lines that reproduce their verdict, for a ticket, a test or the artifacts of a
+// CI job.
 package evidence
 
 import (
@@ -18,7 +18,7 @@ import (
 	"github.com/raftdiag/raftdiag/parser"
 )
 
-// An Effort bounds the search for few lines.
+// An Effort bounds the search.
 type Effort struct {
 	Analyses int
 	Time     time.Duration
@@ -27,8 +27,7 @@ type Effort struct {
 // Usual is the effort that raftdiag analyze spends.
 var Usual = Effort{Analyses: 600, Time: 20 * time.Second}
 
-// A Search says what to cut, and into which directory, which must be empty or not
-// be there.
+// A Search specifies the logs to reduce and the output directory, which must be empty or absent.
 type Search struct {
 	Inputs  []string         // that the logs were read from
 	Held    []parser.Held    // likewise
@@ -41,24 +40,24 @@ type Search struct {
 type Slice struct {
 	Lines   int   // kept
 	Of      int64 // lines of all inputs
-	Minimal bool  // no single line can be left out, but for those that prove the cause or were to stay
+	Minimal bool  // no single line can be removed, apart from pinned ones
 
 	sources  []*source
 	analyses int
-	labels   bool // the files are to be given with their nodes, as in 2=app.log
+	labels   bool // the files must be labelled with their nodes, as in 2=app.log
 }
 
-// A source is one input, and what of it is kept.
+// A source is one input, with the lines kept from it.
 type source struct {
 	name  string // of the input
 	path  string // of the file in the directory
-	label string // of the input, or what the whole input told of its node
+	label string // the input's label, or the node inferred from the whole input
 	given bool   // the label is the user's
 	raw   map[int32][]byte
 	kept  []int32 // the lines that were written last, in order
 }
 
-// Files are the inputs of an analysis of what was written into dir.
+// Files returns the input arguments for analysing the slice in dir.
 func (s *Slice) Files(dir string) (list []string) {
 	for _, x := range s.sources {
 		name := filepath.Join(dir, x.path)
@@ -73,7 +72,7 @@ func (s *Slice) Files(dir string) (list []string) {
 	return list
 }
 
-// File is the file in dir that holds what is kept of an input.
+// File returns the file in dir with the lines kept from input.
 func (s *Slice) File(dir, input string) string {
 	for _, x := range s.sources {
 		if x.name == input {
@@ -90,14 +89,13 @@ type cutter struct {
 	logs *diagnose.Logs
 	want verdict
 	out  *Slice
-	by   map[string]int // source to its place in out.sources
+	by   map[string]int // index in out.sources, by name
 	end  time.Time
 	tmp  string // directory for candidates
 	err  error
 }
 
-// Cut writes the fewest lines of the logs that it finds to give the report's
-// verdict when they are analysed alone.
+// Cut writes the smallest subset of the logs that it can find that reproduces the report's verdict.
 func Cut(ctx context.Context, logs *diagnose.Logs, rep *raftdiag.Report, s Search) (*Slice, error) {
 	tmp, err := abort.MkdirTemp("raftdiag-evidence-*")
 	if err != nil {
@@ -107,7 +105,7 @@ func Cut(ctx context.Context, logs *diagnose.Logs, rep *raftdiag.Report, s Searc
 	c := &cutter{Search: s, ctx: ctx, logs: logs, want: verdictOf(rep), out: &Slice{},
 		by: map[string]int{}, end: time.Now().Add(s.Effort.Time), tmp: tmp}
 	c.Options.Stdin, c.Options.Progress, c.Options.Tap = nil, nil, nil
-	c.lay(rep)
+	c.assignPaths(rep)
 	units, err := c.start(rep)
 	if err != nil {
 		return nil, err
@@ -122,8 +120,8 @@ func Cut(ctx context.Context, logs *diagnose.Logs, rep *raftdiag.Report, s Searc
 	if err := c.write(units, s.Dir); err != nil {
 		return nil, err
 	}
-	for range 2 { // the name of the directory may tell a node
-		if c.alone(s.Dir) {
+	for range 2 { // retry with labels: the directory's name may be mistaken for a node's
+		if c.reproducesFrom(s.Dir) {
 			return c.out, nil
 		}
 		c.out.labels = true
@@ -132,9 +130,8 @@ func Cut(ctx context.Context, logs *diagnose.Logs, rep *raftdiag.Report, s Searc
 		fmt.Errorf("the lines in %s do not reproduce the verdict from that directory (hint: choose a name without a number)", s.Dir))
 }
 
-// lay gives each source a place in the directory: its name, or, for names from
-// elsewhere, as much of it as tells them apart.
-func (c *cutter) lay(rep *raftdiag.Report) {
+// assignPaths gives each source a path in the directory: its name or, for a non-local name, enough of it to be unique.
+func (c *cutter) assignPaths(rep *raftdiag.Report) {
 	var away []string
 	for _, in := range rep.Inputs {
 		if !filepath.IsLocal(in.Source) {

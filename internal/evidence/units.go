@@ -14,7 +14,7 @@ import (
 	"github.com/raftdiag/raftdiag/report"
 )
 
-// A unit is some lines of one source that stay or go together.
+// A unit is a range of lines in one source that is kept or removed as a whole.
 type unit struct {
 	src      int
 	from, to int32 // lines, both included
@@ -22,7 +22,7 @@ type unit struct {
 	pinned   bool
 }
 
-// A class is a sort of event.
+// A class is a type of event.
 type class struct {
 	kind raftdiag.Kind
 	mt   raftdiag.MessageType
@@ -40,9 +40,8 @@ func classOf(e *raftdiag.Event) class {
 	return c
 }
 
-// frames reports whether events of the class belong to the frame that a slice
-// begins with: who is there, under which names, in which role and life.
-func (c class) frames() bool {
+// isContext reports whether events of the class belong in the initial slice: membership, names, roles, starts and stops.
+func (c class) isContext() bool {
 	switch c.sign {
 	case raftdiag.StartedUp, raftdiag.ShuttingDown, raftdiag.Died, raftdiag.NamesItself,
 		raftdiag.NamesPeer, raftdiag.RoleTaken, raftdiag.QuorumLost,
@@ -57,20 +56,18 @@ func (c class) frames() bool {
 	return false
 }
 
-// isRow reports whether lines of the kind may stand below a head.
+// isRow reports whether lines of the kind may be rows below a header line.
 func isRow(k raftdiag.Kind) bool {
 	return k == raftdiag.ProgressRow || k == raftdiag.Sent || k == raftdiag.EntryCommitted
 }
 
-// mostEvents is how many events are looked at one by one; of larger inputs only
-// what the report cites and what shows roles, members and lives is.
-const mostEvents = 2 << 20
+// maxEvents is how many events are considered individually. Beyond it, only cited lines and context events are.
+const maxEvents = 2 << 20
 
-// mostBytes is how much text is kept for the search.
-const mostBytes = 256 << 20
+// maxBytes is how much text is kept for the search.
+const maxBytes = 256 << 20
 
-// start finds lines to begin with: what the report cites and the frame around
-// it, else all lines of the group, else all lines.
+// start chooses the initial slice: the cited lines with their context, or else all lines of the group, or else all lines.
 func (c *cutter) start(rep *raftdiag.Report) ([]unit, error) {
 	cited, pinned := c.cited(rep)
 	var all, frame []unit
@@ -78,17 +75,18 @@ func (c *cutter) start(rep *raftdiag.Report) ([]unit, error) {
 	collect := make([][]unit, len(c.out.sources))
 	inputs := c.logs.Again(c.Inputs)
 	for i, in := range inputs {
-		if in != c.Inputs[i] { // a copy of what came through a pipe
+		if in != c.Inputs[i] { // a copy of piped input
 			c.by[in[strings.IndexByte(in, '=')+1:]] = c.by["-"]
 		}
 	}
 	open := func(source string, _ int) func(*raftdiag.Event) {
 		src, ok := c.by[source]
 		return func(e *raftdiag.Event) {
-			if !ok || e.Group != "" && e.Group != c.want.group && len(rep.Groups) > 1 {
+			isOtherGroup := e.Group != "" && e.Group != c.want.group && len(rep.Groups) > 1
+			if !ok || isOtherGroup {
 				return
 			}
-			if seen++; seen > mostEvents && !classOf(e).frames() {
+			if seen++; seen > maxEvents && !classOf(e).isContext() {
 				return
 			}
 			collect[src] = append(collect[src], unit{src: src, from: int32(e.Pos.Line), to: int32(e.Pos.Line), class: classOf(e)})
@@ -102,15 +100,15 @@ func (c *cutter) start(rep *raftdiag.Report) ([]unit, error) {
 	for src, list := range collect {
 		at := map[int32]bool{}
 		for i, u := range list {
-			key := place{src, u.from}
-			if !cited[key] && !u.class.frames() {
+			key := position{src, u.from}
+			if !cited[key] && !u.class.isContext() {
 				continue
 			}
 			at[u.from] = true
 			if !isRow(u.class.kind) {
 				continue
 			}
-			// The rows above it, and the head that says whose they are.
+			// Keep the rows above it, and the header that identifies their node.
 			from := u.from
 			for k := i; k > 0 && list[k-1].class.kind == u.class.kind && list[k-1].from >= from-1; k-- {
 				from = list[k-1].from
@@ -128,25 +126,26 @@ func (c *cutter) start(rep *raftdiag.Report) ([]unit, error) {
 			}
 		}
 		for _, l := range slices.Sorted(maps.Keys(at)) {
-			u := unit{src: src, from: l, to: l, pinned: pinned[place{src, l}]}
+			u := unit{src: src, from: l, to: l, pinned: pinned[position{src, l}]}
 			if i, ok := slices.BinarySearchFunc(list, l, func(u unit, l int32) int { return cmp.Compare(u.from, l) }); ok {
 				u.class = list[i].class
 			}
 			frame = append(frame, u)
 		}
-		if seen > mostEvents {
+		if seen > maxEvents {
 			continue
 		}
-		// Heads without an event of their own stand before rows.
+		// Rows may follow a header that has no event of its own.
 		for i, u := range list {
 			if i > 0 && u.from == list[i-1].from {
 				continue
 			}
-			if isRow(u.class.kind) && u.from > 1 && (i == 0 || list[i-1].from < u.from-1) {
+			followsGap := i == 0 || list[i-1].from < u.from-1
+			if isRow(u.class.kind) && u.from > 1 && followsGap {
 				all = append(all, unit{src: src, from: u.from - 1, to: u.from - 1, class: class{kind: raftdiag.NoKind},
-					pinned: pinned[place{src, u.from - 1}]})
+					pinned: pinned[position{src, u.from - 1}]})
 			}
-			u.pinned = pinned[place{src, u.from}]
+			u.pinned = pinned[position{src, u.from}]
 			all = append(all, u)
 		}
 	}
@@ -160,7 +159,7 @@ func (c *cutter) start(rep *raftdiag.Report) ([]unit, error) {
 			if err := c.load(units); err != nil {
 				return nil, err
 			}
-			if c.same(units) {
+			if c.reproduces(units) {
 				return units, nil
 			}
 			if c.err != nil {
@@ -171,19 +170,19 @@ func (c *cutter) start(rep *raftdiag.Report) ([]unit, error) {
 	return nil, errors.New("no subset of the logs reproduces this verdict")
 }
 
-// A place is a line of a source.
-type place struct {
+// A position is a line of a source.
+type position struct {
 	src  int
 	line int32
 }
 
-// cited are the lines of the group that the report quotes; pinned are those
-// that prove the first cause or were to stay, which are in every slice.
-func (c *cutter) cited(rep *raftdiag.Report) (cited, pinned map[place]bool) {
-	cited, pinned = map[place]bool{}, map[place]bool{}
+// cited returns the lines of the group that the report quotes. The pinned ones, which prove the first cause or were
+// requested by the caller, are in every slice.
+func (c *cutter) cited(rep *raftdiag.Report) (cited, pinned map[position]bool) {
+	cited, pinned = map[position]bool{}, map[position]bool{}
 	add := func(source string, line int64) {
 		if src, ok := c.by[source]; ok && line > 0 {
-			cited[place{src, int32(line)}] = true
+			cited[position{src, int32(line)}] = true
 		}
 	}
 	quotes := func(list []raftdiag.Quote) {
@@ -248,16 +247,15 @@ func (c *cutter) cited(rep *raftdiag.Report) (cited, pinned map[place]bool) {
 	if worst != nil && len(worst.Causes) > 0 {
 		for _, q := range worst.Causes[0].Evidence {
 			if src, ok := c.by[q.Source]; ok {
-				pinned[place{src, int32(q.Line)}] = true
+				pinned[position{src, int32(q.Line)}] = true
 			}
 		}
 	}
 	return cited, pinned
 }
 
-// everything is all lines, in units of as many lines as keep their number
-// small.
-func (c *cutter) everything(rep *raftdiag.Report, pinned map[place]bool) (units []unit) {
+// everything returns all lines, in units large enough to keep their number small.
+func (c *cutter) everything(rep *raftdiag.Report, pinned map[position]bool) (units []unit) {
 	const most = 1 << 13
 	size := int32(max(1, c.out.Of/most))
 	for _, in := range rep.Inputs {
@@ -272,7 +270,7 @@ func (c *cutter) everything(rep *raftdiag.Report, pinned map[place]bool) (units 
 		for from, last := int32(before+1), before+in.Lines; int64(from) <= last; from += size {
 			u := unit{src: src, from: from, to: int32(min(int64(from+size-1), last))}
 			for l := u.from; l <= u.to; l++ {
-				u.pinned = u.pinned || pinned[place{src, l}]
+				u.pinned = u.pinned || pinned[position{src, l}]
 			}
 			units = append(units, u)
 		}
@@ -301,14 +299,14 @@ func (c *cutter) load(units []unit) error {
 				s.raw[n] = bytes.Clone(raw)
 				total += len(raw)
 			}
-			return total <= mostBytes
+			return total <= maxBytes
 		})
 		if err != nil {
 			return err
 		}
 	}
-	if total > mostBytes {
-		return fmt.Errorf("more than %d MiB would have to be searched (hint: use --group, or pass fewer inputs)", mostBytes>>20)
+	if total > maxBytes {
+		return fmt.Errorf("more than %d MiB would have to be searched (hint: use --group, or pass fewer inputs)", maxBytes>>20)
 	}
 	return nil
 }

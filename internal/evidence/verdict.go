@@ -9,21 +9,19 @@ import (
 	"github.com/raftdiag/raftdiag/report"
 )
 
-// A verdict is what must stay the same: that of the run, and of the group that
-// sums it up the failure point, the first cause and its nodes.
+// A verdict is the part of a report that a slice must reproduce; see [SameVerdict].
 type verdict struct {
 	run          raftdiag.RunVerdict
 	group        string
-	worst, first string // episodes: the one that sums the group up, and the first that cost a write
-	impossible   string // states
+	worst, first string // the worst episode, and the first that cost a write
+	impossible   string // the violations
 }
 
-// SameVerdict reports whether two reports come to the same: the verdict of the run
-// and, of the group that sums it up, the failure point, the first cause and its nodes.
+// SameVerdict reports whether two reports agree on the run's verdict, and on the worst group's failure point, first cause
+// and that cause's nodes.
 func SameVerdict(a, b *raftdiag.Report) bool { return verdictOf(a) == verdictOf(b) }
 
-// withoutGroupName is for reports with pseudonyms: of groups that fare alike the first by
-// name sums the run up, and pseudonyms have another order.
+// withoutGroupName is for redacted reports: ties between groups are broken by name, and pseudonyms sort differently.
 func (v verdict) withoutGroupName() verdict {
 	if v.group != "" {
 		v.group = "named"
@@ -61,8 +59,8 @@ func verdictOf(r *raftdiag.Report) verdict {
 	return v
 }
 
-// episodeVerdict is what an episode comes to: its point, the first cause and
-// the cause's nodes, or the suspect where no point is confirmed.
+// episodeVerdict summarises an episode as its failure point, first cause and that cause's nodes, or as its suspect if no
+// point is confirmed.
 func episodeVerdict(e *raftdiag.Episode) string {
 	if e == nil {
 		return ""

@@ -21,7 +21,10 @@ func (r *Run) Copy(w io.Writer, output io.ReaderAt, withSubtests bool) (before i
 		slices.SortFunc(spans, func(a, b span) int { return cmp.Compare(a.from, b.from) })
 	}
 	// A part of the direct output would be worse than none: the gaps look like lost messages.
-	spans = slices.DeleteFunc(spans, func(s span) bool { return s.origin != logged && r.Interleaved || s.origin == subtests && !withSubtests })
+	spans = slices.DeleteFunc(spans, func(s span) bool {
+		isPartial := s.origin != logged && r.Interleaved
+		return isPartial || s.origin == subtests && !withSubtests
+	})
 	if len(spans) == 0 {
 		return 0, nil
 	}

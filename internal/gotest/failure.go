@@ -159,8 +159,8 @@ func (f *failureReader) result() *raftdiag.TestFailure {
 	return nil
 }
 
-// bestMessage returns the last of the messages that are most like a failure, since nodes and cleanups go on logging
-// after t.Fatal. isCertain says that it is worded like a failure and does not come from a logger.
+// bestMessage returns the last of the messages that look most like a failure, since nodes and cleanups keep logging after
+// t.Fatal. isCertain is set if it is worded like a failure and does not come from a logger.
 func (f *failureReader) bestMessage() (best *message, isCertain bool) {
 	const worded, rare = 1, 2
 	highest := worded

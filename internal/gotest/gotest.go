@@ -51,11 +51,11 @@ type span struct {
 	origin      origin
 }
 
-// An origin says how a line came into the output.
+// An origin is the path by which a line reached the output.
 type origin uint8
 
 const (
-	logged   origin = iota // through t.Log, of which go test names the test
+	logged   origin = iota // through t.Log, which go test attributes to a test
 	direct                 // written to the standard output or error
 	subtests               // likewise, while several subtests of the run were running
 )
@@ -145,8 +145,8 @@ func IsPreamble(head []byte) bool { return preamble.Match(head) }
 // Ends reports whether end is the end of the output of go test.
 func Ends(end []byte) bool { return closing.Match(end) || isOfCIJob(end) }
 
-// Read returns the runs of top-level tests in a command's output, in the order in which
-// they began. It returns none if the output is not of go test.
+// Read returns the runs of top-level tests in a command's output, in the order in which they began. It returns none if the
+// output does not come from go test.
 func Read(r io.Reader) ([]*Run, error) {
 	var s Splitter
 	_, err := io.Copy(&s, r)

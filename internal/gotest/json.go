@@ -2,6 +2,7 @@ package gotest
 
 import (
 	"bytes"
+	"slices"
 	"strings"
 
 	"github.com/tidwall/gjson"
@@ -58,7 +59,7 @@ func (j *jsonReader) line(at span, text []byte) bool {
 		if p.output(at, e) && j.rest != nil {
 			j.rest([]byte(e.text))
 		}
-	case e.test == "" && (e.action == "pass" || e.action == "fail" || e.action == "skip"):
+	case e.test == "" && slices.Contains([]string{"pass", "fail", "skip"}, e.action):
 		j.end(p, e.action)
 	case e.test == "":
 	case e.action == "run":

@@ -7,8 +7,8 @@ import (
 	"github.com/raftdiag/raftdiag"
 )
 
-// The lines by which go test says which test is running and how it ended, and how a
-// package did. A program's last line may lack its line end, so they need not begin a line.
+// These match go test's lines for the running test, a test's result and a package's result. They are not anchored, because
+// the program's last line may lack its newline.
 var (
 	progress  = regexp.MustCompile(`^(?:\S.*)?=== (RUN|CONT|NAME|PAUSE) +(\S*)\r?\n?$`)
 	result    = regexp.MustCompile(`^(?: *|\S.*)--- (FAIL|PASS|SKIP): (\S+) \(([0-9.]+)s\)\r?\n?$`)
@@ -91,7 +91,7 @@ func (p *plainReader) finish() []*Run {
 	return append(p.done, p.t.finish("", raftdiag.TestUnfinished)...)
 }
 
-// match spares the lines without the literal the regular expression.
+// match runs the regular expression only on lines that contain literal.
 func match(re *regexp.Regexp, literal string, text []byte) [][]byte {
 	if !bytes.Contains(text, []byte(literal)) {
 		return nil

@@ -87,7 +87,7 @@ func (s *saver) frame(format string, args ...any) {
 	s.write(fmt.Sprintf(format+"\n", args...))
 }
 
-// announce says that the lines of a run follow.
+// announce writes the line that introduces a run's output.
 func (s *saver) announce(r *Run) {
 	switch {
 	case !s.isFramed || r == s.current:

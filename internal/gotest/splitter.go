@@ -8,8 +8,8 @@ import (
 // buildFailed matches the result of a package that did not build, in JSON or not.
 var buildFailed = regexp.MustCompile(`FAIL(\t|\\t)\S+ \[(build|setup) failed\]`)
 
-// mostLine is how much of a line is examined.
-const mostLine = 1 << 20
+// maxLine is how much of a line is examined.
+const maxLine = 1 << 20
 
 // A Splitter splits the output of go test while it is written.
 type Splitter struct {
@@ -32,7 +32,7 @@ type Splitter struct {
 // Write implements io.Writer. It never fails.
 func (s *Splitter) Write(text []byte) (int, error) {
 	for part := range bytes.Lines(text) {
-		s.line = append(s.line, part[:min(len(part), mostLine-len(s.line))]...)
+		s.line = append(s.line, part[:min(len(part), maxLine-len(s.line))]...)
 		if s.size += int64(len(part)); part[len(part)-1] == '\n' {
 			s.endLine()
 		}

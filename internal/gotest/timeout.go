@@ -47,8 +47,7 @@ func ReadTimeout(output io.Reader) *raftdiag.TestTimeout {
 			t.Ran = max(t.Ran, ran)
 		} else if m := goroutineHead.FindStringSubmatch(line); m != nil {
 			all = append(all, goroutine{state: m[1]})
-		} else if m := framePosition.FindStringSubmatch(line); m != nil && len(all) > 0 && strings.HasSuffix(call, ")") &&
-			!strings.HasPrefix(call, "created by ") {
+		} else if m := framePosition.FindStringSubmatch(line); m != nil && len(all) > 0 && isCallFrame(call) {
 			g := &all[len(all)-1]
 			g.calls, g.positions = append(g.calls, call[:max(strings.LastIndexByte(call, '('), 0)]), append(g.positions, path.Base(m[1]))
 		}
@@ -63,12 +62,17 @@ func ReadTimeout(output io.Reader) *raftdiag.TestTimeout {
 	return t
 }
 
+func isCallFrame(line string) bool {
+	return strings.HasSuffix(line, ")") && !strings.HasPrefix(line, "created by ")
+}
+
 // groupBlocked counts the goroutines by the call in the program's own code at which they wait. The test's own
 // come first, then those that wait for a lock or to send: in a healthy program these waits are short.
 func groupBlocked(all []goroutine) (calls []raftdiag.BlockedCall) {
 	for _, g := range all {
 		k := slices.IndexFunc(g.calls, func(call string) bool { return !standardCall.MatchString(call) })
-		if k < 0 || g.state == "running" || g.state == "runnable" || slices.Contains(g.calls, "testing.(*M).Run") {
+		isRunning := g.state == "running" || g.state == "runnable"
+		if k < 0 || isRunning || slices.Contains(g.calls, "testing.(*M).Run") {
 			continue
 		}
 		c := raftdiag.BlockedCall{Call: g.state, Function: path.Base(g.calls[k]), Position: g.positions[k], Goroutines: 1,

@@ -9,7 +9,7 @@ import (
 	"github.com/raftdiag/raftdiag"
 )
 
-// A state is where a run stands while the output is read.
+// A state is the progress of a run while the output is read.
 type state uint8
 
 const (
@@ -32,7 +32,7 @@ type tracker struct {
 	ended   func(*Run)        // see Splitter
 	tallies map[string]*tally // of the runs that were passed to ended, by name
 
-	hasRun, hasFailed bool // some run that was passed to ended has
+	hasRun, hasFailed bool // about the runs that were passed to ended
 	isInterrupted     bool
 	hasPanicked       bool
 	hasExited         bool // during a test, as rafttrace has reported
@@ -152,7 +152,7 @@ func (t *tracker) resume(r *Run) {
 	r.state, t.active = parallel, append(t.active, r)
 }
 
-// end records a run's result: pass, fail or skip, in any case.
+// end records a run's result: pass, fail or skip, in upper or lower case.
 func (t *tracker) end(r *Run, result, seconds string) {
 	r.seconds = seconds
 	switch strings.ToLower(result) {
@@ -185,7 +185,8 @@ func (t *tracker) print(at span, text []byte, named *Run) *Run {
 	isPanic := isPanic(text)
 	t.hasPanicked = t.hasPanicked || isPanic
 	t.isInterrupted = t.isInterrupted || bytes.HasPrefix(text, []byte("signal: interrupt"))
-	if isPanic && len(t.active) == 0 && t.last != nil && t.last.Outcome == raftdiag.TestPassed {
+	isIdleAfterPass := len(t.active) == 0 && t.last != nil && t.last.Outcome == raftdiag.TestPassed
+	if isPanic && isIdleAfterPass {
 		t.last = nil
 	}
 	r := named
@@ -233,7 +234,7 @@ func (t *tracker) printer() (*Run, origin) {
 	case count == 1:
 		t.last = common
 		return common, direct
-	case count == 0 || t.hasPanicked: // a goroutine dump is no log line
+	case count == 0 || t.hasPanicked: // a goroutine dump is not log output
 		return t.last, direct
 	}
 	for _, r := range t.active {

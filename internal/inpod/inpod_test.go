@@ -15,7 +15,7 @@ func newTarget(system raftdiag.System) *inpod.Target {
 		Pods: []inpod.Pod{{Name: "p-0"}, {Name: "p-1", IsRunning: true}, {Name: "p-2", IsRunning: true}}}
 }
 
-// rewrite returns the title and the commands of a procedure with these commands, one a line. K stands for kubectl and its flags.
+// rewrite returns the rewritten title and commands of a procedure, one per line. K abbreviates kubectl and its flags.
 func rewrite(target *inpod.Target, on string, commands ...string) string {
 	a := &raftdiag.Answer{Nodes: []string{"m1"}, Steps: []raftdiag.AnswerStep{{Says: "Repair.", Heading: &raftdiag.Heading{Title: "Repair."}}}}
 	for _, command := range commands {

@@ -209,7 +209,8 @@ func (w *rewriter) rewriteForPod(command, pod string, isReadOnly bool) string {
 			return m[0]
 		}
 		args := []string{"-n", w.Namespace, "exec"}
-		if isClient && !isReadOnly && !w.isStatic() && !strings.ContainsAny(command, "|$;") { // it may prompt, as for an unseal key
+		mayPrompt := isClient && !isReadOnly && !w.isStatic() // as for an unseal key
+		if mayPrompt && !strings.ContainsAny(command, "|$;") {
 			args = append(args, "-it")
 		}
 		args = append(withValue(append(args, pod), "-c", w.Container), "--", name)
@@ -237,7 +238,7 @@ func withValue(args []string, flag, value string) []string {
 	return append(args, flag, value)
 }
 
-// replace replaces each match by what with returns for its groups.
+// replace replaces each match with the result of calling with on its groups.
 func replace(pattern *regexp.Regexp, text string, with func(groups []string) string) string {
 	return pattern.ReplaceAllStringFunc(text, func(match string) string { return with(pattern.FindStringSubmatch(match)) })
 }

@@ -124,7 +124,8 @@ func (t *Target) findPods(g *raftdiag.Group, place string, suspects []string) (n
 	if len(names) > 0 {
 		return slices.Compact(names)
 	}
-	if strings.Contains(place, "newest") || strings.Contains(place, "missing") || strings.Contains(place, "leader") || place == "the node" {
+	namesRole := strings.Contains(place, "newest") || strings.Contains(place, "missing") || strings.Contains(place, "leader")
+	if namesRole || place == "the node" {
 		return []string{"POD"} // a particular member that the logs do not identify
 	}
 	rank := func(p Pod) int {
@@ -153,7 +154,8 @@ func (t *Target) findPod(g *raftdiag.Group, member string) string {
 	for _, name := range names {
 		host, _, _ := strings.Cut(name, ".") // vault-0.vault-internal:8201
 		for _, p := range t.Pods {
-			if p.Name == name || p.Name == host || p.IsStatic && p.Node == name {
+			isStaticOnNode := p.IsStatic && p.Node == name
+			if p.Name == name || p.Name == host || isStaticOnNode {
 				return p.Name
 			}
 		}

@@ -6,7 +6,8 @@ import (
 	"github.com/raftdiag/raftdiag/internal/instrument/probe"
 )
 
-// conventions say how a program counts. A field's name does not establish that, so it is derived from the records.
+// conventions describe how a program numbers its entries. Field names do not establish that, so it is derived from the
+// records.
 type conventions struct {
 	empty probe.State // of a node that starts for the first time
 	// What to add to an index so that the first entry has index 1.
@@ -17,7 +18,7 @@ type conventions struct {
 	layout        layout
 }
 
-// A layout says how to compute the last index of a log.
+// A layout defines how to compute the last index of a log.
 type layout struct {
 	usesIndex bool  // from the index field of the last entry
 	offset    int   // or from the length and this slot,
@@ -69,7 +70,8 @@ func (r *run) calibrate() {
 				fromOne += int(probe.Flag(length > 0 && h[probe.HeaderIndex]+h[probe.HeaderEntries] == length))
 			}
 		}
-		r.requestShift[kind] = probe.Flag(fromZero > 0 && fromOne == 0 && (!hasDummy || r.commitShift == 1))
+		countsFromZero := fromZero > 0 && fromOne == 0
+		r.requestShift[kind] = probe.Flag(countsFromZero && (!hasDummy || r.commitShift == 1))
 	}
 	r.requestShift[probe.TypeSnapshot] = r.requestShift[probe.TypeAppend]
 	if r.program.state[probe.SlotLength] != nil {
@@ -189,7 +191,7 @@ func (r *run) chooseLayout() {
 	r.checkLayout(witnesses, compactions)
 }
 
-// checkLayout tells a bug, which falsifies one kind of witness, from a wrong layout, which contradicts several.
+// checkLayout distinguishes a bug, which falsifies one kind of witness, from a wrong layout, which contradicts several.
 // Before compaction there is little to get wrong, so one kind that agrees is enough.
 func (r *run) checkLayout(witnesses []witness, compactions [][2]*record) {
 	tallies := map[bool]map[int]tally{false: {}, true: {}}

@@ -12,7 +12,7 @@ import (
 // coverWords are what a trace can declare that it covers.
 var coverWords = []string{"term", "vote", "log", "commit", "apply", "persist", "propose", "role", "messages", "faults"}
 
-// slotNames has the word of covers and the label of each slot of the state. The last stands for all slots of the log.
+// slotNames has the cover word and the label of each slot of the state. The last applies to all slots of the log.
 var slotNames = [...]struct{ word, label string }{
 	probe.SlotTerm: {"term", "currentTerm"}, probe.SlotVote: {"vote", "votedFor"}, probe.SlotCommit: {"commit", "commitIndex"},
 	probe.SlotApplied: {"apply", "lastApplied"}, probe.SlotRole: {"role", "role"}, probe.SlotLength: {"log", "log"},
@@ -117,7 +117,7 @@ func (r *run) checkAssignments(n *incarnation) {
 			}
 			// A goroutine that does not use this lock may be between its assignment and its probe.
 			later := slices.IndexFunc(n.records[i:min(i+50, len(n.records))], func(o *record) bool { return o.state[slot] != e.state[slot] })
-			if later < 0 || n.records[i+later].state[slot] != actual || n.records[i+later].time-e.time > shortly {
+			if later < 0 || n.records[i+later].state[slot] != actual || n.records[i+later].time-e.time > maxSchedulingDelay {
 				slot = min(slot, probe.SlotLength)
 				r.untrace(slotNames[slot].word, "%s changed without a traced assignment before %s", r.program.state[slot], r.where(e))
 			}

@@ -13,8 +13,8 @@ import (
 	"github.com/raftdiag/raftdiag/internal/instrument/probe"
 )
 
-// shortly is the longest time, in nanoseconds, that is taken for a delay in scheduling and not for a wait.
-const shortly = int64(100 * time.Millisecond)
+// maxSchedulingDelay is the longest time, in nanoseconds, that is attributed to scheduling rather than to a wait.
+const maxSchedulingDelay = int64(100 * time.Millisecond)
 
 // An event is a line of the trace.
 type event struct {

@@ -14,10 +14,10 @@ func (r *run) span(c *call) (from, to *record) {
 	if from, to = c.entered, c.left; c.first == nil || !r.program.worksAlone[c.entered.site] {
 		return from, to
 	}
-	if c.first.time-from.time < shortly {
+	if c.first.time-from.time < maxSchedulingDelay {
 		from = c.first
 	}
-	if to != nil && to.time-c.last.time < shortly {
+	if to != nil && to.time-c.last.time < maxSchedulingDelay {
 		to = c.last
 	}
 	return from, to
@@ -88,7 +88,7 @@ func (r *run) addRequests() {
 		at, n := c.sent, c.sent.node
 		if b := c.built; b != nil && c.sent.values[probe.HeaderType] != probe.TypeVote {
 			key := [2]int64{b.values[0], c.to}
-			if !used[key] && at.time-b.time < shortly && b.position > n.boot.position {
+			if !used[key] && at.time-b.time < maxSchedulingDelay && b.position > n.boot.position {
 				at, used[key] = b, true
 			}
 		}
@@ -177,7 +177,7 @@ func (r *run) addApplies(n *incarnation) {
 	}
 }
 
-// addAppliedField follows lastApplied in a program without an apply channel. One assignment may stand for a batch.
+// addAppliedField follows lastApplied in a program without an apply channel. One assignment may cover a batch.
 func (r *run) addAppliedField(e *record, before int64) {
 	index := max(e.state[probe.SlotApplied]+r.commitShift, 0)
 	isInstalling := e.call != nil && e.call.sent != nil && e.call.sent.values[probe.HeaderType] == probe.TypeSnapshot

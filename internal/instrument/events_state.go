@@ -26,7 +26,7 @@ func section(records []*record) (steps []*record) {
 	isHeld := records[0].what == probe.Assigned && records[0].values[probe.Slots] == 1
 	for _, e := range records {
 		switch {
-		case e.what == probe.Unlocked, e.what == probe.Locked, e.time-records[0].time > shortly && !isHeld:
+		case e.what == probe.Unlocked, e.what == probe.Locked, e.time-records[0].time > maxSchedulingDelay && !isHeld:
 			return steps
 		case e.what == probe.Assigned:
 			steps = append(steps, e)
@@ -85,7 +85,7 @@ func (w *stateWriter) addSection(steps []*record) {
 		if mask&(1<<probe.SlotRole) != 0 {
 			roleSite = e.site
 		}
-		// A role belongs to the term that the same section goes on to set.
+		// A role belongs to the term that the same section sets later.
 		if role := roles[e.state[probe.SlotRole]]; roleSite != 0 && changed(e.state, final.state)&termMask == 0 {
 			if role != "" && w.covers("role") {
 				e.emit(w.node, roleSite, "role", `,"role":%q,"term":%d`, role, max(e.state[probe.SlotTerm], 0))

@@ -135,5 +135,6 @@ func isMutex(t types.Type) bool   { return strings.HasSuffix(typeName(t), "Mutex
 func isAnything(types.Type) bool  { return true }
 
 func isInteger(t types.Type) bool {
-	return isBasic(t, types.IsInteger) && typeName(t) != "Duration" || isAtomic(t) && matches(`^u?int`, typeName(t))
+	isAtomicInteger := isAtomic(t) && matches(`^u?int`, typeName(t))
+	return isAtomicInteger || isBasic(t, types.IsInteger) && typeName(t) != "Duration"
 }

@@ -44,8 +44,8 @@ type Overlay struct {
 	warnings []warning
 }
 
-// Prepare rewrites the Raft package that a command tests when it runs in the absolute directory dir.
-// An error says why the tests must run untraced.
+// Prepare rewrites the Raft package that a command tests when it runs in the absolute directory dir. An error explains why
+// the tests must run untraced.
 func Prepare(ctx context.Context, dir string, args []string) (*Overlay, error) {
 	c, err := parseCommand(ctx, dir, args)
 	if err != nil {

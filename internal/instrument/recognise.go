@@ -84,11 +84,12 @@ func (p *program) recognise() error {
 		return errors.New("no RPC handler has the form RequestVote(args, *reply) of net/rpc and labrpc")
 	}
 	for _, f := range p.functions {
+		mayStop := p.stop == nil && p.ends == nil && f.Name.IsExported()
 		switch name := f.Name.Name; {
 		case !p.isMethod(f):
 		case f.returnsIndex() && name == "Start", p.propose == nil && f.param(0) != nil && matches(`^(submit|propose)$`, name):
 			p.propose = f
-		case name == "Kill", p.stop == nil && f.Name.IsExported() && matches(`^(stop|shutdown|close)$`, name) && p.ends == nil:
+		case name == "Kill", mayStop && matches(`^(stop|shutdown|close)$`, name):
 			p.stop = f
 		}
 	}
@@ -264,7 +265,8 @@ func (p *program) constantOf(f field, pattern string) string {
 	}
 	for _, name := range p.Types.Scope().Names() {
 		c, ok := p.Types.Scope().Lookup(name).(*types.Const)
-		if ok && typeName(c.Type()) != "" && types.Identical(c.Type(), f.last().Type()) && matches(pattern, name) {
+		hasFieldType := ok && typeName(c.Type()) != "" && types.Identical(c.Type(), f.last().Type())
+		if hasFieldType && matches(pattern, name) {
 			return c.Val().ExactString()
 		}
 	}

@@ -144,7 +144,8 @@ func (r *run) linkNodes() error {
 		switch e.node = byNumber[e.incarnation]; {
 		case e == boots[e.incarnation]:
 			n := &incarnation{id: e.values[probe.Slots], boot: e}
-			if old := byID[n.id]; old != nil && old.stop == nil && (r.harness.hasFaults || r.program.stop != nil) {
+			tracesStops := r.harness.hasFaults || r.program.stop != nil
+			if old := byID[n.id]; old != nil && old.stop == nil && tracesStops {
 				return errors.New("two running nodes have the same ID (hint: trace a test with one Raft group)")
 			} else if old != nil && r.startsNewCluster(e) {
 				return errors.New("all nodes restart without state, which may be a new cluster (hint: start each cluster in its own t.Run)")

@@ -156,7 +156,8 @@ func (w *rewriter) isRPC(f *function, call *ast.CallExpr, s *types.Signature) bo
 	return hasRequest && hasReply && !isWrapper
 }
 
-// destination returns an expression that tells the peers of a call apart: an ID if there is one, else an address or a connection.
+// destination returns an expression that identifies the peer of a call: an ID if there is one, else an address or a
+// connection.
 func (w *rewriter) destination(call *ast.CallExpr) string {
 	_, receiver := called(call)
 	var choices []ast.Expr

@@ -98,7 +98,7 @@ func (w *rewriter) targets(n ast.Node) (targets []ast.Expr) {
 			return n.Args[:1]
 		case name == "Load" || name == "Encode" || w.TypesInfo.Types[n.Fun].IsType():
 			return nil
-		case receiver != nil && (isAtomic(w.typeOf(receiver)) || w.TypesInfo.Types[n].IsVoid() && isEntries(w.typeOf(receiver))):
+		case receiver != nil && w.mayChangeReceiver(n, w.typeOf(receiver)):
 			return []ast.Expr{receiver}
 		case strings.HasPrefix(name, "LoadInt") || strings.HasPrefix(name, "LoadUint"):
 			return nil
@@ -113,6 +113,10 @@ func (w *rewriter) targets(n ast.Node) (targets []ast.Expr) {
 		}
 	}
 	return targets
+}
+
+func (w *rewriter) mayChangeReceiver(call *ast.CallExpr, receiver types.Type) bool {
+	return isAtomic(receiver) || w.TypesInfo.Types[call].IsVoid() && isEntries(receiver)
 }
 
 // operand returns the expression of which e is a part, or nil.

@@ -238,7 +238,7 @@ func (p *program) helpersIn(f *function, condition ast.Expr) (names []string) {
 		}
 		helper := p.callee(n)
 		if helper == nil || calls("killed", "min", "max", "Min", "Max")(n) || p.reaches(n, calls("Call")) {
-			continue // says nothing about Raft's rules
+			continue // irrelevant to Raft's rules
 		}
 		if !slices.Contains(names, helper.Name.Name) {
 			names = append(names, helper.Name.Name)

@@ -9,7 +9,7 @@ import (
 	"github.com/raftdiag/raftdiag/internal/phrase"
 )
 
-// Summary says what was recognised, and how to name what was not.
+// Summary lists what was recognised, and explains how to label the rest.
 func (o *Overlay) Summary() []string {
 	w := o.program
 	var state, methods, missed []string

@@ -1,5 +1,4 @@
-// Package logpath reads what the path of a log, and the prefix of its lines, say about the
-// process that wrote it.
+// Package logpath identifies the process that wrote a log from the log's path and line prefix.
 package logpath
 
 import (
@@ -21,8 +20,8 @@ var (
 	containerWriter = regexp.MustCompile(`^([a-z0-9-]+) \[[0-9a-f]{12,64}\]$`)      // minikube logs
 )
 
-// Container returns the namespace and the name of the container that wrote a log. Either is
-// empty if neither the path nor the writer tells.
+// Container returns the namespace and the name of the container that wrote a log. Each is empty if neither the path nor the
+// writer contains it.
 func Container(source, writer string) (namespace, container string) {
 	if m := podWriter.FindStringSubmatch(writer); m != nil {
 		if m[1] == "pod" {

@@ -9,22 +9,22 @@ import (
 	"unicode/utf8"
 )
 
-// Essence is the part of a log line that tells most: the message and the error of a line
-// in JSON, else what follows the time and the level.
+// Essence returns the most informative part of a log line: the message and the error of a JSON line, or else the text after
+// the timestamp and the level.
 func Essence(text string) string {
 	text = strings.TrimSpace(Safe(text))
 	open := strings.IndexByte(text, '{')
-	if open < 0 || len(text) > mostBrief {
+	if open < 0 || len(text) > maxJSONBytes {
 		return withoutPrefix(text)
 	}
 	fields, isComplete := objectFields(text[open:])
 	slices.SortStableFunc(fields, func(a, b field) int { return cmp.Compare(a.weight(), b.weight()) })
 	if i := slices.IndexFunc(fields, func(f field) bool { return f.key == "kind" }); i >= 0 && fields[0].weight() > 0 {
 		fields = slices.Concat(fields[i:i+1], fields[:i], fields[i+1:]) // an event without a message
-	} else if len(fields) == 0 || fields[0].weight() > 1 { // it has no words, as the output of a status command
+	} else if len(fields) == 0 || fields[0].weight() > 1 { // it has no message, like the output of a status command
 		return withoutPrefix(text)
 	}
-	const telling = 12 // a shorter message says less than the other fields
+	const minMessage = 12 // a shorter message is less informative than the other fields
 	message, reason := fields[0].value(), ""
 	var rest []field
 	for _, f := range fields[1:] {
@@ -40,10 +40,11 @@ func Essence(text string) string {
 	if fields[0].value() == "raft" || fields[0].key == "kind" {
 		return describeEvent(message, rest) + reason
 	}
+	isTerse := len(fields[0].value()) < minMessage && reason == ""
 	for _, f := range rest {
-		isFigure := figure.MatchString(f.value()) || strings.HasSuffix(f.key, "-index") ||
-			strings.HasSuffix(f.key, "cluster-id") || f.key == "path"
-		if len(fields[0].value()) < telling && reason == "" || f.key == "peer" || isFigure {
+		isLocator := f.key == "peer" || f.key == "path" || strings.HasSuffix(f.key, "cluster-id")
+		isFigure := figure.MatchString(f.value()) || strings.HasSuffix(f.key, "-index")
+		if isTerse || isLocator || isFigure {
 			message += " " + f.key + "=" + f.value()
 		}
 	}
@@ -58,7 +59,7 @@ func Essence(text string) string {
 // figure matches a duration or a size.
 var figure = regexp.MustCompile(`^(?:[0-9.]+(?:ns|µs|us|ms|s|m|h))+$|^[0-9.]+ ?[kKMGT]?i?B$`)
 
-// tracerKeys say where an event comes from, not what happened.
+// tracerKeys describe where an event comes from, not what happened.
 var tracerKeys = []string{"seq", "request", "at", "func", "guards", "tracer", "covers", "sites"}
 
 // describeEvent writes one of raftdiag's own events as in "sent MsgAppResp 2->1 term=2 index=55", without flags at their defaults.
@@ -94,7 +95,7 @@ func (f field) value() string {
 	return value
 }
 
-// writerHead is the head that syslog and journald put before a program's line.
+// writerHead matches the prefix that syslog and journald put before a program's line.
 var writerHead = regexp.MustCompile(`^(?:[^\[\]{}"]{0,80} [\w./@-]+\[[0-9]+\]|[A-Z][a-z]{2} [ 0-9]{2} [0-9:]{8} \S+ [\w./@-]+): `)
 
 // linePrefix is what loggers put before a message: times, a level, and the module or the caller.
@@ -108,7 +109,7 @@ var linePrefix = regexp.MustCompile(`^(?:raft ?|\[[0-9]+\] )?(?:[\[(]?(?:[IWEFD]
 // ovsPrefix is the time, sequence number, module and level of Open vSwitch.
 var ovsPrefix = regexp.MustCompile(`^[-0-9T:.]+Z\|[0-9]+\|[^|]+\|[A-Z]+\|`)
 
-// withoutPrefix is a log line without the heads of syslog and of its logger.
+// withoutPrefix strips the prefixes of syslog and of the logger from a line.
 func withoutPrefix(text string) string {
 	rest := text[len(writerHead.FindString(text)):]
 	rest = rest[len(ovsPrefix.FindString(rest)):]

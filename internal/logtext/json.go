@@ -5,14 +5,13 @@ import (
 	"strings"
 )
 
-// mostBrief is the length of a line that is looked into, in bytes.
-const mostBrief = 16 << 10
+// maxJSONBytes is the length of the longest line that is parsed.
+const maxJSONBytes = 16 << 10
 
 // A field is one member of a JSON object: "key":value.
 type field struct{ key, text string }
 
-// weight is how much a field is worth, the least first: the words, the time,
-// the rest, and then what only programs want.
+// weight ranks a field for display, lowest first: the message, the time, the rest, and then machine-oriented fields.
 func (f field) weight() int {
 	switch k := strings.ToLower(strings.TrimLeft(f.key, "@_")); {
 	case strings.HasPrefix(f.key, "_"), strings.HasPrefix(k, "local"):
@@ -29,8 +28,8 @@ func (f field) weight() int {
 	return 3
 }
 
-// objectFields are the members of the JSON object that is all of a text, or
-// nil. A quote may be cut: then the last one is what is left of it.
+// objectFields returns the members of text if it is a JSON object, and otherwise nil. A quoted line may be truncated, which
+// leaves its last member incomplete.
 func objectFields(text string) (list []field, complete bool) {
 	text = strings.TrimSpace(text)
 	if len(text) < 2 || text[0] != '{' {

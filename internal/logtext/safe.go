@@ -7,11 +7,10 @@ import (
 	"unicode/utf8"
 )
 
-// Safe is log text as it may be shown: one line, without terminal escapes,
-// control characters, text direction tricks or invalid UTF-8, and without the
-// markers by which CI runners find commands in any place of a line.
+// Safe sanitises log text for display. The result is one line, without terminal escapes, control characters, bidirectional
+// overrides, invalid UTF-8, or the command markers that CI runners recognise anywhere in a line.
 //
-// It is idempotent, and text without any of these comes back as it is.
+// It is idempotent, and returns text without any of these unchanged.
 func Safe(s string) string {
 	if plain(s) {
 		return s
@@ -27,7 +26,7 @@ func Safe(s string) string {
 		switch i += n; {
 		case r == utf8.RuneError && n == 1:
 			b.WriteRune(utf8.RuneError)
-		case r == '\n' || r == '\r' || r == '\t' || r == '\v' || r == '\f' || r == 0x85 || r == 0x2028 || r == 0x2029:
+		case strings.ContainsRune("\n\r\t\v\f\u0085\u2028\u2029", r):
 			b.WriteByte(' ')
 		case IsHidden(r):
 		default:
@@ -59,15 +58,16 @@ func IsHidden(r rune) bool {
 		return false
 	case r < ' ' || r >= 0x7F && r < 0xA0:
 		return true
-	case r == 0xFFFE || r == 0xFFFF || r >= 0xE0000 && r <= 0xE0FFF:
+	case r == 0xFFFE || r == 0xFFFF: // noncharacters
+		return true
+	case r >= 0xE0000 && r <= 0xE0FFF: // tags and variation selectors
 		return true
 	}
 	return unicode.Is(unicode.Cf, r)
 }
 
-// escape is the length of the terminal escape that s begins with, or 0. Of a
-// string that never ends (OSC and its like) only the opening counts, so that
-// it cannot swallow the rest of the line.
+// escape returns the length of the terminal escape that s begins with, or 0. For an unterminated string sequence such as
+// OSC, only the introducer counts, so that it cannot swallow the rest of the line.
 func escape(s string) int {
 	kind, n := byte(0), 0
 	switch {
@@ -75,8 +75,8 @@ func escape(s string) int {
 		kind, n = s[1], 2
 	case s[0] == 0x1B:
 		return 1
-	case s[0] == 0xC2 && len(s) > 1 && s[1] >= 0x80 && s[1] < 0xA0:
-		kind, n = s[1]-0x40, 2 // a C1 control in UTF-8
+	case s[0] == 0xC2 && len(s) > 1 && s[1]&0xE0 == 0x80:
+		kind, n = s[1]-0x40, 2 // a C1 control (U+0080 to U+009F) in UTF-8
 	default:
 		return 0
 	}

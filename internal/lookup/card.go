@@ -12,8 +12,8 @@ import (
 )
 
 const (
-	mostCards  = 3 // for one query
-	mostOthers = 8
+	maxCards  = 3 // for one query
+	maxOthers = 8
 )
 
 // A Result is the response to a query, ready for the terminal or the paste page. Its text is safe to print.
@@ -55,17 +55,17 @@ func (x *Index) Explain(text string, system raftdiag.System) (r Result) {
 		return Result{Cards: []Card{s.Card()}}
 	}
 	entries := x.Find(text, system)
-	shown := min(len(entries), mostCards)
+	shown := min(len(entries), maxCards)
 	if shown > 0 && entries[0].Pack == "" {
 		shown = 1 // a class of errors, which means the same in any line
 	}
 	r.Cards = x.Cards(entries[:shown], system)
 	others := entries[shown:]
-	for _, e := range others[:min(len(others), mostOthers)] {
+	for _, e := range others[:min(len(others), maxOthers)] {
 		r.Others = append(r.Others, report.Safe(e.Dialect+": "+e.Text))
 	}
-	if len(others) > mostOthers {
-		r.Others = append(r.Others, fmt.Sprintf("and %d more; the whole line gives an exact match", len(others)-mostOthers))
+	if len(others) > maxOthers {
+		r.Others = append(r.Others, fmt.Sprintf("and %d more; the whole line gives an exact match", len(others)-maxOthers))
 	}
 	return r
 }
@@ -113,7 +113,7 @@ func (x *Index) makeCard(e Entry) Card {
 	return c
 }
 
-// Describe says which releases have the bug, and what goes wrong.
+// Describe returns the affected releases and the bug's effect.
 func (b Bug) Describe() string {
 	var ranges []string
 	for _, r := range b.Affects {

@@ -1,5 +1,5 @@
-// Package lookup says what a log line, an error message or a state label means, from the rules,
-// conditions, messages and bugs of the packs. It serves raftdiag explain, the paste page and the site.
+// Package lookup explains a log line, an error message or a state label, from the rules, conditions, messages and bugs of
+// the packs. It serves raftdiag explain, the paste page and the site.
 package lookup
 
 import (
@@ -15,12 +15,12 @@ import (
 
 // An Entry explains one kind of line.
 type Entry struct {
-	Text    string            // the line's words, with "..." for what varies
+	Text    string            // the line's text, with "..." for variable parts
 	Also    []string          // other spellings of a well-known message
 	Dialect string            // who prints it; empty for an error of any program
 	Pack    raftdiag.System   // the pack that explains it
 	Systems []raftdiag.System // whose remedies apply; empty for a library
-	Source  string            // where the system's source has it
+	Source  string            // its location in the system's source
 	Sample  string            // the line that was explained
 	Level   raftdiag.Level    // of its sample
 	Note    string            // the beginning of Means, if that is specific to this line
@@ -44,7 +44,7 @@ type Index struct {
 	messages []message
 }
 
-// A rule is a pack's rule and where it stands.
+// A rule is a pack's rule, with its pack and dialect.
 type rule struct {
 	*systems.Rule
 	pack     *systems.Pack
@@ -128,7 +128,8 @@ func (x *Index) Find(text string, system raftdiag.System) []Entry {
 // FindLine explains a whole line that a rule reads, and the well-known errors in it. It returns nil for any other line.
 func (x *Index) FindLine(line string, system raftdiag.System) []Entry {
 	reading, ok := x.formats.ReadLine(line)
-	if !ok || system != raftdiag.UnknownSystem && reading.Rule != nil && !x.isPrintedBy(x.packs.Find(reading.Pack), system) {
+	isFiltered := ok && system != raftdiag.UnknownSystem && reading.Rule != nil
+	if !ok || isFiltered && !x.isPrintedBy(x.packs.Find(reading.Pack), system) {
 		return nil
 	}
 	e := x.explainReading(reading, line)
@@ -151,7 +152,8 @@ func (x *Index) isPrintedBy(pack *systems.Pack, system raftdiag.System) bool {
 // explainReading explains a line as the parser has read it.
 func (x *Index) explainReading(reading parser.Reading, line string) Entry {
 	i := slices.IndexFunc(x.rules, func(r rule) bool {
-		return reading.Rule != nil && r.pack.Name == reading.Pack && r.dialect == reading.Dialect && r.Text == reading.Rule.Text && r.Note == reading.Rule.Note
+		isSameRule := reading.Rule != nil && r.Text == reading.Rule.Text && r.Note == reading.Rule.Note
+		return isSameRule && r.pack.Name == reading.Pack && r.dialect == reading.Dialect
 	})
 	if i >= 0 {
 		return x.explainEvent(x.rules[i], &reading.Event, line)
@@ -164,8 +166,8 @@ func (x *Index) explainReading(reading parser.Reading, line string) Entry {
 	return e
 }
 
-// explainRule explains a rule by its sample that holds the text, else by its sign alone. An
-// error in the text counts; that of another sample would be made up.
+// explainRule explains a rule from the sample that contains text, or else from its sign alone. It uses an error in text, but
+// not the error of another sample, which the user never saw.
 func (x *Index) explainRule(r rule, text string) Entry {
 	event := raftdiag.Event{Kind: raftdiag.SymptomSeen, Symptom: &raftdiag.Symptom{What: r.What, Condition: r.Raises}}
 	event.Symptom.Sign, _ = raftdiag.SignByName(r.Sign)
@@ -175,7 +177,8 @@ func (x *Index) explainRule(r rule, text string) Entry {
 		event.Kind, _ = raftdiag.KindByName(r.Kind)
 	}
 	sample, shown := "", *r.Rule
-	dependsOnError := len(r.Cases) > 0 || r.Hook != "" || r.Sign == raftdiag.Died.String() && r.Raises == ""
+	isGenericExit := r.Sign == raftdiag.Died.String() && r.Raises == ""
+	dependsOnError := len(r.Cases) > 0 || r.Hook != "" || isGenericExit
 	if len(r.Samples) > 0 {
 		sample = r.Samples[0].Line
 		if reading, ok := x.formats.ReadLine(sample); ok && reading.Event.Symptom != nil {
@@ -214,7 +217,7 @@ func (x *Index) explainEvent(r rule, event *raftdiag.Event, line string) Entry {
 	}
 	e.Explanation = hypotheses.ExplainEvent(event, x.packs)
 	if isNoise := event.Symptom != nil && event.Symptom.Sign == raftdiag.NoiseLine; isNoise == (r.Sign == raftdiag.NoiseLine.String()) {
-		e.Note, e.Means = r.Note, strings.TrimSpace(r.Note+" "+e.Means) // else a case has changed what the line is
+		e.Note, e.Means = r.Note, strings.TrimSpace(r.Note+" "+e.Means) // unless one of the rule's cases changed the line's meaning
 	}
 	if cause, ok := hypotheses.Lookup(e.Cause); ok && e.Step == "" {
 		e.Step = cause.Remedy
@@ -222,9 +225,9 @@ func (x *Index) explainEvent(r rule, event *raftdiag.Event, line string) Entry {
 	if e.Step = quoteWords.Replace(e.Step); e.Means == "" {
 		e.Means = describeEvent(event)
 	}
+	isClassified := event.Symptom != nil && event.Symptom.Trouble != raftdiag.NoTrouble && event.Symptom.Trouble != raftdiag.UnclearTrouble
 	i := slices.IndexFunc(r.harmless, func(h systems.HarmlessLine) bool {
-		isOtherError := h.Troubles != nil && event.Symptom != nil && event.Symptom.Trouble != raftdiag.NoTrouble && event.Symptom.Trouble != raftdiag.UnclearTrouble &&
-			!slices.Contains(h.Troubles, event.Symptom.Trouble.String())
+		isOtherError := isClassified && h.Troubles != nil && !slices.Contains(h.Troubles, event.Symptom.Trouble.String())
 		return strings.Contains(r.words, strings.ToLower(h.Text)) && !isOtherError
 	})
 	if i >= 0 && !e.IsStated {

@@ -59,7 +59,7 @@ func TestFindNothing(t *testing.T) {
 	}
 }
 
-// Every rule says what it means and whether that matters, and one with a cause says what to do.
+// Every entry explains its meaning and whether it matters. One with a cause also has a next step.
 func TestAllEntriesAreWhole(t *testing.T) {
 	for _, e := range append(loadIndex(t).All(), loadIndex(t).Messages()...) {
 		if e.Means == "" || e.Matters == "" || e.Cause != "" && e.Step == "" || strings.Contains(e.Matters+e.Step, "{node}") {

@@ -67,9 +67,11 @@ func (x *Index) explainMessage(m message) Entry {
 	return e
 }
 
-// IsInstanceOf reports whether a line says no more than a well-known message does.
+// IsInstanceOf reports whether a line adds nothing to a well-known message.
 func (e Entry) IsInstanceOf(message Entry) bool {
-	if e.IsStated && message.Cause != "" && e.Cause != message.Cause || e.Cause != "" && message.Systems == nil {
+	statesOtherCause := e.IsStated && message.Cause != "" && e.Cause != message.Cause
+	refinesGenericError := e.Cause != "" && message.Systems == nil
+	if statesOtherCause || refinesGenericError {
 		return false // the rule knows more about this line than the message does
 	}
 	return slices.ContainsFunc(append([]string{message.Text}, message.Also...), func(text string) bool {
@@ -77,12 +79,13 @@ func (e Entry) IsInstanceOf(message Entry) bool {
 	})
 }
 
-// addMessages returns a line's entry followed by those of the messages in it. A message replaces
-// an entry that says no more. Errors of any program are left out if the line already has a cause.
+// addMessages returns a line's entry followed by those of the messages in it. A message replaces an entry that adds nothing
+// to it. Generic errors are left out if the line already has a cause.
 func addMessages(line Entry, messages []Entry) []Entry {
 	messages = slices.DeleteFunc(messages, func(m Entry) bool { return m.Systems == nil && line.Cause != "" })
 	replaces := func(m Entry) bool {
-		return line.IsInstanceOf(m) || m.Cause != "" && m.Cause == line.Cause && line.Note == ""
+		repeatsCause := m.Cause != "" && m.Cause == line.Cause && line.Note == ""
+		return repeatsCause || line.IsInstanceOf(m)
 	}
 	if i := slices.IndexFunc(messages, replaces); i >= 0 {
 		messages[i].Bugs = line.Bugs

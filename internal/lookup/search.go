@@ -9,20 +9,20 @@ import (
 	"github.com/raftdiag/raftdiag"
 )
 
-// A closeness says how a text fits a rule. A higher one is closer.
+// A closeness is how well a query matches a rule. Higher is closer.
 type closeness int
 
 const (
 	noFit    closeness = iota
-	inSample           // a sample line holds it, as a value or in a field
-	inText             // the rule's words hold it
-	fitsText           // it holds all the rule's words, or their beginning with values between
+	inSample           // a sample line contains the query, as a value or in a field
+	inText             // the rule's text contains the query
+	fitsText           // the query contains all of the rule's text, or its beginning with values in between
 )
 
-// leastQuery is how many characters a part of a line needs; leastWords, how many of a rule it must hold.
+// minQuery is the minimum length of a partial line, and minWords the number of a rule's characters that it must contain.
 const (
-	leastQuery = 4
-	leastWords = 12
+	minQuery = 4
+	minWords = 12
 )
 
 // search returns the rules that fit a text most closely, those with the fewest other words first.
@@ -62,9 +62,9 @@ func countNoise(r rule) int {
 
 func (r rule) rate(text string) closeness {
 	switch {
-	case len(text) < leastQuery:
+	case len(text) < minQuery:
 		return noFit
-	case r.countShared(text) >= leastWords:
+	case r.countShared(text) >= minWords:
 		return fitsText
 	case hasWords(r.words, strings.ToLower(text)):
 		return inText
@@ -74,8 +74,8 @@ func (r rule) rate(text string) closeness {
 	return noFit
 }
 
-// countShared returns how many characters of the rule's words the text holds in their order,
-// or 0. The text may begin after a value, and end before one.
+// countShared returns how many characters of the rule's literal text appear in text, in order, or 0. text may begin after a
+// value and end before one.
 func (r rule) countShared(text string) (most int) {
 	parts := strings.Split(r.words, "...")
 	total := len(strings.Join(parts, ""))
@@ -95,7 +95,7 @@ func (r rule) countShared(text string) (most int) {
 	return most
 }
 
-// findSample returns the first sample line that holds the text, or nothing.
+// findSample returns the first sample line that contains text, or "".
 func (r rule) findSample(text string) string {
 	for _, s := range r.Samples {
 		if hasWords(s.Line, text) {
@@ -105,11 +105,13 @@ func (r rule) findSample(text string) string {
 	return ""
 }
 
-// hasWords reports whether s holds a text as whole words.
+// hasWords reports whether s contains text as whole words.
 func hasWords(s, text string) bool {
 	isInWord := func(i int) bool {
-		return i >= 0 && i < len(s) && (unicode.IsLetter(rune(s[i])) || unicode.IsDigit(rune(s[i])))
+		isInRange := i >= 0 && i < len(s)
+		return isInRange && (unicode.IsLetter(rune(s[i])) || unicode.IsDigit(rune(s[i])))
 	}
 	at := strings.Index(s, text)
-	return text != "" && at >= 0 && !isInWord(at-1) && !isInWord(at+len(text))
+	isFound := text != "" && at >= 0
+	return isFound && !isInWord(at-1) && !isInWord(at+len(text))
 }

@@ -40,7 +40,7 @@ func States() []State {
 	}
 }
 
-// FindState returns the state with this label or JSON value, in any case.
+// FindState returns the state with this label or JSON value, ignoring case.
 func FindState(name string) (State, bool) {
 	for _, s := range States() {
 		if strings.EqualFold(name, s.Label) || name != "" && strings.EqualFold(name, s.JSON) {

@@ -6,8 +6,8 @@ import (
 	"github.com/raftdiag/raftdiag/digest"
 )
 
-// digest replies with the page of raftdiag digest. A server that redacts folds rewritten
-// lines, since the page lists values apart from the keys by which the redactor knows them.
+// digest replies with the page of raftdiag digest. A redacting server redacts the lines first, since the page separates
+// values from the keys that the redactor recognises them by.
 func (s *Server) digest(ctx context.Context, in Selection) (page string, err error) {
 	o := digest.Options{Since: in.Since, Until: in.Until, Group: in.Group, Budget: linesBudget, Formats: s.options.Formats}
 	if s.options.Redactor == nil {

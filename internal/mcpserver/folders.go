@@ -57,8 +57,7 @@ func (list folders) names() (names []string) {
 	return names
 }
 
-// A view is one folder as a file system. Its links may lead into any of the folders; what
-// lies elsewhere does not exist.
+// A view is one folder as a file system. Its links may lead into any of the folders; other targets appear not to exist.
 type view struct {
 	folder
 	all folders
@@ -81,7 +80,7 @@ func findBelow(dir, name string) (string, bool) {
 	return below, err == nil && filepath.IsLocal(below)
 }
 
-// Stat implements fs.StatFS. Pipes and devices do not exist, since opening one may block.
+// Stat implements fs.StatFS. It hides pipes and devices, since opening one may block.
 func (v view) Stat(name string) (fs.FileInfo, error) {
 	root, below, err := v.resolve(name)
 	if err != nil {
@@ -115,7 +114,8 @@ func (list folders) find(paths []string) ([]parser.Held, error) {
 	f := finder{folders: list, seen: map[string]int{}}
 	for _, p := range paths {
 		isFound := f.addMatches(p, "")
-		if label, file, ok := strings.Cut(p, "="); !isFound && ok && label != "" && file != "" && !strings.ContainsAny(label, `/\`) {
+		label, file, _ := strings.Cut(p, "=")
+		if isLabelled := label != "" && file != "" && !strings.ContainsAny(label, `/\`); isLabelled && !isFound {
 			isFound = f.addMatches(file, label)
 		}
 		if f.err != nil {

@@ -28,28 +28,28 @@ const (
 	maxFiles     = 8   // whose lines are shown
 )
 
-// A place is a range of lines in the files whose names end with file.
-type place struct {
+// A lineRange is a range of lines in the files whose names end with file.
+type lineRange struct {
 	file     string
 	from, to int64
 }
 
 var placeSyntax = regexp.MustCompile(`^(.+):([0-9]{1,15})(?:-([0-9]{1,15}))?$`)
 
-func parsePlace(text string) (place, error) {
+func parsePlace(text string) (lineRange, error) {
 	m := placeSyntax.FindStringSubmatch(text)
 	if m == nil {
-		return place{text, 1, math.MaxInt64}, nil
+		return lineRange{text, 1, math.MaxInt64}, nil
 	}
 	from, _ := strconv.ParseInt(m[2], 10, 64)
 	if m[3] == "" {
-		return place{m[1], from - contextLines, from + contextLines}, nil
+		return lineRange{m[1], from - contextLines, from + contextLines}, nil
 	}
 	to, _ := strconv.ParseInt(m[3], 10, 64)
 	if to < from {
-		return place{}, fmt.Errorf("the place %q ends before it begins", text)
+		return lineRange{}, fmt.Errorf("the place %q ends before it begins", text)
 	}
-	return place{m[1], from, to}, nil
+	return lineRange{m[1], from, to}, nil
 }
 
 // matches are the matching lines of one file.
@@ -61,7 +61,7 @@ type matches struct {
 // lines replies with the lines that fit all arguments. If the server redacts, the pattern is
 // matched against the rewritten line, so that it cannot test for a real name.
 func (s *Server) lines(ctx context.Context, in linesArguments) (string, error) {
-	if in.Place == "" && in.Pattern == "" && in.Since == "" && in.Until == "" {
+	if cmp.Or(in.Place, in.Pattern, in.Since, in.Until) == "" {
 		return "", errors.New("no lines selected (hint: set place, pattern, since or until)")
 	}
 	pattern, err := regexp.Compile(in.Pattern)
@@ -139,7 +139,8 @@ func (r *reading) selectLines(ctx context.Context) func(source string, number in
 	}
 	changes := map[string][]change{}
 	r.Lines(ctx, func(l *parser.Line) {
-		list, isSelected := changes[l.Pos.Source], !r.isOutside(l.Time, l.Time) && (r.group == "" || l.Group == "" || l.Group == r.group)
+		isInGroup := r.group == "" || l.Group == "" || l.Group == r.group
+		list, isSelected := changes[l.Pos.Source], isInGroup && !r.isOutside(l.Time, l.Time)
 		if len(list) == 0 || list[len(list)-1].isSelected != isSelected {
 			changes[l.Pos.Source] = append(list, change{l.Pos.Line, isSelected})
 		} else if last := &list[len(list)-1]; l.Pos.Line < last.number { // an export may have its newest line first
@@ -176,7 +177,7 @@ func writeMatches(found []*matches, budget int) string {
 	return b.String() + rest
 }
 
-// cutMiddle shortens a line to about limit bytes. Its end stays, since the error stands there.
+// cutMiddle shortens a line to about limit bytes. It keeps the end, where the error usually is.
 func cutMiddle(line string, limit int) string {
 	if len(line) <= limit {
 		return line

@@ -69,7 +69,7 @@ func (s *Server) links(ctx context.Context, in Selection) (string, error) {
 		return "", err
 	}
 	const hint = "narrow since or until"
-	messages, complaints := listTraffic(r, g), listComplaints(r, g)
+	messages, complaints := listTraffic(r, g), listLinkErrors(r, g)
 	if len(messages) == 0 {
 		text += "No Raft messages could be paired in this interval. Most systems do not log them.\n"
 	} else {
@@ -110,7 +110,7 @@ func nameID(names map[string]string, id raftdiag.NodeID) string {
 	return cmp.Or(names[id.String()], id.String())
 }
 
-func listComplaints(r *reading, g *raftdiag.Group) (rows []string) {
+func listLinkErrors(r *reading, g *raftdiag.Group) (rows []string) {
 	r.Lanes(r.report, r.recorder)
 	for _, lane := range g.Lanes {
 		for _, c := range lane.Troubles {

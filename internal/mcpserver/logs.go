@@ -85,12 +85,12 @@ func (r *reading) setWindow(in Selection, end time.Time) (err error) {
 
 // isOutside reports whether a span of time lies outside the window. One without times does not.
 func (r *reading) isOutside(from, to raftdiag.Stamp) bool {
-	return r.since != raftdiag.NoStamp && to != raftdiag.NoStamp && to < r.since ||
-		r.until != raftdiag.NoStamp && from != raftdiag.NoStamp && from > r.until
+	isBefore := r.since != raftdiag.NoStamp && to != raftdiag.NoStamp && to < r.since
+	isAfter := r.until != raftdiag.NoStamp && from != raftdiag.NoStamp && from > r.until
+	return isBefore || isAfter
 }
 
-// chooseGroup returns the group that was asked for, or else the one that is worst off, and
-// a line that says so if there are several.
+// chooseGroup returns the requested group, or else the worst one, with a line that states the choice if there are several.
 func (r *reading) chooseGroup() (*raftdiag.Group, string, error) {
 	g := picture.Worst(r.report)
 	switch {
@@ -103,7 +103,7 @@ func (r *reading) chooseGroup() (*raftdiag.Group, string, error) {
 	return g, "", nil
 }
 
-// nameNode returns what a group calls the first word that it knows, or the empty string.
+// nameNode returns the node name of the first alias in words that names has, or "".
 func nameNode(names map[string]string, words ...string) string {
 	for _, w := range words {
 		if name := names[w]; name != "" {

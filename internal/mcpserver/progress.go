@@ -14,10 +14,10 @@ import (
 	"github.com/raftdiag/raftdiag/report"
 )
 
-// periods is into how many parts the time is divided. Of the changes of indexes, each part keeps the last.
+// periods is the number of intervals that the time is divided into. Each keeps only its last index change.
 const periods = 8
 
-// A nodeState is what a node has last logged of itself. Its indexes are those logged in this role and term.
+// A nodeState is the state that a node last logged. Its indexes are those logged in this role and term.
 type nodeState struct {
 	role                        string
 	term, commit, last, applied *uint64
@@ -98,7 +98,9 @@ func (t *tracker) openSource(source string, order int) func(*raftdiag.Event) {
 		to = min(to, t.until)
 	}
 	return func(e *raftdiag.Event) {
-		if e.Group != t.group && e.Group != "" || e.Kind == raftdiag.Garbled || t.until != raftdiag.NoStamp && e.Time > t.until {
+		isOtherGroup := e.Group != t.group && e.Group != ""
+		isAfterWindow := t.until != raftdiag.NoStamp && e.Time > t.until
+		if isOtherGroup || isAfterWindow || e.Kind == raftdiag.Garbled {
 			return
 		}
 		node := t.findWriter(e, &in)
@@ -136,7 +138,8 @@ func (t *tracker) findWriter(e *raftdiag.Event, in *raftdiag.Input) string {
 // add applies an event to its track. Each start and each change of role or term gets a row.
 func (t *tracker) add(k *track, e *raftdiag.Event, period int64) {
 	isInside := !t.isOutside(e.Time, e.Time)
-	if isInside && k.lastSeen.Kind != raftdiag.NoKind && t.isOutside(k.lastSeen.Time, k.lastSeen.Time) && k.state.describe(t.names) != "" {
+	entersWindow := isInside && k.lastSeen.Kind != raftdiag.NoKind && t.isOutside(k.lastSeen.Time, k.lastSeen.Time)
+	if entersWindow && k.state.describe(t.names) != "" {
 		k.changed = k.lastSeen // the window begins with the state from before it
 		k.changed.Time = raftdiag.NoStamp
 		t.flush(k)
@@ -214,7 +217,12 @@ func isAboutWriter(e *raftdiag.Event) bool {
 	return false
 }
 
-func isEqual(a, b *uint64) bool { return a == b || a != nil && b != nil && *a == *b }
+func isEqual(a, b *uint64) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return *a == *b
+}
 
 // describe returns the known values, each after a space.
 func (s nodeState) describe(names map[string]string) (text string) {

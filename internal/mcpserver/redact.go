@@ -38,7 +38,7 @@ func (s *Server) hideFile(name string) string {
 	return pseudonym
 }
 
-// reveal returns the file or group that a pseudonym of an earlier reply stands for. Other names stay.
+// reveal returns the real file or group name for a pseudonym from an earlier reply. Other names are unchanged.
 func (s *Server) reveal(name string) string {
 	if real, ok := s.realNames[name]; ok {
 		return real
@@ -60,7 +60,7 @@ func (s *Server) learnReport(r *reading) {
 	}
 }
 
-// learnLines learns the names in all lines, so that a name is also replaced where it stands without its context.
+// learnLines learns the names in all lines, so that a name is also replaced where it appears without its context.
 func (s *Server) learnLines(ctx context.Context, r *reading) error {
 	size := 0
 	for _, in := range r.report.Inputs {

@@ -18,14 +18,14 @@ import (
 	"github.com/raftdiag/raftdiag/report"
 )
 
-// The most bytes of a reply. A token is about 3.3 bytes of sentences, or 2.3 bytes of log lines.
+// Size limits of a reply, in bytes. A token is about 3.3 bytes of prose, or 2.3 bytes of log lines.
 const (
 	diagnoseBudget = 3200
 	tableBudget    = 4500
 	linesBudget    = 6800
 )
 
-// Options say what a server may read and how it replies.
+// Options configure what a server may read and how it replies.
 type Options struct {
 	Folders  []string          // only files below these are read
 	Formats  *parser.Described // may be nil

@@ -1,4 +1,4 @@
-// Package phrase words nodes, numbers and times, so that all outputs word them alike.
+// Package phrase formats nodes, numbers and times consistently for all outputs.
 package phrase
 
 import (
@@ -11,7 +11,7 @@ import (
 	"github.com/raftdiag/raftdiag"
 )
 
-// Nodes words a set of nodes: "node 2", "nodes 1, 2 and 3", "etcd0 and etcd2".
+// Nodes formats a set of nodes: "node 2", "nodes 1, 2 and 3", "etcd0 and etcd2".
 func Nodes(ids []string) string {
 	switch {
 	case len(ids) == 1:
@@ -25,13 +25,13 @@ func Nodes(ids []string) string {
 // Subject is Nodes for the beginning of a sentence. A name keeps its case.
 func Subject(ids []string) string {
 	text := Nodes(ids)
-	if first, _, isPhrase := strings.Cut(text, " "); isPhrase && (first == "node" || first == "nodes" || first == "the") {
+	if first, _, isPhrase := strings.Cut(text, " "); isPhrase && slices.Contains([]string{"node", "nodes", "the"}, first) {
 		return strings.ToUpper(text[:1]) + text[1:]
 	}
 	return text
 }
 
-// Node words one node. A name says by itself that it is one; an id or an address does not.
+// Node formats one node. An ID or an address gets the prefix "node"; a name needs none.
 func Node(id string) string {
 	if isBareID(id) {
 		return "node " + id
@@ -39,7 +39,7 @@ func Node(id string) string {
 	return id
 }
 
-// NodeID words a node by its id. 0 stands for the writer of a log that never says who it is.
+// NodeID formats a node by its ID. 0 means the writer of a log that never identifies itself.
 func NodeID(id raftdiag.NodeID) string {
 	if id == 0 {
 		return "the log"
@@ -47,7 +47,7 @@ func NodeID(id raftdiag.NodeID) string {
 	return "node " + id.String()
 }
 
-// NodeIDs words a set of nodes by their ids: "node 2", "nodes 2 and 3".
+// NodeIDs formats a set of nodes by their IDs: "node 2", "nodes 2 and 3".
 func NodeIDs(ids []raftdiag.NodeID) string {
 	if len(ids) == 0 {
 		return "no node"
@@ -62,7 +62,8 @@ func NodeIDs(ids []raftdiag.NodeID) string {
 // isBareID reports whether a word is an id or an address: it begins with a digit or
 // is long, and has no letters but those of hexadecimal numbers.
 func isBareID(id string) bool {
-	return strings.Trim(id, "0123456789abcdefABCDEF.:-[]?") == "" && (len(id) > 7 || id == "" || id[0] < 'A')
+	isShortWord := id != "" && len(id) <= 7 && id[0] >= 'A'
+	return !isShortWord && strings.Trim(id, "0123456789abcdefABCDEF.:-[]?") == ""
 }
 
 // List joins words as a sentence does: "a, b and c".
@@ -95,7 +96,7 @@ func CountOf(n int, noun string) string {
 	return strconv.Itoa(n) + " " + Plural(n, noun, noun+"s")
 }
 
-// Times says how often: "once", "twice", "3 times".
+// Times formats a frequency: "once", "twice", "3 times".
 func Times(n int) string {
 	switch n {
 	case 1:
@@ -124,7 +125,7 @@ func Shorten(text string) string {
 	return text
 }
 
-// Stamp returns a moment as a report prints it, or nil for NoStamp.
+// Stamp formats a timestamp for a report, or returns nil for NoStamp.
 func Stamp(s raftdiag.Stamp) *string {
 	if s == raftdiag.NoStamp {
 		return nil
@@ -153,7 +154,7 @@ func ParseTime(t *string) time.Time {
 	return at
 }
 
-// Moment is a time to the second. Logs without a date are read as of the year 2000 or before.
+// Moment formats a time to the second. A year up to 2000 means that the log has no dates.
 func Moment(t time.Time) string {
 	layout := time.DateTime
 	if t.Year() <= 2000 {
@@ -165,7 +166,7 @@ func Moment(t time.Time) string {
 	return t.Format(layout + " -07:00")
 }
 
-// Duration is a duration as people say it: 240 ms, 3.2 s, 4 min, 2 h 5 min.
+// Duration formats a duration for people: 240 ms, 3.2 s, 4 min, 2 h 5 min.
 func Duration(d time.Duration) string {
 	switch {
 	case d < time.Second:

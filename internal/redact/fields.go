@@ -8,14 +8,13 @@ import (
 	"github.com/raftdiag/raftdiag"
 )
 
-// A rule says what the texts of a field are. Fields without one hold log text, or
-// sentences that quote it.
+// A rule classifies the strings of a field. Fields without one hold log text, or sentences that quote it.
 type rule uint8
 
 const (
 	text      rule = iota
-	fixed          // words of raftdiag itself, such as verdicts and the names of causes
-	command        // of a remedy: raftdiag's words with names from the logs
+	fixed          // raftdiag's own constants, such as verdicts and the names of causes
+	command        // of a remedy: raftdiag's text with names from the logs
 	advice         // of an answer: a command if a remedy or a question has the same text, else text
 	file           // the name of an input
 	place          // file:line
@@ -254,8 +253,8 @@ func Copy[T any](r *Redactor, v *T) *T {
 	}).Interface().(*T)
 }
 
-// visit copies a value with all its texts changed. Texts of types of their own, such as
-// verdicts, are words of raftdiag and stay.
+// visit deep-copies v, applying change to its strings. Named string types, such as verdicts, are raftdiag's constants and
+// are kept.
 func visit(v reflect.Value, is rule, change func(s string, is rule) string) reflect.Value {
 	t := v.Type()
 	switch v.Kind() {

@@ -15,14 +15,14 @@ import (
 	"github.com/raftdiag/raftdiag/internal/secrets"
 )
 
-// Tap learns the names of nodes, groups and source files from the events of a source and hands them on.
+// Tap learns the names of nodes, groups and source files from a source's events, and passes each event to next.
 func (r *Redactor) Tap(next func(*raftdiag.Event)) func(*raftdiag.Event) {
 	seen := map[string]bool{} // by this source, so that most events need no lock
 	hear := func(w string, to map[string]bool) {
 		if w == "" || seen[w] {
 			return
 		}
-		w = strings.Clone(w) // it may lie in the reader's buffer
+		w = strings.Clone(w) // it may alias the reader's buffer
 		seen[w] = true
 		r.mu.Lock()
 		defer r.mu.Unlock()
@@ -120,8 +120,8 @@ func (r *Redactor) LearnNode(w string) {
 // character, or with the first letter or digit of theirs.
 type word struct{ text, with string }
 
-// settle gives the names that were learned their pseudonyms.
-func (r *Redactor) settle() {
+// buildIndex assigns pseudonyms to the learned names.
+func (r *Redactor) buildIndex() {
 	if !r.stale {
 		return
 	}
@@ -140,7 +140,7 @@ func (r *Redactor) settle() {
 	}
 	for _, w := range slices.Sorted(maps.Keys(r.groups)) {
 		for _, part := range strings.Split(w, " > ") {
-			// Some lines name the topic and the number apart: __meta and 0 for __meta-0.
+			// Some lines print the topic and the number separately: __meta and 0 for __meta-0.
 			base, _ := ordinal(part)
 			if !isOrdinaryPhrase(bare(base)) && !r.isNumbered(part) {
 				r.enter("group", part)
@@ -160,34 +160,35 @@ func (r *Redactor) settle() {
 	}
 }
 
-// bare is a name without what some programs put around it.
+// bare strips the punctuation that some programs put around a name.
 func bare(w string) string { return strings.Trim(w, " \t\"'`$_*@,;:()[]{}<>") }
 
-// enter puts a name into the index, if it is one that must not be shown.
+// enter adds a name to the index if it must be hidden.
 func (r *Redactor) enter(kind, w string) {
 	w = bare(w)
 	if host, _, err := net.SplitHostPort(w); err == nil {
 		w = host
 	}
 	if _, err := netip.ParseAddr(w); err == nil || w == "" {
-		return // the shape tells
+		return // it is recognised by its shape
 	}
-	// The parts are replaced one by one: parsers know a node by its form, as in rabbit@mq1.
+	// Replace the parts separately, because parsers recognise a node by its form, as in rabbit@mq1.
 	if at := strings.IndexAny(w, "/@>"); at >= 0 {
 		r.enter(kind, w[:at])
 		r.enter(kind, w[at+1:])
 		return
 	}
 	digits, letters, _ := classes(w)
+	isTooShort := letters <= 2 && digits == 0
 	switch {
-	case isOrdinaryPhrase(w) || letters <= 2 && digits == 0 || r.exact[w] != "":
+	case isOrdinaryPhrase(w) || isTooShort || r.exact[w] != "":
 		return
 	case letters == 0 && digits < 10:
 		return // a Raft id
 	case r.isNumbered(w):
 		return
 	}
-	p := r.call(kind, w)
+	p := r.rename(kind, w)
 	r.put(w, p)
 	if kind == "node" {
 		r.put(natsID(w), natsID(p))
@@ -197,13 +198,11 @@ func (r *Redactor) enter(kind, w string) {
 	}
 }
 
-// isNumbered reports whether the system made the name of numbers, so that it tells nothing and
-// a parser needs it as it is. Outside CockroachDB, n1, s1 and r12 may be names of hosts.
+// isNumbered reports whether the system generated the name from numbers. Such a name reveals nothing, and parsers need it
+// unchanged. Outside CockroachDB, n1, s1 and r12 may be host names.
 func (r *Redactor) isNumbered(name string) bool {
-	if r.hasCockroach && len(name) > 1 && strings.Contains("nsr", name[:1]) && strings.Trim(name[1:], "0123456789") == "" {
-		return true
-	}
-	return r.finds.numbered.MatchString(name)
+	hasCockroachForm := len(name) > 1 && strings.Contains("nsr", name[:1]) && strings.Trim(name[1:], "0123456789") == ""
+	return r.hasCockroach && hasCockroachForm || r.finds.numbered.MatchString(name)
 }
 
 func (r *Redactor) put(text, with string) {
@@ -211,7 +210,7 @@ func (r *Redactor) put(text, with string) {
 		return
 	}
 	r.exact[text] = with
-	for text != "" && with != "" && !isWordByte(text[0]) && text[0] == with[0] {
+	for text != "" && !isWordByte(text[0]) && strings.HasPrefix(with, text[:1]) {
 		text, with = text[1:], with[1:]
 	}
 	if first := firstRun(text); first != "" {
@@ -227,12 +226,13 @@ func firstRun(s string) string {
 	return s[:n]
 }
 
-// call is the pseudonym of a name.
-func (r *Redactor) call(kind, w string) string {
+// rename returns the pseudonym of a name of any shape.
+func (r *Redactor) rename(kind, w string) string {
 	if p, ok := r.shaped(w); ok {
 		return p
 	}
-	if digits, letters, hex := classes(w); hex && digits > 0 && letters > 0 && len(w) >= 4 {
+	digits, letters, hex := classes(w)
+	if isMixedHex := hex && digits > 0 && letters > 0; isMixedHex && len(w) >= 4 {
 		return r.hex(w)
 	}
 	if base, name, ok := strings.Cut(w, "-"); ok && (base == "S" || base == "C") { // a group of NATS: S-R3F-7PLt22RT
@@ -246,8 +246,8 @@ func (r *Redactor) call(kind, w string) string {
 	return r.name(kind, w)
 }
 
-// name is the pseudonym of a word that people chose. A number at its end stays, so that
-// one still sees which names belong together, and so that raft-0 keeps its ordinal.
+// name returns the pseudonym of a user-chosen name. It keeps a trailing number, so that related names stay recognisable and
+// raft-0 keeps its ordinal.
 func (r *Redactor) name(kind, w string) string {
 	base, number := ordinal(w)
 	if base == "" {
@@ -256,8 +256,7 @@ func (r *Redactor) name(kind, w string) string {
 	return kind + "-" + r.letters("name", base) + number
 }
 
-// letters is a word of five consonants: it has no digits that could be taken for an id,
-// and is none of a language.
+// letters returns five consonants, which can be mistaken neither for an ID nor for a real word.
 func (r *Redactor) letters(kind, w string) string {
 	return r.pseudonym(kind, w, func(d *draw) string {
 		var b [5]byte
@@ -268,7 +267,7 @@ func (r *Redactor) letters(kind, w string) string {
 	})
 }
 
-// natsID is the id that a NATS server makes from its name, by which others call it.
+// natsID returns the ID that a NATS server derives from its name, and by which its peers refer to it.
 func natsID(name string) string {
 	const digits = "0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz"
 	sum := sha256.Sum256([]byte(name))
@@ -279,9 +278,11 @@ func natsID(name string) string {
 	return string(id)
 }
 
-// number reads a decimal id that is too long for a count and is no time.
+// number parses a decimal ID: a number that is too long for a count and is not a timestamp.
 func number(w string) (uint64, bool) {
 	n, err := strconv.ParseUint(w, 10, 64)
-	isTime := len(w) == 19 && n >= 12e17 && n < 25e17 || len(w) == 16 && n >= 12e14 && n < 25e14
+	isUnixNano := len(w) == 19 && n >= 12e17 && n < 25e17
+	isUnixMicro := len(w) == 16 && n >= 12e14 && n < 25e14
+	isTime := isUnixNano || isUnixMicro
 	return n, err == nil && n >= 1e15 && !isTime
 }

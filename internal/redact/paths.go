@@ -2,10 +2,9 @@ package redact
 
 import "strings"
 
-// Path rewrites the name of a file, or the path of a URL. Directories that are called the
-// same on every machine stay, and so do the ends of names.
+// Path rewrites a file name or the path of a URL. It keeps standard directory names and file extensions.
 func (r *Redactor) Path(path string) string {
-	r.settle()
+	r.buildIndex()
 	var b strings.Builder
 	for path != "" {
 		i := strings.IndexAny(path, `/\`)

@@ -12,7 +12,7 @@ import (
 	"github.com/raftdiag/raftdiag/remedies"
 )
 
-// Lines with what must go, in brackets. All else stays.
+// lines marks the text to redact with brackets. Everything else must be kept.
 var lines = []string{
 	`Nov 25 17:07:30 ⟦db-prod-7⟧ etcd[812]: {"level":"info","msg":"starting","name":"⟦db-prod-7⟧","data-dir":"/home/⟦alice⟧/⟦acme-data⟧/member/snap","initial-cluster":"⟦db-prod-7⟧=https://⟦db-prod-7.acme.internal⟧:2380,⟦db-prod-9⟧=https://[⟦fd00:12::9⟧]:2380","initial-cluster-token":"⟦acme-west⟧"}`,
 	`{"caller":"v3@v3.6.0/raft.go:897","msg":"⟦39334db5959f5752⟧ became follower at term 2"}`,
@@ -30,7 +30,7 @@ var lines = []string{
 	`dial tcp: lookup ⟦billing⟧ on ⟦10.0.0.53⟧:53: no such host; x509: certificate is valid for ⟦payroll⟧, *.⟦acme.zone⟧, localhost, not ⟦ledger.acme⟧`,
 }
 
-// What identifies somebody goes, equal words get equal pseudonyms, and all else stays.
+// Identifying text is replaced, equal words get equal pseudonyms, and everything else is kept.
 func TestText(t *testing.T) {
 	r := New("a key")
 	var in []string
@@ -62,7 +62,7 @@ func TestText(t *testing.T) {
 	}
 }
 
-// An id is the same in hexadecimal and in decimal, and so is a host alone and in its domain.
+// An ID gets the same pseudonym in hexadecimal and in decimal, and so does a host with and without its domain.
 func TestConsistent(t *testing.T) {
 	r := New("a key")
 	r.Learn("peer https://db-7.acme.internal:2380")
@@ -86,7 +86,7 @@ func TestConsistent(t *testing.T) {
 	}
 }
 
-// A pod that is named after its system says nothing about whose cluster it is.
+// A pod that is named after its system does not identify the cluster.
 func TestSystemNamesStay(t *testing.T) {
 	for _, s := range raftdiag.Systems() {
 		if !isOrdinary(string(s.System)) {
@@ -115,7 +115,7 @@ func TestRemediesStay(t *testing.T) {
 	}
 }
 
-// Whatever stands around it, what is known by its form goes.
+// Text that is recognised by its shape is redacted in any context.
 func FuzzText(f *testing.F) {
 	for i, l := range lines {
 		f.Add(l, lines[len(lines)-1-i])

@@ -7,15 +7,15 @@ import (
 	"strings"
 )
 
-// address is the pseudonym of an IP address, from the ranges for documentation
-// (RFC 5737, RFC 3849), and where those are used up from that for benchmarks (RFC 2544).
+// address returns the pseudonym of an IP address, from the documentation ranges (RFC 5737, RFC 3849) or, once those are used
+// up, the benchmarking range (RFC 2544).
 func (r *Redactor) address(a netip.Addr) string {
 	switch {
 	case a.Is4In6():
 		return "::ffff:" + r.address(a.Unmap())
 	case a.IsUnspecified() || a == netip.IPv6Loopback() || a == netip.AddrFrom4([4]byte{255, 255, 255, 255}):
 		return a.String()
-	case a.IsLoopback(): // it must stay one, since a peer at such an address is a cause
+	case a.IsLoopback(): // it must stay loopback, since a peer at such an address is a cause
 		return r.pseudonym("ip", a.String(), func(d *draw) string {
 			return fmt.Sprintf("127.%d.%d.%d", 128+d.below(127), d.below(256), 1+d.below(254))
 		})
@@ -33,14 +33,14 @@ func (r *Redactor) address(a netip.Addr) string {
 	})
 }
 
-// host is the pseudonym of a name with dots. That of its first part is the same alone.
+// host returns the pseudonym of a dotted name. Its first label gets the same pseudonym as it does alone.
 func (r *Redactor) host(h string) string {
 	first, rest, _ := strings.Cut(h, ".")
 	if !ordinary[strings.ToLower(first)] {
 		if a, err := netip.ParseAddr(strings.ReplaceAll(strings.TrimPrefix(first, "ip-"), "-", ".")); err == nil {
 			first = "ip-" + strings.ReplaceAll(r.address(a), ".", "-")
 		} else {
-			first = r.call("node", first)
+			first = r.rename("node", first)
 		}
 	}
 	if strings.Contains(rest, ".") {
@@ -63,7 +63,7 @@ func (r *Redactor) shaped(w string) (string, bool) {
 		if n, ok := number(w); ok {
 			return r.decimal(n), true
 		}
-	case hex && len(w) >= 8 && digits > 0 || hex && len(w) >= 12:
+	case hex && len(w) >= 12, hex && len(w) >= 8 && digits > 0:
 		return r.hex(w), true
 	case len(w) >= 20 && digits > 0 && !strings.HasPrefix(w, "0x"):
 		return r.mixed(w), true
@@ -71,8 +71,8 @@ func (r *Redactor) shaped(w string) (string, bool) {
 	return "", false
 }
 
-// hex is the pseudonym of a hexadecimal id, as long as the id. It begins alike for ids that
-// begin alike: some systems print the first four digits only.
+// hex returns a pseudonym of the same length for a hexadecimal ID. IDs with a common prefix keep one, because some systems
+// print only the first four digits.
 func (r *Redactor) hex(w string) string {
 	const digits = "0123456789abcdef"
 	low := strings.ToLower(w)

@@ -19,7 +19,7 @@ func (r *Redactor) payloads(s string) (int, int, string) {
 		} else {
 			from, to = at+m[4], at+m[5]
 		}
-		if !isDull(s[from:to]) {
+		if !isTrivial(s[from:to]) {
 			return from, to, "data-" + r.letters("data", s[from:to])
 		}
 		at = max(to, from)
@@ -27,24 +27,24 @@ func (r *Redactor) payloads(s string) (int, int, string) {
 	return -1, 0, ""
 }
 
-// cuts finds the rest of a word that was cut off, as in "node-eas...", where it could be of
-// a name. What it was the beginning of cannot be told, so it goes.
-func (r *Redactor) cuts(s string) (int, int, string) {
+// truncated finds a cut-off word that may be the start of a name, as in "node-eas...". The full name is unknown, so the
+// fragment is removed.
+func (r *Redactor) truncated(s string) (int, int, string) {
 	for at := 0; ; {
 		m := r.finds.cut.FindStringSubmatchIndex(s[at:])
 		if m == nil {
 			return -1, 0, ""
 		}
 		from, to := at+m[2], at+m[3]
-		if w := s[from:to]; strings.ContainsAny(w, "0123456789@._-") || r.begins(w) {
+		if w := s[from:to]; strings.ContainsAny(w, "0123456789@._-") || r.isNamePrefix(w) {
 			return from, to, ""
 		}
 		at += m[1]
 	}
 }
 
-// begins reports whether a name that was learned begins with w.
-func (r *Redactor) begins(w string) bool {
+// isNamePrefix reports whether a learned name begins with w.
+func (r *Redactor) isNamePrefix(w string) bool {
 	for name := range r.exact {
 		if len(w) > 1 && strings.HasPrefix(name, w) {
 			return true
@@ -53,8 +53,8 @@ func (r *Redactor) begins(w string) bool {
 	return false
 }
 
-// quoted is the length of a quoted text up to its closing quote. Quotes of a text that is
-// itself quoted have depth backslashes before them.
+// quoted returns the length of a quoted text up to its closing quote. In nested quoting, that quote follows depth
+// backslashes.
 func quoted(s string, quote byte, depth int) int {
 	slashes := 0
 	for i := range len(s) {
@@ -72,9 +72,8 @@ func quoted(s string, quote byte, depth int) int {
 	return len(s)
 }
 
-// isDull reports whether a value tells nothing of the application: a truth value, a small
-// number or a word of Raft.
-func isDull(v string) bool {
+// isTrivial reports whether a value reveals nothing about the application: a boolean, a small number or a Raft keyword.
+func isTrivial(v string) bool {
 	switch strings.ToLower(v) {
 	case "", "true", "false", "null", "nil", "none",
 		"addvoter", "addnonvoter", "addstaging", "demotevoter", "promote", "removeserver": // commands of hashicorp/raft itself
@@ -84,7 +83,7 @@ func isDull(v string) bool {
 	return digits == len(v) && digits <= 3
 }
 
-// lists finds values that are printed as numbers of bytes.
+// lists finds values that are printed as lists of byte values.
 func (r *Redactor) lists(s string) (int, int, string) {
 	if m := r.finds.bytes.FindStringSubmatchIndex(s); m != nil {
 		return m[2], m[3], "0"
@@ -128,7 +127,7 @@ func (r *Redactor) machine(host string) string {
 		if ordinary[strings.ToLower(host)] || strings.HasPrefix(host, "0x") {
 			return host
 		}
-		return r.call("node", host)
+		return r.rename("node", host)
 	}
 	return r.pass(host, []step{r.addresses, r.addresses6, r.hosts, r.names, r.ids})
 }
@@ -143,7 +142,7 @@ func (r *Redactor) mails(s string) (int, int, string) {
 		if domain := s[at+m[4] : at+m[5]]; !isPublished(domain) && !sourceFiles[domain[strings.LastIndexByte(domain, '.'):]] {
 			user := s[at+m[2] : at+m[3]]
 			if !isOrdinaryPhrase(user) {
-				user = r.call("user", user)
+				user = r.rename("user", user)
 			}
 			return from, to, user + "@" + r.host(domain) // it may be a node: rabbit@mq1.acme.com
 		}
@@ -180,7 +179,8 @@ func (r *Redactor) addresses(s string) (int, int, string) {
 		}
 		from, to := at+m[0], at+m[1]
 		at = to
-		if from > 0 && (s[from-1]|0x20 == 'v' || isDigit(s[from-1])) || to < len(s) && isDigit(s[to]) { // a version
+		followsVersion := from > 0 && (s[from-1]|0x20 == 'v' || isDigit(s[from-1]))
+		if isVersion := followsVersion || to < len(s) && isDigit(s[to]); isVersion {
 			continue
 		}
 		if a, err := netip.ParseAddr(s[from:to]); err == nil {
@@ -202,7 +202,8 @@ func (r *Redactor) addresses6(s string) (int, int, string) {
 			text = text[:len(text)-1]
 		}
 		to = from + len(text)
-		if from > 0 && isWordByte(s[from-1]) || to < len(s) && isWordByte(s[to]) || !strings.ContainsAny(text, "0123456789") {
+		followsWord, precedesWord := from > 0 && isWordByte(s[from-1]), to < len(s) && isWordByte(s[to])
+		if followsWord || precedesWord || !strings.ContainsAny(text, "0123456789") {
 			continue
 		}
 		if a, err := netip.ParseAddr(text); err == nil {
@@ -241,12 +242,14 @@ func (r *Redactor) hosts(s string) (int, int, string) {
 	}
 }
 
-// isHost reports whether words with dots between them are the name of a host, and not that of a
-// file, a package or a function.
+// isHost reports whether a dotted name is that of a host rather than a file, a package or a function.
 func isHost(s string, from, to int) bool {
 	w := s[from:to]
 	last := strings.ToLower(w[strings.LastIndexByte(w, '.')+1:])
-	if _, letters, _ := classes(last); letters < len(last) || last == "" || sourceFiles["."+last] || plainFiles["."+last] || isPublished(w) {
+	_, letters, _ := classes(last)
+	isAlphabetic := last != "" && letters >= len(last)
+	isExtension := sourceFiles["."+last] || plainFiles["."+last]
+	if !isAlphabetic || isExtension || isPublished(w) {
 		return false
 	}
 	port := 0
@@ -255,7 +258,8 @@ func isHost(s string, from, to int) bool {
 			port++
 		}
 	}
-	return domains[last] || port > 2 || rarely[last] && (strings.Count(w, ".") > 1 || strings.ContainsAny(w, "0123456789"))
+	isLikelyDomain := ambiguousDomains[last] && (strings.Count(w, ".") > 1 || strings.ContainsAny(w, "0123456789"))
+	return domains[last] || isLikelyDomain || port > 2
 }
 
 // names finds the names that were learned.
@@ -267,7 +271,10 @@ func (r *Redactor) names(s string) (int, int, string) {
 			continue
 		}
 		for _, w := range r.index[run] {
-			if end := i + len(w.text); strings.HasPrefix(s[i:], w.text) && (end == len(s) || !isWordByte(s[end]) || !isWordByte(s[end-1])) {
+			if !strings.HasPrefix(s[i:], w.text) {
+				continue
+			}
+			if end := i + len(w.text); end == len(s) || !isWordByte(s[end]) || !isWordByte(s[end-1]) {
 				return i, end, w.with
 			}
 		}

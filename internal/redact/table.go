@@ -36,7 +36,8 @@ func (r *Redactor) Table(w io.Writer, write func(io.Writer) error) error {
 		} else {
 			for i, cell := range row {
 				switch column := columns[min(i, len(columns)-1)]; {
-				case column == "start" || column == "end" || strings.Trim(cell, "0123456789.") == "" && len(cell) < 10:
+				case column == "start" || column == "end": // a time
+				case len(cell) < 10 && strings.Trim(cell, "0123456789.") == "": // a small number
 				case strings.HasSuffix(column, "source"):
 					row[i] = remember(seen, "/"+cell, func() string { return r.Path(cell) })
 				default:

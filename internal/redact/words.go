@@ -7,8 +7,7 @@ import (
 	"github.com/raftdiag/raftdiag"
 )
 
-// ordinary are words that say nothing about whose cluster it is: they stay where a node,
-// a file or a directory is called so.
+// ordinary lists the words that do not identify a cluster. Nodes, files and directories with these names keep them.
 var ordinary = set(`
 	a an and at by for from in is it no not of on or the to with
 	address agent all alive apply available backend blocked candidate client close closed cluster command commit committed config confirmed
@@ -43,12 +42,12 @@ func set(words string) map[string]bool {
 	return m
 }
 
-// isOrdinaryPhrase reports whether all words of a name stay, as in "RabbitMQ metadata store".
+// isOrdinaryPhrase reports whether all words of a name are ordinary, as in "RabbitMQ metadata store".
 func isOrdinaryPhrase(name string) bool {
 	return !slices.ContainsFunc(strings.Fields(strings.ToLower(name)), func(w string) bool { return !ordinary[w] })
 }
 
-// isOrdinary reports whether a word, or each part of one with hyphens and a number, stays.
+// isOrdinary reports whether a word, or each hyphenated part of it without its number, needs no redaction.
 func isOrdinary(w string) bool {
 	w = strings.ToLower(w)
 	if ordinary[w] || len(w) <= 2 && !strings.ContainsAny(w, "0123456789") {
@@ -62,12 +61,12 @@ func isOrdinary(w string) bool {
 	return true
 }
 
-// Names end in these; others that look like names are those of files and functions.
+// The top-level domains of host names. Other dotted names are those of files and functions.
 var (
 	domains = set(`com net org io dev cloud local internal lan corp svc home arpa example invalid localdomain intra intranet private
 		info biz edu gov mil de uk fr nl eu ch jp cn br au ca ru se es cz dk fi kr us be`)
-	// rarely are names of hosts where they have two parts without a digit.
-	rarely = set(`app test int ai co at in it no is me pl sh py rs md id to tv site online tech xyz`)
+	// ambiguousDomains mark a host only if the name has a digit or more than two labels.
+	ambiguousDomains = set(`app test int ai co at in it no is me pl sh py rs md id to tv site online tech xyz`)
 )
 
 // published are hosts of documentation and of packages.
@@ -84,14 +83,14 @@ func isPublished(host string) bool {
 	return false
 }
 
-// sourceFiles and plainFiles are the ends of file names that stay.
+// sourceFiles and plainFiles are the file extensions that are kept.
 var (
 	sourceFiles = set(`.go .rs .c .cc .cpp .h .java .erl .ex .py .ts .js`)
 	plainFiles  = set(`.log .txt .out .err .json .jsonl .ndjson .gz .zst .zstd .xz .bz2 .zip .tar .tgz .yaml .yml .toml .conf .cfg .pem .crt .key .csr
 		.db .snap .wal .tmp .sock .pid .stdout .stderr .md .xml .html .csv .broken .service`)
 )
 
-// splitFile parts the name of a file from its ends: node1, .log.gz.
+// splitFile splits a file name into its stem and extensions: node1, .log.gz.
 func splitFile(name string) (stem, ends string) {
 	for {
 		i := strings.LastIndexByte(name, '.')
@@ -102,8 +101,8 @@ func splitFile(name string) (stem, ends string) {
 	}
 }
 
-// ordinal parts a word from the number of up to three digits at its end, with the
-// separator: raft, -0. The part before has a letter and no address in it.
+// ordinal splits off a trailing number of up to three digits, with its separator: raft, -0. The base must contain a letter
+// and no address.
 func ordinal(w string) (base, number string) {
 	i := len(w)
 	for i > 0 && isDigit(w[i-1]) {
@@ -127,7 +126,7 @@ func isLetter(c byte) bool { return 'a' <= c|0x20 && c|0x20 <= 'z' }
 
 func isWordByte(c byte) bool { return isDigit(c) || isLetter(c) || c >= 0x80 }
 
-// classes counts the digits and the letters of a word, and says whether it is hexadecimal.
+// classes counts the digits and the letters of a word, and reports whether it is hexadecimal.
 func classes(w string) (digits, letters int, hex bool) {
 	hex = true
 	for i := range len(w) {

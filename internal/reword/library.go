@@ -112,7 +112,7 @@ func listAdvice(row *causes.Row) []string {
 	return list
 }
 
-// ForLibrary puts the sentences that p leads to into the terms of a library. They are written in those of etcd's raft.
+// ForLibrary translates the sentences reachable from p from the terms of etcd's raft into those of library.
 func ForLibrary(p any, library raftdiag.System) {
 	if r := replacers()[library]; r != nil {
 		All(p, r.Replace)

@@ -38,7 +38,7 @@ func (b *builder) code() *Code {
 	return c
 }
 
-// otherDeviations words the deviations beside the main one. Without a main one they are only hints.
+// otherDeviations describes the deviations other than the main one. Without a main one they are only hints.
 func (b *builder) otherDeviations() (texts []string, kind NoteKind) {
 	for _, d := range b.answer.Deviations {
 		texts = append(texts, answer.SayDeviation(&d))

@@ -49,7 +49,8 @@ func (x *entry) weigh(st stage, point string) (Mark, string) {
 	rank := slices.Index(answer.Gates, st.gate)
 	before := stopped.where(func(f *raftdiag.Place) bool { return f.Status == "down" || slices.Index(answer.Gates, f.Gate) < rank })
 	here := stopped.where(func(f *raftdiag.Place) bool { return f.Gate == st.gate })
-	switch isCutOff := len(before) > 0 && (len(passed) == 0 || point != "no-quorum" && slices.Index(answer.Gates, x.stopGate()) < rank); {
+	stopsEarlier := point != "no-quorum" && slices.Index(answer.Gates, x.stopGate()) < rank
+	switch isCutOff := len(before) > 0 && (len(passed) == 0 || stopsEarlier); {
 	case isCutOff && len(down) == len(before):
 		return NotReached, "not reached: " + down.say("{node} {is|are} down")
 	case isCutOff:
@@ -74,12 +75,13 @@ func (x *entry) stopGate() string {
 
 func (x *entry) weighQuorum(st stage, point string, isRuledOut bool) (Mark, string) {
 	matched, voters := x.countMatched()
+	hasQuorum := point == "no-commit-advance" || point == "" && 2*matched > voters
 	switch {
 	case x.episode.MemberPoint != "" && st.id == "H4":
 		return Passed, "the other voters form a quorum"
 	case x.episode.MemberPoint != "":
 		return Passed, cmp.Or(describeLedgers(x.group, st), "commit advances")
-	case st.id == "H4" && (point == "no-commit-advance" || point == "" && 2*matched > voters):
+	case st.id == "H4" && hasQuorum:
 		return Passed, fmt.Sprintf("%d of %d voters stored %s", matched, voters, x.name)
 	case point == "" && !isRuledOut:
 		return NotLogged, string(NotLogged)
@@ -198,7 +200,7 @@ func (x *entry) describeFailure(st stage, stopped, down followers) string {
 	if gate == "heard" {
 		text = x.describeLoss(x.leader, at.count(responsesReceived), at.count(responsesSent), "MsgAppResp")
 	}
-	if at.count(heartbeatResponses).least > 1 { // one may have been on its way
+	if at.count(heartbeatResponses).least > 1 { // one may have been in flight
 		text += "; heartbeats arrive"
 	}
 	return text
@@ -259,7 +261,7 @@ func (list followers) count(figure func(*raftdiag.Traffic) *int) (c count) {
 	return c
 }
 
-// of words the count as "46 MsgApp each" or "91 MsgApp".
+// of formats the count as "46 MsgApp each" or "91 MsgApp".
 func (c count) of(messageType string) string {
 	if c.nodes > 1 && c.total == c.nodes*c.least {
 		return phrase.Count(c.least) + " " + messageType + " each"
@@ -267,7 +269,7 @@ func (c count) of(messageType string) string {
 	return phrase.Count(c.total) + " " + messageType
 }
 
-// outOf words the count as "0 of 92 MsgAppResp".
+// outOf formats the count as "0 of 92 MsgAppResp".
 func (c count) outOf(all count, messageType string) string {
 	if all.total == 0 || all.total < c.total {
 		return phrase.Count(c.total) + " " + messageType

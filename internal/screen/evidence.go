@@ -40,8 +40,9 @@ func (b *builder) evidence() (title string, list []Evidence) {
 	last := Quote(e.Last, dir)
 	last.Text = e.Message
 	i := slices.IndexFunc(list, func(x Evidence) bool { return x.Source == last.Source && x.Line == last.Line })
+	isOnlyEvidence := len(list) == 0 || len(list) == 1 && i == 0
 	switch isUnexplained := a.State == raftdiag.Open && (a.Cause == nil || a.Certainty == raftdiag.Possible); {
-	case isUnexplained && (len(list) == 0 || len(list) == 1 && i == 0):
+	case isUnexplained && isOnlyEvidence:
 		return "Last error (not recognised)", []Evidence{last}
 	case i >= 0:
 		list[i].Text = last.Text

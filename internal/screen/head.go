@@ -27,21 +27,28 @@ func (b *builder) head(s *Screen) (headline string, lines []string) {
 		if a.Certainty == raftdiag.Proven && a.Because != "" {
 			headline = strings.TrimSuffix(a.Headline, ".") + ": " + answer.Uncapitalize(a.Because, slices.Concat(a.Nodes, a.CauseNodes))
 		}
-	case s.Hypotheses != nil && e != nil && e.IsOngoing() && e.Index != nil && a.Detail != "" && !a.Unsafe:
-		when = "" // the detail says for how long the commit index has been stuck
+	case s.Hypotheses != nil && detailHasDuration(a, e):
+		when = ""
 	}
 	lines = []string{cause, strings.TrimSpace(a.Detail + " " + when), b.describeTest(), b.describeGroup()}
 	return headline, slices.DeleteFunc(lines, func(line string) bool { return line == "" })
+}
+
+// detailHasDuration reports whether the answer's detail already states how long the commit index has been stuck. e may be nil.
+func detailHasDuration(a *raftdiag.Answer, e *raftdiag.Episode) bool {
+	hasStuckEntry := e != nil && e.IsOngoing() && e.Index != nil
+	return hasStuckEntry && a.Detail != "" && !a.Unsafe
 }
 
 // describeCause labels the cause with its certainty. It is empty if the cause repeats the headline, or is only a
 // guess beside an unknown state.
 func (b *builder) describeCause(s *Screen) string {
 	a := b.answer
+	areVotersProvenDead := deref(a.Cause) == "dead-voters" && a.Certainty == raftdiag.Proven
 	switch {
 	case a.Because == "" || a.Because == a.Headline, s.Label == Unknown && a.Certainty == raftdiag.Possible:
 		return ""
-	case deref(a.Cause) == "dead-voters" && a.Certainty == raftdiag.Proven && (len(b.group.Members) > 1 || s.Hypotheses != nil):
+	case areVotersProvenDead && (len(b.group.Members) > 1 || s.Hypotheses != nil):
 		return "" // the headline or the table names them
 	}
 	return causeLine(a)
@@ -68,10 +75,10 @@ func Summary(a *raftdiag.Answer) string {
 	return a.Headline + " " + causeLine(a)
 }
 
-// describeTime says when the incident began, and how long it lasted, if the logs show its start.
+// describeTime gives the start and the duration of the incident, if the logs show its start.
 func (b *builder) describeTime() string {
 	end, logs := b.To, b.Logs
-	if last := b.group.TestRun.LastLine; last != "" { // the other inputs are of other runs
+	if last := b.group.TestRun.LastLine; last != "" { // the other inputs belong to other runs
 		end, logs = phrase.ParseTime(&last), 1
 	}
 	from, to := phrase.ParseTime(b.answer.Since), phrase.ParseTime(b.answer.Until)
@@ -87,7 +94,7 @@ func (b *builder) describeTime() string {
 	return fmt.Sprintf("Since %s, %s before the %s.", b.Clock(from), phrase.Duration(end.Sub(from)), ends)
 }
 
-// describeExtent says what time an all-clear covers, so that nobody takes a short log for a healthy cluster.
+// describeExtent gives the period that an all-clear covers, so that a short log is not mistaken for a healthy cluster.
 func (b *builder) describeExtent() string {
 	if b.From.IsZero() || b.To.Sub(b.From) < shortest {
 		return ""
@@ -104,7 +111,8 @@ func (b *builder) describeLeader() string {
 	}
 	last := terms[len(terms)-1]
 	since := phrase.ParseTime(last.From)
-	if last.Leader == nil || last.To != nil || since.IsZero() || b.group.Members.StatusOf(*last.Leader).IsAbsent() {
+	isCurrent := last.Leader != nil && last.To == nil && !b.group.Members.StatusOf(*last.Leader).IsAbsent()
+	if !isCurrent || since.IsZero() {
 		return ""
 	}
 	return fmt.Sprintf("%s has been the leader since %s.", phrase.Subject([]string{*last.Leader}), b.Clock(since))
@@ -173,7 +181,7 @@ func (b *builder) describeTest() string {
 	return text + "."
 }
 
-// describeTestRuns says how many of the report's test runs have the same finding.
+// describeTestRuns counts the report's test runs that have the same finding.
 func (b *builder) describeTestRuns() string {
 	a := b.answer
 	if a.State == raftdiag.Fine {

@@ -10,24 +10,27 @@ import (
 	"github.com/raftdiag/raftdiag/internal/phrase"
 )
 
-// describeEarlier words each kind of incident that began before that of the answer, the newest first.
+// describeEarlier describes each kind of incident that began before that of the answer, newest first.
 func (b *builder) describeEarlier() (texts []string) {
 	a, g := b.answer, b.group
 	now := phrase.ParseTime(a.Since)
-	if e := b.episode; e != nil && e.Start != nil && (now.IsZero() || phrase.ParseTime(e.Start).Before(now)) {
-		now = phrase.ParseTime(e.Start)
+	if e := b.episode; e != nil && e.Start != nil {
+		if start := phrase.ParseTime(e.Start); now.IsZero() || start.Before(now) {
+			now = start
+		}
 	}
 	for i := range g.History {
 		row := &g.History[i]
 		isAtEnd := row.First != nil && !phrase.ParseTime(row.First).Before(b.To)
-		if !row.IsRoutine && !isAtEnd && (a.State == raftdiag.Fine || row.First != nil && phrase.ParseTime(row.First).Before(now)) {
+		isEarlier := a.State == raftdiag.Fine || row.First != nil && phrase.ParseTime(row.First).Before(now)
+		if isEarlier && !row.IsRoutine && !isAtEnd {
 			texts = append(texts, b.describeHistoryRow(row))
 		}
 	}
 	return texts
 }
 
-// describeHistoryRow words a row, as in "431 leader changes in 51 days, 12 on the last day, the last at …".
+// describeHistoryRow formats a row, as in "431 leader changes in 51 days, 12 on the last day, the last at …".
 func (b *builder) describeHistoryRow(row *raftdiag.HistoryRow) string {
 	text := phrase.Count(row.Count) + " " + answer.NameEvents(row.Kind, row.Count)
 	if row.Says != "" {

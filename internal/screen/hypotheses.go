@@ -62,13 +62,20 @@ func (b *builder) hypotheses() []Hypothesis {
 	if v, _ := answer.MainFinding(g); isOfMistake || v != nil && v.Mistake != "" {
 		return nil // the member table shows who is behind or has no vote
 	}
-	isAboutWrites := e != nil && (point != "" || answer.FollowsEntry(e)) || answer.SeesCommits(g) && a.State == raftdiag.Fine ||
-		a.State == raftdiag.Open && a.Cause == nil
+	if a.Unsafe && point == "" {
+		return nil
+	}
+	isStall := e != nil && (point != "" || answer.FollowsEntry(e))
+	isUnexplained := a.State == raftdiag.Open && a.Cause == nil
+	commitsNormally := a.State == raftdiag.Fine && answer.SeesCommits(g)
+	isAboutWrites := isStall || isUnexplained || commitsNormally
 	hasMessages := slices.ContainsFunc(g.Ledgers.Pairs, func(p raftdiag.PairRow) bool {
-		return p.Type == "MsgApp" || p.Type == "MsgAppResp" || point == "no-leader" && p.Type != "any" && !answer.IsProduct(b.report.System)
+		bearsOnElection := point == "no-leader" && p.Type != "any" && !answer.IsProduct(b.report.System)
+		return p.Type == "MsgApp" || p.Type == "MsgAppResp" || bearsOnElection
 	})
-	isForAuthor := g.IsInstrumented && point != "" || e != nil && len(e.Followers) > 0 && !answer.IsProduct(cmp.Or(e.System, b.report.System))
-	if !isAboutWrites || !hasMessages && !isForAuthor || a.Unsafe && point == "" {
+	showsLibraryFollowers := e != nil && len(e.Followers) > 0 && !answer.IsProduct(cmp.Or(e.System, b.report.System))
+	isForAuthor := showsLibraryFollowers || g.IsInstrumented && point != ""
+	if !isAboutWrites || !hasMessages && !isForAuthor {
 		return nil
 	}
 	var rows []Hypothesis
@@ -93,8 +100,8 @@ func (b *builder) hypotheses() []Hypothesis {
 	return rows
 }
 
-// MarkOf returns what the logs show of a hypothesis. e may be nil. The verdict ruled_out is also given to one that is not
-// the failure point because another is; here it passes only if lines bear on it.
+// MarkOf returns the mark for a hypothesis; e may be nil. A hypothesis is also ruled_out when another one is the failure
+// point, but it is marked Passed only if lines support that.
 func MarkOf(g *raftdiag.Group, e *raftdiag.Episode, f *raftdiag.Finding) Mark {
 	i := slices.IndexFunc(stages, func(st stage) bool { return st.point == f.Name && st.id != "" })
 	point := ""
@@ -224,9 +231,10 @@ func (b *builder) describeOtherStage(e *raftdiag.Episode, st stage) string {
 		}
 		return "no MsgVote logged, " + leaders
 	}
+	isOngoing := e != nil && e.IsOngoing()
 	for _, n := range g.Nodes {
 		isBehind := n.Commit != nil && n.Applied != nil && *n.Applied < *n.Commit
-		if isBehind && e != nil && e.IsOngoing() && slices.Contains(b.answer.Nodes, n.Node) {
+		if isBehind && isOngoing && slices.Contains(b.answer.Nodes, n.Node) {
 			return fmt.Sprintf("%s applied up to %d of %d", phrase.Node(n.Node), *n.Applied, *n.Commit)
 		}
 	}

@@ -24,8 +24,8 @@ type Member struct {
 	Cells  []string              `json:"cells"`
 }
 
-// mostMembers is how many rows the table has, with the one that counts the rest.
-const mostMembers = 5
+// maxMembers is how many rows the table has, with the one that counts the rest.
+const maxMembers = 5
 
 // members returns the table, or nil for a single node and where no member's status is known.
 func (b *builder) members() *Table {
@@ -40,9 +40,9 @@ func (b *builder) members() *Table {
 	slices.SortStableFunc(list, func(m, o raftdiag.MemberState) int {
 		return cmp.Or(cmp.Compare(len(m.Name), len(o.Name)), cmp.Compare(m.Name, o.Name))
 	})
-	if len(list) > mostMembers {
+	if len(list) > maxMembers {
 		slices.SortStableFunc(list, func(m, o raftdiag.MemberState) int { return cmp.Compare(b.interestOf(&o), b.interestOf(&m)) })
-		list, t.Folded = list[:mostMembers-1], countStatuses(list[mostMembers-1:])
+		list, t.Folded = list[:maxMembers-1], countStatuses(list[maxMembers-1:])
 	}
 	for _, m := range list {
 		index := "?"

@@ -60,8 +60,11 @@ func (b *builder) notes(s *Screen) (notes, details []Note) {
 	if d := a.Data; d != nil {
 		isStored := slices.ContainsFunc(d.Nodes, func(n raftdiag.NodeData) bool { return n.IsStored })
 		figures := describeData(d)
-		if d.Risk != raftdiag.NoRisk || isStored || len(figures) > 0 && answer.DestroysData(a) || len(figures) > 1 && len(d.Keep) > 0 {
-			add(d.Risk != raftdiag.NoRisk || isStored, DataNote, d.Says)
+		isProminent := d.Risk != raftdiag.NoRisk || isStored
+		informsRepair := len(figures) > 0 && answer.DestroysData(a)
+		picksCopy := len(figures) > 1 && len(d.Keep) > 0
+		if isProminent || informsRepair || picksCopy {
+			add(isProminent, DataNote, d.Says)
 			add(isStored && s.Members == nil, FiguresNote, strings.Join(figures, "; "))
 		}
 	}
@@ -79,7 +82,8 @@ func (b *builder) notes(s *Screen) (notes, details []Note) {
 	if e := a.UnknownError; e != nil {
 		_, reason, _ := strings.Cut(e.Message, ": ") // each layer logs an error again, behind a prefix of its own
 		isQuoted := slices.ContainsFunc(s.Evidence, func(x Evidence) bool {
-			return x.Source == e.Last.Source && (x.Line == e.Last.Line || reason != "" && strings.HasSuffix(x.Text, ": "+reason))
+			hasSameReason := reason != "" && strings.HasSuffix(x.Text, ": "+reason)
+			return x.Source == e.Last.Source && (x.Line == e.Last.Line || hasSameReason)
 		})
 		if !isQuoted {
 			add(a.Until == nil || phrase.ParseTime(&e.Last.Time).After(phrase.ParseTime(a.Until)), ErrorNote, b.describeUnknownError(e))
@@ -103,10 +107,11 @@ func (b *builder) notes(s *Screen) (notes, details []Note) {
 func (b *builder) isAskedAbout(h raftdiag.Harmless) bool {
 	const excerpt = 30 // lines
 	level, _ := raftdiag.LevelByName(h.Level)
-	return b.answer.State == raftdiag.Fine && (level >= raftdiag.Error || b.Lines <= excerpt || 10*h.Times >= b.Lines)
+	dominatesInput := b.Lines <= excerpt || 10*h.Times >= b.Lines
+	return b.answer.State == raftdiag.Fine && (level >= raftdiag.Error || dominatesInput)
 }
 
-// DescribeHarmless says why a kind of line is harmless, and when it is not.
+// DescribeHarmless explains why a kind of line is harmless, and when it is not.
 func DescribeHarmless(h raftdiag.Harmless) string {
 	why := answer.Uncapitalize(strings.TrimSuffix(h.Why, "."), nil)
 	text := fmt.Sprintf(`"%s" (%s %s): %s.`, h.Kind, phrase.Count(h.Times), phrase.Plural(int(h.Times), "time", "times"), why)
@@ -116,7 +121,7 @@ func DescribeHarmless(h raftdiag.Harmless) string {
 	return text
 }
 
-// describeUnknownError quotes the error. It says how old it is, since a long log may have one from days ago.
+// describeUnknownError quotes the error with its age, since a long log may have one from days ago.
 func (b *builder) describeUnknownError(e *raftdiag.ErrorLine) string {
 	text := position(e.Last)
 	if e.Lines > 1 {
@@ -153,7 +158,8 @@ func describeData(d *raftdiag.Data) (texts []string) {
 		}
 		add(n.LastIndex != nil && n.IsCurrent && last == 0, "no entries")
 		add(n.IsCurrent && last > 0, "last index %d%s", last, term)
-		add(!n.IsCurrent && last > 0 && (deref(n.Commit) > 0 || n.IsStored), "last index %d%s or later", last, term)
+		isLowerBound := !n.IsCurrent && last > 0
+		add(isLowerBound && (deref(n.Commit) > 0 || n.IsStored), "last index %d%s or later", last, term)
 		add(deref(n.Commit) > 0, "commit %d", deref(n.Commit))
 		add(deref(n.Applied) > max(last, deref(n.Commit)), "applied %d", deref(n.Applied))
 		add(len(ids) > 2 && n.ClusterID != "", "cluster %s", n.ClusterID)

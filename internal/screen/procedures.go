@@ -18,7 +18,7 @@ type Procedure struct {
 	Steps  []Step   `json:"steps"`
 
 	IsDestructive bool   `json:"destructive"`
-	Destroys      string `json:"destroys,omitempty"` // what is lost if all goes well; empty if the title says so
+	Destroys      string `json:"destroys,omitempty"` // what is lost even if it succeeds; empty if the title states that
 	NotWhen       string `json:"not_when,omitempty"`
 	Keep          string `json:"keep,omitempty"`
 	Versions      string `json:"versions,omitempty"`
@@ -33,13 +33,13 @@ type Procedure struct {
 
 // A Step is a numbered step of a procedure.
 type Step struct {
-	Text     string   `json:"text"` // says where to take it
+	Text     string   `json:"text"` // includes where to run it
 	Run      []string `json:"run"`
 	On       string   `json:"on,omitempty"`
 	ReadOnly bool     `json:"read_only,omitempty"`
 }
 
-// A Pointer stands for a procedure that is not shown. It has its condition and what is lost, and no command.
+// A Pointer refers to a procedure that is not shown. It gives the condition and what is lost, but no command.
 type Pointer struct {
 	Procedure     int    `json:"procedure"` // its number
 	Of            int    `json:"of"`        // how many there are
@@ -82,7 +82,7 @@ func Procedures(steps []raftdiag.AnswerStep) []Procedure {
 	return list
 }
 
-// Pointer returns the line that stands for the procedure.
+// Pointer returns the line that is shown instead of the procedure.
 func (p *Procedure) Pointer() Pointer {
 	text := p.Title
 	if p.Destroys != "" {
@@ -91,7 +91,7 @@ func (p *Procedure) Pointer() Pointer {
 	return Pointer{p.Number, p.of, text, p.IsDestructive}
 }
 
-// Reference says where the procedure is.
+// Reference describes where to find the procedure.
 func (p Pointer) Reference() string {
 	if p.Of > p.Procedure {
 		return fmt.Sprintf("See procedure %d of %d in the full report.", p.Procedure, p.Of)
@@ -114,7 +114,8 @@ func (p *Procedure) Commands() []string {
 		return nil
 	}
 	for i, s := range p.Steps {
-		if len(s.Run) == 0 || i > 0 && !s.ReadOnly || !strings.Contains(p.Title, s.On) || i == 0 && s.ReadOnly {
+		mustBeCheck := i > 0
+		if len(s.Run) == 0 || s.ReadOnly != mustBeCheck || !strings.Contains(p.Title, s.On) {
 			return nil
 		}
 	}
@@ -143,9 +144,12 @@ func (p *Procedure) Lines() []string {
 
 // IsLike reports whether two procedures are the same advice, perhaps with other nodes or another condition filled in.
 func (p *Procedure) IsLike(o Procedure) bool {
-	hasSameRisks := p.IsDestructive && o.IsDestructive && p.NotWhen != "" && p.NotWhen == o.NotWhen && p.Source == o.Source
+	hasSameWarning := p.NotWhen != "" && p.NotWhen == o.NotWhen
+	hasSameRisks := p.IsDestructive && o.IsDestructive && hasSameWarning
+	isSameRepair := hasSameRisks && p.Source == o.Source && p.Origin == o.Origin
 	mine := p.listCommands()
-	return p.action == o.action || hasSameRisks && p.Origin == o.Origin || len(mine) > 0 && slices.Equal(mine, o.listCommands())
+	hasSameCommands := len(mine) > 0 && slices.Equal(mine, o.listCommands())
+	return p.action == o.action || isSameRepair || hasSameCommands
 }
 
 func (p *Procedure) listCommands() []string {
@@ -171,10 +175,11 @@ func (b *builder) chooseNext(all []Procedure) (next *Procedure, pointers []Point
 	}
 	hasSafe, hasDestructive := next == nil, false
 	for _, p := range all {
+		isFirstSafe := !p.IsDestructive && !hasSafe && !hasDestructive
 		switch {
 		case p.IsDestructive && !hasDestructive:
 			hasDestructive = true
-		case !p.IsDestructive && !hasSafe && !hasDestructive && (len(p.Steps) > 0 || next.isBackup):
+		case isFirstSafe && (len(p.Steps) > 0 || next.isBackup):
 			hasSafe = true
 		default:
 			continue
@@ -188,7 +193,7 @@ func (b *builder) chooseNext(all []Procedure) (next *Procedure, pointers []Point
 	return next, pointers
 }
 
-// chooseCheck returns the first step that is no repair, or else the request for logs. It may return nil.
+// chooseCheck returns the first step that is not a repair, or else the request for logs. It may return nil.
 func (b *builder) chooseCheck(all []Procedure) *Procedure {
 	question, remedy := b.group.ToDecide, ""
 	if e := b.episode; e != nil {
@@ -197,7 +202,8 @@ func (b *builder) chooseCheck(all []Procedure) *Procedure {
 		}
 	}
 	isCheck := func(p Procedure) bool {
-		return len(p.Steps) == 0 && !p.IsDestructive && !p.isConditional && p.Title != remedy
+		isRepair := len(p.Steps) > 0 || p.IsDestructive || p.Title == remedy
+		return !isRepair && !p.isConditional
 	}
 	if i := slices.IndexFunc(all, isCheck); i >= 0 {
 		return &all[i]

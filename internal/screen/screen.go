@@ -21,7 +21,7 @@ type Screen struct {
 	// Lines follow the headline: the cause, the time and the figures, the test or the group. Each is whole sentences.
 	Lines []string `json:"lines"`
 
-	// IsOfDeviation says that the answer is a broken rule of Raft. Code is its location, if the trace has one.
+	// IsOfDeviation is set if the answer is a broken rule of Raft. Code is its location, if the trace has one.
 	IsOfDeviation bool  `json:"-"`
 	Code          *Code `json:"code,omitempty"`
 
@@ -30,7 +30,7 @@ type Screen struct {
 	Members    *Table       `json:"members,omitempty"`
 
 	EvidenceTitle string     `json:"evidence_title"`
-	Evidence      []Evidence `json:"evidence"` // the most telling first
+	Evidence      []Evidence `json:"evidence"` // the strongest first
 	Notes         []Note     `json:"notes"`    // the most important first
 
 	// Next is the one next step. It is nil if there is nothing to do, or if that destroys data: the first pointer then names it.
@@ -75,12 +75,12 @@ func LabelOf(a *raftdiag.Answer) Label {
 	return Unknown
 }
 
-// Options say how the report was made.
+// Options describe the command that produced the report.
 type Options struct {
 	// Arguments are the inputs as the user typed them, with the flags that select what is read, quoted for a shell.
 	// Without them a screen has no More.
 	Arguments string
-	// HasFlags says that Arguments holds flags of raftdiag analyze, which other commands may lack.
+	// HasFlags is set if Arguments holds flags of raftdiag analyze, which other commands may lack.
 	HasFlags bool
 	// Program is how the user calls raftdiag, if not by that name.
 	Program string
@@ -117,7 +117,9 @@ func Of(source *answer.Source, r *raftdiag.Report, a *raftdiag.Answer, g *raftdi
 	s.Next, s.Pointers = b.chooseNext(s.Procedures)
 	if o.Arguments != "" {
 		program := cmp.Or(o.Program, "raftdiag")
-		if e := b.episode; s.Hypotheses != nil && e != nil && e.Index != nil && !o.HasFlags && b.Groups <= 1 {
+		e := b.episode
+		followsEntry := s.Hypotheses != nil && e != nil && e.Index != nil
+		if followsEntry && !o.HasFlags && b.Groups <= 1 {
 			s.More = append(s.More, fmt.Sprintf("%s timeline --index %d %s", program, *e.Index, o.Arguments))
 		}
 		s.More = append(s.More, program+" analyze --full "+o.Arguments)
@@ -125,7 +127,7 @@ func Of(source *answer.Source, r *raftdiag.Report, a *raftdiag.Answer, g *raftdi
 	return s
 }
 
-// A builder has what the parts of a screen are made from.
+// A builder holds the inputs of a screen.
 type builder struct {
 	*answer.Source
 	answer.Extent

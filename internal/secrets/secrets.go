@@ -12,10 +12,10 @@ import (
 	"unicode"
 )
 
-// Mask stands in the place of a secret.
+// Mask replaces a secret.
 const Mask = "***"
 
-// A rule finds a secret by what stands before and after it.
+// A rule finds a secret by the text before and after it.
 type rule struct{ before, secret, after string }
 
 // name matches the end of the name of a secret: ETCD_ROOT_PASSWORD, secret_id, Unseal Key 1.
@@ -82,9 +82,8 @@ func credentials() []rule {
 	}
 }
 
-// hosts lists the host names within errors of DNS and of certificates. A secret may be a
-// list of them. A name by which a parser knows the peer of a line must not be here: in what
-// collect gathers, all such peers would become one.
+// hosts returns the rules for host names in DNS and certificate errors. One match may be a list of names. They must not
+// match the name by which a parser identifies a line's peer: collect would mask all such peers alike, merging them.
 func hosts() []rule {
 	return []rule{
 		{before: `(tcp|udp)[46]?: lookup `, secret: host},
@@ -97,8 +96,8 @@ func hosts() []rule {
 	}
 }
 
-// compile returns the expression of a rule, and the numbers of its groups that hold the
-// secret and what follows it. Group 1 is what stands before.
+// compile returns the rule's expression, and the numbers of the groups for the secret and the text after it. Group 1 is the
+// text before it.
 func (r rule) compile() (find *regexp.Regexp, secret, after int) {
 	secret = 2 + regexp.MustCompilePOSIX(r.before).NumSubexp()
 	expr := "(" + r.before + ")(" + r.secret + ")"
@@ -127,7 +126,7 @@ func compileOnce(rules func() []rule) func() []finder {
 
 var credentialFinders, hostFinders = compileOnce(credentials), compileOnce(hosts)
 
-// MaskCredentials returns text with Mask in the place of each password, token and key.
+// MaskCredentials replaces each password, token and key in text with Mask.
 func MaskCredentials(text string) string {
 	for _, f := range credentialFinders() {
 		var out strings.Builder
@@ -141,8 +140,7 @@ func MaskCredentials(text string) string {
 	return text
 }
 
-// FindHosts returns the host names within the DNS and x509 errors of text. A wildcard
-// comes as its domain.
+// FindHosts returns the host names in the DNS and x509 errors of text. For a wildcard it returns the domain.
 func FindHosts(text string) (names []string) {
 	for _, f := range hostFinders() {
 		for _, m := range f.find.FindAllStringSubmatch(text, -1) {

@@ -8,7 +8,7 @@ import (
 	"testing"
 )
 
-// Credentials stand in ⟦⟧ and host names in ⟪⟫. All else must stay.
+// Credentials are marked with ⟦⟧ and host names with ⟪⟫. Everything else must be kept.
 var lines = strings.Split(`ETCD_ROOT_PASSWORD=⟦hunter2⟧ RABBITMQ_DEFAULT_PASS=⟦a,b;c⟧ term=2
 login secret_id=⟦abc⟧ secret_key=⟦def⟧, SecretID: ⟦ghi⟧ (apiKey=⟦jkl⟧)
 Unseal Key 1: ⟦q8+/Zx==⟧
