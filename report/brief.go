@@ -147,7 +147,7 @@ func (f *fitter) addEvidence(s *screen.Screen) {
 		case i == 0 && s.Label == screen.Unknown: // the line is the answer
 			f.offer(rankFirstEvidence, part, draw(4))
 			f.offer(rankFirstEvidence, part, draw(0))
-		case s.IsOfDeviation && i == 2: // the table says more than a third line
+		case s.IsOfDeviation && i == 2: // the table is more useful than a third line
 			f.offer(rankWholeEvidence, part, draw(2))
 		case s.Label == screen.Unsafe || s.IsOfDeviation: // only all lines together prove a violation
 			f.offer(rankFirstEvidence, part, draw(2))
@@ -217,7 +217,11 @@ func (f *fitter) addMore(s *screen.Screen, o Options) {
 	}
 	more := f.add(moreSection, func(p *page) { p.line(styled(strong, "More: "), styled(normal, "run the same command with --full")) })
 	for i := range slices.Backward(s.More) {
-		if n := lipgloss.Width("More: " + s.More[i]); n > 3*f.page.width || n > f.page.width && i < len(s.More)-1 { // a long list of files
+		limit := f.page.width
+		if i == len(s.More)-1 { // only the command for the full report may wrap
+			limit *= 3
+		}
+		if lipgloss.Width("More: "+s.More[i]) > limit { // a long list of files
 			return
 		}
 		f.offer(min(rankMore+(len(s.More)-1-i)*rankNotes, rankNotes), more, func(p *page) {
@@ -230,7 +234,7 @@ func (f *fitter) addMore(s *screen.Screen, o Options) {
 	}
 }
 
-// add appends a part in its least form. draw may be nil.
+// add appends a part in its smallest form. draw may be nil.
 func (f *fitter) add(section int, draw func(*page)) *screenPart {
 	x := &screenPart{section: section}
 	if draw != nil {
@@ -246,7 +250,7 @@ func (f *fitter) offer(rank int, x *screenPart, draw func(*page)) {
 	}
 }
 
-// draw draws a form, and counts the rows that a terminal needs for it. isCut says that the output would cut one.
+// draw renders a form, and counts the rows that a terminal needs for it. isCut is set if the output would truncate a row.
 func (f *fitter) draw(section int, draw func(*page)) (form screenPart, isCut bool) {
 	p := &page{width: f.page.width, measure: f.page.measure, ascii: f.page.ascii, styles: f.page.styles, links: f.page.links}
 	draw(p)
@@ -342,9 +346,13 @@ const (
 		"For your own program, add tracing."
 )
 
-// isOfOneProgram reports whether that program is all that the inputs show: none is empty, unreadable, about Raft or of another.
+// isOfOneProgram reports whether the inputs show only that program: none is empty, unreadable, about Raft or from another
+// one.
 func isOfOneProgram(inputs []raftdiag.Input, program *raftdiag.WithoutRaft) bool {
 	return !slices.ContainsFunc(inputs, func(in raftdiag.Input) bool {
-		return in.WithoutRaft == nil && (in.Lines == 0 || in.Missed > 0) || in.WithoutRaft != nil && *in.WithoutRaft != *program
+		if in.WithoutRaft != nil {
+			return *in.WithoutRaft != *program
+		}
+		return in.Lines == 0 || in.Missed > 0
 	})
 }

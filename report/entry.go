@@ -112,7 +112,7 @@ func entryOutcome(x *raftdiag.EntryPath) span {
 	return styled(warn, "no log shows that it committed.")
 }
 
-// entryOrigin says which leader last created an entry at the index, and which did so before.
+// entryOrigin names the leader that last created an entry at the index, and those that did so before.
 func entryOrigin(x *raftdiag.EntryPath) string {
 	created := slices.DeleteFunc(slices.Clone(x.Leaders), func(l raftdiag.ProposalPath) bool { return appendedAt(&l) == nil })
 	if len(created) == 0 {
@@ -206,7 +206,8 @@ func offsetFrom(start, e *raftdiag.Event) string {
 func firstMilestone(x *raftdiag.EntryPath) (first *raftdiag.Event) {
 	for i := range x.Nodes {
 		for _, m := range milestones(&x.Nodes[i]) {
-			if m != nil && m.At != nil && m.At.Time != raftdiag.NoStamp && (first == nil || m.At.Time < first.Time) {
+			isTimed := m != nil && m.At != nil && m.At.Time != raftdiag.NoStamp
+			if isTimed && (first == nil || m.At.Time < first.Time) {
 				first = m.At
 			}
 		}

@@ -82,7 +82,7 @@ func (h head) plainLines() []string {
 // A ciFinding is one finding as CI platforms show them: with a level and a rule.
 type ciFinding struct {
 	*raftdiag.Answer
-	verdict raftdiag.RunVerdict // that it stands for
+	verdict raftdiag.RunVerdict // its severity
 	rule    string              // a name that raftdiag explain knows; empty if there is none
 	title   string              // what the name means
 
@@ -95,7 +95,7 @@ func listCIFindings(h head) []ciFinding {
 	if g.Verdict == raftdiag.Healthy {
 		return nil
 	}
-	out := []ciFinding{newNotable(g, h.answer, g.Verdict)}
+	out := []ciFinding{newCIFinding(g, h.answer, g.Verdict)}
 	if d := answer.MainDeviation(g); d != nil {
 		if out[0].deviation = d; out[0].rule == "" {
 			out[0].rule, out[0].title = d.Rule, d.Rule
@@ -108,7 +108,7 @@ func listCIFindings(h head) []ciFinding {
 			continue
 		}
 		a := h.source.OfViolation(g, v)
-		out = append(out, newNotable(g, &a, v.Verdict()))
+		out = append(out, newCIFinding(g, &a, v.Verdict()))
 	}
 	for i := range g.Episodes {
 		e := &g.Episodes[i]
@@ -116,13 +116,13 @@ func listCIFindings(h head) []ciFinding {
 			continue
 		}
 		a := h.source.OfEpisode(g, e)
-		out = append(out, newNotable(g, &a, e.Verdict()))
+		out = append(out, newCIFinding(g, &a, e.Verdict()))
 	}
 	return out
 }
 
-// newNotable gives an answer the rule of its cause, else that of its failure point.
-func newNotable(g *raftdiag.Group, a *raftdiag.Answer, verdict raftdiag.RunVerdict) ciFinding {
+// newCIFinding gives an answer the rule of its cause, else that of its failure point.
+func newCIFinding(g *raftdiag.Group, a *raftdiag.Answer, verdict raftdiag.RunVerdict) ciFinding {
 	n := ciFinding{Answer: a, verdict: verdict, rule: cmp.Or(deref(a.Cause), deref(a.FailurePoint))}
 	n.title = answer.PointTitles[n.rule]
 	for _, v := range g.Violations {

@@ -100,8 +100,9 @@ func (f *fullReport) otherProcedures(g *raftdiag.Group) {
 	question := g.ToDecide
 	if e := worstEpisode(g); e != nil {
 		question = cmp.Or(e.ToDecide, question)
+		hasProbe := question != nil && question.Run != ""
 		for _, m := range e.Remedies {
-			if len(m.Steps) > 0 && (m.Cause != "" || question == nil || question.Run == "") {
+			if len(m.Steps) > 0 && (m.Cause != "" || !hasProbe) {
 				list = append(list, screen.Procedures(answer.RemedySteps(&m))...)
 			}
 		}
@@ -241,7 +242,7 @@ func listLogs(r *raftdiag.Report) []raftdiag.Input {
 	return slices.DeleteFunc(slices.Clone(r.Inputs), func(in raftdiag.Input) bool { return in.IsPassedOver })
 }
 
-// writeInputs writes what was read. Of very many, those with errors come first.
+// writeInputs lists the inputs. If there are very many, those with errors come first.
 func (f *fullReport) writeInputs() {
 	list := listLogs(f.report)
 	if len(list) > maxInputs {

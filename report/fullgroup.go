@@ -12,7 +12,7 @@ import (
 	"github.com/raftdiag/raftdiag/internal/screen"
 )
 
-// writeGroup writes all about one group, which stands for its class unless that is healthy.
+// writeGroup writes the details of one group, which represents its class unless that is healthy.
 func (f *fullReport) writeGroup(g *raftdiag.Group, k groupClass, isMain bool) {
 	name := groupName(g.Group)
 	if g.Group == "" && len(f.report.Groups) == 1 {
@@ -107,7 +107,7 @@ func (f *fullReport) writeEpisode(g *raftdiag.Group, e *raftdiag.Episode) {
 	f.writeFollowers(e)
 }
 
-// describeSpan says when an episode began and ended.
+// describeSpan gives the start and the end of an episode.
 func describeSpan(e *raftdiag.Episode) (out []span) {
 	if e.Start != nil {
 		out = append(out, keepTogether(normal, formatTime(*e.Start)))
@@ -296,7 +296,7 @@ func (f *fullReport) writeLeaders(g *raftdiag.Group) {
 	}
 }
 
-// describeTenure says from when to when a leader led, where the logs have timestamps, and how that ended.
+// describeTenure gives the period of a leadership, if the logs have timestamps, and how it ended.
 func describeTenure(t *raftdiag.TermRow) string {
 	from, to := phrase.ParseTime(t.From), phrase.ParseTime(t.To)
 	switch {

@@ -12,8 +12,7 @@ import (
 	"github.com/raftdiag/raftdiag/report"
 )
 
-// FuzzReport reads any JSON as a report. What is read is written as it was read,
-// and every form of it is harmless.
+// FuzzReport decodes arbitrary JSON as a report. It must round-trip, and be safe to display in every format.
 func FuzzReport(f *testing.F) {
 	for _, s := range samples {
 		var b bytes.Buffer
@@ -33,7 +32,7 @@ func FuzzReport(f *testing.F) {
 		}
 		var first, second bytes.Buffer
 		if err := report.JSON(&first, &r); err != nil {
-			return // a number that JSON has not
+			return // a number that JSON cannot represent
 		}
 		if err := json.Unmarshal(first.Bytes(), &again); err != nil {
 			t.Fatal(err)

@@ -21,9 +21,8 @@ const (
 	annotatedLines = 3
 )
 
-// GitHub writes the answers of the worst groups as workflow commands, which GitHub Actions turns
-// into annotations: an error for a fault, a warning for what is undecided, a notice
-// for what cost no write. A healthy cluster gets none.
+// GitHub writes the answers of the worst groups as workflow commands, which GitHub Actions turns into annotations: an error
+// for a fault, a warning for an undecided group, and a notice for a degraded one. A healthy cluster gets none.
 func GitHub(w io.Writer, r *raftdiag.Report, o Options) error {
 	var b strings.Builder
 	if r.Verdict == nil {
@@ -55,8 +54,8 @@ func GitHub(w io.Writer, r *raftdiag.Report, o Options) error {
 	return err
 }
 
-// annotateAnswer writes a group's answer with its next step, at the code at fault or else at its first line of proof.
-// Inputs that are no files of the repository are named without dir.
+// annotateAnswer writes a group's answer with its next step, at the code at fault or else at its first line of proof. Inputs
+// outside the repository are named without dir.
 func annotateAnswer(b *strings.Builder, h head, dir string, o Options) {
 	title := "Raft: " + string(screen.LabelOf(h.answer))
 	if h.group.Group != "" {
@@ -133,7 +132,7 @@ func (o Options) repositoryPath(source string) string {
 	case source != "-" && filepath.IsLocal(source):
 		path = filepath.ToSlash(filepath.Clean(source))
 	}
-	if path != Safe(path) || strings.TrimSpace(path) == "" { // no name that a repository has
+	if path != Safe(path) || strings.TrimSpace(path) == "" { // not a plausible repository path
 		return ""
 	}
 	return path

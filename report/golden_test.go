@@ -26,7 +26,7 @@ func text(t *testing.T, r *raftdiag.Report, o report.Options) string {
 	return b.String()
 }
 
-// Each sample report in each form is as the file in testdata has it.
+// Each sample report matches its golden file in every format.
 func TestGolden(t *testing.T) {
 	for _, s := range samples {
 		t.Run(s.name, func(t *testing.T) {
@@ -128,8 +128,7 @@ func screen(t *testing.T, r *raftdiag.Report, width int) string {
 	return b.String()
 }
 
-// The first screen has at most 22 rows, none is wider than the page, and for trouble it
-// names the first step.
+// The first screen has at most 22 rows, none wider than the page, and names the first step if there is a problem.
 func TestBriefFits(t *testing.T) {
 	for _, s := range samples {
 		r := s.make()
@@ -221,7 +220,7 @@ type linker struct{}
 
 func (linker) Link(source string, _ int64) string { return "file:///" + source }
 
-// Positions lead to their files where the caller knows their addresses.
+// Positions link to their files if the caller supplies URLs.
 func TestLinks(t *testing.T) {
 	for _, write := range []func(io.Writer, *raftdiag.Report, report.Options) error{report.Text, report.Brief} {
 		var with, without bytes.Buffer
@@ -271,8 +270,7 @@ func TestWidth(t *testing.T) {
 	}
 }
 
-// What JSON writes reads back as the report that was written, and lists that
-// are nil are written as empty ones.
+// A report survives a JSON round trip, and nil lists are written as empty ones.
 func TestJSONRoundTrip(t *testing.T) {
 	for _, s := range samples {
 		want := s.make()

@@ -21,7 +21,7 @@ import (
 	"github.com/raftdiag/raftdiag/report"
 )
 
-// What a log may hold to fool a terminal, a runner, a browser or a parser.
+// Log text that could fool a terminal, a runner, a browser or a parser.
 var tricks = []string{
 	"\x1b[31mred\x1b[0m", "\x1b]0;title\a", "\x1b]8;;http://evil\x1b\\link\x1b]8;;\x1b\\", "\x1bP1$r\x1b\\", "\x1b", "\x1b[", "\x1b]never ends", "\u009b2J", "\u009d0;x\u009c", "\x1bc",
 	"\r", "\n", "\r\n", "\t", "\x00", "\x07", "\x08\x08\x08", "\x7f", "\u0085", "\u2028", "\u2029",
@@ -46,14 +46,14 @@ func hostile(valid bool) *rapid.Generator[string] {
 	})
 }
 
-// closed is what the closed keys may hold, besides anything else.
+// closed lists the valid values of the enumerated keys. Arbitrary text is tried as well.
 var closed = map[string][]string{
 	"Gate": {"forwarded", "proposed", "sent", "received", "answered", "heard", "matched", "committed", "applied"}, "Status": {"passed", "blocked", "late", "unknown", "down"},
 	"Verdict": {"confirmed", "ruled_out", "unknown", "unsafe", "fault", "undecided", "degraded", "healthy"}, "FailurePoint": {"no-delivery", "no-leader", "apply-stalled"},
 	"Impact": {"none", "slow", "blocked", "lost"}, "Passed": {"sent", "received", "answered"}, "Fate": {"delivered", "lost", "stuck", "committed", "not_sent"},
 }
 
-// fill sets everything below v, strings with what s draws.
+// fill sets every field reachable from v, drawing strings from s.
 func fill(t *rapid.T, v reflect.Value, s *rapid.Generator[string], name string, depth int) {
 	switch v.Kind() {
 	case reflect.Struct:
@@ -96,7 +96,7 @@ func drawReport(t *rapid.T, s *rapid.Generator[string]) *raftdiag.Report {
 	return r
 }
 
-// clean fails if text holds what a terminal or a runner would act upon.
+// clean fails if text contains anything that a terminal or a runner would interpret.
 func clean(t *rapid.T, text string) {
 	if !utf8.ValidString(text) {
 		t.Fatalf("invalid UTF-8 in %q", text)
@@ -153,8 +153,8 @@ func TestHostileText(t *testing.T) {
 	})
 }
 
-// No line is wider than the page, whatever stands in it, if positions are not;
-// a defused command takes one column more.
+// As long as positions are short, no line is wider than the page, whatever it contains. A defused command takes one extra
+// column.
 func TestHostileWidth(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		r := drawReport(t, hostile(false))
@@ -214,7 +214,7 @@ func TestHostileTimeline(t *testing.T) {
 	})
 }
 
-// JSON reads back as it was, and is harmless when it is shown.
+// JSON round-trips, and is safe to display.
 func TestHostileJSON(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		r := drawReport(t, hostile(true))
@@ -236,8 +236,7 @@ func TestHostileJSON(t *testing.T) {
 	})
 }
 
-// JUnit is well-formed, its counts are those of its cases, and its text is of
-// the characters that consumers take.
+// JUnit output is well-formed, its counts match its cases, and it has only characters that consumers accept.
 func TestHostileJUnit(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		r := drawReport(t, hostile(false))
@@ -348,8 +347,8 @@ func counted(t fataler, doc []byte) {
 	}
 }
 
-// In Markdown nothing of a log formats, mentions, links or opens HTML, code
-// blocks are closed, and rows of tables have as many cells as their heads.
+// In Markdown, log text cannot format, mention, link or open HTML. Code blocks are closed, and table rows match their
+// headers.
 func TestHostileMarkdown(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		r := drawReport(t, hostile(false))
@@ -466,8 +465,7 @@ func withoutCode(line string) string {
 	return b.String()
 }
 
-// However much there is, Markdown stays below what job summaries take, and says
-// that it was cut.
+// Markdown stays within the size limit of job summaries, and notes that it was truncated.
 func TestMarkdownIsBounded(t *testing.T) {
 	var groups []raftdiag.Group
 	for i := range 300 {

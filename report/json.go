@@ -15,9 +15,8 @@ import (
 	"github.com/raftdiag/raftdiag/internal/logtext"
 )
 
-// JSON writes the report as docs/report.schema.json describes it. Lists are
-// never null. What a terminal or a CI runner could take for a command is
-// written as an escape of JSON, so that the text reads back as it was.
+// JSON writes the report as docs/report.schema.json describes it. Lists are never null. Anything that a terminal or a CI
+// runner could interpret as a command is JSON-escaped, so it decodes unchanged.
 func JSON(w io.Writer, r *raftdiag.Report) error {
 	// Group by group, since there may be many.
 	head := *r
@@ -72,8 +71,8 @@ func marshalCompact[T any](b *bytes.Buffer, v *T) ([]byte, error) {
 	return bytes.TrimSuffix(b.Bytes(), []byte{'\n'}), nil
 }
 
-// An indenter indents compact JSON and makes its strings harmless. What it is
-// given may be cut between any two tokens, but not within an empty list.
+// An indenter indents compact JSON and escapes its strings for safe display. Its input may be split between any two tokens,
+// but not within an empty list.
 type indenter struct {
 	w     *bufio.Writer // which keeps its first error
 	depth int
@@ -99,7 +98,7 @@ func (p *indenter) write(b []byte) {
 			continue
 		case '{', '[':
 			out = append(out, c)
-			if i+1 < len(b) && b[i+1] == c+2 { // the closing one, in ASCII
+			if i+1 < len(b) && b[i+1] == c+2 { // in ASCII, a closing bracket is its opening one plus 2
 				i++
 				out = append(out, c+2)
 				break
@@ -140,7 +139,7 @@ var ordinary = func() (is [256]bool) {
 	return is
 }()
 
-// stringEnd is the place behind the JSON string at i.
+// stringEnd returns the offset after the JSON string that starts at i.
 func stringEnd(b []byte, i int) int {
 	for i++; b[i] != '"'; i++ {
 		if b[i] == '\\' {
@@ -205,9 +204,8 @@ func hasNilSlice(v reflect.Value) bool {
 	return false
 }
 
-// Harmless is JSON, of one or several values, in whose strings a terminal or a CI
-// runner finds no command: what could be one is written as an escape, and reads
-// back as it was.
+// Harmless escapes anything in the strings of json that a terminal or a CI runner could interpret as a command. json may
+// hold several values, which decode unchanged.
 func Harmless(json []byte) []byte {
 	if !bytes.Contains(json, []byte("##")) && !bytes.ContainsFunc(json, func(r rune) bool { return r != '\n' && logtext.IsHidden(r) }) {
 		return json

@@ -16,13 +16,12 @@ import (
 	"github.com/raftdiag/raftdiag/internal/screen"
 )
 
-// JUnit writes the report as JUnit XML, by the schema of Jenkins' xUnit plugin too: a
-// suite for each group, with a case for each hypothesis and each impossible state, so
-// that what was ruled out is seen to pass. Confirmed hypotheses and impossible states
-// fail, unknown ones and consequences are skipped. The failure that the group's
-// answer is about carries that answer. The case "decided" has an error where
-// the verdict on the group is undecided, for skipped cases alone would be green. A report that read
-// nothing is one case with an error.
+// JUnit writes the report as JUnit XML that also fits the schema of Jenkins' xUnit plugin. Each group is a suite, with a
+// case for each hypothesis and each violation. Ruled-out hypotheses pass, confirmed ones and violations fail, and unknown
+// ones and consequences are skipped. The failure that the group's answer is about carries that answer.
+//
+// The case "decided" has an error if the group is undecided, because skipped cases alone would look green. A report without
+// any Raft event is a single case with an error.
 func JUnit(w io.Writer, r *raftdiag.Report) error {
 	var suites []suite
 	if r.Verdict == nil {
@@ -185,13 +184,13 @@ func visibleNameOr(name, other string) string {
 	return name
 }
 
-// failureBody tells of the episode that a failure point is reported with, and
-// else of the first of its episodes.
+// failureBody describes the episode that a failure point is reported with, or else the first of its episodes.
 func failureBody(g *raftdiag.Group, f raftdiag.Finding) string {
 	var e *raftdiag.Episode
 	for i := range g.Episodes {
 		o := &g.Episodes[i]
-		if o.FailurePoint != nil && *o.FailurePoint == f.Name && (e == nil || o.Summary == f.Summary && e.Summary != f.Summary) {
+		isBetter := e == nil || o.Summary == f.Summary && e.Summary != f.Summary
+		if o.FailurePoint != nil && *o.FailurePoint == f.Name && isBetter {
 			e = o
 		}
 	}

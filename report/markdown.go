@@ -18,10 +18,9 @@ const (
 	openQuotes  = 3     // of a finding; more are folded
 )
 
-// Markdown writes the report as the draft of a post-mortem. All text that may
-// come from logs is escaped or stands in code, and long lists of log lines are
-// folded. The document has at most 65,536 characters, so that it fits into a
-// comment, and says what was cut.
+// Markdown writes the report as the draft of a post-mortem. All text that may come from logs is escaped or formatted as
+// code, and long lists of log lines are collapsed. The document has at most 65,536 characters, so that it fits into a GitHub
+// comment, and lists the sections that were truncated.
 func Markdown(w io.Writer, r *raftdiag.Report) error {
 	d := &document{}
 	writeFull(d, r)
@@ -42,10 +41,10 @@ type document struct {
 	b       strings.Builder
 	cut     int
 	section string   // the newest heading
-	cutFrom []string // headings of which something is missing, the first few
+	cutFrom []string // the first few headings of truncated sections
 }
 
-const room = 2 << 10 // kept for the last words
+const room = 2 << 10 // reserved for the truncation notice
 
 // addBlocks adds all of the blocks, separated by blank lines, or none of them.
 func (d *document) addBlocks(parts ...string) {
@@ -136,14 +135,16 @@ func escapeMarkdown(text string) string {
 
 // needsZeroWidthSpace reports whether a zero-width space belongs after byte i.
 func needsZeroWidthSpace(text string, i int, c, next byte) bool {
-	word := next >= '0' && next <= '9' || next >= 'a' && next <= 'z' || next >= 'A' && next <= 'Z' || next == '_' || next >= 0x80
+	isDigit := next >= '0' && next <= '9'
+	isLetter := next|0x20 >= 'a' && next|0x20 <= 'z' || next >= 0x80
+	word := isDigit || isLetter || next == '_'
 	switch c {
 	case '@', '#', '!', '~', '%', '&', '$', '^':
 		return word || next == '"'
 	case ':':
 		return next == '/'
 	case '-':
-		return i >= 2 && strings.EqualFold(text[i-2:i], "gh") && next >= '0' && next <= '9'
+		return isDigit && i >= 2 && strings.EqualFold(text[i-2:i], "gh")
 	case 'w', 'W':
 		return next == '.' && i >= 2 && strings.EqualFold(text[i-2:i+1], "www")
 	}
@@ -163,8 +164,8 @@ func codeSpan(text string) string {
 	return ticks + strings.ReplaceAll(text, "|", bar) + ticks
 }
 
-// bar stands for | in code until it is known whether the code is in a table,
-// where it needs a backslash. Safe text has no NUL.
+// bar is a placeholder for | in code until it is known whether the code is in a table, where it needs a backslash. Sanitised
+// text has no NUL.
 const bar = "\x00"
 
 func longestRun(text string, c byte) int {

@@ -12,7 +12,7 @@ import (
 	"github.com/raftdiag/raftdiag/internal/logtext"
 )
 
-// Options are how text is drawn.
+// Options control how text is rendered.
 type Options struct {
 	Width   int    // columns; 0 means 100, and the range is 40 to 200
 	Color   bool   // terminal colours; without it the text has no escapes at all
@@ -22,8 +22,8 @@ type Options struct {
 	// Names are shown in the place of hashed node IDs in transcripts. It may be nil.
 	Names *raftdiag.NodeNames
 
-	// Command is how the report was made, "raftdiag analyze": Brief ends with
-	// how to see the rest. Without it and without Arguments, it does not.
+	// Command is the command that produced the report, such as "raftdiag analyze". If it or Arguments is set, Brief ends
+	// with a hint on how to see the full report.
 	Command string
 	// Arguments are what raftdiag analyze needs to read the same again, quoted for a shell: flags, then inputs.
 	// Brief's last row is then a command that can be copied.
@@ -31,18 +31,18 @@ type Options struct {
 	// Rows is the height of Brief on a display that cuts long lines; 0 means 22 rows that wrap.
 	// A procedure with a command that is wider than Width is then shown as a pointer.
 	Rows int
-	// Links turns positions into links, for terminals that know them (OSC 8).
+	// Links turns positions into hyperlinks, for terminals that support them (OSC 8).
 	Links Linker
-	// Files says which inputs are files of the repository, for GitHub and SARIF.
-	// Without it those are whose names are relative.
+	// Files identifies the inputs that are files of the repository, for GitHub and SARIF. If it is nil, inputs with relative
+	// paths count as such.
 	Files Locator
 	// SourceRoot is the directory that the locations of deviations are relative to; empty is the current one.
 	SourceRoot string
 }
 
-// A Linker knows the addresses of inputs.
+// A Linker provides the URLs of inputs.
 type Linker interface {
-	// Link is the address of a line, or empty.
+	// Link returns the URL of a line, or "".
 	Link(source string, line int64) string
 }
 
@@ -51,7 +51,7 @@ const (
 	maxMeasure         = 100 // columns beyond which prose does not read well
 )
 
-// A tone is what a piece of text is for; the colour follows from it.
+// A tone is the semantic style of a text, which determines its colour.
 type tone uint8
 
 const (
@@ -68,8 +68,8 @@ const (
 	numTones
 )
 
-// A span is text of one tone. Whole text is not broken to fit, so that a
-// position can be selected and opened; it alone may be longer than a line.
+// A span is text of one tone. A span marked whole is never broken, so that a position can be selected and opened; only such
+// a span may exceed the line.
 type span struct {
 	text    string
 	tone    tone
@@ -103,11 +103,11 @@ func positionSpan(source string, line int64) span {
 	return span{text: strings.ReplaceAll(text, " ", "\u00A0"), tone: place, whole: true, at: raftdiag.Where{Source: source, Line: line}}
 }
 
-// longDir is the length from which a directory is worth saying only once.
+// longDir is the length from which a shared directory is printed only once.
 const longDir = 24
 
-// commonDir is the directory that all inputs are in, with a slash at its end, if
-// it is long. It is text as positions have it.
+// commonDir returns the directory that all inputs share, with a trailing slash, if it is long. It is formatted as in
+// positions.
 func commonDir(inputs []raftdiag.Input) string {
 	var dir string
 	for i, in := range inputs {
@@ -135,7 +135,7 @@ type page struct {
 	width   int
 	measure int
 	ascii   bool
-	dir     string                    // that all inputs are in, if it is long: positions go without it
+	dir     string                    // the result of commonDir, which positions omit
 	styles  *[numTones]lipgloss.Style // nil without colour
 	links   Linker
 	names   raftdiag.NodeNames
@@ -171,7 +171,7 @@ func newPage(o Options) *page {
 	return p
 }
 
-// Our own glyphs, and what stands for them without UTF-8.
+// asciiGlyphs replaces raftdiag's own glyphs on terminals without UTF-8.
 var asciiGlyphs = strings.NewReplacer(
 	"●", "o", "✓", "+", "✗", "X", "☠", "D", "◐", "~", "·", ".", "─", "-", "━", "=", "│", "|", "…", "...", "→", "->", "×", "x", "←", "<-", "–", "-", "\u00A0", " ")
 
@@ -270,8 +270,7 @@ func (p *page) linkTarget(sp span) string {
 	return p.links.Link(sp.at.Source, sp.at.Line)
 }
 
-// line writes spans on one line, one after the other as they are, cut to the
-// width.
+// line writes spans unchanged on one line, truncated to the width.
 func (p *page) line(spans ...span) {
 	var runs []span
 	room := p.width
@@ -291,8 +290,7 @@ func (p *page) line(spans ...span) {
 	p.writeRuns(runs)
 }
 
-// wrap writes spans as prose with one space between them, behind the label and,
-// on the lines that follow, behind as many spaces.
+// wrap writes spans as prose after the label, separated by spaces. Continuation lines are indented by the label's width.
 func (p *page) wrap(label []span, spans ...span) { p.wrapToWidth(label, p.measure, 0, spans...) }
 
 // wrapToWidth is wrap with a given width. It writes at most limit lines unless limit is 0, and ends
@@ -442,8 +440,8 @@ func truncate(text string, n int, ellipsis string) string {
 	return head + ellipsis
 }
 
-// prefixOfWidth is the longest beginning of text that takes at most n columns, and at
-// least one rune. Runes without a width cannot make it long without limit.
+// prefixOfWidth returns the longest prefix of text that takes at most n columns, but at least one rune. Its length is
+// bounded even for zero-width runes.
 func prefixOfWidth(text string, n int) string {
 	var ends []int
 	for i := range text {

@@ -15,7 +15,7 @@ import (
 type gateMark uint8
 
 const (
-	nothing gateMark = iota // the gate is not this lane's
+	nothing gateMark = iota // the gate does not apply to this lane
 	through                 // on the way to a later gate of the lane
 	passed
 	blocked
@@ -54,7 +54,7 @@ type lane struct {
 	marks []gateMark // one for each gate of the picture
 }
 
-// A picture is the gates with each voter's way through them.
+// A picture shows each voter's path through the gates.
 type picture struct {
 	gates []string
 	lanes []lane
@@ -62,9 +62,8 @@ type picture struct {
 
 // newPicture makes the picture of an episode.
 //
-// The leader's own append is a lane beside the followers': proposed, then
-// matched. What the quorum came to stands in a row below, when there is a gate
-// to show.
+// The leader's own append is a lane beside the followers': proposed, then matched. A row below shows the outcome for the
+// quorum, if there is a gate to show.
 func newPicture(e *raftdiag.Episode) picture {
 	p := picture{gates: gateNames[1:]}
 	if e.Gate != nil && *e.Gate == "forwarded" {
@@ -262,7 +261,7 @@ func (p *page) writeNarrowPicture(pic picture, indent, labels int) {
 				fill, t = "─", good
 			}
 			row = append(row, styled(t, fill), styled(emphasisTone(m), m.glyph()))
-			if at == "" && (m == blocked || m == down || m == unknown || m == late) {
+			if at == "" && slices.Contains([]gateMark{blocked, down, unknown, late}, m) {
 				at = pic.gates[i]
 			}
 		}

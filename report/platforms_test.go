@@ -23,8 +23,7 @@ func github(t fataler, r *raftdiag.Report) string {
 
 var command = regexp.MustCompile(`^::(error|warning|notice) (file=[^:,]+,(line=\d+,)?)?title=[^:,]+::[^\r\n]+$`)
 
-// Whatever the logs say, there are a few annotations and no other command, and each
-// trouble has one.
+// Whatever the logs contain, the output is a few annotations and no other command, and each problem has one.
 func TestHostileGitHub(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		r := drawReport(t, hostile(false))
@@ -65,7 +64,7 @@ func TestGitHubLevels(t *testing.T) {
 	}
 }
 
-// A sarifLog is what platforms need of a log.
+// A sarifLog has the fields of a log that platforms require.
 type sarifLog struct {
 	Version string
 	Runs    []struct {
@@ -100,8 +99,7 @@ func sarif(t fataler, r *raftdiag.Report, o report.Options) sarifLog {
 	return log
 }
 
-// Each result has a rule, a level and a text without links, and there is one for each
-// group in trouble.
+// Each result has a rule, a level and a text without links, and each unhealthy group has a result.
 func TestHostileSARIF(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		r := drawReport(t, hostile(false))

@@ -77,7 +77,7 @@ func state(node, role string, logged bool, term, commit, last, applied uint64) r
 	return n
 }
 
-// lostAnswers: nodes 1 and 3 answer and leader 2 does not hear them.
+// lostAnswers: nodes 1 and 3 respond, and leader 2 does not receive the responses.
 func lostAnswers() *raftdiag.Report {
 	const summary = "entry 3 of leader 2 in term 1 does not commit: the answers of nodes 1 and 3 do not reach the leader"
 	g := group("__meta-0", raftdiag.Fault, summary)
@@ -220,7 +220,7 @@ func undecided() *raftdiag.Report {
 	return r
 }
 
-// asking: no message is logged, and a command of the system would tell.
+// asking: no message is logged, and a status command would decide.
 func asking() *raftdiag.Report {
 	const summary = "etcd1 is late with its own work"
 	g := group("", raftdiag.Undecided, summary)
@@ -324,7 +324,7 @@ func event(kind raftdiag.Kind, source string, line int64, ms int64, m raftdiag.M
 	return e
 }
 
-// sayings are of a leader that is lost.
+// sayings returns the chronology of a lost leader.
 func sayings() []raftdiag.Saying {
 	made := func(node, says string, mood raftdiag.Mood, times int, line, ms int64) raftdiag.Saying {
 		e := &raftdiag.Event{Kind: raftdiag.SymptomSeen, Symptom: &raftdiag.Symptom{Sign: raftdiag.LinkDown}, Group: "db",
@@ -383,20 +383,19 @@ func transcript() raftdiag.Transcript {
 	}
 }
 
-// leaderGone: logs without messages. The leader's process is gone, another is
-// elected, and clients waited.
+// leaderGone: logs without messages. The leader's process has exited, another leader is elected, and clients waited.
 func leaderGone() *raftdiag.Report {
-	const told = "etcd0 (3271337b9e069612) is gone: its log ends 28s before the others', and its peers' connections break"
+	const summary = "etcd0 (3271337b9e069612) is gone: its log ends 28s before the others', and its peers' connections break"
 	lost := func(source, local string) raftdiag.Quote {
 		return quote(source, 87, "it cannot reach etcd0", `{"level":"warn","ts":"2025-10-20T12:00:36.982410Z","caller":"rafthttp/stream.go:420","msg":"lost TCP streaming connection with remote peer","stream-reader-type":"stream MsgApp v2","local-member-id":"`+
 			local+`","remote-peer-id":"3271337b9e069612","error":"unexpected EOF"}`)
 	}
-	e := episode(raftdiag.SlowedBy, "the leader was lost and another elected: "+told)
+	e := episode(raftdiag.SlowedBy, "the leader was lost and another elected: "+summary)
 	e.Start, e.End = ptr("2025-10-20T12:00:36.978553Z"), ptr("2025-10-20T12:00:40.173376Z")
 	e.StartAt = &raftdiag.Where{Source: "etcd1.log", Line: 87}
 	e.Leader, e.FailurePoint = ptr("etcd0"), ptr("no-leader")
 	e.Remedy = "Restart the node with its data; read the last lines of its log first."
-	e.Causes = []raftdiag.Cause{{Name: "node-down", Nodes: []string{"etcd0"}, Summary: told, Remedy: e.Remedy, Evidence: []raftdiag.Quote{
+	e.Causes = []raftdiag.Cause{{Name: "node-down", Nodes: []string{"etcd0"}, Summary: summary, Remedy: e.Remedy, Evidence: []raftdiag.Quote{
 		quote("etcd0.log", 97, "the last line of etcd0", `{"level":"info","ts":"2025-10-20T12:00:36.966399Z","caller":"v3rpc/health.go:63","msg":"grpc service status changed","service":"","status":"SERVING"}`),
 		lost("etcd1.log", "98cf07a727745607"), lost("etcd2.log", "51b492d63580727c"),
 	}}}

@@ -200,8 +200,8 @@ func locate(path string, line int64, text string) (l sarifLocation) {
 	return l
 }
 
-// sarifLevel is the level of a finding. What is undecided is a failure, too: other
-// kinds of results have no level, and platforms take them for passed.
+// sarifLevel returns the level of a finding. An undecided one counts as a failure too, because other kinds of results have
+// no level, and platforms treat them as passed.
 func sarifLevel(v raftdiag.RunVerdict) string {
 	switch v {
 	case raftdiag.Unsafe, raftdiag.Fault:
@@ -212,10 +212,10 @@ func sarifLevel(v raftdiag.RunVerdict) string {
 	return "warning"
 }
 
-// placeholder is what a message fills in from its arguments, of which we have none.
+// placeholder matches SARIF's references to message arguments, which raftdiag does not use.
 var placeholder = regexp.MustCompile(`\{(\d+)\}`)
 
-// sarifMessage is text in which nothing is a link or a placeholder.
+// sarifMessage escapes text so that nothing in it is a link or a placeholder.
 func sarifMessage(text string) sarifText {
 	text = strings.ReplaceAll(capText(text), "](", "] (")
 	if text = placeholder.ReplaceAllString(text, "{ $1 }"); strings.TrimSpace(text) == "" {

@@ -101,8 +101,7 @@ func full(k raftdiag.KindInfo) *raftdiag.Event {
 	}
 }
 
-// An event of every kind, bare and with all its fields, fits the schema, and
-// what is no event does not.
+// Events of every kind fit the schema, both bare and with all their fields. Other objects do not.
 func TestEventsFitTheSchema(t *testing.T) {
 	s := compile(t, report.EventSchema())
 	for _, k := range raftdiag.Kinds() {
@@ -123,8 +122,7 @@ func TestEventsFitTheSchema(t *testing.T) {
 	}
 }
 
-// The sample reports fit the schema, and none does when a key is missing, of
-// another type, or one too many.
+// The sample reports fit the schema, and stop fitting if a key is missing, mistyped or added.
 func TestReportsFitTheSchema(t *testing.T) {
 	s := compile(t, report.ReportSchema())
 	for _, sample := range samples {
@@ -143,7 +141,7 @@ func TestReportsFitTheSchema(t *testing.T) {
 			if err := json.Unmarshal(b.Bytes(), &doc); err != nil {
 				t.Fatal(err)
 			}
-			spoil(t, doc, func(how string) {
+			mutateKeys(t, doc, func(how string) {
 				if s.Validate(doc) == nil {
 					t.Errorf("still fits with %s", how)
 				}
@@ -157,8 +155,8 @@ var optional = map[string]bool{"proven": true, "says": true, "system": true, "re
 	"headline": true, "ongoing": true, "title": true, "missed": true, "lanes": true, "messages": true, "to_decide": true, "served": true, "answer": true,
 	"own_words": true, "data_dir": true, "peer_scheme": true, "if": true, "tried": true}
 
-// spoil changes one key at a time, tells, and puts it back.
-func spoil(t *testing.T, v any, tell func(how string)) {
+// mutateKeys corrupts one key at a time, calls check, and restores the key.
+func mutateKeys(t *testing.T, v any, check func(how string)) {
 	var walk func(v any, path string)
 	walk = func(v any, path string) {
 		switch v := v.(type) {
@@ -166,15 +164,15 @@ func spoil(t *testing.T, v any, tell func(how string)) {
 			for key, old := range v {
 				if !optional[key] {
 					delete(v, key)
-					tell("no " + path + "." + key)
+					check("no " + path + "." + key)
 				}
 				v[key] = map[string]any{"a": 1}
-				tell("an object at " + path + "." + key)
+				check("an object at " + path + "." + key)
 				v[key] = old
 				walk(old, path+"."+key)
 			}
 			v["surprise"] = 1
-			tell("a surprise in " + path)
+			check("a surprise in " + path)
 			delete(v, "surprise")
 		case []any:
 			for i := range v {

@@ -146,7 +146,7 @@ func deviationKey(d *raftdiag.Deviation) string {
 	return d.Rule + " at " + d.Location.String()
 }
 
-// reason words a run's diagnosis so that it can follow a number of runs.
+// reason describes a run's diagnosis as a phrase that can follow a number of runs.
 func (r *FailedRun) reason() string {
 	a, reason := r.answer(), ""
 	switch point, d := deref(a.FailurePoint), r.deviation(); {
@@ -180,7 +180,9 @@ func (r *FailedRun) reason() string {
 // isDiagnosed reports whether the answer names a fault that lasts until the run ends.
 func (r *FailedRun) isDiagnosed() bool {
 	a := r.answer()
-	return a.Unsafe || answer.IsTrouble(a) && (a.FailurePoint != nil || a.Cause != nil) && (r.Timeout == nil || r.Timeout.IsHang())
+	namesFault := answer.IsTrouble(a) && (a.FailurePoint != nil || a.Cause != nil)
+	wasCutShort := r.Timeout != nil && !r.Timeout.IsHang()
+	return a.Unsafe || namesFault && !wasCutShort
 }
 
 // label is the reason, with the node at fault if that is the same one in all runs.

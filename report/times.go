@@ -6,8 +6,8 @@ import (
 	"github.com/raftdiag/raftdiag/internal/phrase"
 )
 
-// Moment is a time as reports print it, to the second.
+// Moment formats a time as reports do, to the second.
 func Moment(t time.Time) string { return phrase.Moment(t) }
 
-// Lasting is a duration as people say it: 240 ms, 3.2 s, 4 min, 2 h 5 min.
+// Lasting formats a duration for people: 240 ms, 3.2 s, 4 min, 2 h 5 min.
 func Lasting(d time.Duration) string { return phrase.Duration(d) }

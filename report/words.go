@@ -25,8 +25,7 @@ func gateRank(name string) int { return slices.Index(gateNames, name) }
 
 func worstEpisode(g *raftdiag.Group) *raftdiag.Episode { return g.WorstEpisode() }
 
-// Worst is the group and its episode that a report is summed up by, nil where
-// there is none.
+// Worst returns the group and the episode that summarise a report. Either may be nil.
 func Worst(r *raftdiag.Report) (*raftdiag.Group, *raftdiag.Episode) {
 	groups := groupsWorstFirst(r)
 	if len(groups) == 0 {
@@ -61,7 +60,7 @@ type groupClass struct {
 	groups  []*raftdiag.Group
 }
 
-// size is how many groups it has, with those that a group stands for.
+// size counts the class's groups, including those that another group represents.
 func (c groupClass) size() int { return countGroups(c.groups) }
 
 func countGroups(groups []*raftdiag.Group) int {
@@ -90,9 +89,8 @@ func classifyGroups(groups []*raftdiag.Group) []groupClass {
 	return out
 }
 
-// describeProblem names what is wrong with a group: impossible states that break
-// safety, the failure point with its first cause, the suspects, or the cause of
-// what cost nothing.
+// describeProblem names a group's problem: its safety violations, the failure point with its first cause, the suspects, or
+// the cause of an episode without impact.
 func describeProblem(g *raftdiag.Group) string {
 	var unsafe, states []string
 	for _, v := range g.Violations {
@@ -178,7 +176,8 @@ func formatTime(t string) string {
 
 // formatEndTime formats to, without its date if from has the same one.
 func formatEndTime(from, to string) string {
-	if len(from) > 11 && len(to) > 11 && from[:11] == to[:11] && formatTime(to) != to {
+	isSameDay := len(from) > 11 && len(to) > 11 && from[:11] == to[:11]
+	if isSameDay && formatTime(to) != to {
 		return to[11:]
 	}
 	return formatTime(to)
