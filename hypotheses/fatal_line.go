@@ -7,7 +7,6 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
-	"github.com/raftdiag/raftdiag/internal/answer"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -53,5 +52,5 @@ func claimFatalLine(s *timeline.Sighting, text string) *check.Result {
 		a.Cause, a.Certainty, a.Because = &x.Cause, raftdiag.Likely, x.Means
 		a.Steps = []raftdiag.AnswerStep{{Says: x.Step, Run: x.Run}}
 	}
-	return check.NewClaim(answer.FatalLine, a)
+	return check.NewClaim(check.FatalLine, a)
 }

@@ -153,7 +153,8 @@ func isConcurrent(a, b *raftdiag.Episode) bool {
 // compareWithMessages reports whether a line precedes or follows the last replication message in its file. Both are false if
 // the file has none.
 func compareWithMessages(g *raftdiag.Group, at *raftdiag.Where) (isDuring, isAfter bool) {
-	replication := []string{raftdiag.MsgApp.String(), raftdiag.MsgAppResp.String(), raftdiag.MsgHeartbeat.String(), raftdiag.MsgHeartbeatResp.String()}
+	replication := []string{raftdiag.MsgApp.String(), raftdiag.MsgAppResp.String(), raftdiag.MsgHeartbeat.String(),
+		raftdiag.MsgHeartbeatResp.String()}
 	for _, p := range g.Ledgers.Pairs {
 		isSameFile := at != nil && p.Last != nil && p.Last.Source == at.Source
 		if isSameFile && slices.Contains(replication, p.Type) {

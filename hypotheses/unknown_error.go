@@ -6,7 +6,6 @@ import (
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/serverlogs/history"
-	"github.com/raftdiag/raftdiag/internal/answer"
 	"github.com/raftdiag/raftdiag/internal/phrase"
 )
 
@@ -51,5 +50,5 @@ func claimUnknownError(e UnknownError) *check.Result {
 	if e.At != raftdiag.NoStamp && e.Lines == 1 {
 		a.Since = phrase.Stamp(e.At)
 	}
-	return check.NewClaim(answer.UnknownError, a)
+	return check.NewClaim(check.UnknownError, a)
 }

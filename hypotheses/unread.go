@@ -9,7 +9,6 @@ import (
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
-	"github.com/raftdiag/raftdiag/internal/answer"
 	"github.com/raftdiag/raftdiag/internal/phrase"
 )
 
@@ -54,7 +53,7 @@ func judgeUnread(groups []raftdiag.Group, ends check.Endings, unread []Unread) {
 			if u.CutStarts {
 				lost = "The starts of the lines are truncated, which is where timestamps and levels appear."
 			}
-			ends[g.Group] = append(ends[g.Group], check.NewClaim(answer.CutLines, raftdiag.Answer{Unknown: []string{lost}}))
+			ends[g.Group] = append(ends[g.Group], check.NewClaim(check.CutLines, raftdiag.Answer{Unknown: []string{lost}}))
 		}
 	}
 }
@@ -96,7 +95,7 @@ func (u Unread) describe() (summary, ask string) {
 
 // newDoubt returns the result for logs that could not be judged. ask says what to do about it.
 func newDoubt(summary, ask string) *check.Result {
-	r := check.NewClaim(answer.Unread, raftdiag.Answer{})
+	r := check.NewClaim(check.Unread, raftdiag.Answer{})
 	r.Says = summary
 	r.Ask(ask)
 	for _, h := range catalogue.Points {

@@ -29,7 +29,8 @@ func Between(r *raftdiag.Report, since, until raftdiag.Stamp) {
 	for i := range r.Groups {
 		g := &r.Groups[i]
 		episodes, states := len(g.Episodes), len(g.Violations)
-		g.Episodes = slices.DeleteFunc(g.Episodes, func(e raftdiag.Episode) bool { return outside(phrase.DecodeStamp(e.Start), phrase.DecodeStamp(e.End)) })
+		g.Episodes = slices.DeleteFunc(g.Episodes,
+			func(e raftdiag.Episode) bool { return outside(phrase.DecodeStamp(e.Start), phrase.DecodeStamp(e.End)) })
 		g.Violations = slices.DeleteFunc(g.Violations, func(v raftdiag.Violation) bool { return isAllOutside(v.Evidence) })
 		if removed := max(episodes+states-len(g.Episodes)-len(g.Violations), dropDeviations(g, isAllOutside)); removed > 0 {
 			summarizeRest(g, removed)

@@ -180,7 +180,7 @@ func (r *FailedRun) reason() string {
 // isDiagnosed reports whether the answer names a fault that lasts until the run ends.
 func (r *FailedRun) isDiagnosed() bool {
 	a := r.answer()
-	namesFault := answer.IsTrouble(a) && (a.FailurePoint != nil || a.Cause != nil)
+	namesFault := answer.IsFailing(a) && (a.FailurePoint != nil || a.Cause != nil)
 	wasCutShort := r.Timeout != nil && !r.Timeout.IsHang()
 	return a.Unsafe || namesFault && !wasCutShort
 }

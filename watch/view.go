@@ -139,7 +139,7 @@ func (v *view) writeDiagnosis(u Update, now time.Time) {
 		v.addLine(v.styled(warn, "No leader is known to %s.", strings.Join(nodes, ", ")))
 	}
 	isStale := now.Sub(u.Newest) > minSilence || !u.Settled
-	v.writeFirstScreen(r, v.color && !(isStale && answer.IsCalm(a))) // an all-clear that may be outdated is not green
+	v.writeFirstScreen(r, v.color && !(isStale && answer.IsAllClear(a))) // an all-clear that may be outdated is not green
 	if g != nil && (answer.SeesCommits(g) || screen.New(r, a, g, screen.Options{}).Members == nil) {
 		v.writeGroups(r, g, end)
 	}

@@ -16,13 +16,13 @@ func deref[T any](p *T) (v T) {
 	return v
 }
 
-// IsTrouble reports whether an answer is down or impaired.
-func IsTrouble(a *raftdiag.Answer) bool {
+// IsFailing reports whether an answer is down or impaired.
+func IsFailing(a *raftdiag.Answer) bool {
 	return a.State == raftdiag.Down || a.State == raftdiag.Impaired
 }
 
-// IsCalm reports whether an answer is fine or recovered.
-func IsCalm(a *raftdiag.Answer) bool {
+// IsAllClear reports whether an answer is fine or recovered.
+func IsAllClear(a *raftdiag.Answer) bool {
 	return a.State == raftdiag.Fine || a.State == raftdiag.Recovered
 }
 

@@ -40,7 +40,8 @@ func addAuthorsAdvice(a *raftdiag.Answer, g *raftdiag.Group, e *raftdiag.Episode
 		step = e.Remedy
 	}
 	if step != "" {
-		a.Steps = []raftdiag.AnswerStep{{Says: ToSentence(step), Destroys: CodeStep(cause, point) == "" && causes.Has(cause, causes.RemedyMovesData)}}
+		a.Steps = []raftdiag.AnswerStep{{Says: ToSentence(step),
+			Destroys: CodeStep(cause, point) == "" && causes.Has(cause, causes.RemedyMovesData)}}
 	}
 	if len(e.Causes) > 1 && e.Causes[0].Suggested && CodeStep(e.Causes[1].Name, point) != "" {
 		a.Steps = append(a.Steps, raftdiag.AnswerStep{Says: CodeStep(e.Causes[1].Name, point)})

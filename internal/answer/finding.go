@@ -12,7 +12,8 @@ import (
 
 // OfViolation derives an answer from one impossible state of a group.
 func (s *Source) OfViolation(g *raftdiag.Group, v *raftdiag.Violation) raftdiag.Answer {
-	a := raftdiag.Answer{State: raftdiag.Open, Scope: raftdiag.NodeScope, Nodes: v.Nodes, Cause: new(v.Name), Certainty: raftdiag.Proven, Unsafe: v.Unsafe,
+	a := raftdiag.Answer{State: raftdiag.Open, Scope: raftdiag.NodeScope, Nodes: v.Nodes, Cause: new(v.Name), Certainty: raftdiag.Proven,
+		Unsafe:   v.Unsafe,
 		Headline: SayCause(v.Name, v.Title, About(g, v.Nodes)), Proof: selectProof(v.Evidence)}
 	a.Detail = ToSentence(v.Summary)
 	e := MainEpisode(g)
@@ -51,8 +52,9 @@ func (s *Source) OfViolation(g *raftdiag.Group, v *raftdiag.Violation) raftdiag.
 
 // OfEpisode derives an answer from one episode of a group.
 func (s *Source) OfEpisode(g *raftdiag.Group, e *raftdiag.Episode) raftdiag.Answer {
-	a := raftdiag.Answer{State: s.StateOf(g, e), Scope: scopeOf(g, e), Nodes: InvolvedNodes(e), Certainty: raftdiag.Proven, FailurePoint: e.FailurePoint,
-		Headline: s.HeadlineOf(g, e), Detail: s.detailOf(g, e), Since: e.Start, Until: e.End, Proof: proofOf(g, e)}
+	a := raftdiag.Answer{State: s.StateOf(g, e), Scope: scopeOf(g, e), Nodes: InvolvedNodes(e), Certainty: raftdiag.Proven,
+		FailurePoint: e.FailurePoint,
+		Headline:     s.HeadlineOf(g, e), Detail: s.detailOf(g, e), Since: e.Start, Until: e.End, Proof: proofOf(g, e)}
 	for i := range g.Episodes {
 		if e == &g.Episodes[i] {
 			a.Episode = &i
@@ -321,7 +323,8 @@ func (s *Source) sayFailurePoint(g *raftdiag.Group, e *raftdiag.Episode, point s
 		key = "no-broadcast/silent"
 	case key == "no-leader" && scopeOf(g, e) == raftdiag.NodeScope:
 		key = "no-leader/seen"
-	case key == "no-broadcast" && slices.ContainsFunc(e.Followers, func(f raftdiag.Place) bool { return !f.Leader && !slices.Contains(v.Nodes, f.Node) }):
+	case key == "no-broadcast" && slices.ContainsFunc(e.Followers,
+		func(f raftdiag.Place) bool { return !f.Leader && !slices.Contains(v.Nodes, f.Node) }):
 		key = "no-broadcast/some"
 	case key == "no-quorum" && !FollowsEntry(e) && cause == "progress-broken":
 		key = "no-quorum/progress"

@@ -11,13 +11,13 @@ import (
 
 // A Source describes the findings of one report, using the extent of its inputs. It does not change the report.
 type Source struct {
-	report           *raftdiag.Report
-	lines            int64     // of the inputs that yielded events
-	logs             int       // the number of those inputs
-	groups, troubled int       // all groups, and those that are not healthy
-	from, to         time.Time // what they span; zero without times
-	isDateGuessed    bool
-	lastLine         map[string]time.Time // by node, where an input is of one node
+	report            *raftdiag.Report
+	lines             int64     // of the inputs that yielded events
+	logs              int       // the number of those inputs
+	groups, unhealthy int       // all groups, and those that are not healthy
+	from, to          time.Time // what they span; zero without times
+	isDateGuessed     bool
+	lastLine          map[string]time.Time // by node, where an input is of one node
 }
 
 // NewSource returns the Source of r.
@@ -29,7 +29,7 @@ func NewSource(r *raftdiag.Report) *Source {
 			continue
 		}
 		if s.groups += max(g.Alike, 1); g.Verdict != raftdiag.Healthy {
-			s.troubled += max(g.Alike, 1)
+			s.unhealthy += max(g.Alike, 1)
 		}
 	}
 	for _, in := range r.Inputs {
@@ -55,14 +55,14 @@ func NewSource(r *raftdiag.Report) *Source {
 
 // An Extent is what the inputs with Raft events cover.
 type Extent struct {
-	Lines            int64
-	Logs             int
-	Groups, Troubled int       // all groups, and those that are not healthy
-	From, To         time.Time // zero without timestamps
+	Lines             int64
+	Logs              int
+	Groups, Unhealthy int       // all groups, and those that are not healthy
+	From, To          time.Time // zero without timestamps
 }
 
 // Extent returns what the report's inputs cover.
-func (s *Source) Extent() Extent { return Extent{s.lines, s.logs, s.groups, s.troubled, s.from, s.to} }
+func (s *Source) Extent() Extent { return Extent{s.lines, s.logs, s.groups, s.unhealthy, s.from, s.to} }
 
 // Moment formats a time, without its date if that is a guess.
 func (s *Source) Moment(t time.Time) string {

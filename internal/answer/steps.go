@@ -63,7 +63,7 @@ func AddFirstStep(a *raftdiag.Answer, g *raftdiag.Group) {
 	if a.State == raftdiag.Down && isBestCopyUnknown && touchesData {
 		addBackup(a)
 	}
-	lacks := len(a.Steps) == 0 && !IsCalm(a)
+	lacks := len(a.Steps) == 0 && !IsAllClear(a)
 	isLossJustified := IsProven(a) && HasBetterCopy(a, g, CauseNodes(a))
 	risks := len(a.Steps) > 0 && a.Steps[0].Destroys && !isLossJustified
 	if lacks || risks {
@@ -78,7 +78,7 @@ func isSettled(a *raftdiag.Answer) bool { return IsProven(a) && *a.Cause != "quo
 // ongoing, and the remedy may destroy data only on a node that cannot start anyway.
 func isWorthOffering(a *raftdiag.Answer, m *raftdiag.Remedy) bool {
 	isSafe := m.Destroys == "" || causes.Has(m.Cause, causes.StopsNode)
-	return a.Certainty != raftdiag.Possible && IsTrouble(a) && isSafe
+	return a.Certainty != raftdiag.Possible && IsFailing(a) && isSafe
 }
 
 // provenSteps are the remedy of a proven cause. If it destroys data and no line shows that a
@@ -121,7 +121,7 @@ func findCheck(m *raftdiag.Remedy, q *raftdiag.Question) []raftdiag.AnswerStep {
 // alternativeSteps are the remedies of the cause that follow m and have a condition of their
 // own, and the first without one if m is only for a special case.
 func alternativeSteps(a *raftdiag.Answer, m *raftdiag.Remedy, list []raftdiag.Remedy) (steps []raftdiag.AnswerStep) {
-	if !IsTrouble(a) || a.Certainty == raftdiag.Possible {
+	if !IsFailing(a) || a.Certainty == raftdiag.Possible {
 		return nil
 	}
 	lacksUsual := m.IsSpecialCase

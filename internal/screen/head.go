@@ -130,7 +130,7 @@ func (b *builder) describeGroup() string {
 		return ""
 	case g.TestRun.Outcome != raftdiag.NoTest && len(b.testRuns()) > 1:
 		return b.describeTestRuns()
-	case b.Troubled == 0 || b.answer.State == raftdiag.Fine:
+	case b.Unhealthy == 0 || b.answer.State == raftdiag.Fine:
 		return fmt.Sprintf("None of %s groups shows a fault.", phrase.Count(b.Groups))
 	case g.Alike > 1:
 		name += fmt.Sprintf(" and %s more like it", phrase.Count(g.Alike-1))
@@ -138,11 +138,11 @@ func (b *builder) describeGroup() string {
 	if b.Groups == max(g.Alike, 1) {
 		return name + "."
 	}
-	verb := phrase.Plural(b.Troubled, "has", "have")
+	verb := phrase.Plural(b.Unhealthy, "has", "have")
 	if b.answer.State == raftdiag.Open {
 		verb = "may have"
 	}
-	return fmt.Sprintf("%s; %s of %s groups %s a problem.", name, phrase.Count(b.Troubled), phrase.Count(b.Groups), verb)
+	return fmt.Sprintf("%s; %s of %s groups %s a problem.", name, phrase.Count(b.Unhealthy), phrase.Count(b.Groups), verb)
 }
 
 // describeTest names the run of a Go test that the group's lines come from, and its outcome.

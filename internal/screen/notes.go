@@ -92,7 +92,7 @@ func (b *builder) notes(s *Screen) (notes, details []Note) {
 	add(s.Members == nil && s.Hypotheses == nil || s.Label == Unknown, MeaningNote, a.Means)
 	add(a.Unsafe, RuleNote, a.Rule)
 	isLong := b.To.Sub(b.From) > time.Hour
-	add(answer.IsCalm(a) || isLong, EarlierNote, b.describeEarlier()...)
+	add(answer.IsAllClear(a) || isLong, EarlierNote, b.describeEarlier()...)
 	add(a.State == raftdiag.Fine && isLong, RoutineNote, b.describeRoutine())
 	for _, h := range a.Harmless {
 		add(b.isAskedAbout(h), HarmlessNote, DescribeHarmless(h))

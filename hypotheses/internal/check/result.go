@@ -7,7 +7,6 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/catalogue"
-	"github.com/raftdiag/raftdiag/internal/answer"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -72,7 +71,7 @@ type Result struct {
 	Mistake     string          // see raftdiag.Episode
 	IsTentative bool            // its entry has not been shown to wait for too long
 
-	Claim  *answer.Claim       // what it states about the end of the logs; nil if that follows from its episode
+	Claim  *Claim              // what it states about the end of the logs; nil if that follows from its episode
 	Began  raftdiag.Stamp      // the time of the claim's Since; NoStamp if it has none
 	Breaks *raftdiag.Violation // the safety property that the claim finds broken
 

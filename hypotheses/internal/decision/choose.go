@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
 	"github.com/raftdiag/raftdiag/internal/answer"
 	"github.com/raftdiag/raftdiag/internal/causes"
@@ -14,17 +15,18 @@ import (
 //
 // It starts from the claim about the end of the logs, or else from the episodes. Each further claim is weighed against the
 // answer so far by the first row of precedence that fits it, and is ignored if none does.
-func (dc *Decider) choose(g *raftdiag.Group, claims []answer.Claim) (best answer.Claim, deciding []int) {
-	if i := slices.IndexFunc(claims, func(c answer.Claim) bool { return c.Basis <= answer.Directories && fitsVerdict(&c.Answer, g.Verdict) }); i < 0 {
+func (dc *Decider) choose(g *raftdiag.Group, claims []check.Claim) (best check.Claim, deciding []int) {
+	if i := slices.IndexFunc(claims,
+		func(c check.Claim) bool { return c.Basis <= check.Directories && fitsVerdict(&c.Answer, g.Verdict) }); i < 0 {
 		best.Answer = dc.derive(g)
 	} else if hidesBlockedWrites(&claims[i].Answer, g) {
-		best = mention(pair{g, answer.Claim{Answer: dc.derive(g), Basis: answer.LogEnd}, claims[i]})
+		best = mention(pair{g, check.Claim{Answer: dc.derive(g), Basis: check.LogEnd}, claims[i]})
 		best.Steps = nil // the advice comes later
 	} else {
 		best, deciding = claims[i], []int{i}
 	}
-	for basis := answer.UnknownError; basis <= answer.CutLines; basis++ {
-		i := slices.IndexFunc(claims, func(c answer.Claim) bool { return c.Basis == basis })
+	for basis := check.UnknownError; basis <= check.CutLines; basis++ {
+		i := slices.IndexFunc(claims, func(c check.Claim) bool { return c.Basis == basis })
 		if i < 0 {
 			continue
 		}
@@ -35,7 +37,7 @@ func (dc *Decider) choose(g *raftdiag.Group, claims []answer.Claim) (best answer
 			}
 		}
 	}
-	if best.Basis != answer.Episodes {
+	if best.Basis != check.Episodes {
 		answer.LimitCause(&best.Answer, g)
 	}
 	if best.State == raftdiag.Fine && answer.HasNote(g, "writes-commit") {
@@ -53,51 +55,51 @@ func hidesBlockedWrites(a *raftdiag.Answer, g *raftdiag.Group) bool {
 	isRejecting := e != nil && e.IsOngoing() && generic.Deref(e.FailurePoint) == "proposal-dropped"
 	hasOtherCause := isRejecting && len(e.Causes) > 0 && e.Causes[0].Name != generic.Deref(a.Cause)
 	isClusterDown := a.State == raftdiag.Down && a.Scope == raftdiag.ClusterScope
-	return hasOtherCause && answer.IsTrouble(a) && !isClusterDown
+	return hasOtherCause && answer.IsFailing(a) && !isClusterDown
 }
 
 // A pair is the answer so far, and a claim that is weighed against it.
 type pair struct {
 	group       *raftdiag.Group
-	best, claim answer.Claim
+	best, claim check.Claim
 }
 
 // A rule says what becomes of the answer so far if a claim of one basis meets it.
 type rule struct {
-	basis   answer.Basis
+	basis   check.Basis
 	name    string
 	when    func(*pair) bool
-	then    func(pair) answer.Claim
+	then    func(pair) check.Claim
 	decides bool // the claim gives the answer its state or its cause
 }
 
 var precedence = []rule{
-	{answer.UnknownError, "an unrecognised error forbids an all-clear", isFine, replace, true},
-	{answer.UnknownError, "an unrecognised error is all that is known", isUnexplained, replace, true},
-	{answer.FatalLine, "a fatal last line says more than lines that decide nothing", isUndecided, replace, true},
-	{answer.Sealed, "a line states why members are sealed", hasProven("sealed"), blameNodes, true},
-	{answer.Sealed, "a line proves another cause", hasProvenFault, mention, false},
-	{answer.Sealed, "sealed members explain their absence", always, seal, true},
-	{answer.NoLeaderStatus, "a later status output outranks an all-clear", isAllClear, replace, true},
-	{answer.NeverJoined, "the missing voter has never started", missesClaimedNodes, explain, true},
-	{answer.AllLed, "the logs end during a start that has since finished", isAtStart, finishStart, true},
-	{answer.AllLed, "every voter has a leader after the incident", isAboutAbsence, recovery, true},
-	{answer.Responding, "a member that responds is not down", blamesOnlyClaimedNodes, explain, true},
-	{answer.SlowMetrics, "metrics tell why requests are slow", isSlowdown, replaceSlowdown, true},
-	{answer.SlowMetrics, "a slow disk or link is the only finding", hasNoFinding, replace, true},
-	{answer.SlowMetrics, "a slow disk or link explains unstable leadership", isExplainedByLatency, explainByLatency, true},
-	{answer.SlowMetrics, "the logs show another fault", always, mention, false},
-	{answer.NormalMetrics, "metrics narrow down a slowdown", isSlowdown, narrowSlowdown, false},
-	{answer.NormalMetrics, "partial metrics are no all-clear", isOfMetricsAlone, replace, true},
-	{answer.DataRisk, "lost or diverged data comes first", always, putRiskFirst, true},
-	{answer.Forced, "a forced start explains removed members", hasCause("member-removed"), explain, true},
-	{answer.Reverted, "the writes made after the reset are left behind", always, mention, false},
-	{answer.Damage, "the logs prove another cause", hasCauseBesideDamage, mention, false},
-	{answer.Damage, "damaged data explains the incident", isFailing, explain, true},
-	{answer.Damage, "damaged data is the only finding", always, replace, true},
-	{answer.Unread, "an unread log forbids an all-clear", isHealthy, replace, true},
-	{answer.CutLines, "truncated lines forbid an all-clear", isFine, doubtHealth, true},
-	{answer.CutLines, "truncated lines may hide the cause", always, weaken, false},
+	{check.UnknownError, "an unrecognised error forbids an all-clear", isFine, replace, true},
+	{check.UnknownError, "an unrecognised error is all that is known", isUnexplained, replace, true},
+	{check.FatalLine, "a fatal last line says more than lines that decide nothing", isUndecided, replace, true},
+	{check.Sealed, "a line states why members are sealed", hasProven("sealed"), blameNodes, true},
+	{check.Sealed, "a line proves another cause", hasProvenFault, mention, false},
+	{check.Sealed, "sealed members explain their absence", always, seal, true},
+	{check.NoLeaderStatus, "a later status output outranks an all-clear", isAllClear, replace, true},
+	{check.NeverJoined, "the missing voter has never started", missesClaimedNodes, explain, true},
+	{check.AllLed, "the logs end during a start that has since finished", isAtStart, finishStart, true},
+	{check.AllLed, "every voter has a leader after the incident", isAboutAbsence, recovery, true},
+	{check.Responding, "a member that responds is not down", blamesOnlyClaimedNodes, explain, true},
+	{check.SlowMetrics, "metrics tell why requests are slow", isSlowdown, replaceSlowdown, true},
+	{check.SlowMetrics, "a slow disk or link is the only finding", hasNoFinding, replace, true},
+	{check.SlowMetrics, "a slow disk or link explains unstable leadership", isExplainedByLatency, explainByLatency, true},
+	{check.SlowMetrics, "the logs show another fault", always, mention, false},
+	{check.NormalMetrics, "metrics narrow down a slowdown", isSlowdown, narrowSlowdown, false},
+	{check.NormalMetrics, "partial metrics are no all-clear", isOfMetricsAlone, replace, true},
+	{check.DataRisk, "lost or diverged data comes first", always, putRiskFirst, true},
+	{check.Forced, "a forced start explains removed members", hasCause("member-removed"), explain, true},
+	{check.Reverted, "the writes made after the reset are left behind", always, mention, false},
+	{check.Damage, "the logs prove another cause", hasCauseBesideDamage, mention, false},
+	{check.Damage, "damaged data explains the incident", isFailing, explain, true},
+	{check.Damage, "damaged data is the only finding", always, replace, true},
+	{check.Unread, "an unread log forbids an all-clear", isHealthy, replace, true},
+	{check.CutLines, "truncated lines forbid an all-clear", isFine, doubtHealth, true},
+	{check.CutLines, "truncated lines may hide the cause", always, weaken, false},
 }
 
 func findRule(p *pair) *rule {
@@ -111,22 +113,22 @@ func (p *pair) cause() string { return generic.Deref(p.best.Cause) }
 
 func always(*pair) bool       { return true }
 func isFine(p *pair) bool     { return p.best.State == raftdiag.Fine }
-func isAllClear(p *pair) bool { return answer.IsCalm(&p.best.Answer) }
-func isFailing(p *pair) bool  { return answer.IsTrouble(&p.best.Answer) }
+func isAllClear(p *pair) bool { return answer.IsAllClear(&p.best.Answer) }
+func isFailing(p *pair) bool  { return answer.IsFailing(&p.best.Answer) }
 func isHealthy(p *pair) bool {
-	return p.group.Verdict == raftdiag.Healthy && !isFailing(p) && p.best.Basis != answer.UnknownError
+	return p.group.Verdict == raftdiag.Healthy && !isFailing(p) && p.best.Basis != check.UnknownError
 }
 
 func isAtStart(p *pair) bool { return p.best.IsAtStart && p.best.Cause == nil }
 
 func isUnexplained(p *pair) bool {
-	return p.best.Basis == answer.LogEnd && p.best.State == raftdiag.Open && p.best.Cause == nil
+	return p.best.Basis == check.LogEnd && p.best.State == raftdiag.Open && p.best.Cause == nil
 }
 
 // isUndecided reports whether the messages and states show neither a fault nor a commit.
 func isUndecided(p *pair) bool {
 	isOpen := p.best.State == raftdiag.Open || isFine(p) && !answer.SeesCommits(p.group)
-	return isOpen && p.best.Basis == answer.Episodes && len(p.group.Violations) == 0
+	return isOpen && p.best.Basis == check.Episodes && len(p.group.Violations) == 0
 }
 
 func hasCause(name string) func(*pair) bool {
@@ -135,12 +137,12 @@ func hasCause(name string) func(*pair) bool {
 
 func hasProven(name string) func(*pair) bool {
 	return func(p *pair) bool {
-		return p.best.Basis == answer.LogEnd && hasCause(name)(p) && answer.IsProven(&p.best.Answer)
+		return p.best.Basis == check.LogEnd && hasCause(name)(p) && answer.IsProven(&p.best.Answer)
 	}
 }
 
 func hasProvenFault(p *pair) bool {
-	isProvenInLogs := p.best.Basis == answer.LogEnd && answer.IsProven(&p.best.Answer)
+	isProvenInLogs := p.best.Basis == check.LogEnd && answer.IsProven(&p.best.Answer)
 	return isProvenInLogs && isFailing(p) && !isAboutAbsence(p)
 }
 
@@ -153,7 +155,7 @@ func hasCauseBesideDamage(p *pair) bool {
 // isAboutAbsence reports whether all that the logs show is that nodes or a leader are missing.
 func isAboutAbsence(p *pair) bool {
 	switch cause := p.cause(); {
-	case p.best.Basis != answer.LogEnd || isAllClear(p) || cause == "packet-loss":
+	case p.best.Basis != check.LogEnd || isAllClear(p) || cause == "packet-loss":
 		return false
 	case cause == "" || cause == "quota-exceeded":
 		return !isFailing(p)
@@ -174,57 +176,57 @@ func blamesOnlyClaimedNodes(p *pair) bool {
 	return isGuess && slices.Equal(answer.CauseNodes(&p.best.Answer), p.claim.CauseNodes)
 }
 
-func replace(p pair) answer.Claim { return p.claim }
+func replace(p pair) check.Claim { return p.claim }
 
 // explain keeps the state, and takes the claim's cause.
-func explain(p pair) answer.Claim {
+func explain(p pair) check.Claim {
 	a, c := p.best, p.claim
 	a.Basis, a.Cause, a.CauseNodes, a.Certainty, a.Because = c.Basis, c.Cause, c.CauseNodes, c.Certainty, c.Because
 	a.Proof, a.Steps, a.Unknown = slices.Concat(c.Proof, a.Proof[:min(len(a.Proof), 1)]), c.Steps, nil
 	return a
 }
 
-func blameNodes(p pair) answer.Claim {
+func blameNodes(p pair) check.Claim {
 	p.best.CauseNodes = p.claim.CauseNodes
 	return p.best
 }
 
-func mention(p pair) answer.Claim {
+func mention(p pair) check.Claim {
 	p.best.Also = append(slices.Clip(p.best.Also), cmp.Or(p.claim.Because, p.claim.Headline))
 	return p.best
 }
 
 // doubtHealth withdraws an all-clear that rests on truncated lines.
-func doubtHealth(p pair) answer.Claim {
+func doubtHealth(p pair) check.Claim {
 	p.best.State, p.best.Headline = raftdiag.Open, "The lines of these logs are truncated, and the missing text may show a fault."
 	return weaken(p)
 }
 
 // weaken lowers an inferred cause to possible, since truncation may have removed the text that contradicts it.
-func weaken(p pair) answer.Claim {
+func weaken(p pair) check.Claim {
 	if p.best.Unknown = slices.Concat(p.claim.Unknown, p.best.Unknown); p.best.Cause != nil && p.best.Certainty == raftdiag.Likely {
 		p.best.Certainty = raftdiag.Possible
 	}
 	return p.best
 }
 
-func seal(p pair) answer.Claim {
+func seal(p pair) check.Claim {
 	if isFailing(&p) {
 		p.claim.Since, p.claim.FailurePoint = p.best.Since, p.best.FailurePoint
 	}
-	if p.best.State == raftdiag.Down && p.best.Basis == answer.LogEnd {
+	if p.best.State == raftdiag.Down && p.best.Basis == check.LogEnd {
 		p.claim.State = raftdiag.Down
 	}
 	return p.claim
 }
 
-func finishStart(p pair) answer.Claim {
+func finishStart(p pair) check.Claim {
 	p.claim.State, p.claim.Until, p.claim.Headline = raftdiag.Fine, nil, "The logs end during startup."
 	return p.claim
 }
 
 // recovery ends the incident of the logs, and keeps its cause unless that is a guess.
-func recovery(p pair) answer.Claim {
+func recovery(p pair) check.Claim {
 	a, past := p.claim, p.best
 	a.Nodes, a.Since, a.FailurePoint, a.Episode = past.Nodes, past.Since, past.FailurePoint, past.Episode
 	a.Proof = slices.Concat(past.Proof[:min(len(past.Proof), 1)], a.Proof)
@@ -236,7 +238,7 @@ func recovery(p pair) answer.Claim {
 }
 
 // putRiskFirst takes the claim, and keeps an outage beside it.
-func putRiskFirst(p pair) answer.Claim {
+func putRiskFirst(p pair) check.Claim {
 	a, outage := p.claim, p.best
 	if a.Since = cmp.Or(a.Since, outage.Since); outage.State == raftdiag.Down {
 		a.State, a.Scope, a.FailurePoint, a.Also = raftdiag.Down, outage.Scope, outage.FailurePoint, []string{outage.Headline}

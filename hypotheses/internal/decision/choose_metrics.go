@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
 	"github.com/raftdiag/raftdiag/internal/answer"
 	"github.com/raftdiag/raftdiag/internal/causes"
@@ -25,7 +26,7 @@ func isSlowdown(p *pair) bool {
 	}
 	isLed := slices.ContainsFunc(p.group.Members, func(m raftdiag.MemberState) bool { return generic.Deref(m.Role) == "leader" })
 	isGuess := a.Cause == nil || a.Certainty == raftdiag.Possible
-	isOpenInLogs := p.best.Basis == answer.LogEnd && a.State == raftdiag.Open
+	isOpenInLogs := p.best.Basis == check.LogEnd && a.State == raftdiag.Open
 	isVague := isOpenInLogs && a.FailurePoint == nil && isGuess
 	isOnlyEvidence := isVague && isLed && answer.IsProven(c)
 	return answer.IsUnexplainedDelay(a) || causes.Has(p.cause(), causes.MayBeLatency) || isOnlyEvidence
@@ -40,7 +41,7 @@ func hasNoFinding(p *pair) bool {
 		return isFine(p) || isStatusUndecided(p)
 	case a.State == raftdiag.Recovered:
 		return answer.IsProven(&p.claim.Answer)
-	case a.Basis == answer.LogEnd && a.State == raftdiag.Open:
+	case a.Basis == check.LogEnd && a.State == raftdiag.Open:
 		return a.Cause == nil && (len(a.Proof) == 0 || answer.HasNote(p.group, "writes-commit"))
 	}
 	return isFine(p) || isStatusUndecided(p)
@@ -50,13 +51,13 @@ func hasNoFinding(p *pair) bool {
 func isStatusUndecided(p *pair) bool {
 	hasLogs := slices.ContainsFunc(p.group.Nodes, func(n raftdiag.NodeState) bool { return n.Logged })
 	hasFault := slices.ContainsFunc(p.group.Episodes, func(e raftdiag.Episode) bool { return e.FailurePoint != nil || e.Index != nil })
-	isOpen := p.best.Basis == answer.Episodes && p.best.State == raftdiag.Open && p.best.Cause == nil
+	isOpen := p.best.Basis == check.Episodes && p.best.State == raftdiag.Open && p.best.Cause == nil
 	return isOpen && !hasLogs && !hasFault
 }
 
 func isExplainedByLatency(p *pair) bool {
 	isGuess := causes.Has(p.cause(), causes.MayBeLatency) && !answer.IsProven(&p.best.Answer)
-	isIncidentInLogs := p.best.Basis == answer.LogEnd && !isAllClear(p)
+	isIncidentInLogs := p.best.Basis == check.LogEnd && !isAllClear(p)
 	return isIncidentInLogs && isGuess && answer.IsProven(&p.claim.Answer)
 }
 
@@ -66,7 +67,7 @@ func isOfMetricsAlone(p *pair) bool {
 }
 
 // replaceSlowdown takes the claim, and keeps the symptom that the logs show beside it.
-func replaceSlowdown(p pair) answer.Claim {
+func replaceSlowdown(p pair) check.Claim {
 	a, logs := p.claim, p.best
 	hasUnexplainedLines := logs.Cause == nil && len(logs.Proof) > 0
 	isSymptom := logs.State == raftdiag.Impaired || logs.Claim != nil || hasUnexplainedLines
@@ -77,13 +78,13 @@ func replaceSlowdown(p pair) answer.Claim {
 }
 
 // explainByLatency keeps the state. The cause is only likely, since the metrics do not show what the latency led to.
-func explainByLatency(p pair) answer.Claim {
+func explainByLatency(p pair) check.Claim {
 	p.claim.Because, p.claim.Certainty = p.claim.Headline, raftdiag.Likely
 	return explain(p)
 }
 
 // narrowSlowdown adds the figures, and drops a guess at a disk that was measured. The claim's nodes are those with a normal disk.
-func narrowSlowdown(p pair) answer.Claim {
+func narrowSlowdown(p pair) check.Claim {
 	a, c := p.best, p.claim
 	isUnmeasured := func(n string) bool { return !slices.Contains(c.Nodes, n) }
 	if nodes := answer.CauseNodes(&a.Answer); p.cause() == "slow-disk" && len(nodes) > 0 && !slices.ContainsFunc(nodes, isUnmeasured) {

@@ -7,14 +7,14 @@ import (
 	"testing"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
-	"github.com/raftdiag/raftdiag/internal/answer"
 )
 
 // claimOf reads a claim such as "down node-down likely m1": state, cause, certainty and nodes. A dash stands for none.
-func claimOf(basis answer.Basis, text string) answer.Claim {
+func claimOf(basis check.Basis, text string) check.Claim {
 	words := strings.Split(strings.ReplaceAll(" "+text, " -", " ")[1:], " ")
-	c := answer.Claim{Basis: basis}
+	c := check.Claim{Basis: basis}
 	c.State, c.Certainty, c.CauseNodes = raftdiag.AnswerState(words[0]), raftdiag.Certainty(words[2]), words[3:]
 	if c.Headline, c.IsAtStart = text, strings.HasSuffix(text, " start"); words[1] != "" {
 		c.Cause = &words[1]
@@ -22,7 +22,7 @@ func claimOf(basis answer.Basis, text string) answer.Claim {
 	return c
 }
 
-func describeClaim(c answer.Claim) string {
+func describeClaim(c check.Claim) string {
 	text := fmt.Sprint(c.State, " ", cmp.Or(generic.Deref(c.Cause), "-"), " ", c.Certainty, " ", strings.Join(c.CauseNodes, " "))
 	return strings.TrimSpace(text) + strings.Repeat(" +also", len(c.Also))
 }
@@ -35,53 +35,53 @@ func TestChoose(t *testing.T) {
 	used := map[string]bool{}
 	for _, c := range []struct {
 		logs  string
-		basis answer.Basis
+		basis check.Basis
 		claim string
 		want  string
 	}{
-		{fine, answer.UnknownError, unknown, unknown},
-		{"open - likely", answer.UnknownError, unknown, unknown},
-		{full, answer.UnknownError, unknown, full},
-		{"down sealed proven m1", answer.Sealed, sealed, "down sealed proven m2"},
-		{full, answer.Sealed, sealed, full + " +also"},
-		{absent, answer.Sealed, sealed, "down sealed proven m2"},
-		{fine, answer.Sealed, sealed, sealed},
-		{"recovered node-down proven m1", answer.NoLeaderStatus, unknown, unknown},
-		{full, answer.NoLeaderStatus, unknown, full},
-		{absent, answer.NeverJoined, "- ghost-voters proven m2", "down ghost-voters proven m2"},
-		{absent, answer.NeverJoined, "- ghost-voters proven m3", absent},
-		{"open - proven start", answer.AllLed, "recovered - proven", fine},
-		{absent, answer.AllLed, "recovered - proven", "recovered node-down likely m2"},
-		{"down partition possible m2", answer.AllLed, "recovered - proven", "recovered - proven"},
-		{full, answer.AllLed, "recovered - proven", full},
-		{absent, answer.Responding, "- unreachable proven m2", "down unreachable proven m2"},
-		{absent + " m3", answer.Responding, "- unreachable proven m2", absent + " m3"},
-		{"down node-down proven m2", answer.Responding, "- unreachable proven m2", "down node-down proven m2"},
-		{"impaired overloaded likely m2", answer.SlowMetrics, slowLink, slowLink + " +also"},
-		{fine, answer.SlowMetrics, slowLink, slowLink},
-		{"recovered node-down proven m2", answer.SlowMetrics, "impaired slow-disk likely m2", "recovered node-down proven m2 +also"},
-		{"down election-storm likely", answer.SlowMetrics, slowLink, "down slow-network likely m1"},
-		{"impaired slow-disk proven m2", answer.SlowMetrics, slowLink, "impaired slow-disk proven m2 +also"},
-		{full, answer.SlowMetrics, slowLink, full + " +also"},
-		{"impaired slow-disk possible m2", answer.NormalMetrics, "- - proven", "impaired slow-disk possible m2 +also"},
-		{fine, answer.NormalMetrics, unknown, unknown},
-		{fine, answer.NormalMetrics, "- - proven", fine},
-		{fine, answer.DataRisk, "impaired log-lost proven m1", "impaired log-lost proven m1"},
-		{absent, answer.DataRisk, "impaired log-lost proven m1", "down log-lost proven m1 +also"},
-		{"down member-removed proven m2", answer.Forced, "- forced-new-cluster proven m1", "down forced-new-cluster proven m1"},
-		{fine, answer.Forced, "- forced-new-cluster proven m1", fine},
-		{fine, answer.Reverted, "- log-lost proven m1", fine + " +also"},
-		{full, answer.Damage, damage, full + " +also"},
-		{absent, answer.Damage, damage, "down log-corrupt proven m2"},
-		{fine, answer.Damage, damage, damage},
-		{fine, answer.Unread, unknown, unknown},
-		{full, answer.Unread, unknown, full},
-		{absent, answer.CutLines, "- - -", "down node-down possible m2"},
-		{full, answer.CutLines, "- - -", full},
-		{fine, answer.CutLines, "- - -", unknown},
+		{fine, check.UnknownError, unknown, unknown},
+		{"open - likely", check.UnknownError, unknown, unknown},
+		{full, check.UnknownError, unknown, full},
+		{"down sealed proven m1", check.Sealed, sealed, "down sealed proven m2"},
+		{full, check.Sealed, sealed, full + " +also"},
+		{absent, check.Sealed, sealed, "down sealed proven m2"},
+		{fine, check.Sealed, sealed, sealed},
+		{"recovered node-down proven m1", check.NoLeaderStatus, unknown, unknown},
+		{full, check.NoLeaderStatus, unknown, full},
+		{absent, check.NeverJoined, "- ghost-voters proven m2", "down ghost-voters proven m2"},
+		{absent, check.NeverJoined, "- ghost-voters proven m3", absent},
+		{"open - proven start", check.AllLed, "recovered - proven", fine},
+		{absent, check.AllLed, "recovered - proven", "recovered node-down likely m2"},
+		{"down partition possible m2", check.AllLed, "recovered - proven", "recovered - proven"},
+		{full, check.AllLed, "recovered - proven", full},
+		{absent, check.Responding, "- unreachable proven m2", "down unreachable proven m2"},
+		{absent + " m3", check.Responding, "- unreachable proven m2", absent + " m3"},
+		{"down node-down proven m2", check.Responding, "- unreachable proven m2", "down node-down proven m2"},
+		{"impaired overloaded likely m2", check.SlowMetrics, slowLink, slowLink + " +also"},
+		{fine, check.SlowMetrics, slowLink, slowLink},
+		{"recovered node-down proven m2", check.SlowMetrics, "impaired slow-disk likely m2", "recovered node-down proven m2 +also"},
+		{"down election-storm likely", check.SlowMetrics, slowLink, "down slow-network likely m1"},
+		{"impaired slow-disk proven m2", check.SlowMetrics, slowLink, "impaired slow-disk proven m2 +also"},
+		{full, check.SlowMetrics, slowLink, full + " +also"},
+		{"impaired slow-disk possible m2", check.NormalMetrics, "- - proven", "impaired slow-disk possible m2 +also"},
+		{fine, check.NormalMetrics, unknown, unknown},
+		{fine, check.NormalMetrics, "- - proven", fine},
+		{fine, check.DataRisk, "impaired log-lost proven m1", "impaired log-lost proven m1"},
+		{absent, check.DataRisk, "impaired log-lost proven m1", "down log-lost proven m1 +also"},
+		{"down member-removed proven m2", check.Forced, "- forced-new-cluster proven m1", "down forced-new-cluster proven m1"},
+		{fine, check.Forced, "- forced-new-cluster proven m1", fine},
+		{fine, check.Reverted, "- log-lost proven m1", fine + " +also"},
+		{full, check.Damage, damage, full + " +also"},
+		{absent, check.Damage, damage, "down log-corrupt proven m2"},
+		{fine, check.Damage, damage, damage},
+		{fine, check.Unread, unknown, unknown},
+		{full, check.Unread, unknown, full},
+		{absent, check.CutLines, "- - -", "down node-down possible m2"},
+		{full, check.CutLines, "- - -", full},
+		{fine, check.CutLines, "- - -", unknown},
 	} {
 		g := &raftdiag.Group{Verdict: raftdiag.Healthy}
-		claims := []answer.Claim{claimOf(c.basis, c.claim), claimOf(answer.LogEnd, c.logs)}
+		claims := []check.Claim{claimOf(c.basis, c.claim), claimOf(check.LogEnd, c.logs)}
 		if r := findRule(&pair{g, claims[1], claims[0]}); r != nil {
 			used[r.name] = true
 		}
@@ -90,10 +90,10 @@ func TestChoose(t *testing.T) {
 		}
 	}
 	// A fatal line decides only where the episodes do not.
-	undecided, fatal := &raftdiag.Group{Verdict: raftdiag.Undecided}, claimOf(answer.FatalLine, "down - proven")
-	used[findRule(&pair{undecided, claimOf(answer.Episodes, unknown), fatal}).name] = true
+	undecided, fatal := &raftdiag.Group{Verdict: raftdiag.Undecided}, claimOf(check.FatalLine, "down - proven")
+	used[findRule(&pair{undecided, claimOf(check.Episodes, unknown), fatal}).name] = true
 	for logs, want := range map[string]string{unknown: "down - proven", full: full} {
-		if got, _ := New(&raftdiag.Report{}, true).choose(undecided, []answer.Claim{fatal, claimOf(answer.Episodes, logs)}); describeClaim(got) != want {
+		if got, _ := New(&raftdiag.Report{}, true).choose(undecided, []check.Claim{fatal, claimOf(check.Episodes, logs)}); describeClaim(got) != want {
 			t.Errorf("%q with a fatal line: got %q, want %q", logs, describeClaim(got), want)
 		}
 	}
@@ -108,7 +108,7 @@ func TestChoose(t *testing.T) {
 func TestChooseFromEpisodes(t *testing.T) {
 	over := raftdiag.Episode{Start: early, End: late, Impact: raftdiag.Blocked, FailurePoint: new("no-leader")}
 	g := &raftdiag.Group{Verdict: raftdiag.Fault, Episodes: []raftdiag.Episode{over, nodeDown("m2")}}
-	for _, claims := range [][]answer.Claim{nil, {claimOf(answer.LogEnd, "fine - proven")}} {
+	for _, claims := range [][]check.Claim{nil, {claimOf(check.LogEnd, "fine - proven")}} {
 		got, deciding := New(&raftdiag.Report{}, true).choose(g, claims)
 		if got.State != raftdiag.Impaired || generic.Deref(got.Cause) != "node-down" || generic.Deref(got.Episode) != 1 || deciding != nil {
 			t.Errorf("%d claims: %+v", len(claims), got)
@@ -121,7 +121,7 @@ func TestChooseWhatBlocksWrites(t *testing.T) {
 	quota := raftdiag.Episode{Start: early, Impact: raftdiag.Blocked, FailurePoint: new("proposal-dropped"),
 		Causes: []raftdiag.Cause{{Name: "quota-exceeded", Proven: true}}}
 	g := &raftdiag.Group{Verdict: raftdiag.Fault, Episodes: []raftdiag.Episode{quota}}
-	got, _ := New(&raftdiag.Report{}, true).choose(g, []answer.Claim{claimOf(answer.LogEnd, "impaired node-down proven m2")})
+	got, _ := New(&raftdiag.Report{}, true).choose(g, []check.Claim{claimOf(check.LogEnd, "impaired node-down proven m2")})
 	if want := "down quota-exceeded proven +also"; describeClaim(got) != want {
 		t.Errorf("got %q, want %q", describeClaim(got), want)
 	}
@@ -140,7 +140,7 @@ func TestLimitCause(t *testing.T) {
 		"open dns-failure possible m2":  "open dns-failure possible m2",
 		"down partition possible m2":    "down partition possible m2",
 	} {
-		got, _ := New(&raftdiag.Report{}, true).choose(g, []answer.Claim{claimOf(answer.LogEnd, claim)})
+		got, _ := New(&raftdiag.Report{}, true).choose(g, []check.Claim{claimOf(check.LogEnd, claim)})
 		if describeClaim(got) != want {
 			t.Errorf("%s becomes %s, want %s", claim, describeClaim(got), want)
 		}
@@ -148,9 +148,9 @@ func TestLimitCause(t *testing.T) {
 }
 
 func TestNormalDiskRulesOutGuess(t *testing.T) {
-	metrics := claimOf(answer.NormalMetrics, "- - proven")
+	metrics := claimOf(check.NormalMetrics, "- - proven")
 	metrics.Nodes = []string{"m2"}
-	got, _ := New(&raftdiag.Report{}, true).choose(&raftdiag.Group{}, []answer.Claim{claimOf(answer.LogEnd, "impaired slow-disk possible m2"), metrics})
+	got, _ := New(&raftdiag.Report{}, true).choose(&raftdiag.Group{}, []check.Claim{claimOf(check.LogEnd, "impaired slow-disk possible m2"), metrics})
 	if got.Cause != nil {
 		t.Errorf("got %q", describeClaim(got))
 	}

@@ -29,7 +29,8 @@ func (dc *Decider) deriveFromFindings(g *raftdiag.Group) raftdiag.Answer {
 	case g.Verdict == raftdiag.Healthy:
 		a = dc.deriveFine(g)
 	default:
-		a = raftdiag.Answer{State: raftdiag.Open, Certainty: raftdiag.Proven, Headline: answer.Say("commits-unknown", phrase.Values{}), Detail: answer.ToSentence(g.Summary)}
+		a = raftdiag.Answer{State: raftdiag.Open, Certainty: raftdiag.Proven, Headline: answer.Say("commits-unknown", phrase.Values{}),
+			Detail: answer.ToSentence(g.Summary)}
 		a.Steps = answer.AskSteps(g.ToDecide)
 	}
 	for i := range g.Violations {

@@ -6,7 +6,6 @@ import (
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
-	"github.com/raftdiag/raftdiag/internal/answer"
 )
 
 // Weigh ranks the claims of results, records those that decide as episodes of g, and sets the verified answer.
@@ -15,7 +14,7 @@ func Weigh(g *raftdiag.Group, results []*check.Result, isNeeded bool, v *Verifie
 	if len(results) == 0 && !isNeeded {
 		return
 	}
-	claims := make([]answer.Claim, len(results))
+	claims := make([]check.Claim, len(results))
 	for i, r := range results {
 		claims[i] = *r.Claim
 	}
@@ -24,14 +23,15 @@ func Weigh(g *raftdiag.Group, results []*check.Result, isNeeded bool, v *Verifie
 	for _, i := range deciding {
 		a.Episode = recordEpisode(g, results[i], a)
 	}
-	a.Group, a.Nodes, a.CauseNodes, a.Also, a.Unknown = g.Group, generic.OrEmpty(a.Nodes), generic.OrEmpty(a.CauseNodes), generic.OrEmpty(a.Also), generic.OrEmpty(a.Unknown)
+	a.Group, a.Nodes, a.CauseNodes, a.Also, a.Unknown = g.Group, generic.OrEmpty(a.Nodes), generic.OrEmpty(a.CauseNodes),
+		generic.OrEmpty(a.Also), generic.OrEmpty(a.Unknown)
 	a.Proof, a.Harmless, a.Steps = generic.OrEmpty(a.Proof), generic.OrEmpty(a.Harmless), generic.OrEmpty(a.Steps)
 	if len(deciding) > 0 {
 		check.RankAgain(g)
 	}
 	switch {
-	case g.IsOfTest(), g.IsInstrumented, chosen.Basis == answer.Unread: // a claim is worded for operators, and a doubt only as an episode
-	case chosen.Basis != answer.Episodes:
+	case g.IsOfTest(), g.IsInstrumented, chosen.Basis == check.Unread: // a claim is worded for operators, and a doubt only as an episode
+	case chosen.Basis != check.Episodes:
 		g.Answer = a
 	case isNeeded:
 		g.Answer, a.Steps = a, []raftdiag.AnswerStep{} // the advice comes later
@@ -50,14 +50,14 @@ func recordEpisode(g *raftdiag.Group, r *check.Result, a *raftdiag.Answer) *int 
 	}
 	i := generic.LastIndex(g.Episodes, func(e raftdiag.Episode) bool { return e.IsOngoing() })
 	switch basis := r.Claim.Basis; {
-	case basis <= answer.Directories: // it is among the episodes already; a status output may have added causes
+	case basis <= check.Directories: // it is among the episodes already; a status output may have added causes
 		if k := r.Claim.Episode; k != nil {
 			g.Episodes[*k].Causes = check.PutFirst(g.Episodes[*k].Causes, r.Causes)
 		}
 		return r.Claim.Episode
-	case basis == answer.UnknownError: // it says nothing about the path of a write
+	case basis == check.UnknownError: // it says nothing about the path of a write
 		return nil
-	case basis == answer.Unread:
+	case basis == check.Unread:
 		check.LeaveUndecided(g, r)
 		return new(len(g.Episodes) - 1)
 	case !r.IsOngoing():

@@ -15,7 +15,7 @@ import (
 func (s *Outputs) JudgeEnd(g *raftdiag.Group, logs *check.Result, changedAt raftdiag.Stamp) (results []*check.Result) {
 	all, since, areLogsQuiet := s.listFinalStates(), raftdiag.NoStamp, false
 	if logs != nil {
-		since, areLogsQuiet = logs.Began, answer.IsCalm(&logs.Claim.Answer)
+		since, areLogsQuiet = logs.Began, answer.IsAllClear(&logs.Claim.Answer)
 	}
 	recent := generic.Filter(all, func(x finalState) bool {
 		if areLogsQuiet {
@@ -36,7 +36,7 @@ func (s *Outputs) JudgeEnd(g *raftdiag.Group, logs *check.Result, changedAt raft
 		results = append(results, claimNoLeader(g, leaderless))
 	}
 	if i := slices.IndexFunc(all, func(x finalState) bool { return x.NeverJoined != nil && !x.Responds }); i >= 0 {
-		results = append(results, check.NewClaim(answer.NeverJoined, raftdiag.Answer{
+		results = append(results, check.NewClaim(check.NeverJoined, raftdiag.Answer{
 			Cause: new("ghost-voters"), CauseNodes: []string{all[i].Node}, Proof: all[i].NeverJoined,
 			Because: "The member list has a voter that never started, " + phrase.Node(all[i].Node) + ". It still counts towards the quorum."}))
 	}
@@ -51,7 +51,7 @@ func (s *Outputs) JudgeEnd(g *raftdiag.Group, logs *check.Result, changedAt raft
 	}); len(running) > 0 {
 		nodes, proof := listNodes(running)
 		verb := phrase.Plural(len(nodes), "responds", "respond")
-		results = append(results, check.NewClaim(answer.Responding, raftdiag.Answer{Cause: new("unreachable"), CauseNodes: nodes, Proof: proof,
+		results = append(results, check.NewClaim(check.Responding, raftdiag.Answer{Cause: new("unreachable"), CauseNodes: nodes, Proof: proof,
 			Because: "The other members cannot reach " + phrase.Nodes(nodes) + ", which " + verb + " to a status command."}))
 	}
 	return results
@@ -75,7 +75,7 @@ func claimSealed(sealed []finalState, voters, listed int) *check.Result {
 			a.Scope, a.Headline, a.Because = raftdiag.ClusterScope, "The cluster has no quorum, so writes fail.", a.Headline
 		}
 	}
-	return check.NewClaim(answer.Sealed, a)
+	return check.NewClaim(check.Sealed, a)
 }
 
 func claimNoLeader(g *raftdiag.Group, leaderless []finalState) *check.Result {
@@ -88,7 +88,7 @@ func claimNoLeader(g *raftdiag.Group, leaderless []finalState) *check.Result {
 	if i := slices.IndexFunc(g.Episodes, func(e raftdiag.Episode) bool { return e.FailurePoint != nil && e.IsOngoing() }); i >= 0 {
 		a.State, a.FailurePoint, a.Unknown = raftdiag.Down, g.Episodes[i].FailurePoint, nil
 	}
-	return check.NewClaim(answer.NoLeaderStatus, a)
+	return check.NewClaim(check.NoLeaderStatus, a)
 }
 
 func claimRecovery(led []finalState) *check.Result {
@@ -97,7 +97,7 @@ func claimRecovery(led []finalState) *check.Result {
 		until = min(until, x.At)
 	}
 	_, proof := listNodes(led)
-	r := check.NewClaim(answer.AllLed, raftdiag.Answer{State: raftdiag.Recovered, Scope: raftdiag.ClusterScope, Until: phrase.Stamp(until),
+	r := check.NewClaim(check.AllLed, raftdiag.Answer{State: raftdiag.Recovered, Scope: raftdiag.ClusterScope, Until: phrase.Stamp(until),
 		Proof: proof, Headline: "The incident is over.", Detail: "Every member has since responded and reported a leader."})
 	r.To = check.Moment{Time: r.Claim.Until, Line: r.From.Line}
 	return r

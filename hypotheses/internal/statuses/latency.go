@@ -37,10 +37,10 @@ func (s *Outputs) judgeLatency(g *raftdiag.Group, logs *check.Result, changedAt 
 	}
 	switch {
 	case a == nil && logs != nil && slices.ContainsFunc(all, func(x measure) bool { return isBefore(x.scrape, logs.Began) }):
-		return check.NewClaim(answer.NormalMetrics, raftdiag.Answer{Headline: "The metrics are normal, but predate this incident.",
+		return check.NewClaim(check.NormalMetrics, raftdiag.Answer{Headline: "The metrics are normal, but predate this incident.",
 			Unknown: []string{"These metrics do not show what is slow now. Scrape again while requests are slow."}})
 	case a == nil:
-		return check.NewClaim(answer.NormalMetrics, s.claimNormal(g, disks, links))
+		return check.NewClaim(check.NormalMetrics, s.claimNormal(g, disks, links))
 	case other != nil:
 		a.Also = []string{other.Headline}
 	case *a.Cause == "slow-disk":
@@ -51,7 +51,7 @@ func (s *Outputs) judgeLatency(g *raftdiag.Group, logs *check.Result, changedAt 
 	if a.State, a.Nodes = raftdiag.Impaired, a.CauseNodes; s.isAnyLeaderless() {
 		a.State, a.Unknown = raftdiag.Open, append(a.Unknown, "A member reports no leader, so writes may fail.")
 	}
-	return check.NewClaim(answer.SlowMetrics, *a)
+	return check.NewClaim(check.SlowMetrics, *a)
 }
 
 func isBefore(e *raftdiag.Event, at raftdiag.Stamp) bool {
@@ -64,7 +64,7 @@ func findScrapeHorizon(g *raftdiag.Group, logs *check.Result, changedAt raftdiag
 		return raftdiag.NoStamp
 	}
 	from := raftdiag.NoStamp
-	if answer.IsCalm(&logs.Claim.Answer) {
+	if answer.IsAllClear(&logs.Claim.Answer) {
 		from = changedAt
 	}
 	for _, m := range g.Members {

@@ -24,7 +24,7 @@ func (s *replicaSet) listClaims(isMismatch bool) (results []*check.Result) {
 		for _, says := range risk.Then {
 			a.Steps = append(a.Steps, raftdiag.AnswerStep{Says: says, Run: []string{}})
 		}
-		r := check.NewClaim(answer.DataRisk, a)
+		r := check.NewClaim(check.DataRisk, a)
 		if a.Unsafe {
 			r.Breaks = &raftdiag.Violation{Name: risk.Violation, Nodes: r.Causes[0].Nodes, Summary: r.Says, Evidence: slices.Clone(a.Proof),
 				Unsafe: true, Remedy: answer.CopyFirst().Says}
@@ -32,15 +32,15 @@ func (s *replicaSet) listClaims(isMismatch bool) (results []*check.Result) {
 		return []*check.Result{r}
 	}
 	if nodes, proof := s.findForced(); len(nodes) > 0 {
-		results = append(results, check.NewClaim(answer.Forced, raftdiag.Answer{Cause: new("forced-new-cluster"), CauseNodes: nodes, Proof: proof,
+		results = append(results, check.NewClaim(check.Forced, raftdiag.Answer{Cause: new("forced-new-cluster"), CauseNodes: nodes, Proof: proof,
 			Because: phrase.Subject(nodes) + " was forced to form a new cluster, which removed the other members.", Steps: copyFirst}))
 	}
 	if nodes := s.filter(func(n *node) bool { return n.hasReverted }); len(nodes) > 0 {
-		results = append(results, check.NewClaim(answer.Reverted, raftdiag.Answer{Because: subject(nodes...) +
+		results = append(results, check.NewClaim(check.Reverted, raftdiag.Answer{Because: subject(nodes...) +
 			" ran on another data directory before returning to the previous one. Any writes from that time exist only in the other directory."}))
 	}
 	if nodes, says, proof := s.findDamage(); len(nodes) > 0 {
-		results = append(results, check.NewClaim(answer.Damage, raftdiag.Answer{State: raftdiag.Impaired, Nodes: nodes,
+		results = append(results, check.NewClaim(check.Damage, raftdiag.Answer{State: raftdiag.Impaired, Nodes: nodes,
 			Headline: "The stored data of " + phrase.Nodes(nodes) + " is corrupt.",
 			Cause:    new("log-corrupt"), CauseNodes: nodes, Because: says, Proof: proof, Steps: copyFirst,
 			Unknown: []string{"Files that a running server wrote to while they were read or copied can look corrupt."}}))

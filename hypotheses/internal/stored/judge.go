@@ -53,7 +53,7 @@ func Judge(groups []raftdiag.Group, ends check.Endings, histories history.Histor
 		if asked := generic.Filter(own, func(e *raftdiag.Event) bool { return !isStored(e) }); len(asked) > 0 {
 			ends[g.Group] = append(ends[g.Group], statuses.Read(asked, g.Nodes, o).JudgeEnd(g, logs, findLastChange(h))...)
 		}
-		isMismatch := logs != nil && answer.IsTrouble(&logs.Claim.Answer) && generic.Deref(logs.Claim.Cause) == "cluster-id-mismatch"
+		isMismatch := logs != nil && answer.IsFailing(&logs.Claim.Answer) && generic.Deref(logs.Claim.Cause) == "cluster-id-mismatch"
 		ends[g.Group] = append(ends[g.Group], set.listClaims(isMismatch)...)
 		data[i] = Data{set, slices.ContainsFunc(own, isStored)}
 	}
@@ -66,7 +66,7 @@ func (s Data) Advise(a *raftdiag.Answer) {
 		return
 	}
 	lacksQuorum := a.State == raftdiag.Down && causes.Has(generic.Deref(a.Cause), causes.LacksQuorum)
-	mayNeedRecovery := lacksQuorum || answer.IsTrouble(a) && s.hasEvidence()
+	mayNeedRecovery := lacksQuorum || answer.IsFailing(a) && s.hasEvidence()
 	if s.HasDirectories || mayNeedRecovery {
 		a.Data = s.recommend(a.State != raftdiag.Down && a.State != raftdiag.Open && a.Scope == raftdiag.ClusterScope)
 	}
@@ -95,6 +95,6 @@ func judgeDirectories(name string) (raftdiag.Group, *check.Result) {
 	check.SumUp(&g, "", nil)
 	step := raftdiag.AnswerStep{Says: "If the cluster has a problem, run raftdiag again with the nodes' logs as well as the directories.",
 		Run: []string{}}
-	return g, check.NewClaim(answer.Directories, raftdiag.Answer{State: raftdiag.Open, Episode: new(0), Steps: []raftdiag.AnswerStep{step},
+	return g, check.NewClaim(check.Directories, raftdiag.Answer{State: raftdiag.Open, Episode: new(0), Steps: []raftdiag.AnswerStep{step},
 		Headline: "These data directories show no corruption or conflict. They do not show whether the cluster is running."})
 }

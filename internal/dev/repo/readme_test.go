@@ -195,7 +195,7 @@ func commands(t *testing.T, bin, text string) {
 	}
 }
 
-// The README promises two commands, and CI runs what stands there.
+// The README promises two commands, and CI runs them as written.
 func TestTwoCommands(t *testing.T) {
 	b, err := os.ReadFile("README.md")
 	if err != nil {

@@ -7,7 +7,6 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses/internal/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/serverlogs/history"
-	"github.com/raftdiag/raftdiag/internal/answer"
 )
 
 // An End is the result for the end of a group's logs, with the details needed to merge it with earlier incidents.
@@ -23,7 +22,7 @@ type End struct {
 
 // conclude stores a in end as a claim, and records the effect on writes.
 func (v *view) conclude(end *End, a *raftdiag.Answer, counted, suspected []*condition) {
-	r := check.NewClaim(answer.LogEnd, *a)
+	r := check.NewClaim(check.LogEnd, *a)
 	if end.Result, end.Preference, r.State = r, v.preference, check.Open; a.Since != nil {
 		r.Began = v.since
 	}
