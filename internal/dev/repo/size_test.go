@@ -1,0 +1,62 @@
+package repo
+
+import (
+	"go/ast"
+	"maps"
+	"path"
+	"slices"
+	"strings"
+	"testing"
+)
+
+// lineLimits caps the lines of Go in each top-level folder, without tests and generated files. "." is the root package.
+// Raise a limit in a commit of its own that says why, and lower it when code is deleted.
+var lineLimits = map[string]int{
+	".":            3582,
+	"cluster":      7051,
+	"cmd":          9596,
+	"diagnose":     702,
+	"diff":         520,
+	"digest":       1402,
+	"examples":     2740,
+	"export":       1213,
+	"fetch":        2659,
+	"hypotheses":   34303,
+	"intake":       3483,
+	"internal":     36029,
+	"parser":       32099,
+	"picture":      2185,
+	"raftdiagtest": 374,
+	"raftlog":      2642,
+	"rafttrace":    2730,
+	"remedies":     1557,
+	"report":       6565,
+	"scale":        1056,
+	"status":       4092,
+	"steps":        2327,
+	"systems":      1603,
+	"timeline":     14496,
+	"watch":        2632,
+}
+
+func TestSize(t *testing.T) {
+	sizes, total := map[string]int{}, 0
+	for _, file := range readSources(t) {
+		if !ast.IsGenerated(file.File) {
+			folder, _, _ := strings.Cut(path.Dir(file.path), "/")
+			sizes[folder] += file.lines
+			total += file.lines
+		}
+	}
+	for _, folder := range slices.Sorted(maps.Keys(sizes)) {
+		if sizes[folder] > lineLimits[folder] {
+			t.Errorf("%s has %d lines, and its limit is %d (hint: delete code, or raise lineLimits)", folder, sizes[folder], lineLimits[folder])
+		}
+	}
+	for folder := range lineLimits {
+		if sizes[folder] == 0 {
+			t.Errorf("%s has a limit but no Go source", folder)
+		}
+	}
+	t.Logf("%d lines in all", total)
+}
