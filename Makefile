@@ -30,29 +30,29 @@ lint: ## gofmt, vet and staticcheck; ruff, mypy and actionlint
 		(cd $$module && $(GO) vet ./... && $(GO) run $(STATICCHECK) ./...) || exit 1; done
 	.ci/scripts
 
-golden: ## write the expected outputs anew; read the diff
+golden: ## regenerate the expected outputs; review the diff
 	.ci/golden
 
-fixtures: ## record the incidents of fixtures/ anew; read the diff
+fixtures: ## record the incidents of fixtures/ again; review the diff
 	fixtures/record.sh
 	go run ./internal/dev/incidents
 
-fuzz: ## every fuzz target for FUZZTIME, one after the other: half an hour and more; what fails is kept in testdata/fuzz
+fuzz: ## every fuzz target for FUZZTIME, sequentially: half an hour and more; failing inputs are kept in testdata/fuzz
 	.ci/fuzz $(FUZZTIME)
 
-promises: ## every promise on CHECKS drawn runs of the lab, one after the other: hours; what fails is for testdata/promises.jsonl
+promises: ## every promise on CHECKS drawn runs of the lab, sequentially: hours; add failures to testdata/promises.jsonl
 	$(GO) test -tags long ./cmd/raftdiag -run '^TestPromiseLab$$' -timeout 0 -v -rapid.nofailfile -rapid.checks=$(CHECKS)
 
 bench: ## the whole program's speed and memory beside DuckDB, ripgrep and wc
 	$(GO) run ./internal/dev/bench
 
-profile: ## what the compiler is told of where time goes; after changes of speed
+profile: ## regenerate the PGO profile; run it after changing hot code
 	$(GO) test ./cmd/raftdiag -run '^$$' -bench BenchmarkAnalyze -benchtime 10s -cpu 1 -cpuprofile cmd/raftdiag/default.pgo -o /dev/null
 
-same: ## that the working tree writes what BASE (the merge base with main) writes; ARGS='-sample -diff FOLDER'
+same: ## list the outputs that differ from those of BASE (the merge base with main); ARGS='-sample -diff FOLDER'
 	$(GO) run ./internal/dev/same -base "$(BASE)" $(ARGS)
 
-api: ## that the exported names of all releases still work
+api: ## check that the exported names of all releases still work
 	.ci/api
 
 accuracy: ## grade at length and print the lab's full tables; an hour on two cores
