@@ -15,7 +15,8 @@ import (
 
 // mergeServerLogs judges the server logs and merges their groups with those found in messages. Messages that trace a group's
 // writes take precedence; otherwise the server logs' claim is added to ends. It also returns each cluster's history.
-func mergeServerLogs(groups []raftdiag.Group, ends check.Endings, processes []*timeline.Speaker, o Options) ([]raftdiag.Group, history.Histories) {
+func mergeServerLogs(groups []raftdiag.Group, ends check.Endings, processes []*timeline.Speaker,
+	o Options) ([]raftdiag.Group, history.Histories) {
 	hasMessages := slices.ContainsFunc(groups, func(g raftdiag.Group) bool { return len(g.Ledgers.Pairs) > 0 || canDecide(g) })
 	results, histories := serverlogs.Judge(processes, o.forChecks())
 	if len(results) > 0 && !hasMessages && !slices.ContainsFunc(results, func(j serverlogs.Result) bool { return j.Group.Group == "" }) {

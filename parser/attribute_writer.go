@@ -90,7 +90,8 @@ type identity struct {
 type messageEnds struct{ from, to raftdiag.NodeID }
 
 func newWriter(name string, all *writerParts) *writer {
-	w := &writer{name: name, all: all, part: len(all.list), idents: map[string]*identity{}, blocks: map[blockKey]*readyBlock{}, named: map[string]bool{}}
+	w := &writer{name: name, all: all, part: len(all.list),
+		idents: map[string]*identity{}, blocks: map[blockKey]*readyBlock{}, named: map[string]bool{}}
 	all.list = append(all.list, w)
 	return w
 }

@@ -203,7 +203,8 @@ func probeSteps(q *raftdiag.Question) []raftdiag.AnswerStep {
 	if q.Read {
 		key = "probe-read"
 	}
-	return []raftdiag.AnswerStep{{Says: Say(key, phrase.Values{Who: q.On, What: q.Shows}), Run: []string{q.Run}, On: new(q.On), ReadOnly: true}}
+	text := Say(key, phrase.Values{Who: q.On, What: q.Shows})
+	return []raftdiag.AnswerStep{{Says: text, Run: []string{q.Run}, On: new(q.On), ReadOnly: true}}
 }
 
 // AskSteps are all that would decide a question: its command, and more logs.

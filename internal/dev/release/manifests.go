@@ -20,7 +20,8 @@ func (r *release) manifests(archives map[platform]string) error {
 		"sha256": func(os, arch string) (string, error) { return r.sha256(archives[platform{os, arch}]) },
 	}
 	for _, name := range []string{"raftdiag.rb", "raftdiag.yaml"} {
-		t, err := template.New(name + ".tmpl").Funcs(funcs).Option("missingkey=error").ParseFiles(filepath.Join(r.root, "internal/dev/packaging", name+".tmpl"))
+		source := filepath.Join(r.root, "internal/dev/packaging", name+".tmpl")
+		t, err := template.New(name + ".tmpl").Funcs(funcs).Option("missingkey=error").ParseFiles(source)
 		if err != nil {
 			return err
 		}
