@@ -315,5 +315,5 @@ func (p *page) writeMessageGroups(list []raftdiag.Passage, room int) {
 	if left := len(order) - len(shown); left > 0 {
 		more = phrase.CountOf(left, "row") + " omitted. " + more
 	}
-	p.line(styledf(faint, "  %s %s.", more, plural(len(list), "the message", "all "+phrase.Count(len(list))+" messages")))
+	p.line(styledf(faint, "  %s %s.", more, phrase.Plural(len(list), "the message", "all "+phrase.Count(len(list))+" messages")))
 }

@@ -98,7 +98,7 @@ func (f *fullReport) writeProcedure(p screen.Procedure) {
 func (f *fullReport) otherProcedures(g *raftdiag.Group) {
 	var list []screen.Procedure
 	question := g.ToDecide
-	if e := worstEpisode(g); e != nil {
+	if e := g.WorstEpisode(); e != nil {
 		question = cmp.Or(e.ToDecide, question)
 		hasProbe := question != nil && question.Run != ""
 		for _, m := range e.Remedies {

@@ -22,7 +22,7 @@ func (f *fullReport) writeGroup(g *raftdiag.Group, k groupClass, isMain bool) {
 	if others := k.size() - 1; others > 0 && g.Verdict != raftdiag.Healthy {
 		f.paragraph(styledf(faint, "Same finding in %s. Select one with --group NAME.", countOf(others, "more group")))
 	}
-	e := worstEpisode(g)
+	e := g.WorstEpisode()
 	if e == nil && len(g.Violations) == 0 {
 		f.paragraph(styled(normal, g.Summary))
 	}
@@ -235,7 +235,7 @@ func listUnlogged(g *raftdiag.Group) (out []string) {
 			out = append(out, text)
 		}
 	}
-	add(len(nodes) > 0, plural(len(nodes), "the log of ", "the logs of ")+phrase.SomeNodes(nodes, ""))
+	add(len(nodes) > 0, phrase.Plural(len(nodes), "the log of ", "the logs of ")+phrase.SomeNodes(nodes, ""))
 	add(len(g.Ledgers.Pairs) == 0, "Raft messages")
 	add(!SeesCommits(g), "commits")
 	add(len(g.Voters) == 0, "the list of voters")

@@ -141,7 +141,7 @@ func groupSuite(h head) suite {
 			c.result, c.message, c.body = "failure", screen.Summary(a), strings.Join(h.plainLines(), "\n")
 		case f.Verdict == raftdiag.Confirmed:
 			c.result, c.body = "failure", failureBody(g, f)
-		case answer.IsConsequence(worstEpisode(g), &f):
+		case answer.IsConsequence(g.WorstEpisode(), &f):
 			c.result, c.message = "skipped", "a consequence of the failure point; "+c.message
 		case f.Verdict == raftdiag.Unknown:
 			c.result = "skipped"

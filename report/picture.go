@@ -1,7 +1,6 @@
 package report
 
 import (
-	"cmp"
 	"slices"
 	"strings"
 
@@ -127,7 +126,7 @@ func nameStage(gate string) string {
 	if gate == "heard" {
 		return "acked" // "acknowledged" does not fit in 80 columns
 	}
-	return cmp.Or(stepNames[gate], gate)
+	return phrase.Stage(gate)
 }
 
 // quorumLane returns the row for the quorum: passed where a majority passed, and the gate at which

@@ -1,7 +1,6 @@
 package report
 
 import (
-	"cmp"
 	"fmt"
 	"io"
 	"slices"
@@ -159,7 +158,7 @@ func (p *page) writeTotals(t *raftdiag.Transcript) {
 	for i := range t.Passages {
 		n[t.Passages[i].Fate]++
 	}
-	parts := []span{styled(normal, phrase.Count(len(t.Passages))+plural(len(t.Passages), " message", " messages"))}
+	parts := []span{styled(normal, phrase.Count(len(t.Passages))+phrase.Plural(len(t.Passages), " message", " messages"))}
 	for _, f := range fates {
 		if n[f] > 0 {
 			word, _, tone := describeFate(f)
@@ -167,7 +166,7 @@ func (p *page) writeTotals(t *raftdiag.Transcript) {
 		}
 	}
 	parts = append(parts, withLeadingSpaces(2, keepTogether(normal,
-		phrase.Count(len(t.Proposals))+plural(len(t.Proposals), " proposal", " proposals"))))
+		phrase.Count(len(t.Proposals))+phrase.Plural(len(t.Proposals), " proposal", " proposals"))))
 	p.wrap([]span{styled(normal, "  ")}, parts...)
 }
 
@@ -328,15 +327,12 @@ func (p *page) writeProposal(x *raftdiag.ProposalPath, day *string) {
 	}
 }
 
-// stepNames are the words for the steps whose names in JSON are not the usual terms.
-var stepNames = map[string]string{"answered": "responded", "heard": "acknowledged", "replied": "client notified"}
-
 // writeSteps writes the steps of one node with their times.
 func (p *page) writeSteps(who string, names int, steps []raftdiag.Step) {
 	label := []span{styled(normal, "      "), styled(normal, pad(truncate(who, names, p.ellipsis()), names)), styled(normal, "  ")}
 	var line []span
 	for _, s := range steps {
-		text := cmp.Or(stepNames[s.Gate], s.Gate)
+		text := phrase.Stage(s.Gate)
 		if when := strings.TrimSpace(timeOf(s.At)); when != "" {
 			text += " " + when
 		} else if s.At != nil && !s.At.Pos.IsZero() {
@@ -373,12 +369,12 @@ func (p *page) writeClocks(rows []raftdiag.ClockRow) {
 			t = bad
 		}
 		line = append(line, withLeadingSpaces(2, styled(t, r.Grade)),
-			withLeadingSpaces(2, keepTogether(faint, phrase.Count(r.Pairs)+plural(r.Pairs, " message", " messages"))))
+			withLeadingSpaces(2, keepTogether(faint, phrase.Count(r.Pairs)+phrase.Plural(r.Pairs, " message", " messages"))))
 		if r.DriftPM != nil {
 			line = append(line, withLeadingSpaces(2, keepTogether(faint, fmt.Sprintf("drift %.1f ppm", *r.DriftPM))))
 		}
 		if r.Steps > 0 {
-			line = append(line, withLeadingSpaces(2, keepTogether(warn, phrase.Count(r.Steps)+plural(r.Steps, " clock step", " clock steps"))))
+			line = append(line, withLeadingSpaces(2, keepTogether(warn, phrase.Count(r.Steps)+phrase.Plural(r.Steps, " clock step", " clock steps"))))
 		}
 		p.wrap([]span{styled(normal, "    ")}, line...)
 	}

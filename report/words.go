@@ -23,15 +23,13 @@ var (
 
 func gateRank(name string) int { return slices.Index(gateNames, name) }
 
-func worstEpisode(g *raftdiag.Group) *raftdiag.Episode { return g.WorstEpisode() }
-
 // Worst returns the group and the episode that summarise a report. Either may be nil.
 func Worst(r *raftdiag.Report) (*raftdiag.Group, *raftdiag.Episode) {
 	groups := groupsWorstFirst(r)
 	if len(groups) == 0 {
 		return nil, nil
 	}
-	return groups[0], worstEpisode(groups[0])
+	return groups[0], groups[0].WorstEpisode()
 }
 
 // groupsWorstFirst returns the groups, worst first and otherwise in their original order.
@@ -104,7 +102,7 @@ func describeProblem(g *raftdiag.Group) string {
 	if len(unsafe) > 0 {
 		return strings.Join(unsafe, ", ")
 	}
-	if e := worstEpisode(g); e != nil && (e.FailurePoint != nil || len(states) == 0) {
+	if e := g.WorstEpisode(); e != nil && (e.FailurePoint != nil || len(states) == 0) {
 		return episodeTitle(e)
 	}
 	if len(states) > 0 {
@@ -142,13 +140,6 @@ func episodeTitle(e *raftdiag.Episode) string {
 		return "stall · suspects: " + strings.Join(names, ", ")
 	}
 	return "stall at an unknown stage"
-}
-
-func plural(n int, one, more string) string {
-	if n == 1 {
-		return one
-	}
-	return more
 }
 
 // formatNumber formats a term or an index, or "?" if it is unknown.
@@ -242,5 +233,5 @@ func groupName(name string) string { return cmp.Or(name, "(no name)") }
 
 // countOf is a number with its noun: 1 line, 1,204 lines.
 func countOf[T int | int64](n T, noun string) string {
-	return phrase.Count(n) + " " + plural(int(n), noun, noun+"s")
+	return phrase.Count(n) + " " + phrase.Plural(int(n), noun, noun+"s")
 }

@@ -1,7 +1,6 @@
 package main
 
 import (
-	"cmp"
 	"context"
 	"encoding/json"
 	"fmt"
@@ -14,6 +13,7 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/diff"
+	"github.com/raftdiag/raftdiag/internal/phrase"
 	"github.com/raftdiag/raftdiag/report"
 	"github.com/raftdiag/raftdiag/timeline"
 )
@@ -186,7 +186,7 @@ func diffText(w io.Writer, r *diff.Result) error {
 		}
 		for _, s := range g.Slower {
 			line("slower     %s, %s to %s: median %s, was %s; p90 %s, was %s",
-				s.Role, stageName(s.From), stageName(s.To), short(s.Bad.Median), short(s.Good.Median), short(s.Bad.Most), short(s.Good.Most))
+				s.Role, phrase.Stage(s.From), phrase.Stage(s.To), short(s.Bad.Median), short(s.Good.Median), short(s.Bad.Most), short(s.Good.Most))
 		}
 	}
 	for _, n := range r.Notes {
@@ -194,11 +194,6 @@ func diffText(w io.Writer, r *diff.Result) error {
 	}
 	_, err := io.WriteString(w, b.String())
 	return err
-}
-
-// stageName returns the term that raftdiag timeline prints for a gate. JSON keeps the released names.
-func stageName(gate string) string {
-	return cmp.Or(map[string]string{"answered": "responded", "heard": "acknowledged", "replied": "client notified"}[gate], gate)
 }
 
 // side summarises one run in a line.
@@ -219,7 +214,7 @@ func divergence(line func(string, ...any), d *diff.Divergence) {
 		where = append(where, fmt.Sprintf("entry %d", *d.Index))
 	}
 	if d.Gate != nil {
-		where = append(where, "stage "+stageName(*d.Gate))
+		where = append(where, "stage "+phrase.Stage(*d.Gate))
 	}
 	if d.At != nil {
 		where = append(where, fmt.Sprintf("%s:%d", report.Safe(d.At.Source), d.At.Line))
@@ -232,7 +227,7 @@ func divergence(line func(string, ...any), d *diff.Divergence) {
 	if len(d.Followers) > 0 {
 		var gates []string
 		for _, f := range d.Followers {
-			gates = append(gates, fmt.Sprintf("%s %d/%d", stageName(f.Gate), f.Passed, f.Of))
+			gates = append(gates, fmt.Sprintf("%s %d/%d", phrase.Stage(f.Gate), f.Passed, f.Of))
 		}
 		line("           followers: %s", strings.Join(gates, ", "))
 	}

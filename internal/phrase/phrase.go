@@ -2,6 +2,7 @@
 package phrase
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strconv"
@@ -185,3 +186,8 @@ func Duration(d time.Duration) string {
 
 // UnnamedNode is the name of a node whose status output does not identify it.
 const UnnamedNode = "the node that was asked"
+
+var stageNames = map[string]string{"answered": "responded", "heard": "acknowledged", "replied": "client notified"}
+
+// Stage returns the name that screens use for a gate. JSON keeps the released name.
+func Stage(gate string) string { return cmp.Or(stageNames[gate], gate) }
