@@ -296,6 +296,8 @@ type Traffic struct {
 	Rejections         int     `json:"rejections"`          // among the responses received
 	HeartbeatResponses int     `json:"heartbeat_responses"` // received by the leader
 	Match              *uint64 `json:"match"`               // the follower's match index on the leader, at the end
+
+	IsAcknowledged bool `json:"acknowledged,omitempty"` // the leader received an accept that covers the entry
 }
 
 // Where is the position of a line.

@@ -313,6 +313,7 @@ var docs = map[string]string{
 	"Traffic.responses_held":      "those of them that were never passed to the transport",
 	"Traffic.responses_received":  "MsgAppResp received by the leader",
 	"Traffic.rejections":          "those of them that reject the append",
+	"Traffic.acknowledged":        "the leader received an accept that covers the entry, whether or not it counted it",
 	"Traffic.heartbeat_responses": "MsgHeartbeatResp received by the leader",
 	"Traffic.match":               "the follower's match index on the leader, at the end",
 

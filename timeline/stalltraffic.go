@@ -34,6 +34,7 @@ func (t *Timeline) Traffic(s *Stall, p *Place, pat Patience) *raftdiag.Traffic {
 		SnapshotsSent:      len(positionsIn(l.Sends(Channel{leader, p.Node, raftdiag.MsgSnap}), lo, hi)),
 		HeartbeatResponses: len(positionsIn(l.Receives(Channel{p.Node, leader, raftdiag.MsgHeartbeatResp}), lo, hi)),
 	}
+	out.IsAcknowledged = s.Tenure.firstAccept(p.Node, s.Index) < hi
 	if p.MatchBy.OK() {
 		out.Match = new(uint64(p.Match))
 	}

@@ -75,7 +75,7 @@ func (x *entry) stopGate() string {
 
 func (x *entry) weighQuorum(st stage, point string, isRuledOut bool) (Mark, string) {
 	matched, voters := x.countMatched()
-	hasQuorum := point == "no-commit-advance" || point == "" && 2*matched > voters
+	hasQuorum := (point == "no-commit-advance" || point == "") && 2*matched > voters
 	switch {
 	case x.episode.MemberPoint != "" && st.id == "H4":
 		return Passed, "the other voters form a quorum"
@@ -83,12 +83,26 @@ func (x *entry) weighQuorum(st stage, point string, isRuledOut bool) (Mark, stri
 		return Passed, cmp.Or(describeLedgers(x.group, st), "commit advances")
 	case st.id == "H4" && hasQuorum:
 		return Passed, fmt.Sprintf("%d of %d voters stored %s", matched, voters, x.name)
+	case st.id == "H4" && point == "no-commit-advance":
+		return x.weighAcknowledgements(voters)
 	case point == "" && !isRuledOut:
 		return NotLogged, string(NotLogged)
 	case st.id == "H4" && x.describeMatch(x.followers) != "":
 		return NotReached, "not reached: " + x.describeMatch(x.followers)
 	}
 	return NotReached, string(NotReached)
+}
+
+// weighAcknowledgements decides H4 by the responses that the leader received, where its match indexes do not reflect them.
+func (x *entry) weighAcknowledgements(voters int) (Mark, string) {
+	acked := x.followers.where(func(f *raftdiag.Place) bool {
+		return f.Voter && (f.Status == "passed" || f.Traffic != nil && f.Traffic.IsAcknowledged)
+	})
+	text := fmt.Sprintf("%d of %d followers acknowledged %s", len(acked), voters-1, x.name)
+	if 2*(len(acked)+1) > voters { // the leader's own copy belongs to H5
+		return Passed, text
+	}
+	return NotLogged, "undecided: " + text
 }
 
 func (x *entry) countMatched() (matched, voters int) {

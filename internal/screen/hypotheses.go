@@ -132,7 +132,10 @@ func MarkOf(g *raftdiag.Group, e *raftdiag.Episode, f *raftdiag.Finding) Mark {
 
 // weighByLedgers decides a stage where no entry is followed. Its counts are those of the whole logs.
 func weighByLedgers(g *raftdiag.Group, e *raftdiag.Episode, st stage, point string) (Mark, string) {
-	switch {
+	switch isOfMember := e != nil && e.MemberPoint != "" && e.MemberPoint == point; {
+	case isOfMember && st.point == point:
+		return Failed, "fails for " + (&phrase.Values{Nodes: answer.InvolvedNodes(e)}).Fill("{node}")
+	case isOfMember: // a quorum passes the other stages
 	case st.point == point && point == "no-quorum" && !hasViolationAsCause(g, e):
 		if absent := g.Members.AbsentVoters(); len(absent) > 0 {
 			return Failed, fmt.Sprintf("%d of %d voters unavailable", len(absent), g.Members.CountVoters())

@@ -679,6 +679,10 @@
   doc: The leader's own match, or its own log, is behind the entry that followers hold.
   says: The leader [does|did] not count its own copy of the entry.
   remedy: Append Ready's entries to storage before Advance, and report them persisted (on_persist in raft-rs).
+  at:
+    apply-stalled:
+      says: Raft on {node} [does|did] not count its new entries as persisted, so it [hands|handed] out no committed entry.
+      code: &store-before-advance Append the entries of each Ready to the Storage that Raft reads, and only then call Advance.
   as_violation:
     title: the leader's own match stays behind its log
     doc: The leader's own Progress stays behind what it has persisted.
@@ -691,6 +695,9 @@
   says: The leader's log lost entries during its own term.
   remedy: "The leader's storage loses entries: append them before Advance, and look for an in-memory log that is rebuilt for each Ready."
   rule: "Raft section 5.3; figure 3, Leader Append-Only. With a library: check your storage."
+  at:
+    apply-stalled:
+      code: *store-before-advance
   as_violation:
     title: the leader's log is shorter than it was, or than its followers acknowledged
     doc: A leader's last index decreases within its own term, or stays below a follower's match index.

@@ -81,6 +81,11 @@ classes:
     cause: version-mismatch
     says: The other side responds, but runs an incompatible version.
     step: {says: Compare the versions of all members.}
+  # The peer responds, but does not run the Raft group that the message is for.
+  - name: group_unknown
+    trouble: unclear
+    words: [replica not found, raft group not found, unknown raft group]
+    in_transport: step-error
   - name: address_unknown
     label: address unknown
     words: [no address for, no address known, unknown peer, peer not found, no such peer, unknown address, address not found,
