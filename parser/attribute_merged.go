@@ -4,7 +4,6 @@ import (
 	"slices"
 
 	"github.com/raftdiag/raftdiag"
-	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 	"github.com/raftdiag/raftdiag/parser/internal/item"
 )
 
@@ -33,7 +32,6 @@ type readyBlock struct {
 	after, within []raftdiag.NodeID
 	announced     [2]int64 // messages before and after the append, as EXTRACTING counts them, or -1
 	sent          int64
-	to            []raftdiag.NodeID // receivers of its messages
 }
 
 // A heldItem waits until the node of its Ready is known.
@@ -51,13 +49,12 @@ func (r *resolver) attributeMerged(w *writer, h *head, it *item.Item) {
 	e := &it.Event
 	id := w.ident(e.Group)
 	key := blockKey{it.Thread, e.Group}
-	var b, rowOf *readyBlock
+	var b *readyBlock
 	// A duplicated line gets the same node as its first copy.
 	content := *e
 	content.Pos, content.Config = raftdiag.Position{}, nil
 	if c := &r.claimed; e.Time != raftdiag.NoStamp && r.at == c.line+1 && content == c.ev {
 		c.line = r.at
-		w.newestLine++
 		if e.Node = c.node; e.Node == 0 && c.block != nil && c.block.closed {
 			e.Node = c.block.writer()
 		}
@@ -80,7 +77,7 @@ func (r *resolver) attributeMerged(w *writer, h *head, it *item.Item) {
 				e.Node = e.Lead
 			}
 		}
-		w.blocks[key], w.newest = b, b
+		w.blocks[key] = b
 	case e.Node != 0:
 	case e.Kind == raftdiag.Received:
 		if e.Has(raftdiag.HasTo) {
@@ -96,7 +93,7 @@ func (r *resolver) attributeMerged(w *writer, h *head, it *item.Item) {
 			if b != nil {
 				b.addMessage(e, it.Role == item.MessageRow)
 			}
-			b, rowOf = nil, b
+			b = nil
 		} else if h != nil && h.block != nil {
 			b = h.block
 		}
@@ -109,7 +106,6 @@ func (r *resolver) attributeMerged(w *writer, h *head, it *item.Item) {
 		if h != nil {
 			h.block = b
 		}
-		rowOf = r.openBlock(w, key)
 	case e.Kind == raftdiag.Ready:
 		if b = r.openBlock(w, key); b != nil {
 			b.extracts++
@@ -142,18 +138,6 @@ func (r *resolver) attributeMerged(w *writer, h *head, it *item.Item) {
 		if h != nil {
 			h.block = b
 		}
-	case isLocalSendFailure(it):
-		// It belongs to the Ready directly above, if that sent to this peer.
-		n := w.newest
-		if n == nil || n.closed || n.doubtful {
-			break
-		}
-		if w.newestLine == r.at-1 && slices.Contains(n.to, e.Peer) {
-			b = n
-		}
-	}
-	if n := w.newest; n != nil && (b == n || rowOf == n) {
-		w.newestLine = r.at
 	}
 	if open := w.blocks[key]; open != nil && open != b && !open.closed {
 		switch {
@@ -169,6 +153,7 @@ func (r *resolver) attributeMerged(w *writer, h *head, it *item.Item) {
 			e.Node = b.writer()
 		}
 	}
+	w.links.attribute(e, r.at) // after the check for interleaving: another task logs a send error, at any point of a Ready
 	r.claimed.ev, r.claimed.line, r.claimed.node, r.claimed.block = content, r.at, e.Node, b
 	r.emitInOrder(it, id, b)
 }
@@ -192,16 +177,6 @@ func (r *resolver) emitItem(it *item.Item, id *identity) {
 		return
 	}
 	r.emitOrHoldPanic(it, id)
-}
-
-// isLocalSendFailure reports whether a send to a peer failed before reaching the network. Other failures are
-// logged later, when the preceding lines may be another node's.
-func isLocalSendFailure(it *item.Item) bool {
-	e := &it.Event
-	if it.Role != item.Groupless || e.Kind != raftdiag.SendFailed || !e.Has(raftdiag.HasPeer) {
-		return false
-	}
-	return containsOneOf(ascii.Bytes(e.Text), "o address", "onfiguration error", "nknown peer", "unknown node")
 }
 
 // addLine notes that a line belongs to the Ready.
@@ -254,9 +229,6 @@ func (b *readyBlock) addMessage(e *raftdiag.Event, row bool) {
 		b.sent++
 	}
 	b.addLine()
-	if e.Has(raftdiag.HasTo) && len(b.to) < 16 {
-		b.to = append(b.to, e.To)
-	}
 	carriesOwnTerm := e.Has(raftdiag.HasTerm) && !isPreVote(e.Type) && !e.Reject
 	switch {
 	case b.id != 0 && b.id != e.From:
@@ -308,7 +280,6 @@ func (r *resolver) closeAll() {
 			for _, b := range w.blocks {
 				b.closed = true
 			}
-			w.newest = nil
 		}
 	}
 	for i := range r.held {

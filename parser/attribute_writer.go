@@ -6,6 +6,7 @@ import (
 	"unsafe"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/errclass"
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 	"github.com/raftdiag/raftdiag/parser/internal/dialect"
 	"github.com/raftdiag/raftdiag/parser/internal/item"
@@ -45,10 +46,9 @@ type writer struct {
 	seenExtracting bool
 	isPrivateCopy  bool // see skipPrivateCopy
 	blocks         map[blockKey]*readyBlock
-	newest         *readyBlock
+	links          openLinks
 	panics         int
 	openRun        bool
-	newestLine     int64           // the latest line of newest
 	named          map[string]bool // groups seen
 	only           string          // the group, if named has exactly one
 	namedNode      raftdiag.NodeID // node_id=, 0 if none
@@ -317,7 +317,7 @@ func (r *resolver) countRuns(it *item.Item, id *identity) {
 		id.sampled = false
 		return
 	case raftdiag.Panicked: // ends the run of every group
-		if id.w.openRun {
+		if id.w.openRun && !errclass.IsThreadPanic(e.Text) {
 			id.w.panics++
 			id.w.openRun = false
 		}

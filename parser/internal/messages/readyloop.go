@@ -59,6 +59,9 @@ func (p *Reader) ReadLoopText(s []byte, it *item.Item) item.Outcome {
 			return p.readPeerRow(s[len("Peer "):], it)
 		case ascii.HasPrefix(s, "Progress tracker for "):
 			return p.readHeadLine(s[len("Progress tracker for "):], it, raftdiag.NoKind, item.ProgressHead)
+		case ascii.HasPrefix(s, "Progress tracker after RawNode::new for "):
+			group, _, _ := bytes.Cut(s[len("Progress tracker after RawNode::new for "):], []byte(" "))
+			return p.readHeadLine(group, it, raftdiag.NoKind, item.ProgressHead)
 		case ascii.HasPrefix(s, "Progress for peer "):
 			return p.readPeerRow(s[len("Progress for peer "):], it)
 		case ascii.HasPrefix(s, "Proposing entry of "):
@@ -97,6 +100,11 @@ func (p *Reader) ReadLoopText(s []byte, it *item.Item) item.Outcome {
 			return p.readRow(s[len("Committed entry "):], 0, it, raftdiag.EntryCommitted, item.EntryRow)
 		case ascii.HasPrefix(s, "Created Raft replica for "):
 			return p.readReplicaStart(s[len("Created Raft replica for "):], it)
+		case ascii.HasPrefix(s, "Creating PartitionReplica for "):
+			head, _, _ := bytes.Cut(s[len("Creating PartitionReplica for "):], []byte(" peers=")) // the peers need not be the voters
+			return p.readGroupFields(head, it, raftdiag.Booted, 0)
+		case ascii.HasPrefix(s, "Configuration voter IDs for "):
+			return p.readVoterIDs(s[len("Configuration voter IDs for "):], it)
 		case ascii.HasPrefix(s, "Creating snapshot for "):
 			return p.readGroupFields(s[len("Creating snapshot for "):], it, raftdiag.SnapshotCreated, 0)
 		case ascii.HasPrefix(s, "Cannot send "):
@@ -125,6 +133,10 @@ func (p *Reader) ReadLoopText(s []byte, it *item.Item) item.Outcome {
 			return p.readRefusedProposal(s[len("Failed to propose "):], it)
 		case ascii.HasPrefix(s, "Failed to persist "), ascii.HasPrefix(s, "Failed to append entries "):
 			return p.readPersistFailure(s, it)
+		case ascii.HasPrefix(s, "Failed to forward proposal to leader 0:"): // the error that follows is about a peer that does not exist
+			it.Event.Kind, it.Role = raftdiag.ProposalDropped, item.Groupless
+			p.setTrimmedText(it, []byte("no leader"))
+			return item.Raft
 		case ascii.HasPrefix(s, "Failed to send "):
 			return p.readSendFailure(s, it)
 		case ascii.HasPrefix(s, "Failed to apply entry "):
@@ -155,6 +167,9 @@ func (p *Reader) ReadLoopText(s []byte, it *item.Item) item.Outcome {
 			return p.readLeaderChange(s[len("Leader change detected"):], it)
 		}
 	case 'I':
+		if ascii.HasPrefix(s, "Initial state for ") {
+			return p.readGroupFields(s[len("Initial state for "):], it, raftdiag.RoleChanged, raftdiag.HasRole)
+		}
 		if ascii.HasPrefix(s, "Installing snapshot for ") {
 			return p.readGroupFields(s[len("Installing snapshot for "):], it, raftdiag.SnapshotReceived, 0)
 		}

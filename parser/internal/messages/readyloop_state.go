@@ -154,6 +154,18 @@ func lastWord(s []byte) []byte {
 	return s[bytes.LastIndexAny(s, " :")+1:]
 }
 
+// readVoterIDs reads "G: [1, 2, 3]". The list may be empty.
+func (p *Reader) readVoterIDs(s []byte, it *item.Item) item.Outcome {
+	group, list, ok := p.groupName(s)
+	if list = bytes.TrimLeft(list, ": "); !ok || !ascii.HasPrefix(list, "[") || bytes.IndexByte(list, ']') < 0 {
+		return item.Unreadable
+	}
+	e := &it.Event
+	e.Kind, e.Group, e.Set = raftdiag.ConfigChanged, group, raftdiag.HasConfig
+	e.Config = &raftdiag.Config{Voters: scan.IDList(list, false)}
+	return item.Raft
+}
+
 // readConfigChange reads a line that reports the current configuration:
 //
 //	1 switched to configuration voters=(1 2 3)&&(1 2) learners=(4)
