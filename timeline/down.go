@@ -14,20 +14,18 @@ import (
 func (t *Timeline) DownProof(n raftdiag.NodeID, p Patience) (by Proof, why string) {
 	f := t.Lane(n)
 	if f != nil {
-		for i := f.hi - 1; i >= f.lo; i-- {
-			r := f.rec(i)
-			if isExit(r.kind) {
-				if t.outlivesPeers(f, n, p) {
-					return Proof{}, "" // it was partitioned before it exited
-				}
-				if r.kind == raftdiag.Stopped && !t.lastSeenRefusing(n) && !t.isSilent(n, p) {
-					return Proof{}, "" // the others stopped at the same time
-				}
-				return Proof{f, i}, "its log ends with a " + r.kind.String()
+		if exit, ok := f.Exit(); ok {
+			kind := f.rec(exit.I).kind
+			if t.outlivesPeers(f, n, p) {
+				return Proof{}, "" // it was partitioned before it exited
 			}
-			if isRaft(r.kind) {
-				break
+			if kind == raftdiag.Stopped && !t.lastSeenRefusing(n) && !t.isSilent(n, p) {
+				return Proof{}, "" // the others stopped at the same time
 			}
+			if t.IsInFinalShutdown(f) {
+				return Proof{}, ""
+			}
+			return exit, "its log ends with a " + kind.String()
 		}
 	}
 	reporters := 0
@@ -132,16 +130,7 @@ func (l *Lane) endedIdle(from int) bool {
 		countBetween(l.rounds[electionRound], from, l.hi) > 0 {
 		return false
 	}
-	for i := l.hi - 1; i >= l.lo; i-- {
-		k := l.rec(i).kind
-		if isExit(k) {
-			return true
-		}
-		if isRaft(k) {
-			return false
-		}
-	}
-	return false
+	return l.endsWithExit()
 }
 
 // reachesLaterTerm reports whether n was running after the refusal: its own log, or a message from it, has a later term than the
@@ -259,7 +248,8 @@ func (l *Lane) usualSilence(n raftdiag.NodeID, since int) int {
 // have sent to it, which proves nothing if the peer's log continues; if that also ends with a stop,
 // the two may have been partitioned long before.
 func (t *Timeline) wasConnectedUntilEnd(l, f *Lane, p Patience, leads bool) bool {
-	at, both := f.lastReceiptFrom(l.Node), l.endsWithStop()
+	at := f.lastReceiptFrom(l.Node)
+	_, both := l.FinalStop()
 	switch {
 	case !leads && !both:
 		return true
@@ -267,16 +257,6 @@ func (t *Timeline) wasConnectedUntilEnd(l, f *Lane, p Patience, leads bool) bool
 		return !both
 	}
 	return f.Rounds(at, f.hi) < p.Rounds
-}
-
-// endsWithStop reports whether the log ends with its process announcing a stop.
-func (l *Lane) endsWithStop() bool {
-	for i := l.hi - 1; i >= l.lo; i-- {
-		if k := l.rec(i).kind; k == raftdiag.Stopped || isRaft(k) {
-			return k == raftdiag.Stopped
-		}
-	}
-	return false
 }
 
 // lastDeliveredSend returns the position of l's last send that n logged as received, or -1.

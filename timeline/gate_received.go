@@ -47,7 +47,7 @@ func (v *voterView) markReceived() {
 			"node %s received appends, but its log does not show their index", p.Node)
 	case !ok:
 		v.setUnknown(Received, fmt.Sprintf("more of node %s's log", p.Node), "%s", why)
-		if v.l != nil && v.leaderPatienceExpired() && !isExit(v.f.rec(v.f.hi-1).kind) {
+		if v.l != nil && v.leaderPatienceExpired() && !v.f.endsWithExit() {
 			p.Quiet = Proof{v.f, v.f.hi - 1}
 		}
 	case v.markIfReceiptLost():

@@ -1,9 +1,12 @@
 package timeline
 
 import (
+	"cmp"
 	"slices"
+	"time"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/errclass"
 )
 
 // blockRows is the number of rows assumed for one Ready block. Values that decrease within this distance belong to the same
@@ -31,6 +34,10 @@ type restartFinder struct {
 	role  raftdiag.Role // from the latest State row, as is term
 	term  uint64
 	led   uint64 // the term of the State row before that if the node was leader, or 0
+
+	exit    string // "panic" or "stop" if the incarnation has such a line, which its process may outlive
+	isFatal bool   // that line is a panic that ends the process
+	resumed int    // position of the first Raft row after that line, or 0
 }
 
 type sample struct {
@@ -39,40 +46,40 @@ type sample struct {
 	ok    bool
 }
 
-// findIncarnations sets l.Incarnations and l.Falls. An incarnation starts at a boot line, at the first Raft row after a
-// panic or stop, or when two of term, commit, last and applied decrease within one block. A single decrease is only recorded
-// as a Fall. A node that leads the same term before and after did not restart, since it would have come back as a follower.
+// findIncarnations sets l.Incarnations and l.Falls. An incarnation needs evidence of a start: a boot line, a Raft row that
+// the previous process cannot have written (see hasExited), or a decrease of two of term, commit, last and applied within
+// one block. A single decrease is only recorded as a Fall, unless it follows a panic or stop. A node that leads the same
+// term before and after did not restart, since it would have come back as a follower.
 func (l *Lane) findIncarnations() {
 	w := restartFinder{l: l, begin: l.lo}
 	l.only[0] = Incarnation{Begin: l.lo, Opened: "start"}
 	l.Incarnations = l.only[:]
-	dead := ""
 	source := -1
 	for i := l.lo; i < l.hi; i++ {
 		r := l.rec(i)
 		if s := r.source(); s != source {
 			if i > l.lo && l.isUnorderedFileStart(i) {
 				w.openIncarnation(i, "file")
-				dead = ""
 			}
 			source = s
 		}
 		switch r.kind {
 		case raftdiag.Booted:
 			// A process and each of its groups may log a boot line for the same start.
-			if w.live || dead != "" || l.Incarnations[len(l.Incarnations)-1].Opened != "boot" {
+			if w.live || w.exit != "" || l.Incarnations[len(l.Incarnations)-1].Opened != "boot" {
 				w.openIncarnation(i, "boot")
 			}
-			dead = ""
 			continue
 		case raftdiag.Panicked, raftdiag.Stopped:
-			dead = r.kind.String()
+			w.exit, w.resumed = r.kind.String(), 0
+			w.isFatal = w.isFatal || r.kind == raftdiag.Panicked && !errclass.IsThreadPanic(l.Event(i).Text)
 			continue
 		}
 		if isRaft(r.kind) {
-			if dead != "" {
-				w.openIncarnation(i, dead)
-				dead = ""
+			if w.exit != "" && w.hasExited(i) {
+				w.openIncarnation(i, w.exit)
+			} else if w.resumed == 0 {
+				w.resumed = i
 			}
 			w.live = true
 		}
@@ -90,6 +97,21 @@ func (l *Lane) findIncarnations() {
 	l.Falls = w.falls
 }
 
+// restartGap is the silence after a stop line that implies a new process. One that is still shutting down logs at least its
+// heartbeats.
+const restartGap = time.Second
+
+// hasExited reports whether the process that logged a panic or a stop ended before the Raft row at position i. A process
+// keeps logging during a graceful shutdown, and after the panic of a task.
+func (w *restartFinder) hasExited(i int) bool {
+	l := w.l
+	logsStarts := l.Incarnations[len(l.Incarnations)-1].Opened == "boot"
+	if w.isFatal || logsStarts || w.exit != raftdiag.Stopped.String() {
+		return w.isFatal
+	}
+	return l.elapsed(i-1, i+1) >= restartGap
+}
+
 // isUnorderedFileStart reports whether the file that starts at position i is not known to follow the previous one: neither
 // has timestamps, and they are not parts of one rotated log.
 func (l *Lane) isUnorderedFileStart(i int) bool {
@@ -99,6 +121,7 @@ func (l *Lane) isUnorderedFileStart(i int) bool {
 
 func (w *restartFinder) openIncarnation(at int, how string) {
 	w.live, w.role, w.term, w.led = false, raftdiag.UnknownRole, 0, 0
+	w.exit, w.isFatal = "", false
 	switch incs := w.l.Incarnations; {
 	case at > w.begin:
 		w.l.Incarnations = append(incs, Incarnation{Begin: at, Opened: how})
@@ -168,15 +191,19 @@ func (w *restartFinder) noteFall(n, i int, to uint64) {
 		toStart = toStart && w.falls[k].To <= 1
 	}
 	leads := w.role == raftdiag.Leader && w.led == w.term
-	if joint && (!leads || toStart) {
+	followsExit := w.exit != "" && n != lastNumber && !leads // a running follower may truncate its log
+	if followsExit || joint && (!leads || toStart) {
 		f.Restart = true
-		at := i
+		at, how := i, cmp.Or(w.exit, "fall")
+		if followsExit && f.Before < w.resumed {
+			at = w.resumed
+		}
 		for j := k; j < len(w.falls); j++ {
 			w.falls[j].Restart = true
 			at = min(at, w.falls[j].At)
 		}
 		role, term := w.role, w.term
-		w.openIncarnation(at, "fall")
+		w.openIncarnation(at, how)
 		w.live, w.role, w.term = true, role, term
 	}
 	w.falls = append(w.falls, f)
@@ -190,5 +217,32 @@ const raftKinds uint64 = 1<<raftdiag.State | 1<<raftdiag.Ready | 1<<raftdiag.Pro
 // isRaft reports whether rows of the kind come from a running Raft node.
 func isRaft(k raftdiag.Kind) bool { return raftKinds>>k&1 != 0 }
 
-// isExit reports whether rows of the kind show that the process ended.
-func isExit(k raftdiag.Kind) bool { return k == raftdiag.Panicked || k == raftdiag.Stopped }
+// Exit returns the panic or the stop line with which the lane's last process ends.
+func (l *Lane) Exit() (Proof, bool) {
+	begin, active := l.Incarnations[len(l.Incarnations)-1].Begin, l.hi-1
+	for active >= begin && !isRaft(l.rec(active).kind) {
+		active--
+	}
+	if crash, ok := l.Panic(); ok && crash.I > active {
+		survivesPanics := active > begin && l.Count(raftdiag.Panicked, begin, active) > 0
+		if !survivesPanics || !errclass.IsThreadPanic(crash.Event().Text) {
+			return crash, true
+		}
+	}
+	// The Raft loop runs on during a graceful shutdown. If it does so for long, the signal did not stop the process.
+	if stop, ok := l.Last(raftdiag.Stopped, l.hi); ok && stop.I >= begin && l.elapsed(stop.I, active+1) < DefaultPatience.Clock {
+		return stop, true
+	}
+	return Proof{}, false
+}
+
+// FinalStop is [Lane.Exit] for a clean shutdown only.
+func (l *Lane) FinalStop() (Proof, bool) {
+	exit, ok := l.Exit()
+	return exit, ok && l.rec(exit.I).kind == raftdiag.Stopped
+}
+
+func (l *Lane) endsWithExit() bool {
+	_, ok := l.Exit()
+	return ok
+}

@@ -3,6 +3,7 @@ package timeline
 import (
 	"slices"
 	"sort"
+	"time"
 
 	"github.com/raftdiag/raftdiag"
 )
@@ -324,4 +325,17 @@ func (ten *Tenure) RaisedCommit() bool {
 	before, _ := l.CommitAt(ten.Begin + 1)
 	after, ok := l.CommitAt(ten.End)
 	return !ok || after > before
+}
+
+// WaitForFirstLeader returns the time from the node's start to its first leader, if the lane shows both.
+func (l *Lane) WaitForFirstLeader() (time.Duration, bool) {
+	contacts, _ := l.leaderContacts(nil, nil, l.lo, l.hi)
+	if len(l.tenures) > 0 {
+		contacts = append(contacts, int32(l.tenures[0].Begin))
+	}
+	if len(contacts) == 0 || !l.BeginsWithBoot() {
+		return 0, false
+	}
+	wait := l.elapsed(l.lo, int(slices.Min(contacts))+1)
+	return wait, wait > 0
 }

@@ -277,15 +277,8 @@ func (b *termSummary) describeEnd(t *Timeline) string {
 	case "file":
 		return "log ends"
 	case "log end":
-		for i := l.hi - 1; i >= ten.Begin; i-- {
-			switch k := l.rec(i).kind; {
-			case k == raftdiag.Panicked:
-				return "panic"
-			case k == raftdiag.Stopped:
-				return "stop"
-			case isRaft(k):
-				return "log ends"
-			}
+		if exit, ok := l.Exit(); ok {
+			return l.rec(exit.I).kind.String()
 		}
 		return "log ends"
 	case "term":

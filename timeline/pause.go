@@ -39,6 +39,10 @@ func (t *Timeline) Pause(l *Lane, p Patience) (Gap, bool) {
 	if alike > p.Rounds {
 		return Gap{}, false
 	}
+	if successor := t.findSuccessorDuring(l, best); successor.OK() {
+		best.Witness = successor
+		return best, true
+	}
 	for _, ten := range t.Tenures() {
 		o := ten.Lane
 		if o == l {
@@ -54,13 +58,35 @@ func (t *Timeline) Pause(l *Lane, p Patience) (Gap, bool) {
 			continue
 		}
 		slices.Sort(heard)
+		timeout := electionBeats * o.heartbeatInterval()
 		for k := 1; k < len(heard) && int(heard[k-1]) < ten.End && o.incarnationAt(int(heard[k])) == o.incarnationAt(ten.Begin); k++ {
 			wait := o.elapsed(int(heard[k-1]), int(heard[k])+1)
-			if o.Rounds(int(heard[k-1]), int(heard[k])) >= 2*p.Rounds && wait*2 > best.Silence && wait < 2*best.Silence {
+			// A busy machine delays a process by a few heartbeats, which is harmless unless the leader loses its quorum.
+			isLong := int(heard[k]) >= ten.End || best.Silence >= timeout
+			if isLong && o.Rounds(int(heard[k-1]), int(heard[k])) >= 2*p.Rounds && wait*2 > best.Silence && wait < 2*best.Silence {
 				best.Witness, best.Deposed = Proof{o, int(heard[k])}, int(heard[k]) >= ten.End
 				return best, true
 			}
 		}
 	}
 	return Gap{}, false
+}
+
+// electionBeats is the usual election timeout, in heartbeats.
+const electionBeats = 10
+
+// findSuccessorDuring returns the start of the next tenure, if l's node led until a gap of an election timeout or more, and
+// had been replaced when it resumed.
+func (t *Timeline) findSuccessorDuring(l *Lane, gap Gap) Proof {
+	all := t.Tenures()
+	k := slices.IndexFunc(all, func(ten *Tenure) bool { return ten.Lane == l && ten.Begin <= gap.Last && gap.Last < ten.End })
+	if k < 0 || k+1 == len(all) || all[k].Ended != "term" {
+		return Proof{}
+	}
+	beat, next := l.heartbeatInterval(), all[k+1]
+	isReplaced := next.Lane != l && 2*l.elapsed(gap.Last+1, all[k].End) < gap.Silence
+	if beat == 0 || gap.Silence < electionBeats*beat || !isReplaced {
+		return Proof{}
+	}
+	return Proof{next.Lane, next.Begin}
 }

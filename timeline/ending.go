@@ -1,0 +1,68 @@
+package timeline
+
+import (
+	"slices"
+	"time"
+
+	"github.com/raftdiag/raftdiag"
+)
+
+// How the logs of a group end: with a shutdown of the whole cluster, or with some nodes falling silent before the others.
+
+// stopInterval is the least time that a shutdown may take from one node to the next. It allows for a script that waits a
+// second in between.
+const stopInterval = 1500 * time.Millisecond
+
+// IsInFinalShutdown reports whether f ends with a clean stop, and so do all nodes that outlive it, each within stopInterval
+// or an election timeout of the one before.
+func (t *Timeline) IsInFinalShutdown(f *Lane) bool {
+	stop, ok := f.FinalStop()
+	if !ok || stop.Time() == raftdiag.NoStamp {
+		return false
+	}
+	stops := []raftdiag.Stamp{stop.Time()}
+	for _, l := range t.Lanes {
+		if later, ok := l.FinalStop(); ok {
+			stops = append(stops, max(later.Time(), stop.Time()))
+		} else if l.End().Time() > stop.Time() {
+			return false
+		}
+	}
+	slices.Sort(stops)
+	for k := range stops[1:] {
+		if gap := time.Duration(stops[k+1] - stops[k]); gap > stopInterval && gap > electionBeats*f.heartbeatInterval() {
+			return false
+		}
+	}
+	return true
+}
+
+// EndsBefore reports whether n's log ends where the open vacancy v begins, or earlier, while v's node campaigns several times
+// without hearing from n. A node behind a partition would have kept logging.
+func (t *Timeline) EndsBefore(n raftdiag.NodeID, v Vacancy, p Patience) bool {
+	l, f := v.Lane, t.Lane(n)
+	if f == nil || f == l || t.outlivesPeers(f, n, p) {
+		return false
+	}
+	campaigns := positionsIn(l.rounds[electionRound], max(v.From-1, l.lastReceiptFrom(n)), l.hi)
+	if len(campaigns) < p.Rounds || f.End().Time() >= l.StampNear(int(campaigns[0])) {
+		return false
+	}
+	if _, leads := f.LeadsAtEnd(); leads && t.GoesOn(n, l.Node, p) {
+		return false
+	}
+	_, isHung := t.Hang(f, p)
+	return !isHung && !t.isCutShort(f)
+}
+
+// isCutShort reports whether peers received messages that f's node sent after the end of its log.
+func (t *Timeline) isCutShort(f *Lane) bool {
+	for _, l := range t.Lanes {
+		if heard := l.lastReceiptFrom(f.Node); l != f && heard >= 0 {
+			if end, ok := l.PlaceAt(f.End().Time()); ok && l.Passed(DefaultPatience, 1, end, heard) {
+				return true
+			}
+		}
+	}
+	return false
+}

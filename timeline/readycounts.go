@@ -1,0 +1,93 @@
+package timeline
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/raftdiag/raftdiag"
+)
+
+// A Ready row counts its messages and committed entries. These functions compare the counts with the rows that follow.
+
+// Unlisted returns the first Ready in [lo, hi) with persisted messages, if there are several and the lane lists no more than
+// the immediate messages from there on. raft-rs hands out the two kinds through different calls.
+func (l *Lane) Unlisted(lo, hi int, p Patience) (Proof, bool) {
+	var first Proof
+	readies, immediate := 0, 0
+	for _, i := range l.positionsOf(raftdiag.Ready, lo, hi) {
+		e := l.Event(int(i))
+		if e.Persisted > 0 {
+			first, readies = cmp.Or(first, Proof{l, int(i)}), readies+1
+		}
+		if first.OK() {
+			immediate += int(e.Immediate)
+		}
+	}
+	if readies < p.Rounds {
+		return Proof{}, false
+	}
+	listed := l.Count(raftdiag.Sent, first.I, hi)
+	sendsUnlisted := listed == 0 && l.Count(raftdiag.HandedOver, first.I, hi)+l.Count(raftdiag.SendFailed, first.I, hi) > int(l.emptyHandOvers)
+	return first, listed <= immediate && !sendsUnlisted
+}
+
+// A Skip is a committed entry that Raft counts as applied, although no Ready and no row has handed it to the application.
+type Skip struct {
+	Index   raftdiag.Index
+	Pending Proof // the log row in which the entry is not yet persisted
+	Applied Proof // the first log row whose applied index covers it
+}
+
+// Skips returns the skipped entries, in order. It considers only those that are committed by the time they are persisted,
+// which raft-rs hands out in the LightReady. Any other gap between the rows is more likely a line that the log has lost.
+func (l *Lane) Skips(isSoleVoter bool) (skips []Skip) {
+	rows := l.byKind[raftdiag.LogRow]
+	const needed = raftdiag.HasLast | raftdiag.HasCommit | raftdiag.HasApplied | raftdiag.HasUnstable
+	for k := 0; k < len(rows); k++ {
+		r := l.rec(int(rows[k]))
+		if !r.shows(raftdiag.LogRow, needed) || r.d == 0 || r.d > r.a {
+			continue
+		}
+		index := r.a - r.d + 1 // the first unstable entry
+		if r.b < index && !isSoleVoter {
+			continue
+		}
+		later := rows[k+1 : min(len(rows), k+blockRows)] // the applied index follows within a Ready or two
+		n := slices.IndexFunc(later, func(i int32) bool { o := l.rec(int(i)); return o.shows(raftdiag.LogRow, needed) && o.c >= index })
+		if n >= 0 && l.omitsEntry(raftdiag.Index(index), int(rows[k]), int(later[n])) {
+			skips = append(skips, Skip{raftdiag.Index(index), Proof{l, int(rows[k])}, Proof{l, int(later[n])}})
+		}
+	}
+	return skips
+}
+
+// omitsEntry reports whether the lines between two log rows are complete, and account for neither the entry nor the whole
+// rise of the applied index.
+func (l *Lane) omitsEntry(index raftdiag.Index, lo, hi int) bool {
+	var counted uint64
+	for i := lo; i < hi; i++ {
+		switch e := l.Event(i); e.Kind {
+		case raftdiag.Ready:
+			if counted += e.Count; !e.Has(raftdiag.HasCount) {
+				return false
+			}
+		case raftdiag.Committed:
+			if e.First <= index && (index <= e.Last || !e.Has(raftdiag.HasLast)) {
+				return false
+			}
+		case raftdiag.EntryCommitted, raftdiag.Applied, raftdiag.Replied:
+			if e.Index == index || e.Kind == raftdiag.Applied && e.Index > index && l.kinds[raftdiag.EntryCommitted] == 0 {
+				return false
+			}
+		case raftdiag.SnapshotReceived, raftdiag.SnapshotInstalled, raftdiag.Garbled:
+			return false
+		}
+	}
+	// In etcd's raft, and with asynchronous writes, a Ready hands out the entry.
+	first, _ := l.First(raftdiag.Ready, lo, hi)
+	if !first.OK() || l.rec(lo).c+first.Event().Count >= uint64(index) || l.RestartBetween(lo, hi) {
+		return false
+	}
+	isComplete := l.Count(raftdiag.Ready, lo, hi) == l.Count(raftdiag.LogRow, lo, hi) && l.ReadyMessages(lo, hi) == l.Count(raftdiag.Sent, lo, hi)
+	return isComplete && l.rec(lo).c+counted < l.rec(hi).c
+}
