@@ -122,6 +122,7 @@ func addSymptoms(g, symptoms *raftdiag.Group) {
 		isRemoval := isOfNode && e.Causes[0].Name == "member-removed"
 		addsNoPoint := e.FailurePoint == nil || isDuring && !isOfNode
 		switch {
+		case isOfNode && hasCaughtUp(g, e.Causes[0]):
 		case isRemoval && g.IsInstrumented && !slices.ContainsFunc(e.Causes[0].Nodes, isVoter):
 		// The leader's configuration shows the removal, so it was intended.
 		case k >= 0 && (g.Episodes[k].FailurePoint != nil || addsNoPoint):
@@ -141,6 +142,19 @@ func addSymptoms(g, symptoms *raftdiag.Group) {
 			}
 		}
 	}
+}
+
+// hasCaughtUp reports whether c repeats a loss that the messages report, on nodes that have since committed as far as any
+// other and did not crash. Their symptoms alone would show no recovery.
+func hasCaughtUp(g *raftdiag.Group, c raftdiag.Cause) bool {
+	var newest uint64
+	for _, n := range g.Nodes {
+		newest = max(newest, generic.Deref(n.Commit))
+	}
+	isBehind := func(n raftdiag.NodeState) bool {
+		return slices.Contains(c.Nodes, n.Node) && (generic.Deref(n.Commit) < newest || g.Members.StatusOf(n.Node) == raftdiag.MemberDown)
+	}
+	return hasViolation(g, raftdiag.Violation{Name: c.Name}) && !slices.ContainsFunc(g.Nodes, isBehind)
 }
 
 // isConcurrent reports whether two episodes overlap in time, or may.

@@ -137,7 +137,7 @@ func weighByLedgers(g *raftdiag.Group, e *raftdiag.Episode, st stage, point stri
 		return Failed, "fails for " + (&phrase.Values{Nodes: answer.InvolvedNodes(e)}).Fill("{node}")
 	case isOfMember: // a quorum passes the other stages
 	case st.point == point && point == "no-quorum" && !hasViolationAsCause(g, e):
-		if absent := g.Members.AbsentVoters(); len(absent) > 0 {
+		if absent := listUnavailable(g, e); len(absent) > 0 {
 			return Failed, fmt.Sprintf("%d of %d voters unavailable", len(absent), g.Members.CountVoters())
 		}
 		return Failed, "no majority responds"
@@ -167,6 +167,13 @@ func weighByLedgers(g *raftdiag.Group, e *raftdiag.Episode, st stage, point stri
 		return mark, "undecided: " + counts
 	}
 	return mark, counts
+}
+
+// listUnavailable returns the absent voters, without those that were only shut down after the start of e, which may be nil.
+func listUnavailable(g *raftdiag.Group, e *raftdiag.Episode) []string {
+	return slices.DeleteFunc(g.Members.AbsentVoters(), func(n string) bool {
+		return e != nil && !slices.Contains(answer.InvolvedNodes(e), n) && !slices.Contains(g.Members.AbsentAfter(phrase.ParseTime(e.Start)), n)
+	})
 }
 
 // describeLedgers gives the counts of a stage over the whole logs. It is empty if they have no line about it.

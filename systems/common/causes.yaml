@@ -681,7 +681,7 @@
   remedy: Append Ready's entries to storage before Advance, and report them persisted (on_persist in raft-rs).
   at:
     apply-stalled:
-      says: Raft on {node} [does|did] not count its new entries as persisted, so it [hands|handed] out no committed entry.
+      says: New entries on {node} [are|were] never counted as persisted, so Raft [hands|handed] out no committed entry.
       code: &store-before-advance Append the entries of each Ready to the Storage that Raft reads, and only then call Advance.
   as_violation:
     title: the leader's own match stays behind its log

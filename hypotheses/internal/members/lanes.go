@@ -39,18 +39,20 @@ const recentRows = 4096
 func findLaneStatus(t *timeline.Timeline, n raftdiag.NodeID, p timeline.Patience) (raftdiag.MemberStatus, timeline.Proof) {
 	own := t.Lane(n)
 	if own != nil {
-		if exit, ok := findLaneExit(own, raftdiag.Panicked); ok {
-			return raftdiag.MemberDown, exit
+		if stop, ok := own.FinalStop(); ok {
+			return raftdiag.MemberStopped, stop
 		}
-		if exit, ok := findLaneExit(own, raftdiag.Stopped); ok {
-			return raftdiag.MemberStopped, exit
+		if crash, ok := own.Exit(); ok {
+			return raftdiag.MemberDown, crash
 		}
 	}
 	if refusal, _ := t.DownProof(n, p); refusal.OK() {
 		return raftdiag.MemberDown, refusal
 	}
+	if own != nil && !isOutlived(t, own, p) {
+		return raftdiag.MemberRunning, lastRow(own)
+	}
 	var heard, missed timeline.Proof
-	isOutlived := false // a peer's log continues long after n's ends
 	for _, l := range t.Lanes {
 		if l == own {
 			continue
@@ -61,17 +63,11 @@ func findLaneStatus(t *timeline.Timeline, n raftdiag.NodeID, p timeline.Patience
 			missed = failures[len(failures)-1]
 		} else if sent > received && t.GoesOn(l.Node, n, p) && l.ShowsIn() {
 			missed = l.Proof(sent)
-		} else if received >= 0 && !t.GoesOn(l.Node, n, p) {
+		} else if received >= 0 && !t.GoesOn(l.Node, n, p) && !isOutlived(t, l, p) {
 			heard = l.Proof(received)
-		}
-		if own != nil && !isOutlived {
-			at, ok := l.PlaceAt(own.StampNear(lastRow(own).I))
-			isOutlived = ok && l.Passed(p, 1, at, hi) && l.Outlasts(at, p.Clock)
 		}
 	}
 	switch {
-	case own != nil && !isOutlived:
-		return raftdiag.MemberRunning, lastRow(own)
 	case heard.OK():
 		return raftdiag.MemberRunning, heard
 	case missed.OK():
@@ -80,12 +76,16 @@ func findLaneStatus(t *timeline.Timeline, n raftdiag.NodeID, p timeline.Patience
 	return raftdiag.MemberUnknown, timeline.Proof{}
 }
 
-// findLaneExit returns the last event of a kind, unless the node is active again after it.
-func findLaneExit(l *timeline.Lane, kind raftdiag.Kind) (timeline.Proof, bool) {
-	_, hi := l.Bounds()
-	exit, ok := l.Last(kind, hi)
-	activity := []raftdiag.Kind{raftdiag.Booted, raftdiag.Received, raftdiag.State, raftdiag.Ready}
-	return exit, ok && !slices.ContainsFunc(activity, func(k raftdiag.Kind) bool { return l.Count(k, exit.I, hi) > 0 })
+// isOutlived reports whether a peer's log continues for more than an election timeout after the end of own.
+func isOutlived(t *timeline.Timeline, own *timeline.Lane, p timeline.Patience) bool {
+	return slices.ContainsFunc(t.Lanes, func(l *timeline.Lane) bool {
+		at, ok := l.PlaceAt(own.End().Time())
+		_, hi := l.Bounds()
+		if l == own || !ok || !l.Passed(p, 1, at, hi) {
+			return false
+		}
+		return l.Outlasts(at, p.Clock) || l.Overdue(p, at, hi-1) || l.Elections(at, hi) >= p.Rounds
+	})
 }
 
 // findLastMessage returns the position of the last message that l received from, or sent to, a peer, or -1.

@@ -16,7 +16,7 @@ func (in *input) findApplyStall(l *timeline.Lane) []*result {
 	a, ok := l.ApplyStall(in.pat)
 	if !ok {
 		if a, ok = in.t.Unapplied(l, in.pat); !ok {
-			return nil
+			return in.findSkippedEntries(l)
 		}
 	}
 	name, summary := "state-machine-blocked",
@@ -75,6 +75,32 @@ func (in *input) findApplyStall(l *timeline.Lane) []*result {
 	r.To, r.Index, r.Assumes = end, new(uint64(a.Applied)+1), a.Assumes
 	r.setLeader(role.Lead)
 	return one(in.confirm(r, catalogue.ApplyStalled))
+}
+
+// findSkippedEntries looks for committed entries that never reach the state machine, although the applied index passes them.
+func (in *input) findSkippedEntries(l *timeline.Lane) []*result {
+	isAlone, listsEntries := len(in.t.Nodes) == 1, l.Shows(raftdiag.Committed)+l.Shows(raftdiag.EntryCommitted) > 0
+	if l.Tracer() != "" || !listsEntries && !isAlone {
+		return nil
+	}
+	skips := l.Skips(isAlone)
+	if len(skips) == 0 {
+		return nil
+	}
+	first := skips[0]
+	summary := fmt.Sprintf("node %s skips committed entry %d", l.Node, first.Index)
+	if len(skips) > 1 {
+		summary += fmt.Sprintf(" and at least %d more", len(skips)-1)
+	}
+	lines := append(in.quote(first.Pending, "entry %d is not persisted yet", first.Index),
+		in.quote(first.Applied, "counted as applied, but never listed as committed")...)
+	r := in.newMistake("light-ready-dropped", "ready-not-drained", []raftdiag.NodeID{l.Node}, first.Pending, lines, "%s", summary)
+	r.Assumes = "the program logs every committed entry that it applies"
+	if !listsEntries { // a sole voter gets all of its entries that way, so nothing shows that it would log one
+		r.State, r.Says = check.Open, fmt.Sprintf("node %s commits entries, but no line shows that it applies them", l.Node)
+		r.SuspectAny([]*catalogue.Hypothesis{catalogue.ApplyStalled}, lines, "log each committed entry where it is applied")
+	}
+	return one(r)
 }
 
 // findUnnotifiedClients looks for a leader whose clients keep timing out while it commits and applies their entries.

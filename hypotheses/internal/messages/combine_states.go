@@ -67,21 +67,52 @@ var stateEffects = []struct {
 	point    *catalogue.Hypothesis
 	ofLeader bool                                     // it blocks the entry that is pending under that leader
 	leadsTo  func(c *combiner, state, r *result) bool // whether r follows from it
+
+	keepsPoint func(state, r *result) bool // whether r follows from it, but at another failure point; may be nil
 }{
-	{"log-regressed", catalogue.NoCommitAdvance, true, isStallOfNode},
-	{"leader-unmatched", catalogue.NoCommitAdvance, true, isStallOfNode},
-	{"progress-broken", catalogue.NoQuorum, true, isStallOfProgress},
+	{"log-regressed", catalogue.NoCommitAdvance, true, isStallOfNode, isApplyOfUnstored},
+	{"leader-unmatched", catalogue.NoCommitAdvance, true, isStallOfNode, isApplyOfUnstored},
+	{"progress-broken", catalogue.NoQuorum, true, isStallOfProgress, nil},
 	{"applied-ahead", catalogue.ApplyStalled, false, func(_ *combiner, _, r *result) bool {
 		return r.Point() == catalogue.ApplyStalled
-	}},
-	{"wrong-peer-address", catalogue.NoDelivery, false, isDisruptionByAddressee},
+	}, nil},
+	{"wrong-peer-address", catalogue.NoDelivery, false, isDisruptionByAddressee, isMisroutedElection},
 	{"duplicate-id", catalogue.NoLeader, false, func(_ *combiner, _, r *result) bool {
 		return r.Point() == catalogue.NoLeader || r.Point() == nil && r.Stall == nil
-	}},
+	}, nil},
 }
 
 func isStallOfNode(_ *combiner, state, r *result) bool {
 	return r.Stall != nil && state.term() == r.term() && namesNode(state, r.Stall.Tenure.Leader)
+}
+
+// isApplyOfUnstored reports whether r is an apply stall that a leader's unpersisted entries explain. The followers' copies
+// commit them, but raft-rs hands out only the entries that it counts as persisted.
+func isApplyOfUnstored(state, r *result) bool {
+	isStuck := len(r.Causes) > 0 && slices.Contains([]string{"state-machine-blocked", "slow-apply", "slow-disk"}, r.Causes[0].Name)
+	isExplained := len(r.Causes) > 0 && r.Causes[0].Name == "log-regressed" && r.Point() == catalogue.ApplyStalled
+	return (isStuck || isExplained) && r.Stall == nil && r.IsOngoing() && state.term() <= r.At.Lane.Term()
+}
+
+// isMisroutedElection reports whether r is a leaderless period in which vote requests arrive at the wrong node.
+func isMisroutedElection(state, r *result) bool {
+	t := state.At.Event().Type
+	isUnanswered := slices.ContainsFunc(r.Causes, func(x raftdiag.Cause) bool { return x.Name == "quorum-lost" })
+	return r.Point() == catalogue.NoLeader && isUnanswered && (t == raftdiag.MsgVote || t == raftdiag.MsgPreVote)
+}
+
+// explain makes an impossible state the cause of r, and leaves its failure point. A second state is only appended.
+func (c *combiner) explain(r, state *result) {
+	if slices.Contains(c.consequences, r) {
+		r.Causes = check.AppendNewCauses(r.Causes, state.asCause())
+		return
+	}
+	c.consequences = append(c.consequences, r)
+	r.Says = state.Violation.Summary
+	r.SetCauses([]raftdiag.Cause{state.asCause()}) // the others blame the state machine, the disk or the network
+	if h := r.Point(); h != nil {
+		r.Finding(h).Says, r.Finding(h).Proof = r.Says, state.Violation.Evidence
+	}
 }
 
 // isStallOfProgress reports whether r is a stall that broken progress can explain. A commit that
@@ -115,7 +146,10 @@ func fileUnderImpossibleStates(c *combiner) {
 			isFiled := false
 			for _, r := range c.results {
 				namesIt := r.Point() == effect.point && slices.ContainsFunc(r.Causes, func(x raftdiag.Cause) bool { return x.Name == effect.name })
-				if r.State != check.Impaired && (namesIt || effect.leadsTo(c, state, r)) {
+				if effect.keepsPoint != nil && effect.keepsPoint(state, r) {
+					c.explain(r, state)
+					isFiled = isFiled || r.Point() != nil
+				} else if r.State != check.Impaired && (namesIt || effect.leadsTo(c, state, r)) {
 					c.attribute(r, state, effect.point)
 					isFiled = true
 				}

@@ -181,6 +181,8 @@ func (in *input) isInstrumented() bool {
 			return true
 		}
 		tracesActivity := l.Shows(raftdiag.Sent)+l.Shows(raftdiag.Received)+l.Shows(raftdiag.Ready)+l.Shows(raftdiag.Proposing) > 0
-		return !logsSelectively(l, &in.o) && (samplesState || tracesActivity)
+		// A Ready loop that never has a Ready logs only its start and the proposals that it rejects.
+		staysIdle := l.BeginsWithBoot() && l.Shows(raftdiag.RoleChanged) > 0 && l.Shows(raftdiag.ProposalDropped) > 0
+		return !logsSelectively(l, &in.o) && (samplesState || tracesActivity || staysIdle)
 	})
 }

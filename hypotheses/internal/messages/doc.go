@@ -17,6 +17,8 @@
 //	election_*.go          there is no leader, or no stable one
 //	safety_*.go            impossible states: violations of Raft's invariants
 //	node_*.go              a node is down, slow or lagging
+//	link_errors.go         errors that state why messages do not arrive
+//	routine.go             staggered starts and the final shutdown, which are no faults
 //	library*.go            a program misuses its Raft library
 //	unproven_*.go          the logs prove no fault, but are not healthy either
 //

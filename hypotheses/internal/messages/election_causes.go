@@ -189,19 +189,23 @@ func (in *input) silenceCauses(vacs []timeline.Vacancy, voters timeline.Voters, 
 		}
 		me := v.Lane.Node
 		ask = check.AddQuotes(ask, in.quote(t.Ask, "node %s campaigns", me)...)
+		if c, ok := in.unsentVoteCause(v); ok {
+			out = append(out, c)
+			continue
+		}
 		for _, n := range t.Asked {
 			if hasResponded(&t, n) || slices.Contains(gone, n) {
 				continue
 			}
-			who := []raftdiag.NodeID{me, n}
 			if p, failed := v.Lane.FailuresTo(n, v.From, v.To); failed {
-				name := errclass.Of(p.Event().Text).InTransport
-				if _, campaigns := silent[n]; name == "" && campaigns {
-					name = "unreachable" // the error has no class, and is still the best evidence
-				}
-				if name != "" {
-					links = append(links, cause{name, who, fmt.Sprintf("the transport from node %s to node %s reports: %s", me, n, p.Event().Text),
-						in.cite(p, p.Event().Text)})
+				_, campaigns := silent[n]
+				repeated, isRepeated := in.repeatedErrorCause(v.Lane, n, v.From, v.To)
+				switch c := in.sendErrorCause(p, n); {
+				case in.lacksGroup(n, v):
+					out = append(out, repeated)
+					continue
+				case c.name != "unreachable" || campaigns || isRepeated: // an error without a class is still the best evidence
+					links = append(links, c)
 					continue
 				}
 			}

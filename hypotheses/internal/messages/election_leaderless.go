@@ -152,6 +152,9 @@ func (in *input) judgeLeaderlessVoters(vacs []timeline.Vacancy, voters timeline.
 		switch isAlive[n] = false; {
 		case in.isDown(n):
 			canLead[n] = false
+		case in.lacksGroup(n, vacs[0]):
+			isAlive[n] = true
+			canLead[n] = false
 		case in.t.Lane(n) == nil:
 			unheard = append(unheard, n) // it may be down, and then the point is the quorum
 		default:
@@ -172,6 +175,10 @@ func (in *input) judgeLeaderlessVoters(vacs []timeline.Vacancy, voters timeline.
 		found = in.putDeathsFirst(found, gone)
 		return in.confirm(say("%s %s down or never started, so there is no quorum to elect a leader: %s", phrase.NodeIDs(gone),
 			phrase.Plural(len(gone), "is", "are"), campaigns), catalogue.NoQuorum)
+	}
+	if silent, ok := in.findSilentMajority(vacs[0], voters); ok {
+		found = []cause{silent}
+		return in.confirm(say("%s: %s", silent.summary, campaigns), catalogue.NoQuorum)
 	}
 	noLeader := fmt.Sprintf("%s %s no leader", phrase.NodeIDs(who), phrase.Plural(len(who), "has", "have"))
 	askFor := func(r *result, missing string) *result {
@@ -204,6 +211,7 @@ func (in *input) judgeLeaderlessVoters(vacs []timeline.Vacancy, voters timeline.
 		if in.isAllHeuristic() && len(in.t.Leaders()) > 0 && !slices.ContainsFunc(in.t.Lanes, printsVoteRequests) {
 			return askFor(r, "the vote requests and their responses") // the last election may be in lines that were not recognised
 		}
+		in.nameElectionMistake(r, vacs[0])
 		return in.confirm(r, catalogue.NoLeader)
 	}
 	// A voter whose log is missing, or that knows a leader, may lead.

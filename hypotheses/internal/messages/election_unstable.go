@@ -59,6 +59,9 @@ func (in *input) findLongElections() (results []*result) {
 				}
 			}
 		}
+		if before == 0 && in.isStaggeredStart(vacs, voters) {
+			vacs = nil
+		}
 		if len(vacs) > 0 && voters.Vote(votes) == quorum.VoteLost && slices.ContainsFunc(vacs,
 			func(v timeline.Vacancy) bool { return v.Campaigns > 0 }) {
 			slices.SortStableFunc(vacs, func(a, b timeline.Vacancy) int {

@@ -107,6 +107,10 @@ func (in *input) voteCause(v *timeline.Vacancy, t *timeline.Tally, n raftdiag.No
 			fmt.Sprintf("node %s creates vote responses but never hands them to the transport", n),
 			in.quote(held[0], "created but never sent")}, true
 	}
+	if ready, ok := other.Unlisted(lo, hi, in.pat); ok && !l.Heard(n, response.Type) {
+		return cause{"answer-not-sent", []raftdiag.NodeID{n},
+			fmt.Sprintf("each Ready of node %s has persisted messages, and none is sent", n), in.quoteUnlisted(ready)}, true
+	}
 	receipts, coverage := other.Receives(request), other.Coverage(timeline.Out, response.Type, in.pat)
 	if coverage == timeline.NotLogged && in.pat.InfersTypes && !l.Heard(n, response.Type) {
 		coverage = timeline.Assumed // the candidate's log shows that the program logs what it sends
@@ -116,6 +120,9 @@ func (in *input) voteCause(v *timeline.Vacancy, t *timeline.Tally, n raftdiag.No
 		in.assume(coverage.Assumption(timeline.AssumesMessage(timeline.Out, response.Type)), receipt)
 		return cause{"step-error", []raftdiag.NodeID{n}, fmt.Sprintf("node %s receives vote requests but responds to none", n),
 			in.quote(receipt, "received; no response follows")}, true
+	}
+	if c, ok := in.repeatedErrorCause(other, me, lo, hi); ok {
+		return c, true
 	}
 	return cause{"one-way-partition", link, fmt.Sprintf("node %s receives node %s's requests, but its responses do not arrive", n, me),
 		in.quote(t.Ask, "a request that was received")}, true

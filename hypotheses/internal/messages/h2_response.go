@@ -68,8 +68,10 @@ func responseCauses(c *stalledEntry, blocked []*timeline.Place) []cause {
 		loop := f.Count(raftdiag.State, from, hi) + f.Count(raftdiag.Ready, from, hi) + f.Count(raftdiag.LogRow,
 			from, hi) + f.Count(raftdiag.Sent, from, hi)
 		reply := p.Marks[timeline.Answered].Proof
-		switch {
+		switch ready, isUnlisted := f.Unlisted(from, hi, c.in.pat); {
 		case len(out) > was:
+		case isUnlisted && !isUnstable:
+			named("answer-not-sent", c.in.quoteUnlisted(ready), "each Ready of node %s has persisted messages, and none is sent", p.Node)
 		case reply.OK() && reply.Event().Kind == raftdiag.Sent && c.countTurnsAfter(reply) == 0:
 			made := c.in.quote(reply, "created but never sent")
 			if f.Shows(raftdiag.HandedOver) == 0 {

@@ -39,6 +39,7 @@ func (c *stalledEntry) linkCauses(p *timeline.Place, from, to raftdiag.NodeID) [
 				c.in.quote(q, "a message to node %s arrived at node %s", to, l.Node)})
 		}
 	}
+	var unclassified []timeline.Proof
 	if sender := t.Lane(from); sender != nil {
 		lo, hi := sender.Bounds()
 		if from == c.s.Tenure.Leader {
@@ -50,6 +51,9 @@ func (c *stalledEntry) linkCauses(p *timeline.Place, from, to raftdiag.NodeID) [
 			name := errclass.Of(text).InTransport
 			if name == "partition" && c.in.losesAllAppends() {
 				name = "packet-loss"
+			}
+			if name == "" && !c.isAfterStall(q) {
+				unclassified = append(unclassified, q)
 			}
 			if name == "" || seen[name] || c.isAfterStall(q) {
 				continue
@@ -70,6 +74,13 @@ func (c *stalledEntry) linkCauses(p *timeline.Place, from, to raftdiag.NodeID) [
 	if len(out) > 0 {
 		return out
 	}
+	if n := len(unclassified); n >= c.in.pat.Rounds && c.followsAppend(p, unclassified[n-1]) {
+		stated, guessed := c.in.sendErrorCause(unclassified[n-1], to), c.lossCauses(p, from, to)
+		if guessed[0].name != "partition" && guessed[0].name != "one-way-partition" {
+			stated.name, stated.nodes = guessed[0].name, guessed[0].nodes // some messages arrive, so the peer is reachable
+		}
+		return append([]cause{stated}, guessed...)
+	}
 	if isPersistedUnlogged(p) && len(c.stoppedAt(timeline.Heard)) == len(c.places)-1 {
 		out = append(out, cause{"answer-not-sent", []raftdiag.NodeID{from},
 			fmt.Sprintf("node %s's responses are among the persisted messages of a Ready, but no line shows that those are sent", from),
@@ -77,6 +88,14 @@ func (c *stalledEntry) linkCauses(p *timeline.Place, from, to raftdiag.NodeID) [
 		c.isFirstCauseGuess = true
 	}
 	return append(out, c.lossCauses(p, from, to)...)
+}
+
+// followsAppend reports whether q was logged after the stuck append was sent or received. Earlier errors may be from startup.
+func (c *stalledEntry) followsAppend(p *timeline.Place, q timeline.Proof) bool {
+	if q.Lane == c.s.Tenure.Lane {
+		return q.I > c.s.From
+	}
+	return p.Receipt.OK() && q.I > p.Receipt.I
 }
 
 // isPersistedUnlogged reports whether a follower's lost response is one of the messages that

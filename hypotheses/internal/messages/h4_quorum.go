@@ -237,7 +237,7 @@ func (in *input) findRejections(l *timeline.Lane, positions []int32) (r refusal,
 		}
 	}
 	isRepeated := r.times > in.pat.Rounds || r.isCommitted && r.times > 1
-	return r, isRepeated && !l.RestartBetween(r.first.I, r.last.I)
+	return r, isRepeated && !l.RestartBetween(r.first.I, r.last.I) && !l.MayBeReordered(positions, r.first.I, r.last.I, in.pat)
 }
 
 // isBackingOff reports whether the last of some rejections are at falling indexes: the leader

@@ -56,6 +56,7 @@ var gateSteps = []gateStep{
 	{edit: blameNodesOfCauses},
 	run(endlessRejections, unlessEntryIsStalled, unlessBlamed),
 	run(applyFailures, unlessApplyIsExplained),
+	{edit: dropFinalShutdown},
 	{edit: fileUnderImpossibleStates},
 
 	// Writes that are not known to commit.
@@ -86,6 +87,7 @@ var gateSteps = []gateStep{
 	run(finalPanic, unlessNodeIsNamed),
 	byNode(run(appliedAgain), run(oscillatingNext), run(rejectBelowMatch)),
 	run(tooLittleRead),
+	{edit: dropFinalShutdown},
 	{edit: joinStalls},
 	run(failedSnapshot, explainByMistake),
 	run(stuckSnapshot, explainByMistake),

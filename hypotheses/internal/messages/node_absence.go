@@ -8,6 +8,7 @@ import (
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
 	"github.com/raftdiag/raftdiag/internal/errclass"
 	"github.com/raftdiag/raftdiag/internal/phrase"
 	"github.com/raftdiag/raftdiag/timeline"
@@ -152,11 +153,16 @@ func (in *input) absenceCause(a *timeline.Absence) cause {
 		return named("unreachable",
 			in.cite(failure, "transport error"), "node %s does not respond, and no log from it shows whether it is running", n)
 	case isMost(x.Unanswered):
+		if ready, ok := f.Unlisted(f.End().I-min(f.Len()-1, x.Unanswered*in.pat.Rounds), f.End().I, in.pat); ok {
+			return named("answer-not-sent", in.quoteUnlisted(ready), "each Ready of node %s has persisted messages, and none is sent", n)
+		}
 		return named("step-error", nil, "node %s receives the leader's requests but does not respond to %d of them", n, x.Unanswered)
 	case !isMost(x.Unheard) && hasFailed && errclass.Of(failure.Event().Text).InTransport != "":
 		text := failure.Event().Text
 		return named(errclass.Of(text).InTransport, in.cite(failure, "transport error"),
 			"the transport from node %s to node %s reports: %s", l.Node, n, text)
+	case isMost(len(l.Failures(n, a.First.I, a.End()))):
+		return named("unreachable", in.cite(failure, "transport error"), "%s", in.sendErrorCause(failure, n).summary)
 	case isMost(x.Lost):
 		return named("partition", nil, "%d requests from leader %s do not reach node %s", x.Lost, l.Node, n)
 	case !isMost(x.Unheard) && 2*f.LongestSilence() > absenceDuration(a):
@@ -170,6 +176,9 @@ func (in *input) absenceCause(a *timeline.Absence) cause {
 			return named("answer-not-sent", in.quote(held[0], "created but never sent"),
 				"node %s creates responses but never hands them to the transport", n)
 		}
+	}
+	if c, ok := in.repeatedErrorCause(f, l.Node, lo, hi); ok && isMost(len(f.Failures(l.Node, lo, hi))) {
+		return named(c.name, c.evidence, "%s", c.summary)
 	}
 	return named("one-way-partition", nil, "node %s responds, but %d of its responses do not reach leader %s", n, x.Unheard, l.Node)
 }
@@ -195,4 +204,23 @@ func (in *input) findRestartDuring(a *timeline.Absence) (timeline.Proof, bool) {
 		}
 	}
 	return timeline.Proof{}, false
+}
+
+// findSilentMajority explains the open vacancy v by the voters whose logs ended before it, if the others have no quorum.
+// A process that is killed logs no exit, and its peers need not log why their sends fail.
+func (in *input) findSilentMajority(v timeline.Vacancy, voters timeline.Voters) (cause, bool) {
+	silent := map[raftdiag.NodeID]timeline.Proof{}
+	var errors, ends []raftdiag.Quote
+	for _, n := range voters.All() {
+		if by, why := in.t.DownProof(n, in.pat); by.OK() {
+			silent[n], ends = by, append(ends, in.cite(by, why)...)
+		} else if in.t.EndsBefore(n, v, in.pat) && !in.lacksGroup(n, v) {
+			silent[n] = in.t.Lane(n).End()
+			failure, _ := v.Lane.FailuresTo(n, v.From, v.To)
+			errors, ends = append(errors, in.cite(failure, "transport error")...), append(ends, in.quote(silent[n], "the last line from node %s", n)...)
+		}
+	}
+	who := generic.SortedKeys(silent)
+	summary := phrase.NodeIDs(who) + " stopped logging and responding, which leaves no quorum"
+	return cause{"dead-voters", who, summary, append(errors, ends...)}, lacksQuorum(silent, &voters) && !in.isAllHeuristic()
 }

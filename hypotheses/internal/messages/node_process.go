@@ -13,7 +13,7 @@ import (
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
-// findFinalPanic looks for a log that ends in a panic. The result stays open, since the other nodes may have kept working.
+// findFinalPanic looks for a panic in the last process. The result stays open, since the other nodes may have kept working.
 func (in *input) findFinalPanic(l *timeline.Lane) []*result {
 	p, ok := l.Panic()
 	if !ok || len(l.Incarnations) > 0 && l.Incarnations[len(l.Incarnations)-1].Begin > p.I {
@@ -21,6 +21,13 @@ func (in *input) findFinalPanic(l *timeline.Lane) []*result {
 	}
 	summary := fmt.Sprintf("%s crashed: %s", phrase.NodeID(l.Node), p.Event().Text)
 	role, _ := l.RoleAt(p.I)
+	if exit, _ := l.Exit(); exit != p {
+		summary = fmt.Sprintf("a thread of %s panicked, and the process kept running: %s", phrase.NodeID(l.Node), p.Event().Text)
+		line := in.cite(p, "the panic")
+		r := in.newResult(check.Open, p, role.Term, summary, in.panicCauses(l.Node)...)
+		r.SuspectAny(catalogue.Points, line, "fix the panic first; RUST_BACKTRACE=1 shows its callers")
+		return one(r)
+	}
 	who := []raftdiag.NodeID{l.Node}
 	if l.Node == 0 {
 		who = nil // the log does not identify its node
@@ -76,15 +83,19 @@ func (in *input) findPause(l *timeline.Lane) []*result {
 		return nil
 	}
 	meanwhile := "a quorum kept working"
-	if gap.Deposed {
+	if role, _ := l.RoleAt(gap.Last + 1); role.Role == raftdiag.Leader {
+		meanwhile = fmt.Sprintf("node %s replaced it as the leader", gap.Witness.Lane.Node)
+	} else if gap.Deposed {
 		meanwhile = fmt.Sprintf("leader %s stepped down during the pause", gap.Witness.Lane.Node)
 	}
-	return one(in.newDegraded(l.Proof(gap.Last),
+	r := in.newDegraded(l.Proof(gap.Last),
 		[]cause{{"process-paused", []raftdiag.NodeID{l.Node},
 			fmt.Sprintf("node %s's log pauses for %s and resumes without a restart, while node %s keeps logging", l.Node,
 				gap.Silence.Round(time.Millisecond), gap.Witness.Lane.Node),
 			check.AddQuotes(in.quote(l.Proof(gap.Last), "the last line before the pause"),
-				in.quote(l.Proof(gap.Last+1), "the first line after the pause")...)}}, fmt.Sprintf("node %s was paused, and %s", l.Node, meanwhile)))
+				in.quote(l.Proof(gap.Last+1), "the first line after the pause")...)}}, fmt.Sprintf("node %s was paused, and %s", l.Node, meanwhile))
+	r.To = momentAt(l.Proof(gap.Last + 1))
+	return one(r)
 }
 
 // panicCauses returns the log or storage fault that n's panic message identifies, if any.

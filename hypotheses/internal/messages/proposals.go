@@ -164,13 +164,11 @@ func (in *input) countAccepted(l *timeline.Lane, first, last timeline.Proof) int
 }
 
 // transportCause returns the cause for the transport error at p, or nil if the error has no class.
-func (in *input) transportCause(l *timeline.Lane, to raftdiag.NodeID, p timeline.Proof) []cause {
-	name := errclass.Of(p.Event().Text).InTransport
-	if name == "" {
+func (in *input) transportCause(to raftdiag.NodeID, p timeline.Proof) []cause {
+	if errclass.Of(p.Event().Text).InTransport == "" {
 		return nil
 	}
-	return []cause{{name, []raftdiag.NodeID{l.Node, to},
-		fmt.Sprintf("the transport from node %s to node %s reports: %s", l.Node, to, p.Event().Text), in.cite(p, p.Event().Text)}}
+	return []cause{in.sendErrorCause(p, to)}
 }
 
 // nearFailure is the greatest distance, in events, between related lines such as a message and its transport error.
@@ -192,7 +190,7 @@ func (in *input) findLostForwards(l *timeline.Lane) (results []*result) {
 					tail = slices.DeleteFunc(tail, func(s timeline.Proof) bool { return s.I < p.I-nearFailure })
 				}
 				lost = tail // the transport error confirms the loss
-				why = in.transportCause(l, c.To, p)
+				why = in.transportCause(c.To, p)
 			}
 		}
 		lo, _ := l.Bounds()

@@ -79,14 +79,14 @@ func (in *input) findStaleMatch(l *timeline.Lane) (results []*result) {
 	return results
 }
 
-// findNextBelowMatch looks for next at or below match in the rows of a leader.
+// findNextBelowMatch looks for a follower that makes no progress while its next index is at or below its match index.
 func (in *input) findNextBelowMatch(l *timeline.Lane) (results []*result) {
 	for _, ten := range l.Tenures() {
 		var at timeline.Proof
 		var ev []raftdiag.Quote
 		var of []raftdiag.NodeID
 		for _, peer := range l.Peers() {
-			if p, ok := l.NextBehind(peer, ten.Begin, ten.End); ok {
+			if p, ok := ten.StuckBelowMatch(peer, in.pat); ok {
 				if !at.OK() {
 					at = p
 				}

@@ -88,7 +88,7 @@ func (in *input) findStrayMessages(l *timeline.Lane) (results []*result) {
 		}
 		p := l.Proof(int(l.Receives(c)[0]))
 		switch {
-		case c.From == l.Node && c.To != l.Node && !l.EverLed():
+		case c.From == l.Node && c.To != l.Node && !l.EverLed() && !isLoopedBack(l, c):
 			// A node that never led receives a message from its own ID, so another process uses that ID.
 			results = in.addViolation(results, in.newViolation("duplicate-id", false, []raftdiag.NodeID{l.Node}, p, 0,
 				in.quote(p, "from its own ID"), "node %s receives %s from its own ID", l.Node, c.Type))
@@ -105,6 +105,19 @@ func (in *input) findStrayMessages(l *timeline.Lane) (results []*result) {
 		}
 	}
 	return results
+}
+
+// isLoopedBack reports whether the messages that l receives on c are the ones that the same process has just sent: its
+// address for the peer is its own.
+func isLoopedBack(l *timeline.Lane, c timeline.Channel) bool {
+	receipts := l.Receives(c)
+	return !slices.ContainsFunc(receipts[:min(len(receipts), lookBack)], func(i int32) bool {
+		received := l.Event(int(i))
+		isOwn := func(e *raftdiag.Event) bool {
+			return e.Message == received.Message && e.Pos.Source == received.Pos.Source
+		}
+		return !findLastBefore(l.Proof(int(i)), timeline.Out, func(o timeline.Channel) bool { return o == c }, isOwn).OK()
+	})
 }
 
 // findRetractedAccept looks for a node that accepts entries up to an index and then, in

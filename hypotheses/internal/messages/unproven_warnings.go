@@ -58,7 +58,7 @@ func (in *input) findRepeatedWarnings() []*result {
 	}
 	var links []cause
 	for _, l := range found {
-		links = append(links, in.transportCause(l.at.Lane, l.to, l.at)...)
+		links = append(links, in.transportCause(l.to, l.at)...)
 	}
 	r := in.newResult(check.Down, at, 0, summary+"; warnings and errors alone do not show why writes fail to commit", links...)
 	gap, _ := in.findWarningsOnly()
