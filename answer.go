@@ -41,7 +41,7 @@ type Answer struct {
 	Harmless []Harmless   `json:"harmless"`
 	Steps    []AnswerStep `json:"steps"` // in order; the first is read-only unless the cause is proven
 
-	// Deviations are the rules that a hand-written Raft broke, best first. It is nil for other logs.
+	// Deviations are the rules that a traced program broke, best first. It is nil for other logs.
 	Deviations []Deviation `json:"deviations,omitzero"`
 
 	// IsStartUnknown is set if the logs do not show the state before Since, so the incident may be older.
@@ -355,7 +355,8 @@ func orZero(n *uint64) uint64 {
 	return *n
 }
 
-// A Replay is the result of checking the trace of a hand-written Raft against the rules of the Raft paper.
+// A Replay is the result of checking the trace of a hand-written Raft against the rules of the Raft paper,
+// or the calls of a program against the contract of its Raft library.
 type Replay struct {
 	Deviations []Deviation `json:"deviations"`      // best first
 	Scene      *Scene      `json:"scene,omitempty"` // of the first deviation, unless that is only a hint
@@ -364,6 +365,11 @@ type Replay struct {
 	Untraced []string `json:"untraced,omitzero"`
 	// IsIncomplete is set if lines are missing from the trace. A deviation that rests on an absent line may be wrong.
 	IsIncomplete bool `json:"incomplete,omitempty"`
+
+	// These are set for a trace of calls.
+	Contract string  `json:"contract,omitempty"` // the library whose contract was checked
+	Cut      *Where  `json:"cut,omitempty"`      // the line from which calls are missing; nothing after it was judged
+	Errors   []Quote `json:"errors,omitzero"`    // the program's own panics and most frequent errors, from its output
 }
 
 // IsExplained reports whether the first deviation leads to the failure at the end of the trace. r may be nil.
@@ -392,8 +398,25 @@ type Deviation struct {
 	// Each of these is one or more whole sentences.
 	Summary  string `json:"summary"`
 	Earlier  string `json:"earlier,omitempty"` // the first occurrence, if that reads differently
-	NextStep string `json:"next_step"`         // cites the Raft paper
+	NextStep string `json:"next_step"`         // cites the Raft paper, or the library's documentation
+
+	// These are set for a rule of a library's contract.
+	Call   string         `json:"call,omitempty"` // the method or field that is missing or misused
+	Level  DeviationLevel `json:"level,omitempty"`
+	IsNear bool           `json:"near,omitempty"` // the mistake may be in untraced code, and Location is where it shows
+	// IsSuspect is set if the deviation can stop writes, but the trace does not prove it to be a mistake.
+	IsSuspect bool `json:"suspect,omitempty"`
 }
+
+// A DeviationLevel says what a trace proves about a deviation from a library's contract.
+type DeviationLevel string
+
+// The levels.
+const (
+	FaultLevel  DeviationLevel = "fault"  // the contract is broken, and work or data was lost
+	LatentLevel DeviationLevel = "latent" // it is broken, without harm in this run
+	HintLevel   DeviationLevel = "hint"   // a correct program, or a passing test, can do this too
+)
 
 // A Scene is the cluster at the moment of a deviation.
 type Scene struct {

@@ -296,6 +296,7 @@ const (
 	SnapshotFailed
 	SnapshotRestoring
 	SnapshotReported
+	Called
 	numKinds
 )
 
@@ -379,6 +380,7 @@ var kindTable = [numKinds]KindInfo{
 	Injected: {Injected, "injected", HasText, "a test injected or healed a fault on this node; text is disconnected, connected or crashed"},
 	Untraced: {Untraced, "untraced", HasText,
 		"the tracer's self-check failed; text is the word of covers that the whole trace is unreliable about"},
+	Called: {Called, "call", 0, "the program called its Raft library; the key call has the operation and its results"},
 }
 
 var kindByName = func() map[string]Kind {
@@ -780,12 +782,13 @@ func (n NodeNames) Replace(text string) string {
 // An EventTrace is what a tracer inside the program adds to an event. Zero values are absent.
 // Events share their Site, Tracer and Names, so copy these before changing them.
 type EventTrace struct {
-	Seq     uint64    // counts the events of one incarnation of a node, from 1 at its boot
+	Seq     uint64    // counts the events of one incarnation of a node, from 1 at its boot; of Called, those of a process
 	Request uint64    // the same on a request and its response, at both ends; unique per requester
 	Hash    uint64    // of the command that is proposed or applied
 	Site    *Location // the code that acted
 	Tracer  *Tracer   // of Booted
 	Names   *[]string // the nodes whose IDs in this event are hashes; see [HashName]
+	Call    *string   // of Called: a JSON object, which docs/event.schema.json describes
 }
 
 // A Tracer describes what wrote the trace of a node.

@@ -451,6 +451,9 @@ func (t *EventTrace) appendJSON(b []byte) []byte {
 	if t.Tracer != nil {
 		b = appendTracer(b, t.Tracer)
 	}
+	if t.Call != nil { // outside of strings, a line break is only white space
+		b = appendTerminalSafe(append(b, `,"call":`...), strings.ReplaceAll(strings.ReplaceAll(*t.Call, "\n", ""), "\r", ""))
+	}
 	return b
 }
 
@@ -522,6 +525,9 @@ func readTrace(kind Kind, m jsonObject) EventTrace {
 	}
 	if kind == Booted {
 		t.Tracer = readTracer(m)
+	}
+	if call := m["call"]; kind == Called && len(call) > 0 && call[0] == '{' {
+		t.Call = new(string(call))
 	}
 	return t
 }

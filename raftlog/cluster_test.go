@@ -294,7 +294,8 @@ func TestJSONLinesReadBackEqual(t *testing.T) {
 			switch k.Kind {
 			case raftdiag.Outgoing, raftdiag.Misconfigured, raftdiag.Garbled, raftdiag.RuleBroken, raftdiag.SymptomSeen, raftdiag.StatusSeen:
 			// Only parsers of other formats produce these.
-			case raftdiag.Injected, raftdiag.Untraced, raftdiag.SnapshotFailed, raftdiag.SnapshotRestoring, raftdiag.SnapshotReported:
+			case raftdiag.Injected, raftdiag.Untraced, raftdiag.SnapshotFailed, raftdiag.SnapshotRestoring, raftdiag.SnapshotReported,
+				raftdiag.Called:
 				// Only tracers write these.
 			default:
 				if !seen[k.Kind] {

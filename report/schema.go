@@ -101,6 +101,7 @@ func EventSchema() []byte {
 	}
 	props = append(props, member{"inferred", object{{"description", "keys of fields that the line leaves out, and that earlier lines of the node tell"}, {"type", "array"}, {"items", object{{"type", "string"}}}}})
 	props = append(props, traceSchema()...)
+	props = append(props, member{"call", callSchema()})
 	var names []string
 	var kinds []any
 	for _, k := range raftdiag.Kinds() {
@@ -139,7 +140,7 @@ func EventSchema() []byte {
 // if its logger uses one of these names for something else.
 func traceSchema() (props object) {
 	for _, key := range []member{
-		{"seq", "integer: counts the events of one incarnation of the node, from 1 at its boot"},
+		{"seq", "integer: counts the events of one incarnation of the node, from 1 at its boot; in call, the lines of one process"},
 		{"request", "integer from 1: the same on a request and its response, at both ends; unique per requester"},
 		{"hash", "string of up to 16 hexadecimal digits: a hash of the command that is proposed or applied"},
 		{"at", "string: FILE:LINE of the code that acted, with slashes and relative to the module root"},

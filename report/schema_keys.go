@@ -397,13 +397,16 @@ var docs = map[string]string{
 	"TestRun.failures":   "how many of them failed; absent if none did",
 	"TestRun.failure":    "why the run failed; absent unless the test's output shows it",
 
-	"Answer.deviations": "the rules that a hand-written Raft broke, best first; absent for other logs",
-	"Group.replay":      "absent unless the logs are the trace of a hand-written Raft",
+	"Answer.deviations": "the rules that a traced program broke, best first; absent for other logs",
+	"Group.replay":      "absent unless the logs are the trace of a hand-written Raft, or of the calls into a library",
 
-	"Replay":            "the result of checking a trace against the rules of the Raft paper",
+	"Replay":            "the result of checking a trace against the rules of the Raft paper, or the contract of a library",
 	"Replay.deviations": "best first",
 	"Replay.scene":      "of the first deviation; absent if that is a panic or only a hint",
 	"Replay.untraced":   "the fields whose trace failed its self-check; the rules that need them were skipped",
+	"Replay.contract":   "for a trace of calls: the library whose contract was checked",
+	"Replay.cut":        "the line from which calls are missing; nothing after it was judged",
+	"Replay.errors":     "the program's own panics and most frequent errors, from its output",
 	"Replay.incomplete": "lines are missing from the trace",
 
 	"Deviation":           "one rule that nodes broke at one place in the code",
@@ -420,7 +423,11 @@ var docs = map[string]string{
 	"Deviation.cause":     "the name of the catalogue that fits it, or null",
 	"Deviation.summary":   "what happened, as a sentence",
 	"Deviation.earlier":   "the first occurrence of a violation, if that reads differently",
-	"Deviation.next_step": "how to meet the rule, with its place in the Raft paper",
+	"Deviation.next_step": "how to meet the rule, with its place in the Raft paper or in the library's documentation",
+	"Deviation.call":      "for a library's contract: the method or field that is missing or misused",
+	"Deviation.level":     "for a library's contract: fault (work or data was lost), latent (no harm yet) or hint (a correct program can do this)",
+	"Deviation.near":      "the mistake may be in Storage, the transport or the state machine, and location is where it shows",
+	"Deviation.suspect":   "it can stop writes, but the trace does not prove it to be a mistake",
 
 	"Scene":                   "the cluster at the moment of a deviation",
 	"Scene.nodes":             "their states right after the offending step",

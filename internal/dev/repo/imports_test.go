@@ -20,7 +20,7 @@ var stacks = map[string]stack{
 		{".", "intake", "fetch", "rafttrace"}, // these import nothing of ours
 		{"internal/abort", "internal/causes", "internal/logpath", "internal/logtext", "internal/moment", "internal/phrase",
 			"internal/secrets", "internal/shell", "systems", "status", "diff", "raftlog", "examples"},
-		{"internal/errclass", "internal/redact", "internal/reword", "internal/inpod", "cluster"},
+		{"internal/calltrace", "internal/errclass", "internal/redact", "internal/reword", "internal/inpod", "cluster"},
 		// Input. The lab cannot import the parser or the judges that it grades.
 		{"parser", "timeline", "internal/answer", "internal/collect", "internal/datadir", "internal/gotest", "internal/instrument",
 			"internal/lab"},
@@ -41,7 +41,7 @@ var stacks = map[string]stack{
 	"hypotheses/": {
 		{"internal/generic", "internal/catalogue", "internal/verify", "internal/conditions"},
 		{"internal/check"},
-		{"internal/serverlogs/history", "internal/replay"},
+		{"internal/serverlogs/history", "internal/replay", "internal/contract"},
 		{"internal/members", "internal/decision"},
 		{"internal/serverlogs/patterns", "internal/serverlogs/conditions", "internal/messages", "internal/statuses"},
 		{"internal/serverlogs", "internal/stored"},
@@ -87,6 +87,7 @@ var thirdParty = map[string][]string{
 	"rafttrace/etcdtrace":      {"go.etcd.io/raft/v3"},
 	"rafttrace/hashicorptrace": {"github.com/hashicorp/raft"},
 
+	"internal/calltrace":  {"github.com/tidwall/gjson"},
 	"internal/datadir":    {"go.etcd.io/raft/v3/raftpb", "google.golang.org/protobuf"},
 	"internal/gotest":     {"github.com/tidwall/gjson"},
 	"internal/instrument": {"golang.org/x/tools/"},

@@ -48,7 +48,7 @@ func requiredFields(e *raftdiag.Event) raftdiag.Field {
 func findMissingField(e *raftdiag.Event) item.Flaw {
 	missing := requiredFields(e) &^ e.Set
 	switch {
-	case e.Pos.Line != 0:
+	case e.Pos.Line != 0, e.Kind == raftdiag.Called: // the pulse of a process has no node
 	case missing != 0:
 		return item.Flaw(slices.IndexFunc(flawKeys, func(f raftdiag.FieldInfo) bool { return missing&f.Bit != 0 }) + 1)
 	case e.Node == 0 && e.Writer == "":

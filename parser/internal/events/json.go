@@ -227,6 +227,14 @@ func (p *Reader) decodePlain(b []byte, e *raftdiag.Event) decodeResult {
 			p.sites.add(s.text, b[i:next])
 			i = next
 
+		case asCall:
+			next := scan.SkipValue(b, i, 0)
+			if next < 0 || c != '{' || e.Kind != raftdiag.Called {
+				return unusual
+			}
+			e.Trace.Call = new(string(b[i:next]))
+			i = next
+
 		case asTracer: // once for each start of a node
 			return unusual
 

@@ -37,6 +37,7 @@ const (
 	asHash
 	asSite
 	asTracer
+	asCall
 )
 
 // Bits in addition to those of raftdiag.Field, for the keys that every kind has.
@@ -55,8 +56,9 @@ const (
 	seenFunc
 	seenGuards
 	seenTracer
+	seenCall
 
-	seenTrace  = seenSeq | seenRequest | seenHash | seenAt | seenFunc | seenGuards | seenTracer
+	seenTrace  = seenSeq | seenRequest | seenHash | seenAt | seenFunc | seenGuards | seenTracer | seenCall
 	seenAlways = seenKind | seenTime | seenNode | seenGroup | seenWriter | seenSource | seenLine | seenTrace
 )
 
@@ -87,6 +89,7 @@ var meanings = func() map[string]meaning {
 		"covers":           {seenTracer, asTracer, 0},
 		"names":            {seenTracer, asTracer, 0},
 		"sites":            {seenTracer, asTracer, 0},
+		"call":             {seenCall, asCall, 0},
 		"type":             {raftdiag.HasType, asType, unsafe.Offsetof(e.Type)},
 		"from":             {raftdiag.HasFrom, asID, unsafe.Offsetof(e.From)},
 		"to":               {raftdiag.HasTo, asID, unsafe.Offsetof(e.To)},

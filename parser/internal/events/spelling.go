@@ -128,7 +128,7 @@ func (p *Reader) plainValue(key string, v *gjson.Result) (value json.RawMessage,
 			return nil, false
 		}
 		return json.RawMessage(strconv.Quote(f.Time.String())), true
-	case asConfig, asSite, asTracer:
+	case asConfig, asSite, asTracer, asCall:
 		if v.Type == gjson.String && gjson.Valid(text) { // an object in a cell
 			return json.RawMessage(text), true
 		}

@@ -1,0 +1,176 @@
+package calltrace
+
+import (
+	"slices"
+
+	"github.com/raftdiag/raftdiag"
+)
+
+// An Op is what a call does, whatever its library names it. A trace may have others, of which only the state is used.
+type Op string
+
+// The operations.
+const (
+	New               Op = "new"
+	Drop              Op = "drop"
+	Tick              Op = "tick"
+	Step              Op = "step"
+	Campaign          Op = "campaign"
+	Propose           Op = "propose"
+	ProposeConfChange Op = "propose_conf_change"
+	ReadIndex         Op = "read_index"
+	TransferLeader    Op = "transfer_leader"
+	BecomeLeader      Op = "become_leader"
+	ApplyConfChange   Op = "apply_conf_change"
+	HasReady          Op = "has_ready"
+	Ready             Op = "ready"
+	Advance           Op = "advance"        // a Ready is persisted and applied
+	AdvanceAppend     Op = "advance_append" // it is persisted
+	AdvanceAsync      Op = "advance_async"  // it is readable from Storage
+	Persisted         Op = "persisted"
+	AdvanceApply      Op = "advance_apply"
+	ReportSnapshot    Op = "report_snapshot"
+	Borrow            Op = "borrow" // a part of a Ready is read, perhaps only to log it
+	Take              Op = "take"
+	Cut               Op = "cut" // the trace reached its size limit
+)
+
+// A Part is one kind of work in a Ready.
+type Part string
+
+// The parts.
+const (
+	Messages          Part = "messages"
+	PersistedMessages Part = "persisted_messages"
+	Entries           Part = "entries"
+	CommittedEntries  Part = "committed_entries"
+	ReadStates        Part = "read_states"
+	HardStatePart     Part = "hard_state"
+)
+
+// A Call is one line of a trace. docs/event.schema.json describes its fields.
+type Call struct {
+	Instance *Instance
+	Time     raftdiag.Stamp // of its return
+	Pos      raftdiag.Position
+	Site     *raftdiag.Location // may be nil
+
+	Op           Op
+	Method       string // empty if it is named like Op
+	Error, Panic string
+	State        *State // afterwards; nil for an access to a Ready, and after a panic
+	Conf         *Conf  // afterwards, if the call may change it
+	Boot         *Boot  // of New
+	Message      *Message
+	Polls        uint64
+	Peer         raftdiag.NodeID
+	HasFailed    bool
+	IsPanicking  bool
+	IsOutlived   bool // of Drop: a peer ran for another election timeout, so the whole cluster was not shutting down
+
+	Number  uint64 // of the Ready
+	IsLight bool   // the access is to the work that advancing that Ready returned
+	Part    Part
+
+	Messages, PersistedMessages []Message
+	Entries, Committed          []Entry
+	ReadStates                  []raftdiag.Index
+	HardState                   *HardState
+	Snapshot                    *Snapshot
+	First                       raftdiag.Index
+	Progress                    []raftdiag.Progress
+
+	// What Storage held of the Ready with the number StoredFor. Each may be nil.
+	StoredFor       uint64
+	StoredLog       *StoredLog
+	StoredHardState *HardState
+	StoredConf      *Conf
+
+	pid, instance uint64
+	node          raftdiag.NodeID
+	process       *process
+	raw           string
+}
+
+// MessagesOf returns the messages in one part of the work that c returned.
+func (c *Call) MessagesOf(p Part) []Message {
+	switch p {
+	case Messages:
+		return c.Messages
+	case PersistedMessages:
+		return c.PersistedMessages
+	}
+	return nil
+}
+
+// A Boot is the configuration and the log with which an instance starts.
+type Boot struct {
+	Library, Program, Thread, Test string
+	Applied, Last                  raftdiag.Index
+	LastTerm                       raftdiag.Term
+	ElectionTick                   int
+}
+
+// A HardState is what a node must keep across restarts.
+type HardState struct {
+	Term   raftdiag.Term
+	Vote   raftdiag.NodeID
+	Commit raftdiag.Index
+}
+
+// A State is what the library holds in memory.
+type State struct {
+	HardState
+	Role                     raftdiag.Role
+	Lead                     raftdiag.NodeID
+	Applied, Persisted, Last raftdiag.Index
+	Unstable, Queued         uint64 // entries and messages that wait for a Ready
+}
+
+// A StoredLog is the range of Storage, and its term at the last index of a Ready. Term is 0 if Storage has none.
+type StoredLog struct {
+	First, Last raftdiag.Index
+	Term        raftdiag.Term
+}
+
+// An Entry has hashes in place of its payloads. The hash of an empty payload is 0.
+type Entry struct {
+	Index         raftdiag.Index
+	Term          raftdiag.Term
+	Type          raftdiag.EntryType
+	Data, Context uint64
+}
+
+// A Conf is a membership. Its lists are sorted.
+type Conf struct{ Voters, Learners, Outgoing []raftdiag.NodeID }
+
+// Members returns the voters and the learners.
+func (c Conf) Members() []raftdiag.NodeID { return slices.Concat(c.Voters, c.Learners, c.Outgoing) }
+
+// Equal reports whether both have the same members in the same roles.
+func (c Conf) Equal(o Conf) bool {
+	return slices.Equal(c.Voters, o.Voters) && slices.Equal(c.Learners, o.Learners) && slices.Equal(c.Outgoing, o.Outgoing)
+}
+
+// Config returns c as events have it.
+func (c Conf) Config() *raftdiag.Config {
+	return &raftdiag.Config{Voters: c.Voters, Learners: c.Learners, VotersOutgoing: c.Outgoing}
+}
+
+// A Snapshot is the metadata of a snapshot.
+type Snapshot struct {
+	Index raftdiag.Index
+	Term  raftdiag.Term
+	Conf  Conf
+}
+
+// A Message is a Raft message without its payloads.
+type Message struct {
+	raftdiag.Message
+	Name       string // of its type, in the library's spelling
+	CommitTerm raftdiag.Term
+	Context    uint64
+	Log        []Entry
+	Metadata   *Snapshot // may be nil
+	Key        uint64    // a hash of all fields
+}

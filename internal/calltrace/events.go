@@ -1,0 +1,208 @@
+package calltrace
+
+import (
+	"slices"
+
+	"github.com/raftdiag/raftdiag"
+)
+
+// TracerName is the tracer in the boot events that [Trace.Emit] derives.
+const TracerName = "calltrace"
+
+// MostEmitted is how many of a cluster's last calls become ordinary events. A timeline holds all of these in memory.
+const MostEmitted = 100_000
+
+// Emit passes the ordinary events that the calls imply to the functions that [Trace.Tap] was given.
+// Each has the position of its call, and its cluster as its group.
+func (t *Trace) Emit() {
+	converters, seen := map[*Instance]*converter{}, map[*Cluster]int{}
+	for c := range t.Calls() {
+		n := c.Instance
+		if converters[n] == nil {
+			converters[n] = &converter{unsent: Recent[access, []Message]{Size: mostUnsent}}
+		}
+		seen[n.Cluster]++
+		v := converters[n]
+		v.call, v.isMuted = c, n.Cluster.Calls-seen[n.Cluster] >= MostEmitted
+		if v.convert(); c.Op == Drop {
+			delete(converters, n)
+		}
+	}
+}
+
+// mostUnsent is how many lists of messages of one instance may wait to be taken.
+const mostUnsent = 64
+
+type access struct {
+	number  uint64
+	isLight bool
+	part    Part
+}
+
+// A converter derives the events of one instance.
+type converter struct {
+	call    *Call
+	isMuted bool
+	state   State // before the call
+	conf    *Conf // not yet emitted
+	ready   *Call // the last
+	unsent  Recent[access, []Message]
+	event   raftdiag.Event
+}
+
+type (
+	event  = raftdiag.Event
+	header = raftdiag.Message
+)
+
+const (
+	hardFields  = raftdiag.HasTerm | raftdiag.HasVote | raftdiag.HasCommit
+	entryFields = raftdiag.HasIndex | raftdiag.HasTerm
+)
+
+func (v *converter) emit(kind raftdiag.Kind, set raftdiag.Field, e event) {
+	if c := v.call; !v.isMuted {
+		e.Kind, e.Set, e.Pos, e.Time, e.Node, e.Group = kind, set, c.Pos, c.Time, c.Instance.ID, c.Instance.Cluster.Name
+		v.event = e
+		c.process.emit(&v.event)
+	}
+}
+
+func (v *converter) emitMessage(kind raftdiag.Kind, m *Message) {
+	e := event{Message: m.Message}
+	set := raftdiag.Sent.Info().Fields &^ (raftdiag.HasEntryTerm | raftdiag.HasSnapshot)
+	if len(m.Log) > 0 {
+		e.EntryTerm, set = m.Log[len(m.Log)-1].Term, set|raftdiag.HasEntryTerm
+	}
+	if m.Metadata != nil {
+		e.Snapshot, set = m.Metadata.Index, set|raftdiag.HasSnapshot
+	}
+	if kind == raftdiag.StepFailed {
+		e.Text, set = v.call.Error, set|raftdiag.HasText
+	}
+	v.emit(kind, set, e)
+}
+
+func (v *converter) convert() {
+	c := v.call
+	v.convertWrites()
+	switch c.Op {
+	case New:
+		v.convertCreation()
+	case Drop:
+		if isReplaced := c.Time > c.Instance.End; c.IsOutlived && !isReplaced && !c.IsPanicking {
+			v.emit(raftdiag.Stopped, 0, event{})
+		}
+	case Step:
+		if m := c.Message; m.From != 0 && m.From != c.Instance.ID {
+			if v.emitMessage(raftdiag.Received, m); c.Error != "" {
+				v.emitMessage(raftdiag.StepFailed, m)
+			}
+		}
+	case Propose, ProposeConfChange:
+		if v.emit(raftdiag.Proposing, 0, event{}); c.Error != "" {
+			v.emit(raftdiag.ProposalDropped, raftdiag.HasText, event{Text: c.Error})
+		} else if s := c.State; s != nil && s.Role == raftdiag.Leader {
+			v.emit(raftdiag.Proposed, entryFields, event{Message: header{Index: s.Last, Term: s.Term}})
+		}
+	case ReportSnapshot:
+		v.emit(raftdiag.SnapshotReported, raftdiag.HasPeer|raftdiag.HasReject,
+			event{Progress: raftdiag.Progress{Peer: c.Peer}, Message: header{Reject: c.HasFailed}})
+	case Take, Borrow:
+		if key := (access{c.Number, c.IsLight, c.Part}); c.Op == Take || !c.Instance.TakesMessages {
+			for _, m := range v.unsent.Get(key) {
+				v.emitMessage(raftdiag.HandedOver, &m)
+				v.unsent.Put(key, nil)
+			}
+		}
+	}
+	if c.State != nil {
+		v.convertState(c.State)
+	}
+	if c.Panic != "" {
+		v.emit(raftdiag.Panicked, raftdiag.HasText, event{Text: c.Panic})
+	}
+}
+
+func (v *converter) convertCreation() {
+	c := v.call
+	if s := c.State; s != nil && c.Conf != nil {
+		v.state = *s
+		v.emit(raftdiag.Booted, hardFields|raftdiag.HasApplied|raftdiag.HasFirst|raftdiag.HasLast|raftdiag.HasConfig,
+			event{Message: header{Term: s.Term, Commit: s.Commit}, Vote: s.Vote, Applied: s.Applied, First: c.First, Last: c.Boot.Last,
+				Config: c.Conf.Config(), Trace: raftdiag.EventTrace{Tracer: &raftdiag.Tracer{Name: TracerName}}})
+	} else if c.Error != "" {
+		v.emit(raftdiag.Misconfigured, raftdiag.HasText, event{Text: c.Error})
+	}
+}
+
+// convertWrites emits what a Ready has stored, once the program advances it. Storage's own answer outranks that.
+func (v *converter) convertWrites() {
+	c, r := v.call, v.ready
+	if r == nil || c.Number != r.Number || !slices.Contains([]Op{Advance, AdvanceAppend, AdvanceAsync}, c.Op) {
+		return
+	}
+	isStored := func(i raftdiag.Index) bool { return c.StoredLog == nil || c.StoredLog.Last >= i }
+	if s := r.Snapshot; s != nil && isStored(s.Index) {
+		v.emit(raftdiag.SnapshotInstalled, entryFields, event{Message: header{Index: s.Index, Term: s.Term}})
+	}
+	if n := len(r.Entries); n > 0 && isStored(r.Entries[n-1].Index) {
+		e := r.Entries[n-1]
+		v.emit(raftdiag.Appended, entryFields|raftdiag.HasCount, event{Message: header{Index: e.Index, Term: e.Term}, Count: uint64(n)})
+	}
+	if h := r.HardState; h != nil && c.StoredHardState != nil && *c.StoredHardState == *h {
+		v.emit(raftdiag.HardStateSaved, hardFields, event{Message: header{Term: h.Term, Commit: h.Commit}, Vote: h.Vote})
+	}
+}
+
+func (v *converter) convertState(s *State) {
+	c := v.call
+	if c.Conf != nil && (c.Op != New || v.isMuted) {
+		v.conf = c.Conf
+	}
+	if v.conf != nil && !v.isMuted {
+		v.emit(raftdiag.ConfigChanged, raftdiag.HasConfig, event{Config: v.conf.Config()})
+		v.conf = nil
+	}
+	if c.Op == Ready || s.Role != v.state.Role || s.Term != v.state.Term {
+		v.emit(raftdiag.State, hardFields|raftdiag.HasRole|raftdiag.HasLead|raftdiag.HasApplied,
+			event{Message: header{Term: s.Term, Commit: s.Commit}, Vote: s.Vote, Role: s.Role, Lead: s.Lead, Applied: s.Applied})
+	}
+	if c.Op == Ready {
+		v.convertReady(s)
+	}
+	for _, part := range []Part{Messages, PersistedMessages} {
+		for _, m := range c.MessagesOf(part) {
+			v.emitMessage(raftdiag.Sent, &m)
+			v.unsent.Put(access{c.Number, c.Op != Ready, part}, c.MessagesOf(part))
+		}
+	}
+	if n := len(c.Committed); n > 0 {
+		v.emit(raftdiag.Committed, raftdiag.HasFirst|raftdiag.HasLast|raftdiag.HasCount,
+			event{First: c.Committed[0].Index, Last: c.Committed[n-1].Index, Count: uint64(n)})
+	}
+	for _, e := range c.Committed {
+		v.emit(raftdiag.EntryCommitted, entryFields|raftdiag.HasEntryType, event{Message: header{Index: e.Index, Term: e.Term}, EntryType: e.Type})
+	}
+	if s.Applied > v.state.Applied {
+		v.emit(raftdiag.Applied, raftdiag.HasIndex, event{Message: header{Index: s.Applied}})
+	}
+	v.state = *s
+}
+
+func (v *converter) convertReady(s *State) {
+	c := v.call
+	v.ready = c
+	v.emit(raftdiag.Ready, raftdiag.HasEntries|raftdiag.HasCount|raftdiag.HasImmediate|raftdiag.HasPersisted,
+		event{Message: header{Entries: uint64(len(c.Entries))}, Count: uint64(len(c.Committed)),
+			Immediate: uint64(len(c.Messages)), Persisted: uint64(len(c.PersistedMessages))})
+	for _, p := range c.Progress {
+		v.emit(raftdiag.ProgressRow, raftdiag.HasPeer|raftdiag.HasMatch|raftdiag.HasNext|raftdiag.HasProgressState|raftdiag.HasPaused,
+			event{Progress: p})
+	}
+	v.emit(raftdiag.LogRow, raftdiag.HasLast|raftdiag.HasCommit|raftdiag.HasApplied|raftdiag.HasUnstable,
+		event{Message: header{Commit: s.Commit}, Last: s.Last, Applied: s.Applied, Unstable: s.Unstable})
+	if c.Snapshot != nil {
+		v.emit(raftdiag.SnapshotReceived, entryFields, event{Message: header{Index: c.Snapshot.Index, Term: c.Snapshot.Term}})
+	}
+}

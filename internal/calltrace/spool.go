@@ -1,0 +1,66 @@
+package calltrace
+
+import (
+	"fmt"
+	"os"
+	"path/filepath"
+
+	"github.com/raftdiag/raftdiag/internal/abort"
+)
+
+const (
+	chunkSize    = 32 << 10 // bytes
+	mostInMemory = 4 << 20
+)
+
+// A spool keeps chunks of calls: the first in memory, the others in a temporary file.
+type spool struct {
+	dir        string
+	file       *os.File
+	held, size int64 // bytes in memory and in the file
+	err        error
+}
+
+// A chunk is either data, or a range of the file.
+type chunk struct {
+	data     []byte
+	at, size int64
+}
+
+// put stores a copy of data. Without a writable temporary directory, as in a browser, all chunks stay in memory.
+func (s *spool) put(data []byte) chunk {
+	size := int64(len(data))
+	if s.held > mostInMemory && s.file == nil && s.err == nil {
+		if s.dir, s.err = abort.MkdirTemp("raftdiag-calls-*"); s.err == nil {
+			s.file, s.err = os.Create(filepath.Join(s.dir, "calls"))
+		}
+	}
+	if s.file != nil && s.err == nil {
+		if _, s.err = s.file.Write(data); s.err == nil {
+			s.size += size
+			return chunk{at: s.size - size, size: size}
+		}
+	}
+	s.held += size
+	return chunk{data: append([]byte{}, data...)}
+}
+
+// get panics if the file cannot be read: a verdict on some of the calls could be wrong.
+func (s *spool) get(c chunk) []byte {
+	if c.data != nil {
+		return c.data
+	}
+	data := make([]byte, c.size)
+	if _, err := s.file.ReadAt(data, c.at); err != nil {
+		panic(fmt.Errorf("read calls from the temporary file: %w", err))
+	}
+	return data
+}
+
+func (s *spool) close() error {
+	if s.dir == "" {
+		return nil
+	}
+	_ = s.file.Close() // its contents are no longer needed
+	return abort.RemoveAll(s.dir)
+}

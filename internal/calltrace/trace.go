@@ -1,0 +1,200 @@
+package calltrace
+
+import (
+	"cmp"
+	"encoding/binary"
+	"iter"
+	"slices"
+	"sync"
+
+	"github.com/tidwall/gjson"
+
+	"github.com/raftdiag/raftdiag"
+)
+
+// A Trace holds the calls of any number of processes. Fill it with [Trace.Tap], then call [Trace.Join]. It must be closed.
+type Trace struct {
+	Clusters []*Cluster // in the order of their start
+
+	mu        sync.Mutex
+	spool     spool
+	processes []*process
+	sites     []*raftdiag.Location
+	siteIDs   map[siteKey]uint64 // from 1
+}
+
+type siteKey struct {
+	file, function string
+	line           int
+}
+
+// A process is the calls of one process in one source.
+type process struct {
+	source     string
+	emit       func(*raftdiag.Event) // takes the ordinary events of the source
+	pid, seq   uint64
+	start, end raftdiag.Stamp
+	isHeadless bool
+	cut        *Gap
+	chunks     []chunk
+	tail       []byte // not yet in a chunk
+	instances  map[uint64]*Instance
+}
+
+// A Gap is the point from which calls are missing.
+type Gap struct {
+	Pos       raftdiag.Position
+	Time      raftdiag.Stamp
+	IsAtLimit bool // the tracer stopped at its size limit; otherwise a line is missing or damaged
+}
+
+// Tap returns a function that keeps the calls of a source, and passes its other events to next.
+// Different sources may be read concurrently.
+func (t *Trace) Tap(next func(*raftdiag.Event)) func(*raftdiag.Event) {
+	byPID := map[uint64]*process{}
+	return func(e *raftdiag.Event) {
+		switch {
+		case e.Kind == raftdiag.Called && e.Trace.Call != nil:
+			t.add(byPID, e, next)
+		case e.Kind != raftdiag.Garbled || len(byPID) == 0: // a damaged call shows as a gap, unless a kill cut off the last one
+			next(e)
+		}
+	}
+}
+
+func (t *Trace) add(byPID map[uint64]*process, e *raftdiag.Event, emit func(*raftdiag.Event)) {
+	raw, seq := *e.Trace.Call, e.Trace.Seq
+	pid := gjson.Get(raw, "pid").Uint()
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	p := byPID[pid]
+	switch {
+	case p == nil, seq == 1 && e.Time > p.end: // a process ID can be reused
+		p = &process{source: e.Pos.Source, emit: emit, pid: pid, start: e.Time, isHeadless: seq != 1, instances: map[uint64]*Instance{}}
+		byPID[pid], t.processes = p, append(t.processes, p)
+	case p.cut != nil, seq != 0 && seq <= p.seq: // a repeated line
+		return
+	case seq != p.seq+1:
+		p.cut = &Gap{Pos: e.Pos, Time: p.end}
+		return
+	}
+	p.seq, p.end = seq, max(p.end, e.Time) // the clock may step back
+	for _, n := range [...]uint64{uint64(p.end), uint64(e.Node), uint64(e.Pos.Line), t.internSite(e.Trace.Site), uint64(len(raw))} {
+		p.tail = binary.AppendUvarint(p.tail, n)
+	}
+	if p.tail = append(p.tail, raw...); len(p.tail) >= chunkSize {
+		p.chunks, p.tail = append(p.chunks, t.spool.put(p.tail)), p.tail[:0]
+	}
+}
+
+func (t *Trace) internSite(l *raftdiag.Location) uint64 {
+	if l == nil {
+		return 0
+	}
+	key := siteKey{l.File, l.Function, l.Line}
+	if t.siteIDs == nil {
+		t.siteIDs = map[siteKey]uint64{}
+	}
+	if t.siteIDs[key] == 0 {
+		t.sites = append(t.sites, l)
+		t.siteIDs[key] = uint64(len(t.sites))
+	}
+	return t.siteIDs[key]
+}
+
+// Close removes the temporary file. t may be nil.
+func (t *Trace) Close() error {
+	if t == nil {
+		return nil
+	}
+	return t.spool.close()
+}
+
+// sortProcesses makes the result independent of the order of the sources, and keeps the longest of several copies.
+func (t *Trace) sortProcesses() {
+	slices.SortFunc(t.processes, func(a, b *process) int {
+		return cmp.Or(cmp.Compare(a.start, b.start), cmp.Compare(a.pid, b.pid), cmp.Compare(b.seq, a.seq), cmp.Compare(a.source, b.source))
+	})
+	t.processes = slices.CompactFunc(t.processes, func(a, b *process) bool { return a.start == b.start && a.pid == b.pid })
+}
+
+// A cursor reads the calls of one process.
+type cursor struct {
+	*process
+	rest []chunk
+	data []byte
+	call *Call
+}
+
+func (r *cursor) number() uint64 {
+	n, size := binary.Uvarint(r.data)
+	r.data = r.data[size:]
+	return n
+}
+
+// advance reads the next call, and reports whether there is one. A malformed call is a gap.
+func (r *cursor) advance(t *Trace) bool {
+	for len(r.data) == 0 {
+		if len(r.rest) == 0 {
+			return false
+		}
+		r.data, r.rest = t.spool.get(r.rest[0]), r.rest[1:]
+	}
+	c := &Call{process: r.process, Time: raftdiag.Stamp(r.number()), node: raftdiag.NodeID(r.number()),
+		Pos: raftdiag.Position{Source: r.source, Line: int64(r.number())}}
+	if site := r.number(); site > 0 {
+		c.Site = t.sites[site-1]
+	}
+	size := r.number()
+	if !c.decode(string(r.data[:size])) || c.Op == Cut {
+		if r.cut == nil || r.cut.Pos != c.Pos { // only the first pass writes
+			r.cut, r.end = &Gap{c.Pos, c.Time, c.Op == Cut}, c.Time
+		}
+		return false
+	}
+	r.call, r.data, c.Instance = c, r.data[size:], r.instances[c.instance]
+	return true
+}
+
+// merged yields the lines of all processes in the order of time.
+func (t *Trace) merged(yield func(*Call) bool) {
+	var open []*cursor
+	for waiting := t.processes; len(waiting)+len(open) > 0; {
+		var first *cursor
+		if len(open) > 0 {
+			first = slices.MinFunc(open, func(a, b *cursor) int { return cmp.Compare(a.call.Time, b.call.Time) })
+		}
+		if len(waiting) > 0 && (first == nil || waiting[0].start <= first.call.Time) {
+			p := waiting[0]
+			first = &cursor{process: p, rest: append(slices.Clip(p.chunks), chunk{data: p.tail})}
+			open, waiting = append(open, first), waiting[1:]
+		} else if !yield(first.call) {
+			return
+		}
+		if !first.advance(t) {
+			open = slices.DeleteFunc(open, func(r *cursor) bool { return r == first })
+		}
+	}
+}
+
+// Calls yields the calls of all clusters in the order of time, each cluster's up to its gap. The caller may keep them.
+func (t *Trace) Calls() iter.Seq[*Call] {
+	return func(yield func(*Call) bool) {
+		ticks := map[*Instance]int{}
+		for c := range t.merged {
+			n := c.Instance
+			if n == nil || n.Cluster.Gap != nil && c.Time > n.Cluster.Gap.Time {
+				continue
+			}
+			switch c.Op {
+			case Tick:
+				ticks[n]++
+			case Drop:
+				c.IsOutlived = slices.ContainsFunc(n.Cluster.Instances, func(p *Instance) bool { return p.ticks-ticks[p] >= p.ElectionTick })
+			}
+			if !yield(c) {
+				return
+			}
+		}
+	}
+}

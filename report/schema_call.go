@@ -1,0 +1,54 @@
+package report
+
+// callSchema describes the key call. Like the other keys of a tracer it has no type, since a logger may use the same key.
+func callSchema() object {
+	var props object
+	for _, key := range []member{
+		{"pid", "integer: the process"},
+		{"instance", "integer from 1: the node value within the process; absent in alive and cut"},
+		{"op", "string: new, drop, tick, step, campaign, propose, propose_conf_change, read_index, transfer_leader, become_leader, " +
+			"apply_conf_change, has_ready, ready, advance, advance_append, advance_async, persisted, advance_apply, report_snapshot; " +
+			"borrow or take for an access to a Ready; alive for the pulse of a process; cut at the size limit. Of any other, only state is read"},
+		{"method", "string: the library's name for op, if it differs"},
+		{"error", "string: the error that the call returned"},
+		{"panic", "string: the message with which it panicked"},
+		{"state", "[role, term, vote, lead, commit, applied, persisted, last index, unstable entries, queued messages] after the call"},
+		{"conf", "CONF after new, apply_conf_change, or a ready with a snapshot"},
+		{"library", "string, in new: such as raft-rs"},
+		{"program", "string, in new: the name of the executable"},
+		{"thread", "string, in new: the name of the calling thread"},
+		{"test", "string, in new: the test, if it is known"},
+		{"applied", "integer, in new: the configured applied index"},
+		{"election_tick", "integer, in new: the ticks of an election timeout"},
+		{"first", "integer, in new and in a leader's ready: the first index of the log"},
+		{"last", "integer, in new: its last index"},
+		{"last_term", "integer, in new: the term at that index"},
+		{"panicking", "boolean, in drop: the thread is unwinding"},
+		{"polls", "integer, in has_ready and drop: the calls of has_ready so far, of which only some are written"},
+		{"message", "MESSAGE, in step"},
+		{"peer", "integer, in report_snapshot"},
+		{"failed", "boolean, in report_snapshot"},
+		{"number", "integer from 1: the Ready that is returned, accessed, advanced or persisted"},
+		{"part", "string, in borrow and take: the key of the part that is accessed"},
+		{"light", "boolean, in borrow and take: the access is to what advancing the Ready returned"},
+		{"messages", "array of MESSAGE, in ready, advance and advance_append"},
+		{"committed_entries", "array of ENTRY, in ready, advance and advance_append"},
+		{"persisted_messages", "array of MESSAGE, in ready: those to send once it is persisted"},
+		{"entries", "array of ENTRY, in ready"},
+		{"read_states", "array of indexes, in ready"},
+		{"hard_state", "[term, vote, commit], in ready"},
+		{"snapshot", "SNAPSHOT, in ready"},
+		{"progress", "array of [peer, match, next, state, paused], in a leader's ready"},
+		{"stored_for", "integer: the advanced Ready for which Storage was read before this call"},
+		{"stored_log", "[first index, last index, term at that Ready's last index or 0] in Storage"},
+		{"stored_hard_state", "[term, vote, commit] in Storage"},
+		{"stored_conf", "CONF in Storage"},
+	} {
+		props = append(props, member{key.key, object{{"description", key.value}}})
+	}
+	return object{{"description", "object, in call: one call into a Raft library, written when it returns. " +
+		"ENTRY is [index, term, type, hash of data, hash of context], where an empty payload has the hash 0. " +
+		"CONF is [voters, learners, outgoing voters], each sorted. SNAPSHOT is [index, term, CONF] or null. MESSAGE is " +
+		"[type, from, to, term, log term, index, commit, commit term, reject, hint, hash of context, array of ENTRY, SNAPSHOT]"},
+		{"properties", props}}
+}
