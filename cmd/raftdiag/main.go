@@ -10,9 +10,13 @@ import (
 	"time"
 
 	"github.com/raftdiag/raftdiag/internal/abort"
+	"github.com/raftdiag/raftdiag/internal/rusttrace"
 )
 
 func main() {
+	if code, isTool := rusttrace.RunTool(os.Args, os.Stderr); isTool { // run --trace links this program as cargo and rustc's wrapper
+		os.Exit(code)
+	}
 	os.Exit(run(prepareProcess(), os.Args[1:], os.Stdin, os.Stdout, os.Stderr))
 }
 

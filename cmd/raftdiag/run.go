@@ -44,12 +44,12 @@ func newRun() *cobra.Command {
 	)
 	cmd := &cobra.Command{
 		Use:   "run [flags] -- COMMAND [ARG...]",
-		Short: "Run a command such as go test, and diagnose it if it fails",
+		Short: "Run a command such as go test or cargo test, and diagnose it if it fails",
 		Long: `run runs a command and passes its input, output, signals and exit code through.
 If the command fails, run diagnoses the Raft logs in its output and prints the
 first screen of the report to standard error.
 
-Each run of a Go test is analyzed separately, from its output or from the logs
+Each run of a Go or Rust test is analyzed separately, from its output or the logs
 that rafttrace or raftdiagtest recorded. Failed runs are grouped by diagnosis,
 or by the broken rule and its line of code, with one screen per kind. Their logs
 are kept in $RAFTDIAG_ARTIFACTS or the temporary directory. After a timeout, run
@@ -59,6 +59,11 @@ lists the calls that were blocked.
 the tests from traced copies of its source. The report then names the line that
 broke a rule of Raft. It supports net/rpc and the MIT 6.5840 (6.824) labs, also
 through make. Your files are not changed.
+
+In Rust, --trace compiles a copy of raft-rs or openraft with hooks, under cargo
+test, cargo run, nextest or a script. For raft-rs the report names the call that
+broke the Ready contract; for openraft it reads the debug log. Each process
+writes up to $RAFTDIAG_TRACE_MIB (256) MiB.
 
 --fail-on unsafe also checks passing runs, and exits with 3 if the command
 succeeds although a run violated Raft safety.
@@ -71,6 +76,7 @@ ignored. Up to 1 GiB of output is diagnosed per test run. The output goes
 through a pipe, so the command may turn off colour.`,
 		Example: `  raftdiag run -- go test ./...
   raftdiag run --trace -- go test -race -run 3B
+  raftdiag run --trace -- cargo test
   raftdiag run --fail-on unsafe -- go test -count=500 -timeout=2h ./...
   raftdiag run --logs 'out/node*.log' -- make e2e
   raftdiag run -o markdown=incident.md --evidence-out out -- go test -json ./...`,
@@ -104,7 +110,7 @@ through a pipe, so the command may turn off colour.`,
 			if isTraced {
 				return r.runTraced(c)
 			}
-			defer r.suggestTrace()
+			defer r.suggestTrace(args)
 			return r.run(c)
 		},
 	}
@@ -119,7 +125,7 @@ through a pipe, so the command may turn off colour.`,
 	flags.StringVar(&failOn, "fail-on", "never",
 		"fail a successful command whose logs have this `VERDICT`: "+strings.Join(runFailNames, ", "))
 	complete(cmd, "fail-on", runFailNames)
-	flags.BoolVar(&isTraced, "trace", false, "trace a hand-written Raft in Go, without changing its source")
+	flags.BoolVar(&isTraced, "trace", false, "trace raft-rs, openraft or a hand-written Raft in Go, without edits")
 	flags.BoolVar(&r.full, "full", false, "print every finding, not just the first screen")
 	colorFlags(cmd, &r.color)
 	return cmd
@@ -139,6 +145,7 @@ type runner struct {
 	// These are set by --trace.
 	finishTrace func(dir string) // see overlayTraces
 	sourceRoot  string           // the directory that the locations in traces are relative to
+	rust        *rustTrace       // nil for Go
 }
 
 // run returns the command's exit code, or that of a safety violation, as an error.
@@ -167,13 +174,17 @@ func (r *runner) run(c *child) error {
 		return exitError{code, fmt.Errorf("run: %w", err)}
 	}
 	if code == 0 && !r.checksSafety || code == exitSignal+int(syscall.SIGPIPE) { // a broken pipe is not a failure
-		r.writePassed(code)
+		if r.writePassed(code); r.rust != nil && os.Getenv(keepVariable) != "" {
+			if _, err := r.attachRustTraces(context.Background(), false); err != nil {
+				r.warn("keep the traces: " + err.Error())
+			}
+		}
 		return exit(code)
 	}
 	// The signal that ended the command must not end the diagnosis.
 	ctx, stop := interruptible()
 	defer stop()
-	err = r.analyze(ctx)
+	err = r.analyze(ctx, code != 0)
 	isUnsafe := r.report != nil && *r.report.Verdict == raftdiag.Unsafe
 	switch {
 	case code == 0 && !isUnsafe && err != nil:
@@ -219,6 +230,9 @@ func (r *runner) watch(c *child) (release func(), err error) {
 	if r.finishTrace != nil {
 		r.watcher.traces = newOverlayTraces(dir, r.finishTrace)
 	}
+	if r.rust != nil {
+		r.rust.follow(r.watcher)
+	}
 	if r.checksSafety {
 		r.watcher.checker = newSafetyChecker(r.q, r.watcher.traces)
 	}
@@ -238,15 +252,22 @@ func (r *runner) watch(c *child) (release func(), err error) {
 }
 
 // analyze diagnoses the files that the command wrote, its test runs, or else its whole output.
-func (r *runner) analyze(ctx context.Context) error {
+func (r *runner) analyze(ctx context.Context, hasFailed bool) error {
 	if r.sourceRoot != "" {
 		r.q.module.Root = r.sourceRoot
+	}
+	if r.rust != nil && r.rust.HasTrace() {
+		if traces, err := r.attachRustTraces(ctx, hasFailed); err != nil {
+			return err
+		} else if len(traces) > 0 {
+			return r.commandTraces(ctx, traces)
+		}
 	}
 	w := r.watcher
 	switch {
 	case w == nil:
 		return r.files(ctx, r.logs)
-	case w.total+w.unattributable > 0 || w.interrupted != nil:
+	case w.total+w.unattributable+len(w.kept) > 0 || w.interrupted != nil:
 		if err := r.failures(ctx, w); err != nil {
 			return err
 		}
@@ -282,6 +303,8 @@ func (r *runner) writePassed(code int) {
 		if w != nil && w.progress.isRepeated {
 			fmt.Fprintf(r.stderr, "raftdiag: %s passed\n", phrase.CountOf(w.total, "run"))
 		}
+	case r.rust != nil && r.rust.checked > 0:
+		fmt.Fprintf(r.stderr, "raftdiag: no safety violation in %s\n", phrase.CountOf(r.rust.checked, "trace"))
 	case w != nil && w.traces != nil && w.checker.checked > 0:
 		fmt.Fprintf(r.stderr, "raftdiag: %s passed; no safety violation in the %s with a trace\n",
 			phrase.CountOf(w.total, "run"), phrase.Count(w.checker.checked))

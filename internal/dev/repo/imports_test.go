@@ -23,7 +23,7 @@ var stacks = map[string]stack{
 		{"internal/calltrace", "internal/errclass", "internal/redact", "internal/reword", "internal/inpod", "cluster"},
 		// Input. The lab cannot import the parser or the judges that it grades.
 		{"parser", "timeline", "internal/answer", "internal/collect", "internal/datadir", "internal/gotest", "internal/instrument",
-			"internal/lab"},
+			"internal/lab", "internal/rusttrace"},
 		// The diagnosis. The screen is below it, and so cannot decide an answer.
 		{"remedies", "internal/screen"},
 		{"hypotheses"},

@@ -1,0 +1,100 @@
+package rusttrace
+
+import (
+	"bufio"
+	"cmp"
+	"fmt"
+	"io"
+	"os"
+	"path/filepath"
+	"regexp"
+	"strings"
+
+	"github.com/raftdiag/raftdiag/internal/calltrace"
+)
+
+// The extensions of the files that the hooks write.
+const (
+	callsExtension = ".jsonl"
+	logExtension   = ".openraft"
+)
+
+// Tests says which test each node belongs to. The zero value knows no tests.
+type Tests struct {
+	byKey map[string]string // by the name of a thread, or by "PID-INSTANCE"
+}
+
+func (t *Tests) set(key, name string) {
+	if t.byKey == nil {
+		t.byKey = map[string]string{}
+	}
+	t.byKey[key] = name
+}
+
+// Add records that a test ran.
+func (t *Tests) Add(name string) { t.set(name, name) }
+
+// ReadOutput assigns to a test the nodes that announced themselves in its captured output.
+func (t *Tests) ReadOutput(name string, output io.Reader) {
+	for lines := bufio.NewReader(output); ; {
+		line, err := lines.ReadString('\n')
+		if _, key, ok := strings.Cut(line, "raftdiag: trace "); ok {
+			t.set(strings.TrimSpace(key), name)
+		}
+		if err != nil {
+			return
+		}
+	}
+}
+
+func (t *Tests) of(pid, instance int, thread string) string {
+	if t.byKey[thread] != "" || strings.Contains(thread, "::") { // a test that hangs is not in the output
+		return thread
+	}
+	return t.byKey[fmt.Sprint(pid, "-", instance)]
+}
+
+// An Owner is a test. The zero value stands for the processes that no test is known to have started.
+type Owner struct {
+	Crate string // of the test binary; empty for another program
+	Test  string // empty if it is unknown
+}
+
+// A Part is the trace of one owner: a file of events for raft-rs, or a directory with each process's log for openraft.
+type Part struct {
+	Owner
+	Path string
+}
+
+// Collect splits the traces by owner, and writes each part to a directory of its own in dir.
+// keepAs returns the owner to file a trace under, and false to skip it.
+func (s *Session) Collect(dir string, tests *Tests, keepAs func(Owner) (Owner, bool)) (parts []Part, err error) {
+	unsafeInName := regexp.MustCompile(`[^\w.-]`)
+	pathsOf := func(base string) func(program, test string) string {
+		paths := map[Owner]string{}
+		return func(program, test string) string {
+			owner := Owner{Test: test}
+			if crate, isTest := crateOf(program); isTest {
+				owner.Crate = crate
+			}
+			owner, isKept := keepAs(owner)
+			if !isKept {
+				return ""
+			}
+			if paths[owner] == "" {
+				name := unsafeInName.ReplaceAllString(cmp.Or(owner.Test, "command"), "_")
+				paths[owner] = filepath.Join(dir, fmt.Sprintf("raftdiag-%.100s-%d", name, len(parts)+1), base)
+				parts = append(parts, Part{owner, paths[owner]})
+			}
+			return paths[owner]
+		}
+	}
+	if _, err := calltrace.Split(s.files(callsExtension), tests.of, pathsOf("trace.log")); err != nil {
+		return nil, err
+	}
+	err = splitLogs(s.files(logExtension), tests, pathsOf("logs"))
+	return parts, err
+}
+
+// Remove deletes the part's directory.
+func (p Part) Remove() error { return os.RemoveAll(filepath.Dir(p.Path)) }

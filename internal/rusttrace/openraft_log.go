@@ -1,0 +1,72 @@
+package rusttrace
+
+import (
+	"bufio"
+	"cmp"
+	"errors"
+	"fmt"
+	"math"
+	"os"
+	"path/filepath"
+	"strconv"
+	"strings"
+)
+
+// splitLogs copies the lines that hooks/openraft.rs wrote to the directories of their tests, one file for each process.
+// dirOf returns "" for a test that is not wanted.
+func splitLogs(paths []string, tests *Tests, dirOf func(program, test string) string) error {
+	// Beside longer logs, one that is cut looks like a node that died. So all end at the first cut.
+	end := ""
+	for _, path := range paths {
+		if at, isCut := strings.CutPrefix(cutLine(path), "cut "); isCut && (end == "" || at < end) {
+			end = at
+		}
+	}
+	for _, path := range paths {
+		if err := splitLog(path, end, tests, dirOf); err != nil {
+			return fmt.Errorf("split openraft's log by test: %w", err)
+		}
+	}
+	return nil
+}
+
+// splitLog copies one process's lines up to the timestamp end, or all if that is empty.
+func splitLog(path, end string, tests *Tests, dirOf func(program, test string) string) (err error) {
+	in, err := os.Open(path)
+	if err != nil {
+		return err
+	}
+	defer in.Close()
+	byOwner, byDir := map[string]*bufio.Writer{}, map[string]*bufio.Writer{}
+	lines := bufio.NewScanner(in)
+	for lines.Buffer(nil, math.MaxInt); lines.Scan(); {
+		owner, text, _ := strings.Cut(lines.Text(), " ")
+		if stamp, _, _ := strings.Cut(text, " "); len(stamp) == len(end) && strings.HasSuffix(stamp, "Z") && stamp >= end {
+			break
+		}
+		if w, isKnown := byOwner[owner]; isKnown {
+			if w != nil {
+				fmt.Fprintln(w, text) // Flush returns the error
+			}
+			continue
+		}
+		header := strings.SplitN(text, "\t", 4) // process ID, program, test, thread
+		if len(header) < 4 {
+			continue // the process died during the write
+		}
+		pid, _ := strconv.Atoi(header[0])
+		number, _ := strconv.Atoi(owner)
+		dir := dirOf(header[1], cmp.Or(header[2], tests.of(pid, number, header[3])))
+		if dir != "" && byDir[dir] == nil {
+			_ = os.MkdirAll(dir, 0o777) // Create returns the error
+			out, cause := os.Create(filepath.Join(dir, fmt.Sprintf("pid%d.log", pid)))
+			if cause != nil {
+				return cause
+			}
+			byDir[dir] = bufio.NewWriter(out)
+			defer func() { err = errors.Join(err, byDir[dir].Flush(), out.Close()) }()
+		}
+		byOwner[owner] = byDir[dir]
+	}
+	return lines.Err()
+}

@@ -1,0 +1,190 @@
+// Package rusttrace traces programs on raft-rs and openraft without changing their source.
+//
+// A [Session] links the raftdiag binary under two more names, which [RunTool] serves. As RUSTC_WRAPPER (rustc.go), it compiles
+// a copy of the library with the hooks of hooks/ (library.go, raftrs.go, openraft.go). As cargo, first in PATH, it keeps that
+// build apart from the plain one (cargo.go, workspace.go). Each traced process writes one file, and [Session.Collect] splits
+// the files by test (collect.go, openraft_log.go).
+package rusttrace
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"io"
+	"os"
+	"path/filepath"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/raftdiag/raftdiag/internal/abort"
+)
+
+const (
+	dirVariable         = "RAFTDIAG_TRACE_DIR"    // the session's directory
+	limitVariable       = "RAFTDIAG_TRACE_MIB"    // the size cap for each process; the user may set it
+	hooksVariable       = "RAFTDIAG_HOOKS"        // see hooksVersion
+	nextWrapperVariable = "RAFTDIAG_NEXT_WRAPPER" // the user's own rustc wrapper
+	separateVariable    = "RAFTDIAG_SEPARATE"     // see isBuildSeparate
+
+	defaultLimit = "256"
+)
+
+// The content of a session's directory, besides the traces. The tools report through files, because cargo would replay their
+// standard error in later builds.
+const (
+	toolDir      = "bin"
+	warningNotes = "warnings"
+	rootNotes    = "workspaces"
+	targetNotes  = "targets"
+)
+
+// A Session traces one command.
+type Session struct {
+	Args []string // the command to run
+	Env  []string // to add to its environment
+
+	dir string
+}
+
+// ErrLimit is the error of Prepare for an invalid size cap.
+var ErrLimit = errors.New(limitVariable + " must be a positive number of MiB")
+
+// IsCargo reports whether a command is cargo or one of its plugins.
+func IsCargo(args []string) bool { return strings.HasPrefix(programName(args[0])+"-", "cargo-") }
+
+// Prepare sets up tracing for a command. self is a program that calls RunTool.
+func Prepare(self string, args []string) (*Session, error) {
+	limit := cmp.Or(os.Getenv(limitVariable), defaultLimit)
+	if n, err := strconv.ParseUint(limit, 10, 32); err != nil || n == 0 {
+		return nil, fmt.Errorf("%w, not %q", ErrLimit, limit)
+	}
+	dir, err := abort.MkdirTemp("raftdiag-rust-*")
+	if err == nil {
+		dir, err = filepath.Abs(dir)
+	}
+	if err != nil {
+		return nil, err
+	}
+	s, tools := &Session{Args: slices.Clone(args), dir: dir}, filepath.Join(dir, toolDir)
+	err = errors.Join(os.Mkdir(tools, 0o777), link(self, executable(tools, wrapperName)))
+	if cargo := realCargo(); cargo != "" {
+		err = errors.Join(err, link(self, executable(tools, shimName)))
+		if args[0] == shimName || args[0] == cargo { // the command itself is looked up in our PATH
+			s.Args[0] = executable(tools, shimName)
+		}
+	}
+	if err != nil {
+		return nil, errors.Join(err, s.Close())
+	}
+	s.Env = append(wrapperEnv(dir), dirVariable+"="+dir, limitVariable+"="+limit, hooksVariable+"="+hooksVersion(),
+		"PATH="+tools+string(os.PathListSeparator)+os.Getenv("PATH"),
+		"CARGO_CACHE_RUSTC_INFO=0") // each cargo then calls the wrapper before it builds
+	return s, nil
+}
+
+// link makes a program available under another path. Windows restricts symbolic links, so it may copy.
+func link(program, path string) error {
+	if os.Symlink(program, path) == nil {
+		return nil
+	}
+	content, err := os.ReadFile(program)
+	if err != nil {
+		return err
+	}
+	return os.WriteFile(path, content, 0o777)
+}
+
+// Close removes the tools and the traces that were not collected.
+func (s *Session) Close() error { return abort.RemoveAll(s.dir) }
+
+// note appends a line to a file of the session. A failure must not fail the build.
+func note(file, text string) {
+	if dir := os.Getenv(dirVariable); dir != "" {
+		if f, err := os.OpenFile(filepath.Join(dir, file), os.O_APPEND|os.O_CREATE|os.O_WRONLY, 0o666); err == nil {
+			fmt.Fprintln(f, strings.ReplaceAll(text, "\n", " "))
+			f.Close()
+		}
+	}
+}
+
+// notes returns the distinct lines that note wrote.
+func (s *Session) notes(file string) (lines []string) {
+	for line := range strings.SplitSeq(readText(s.dir, file), "\n") {
+		if line != "" && !slices.Contains(lines, line) {
+			lines = append(lines, line)
+		}
+	}
+	return lines
+}
+
+// files returns the traces with one of the extensions, oldest first.
+func (s *Session) files(extensions ...string) (paths []string) {
+	entries, _ := os.ReadDir(s.dir) // without entries there are no traces
+	for _, e := range entries {
+		if slices.Contains(extensions, filepath.Ext(e.Name())) {
+			paths = append(paths, filepath.Join(s.dir, e.Name()))
+		}
+	}
+	return paths
+}
+
+// HasTrace reports whether a process has written a trace.
+func (s *Session) HasTrace() bool { return len(s.files(callsExtension, logExtension)) > 0 }
+
+// RanRust reports whether the command built a workspace or ran a traced program.
+func (s *Session) RanRust() bool { return len(s.notes(rootNotes)) > 0 || s.HasTrace() }
+
+// Root returns the directory that the locations in the traces are relative to, or "" if no workspace has a library.
+func (s *Session) Root() string {
+	for _, root := range slices.Backward(s.notes(rootNotes)) {
+		if len(lockedLibraries(readText(root, "Cargo.lock"))) > 0 {
+			return root
+		}
+	}
+	return ""
+}
+
+// TracedPrograms returns the programs that keep their hooks until cargo builds them again.
+func (s *Session) TracedPrograms() (paths []string) {
+	for _, target := range s.notes(targetNotes) {
+		paths = append(paths, tracedPrograms(target)...)
+	}
+	return paths
+}
+
+// Warnings explains what was not traced.
+func (s *Session) Warnings() []string {
+	warnings := s.notes(warningNotes)
+	switch {
+	case slices.ContainsFunc(s.files(callsExtension, logExtension), func(path string) bool { return cutLine(path) != "" }):
+		return append(warnings, fmt.Sprintf("a trace was cut at %s MiB, so later events are missing (hint: run fewer tests, or raise %s)",
+			cmp.Or(os.Getenv(limitVariable), defaultLimit), limitVariable))
+	case s.HasTrace(), len(warnings) > 0:
+		return warnings
+	case !s.RanRust():
+		return []string{"no trace was written: the command built no cargo workspace and started no traced program " +
+			"(hint: build it with raftdiag run --trace -- cargo build)"}
+	case s.Root() == "":
+		return []string{"no trace was written: Cargo.lock lists neither raft-rs nor openraft"}
+	}
+	return []string{"no trace was written: no process called RawNode::new or openraft's Raft::new " +
+		"(hint: nodes must run on this machine and inherit the environment)"}
+}
+
+// cutLine returns the last line of a trace that has reached the size cap, or "".
+func cutLine(path string) string {
+	f, err := os.Open(path)
+	if err != nil {
+		return ""
+	}
+	defer f.Close()
+	tail := make([]byte, 256)
+	_, _ = f.Seek(-int64(len(tail)), io.SeekEnd) // a shorter file is read from its start
+	n, _ := f.Read(tail)
+	text := strings.TrimSpace(string(tail[:n]))
+	if line := text[strings.LastIndexByte(text, '\n')+1:]; strings.HasPrefix(line, "cut ") || strings.Contains(line, `"op":"cut"`) {
+		return line
+	}
+	return ""
+}
