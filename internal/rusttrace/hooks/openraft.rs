@@ -210,42 +210,42 @@ impl<F> Instrument for F {}
 /// Evaluates each field once, collects the values in square brackets, and then creates the event or
 /// the span that the parentheses describe.
 macro_rules! emit {
-    ((event $level:expr) [$($key:ident $value:ident)*]) => {{
-        $crate::raftdiag::record($level, module_path!(), &[$((stringify!($key), &$value)),*]);
-        ::tracing::event!(target: module_path!(), $level, { $($key = $value),* });
+    ((event $level:expr) [$(($($key:ident).+) $value:ident)*]) => {{
+        $crate::raftdiag::record($level, module_path!(), &[$((stringify!($($key).+), &$value)),*]);
+        ::tracing::event!(target: module_path!(), $level, { $($($key).+ = $value),* });
     }};
-    ((span $parent:expr, $level:expr, $name:expr) [$($key:ident $value:ident)*]) => {{
+    ((span $parent:expr, $level:expr, $name:expr) [$(($($key:ident).+) $value:ident)*]) => {{
         let parent = $crate::raftdiag::Span::parent($parent);
-        let real = ::tracing::span!(parent: &parent.real, $level, $name, $($key = $value),*);
-        parent.child(real, $level, $name, &[$((stringify!($key), &$value)),*])
+        let real = ::tracing::span!(parent: &parent.real, $level, $name, $($($key).+ = $value),*);
+        parent.child(real, $level, $name, &[$((stringify!($($key).+), &$value)),*])
     }};
     ($what:tt $done:tt { $($fields:tt)* }, $($rest:tt)*) => {
         $crate::raftdiag::emit!($what $done $($fields)*, $($rest)*)
     };
-    ($what:tt $done:tt $key:ident = %$value:expr $(, $($rest:tt)*)?) => {
-        $crate::raftdiag::emit!($what $done $key = display(&$value), $($($rest)*)?)
+    ($what:tt $done:tt $($key:ident).+ = %$value:expr $(, $($rest:tt)*)?) => {
+        $crate::raftdiag::emit!($what $done $($key).+ = display(&$value), $($($rest)*)?)
     };
-    ($what:tt $done:tt $key:ident = ?$value:expr $(, $($rest:tt)*)?) => {
-        $crate::raftdiag::emit!($what $done $key = debug(&$value), $($($rest)*)?)
+    ($what:tt $done:tt $($key:ident).+ = ?$value:expr $(, $($rest:tt)*)?) => {
+        $crate::raftdiag::emit!($what $done $($key).+ = debug(&$value), $($($rest)*)?)
     };
-    ($what:tt [$($done:tt)*] $key:ident = $value:expr $(, $($rest:tt)*)?) => {{
+    ($what:tt [$($done:tt)*] $($key:ident).+ = $value:expr $(, $($rest:tt)*)?) => {{
         use ::tracing::field::{debug, display};
         // The binding ends the temporaries here. They are not Send, and an await may follow.
         let result = match &$value {
-            value => $crate::raftdiag::emit!($what [$($done)* $key value] $($($rest)*)?),
+            value => $crate::raftdiag::emit!($what [$($done)* ($($key).+) value] $($($rest)*)?),
         };
         result
     }};
-    ($what:tt $done:tt $key:ident $(, $($rest:tt)*)?) => {
-        $crate::raftdiag::emit!($what $done $key = $key, $($($rest)*)?)
+    ($what:tt $done:tt $($key:ident).+ $(, $($rest:tt)*)?) => {
+        $crate::raftdiag::emit!($what $done $($key).+ = $($key).+, $($($rest)*)?)
     };
-    ($what:tt $done:tt $sigil:tt $key:ident $(, $($rest:tt)*)?) => {
-        $crate::raftdiag::emit!($what $done $key = $sigil $key, $($($rest)*)?)
+    ($what:tt $done:tt $sigil:tt $($key:ident).+ $(, $($rest:tt)*)?) => {
+        $crate::raftdiag::emit!($what $done $($key).+ = $sigil $($key).+, $($($rest)*)?)
     };
     ($what:tt [$($done:tt)*] $($format:tt)+) => {{
         use ::tracing::field::{debug, display};
         match format_args!($($format)+) {
-            text => $crate::raftdiag::emit!($what [message text $($done)*]),
+            text => $crate::raftdiag::emit!($what [(message) text $($done)*]),
         };
     }};
 }
