@@ -17,7 +17,7 @@ use std::task::{Context, Poll};
 
 pub use ::tracing::*;
 
-type Fields<'a> = &'a [(&'a str, &'a dyn Value)];
+type Fields<'a> = &'a [(&'a str, &'a dyn fmt::Debug)];
 
 thread_local! {
     /// The scope of the future that this thread is polling.
