@@ -42,6 +42,8 @@ func (r *runner) runRust(c *child, notGo error) error {
 	warnings := session.Warnings()
 	if _, err := os.Stat("Cargo.toml"); err != nil && notGo != nil && !session.RanRust() {
 		warnings = []string{"the command ran untraced: it built no Rust workspace, and tracing Go failed: " + notGo.Error()}
+	} else if r.watcher != nil && r.watcher.splitter.HasBuildFailed && !session.HasTrace() {
+		warnings = []string{"no trace was written, because the build failed"}
 	}
 	for _, text := range warnings {
 		r.warn(text)
@@ -66,7 +68,7 @@ func (t *rustTrace) follow(w *testWatcher) {
 
 // attachRustTraces makes the traces the logs of the failed tests, and checks the others if safety is checked.
 // If no test failed, it returns the traces that explain the command as a whole.
-func (r *runner) attachRustTraces(ctx context.Context, hasFailed bool) (whole []string, err error) {
+func (r *runner) attachRustTraces(ctx context.Context, hasFailed bool) (whole []rusttrace.Part, err error) {
 	w := r.watcher
 	r.q.module.Root = cmp.Or(r.rust.Root(), r.q.module.Root)
 	failed := slices.Clone(w.kept)
@@ -81,9 +83,9 @@ func (r *runner) attachRustTraces(ctx context.Context, hasFailed bool) (whole []
 			f.Close()
 		}
 	}
-	isOnlyTest := len(failed) == 1 && w.total <= 1
+	isOnlyTest := len(failed) == 1 && w.total == len(w.kept) && failed[0].Name != ""
 	runOf := func(o rusttrace.Owner) int {
-		return slices.IndexFunc(failed, func(run savedRun) bool { return isOnlyTest || isTraceOf(o, run.Run) })
+		return slices.IndexFunc(failed, func(run savedRun) bool { return isOnlyTest || r.rust.isTraceOf(o, run.Run) })
 	}
 	isWhole := func(o rusttrace.Owner) bool {
 		return len(failed) == 0 && (w.total == 0 || hasFailed && o == rusttrace.Owner{})
@@ -91,7 +93,7 @@ func (r *runner) attachRustTraces(ctx context.Context, hasFailed bool) (whole []
 	hasUnassigned := false
 	parts, err := r.rust.Collect(w.dir, &r.rust.tests, func(o rusttrace.Owner) (rusttrace.Owner, bool) {
 		if i := runOf(o); i >= 0 { // a test and the servers that it starts share one trace
-			return rusttrace.Owner{Crate: crateOfRun(failed[i].Run), Test: failed[i].Name}, true
+			return rusttrace.Owner{Crate: crateOfRun(failed[i].Run), Test: cmp.Or(failed[i].Name, o.Test)}, true
 		}
 		hasUnassigned = hasUnassigned || o.Test == ""
 		return o, isWhole(o) || r.checksSafety || os.Getenv(keepVariable) != ""
@@ -100,10 +102,13 @@ func (r *runner) attachRustTraces(ctx context.Context, hasFailed bool) (whole []
 		if i := runOf(p.Owner); i >= 0 {
 			failed[i].Logs = append(failed[i].Logs, p.Path)
 		} else if isWhole(p.Owner) && hasFailed {
-			whole = append(whole, p.Path)
+			whole = append(whole, p)
 		} else if r.checksSafety {
 			err = cmp.Or(err, r.checkPassed(ctx, p))
 		}
+	}
+	if len(parts) > 0 && os.Getenv(keepVariable) != "" {
+		fmt.Fprintf(r.stderr, "raftdiag: all traces are in %s\n", report.Safe(w.dir))
 	}
 	if hasUnassigned && slices.ContainsFunc(failed, func(run savedRun) bool { return len(run.Logs) == 0 }) {
 		r.warn("some nodes ran in threads or processes that name no test, and were not diagnosed " +
@@ -117,9 +122,11 @@ func crateOfRun(run *gotest.Run) string {
 	return strings.ReplaceAll(run.Package[strings.LastIndexAny(run.Package, ":/")+1:], "-", "_")
 }
 
-func isTraceOf(o rusttrace.Owner, run *gotest.Run) bool {
+// isTraceOf gives a run without a name, which is a test binary that died, the traces of the tests that did not end.
+func (t *rustTrace) isTraceOf(o rusttrace.Owner, run *gotest.Run) bool {
 	crate := crateOfRun(run)
-	return o.Test == run.Name && (o.Crate == crate || o.Crate == "" || crate == "")
+	isSameTest := o.Test == run.Name || run.Name == "" && !t.tests.Has(o.Test)
+	return isSameTest && (o.Crate == crate || o.Crate == "" || crate == "")
 }
 
 // checkPassed judges a trace that belongs to no failed test, and keeps it as a run only if it is unsafe.
@@ -143,8 +150,20 @@ func (r *runner) checkPassed(ctx context.Context, p rusttrace.Part) error {
 }
 
 // commandTraces diagnoses a failed command that is not a test, such as a script that starts servers.
-func (r *runner) commandTraces(ctx context.Context, traces []string) error {
-	r.q.test.Outcome = raftdiag.TestFailed
-	fmt.Fprintf(r.stderr, "raftdiag: the trace is in %s\n", report.Safe(strings.Join(traces, ", ")))
-	return r.files(ctx, traces)
+func (r *runner) commandTraces(ctx context.Context, traces []rusttrace.Part) error {
+	if len(traces) == 1 {
+		r.q.test.Outcome = raftdiag.TestFailed
+		fmt.Fprintf(r.stderr, "raftdiag: the trace is in %s\n", report.Safe(traces[0].Path))
+		return r.files(ctx, []string{traces[0].Path})
+	}
+	// The command ran tests and hid their output, so it is unknown which of them failed.
+	fmt.Fprintf(r.stderr, "raftdiag: the traces are in %s\n", report.Safe(r.watcher.dir))
+	r.names = map[string]bool{}
+	for _, p := range traces {
+		run := judgedRun{TestRun: raftdiag.TestRun{Name: p.Test, Package: p.Crate}, trace: p.Path}
+		if err := r.judge(ctx, run, []string{p.Path}, nil); err != nil {
+			return err
+		}
+	}
+	return r.conclude(ctx, nil, nil)
 }

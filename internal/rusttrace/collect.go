@@ -34,6 +34,9 @@ func (t *Tests) set(key, name string) {
 // Add records that a test ran.
 func (t *Tests) Add(name string) { t.set(name, name) }
 
+// Has reports whether a test was added.
+func (t *Tests) Has(name string) bool { return t.byKey[name] != "" }
+
 // ReadOutput assigns to a test the nodes that announced themselves in its captured output.
 func (t *Tests) ReadOutput(name string, output io.Reader) {
 	for lines := bufio.NewReader(output); ; {
@@ -48,7 +51,7 @@ func (t *Tests) ReadOutput(name string, output io.Reader) {
 }
 
 func (t *Tests) of(pid, instance int, thread string) string {
-	if t.byKey[thread] != "" || strings.Contains(thread, "::") { // a test that hangs is not in the output
+	if t.Has(thread) || strings.Contains(thread, "::") { // a test that hangs is not in the output
 		return thread
 	}
 	return t.byKey[fmt.Sprint(pid, "-", instance)]

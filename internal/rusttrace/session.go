@@ -166,7 +166,7 @@ func (s *Session) Warnings() []string {
 		return []string{"no trace was written: the command built no cargo workspace and started no traced program " +
 			"(hint: build it with raftdiag run --trace -- cargo build)"}
 	case s.Root() == "":
-		return []string{"no trace was written: Cargo.lock lists neither raft-rs nor openraft"}
+		return []string{"no trace was written: no Cargo.lock of the command lists raft-rs or openraft"}
 	}
 	return []string{"no trace was written: no process called RawNode::new or openraft's Raft::new " +
 		"(hint: nodes must run on this machine and inherit the environment)"}
