@@ -79,6 +79,24 @@ func (h head) plainLines() []string {
 	return lines
 }
 
+// describeFailure returns a failed test's name and message, or "" if the message is unknown.
+func describeFailure(r raftdiag.TestRun) string {
+	if r.Failure == nil {
+		return ""
+	}
+	return cmp.Or(r.Name, r.Package, "The test") + " failed: " + r.Failure.Message
+}
+
+// listFailures describes each distinct failure of a test in the report.
+func listFailures(r *raftdiag.Report) (texts []string) {
+	for i := range r.Groups {
+		if text := describeFailure(r.Groups[i].TestRun); text != "" && !slices.Contains(texts, text) {
+			texts = append(texts, text)
+		}
+	}
+	return texts
+}
+
 // A ciFinding is one finding as CI platforms show them: with a level and a rule.
 type ciFinding struct {
 	*raftdiag.Answer

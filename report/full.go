@@ -53,6 +53,12 @@ func writeFull(m medium, r *raftdiag.Report) {
 		m.nothingRead(r)
 	} else {
 		f.writeAnswer(a, g)
+		if failures := listFailures(r); len(failures) > 1 { // a single one is in the answer
+			f.title("Failed tests")
+			for _, text := range failures {
+				f.paragraph(styled(normal, text))
+			}
+		}
 		f.writeGroups(g)
 		if g != nil {
 			f.writeHistory(g.History)

@@ -50,6 +50,13 @@ func GitHub(w io.Writer, r *raftdiag.Report, o Options) error {
 	if more > 0 {
 		writeAnnotation(&b, "warning", "", 0, "Raft: more findings", phrase.Count(more)+" more groups have findings; the report lists them.")
 	}
+	// Healthy and omitted groups have no annotation that would quote their test.
+	if failures := listFailures(r); len(failures) > 1 || len(failures) == 1 && shown == 0 {
+		for i := range failures {
+			failures[i] = capText(failures[i])
+		}
+		writeAnnotation(&b, "notice", "", 0, "Raft: failed tests", failures...)
+	}
 	_, err := io.WriteString(w, b.String())
 	return err
 }

@@ -125,6 +125,9 @@ func groupSuite(h head) suite {
 	name := visibleNameOr(g.Group, "group without a name")
 	class := "raftdiag." + name
 	s := suite{name: name, properties: []string{"verdict", string(g.Verdict), "summary", g.Summary, "state", string(a.State), "answer", screen.Summary(a)}}
+	if text := describeFailure(g.TestRun); text != "" {
+		s.properties = append(s.properties, "test", text)
+	}
 	decided := testcase{class: class, name: "decided", kind: string(raftdiag.Undecided)}
 	if g.Verdict == raftdiag.Undecided {
 		decided.result, decided.message, decided.body = "error", screen.Summary(a), strings.Join(h.plainLines(), "\n")

@@ -108,6 +108,9 @@ func SARIF(w io.Writer, r *raftdiag.Report, o Options) error {
 			notify("note", n)
 		}
 	}
+	for _, text := range listFailures(r) {
+		notify("note", text)
+	}
 	left, seen := 0, annotated{}
 	for _, g := range groupsWorstFirst(r) {
 		if r.Verdict == nil {

@@ -13,7 +13,7 @@ import (
 	"github.com/raftdiag/raftdiag/internal/phrase"
 )
 
-// A FailedRun is a run of a Go test that failed, or that passed with a safety violation.
+// A FailedRun is a run of a test that failed, or that passed with a safety violation.
 type FailedRun struct {
 	raftdiag.TestRun
 	Report  *raftdiag.Report      // nil if the run has no Raft logs
@@ -63,8 +63,8 @@ func TestRuns(w io.Writer, total int, runs []FailedRun, write func(io.Writer, *r
 	p.wrap(nil, styled(badStrong, summarizeRuns(total, runs, kinds)))
 	for _, k := range kinds {
 		p.wrap([]span{styled(normal, "  ")}, styled(strong, k.label()+":"), styled(normal, nameRuns(k.runs)))
-		if f := k.runs[0].Failure; f != nil {
-			p.wrap([]span{styled(normal, "    ")}, styled(normal, f.Message))
+		for _, text := range k.messages() {
+			p.wrap([]span{styled(normal, "    ")}, styled(normal, text))
 		}
 		p.line(styled(normal, "    "), span{text: k.runs[0].Logs, tone: place, whole: true})
 	}
@@ -73,6 +73,23 @@ func TestRuns(w io.Writer, total int, runs []FailedRun, write func(io.Writer, *r
 	}
 	_, err := io.WriteString(w, p.b.String())
 	return err
+}
+
+// messages returns the message of each test's first run, with its name if the kind has several tests.
+func (k *failureKind) messages() (texts []string) {
+	hasSeveral := slices.ContainsFunc(k.runs, func(r *FailedRun) bool { return r.Name != k.runs[0].Name })
+	seen := map[string]bool{}
+	for _, r := range k.runs {
+		switch {
+		case r.Failure == nil || seen[r.Package+" "+r.Name]:
+		case hasSeveral:
+			texts = append(texts, describeFailure(r.TestRun))
+		default:
+			texts = append(texts, r.Failure.Message)
+		}
+		seen[r.Package+" "+r.Name] = true
+	}
+	return texts
 }
 
 // sortIntoKinds returns the kinds: safety violations first, then the most frequent.

@@ -322,9 +322,11 @@ func (r *runner) writePassed(code int) {
 	}
 }
 
-// hasSummary reports whether the failed test runs are worth a summary: they have Raft logs, timed out, or were repeated.
+// hasSummary reports whether the failed test runs are worth a summary: they have Raft logs or a message, timed out, or were repeated.
 func (r *runner) hasSummary() bool {
-	return slices.ContainsFunc(r.results, func(f report.FailedRun) bool { return f.Report != nil || f.Timeout != nil || f.Runs > 1 })
+	return slices.ContainsFunc(r.results, func(f report.FailedRun) bool {
+		return f.Report != nil || f.Timeout != nil || f.Runs > 1 || f.Failure != nil
+	})
 }
 
 // write writes the diagnosis of a command that exited with code, and the reports that were asked for.

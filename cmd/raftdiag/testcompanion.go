@@ -54,7 +54,7 @@ func splitTestOutput(inputs []string) (traces []string, output string) {
 			return nil, ""
 		}
 		head, tail := sniff(f.Name)
-		switch isOutput, hasEvents := isGoTestOutput(head, tail), hasEventLine(head); {
+		switch isOutput, hasEvents := isTestOutput(head, tail), hasEventLine(head); {
 		case hasEvents && !isOutput:
 			traces = append(traces, f.Name)
 		case isOutput && !hasEvents && output == "":

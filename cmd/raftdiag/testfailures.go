@@ -2,6 +2,8 @@ package main
 
 import (
 	"context"
+	"io"
+	"math"
 	"os"
 	"slices"
 
@@ -18,10 +20,14 @@ func (d *runDiagnosis) failures(ctx context.Context, w *testWatcher) error {
 		all = append(all, r.Run)
 	}
 	d.readsTraces = true
+	whole := &commandOutput{"output", io.NewSectionReader(w.output.whole(), 0, math.MaxInt64)}
 	if len(all) == 0 && w.interrupted != nil { // the user may have stopped a test that hangs
 		d.names, d.isAlone, w.interrupted.Number = map[string]bool{}, true, 0
 		adoptTraces(w.dir, []*gotest.Run{w.interrupted.Run})
 		if err := d.saved(ctx, *w.interrupted); err != nil {
+			return err
+		}
+		if err := d.silentTests(ctx, whole); err != nil {
 			return err
 		}
 		return d.conclude(ctx, nil, nil)
@@ -40,10 +46,16 @@ func (d *runDiagnosis) failures(ctx context.Context, w *testWatcher) error {
 		}
 		d.results = append(d.results, resultOf(r, d.runs[before:]))
 	}
+	if err := d.silentTests(ctx, whole); err != nil {
+		return err
+	}
 	if err := d.conclude(ctx, []commandOutput{{"output", w.output.reader()}}, all); err != nil {
 		return err
 	}
 	for i, r := range all[:len(d.results)] {
+		if shared := d.sharedReports[r.Shared]; d.results[i].Report == nil && shared != nil {
+			d.results[i].Report, d.results[i].Arguments = shared, "" // its file lacks the shared lines
+		}
 		if d.results[i].Report == nil && r.Interleaved && d.report != nil {
 			d.results[i].Report = d.unjudged(r).report
 			d.results[i].Report.Notes = []string{interleavedNote}

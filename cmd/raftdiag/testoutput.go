@@ -16,7 +16,7 @@ import (
 	"github.com/raftdiag/raftdiag/parser"
 )
 
-// diagnoseTests diagnoses each test run separately if all inputs are outputs of go test. It returns nil for other inputs, or
+// diagnoseTests diagnoses each test run separately if all inputs are outputs of tests. It returns nil for other inputs, or
 // if no run has Raft lines; it may then have replaced q.stdin with a reader of the same text. The caller must call release
 // once it has finished reading.
 func diagnoseTests(ctx context.Context, q *query, evidenceOut string) (d *runDiagnosis, release func(), err error) {
@@ -86,7 +86,10 @@ func testOutputs(inputs []string) []string {
 	files := parser.Find(inputs)
 	slices.SortStableFunc(files, func(a, b parser.File) int { return a.Place - b.Place })
 	for _, f := range files {
-		if !isUnlabelledFile(f) || !isGoTestOutput(sniff(f.Name)) {
+		if !isUnlabelledFile(f) {
+			return nil
+		}
+		if head, tail := sniff(f.Name); !isTestOutput(head, tail) && !gotest.IsCargoBuild(head) {
 			return nil
 		}
 		names = append(names, f.Name)
@@ -100,7 +103,10 @@ const sniffSize = 16 << 10
 // maxUnpacked is how much of a compressed file is unpacked in search of its end.
 const maxUnpacked = 1 << 20
 
-func isGoTestOutput(head, tail []byte) bool { return gotest.Begins(head) || gotest.Ends(tail) }
+// maxPreamble is how much of a pipe may precede the first test. Compiler warnings can be long.
+const maxPreamble = 1 << 20
+
+func isTestOutput(head, tail []byte) bool { return gotest.Begins(head) || gotest.Ends(tail) }
 
 // sniff returns the beginning of a file and, unless it is large and compressed, its end.
 // It returns nothing for an archive or an unreadable file.
@@ -180,8 +186,8 @@ func (q *query) pipedTests(ctx context.Context) (*tail, error) {
 	go func() {
 		defer abort.ExitOnPanic()
 		defer close(read)
-		head := make([]byte, sniffSize)
-		n, err := io.ReadAtLeast(in, head, len("=== RUN "))
+		head := make([]byte, maxPreamble)
+		n, err := io.ReadAtLeast(in, head[:sniffSize], len("=== RUN "))
 		for err == nil && n < len(head) && gotest.IsPreamble(head[:n]) {
 			var more int
 			more, err = in.Read(head[n:])

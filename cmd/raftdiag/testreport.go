@@ -43,7 +43,7 @@ func (d *runDiagnosis) merge() *raftdiag.Report {
 			all.Verdict, all.Summary, all.System = r.Verdict, r.Summary, r.System
 		}
 		for _, g := range r.Groups {
-			g.Group = strings.TrimSuffix(run.name+"/"+g.Group, "/")
+			g.Group = strings.TrimPrefix(strings.TrimSuffix(run.name+"/"+g.Group, "/"), "/")
 			if len(runs) > 1 && len(r.Inputs) > 0 && r.Inputs[0].Last != nil {
 				g.TestRun.LastLine = cmp.Or(r.Inputs[0].LastLine, *r.Inputs[0].Last)
 			}
@@ -65,7 +65,7 @@ func (d *runDiagnosis) merge() *raftdiag.Report {
 // unjudged returns a placeholder report for a run without Raft lines.
 func (d *runDiagnosis) unjudged(r *gotest.Run) judgedRun {
 	run := judgedRun{TestRun: r.TestRun, name: d.name(r.TestRun)}
-	summary, ask := "no Raft log line is known to belong to this run", "log the Raft events of each node in this test"
+	summary, ask := noOwnLines, "log the Raft events of each node in this test"
 	if r.Reported {
 		summary, ask = "this run has printed a report of its own", fmt.Sprintf("read the test's output after %q", gotest.Reported)
 	}

@@ -18,7 +18,7 @@ import (
 	"github.com/raftdiag/raftdiag/report"
 )
 
-// A runDiagnosis diagnoses the output of a command, treating each run of a Go test separately.
+// A runDiagnosis diagnoses the output of a command, treating each run of a test separately.
 type runDiagnosis struct {
 	q           query
 	evidenceOut string // directory for evidence; empty for none
@@ -37,6 +37,9 @@ type runDiagnosis struct {
 
 	readsTraces bool               // follow the paths that test helpers print; a saved output may name any file
 	results     []report.FailedRun // see failures
+
+	silent        []silentRun
+	sharedReports map[*gotest.Run]*raftdiag.Report // by gotest.Run.Shared
 }
 
 // A commandOutput is the output of a command, with the source name that reports use for it.
@@ -52,8 +55,9 @@ type judgedRun struct {
 	report *raftdiag.Report
 	note   string // a caveat on the attribution of lines to the run
 
-	isMixed bool   // see gotest.Run.Mixed
-	trace   string // the path of its logs, if these are not in the output
+	isMixed bool     // see gotest.Run.Mixed
+	trace   string   // the path of its logs, if these are not in the output
+	groups  []string // only these are judged; nil means all
 }
 
 func (r judgedRun) isUnsafe() bool { return *r.report.Verdict == raftdiag.Unsafe }
@@ -69,6 +73,8 @@ func (r judgedRun) hasOwnViolation() bool {
 }
 
 const (
+	noOwnLines = "no Raft log line is known to belong to this run"
+
 	mixedNote = "this go test output does not show which test printed each line, " +
 		"so lines from other tests may be included (hint: go test -v or -json)"
 	lastClusterNote = "this go test output does not show which test printed each line, " +
@@ -102,6 +108,9 @@ func (d *runDiagnosis) tests(ctx context.Context, outputs []commandOutput) (bool
 			}
 		}
 	}
+	if err := d.silentTests(ctx, nil); err != nil {
+		return false, err
+	}
 	return len(all) > 0, d.conclude(ctx, outputs, all)
 }
 
@@ -129,6 +138,9 @@ func (d *runDiagnosis) test(ctx context.Context, o commandOutput, r *gotest.Run)
 		if found, err := d.trace(ctx, o, r); found || err != nil {
 			return err
 		}
+	}
+	if r.IsRust {
+		return d.rustTest(ctx, o, r)
 	}
 	if r.Reported {
 		d.reported++
@@ -160,11 +172,7 @@ func (d *runDiagnosis) test(ctx context.Context, o commandOutput, r *gotest.Run)
 		run.TestRun = failed[0].TestRun
 	}
 	if run.Outcome == raftdiag.TestFailed {
-		f := d.q.readFailure(o, r)
-		if f != nil && d.firstFailure == "" {
-			d.firstFailure = cmp.Or(run.Name, "the test") + " failed after: " + f.Message
-		}
-		if f != nil && f.IsPanic { // any other line may be part of the Raft logs
+		if f := d.readFailure(o, r, run.Name); f != nil && f.IsPanic { // any other line may be part of the Raft logs
 			run.Failure = f
 		}
 	}
@@ -190,6 +198,15 @@ func (d *runDiagnosis) test(ctx context.Context, o commandOutput, r *gotest.Run)
 	return d.judge(ctx, run, nil, []parser.Held{p.held()})
 }
 
+// readFailure returns why a run failed, or nil, and notes the first such reason.
+func (d *runDiagnosis) readFailure(o commandOutput, r *gotest.Run, name string) *raftdiag.TestFailure {
+	f := d.q.readFailure(o, r)
+	if f != nil && d.firstFailure == "" {
+		d.firstFailure = cmp.Or(name, "the test") + " failed after: " + f.Message
+	}
+	return f
+}
+
 // judge adds the report on a run, if its logs have lines about Raft.
 func (d *runDiagnosis) judge(ctx context.Context, run judgedRun, inputs []string, held []parser.Held) (err error) {
 	run.name = d.name(run.TestRun)
@@ -201,8 +218,9 @@ func (d *runDiagnosis) judge(ctx context.Context, run judgedRun, inputs []string
 		evidenceOut = filepath.Join(evidenceOut, fileName(run.name))
 	}
 	q := d.q
-	q.inputs, q.held, q.test = inputs, held, run.TestRun
+	q.inputs, q.held, q.test, q.groups = inputs, held, run.TestRun, run.groups
 	if run.report, err = d.diagnose(ctx, q, evidenceOut); err != nil || run.report.Verdict == nil {
+		delete(d.names, run.name)
 		return err
 	}
 	if run.isMixed && run.isUnsafe() && !run.hasOwnViolation() { // the merged logs of two correct clusters also look unsafe

@@ -28,6 +28,9 @@ func (r *Run) Copy(w io.Writer, output io.ReaderAt, withSubtests bool) (before i
 	if len(spans) == 0 {
 		return 0, nil
 	}
+	if r.IsRust {
+		return r.copyRust(w, output)
+	}
 	before = spans[0].line - 1
 	c := copier{out: bufio.NewWriter(w), in: bufio.NewReader(nil), written: before}
 	for _, s := range spans {

@@ -21,7 +21,7 @@ const (
 var (
 	testMessage = regexp.MustCompile(`^ +([^\s:]+\.go:\d+):(?: |$)(.*)`)
 	failureWord = regexp.MustCompile(`(?i)\b(fail|fatal|error|(un)?expect|want|got\b|should|but\b|not?\b|never|timed? ?out|wrong|mismatch)`)
-	colorCode   = regexp.MustCompile("\x1b\\[[0-9;]*m")
+	colorCode   = regexp.MustCompile(`\x1b(\[[0-9;]*m\x0f?|\(B)`)
 	logPrefix   = regexp.MustCompile(`^(\d{4}/\d\d/\d\d )?(\d\d:\d\d:\d\d(\.\d+)? )?`)
 	// routineLine matches events, and the lines of go test and of our test helpers.
 	routineLine = regexp.MustCompile(`^(\{"|exit status \d+$|(FAIL|PASS)(\t|$)|coverage: |rafttrace: |raftdiag(test)?: |Trace kept: |Picture: )|` +
@@ -33,6 +33,9 @@ var (
 // ReadFailure returns why the run or one of its subtests failed, or nil if its lines do not show that.
 // output is what Read has read, and source is its name.
 func (r *Run) ReadFailure(output io.ReaderAt, source string) *raftdiag.TestFailure {
+	if r.IsRust {
+		return r.readRustFailure(output, source)
+	}
 	var found *raftdiag.TestFailure
 	for _, o := range append(Failed(r.Subtests), r) {
 		f := failureReader{hasExited: o.Aborted || o.Name == "", counts: map[string]int{}}
@@ -59,6 +62,8 @@ func (r *Run) eachLine(output io.ReaderAt, yield func(line int64, text string)) 
 			if r.isJSON {
 				e, _ := readEvent([]byte(text))
 				text = e.text
+			} else if r.IsRust {
+				text = r.rustLine(text) + "\n"
 			}
 			if !isMidLine { // the first part of a long line is enough
 				yield(line, strings.TrimRight(text, "\r\n"))

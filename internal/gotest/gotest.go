@@ -1,10 +1,11 @@
 // Package gotest splits the output of go test, plain, with -v or with -json, into the
-// runs of its tests. Each run has a cluster of its own, so their logs must not be merged.
+// runs of its tests, and likewise that of cargo test and nextest. Each run has a cluster
+// of its own, so their logs must not be merged.
 //
 // splitter.go cuts the output into lines, plain.go and json.go read the two formats, and
 // tracker.go assigns lines to runs. copy.go and save.go write the lines of one run.
 // failure.go and stack.go read why it failed, timeout.go reads the goroutine dump of a
-// timeout, and module.go quotes the source under test.
+// timeout, and module.go quotes the source under test. The files cargo*.go cover Rust.
 package gotest
 
 import (
@@ -33,6 +34,9 @@ type Run struct {
 	Aborted     bool // the test binary or its output ended during it
 	Cut         bool // Save could not write its first lines
 
+	IsRust bool // Package is then the crate name of its binary, or nextest's ID for that
+	Shared *Run // the uncaptured lines that any parallel Rust test of its binary may have printed; may be nil
+
 	Logs     []string // the paths of the logs that rafttrace or raftdiagtest kept for it
 	TraceDir string   // its directory under raftdiag run --trace, which the caller sets
 
@@ -42,6 +46,8 @@ type Run struct {
 	spans   []span
 	isJSON  bool
 	state   state
+
+	isIndented bool // by nextest
 }
 
 // A span is a range of consecutive lines of the output.
@@ -55,9 +61,10 @@ type span struct {
 type origin uint8
 
 const (
-	logged   origin = iota // through t.Log, which go test attributes to a test
-	direct                 // written to the standard output or error
-	subtests               // likewise, while several subtests of the run were running
+	logged        origin = iota // through t.Log, which go test attributes to a test
+	direct                      // written to the standard output or error
+	subtests                    // likewise, while several subtests of the run were running
+	beforeFailure               // by one of several Rust tests, of which the next to end failed
 )
 
 // All returns runs and their subtests, each before its subtests.
@@ -136,17 +143,19 @@ var (
 	closing  = regexp.MustCompile(`(?m)^(--- (FAIL|PASS): |(FAIL|ok  )\t|\{("Time":"[^"]*",)?"Action":"[a-z-]+","Package":")`)
 )
 
-// Begins reports whether head is the beginning of the output of go test -v or -json.
-func Begins(head []byte) bool { return opening.Match(head) || isOfCIJob(head) }
+// Begins reports whether head is the beginning of the output of go test -v or -json, or of Rust tests.
+func Begins(head []byte) bool {
+	return opening.Match(head) || isOfCIJob(head) || hasLine(head, cargoBegins)
+}
 
-// IsPreamble reports whether head has only such lines as go test prints before its first test.
-func IsPreamble(head []byte) bool { return preamble.Match(head) }
+// IsPreamble reports whether head has only such lines as go test or cargo prints before its first test.
+func IsPreamble(head []byte) bool { return preamble.Match(head) || IsCargoBuild(head) }
 
-// Ends reports whether end is the end of the output of go test.
-func Ends(end []byte) bool { return closing.Match(end) || isOfCIJob(end) }
+// Ends reports whether end is the end of the output of go test, or of Rust tests.
+func Ends(end []byte) bool { return closing.Match(end) || isOfCIJob(end) || hasLine(end, cargoEnds) }
 
 // Read returns the runs of top-level tests in a command's output, in the order in which they began. It returns none if the
-// output does not come from go test.
+// output does not come from tests.
 func Read(r io.Reader) ([]*Run, error) {
 	var s Splitter
 	_, err := io.Copy(&s, r)

@@ -20,6 +20,10 @@ func (r *Run) Save(w io.Writer, output io.ReaderAt, kept int64) (*Run, error) {
 	saved := r.clone(nil, &parts)
 	slices.SortStableFunc(parts, func(a, b part) int { return cmp.Compare(a.from, b.from) })
 	s := saver{out: bufio.NewWriter(w), begun: map[*Run]bool{}}
+	if r.IsRust {
+		s.saveRust(saved, parts, output, kept)
+		return saved, s.out.Flush()
+	}
 	s.isFramed = !slices.ContainsFunc(All([]*Run{r}), func(r *Run) bool { return r.Mixed || r.Interleaved })
 	s.announce(saved)
 	in := bufio.NewReader(nil)

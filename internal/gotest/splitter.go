@@ -11,7 +11,7 @@ var buildFailed = regexp.MustCompile(`FAIL(\t|\\t)\S+ \[(build|setup) failed\]`)
 // maxLine is how much of a line is examined.
 const maxLine = 1 << 20
 
-// A Splitter splits the output of go test while it is written.
+// A Splitter splits the output of tests while it is written.
 type Splitter struct {
 	// Ended, if set, is called with each run of a top-level test once all its lines are written. The
 	// Splitter then forgets the run, so its memory does not grow with their number.
@@ -24,6 +24,7 @@ type Splitter struct {
 
 	plain plainReader
 	json  jsonReader
+	cargo cargoReader
 	at    span   // of the last complete line
 	line  []byte // the beginning of the current one
 	size  int64  // of the current one so far
@@ -42,7 +43,7 @@ func (s *Splitter) Write(text []byte) (int, error) {
 
 func (s *Splitter) endLine() {
 	s.at = span{line: s.at.line + 1, lines: 1, from: s.at.to, to: s.at.to + s.size}
-	s.json.ended, s.json.rest, s.plain.t.ended = s.Ended, s.Rest, s.Ended
+	s.json.ended, s.json.rest, s.plain.t.ended, s.cargo.t.ended = s.Ended, s.Rest, s.Ended, s.Ended
 	s.HasBuildFailed = s.HasBuildFailed || match(buildFailed, " failed]", s.line) != nil
 	if !s.json.line(s.at, s.line) {
 		switch e, _ := readEvent(s.line); {
@@ -52,6 +53,10 @@ func (s *Splitter) endLine() {
 			s.Rest(s.line)
 		case len(s.json.packages) == 0:
 			s.plain.line(s.at, trimCIPrefix(s.line))
+			if len(s.plain.t.active) == 0 { // a Go test may run cargo
+				s.cargo.line(s.at, s.line)
+				s.HasBuildFailed = s.HasBuildFailed || s.cargo.hasBuildFailed
+			}
 		}
 	}
 	s.line, s.size = s.line[:0], 0
@@ -62,8 +67,9 @@ func (s *Splitter) Finish() []*Run {
 	if s.size > 0 {
 		s.endLine()
 	}
+	s.cargo.flush()
 	if len(s.json.packages) > 0 {
-		return s.json.finish()
+		return append(s.cargo.t.runs, s.json.finish()...)
 	}
-	return s.plain.finish()
+	return append(s.cargo.t.runs, s.plain.finish()...)
 }

@@ -80,7 +80,7 @@ func (t *tracker) release(isDone func(*Run) bool) {
 				delete(t.newest, o.Name)
 			}
 		}
-		if r.Name != "" || len(r.spans) > 0 {
+		if r.Name != "" || len(r.spans) > 0 || r.IsRust {
 			t.ended(r)
 		}
 		return true
@@ -92,12 +92,16 @@ func (t *tracker) count(r *Run) {
 	if t.tallies == nil {
 		t.tallies = map[string]*tally{}
 	}
-	if t.tallies[r.Name] == nil {
-		t.tallies[r.Name] = &tally{}
+	key := r.Name
+	if r.IsRust { // one tracker counts for all binaries
+		key = r.Package + " " + r.Name
+	}
+	if t.tallies[key] == nil {
+		t.tallies[key] = &tally{pkg: r.Package}
 	}
 	isFailed := len(Failed([]*Run{r})) > 0
-	r.tally, t.hasRun, t.hasFailed = t.tallies[r.Name], true, t.hasFailed || isFailed
-	if r.Mixed || !isFailed && r.Outcome != raftdiag.TestPassed {
+	r.tally, t.hasRun, t.hasFailed = t.tallies[key], true, t.hasFailed || isFailed
+	if r.Mixed || r.IsRust && r.Name == "" || !isFailed && r.Outcome != raftdiag.TestPassed {
 		return
 	}
 	if r.tally.runs++; isFailed {

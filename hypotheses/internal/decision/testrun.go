@@ -34,7 +34,9 @@ func reportPanic(a *raftdiag.Answer, g *raftdiag.Group) {
 		return
 	}
 	headline := "The program panicked."
-	if at := f.Location; at != nil {
+	if at := f.Location; at != nil && at.Function == "" { // Rust names no function without a backtrace
+		headline = fmt.Sprintf("The program panicked at %s:%d.", path.Base(at.File), at.Line)
+	} else if at != nil {
 		headline = fmt.Sprintf("The program panicked in %s, at %s:%d.", at.Function, path.Base(at.File), at.Line)
 	}
 	*a = raftdiag.Answer{State: raftdiag.Down, Scope: raftdiag.NodeScope, Certainty: raftdiag.Proven, Group: a.Group, Headline: headline,

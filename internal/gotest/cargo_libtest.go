@@ -1,0 +1,250 @@
+package gotest
+
+import (
+	"cmp"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/raftdiag/raftdiag"
+)
+
+// The lines of libtest, the harness of cargo test. It writes a test's name, result and newline separately, and
+// output that it does not capture may come between them.
+var (
+	libtestName    = regexp.MustCompile(`^test (\S+|\S+ - .*?\(line \d+\))(?: - should panic| - compile(?: fail)?)? \.\.\.(?: |$)`)
+	libtestResult  = regexp.MustCompile(`^(ok|FAILED|ignored)(?:$|[\d\[{,]| <| \(time)`)
+	libtestTerse   = regexp.MustCompile(`^(\S+) --- FAILED$`)
+	libtestSlow    = regexp.MustCompile(`^test (\S+) has been running for over \d+ seconds`)
+	libtestSection = regexp.MustCompile(`^---- (.+) stdout ----$`)
+	libtestTotals  = regexp.MustCompile(`^test result: \w+\. (\d+) passed`)
+	libtestDots    = regexp.MustCompile(`^[.iF]*( \d+/\d+)?$`)
+	cargoExit      = regexp.MustCompile(`^ +process didn't exit successfully: .*\((.+)\)$`)
+)
+
+// A libtestReader reads the output of one test binary: the results, and then what it captured from each test.
+type libtestReader struct {
+	crate   string
+	isAlone bool // it runs one test
+	runs    []*Run
+	byName  map[string]*Run
+
+	started *Run     // its name is printed, and its result is not
+	ended   []*Run   // in the order of their results
+	loose   []piece  // output that was not captured
+	message rustText // that the latest loose line is part of
+	serial  int      // the loose lines between a name and its result, minus the others
+
+	listed  raftdiag.TestOutcome // of the tests below the latest "failures:" or "successes:"
+	section *Run                 // whose captured output follows
+
+	passed    int // by the totals
+	hasTotals bool
+	hasFailed bool // as cargo reports
+	exit      span // cargo's line with the signal or exit status
+}
+
+// A piece is a range of lines that libtest did not capture.
+type piece struct {
+	span
+	turn    int    // how many results precede it
+	thread  string // whose panic it is
+	isError bool   // it is the Err that some test returned
+}
+
+func (b *libtestReader) find(name string) *Run {
+	if b.byName[name] == nil {
+		b.byName[name] = newRustRun(b.crate, name)
+		b.runs = append(b.runs, b.byName[name])
+	}
+	return b.byName[name]
+}
+
+func (b *libtestReader) line(at span, text string) {
+	section, totals := libtestSection.FindStringSubmatch(text), libtestTotals.FindStringSubmatch(text)
+	switch {
+	case strings.HasPrefix(text, "error: test failed"):
+		b.hasFailed, b.message = true, rustText{}
+	case cargoExit.MatchString(text):
+		b.exit, b.hasFailed = at, !strings.Contains(text, "SIGINT")
+	case totals != nil:
+		b.passed, _ = strconv.Atoi(totals[1])
+		b.hasTotals, b.section, b.message = true, nil, rustText{}
+	case b.hasTotals, b.hasFailed && b.listed == "" && text == "Caused by:", b.exit.lines > 0:
+		if b.message.read(text); b.message.thread != "" { // a panic on standard error may arrive late
+			b.keep(at)
+		}
+	case text == "failures:":
+		b.listed, b.section, b.message = raftdiag.TestFailed, nil, rustText{}
+	case text == "successes:":
+		b.listed, b.section, b.message = raftdiag.TestPassed, nil, rustText{}
+	case b.listed == "":
+		b.progress(at, text)
+	case section != nil:
+		b.section = b.find(section[1])
+		b.section.Outcome, b.section.Aborted = b.listed, false
+	case b.section != nil:
+		b.section.add(at)
+	case strings.HasPrefix(text, "    ") && len(strings.Fields(text)) == 1:
+		r := b.find(text[4:])
+		r.Outcome, r.Aborted = b.listed, false
+	default:
+		b.print(at, text)
+	}
+}
+
+// progress reads a line that was printed while the tests ran.
+func (b *libtestReader) progress(at span, text string) {
+	if m := libtestName.FindStringSubmatch(text); m != nil {
+		b.end("ok") // its result was appended to a line of output; the list of failures corrects this
+		b.started, text, b.message = b.find(m[1]), text[len(m[0]):], rustText{}
+		b.started.Aborted = true
+	}
+	if m := libtestResult.FindStringSubmatch(text); m != nil && b.started != nil {
+		b.end(m[1])
+	} else if m := libtestTerse.FindStringSubmatch(text); m != nil {
+		b.started = b.find(m[1])
+		b.end("FAILED")
+	} else if m := libtestSlow.FindStringSubmatch(text); m != nil {
+		b.find(m[1]).Aborted = true // until its result
+	} else {
+		b.print(at, text)
+	}
+}
+
+// end records the result of the test that was named last, if it has none.
+func (b *libtestReader) end(result string) {
+	r := b.started
+	if r == nil {
+		return
+	}
+	b.started, b.message, r.Aborted = nil, rustText{}, false
+	switch result {
+	case "ok":
+		r.Outcome, b.ended = raftdiag.TestPassed, append(b.ended, r)
+	case "FAILED":
+		r.Outcome, b.ended = raftdiag.TestFailed, append(b.ended, r)
+	default:
+		b.runs = slices.DeleteFunc(b.runs, func(o *Run) bool { return o == r })
+	}
+}
+
+func (b *libtestReader) print(at span, text string) {
+	if libtestDots.MatchString(text) {
+		return
+	}
+	if b.started != nil {
+		b.serial++
+	} else {
+		b.serial--
+	}
+	b.message.read(text)
+	b.keep(at)
+}
+
+func (b *libtestReader) keep(at span) {
+	p := piece{at, len(b.ended), b.message.thread, b.message.isError}
+	if n := len(b.loose) - 1; n >= 0 {
+		if last := &b.loose[n]; last.to == at.from && b.message.lines != 1 && *last == (piece{last.span, p.turn, p.thread, p.isError}) {
+			last.to, last.lines = at.to, last.lines+1
+			return
+		}
+	}
+	b.loose = append(b.loose, p)
+}
+
+// finish returns the runs. There are none if only "running 3 tests" suggested libtest.
+func (b *libtestReader) finish() []*Run {
+	switch {
+	case b.hasTotals:
+		b.end("ok")
+		unnamed := b.passed // with -q
+		for _, r := range b.runs {
+			if r.Aborted { // it was slow, and is not among the failures
+				r.Outcome, r.Aborted = raftdiag.TestPassed, false
+			}
+			if r.Outcome == raftdiag.TestPassed {
+				unnamed--
+			}
+		}
+		if unnamed > 0 {
+			r := b.find("")
+			r.Outcome, r.Mixed = raftdiag.TestPassed, unnamed > 1
+		}
+		b.isAlone = len(b.runs) == 1 && unnamed <= 1
+	case len(b.runs) == 0 && b.crate == "" && !b.hasFailed:
+		return nil
+	case b.listed == "" && !(b.isAlone && len(b.ended) == 1):
+		b.abort()
+	}
+	b.assignLoose()
+	return b.runs
+}
+
+// abort accounts for the end of the process during a test. Of parallel tests, only a final panic can name that test.
+func (b *libtestReader) abort() {
+	r := b.started
+	if b.isAlone && len(b.runs) == 1 {
+		r = b.runs[0]
+	}
+	if n := len(b.loose) - 1; r == nil && n >= 0 && isTestThread(b.loose[n].thread) && b.byName[b.loose[n].thread] == nil {
+		r = b.find(b.loose[n].thread)
+	}
+	if r == nil {
+		r = b.find("")
+	}
+	if r.Aborted, b.ended = true, append(b.ended, r); b.hasFailed {
+		r.Outcome = raftdiag.TestFailed
+	}
+	if b.exit.lines > 0 {
+		r.add(b.exit)
+	}
+}
+
+// assignLoose gives each loose line to its test where that is known, and otherwise to a run that all tests share.
+func (b *libtestReader) assignLoose() {
+	shared := newRustRun(b.crate, "")
+	errorsInTurn := map[int]int{}
+	for _, p := range b.loose {
+		if p.isError {
+			errorsInTurn[p.turn]++
+		}
+	}
+	for _, p := range b.loose {
+		next := shared
+		if p.turn < len(b.ended) {
+			next = b.ended[p.turn]
+		}
+		switch {
+		case b.isAlone && len(b.runs) == 1:
+			b.runs[0].add(p.span)
+		case p.thread != "" && b.byName[p.thread] != nil:
+			b.byName[p.thread].add(p.span)
+		case b.serial > 0, p.isError && errorsInTurn[p.turn] == 1 && next.Outcome == raftdiag.TestFailed:
+			next.add(p.span)
+		case isTestThread(p.thread), p.isError: // of a test that is not known, and no node's log
+		default:
+			if next.Outcome == raftdiag.TestFailed {
+				p.origin = beforeFailure
+			}
+			shared.add(p.span)
+		}
+	}
+	if len(Failed(b.runs)) > 0 {
+		shared.Outcome = raftdiag.TestFailed
+	} else if b.hasTotals {
+		shared.Outcome = raftdiag.TestPassed
+	}
+	for _, r := range b.runs {
+		slices.SortFunc(r.spans, func(x, y span) int { return cmp.Compare(x.from, y.from) })
+		if len(shared.spans) > 0 && b.serial <= 0 {
+			r.Shared = shared
+		}
+	}
+}
+
+// IsBeforeFailure reports whether the next test to end after a line of a shared run failed.
+func (r *Run) IsBeforeFailure(line int64) bool {
+	return slices.ContainsFunc(r.spans, func(s span) bool { return s.origin == beforeFailure && s.line <= line && line < s.line+s.lines })
+}
