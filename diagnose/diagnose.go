@@ -19,6 +19,7 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses"
+	"github.com/raftdiag/raftdiag/internal/calltrace"
 	"github.com/raftdiag/raftdiag/internal/logpath"
 	"github.com/raftdiag/raftdiag/internal/phrase"
 	"github.com/raftdiag/raftdiag/internal/reword"
@@ -97,6 +98,8 @@ func Read(ctx context.Context, paths []string, o Options) (*raftdiag.Report, err
 type Logs struct {
 	*parser.Result
 	Timelines *timeline.Timelines
+
+	calls *calltrace.Trace // may be nil
 }
 
 // Open reads logs. They must be closed.
@@ -112,10 +115,11 @@ func Open(ctx context.Context, paths []string, o Options) (l *Logs, err error) {
 			return o.Tap(source, order, store.Continue(source, order))
 		}
 	}
+	calls := &calltrace.Trace{}
 	result, err := parser.Read(ctx, paths, parser.Options{
 		Stdin:    o.Stdin,
-		Open:     open,
-		Continue: resume,
+		Open:     divertCalls(calls, open),
+		Continue: divertCalls(calls, resume),
 		Workers:  o.Workers,
 		Formats:  o.Formats,
 		Held:     o.Held,
@@ -124,9 +128,10 @@ func Open(ctx context.Context, paths []string, o Options) (l *Logs, err error) {
 	if err != nil {
 		return nil, err
 	}
+	result.Notes = append(result.Notes, emitCalls(calls)...)
 	store.Discard(result.IsLeftOut)
 	store.DiscardSpeakers(result.IsBystander)
-	return &Logs{result, store.Finish(result.Node)}, nil
+	return &Logs{result, store.Finish(result.Node), calls}, nil
 }
 
 // Report judges the logs. Of o it uses Groups, Patience, Complete, Test, Workers and
@@ -153,6 +158,7 @@ func (l *Logs) Judge(o Options) *raftdiag.Report {
 func (l *Logs) judgeOptions(o Options) hypotheses.Options {
 	libraries := findLibraries(l.Inputs)
 	return hypotheses.Options{
+		Calls:     l.calls,
 		Patience:  o.Patience,
 		Complete:  o.Complete,
 		Test:      o.Test,

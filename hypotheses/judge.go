@@ -10,9 +10,11 @@ import (
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/contract"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/decision"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/statuses"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/stored"
+	"github.com/raftdiag/raftdiag/internal/calltrace"
 	"github.com/raftdiag/raftdiag/remedies"
 	"github.com/raftdiag/raftdiag/systems"
 	"github.com/raftdiag/raftdiag/timeline"
@@ -43,6 +45,9 @@ type Options struct {
 	// IsHeuristic reports whether no line of a source matched an exact rule. Such a source cannot prove a safety
 	// violation. It may be nil.
 	IsHeuristic func(source string) bool
+
+	// Calls are the calls into a library from which groups were derived. Package diagnose sets it; it may be nil.
+	Calls *calltrace.Trace
 }
 
 // forChecks returns the options that the judges need.
@@ -73,6 +78,10 @@ func Alone(t *timeline.Timelines, o Options, atLeast int) []raftdiag.Group {
 	groups := make([]raftdiag.Group, len(names))
 	// Shortening early saves memory, but Conclude needs whole groups if it has other evidence to merge.
 	alone := atLeast > raftdiag.MostWhole && len(t.Speakers())+len(t.Answers())+len(o.Unread)+len(o.Errors) == 0
+	var calls map[string]*contract.Result
+	if o.Calls != nil {
+		calls = contract.Check(o.Calls)
+	}
 	runParallel(names, o.Workers, func(i int) {
 		if n := t.CountNodes(names[i]); n > mostNodes {
 			groups[i] = check.NewGroup(names[i])
@@ -81,7 +90,13 @@ func Alone(t *timeline.Timelines, o Options, atLeast int) []raftdiag.Group {
 					"pass the logs of a single cluster, and check which field is parsed as the node (see raftdiag events LOG)"))
 			return
 		}
-		t.Visit(names[i], func(lives []*timeline.Timeline) { groups[i] = judgeMessages(lives, o.forChecks()) })
+		t.Visit(names[i], func(lives []*timeline.Timeline) {
+			if c := calls[names[i]]; c != nil {
+				groups[i] = judgeCalls(lives, o.forChecks(), c)
+			} else {
+				groups[i] = judgeMessages(lives, o.forChecks())
+			}
+		})
 		nameNodes(&groups[i], t.Names)
 		if alone && i > 0 {
 			shortenHealthy(&groups[i])

@@ -1,8 +1,12 @@
 package hypotheses
 
-import "github.com/raftdiag/raftdiag/hypotheses/internal/replay"
+import (
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/contract"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/replay"
+)
 
-// A Rule is a requirement of the Raft paper that traces of a hand-written Raft are checked against.
+// A Rule is a requirement of the Raft paper, or of a Raft library, that traces are checked against.
 type Rule struct {
 	Name     string // as in a deviation
 	Part     string // the handler or loop that implements it, such as vote or commit
@@ -12,7 +16,15 @@ type Rule struct {
 	IsUnsafe bool   // a proven deviation makes the run unsafe
 }
 
-// Rules lists all rules, by part.
+// ContractRules lists the rules of the Ready contract, in the words of raft-rs.
+func ContractRules() (rules []Rule) {
+	for _, r := range contract.Rules {
+		rules = append(rules, Rule{r.Name, r.Part, r.Title, r.NextStep(raftdiag.RaftRs), r.IsMust, r.IsUnsafe})
+	}
+	return rules
+}
+
+// Rules lists the rules for a hand-written Raft, by part.
 func Rules() (rules []Rule) {
 	for _, r := range replay.Rules {
 		rules = append(rules, Rule{r.Name, string(r.Part), r.Title, r.NextStep(), r.IsMust, r.IsUnsafe})

@@ -111,7 +111,7 @@ func newFitter(p *page, s *screen.Screen, o Options) *fitter {
 	}
 	tableRank := rankTable
 	switch {
-	case s.IsOfDeviation: // after the test's message
+	case s.IsOfDeviation, s.IsOfCall: // after the test's message
 		tableRank = rankLines
 	case s.Label == screen.Unsafe:
 		tableRank = rankRest
@@ -120,7 +120,7 @@ func newFitter(p *page, s *screen.Screen, o Options) *fitter {
 	f.addEvidence(s)
 	for i, n := range s.Notes[:min(len(s.Notes), screenNotes)] {
 		rank := min(rankFirstNote+i*rankNotes, rankNotes)
-		if n.IsWarning() {
+		if n.IsWarning() || i == 0 && n.Kind == screen.OutputNote {
 			rank = rankWarning
 		}
 		f.offer(rank, f.add(noteSection, nil), func(p *page) { p.note(n) })
@@ -144,6 +144,8 @@ func (f *fitter) addEvidence(s *screen.Screen) {
 		}
 		part := f.add(evidenceSection, nil)
 		switch {
+		case s.IsOfCall && s.Label != screen.Unsafe:
+			f.offer(rankSecondEvidence, part, draw(3))
 		case i == 0 && s.Label == screen.Unknown: // the line is the answer
 			f.offer(rankFirstEvidence, part, draw(4))
 			f.offer(rankFirstEvidence, part, draw(0))

@@ -128,13 +128,17 @@ func explainable() []section {
 	}
 	rules := section{title: "Rules for a hand-written Raft"}
 	for _, r := range hypotheses.Rules() {
-		rules.topics = append(rules.topics, topic{r.Name, r.Title, func(p *page) { p.rule(r) }})
+		rules.topics = append(rules.topics, topic{r.Name, r.Title, func(p *page) { p.rule(r, "a hand-written Raft") }})
+	}
+	contract := section{title: "The Ready contract of raft-rs"}
+	for _, r := range hypotheses.ContractRules() {
+		contract.topics = append(contract.topics, topic{r.Name, r.Title, func(p *page) { p.rule(r, "a program on raft-rs") }})
 	}
 	logs := section{title: "Log formats"}
 	for _, f := range parser.Formats() {
 		logs.topics = append(logs.topics, topic{f.Name, firstSentence(f.Doc), func(p *page) { p.format(f) }})
 	}
-	return append(list, rules, logs, section{"More", []topic{
+	return append(list, rules, contract, logs, section{"More", []topic{
 		{"commands", "read-only status commands for each system", (*page).commands},
 		{"gates", "the stages of a write, and the hypothesis for a failure at each", (*page).gates},
 		{"exit-codes", "what each exit code means", (*page).exitCodes},
@@ -354,7 +358,7 @@ func (p *page) doc(d hypotheses.Doc) {
 	p.block("Causes", strings.Join(causes, ", "))
 }
 
-func (p *page) rule(r hypotheses.Rule) {
+func (p *page) rule(r hypotheses.Rule, subject string) {
 	effect := "Raft needs it to make progress. A deviation can explain a failed test, and is a hint in a passing one."
 	switch {
 	case r.IsUnsafe:
@@ -363,7 +367,7 @@ func (p *page) rule(r hypotheses.Rule) {
 		effect = "It protects safety. A deviation can explain a failed test, and does not fail a passing one."
 	}
 	p.text("", r.Name+": "+r.Title)
-	p.block("Rule", "Traces of a hand-written Raft are checked against this rule, in the part "+r.Part+". "+effect)
+	p.block("Rule", "Traces of "+subject+" are checked against this rule, in the part "+r.Part+". "+effect)
 	p.block("Next step", r.NextStep)
 }
 

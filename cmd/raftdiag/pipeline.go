@@ -34,6 +34,7 @@ type query struct {
 	redactor    *redact.Redactor  // learns the names in all events; may be nil
 
 	testOutput string        // the file that test was read from; may be empty
+	output     commandOutput // of the traced program; may be zero
 	module     gotest.Module // under test; the only source that is quoted
 	started    time.Time     // when run started its command; otherwise zero
 	notes      []string      // for the report
@@ -114,6 +115,7 @@ func diagnoseThen(ctx context.Context, q query, then func(*openedLogs, *raftdiag
 		return nil, err
 	}
 	q.quoteSource(rep)
+	q.quoteOwnErrors(rep)
 	return rep, then(r, rep)
 }
 

@@ -152,7 +152,7 @@ func (r *runner) checkPassed(ctx context.Context, p rusttrace.Part) error {
 // commandTraces diagnoses a failed command that is not a test, such as a script that starts servers.
 func (r *runner) commandTraces(ctx context.Context, traces []rusttrace.Part) error {
 	if len(traces) == 1 {
-		r.q.test.Outcome = raftdiag.TestFailed
+		r.q.test.Outcome, r.q.output = raftdiag.TestFailed, commandOutput{"output", r.watcher.output.reader()}
 		fmt.Fprintf(r.stderr, "raftdiag: the trace is in %s\n", report.Safe(traces[0].Path))
 		return r.files(ctx, []string{traces[0].Path})
 	}

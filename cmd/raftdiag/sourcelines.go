@@ -2,14 +2,16 @@ package main
 
 import (
 	"os"
+	"path/filepath"
 	"time"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/gotest"
 )
 
 // quoteSource adds the source lines of the module under test to the locations in a report.
 func (q query) quoteSource(r *raftdiag.Report) {
-	if q.module.Root == "" || q.redactor != nil {
+	if q.redactor != nil {
 		return
 	}
 	for i := range r.Groups {
@@ -23,8 +25,20 @@ func (q query) quoteSource(r *raftdiag.Report) {
 		for k := range g.Replay.Deviations { // the answers share these
 			d := &g.Replay.Deviations[k]
 			d.Location = q.module.Quote(d.Location, q.tracedAt(d.Proof...))
+			d.Location = q.quoteRust(d.Location, q.tracedAt(d.Proof...))
 		}
 	}
+}
+
+// quoteRust tries the module, and then each Cargo project around the working directory, since paths start at the workspace.
+func (q query) quoteRust(l *raftdiag.Location, traced time.Time) *raftdiag.Location {
+	quoted := q.module.QuoteRust(l, traced)
+	for dir, _ := os.Getwd(); quoted == l && dir != filepath.Dir(dir); dir = filepath.Dir(dir) {
+		if _, err := os.Stat(filepath.Join(dir, "Cargo.toml")); err == nil {
+			quoted = gotest.Module{Root: dir}.QuoteRust(l, traced)
+		}
+	}
+	return quoted
 }
 
 // tracedAt returns the time after which a change to the source makes the line numbers in proof stale, or zero if it is

@@ -18,9 +18,10 @@ type Cluster struct {
 	Siblings               []*Cluster // all clusters of its program and test, itself included
 	Calls                  int
 
-	IsGuessed  bool // other instances would fit as well, so a comparison of two instances proves nothing
-	IsHeadless bool // its first calls are missing
-	Gap        *Gap // nil if its later calls are complete
+	IsGuessed    bool // other instances would fit as well, so a comparison of two instances proves nothing
+	IsHeadless   bool // its first calls are missing
+	IsAmongTests bool // it belongs to a test, and the trace has others
+	Gap          *Gap // nil if its later calls are complete
 }
 
 // Join finds the clusters, by the strongest evidence first.
@@ -186,7 +187,7 @@ func (t *Trace) nameClusters() {
 	for test, clusters := range byTest {
 		for i, c := range clusters {
 			var name []string
-			if len(byTest) > 1 && test != "" {
+			if c.IsAmongTests = len(byTest) > 1 && test != ""; c.IsAmongTests {
 				name = append(name, test)
 			}
 			if len(clusters) > 1 || len(byTest) > 1 && test == "" {

@@ -12,6 +12,9 @@ import (
 // Essence returns the most informative part of a log line: the message and the error of a JSON line, or else the text after
 // the timestamp and the level.
 func Essence(text string) string {
+	if call := describeCall(text); call != "" {
+		return call
+	}
 	text = strings.TrimSpace(Safe(text))
 	open := strings.IndexByte(text, '{')
 	if open < 0 || len(text) > maxJSONBytes {

@@ -8,6 +8,7 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/answer"
+	"github.com/raftdiag/raftdiag/internal/logtext"
 	"github.com/raftdiag/raftdiag/internal/phrase"
 )
 
@@ -20,8 +21,9 @@ type Code struct {
 // code returns the location of the main deviation or else of a panic, or nil.
 func (b *builder) code() *Code {
 	var at *raftdiag.Location
-	if b.deviation != nil {
-		at = b.deviation.Location
+	d := cmp.Or(b.deviation, b.suspect())
+	if d != nil {
+		at = d.Location
 	} else if f := b.group.TestRun.Failure; f != nil {
 		at = f.Location
 	}
@@ -29,6 +31,9 @@ func (b *builder) code() *Code {
 		return nil
 	}
 	c := &Code{Place: at.String(), Source: strings.TrimSpace(at.Source)}
+	if d != nil && d.IsNear {
+		c.Place = "near " + c.Place
+	}
 	if at.Function != "" {
 		c.Place += ", in " + at.Function
 	}
@@ -38,10 +43,35 @@ func (b *builder) code() *Code {
 	return c
 }
 
+// suspect returns the deviation that the answer offers as a possible cause, or nil.
+func (b *builder) suspect() *raftdiag.Deviation {
+	if list := b.answer.Deviations; len(list) > 0 && list[0].IsSuspect {
+		return &list[0]
+	}
+	return nil
+}
+
+func (b *builder) isOfCalls() bool { return b.group.Replay != nil && b.group.Replay.Contract != "" }
+
+// ownErrors quotes the errors and the panic in the output of a traced program.
+func (b *builder) ownErrors() (texts []string) {
+	for _, q := range deref(b.group.Replay).Errors {
+		text := `"` + logtext.Essence(q.Text) + `"`
+		if q.Says != "" {
+			text += " (" + q.Says + ")"
+		}
+		texts = append(texts, text)
+	}
+	return texts
+}
+
 // otherDeviations describes the deviations other than the main one. Without a main one they are only hints.
 func (b *builder) otherDeviations() (texts []string, kind NoteKind) {
 	for _, d := range b.answer.Deviations {
 		texts = append(texts, answer.SayDeviation(&d))
+	}
+	if b.suspect() != nil {
+		return texts[1:], HintNote
 	}
 	if b.deviation == nil {
 		return texts, HintNote
@@ -53,6 +83,10 @@ func (b *builder) otherDeviations() (texts []string, kind NoteKind) {
 func (b *builder) centre() ([]Hypothesis, *Table) {
 	g, d := b.group, b.deviation
 	switch {
+	case b.isOfCalls() && cmp.Or(d, b.suspect()) != nil:
+		if b.answer.FailurePoint == nil {
+			return nil, nil
+		}
 	case d != nil && (g.TestRun.Outcome.IsFinished() || !d.Explains):
 		if b.answer.FailurePoint != nil && b.episode != nil && b.episode.Leader != nil {
 			return b.replayedHypotheses(), nil

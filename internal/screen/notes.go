@@ -27,6 +27,7 @@ const (
 	FiguresNote  NoteKind = "Stored"
 	BugNote      NoteKind = "Known bug"
 	AlsoNote     NoteKind = "Also"
+	OutputNote   NoteKind = "Program output"
 	HintNote     NoteKind = "Hint"
 	MeaningNote  NoteKind = "Meaning"
 	RuleNote     NoteKind = "Raft rule"
@@ -71,6 +72,7 @@ func (b *builder) notes(s *Screen) (notes, details []Note) {
 	for _, bug := range a.Bugs {
 		add(true, BugNote, describeBug(bug))
 	}
+	add(true, OutputNote, b.ownErrors()...)
 	others, otherKind := b.otherDeviations()
 	add(true, AlsoNote, slices.DeleteFunc(slices.Clone(a.Also), func(text string) bool { return slices.Contains(others, text) })...)
 	for _, text := range others {

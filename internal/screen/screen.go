@@ -25,6 +25,9 @@ type Screen struct {
 	IsOfDeviation bool  `json:"-"`
 	Code          *Code `json:"code,omitempty"`
 
+	// IsOfCall is set if the answer is about a call into a library. Its sentence then says all that its evidence does.
+	IsOfCall bool `json:"-"`
+
 	// At most one of these is set.
 	Hypotheses []Hypothesis `json:"hypotheses,omitempty"`
 	Members    *Table       `json:"members,omitempty"`
@@ -104,6 +107,7 @@ func Of(source *answer.Source, r *raftdiag.Report, a *raftdiag.Answer, g *raftdi
 		b.deviation = answer.MainDeviation(g)
 	}
 	s := &Screen{Label: LabelOf(a), IsOfDeviation: b.deviation != nil, Code: b.code(), More: []string{}}
+	s.IsOfCall = b.isOfCalls() && cmp.Or(b.deviation, b.suspect()) != nil
 	s.Hypotheses, s.Members = b.centre()
 	for i := range s.Hypotheses {
 		if h := &s.Hypotheses[i]; h.Counts == string(NotLogged) && source.IsAllHeuristic() {

@@ -5,7 +5,7 @@
 //   - [Weigh] ranks the claims that the judges of server logs, status outputs and stored data make about the end of
 //     the logs (choose.go).
 //   - For any other group, [Decider.Fill] derives it from the deviations, violations and episodes (derive.go,
-//     deviations.go, testrun.go). That needs the report's inputs and remedies, so it comes last.
+//     deviations.go, contract.go, testrun.go). That needs the report's inputs and remedies, so it comes last.
 //
 // Verification only weakens an answer (weaken.go), and advice only adds steps to it.
 package decision
@@ -135,11 +135,14 @@ func fitsVerdict(a *raftdiag.Answer, v raftdiag.RunVerdict) bool {
 
 var statesWorstFirst = []raftdiag.AnswerState{raftdiag.Down, raftdiag.Impaired, raftdiag.Open, raftdiag.Recovered, raftdiag.Fine}
 
-// isWorse orders answers by safety, then state, then verdict. Of two that are fine, the
+// isWorse orders answers by safety, then a broken call, then state, then verdict. Of two that are fine, the
 // one that leaves more unknown is worse.
 func isWorse(a *raftdiag.Answer, g *raftdiag.Group, than *raftdiag.Answer, thanGroup *raftdiag.Group) bool {
 	if a.Unsafe != than.Unsafe {
 		return a.Unsafe
+	}
+	if hasBrokenCall(g) != hasBrokenCall(thanGroup) {
+		return hasBrokenCall(g)
 	}
 	if order := cmp.Compare(slices.Index(statesWorstFirst, a.State), slices.Index(statesWorstFirst, than.State)); order != 0 {
 		return order < 0

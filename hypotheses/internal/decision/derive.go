@@ -12,6 +12,9 @@ import (
 
 // derive makes a group's answer from its other fields.
 func (dc *Decider) derive(g *raftdiag.Group) raftdiag.Answer {
+	if g.Replay != nil && g.Replay.Contract != "" {
+		return dc.deriveFromContract(g)
+	}
 	if g.Replay != nil {
 		return dc.deriveReplayed(g)
 	}

@@ -1,0 +1,175 @@
+package contract
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	"github.com/raftdiag/raftdiag/internal/calltrace"
+)
+
+// mostBatches is how many batches of a node may wait to be read or persisted.
+const mostBatches = 256
+
+// A batch is a Ready, or the work that advancing one returns.
+type batch struct {
+	moment
+	looks    map[calltrace.Part]*call // the take of each part, or else its first borrow
+	lastLook *call
+	advanced *call // of a Ready
+}
+
+// A channel is one part of all Readys, or of all that advancing them returns.
+type channel struct {
+	isLight bool
+	part    calltrace.Part
+}
+
+// String returns the accessor, with placeholders.
+func (ch channel) String() string {
+	if ch.isLight {
+		return "{Light.}{" + string(ch.part) + "}"
+	}
+	return "{Ready.}{" + string(ch.part) + "}"
+}
+
+// A usage is what the nodes of a cluster have done with the contents of a channel.
+type usage struct{ isRead, isTaken, isStepped bool }
+
+type batchState struct {
+	ready       *batch   // the last
+	open        []*batch // with a part that is not taken
+	accessors   map[channel]*call
+	lastLight   uint64 // the number of the last light batch that was accessed
+	firstCommit *batch
+}
+
+var (
+	messageParts = []calltrace.Part{calltrace.Messages, calltrace.PersistedMessages}
+	owedParts    = append(slices.Clip(messageParts), calltrace.CommittedEntries, calltrace.ReadStates)
+)
+
+func (b *batch) isLight() bool   { return b.Op != calltrace.Ready }
+func (b *batch) writesLog() bool { return len(b.Entries) > 0 || b.Snapshot != nil }
+
+func (b *batch) has(p calltrace.Part) bool {
+	switch p {
+	case calltrace.CommittedEntries:
+		return len(b.Committed) > 0
+	case calltrace.ReadStates:
+		return len(b.ReadStates) > 0
+	}
+	return len(b.MessagesOf(p)) > 0
+}
+
+func (g *cluster) usage(isLight bool, p calltrace.Part) *usage {
+	ch := channel{isLight, p}
+	if g.channels[ch] == nil {
+		g.channels[ch] = &usage{}
+	}
+	return g.channels[ch]
+}
+
+// readsCommitted is false for a program that reads committed entries from its own log.
+func (g *cluster) readsCommitted() bool {
+	return g.usage(false, calltrace.CommittedEntries).isRead || g.usage(true, calltrace.CommittedEntries).isRead
+}
+
+// isUnread reports whether a part was not handled. Programs borrow messages to log them, so that counts only if some arrive.
+func (g *cluster) isUnread(b *batch, p calltrace.Part) bool {
+	if !b.has(p) || b.looks[p] == nil {
+		return b.has(p)
+	}
+	u := g.usage(b.isLight(), p)
+	return slices.Contains(messageParts, p) && !u.isTaken && !u.isStepped
+}
+
+func (n *node) addBatch(c *call) {
+	b := &batch{moment: n.now(c), looks: map[calltrace.Part]*call{}}
+	if !b.isLight() {
+		n.ready = b
+	}
+	if len(c.Committed) > 0 {
+		n.firstCommit = cmp.Or(n.firstCommit, b)
+	}
+	if len(n.open) >= mostBatches {
+		n.open = slices.DeleteFunc(n.open, func(b *batch) bool {
+			return !slices.ContainsFunc(owedParts, func(p calltrace.Part) bool { return n.cluster.isUnread(b, p) })
+		})
+		if excess := len(n.open) - mostBatches/2; excess > 0 { // the oldest are the evidence, and the newest may still be read
+			n.open = slices.Delete(n.open, mostBatches/4, mostBatches/4+excess)
+		}
+	}
+	n.open = append(n.open, b)
+	n.checkEntries(b)
+	n.checkCommitted(b)
+	n.noteCreated(b)
+}
+
+func (n *node) access(c *call) {
+	if n.accessors[channel{c.IsLight, c.Part}] = c; c.IsLight {
+		n.lastLight = max(n.lastLight, c.Number)
+	}
+	for _, b := range slices.Backward(n.open) {
+		if b.Number != c.Number || b.isLight() != c.IsLight {
+			continue
+		}
+		if b.lastLook = c; b.looks[c.Part] == nil {
+			b.looks[c.Part] = c
+			n.noteHandedOver(b, c.Part)
+		}
+		if u := n.cluster.usage(c.IsLight, c.Part); b.has(c.Part) {
+			if u.isRead = true; c.Op == calltrace.Take {
+				u.isTaken, b.looks[c.Part] = true, c
+			}
+		}
+		return
+	}
+}
+
+// locate prefers an access to the batch over the call that returned it, because programs wrap the methods of the node.
+func (n *node) locate(b *batch, p calltrace.Part) *call {
+	at := cmp.Or(b.looks[p], n.accessors[channel{b.isLight(), p}], b.lastLook)
+	for _, other := range owedParts {
+		at = cmp.Or(at, n.accessors[channel{b.isLight(), other}])
+	}
+	return cmp.Or(at, b.call)
+}
+
+func (n *node) checkUnread() {
+	for _, b := range n.open {
+		// The last batches may be cut off by a shutdown, or still be queued for another thread.
+		hasMovedOn := n.counts[calltrace.Ready] > b.readys+1 || n.timeoutsSince(b.moment) > 0
+		isGone := b.advanced != nil && b.advanced.Panic == ""
+		if b.isLight() {
+			isGone = hasMovedOn && (n.cluster.Gap == nil || n.lastLight > b.Number)
+		}
+		for _, p := range owedParts {
+			mayBeInFlight := b.looks[p] != nil && (!hasMovedOn || n.cluster.Gap != nil)
+			if isGone && !mayBeInFlight && n.cluster.isUnread(b, p) {
+				n.reportUnread(b, p)
+			}
+		}
+	}
+}
+
+func (n *node) reportUnread(b *batch, p calltrace.Part) {
+	g, ch := n.cluster, channel{b.isLight(), p}
+	u, rule, level, what := g.usage(ch.isLight, p), notTaken.variant(ch.String(), notTaken.says), fault, "read states"
+	switch messages := b.MessagesOf(p); {
+	case len(messages) > 0:
+		if b.looks[p] != nil && !n.TakesMessages {
+			return // it may send copies, which the transport loses
+		}
+		hasPeer := slices.ContainsFunc(messages, func(m message) bool { return g.find(m.To, b.Time) != nil })
+		// Skipping some messages is how a test cuts a link.
+		level, what = faultIf(hasPeer && !u.isTaken && !u.isStepped, hint), messages[0].Name
+	case p == calltrace.CommittedEntries:
+		i := slices.IndexFunc(b.Committed, func(e calltrace.Entry) bool { return e.Data != 0 || e.Type != 0 })
+		level, what = faultIf(i >= 0, latent), fmt.Sprint("committed entry ", b.Committed[max(i, 0)].Index)
+		if mayBeQueued := ch.isLight && u.isRead && n.lastLight < b.Number; mayBeQueued || !g.readsCommitted() {
+			level = hint
+		}
+	}
+	n.deviate(rule, level, n.locate(b, p), what, ch).only(b.call, b.advanced)
+}

@@ -1,0 +1,176 @@
+package contract
+
+import (
+	"cmp"
+	"time"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/calltrace"
+)
+
+type (
+	call    = calltrace.Call
+	index   = raftdiag.Index
+	nodeID  = raftdiag.NodeID
+	message = calltrace.Message
+)
+
+const (
+	mostRemembered = 4096 // messages or entries, shared by the clusters of a test
+	fewRemembered  = 256  // for each cluster, however many there are
+)
+
+// A cluster is the model of one Raft group.
+type cluster struct {
+	*Result
+	nodes []*node
+	of    map[*calltrace.Instance]*node
+	calls int
+	clock int // ticks of the fastest node
+
+	sent      calltrace.Recent[uint64, *sent]
+	forgotten map[messageKind]bool // some were evicted from sent
+	channels  map[channel]*usage
+	committed calltrace.Recent[index, commitment]
+	removed   map[nodeID]raftdiag.Stamp
+	isStaged  bool // the program forged a message or a leader, as tests of a library do
+}
+
+// A node is the model of one instance.
+type node struct {
+	*calltrace.Instance
+	cluster *cluster
+	state   calltrace.State // during a check, before the call
+	conf    calltrace.Conf  // likewise
+	counts  map[calltrace.Op]int
+	latest  map[calltrace.Op]*call
+	last    *call // apart from its drop
+	panic   *call
+
+	loopState
+	batchState
+	storageState
+	transportState
+	memberState
+}
+
+// A moment is a call, with the progress of its node's loop until then.
+type moment struct {
+	*call
+	ticks, readys int
+}
+
+// Check returns the result for each cluster, by its name.
+func Check(t *calltrace.Trace) map[string]*Result {
+	results, open := map[string]*Result{}, map[*calltrace.Cluster]*cluster{}
+	for c := range t.Calls() {
+		key := c.Instance.Cluster
+		if open[key] == nil {
+			open[key] = newCluster(key)
+			results[key.Name] = open[key].Result
+		}
+		g := open[key]
+		g.of[c.Instance].check(c)
+		if g.calls++; g.calls == key.Calls {
+			g.checkEnd()
+			delete(open, key)
+		}
+	}
+	for _, g := range open {
+		g.checkEnd()
+	}
+	return results
+}
+
+func newCluster(c *calltrace.Cluster) *cluster {
+	g := &cluster{Result: &Result{Cluster: c, byPlace: map[place]*deviation{}}, of: map[*calltrace.Instance]*node{},
+		forgotten: map[messageKind]bool{}, channels: map[channel]*usage{}, removed: map[nodeID]raftdiag.Stamp{}}
+	size := max(fewRemembered, mostRemembered/len(c.Siblings))
+	g.sent.Size, g.committed.Size = size, size
+	for _, in := range c.Instances {
+		n := &node{Instance: in, cluster: g, counts: map[calltrace.Op]int{}, latest: map[calltrace.Op]*call{}}
+		n.sites, n.accessors, n.links = map[*raftdiag.Location]int{}, map[channel]*call{}, map[route]*link{}
+		n.heard, n.snapshots, n.written.Size = map[nodeID]int{}, map[nodeID]*sent{}, size
+		g.nodes, g.of[in] = append(g.nodes, n), n
+	}
+	return g
+}
+
+func (n *node) check(c *call) {
+	n.checkReadBack(c)
+	switch c.Op {
+	case calltrace.New:
+		n.checkStart(c)
+	case calltrace.Drop:
+		n.checkDrop(c)
+		return
+	case calltrace.Step:
+		n.checkStep(c)
+	case calltrace.Borrow, calltrace.Take:
+		n.access(c)
+	}
+	n.checkOrder(c)
+	n.checkMembers(c)
+	if isBatch := c.Op == calltrace.Ready || c.Op == calltrace.Advance || c.Op == calltrace.AdvanceAppend; isBatch && c.Panic == "" {
+		n.addBatch(c)
+	}
+	if c.Panic != "" && n.panic == nil {
+		n.checkPanic(c)
+	}
+	n.counts[c.Op]++
+	n.last, n.latest[c.Op] = c, c
+	n.state, n.conf = *cmp.Or(c.State, &n.state), *cmp.Or(c.Conf, &n.conf)
+}
+
+// checkEnd applies the rules that need the whole run. After a gap, a call that is owed may be among the missing ones.
+func (g *cluster) checkEnd() {
+	for _, n := range g.nodes {
+		if n.last == nil {
+			continue
+		}
+		n.checkRestart()
+		n.checkAdvances()
+		n.checkUnread()
+		if g.Gap == nil {
+			n.checkLoopEnd()
+			n.checkDeliveries()
+			n.checkMembersEnd()
+		}
+	}
+}
+
+func (n *node) now(c *call) moment {
+	return moment{c, n.counts[calltrace.Tick], n.counts[calltrace.Ready]}
+}
+
+// timeoutsSince returns the whole election timeouts since m, by the node's own ticks.
+func (n *node) timeoutsSince(m moment) int {
+	return (n.counts[calltrace.Tick] - m.ticks) / n.ElectionTick
+}
+
+func (n *node) livedAfter(c *call) time.Duration { return time.Duration(n.End - c.Time) }
+
+func (n *node) hasStarted() bool {
+	return n != nil && n.last != nil && n.Creation != nil && n.Creation.State != nil
+}
+
+// find returns the instance that had an ID at some time, or nil.
+func (g *cluster) find(id nodeID, at raftdiag.Stamp) *node {
+	for _, n := range g.nodes {
+		if n.ID == id && n.Start <= at && at <= n.End {
+			return n
+		}
+	}
+	return nil
+}
+
+// method returns the library's name for a call.
+func method(c *call) string {
+	switch {
+	case c.Op == calltrace.New:
+		return "{new}"
+	case c.Part != "":
+		return channel{c.IsLight, c.Part}.String()
+	}
+	return cmp.Or(c.Method, string(c.Op))
+}

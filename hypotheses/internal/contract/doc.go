@@ -1,0 +1,16 @@
+// Package contract checks the calls of a program against the Ready contract of its Raft library.
+//
+// [Check] reads the calls once, in order, and keeps a model of each instance. A rule that the trace cannot decide is
+// silent, and what a correct program can also do is only a hint.
+//
+//	rule.go, rules.go   every rule, with its sentence, its next step and its source
+//	library.go          the names that each library has for the calls
+//	check.go            the loop, and the model of a node
+//	loop.go, batch.go   the order of calls, and the parts of a Ready that nobody reads
+//	storage.go          what Storage holds and returns, also after a restart
+//	transport.go        messages, from their creation to a peer's step
+//	members.go          membership, snapshots for peers, and safety
+//	result.go           the deviations, ranked for the report
+//
+// The memory for each instance is bounded by the constants named most*, whatever the number of calls.
+package contract

@@ -1,0 +1,188 @@
+package contract
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/calltrace"
+	"github.com/raftdiag/raftdiag/internal/phrase"
+)
+
+const (
+	longSilence = 2 * time.Second // longer than the pauses of a loaded machine
+	manyTurns   = 100             // of a loop
+
+	// In election timeouts:
+	overdue     = 3
+	longOverdue = 10
+)
+
+type loopState struct {
+	skipped     *batch   // the first Ready with writes that was not advanced
+	intruder    *call    // the first call that changed the state during the open Ready
+	waiting     moment   // the oldest call whose work no Ready has returned
+	unpersisted []moment // asynchronous advances with writes
+	persisted   uint64   // the number of the last Ready that is known to be durable
+	clock       int      // of the cluster, at the last tick
+	polls       uint64
+	sites       map[*raftdiag.Location]int
+	busiest     *call // at the most frequent site
+}
+
+var (
+	advances = []calltrace.Op{calltrace.Advance, calltrace.AdvanceAppend, calltrace.AdvanceAsync}
+	inputs   = []calltrace.Op{calltrace.Step, calltrace.Tick, calltrace.Propose, calltrace.ProposeConfChange, calltrace.Campaign,
+		calltrace.ReadIndex, calltrace.TransferLeader}
+)
+
+func (n *node) holdsReady() bool { return n.ready != nil && n.ready.advanced == nil }
+
+func (n *node) checkOrder(c *call) {
+	switch {
+	case c.Op == calltrace.Ready:
+		if n.intruder = nil; n.holdsReady() && (n.ready.writesLog() || n.ready.HardState != nil) {
+			n.skipped = cmp.Or(n.skipped, n.ready)
+		}
+	case slices.Contains(advances, c.Op):
+		n.checkAdvance(c)
+	case c.Op == calltrace.Persisted:
+		n.notePersisted(c.Number)
+	case n.holdsReady() && slices.Contains(inputs, c.Op) && c.State != nil && *c.State != n.state:
+		n.intruder = cmp.Or(n.intruder, c)
+	}
+	if c.Op == calltrace.Tick {
+		n.checkTickGap(pastTickGap, c.Time)
+		n.clock = max(n.clock+1, n.cluster.clock)
+		n.cluster.clock = n.clock
+	}
+	if c.State == nil {
+		return
+	}
+	if c.Op == calltrace.Ready || c.State.Queued+c.State.Unstable == 0 {
+		n.waiting = moment{}
+	} else if n.waiting.call == nil {
+		n.waiting = n.now(c)
+	}
+	polls := max(n.polls, c.Polls) // one line of has_ready stands for many calls
+	n.sites[c.Site] += max(1, int(polls-n.polls))
+	if n.polls = polls; n.busiest == nil || n.busiest.Op == calltrace.New || n.sites[c.Site] > n.sites[n.busiest.Site] {
+		n.busiest = c
+	}
+}
+
+func (n *node) checkAdvance(c *call) {
+	if n.holdsReady() && n.ready.Number == c.Number {
+		if n.ready.advanced = c; n.intruder != nil {
+			n.deviate(callInsideReady, faultIf(c.Panic != "", latent), n.intruder, method(n.intruder)).because(n.ready.call, c)
+		}
+		if n.ready.writesLog() && len(n.unpersisted) < mostBatches {
+			n.unpersisted = append(n.unpersisted, n.now(c))
+		}
+	}
+	if c.Op != calltrace.AdvanceAsync {
+		n.notePersisted(c.Number)
+	}
+}
+
+func (n *node) notePersisted(number uint64) {
+	n.persisted = max(n.persisted, number)
+	n.unpersisted = slices.DeleteFunc(n.unpersisted, func(m moment) bool { return m.Number <= number })
+}
+
+// checkTickGap also requires real time to pass, because a simulation ticks one node many times in a row.
+func (n *node) checkTickGap(rule *Rule, until raftdiag.Stamp) {
+	tick, missed := n.latest[calltrace.Tick], n.cluster.clock-n.clock
+	if tick != nil && missed >= 2*n.ElectionTick && time.Duration(until-tick.Time) > time.Second/2 {
+		n.deviate(rule, hint, tick, phrase.Duration(time.Duration(until-tick.Time)), missed)
+	}
+}
+
+func (n *node) checkDrop(c *call) {
+	n.polls, n.latest[c.Op] = max(n.polls, c.Polls), c
+	if n.last == nil || n.panic != nil || n.Next != nil {
+		return
+	}
+	// A failed assertion also drops nodes while it unwinds, but all of them, and between two Readys.
+	if c.IsPanicking && (c.IsOutlived || n.holdsReady()) {
+		n.deviate(loopPanicked, hint, n.last).because(c)
+	}
+	n.checkTickGap(tickGap, c.Time)
+}
+
+func (n *node) checkPanic(c *call) {
+	n.panic = c
+	text, _, _ := strings.Cut(c.Panic, ", raft_id") // the logger's context
+	switch {
+	case c.Op == calltrace.New && strings.HasPrefix(text, "applied("):
+		n.deviate(appliedRefused, fault, c, n.Applied, text)
+	case c.Op == calltrace.AdvanceApply && strings.HasPrefix(text, "applied("):
+		n.deviate(applyOutOfRange, fault, c, text)
+	case strings.Contains(text, "need non-empty snapshot"):
+		n.deviate(emptySnapshot, fault, c)
+	default:
+		n.deviate(libraryPanic, fault, c, method(c), text)
+	}
+}
+
+func (n *node) checkAdvances() {
+	if b := n.skipped; b != nil {
+		hasAdvanced := slices.ContainsFunc(advances, func(op calltrace.Op) bool { return n.counts[op] > 0 })
+		n.deviate(noAdvance, faultIf(n.panic != nil || !hasAdvanced, latent), n.locate(b, ""), b.Number).because(b.call)
+	}
+}
+
+func (n *node) checkLoopEnd() {
+	for _, op := range []calltrace.Op{calltrace.New, calltrace.ApplyConfChange, calltrace.Step, calltrace.Propose, calltrace.ProposeConfChange} {
+		if c, rule := n.latest[op], callRefused; c != nil && c.Error != "" {
+			if slices.Contains(inputs, op) { // routine without a leader, and after a removal
+				rule = rule.inPast()
+			}
+			n.deviate(rule, hint, c, method(c), c.Error)
+		}
+	}
+	if !n.hasStarted() {
+		return
+	}
+	if n.panic == nil && n.Next == nil {
+		n.checkActivity()
+	}
+	if len(n.unpersisted) > 0 {
+		m, isNeverCalled := n.unpersisted[0], n.persisted == 0
+		if isOverdue := n.timeoutsSince(m) >= overdue; isOverdue || isNeverCalled && n.panic != nil {
+			n.deviate(noPersistNotice, faultIf(isNeverCalled && isOverdue, hint), m.call, m.Number)
+		}
+	}
+	reportsApplied := n.counts[calltrace.Advance]+n.counts[calltrace.AdvanceApply] > 0 || n.state.Applied > n.Creation.State.Applied
+	if b := n.firstCommit; b != nil && !reportsApplied && n.timeoutsSince(b.moment) >= overdue {
+		isNeeded := n.hasChanges || n.counts[calltrace.ProposeConfChange] > 0
+		n.deviate(noAdvanceApply, faultIf(isNeeded, latent), cmp.Or(b.advanced, b.call), n.state.Applied)
+	}
+}
+
+// checkActivity finds a loop that has stopped, or that runs without one of its calls.
+func (n *node) checkActivity() {
+	switch w := n.waiting; {
+	case n.holdsReady() && n.skipped == nil && n.livedAfter(n.ready.call) > longSilence:
+		n.deviate(readyHeld, hint, cmp.Or(n.ready.lastLook, n.ready.call), n.ready.Number, phrase.Duration(n.livedAfter(n.ready.call)))
+	case n.livedAfter(n.last) > longSilence:
+		n.deviate(loopStopped, hint, n.last, phrase.Duration(n.livedAfter(n.last)))
+	case w.call != nil && !n.holdsReady() && (n.timeoutsSince(w) >= overdue || n.livedAfter(w.call) > longSilence):
+		n.deviate(noReady, faultIf(n.timeoutsSince(w) >= longOverdue, hint), w.call, phrase.CountOf(n.counts[calltrace.Tick]-w.ticks, "tick"))
+	case n.latest[calltrace.Drop] == nil && !slices.ContainsFunc(n.cluster.nodes, n.isOutlivedBy):
+		n.checkTickGap(tickGap, n.End)
+	}
+	isBusy, lived := n.polls+uint64(n.counts[calltrace.Ready]) >= manyTurns, n.livedAfter(n.Creation)
+	if n.counts[calltrace.Tick] == 0 && (isBusy || lived > longSilence) {
+		hasCampaigned := slices.ContainsFunc(n.cluster.nodes, func(p *node) bool {
+			return p.hasStarted() && (p.state.Term > p.Creation.State.Term || p.state.Role != raftdiag.Follower)
+		})
+		// A loop that spins makes many turns before its first tick is due.
+		n.deviate(noTick, faultIf(isBusy && !hasCampaigned && lived > time.Second, hint), n.busiest)
+	}
+}
+
+// isOutlivedBy reports whether p ran on after the process of n had ended, so that n could not have kept up with its ticks.
+func (n *node) isOutlivedBy(p *node) bool { return time.Duration(p.LastUse-n.End) > time.Second/2 }

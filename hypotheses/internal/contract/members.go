@@ -1,0 +1,184 @@
+package contract
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
+	"github.com/raftdiag/raftdiag/internal/calltrace"
+	"github.com/raftdiag/raftdiag/internal/phrase"
+)
+
+const (
+	snapshotTimeouts = 5  // election timeouts for which a peer may wait for a snapshot
+	manyResponses    = 10 // show that the peer is reachable meanwhile
+)
+
+// A commitment is the first entry that a node committed at an index.
+type commitment struct {
+	calltrace.Entry
+	call *call
+}
+
+// A wait is a peer's need for a snapshot, since a Ready of its leader.
+type wait struct {
+	moment
+	isSent bool
+	heard  int
+}
+
+type memberState struct {
+	hasChanges  bool
+	unapplied   int    // committed membership changes
+	lastChange  *batch // that committed one
+	changeIndex index
+	waits       map[nodeID]wait
+	snapshots   map[nodeID]*sent // the last for each peer
+}
+
+func (n *node) checkMembers(c *call) {
+	switch c.Op {
+	case calltrace.ApplyConfChange:
+		if n.unapplied = max(n.unapplied-1, 0); c.Conf == nil || c.State == nil || c.Conf.Equal(n.conf) {
+			return
+		}
+		n.confChange, n.staleReads = c, 0
+		for _, id := range n.conf.Members() {
+			if !slices.Contains(c.Conf.Members(), id) {
+				n.cluster.removed[id] = c.Time
+			}
+		}
+	case calltrace.BecomeLeader:
+		if len(n.conf.Voters) > 1 && len(n.cluster.nodes) > 1 {
+			n.cluster.isStaged = true
+			n.deviate(forcedLeader, hint, c, len(n.conf.Voters))
+		}
+	case calltrace.ReportSnapshot:
+		delete(n.waits, c.Peer)
+	case calltrace.Ready:
+		waits := map[nodeID]wait{}
+		for _, p := range c.Progress {
+			if isSent := p.State == raftdiag.Snapshot; p.Peer != n.ID && (isSent || p.Next < c.First) {
+				w, ok := n.waits[p.Peer]
+				// The wait counts from the peer's first response: a leader asks for no snapshot while the peer is down.
+				if !ok || w.isSent != isSent || w.heard == n.heard[p.Peer] {
+					w = wait{n.now(c), isSent, n.heard[p.Peer]}
+				}
+				waits[p.Peer] = w
+			}
+		}
+		n.waits = waits
+	}
+}
+
+func (n *node) checkCommitted(b *batch) {
+	g := n.cluster
+	for _, e := range b.Committed {
+		// A program may skip the changes that it had applied before a restart.
+		if e.Type != raftdiag.EntryNormal && n.hasStarted() && e.Index > n.Creation.State.Commit {
+			n.hasChanges, n.unapplied, n.lastChange, n.changeIndex = true, n.unapplied+1, b, e.Index
+		}
+		first := g.committed.Get(e.Index)
+		if first.call == nil {
+			g.committed.Put(e.Index, commitment{e, b.call})
+			continue
+		}
+		haveData := e.Data != 0 && first.Data != 0 // a witness stores none
+		if peer := first.call.Instance; e.Term != first.Term || haveData && e.Data != first.Data {
+			isProven := n.IsProvenPeer(peer) && !g.isStaged
+			n.deviate(committedConflict, faultIf(isProven, hint), b.call, e.Index, peer.ID).because(first.call)
+		}
+	}
+}
+
+func (n *node) checkMembersEnd() {
+	if !n.hasStarted() || n.Next != nil {
+		return
+	}
+	g := n.cluster
+	hasVoters := slices.ContainsFunc(g.nodes, func(p *node) bool { return len(p.conf.Voters) > 0 })
+	if !hasVoters && (n.timeoutsSince(moment{}) >= 2 || n.counts[calltrace.Campaign] > 0) {
+		rule := noVoters
+		if slices.ContainsFunc(g.Siblings, func(o *calltrace.Cluster) bool { return len(o.Instances[0].Conf.Voters) > 0 }) {
+			rule = rule.inPast() // it waits to join
+		}
+		n.deviate(rule, hint, n.Creation)
+	}
+	others := generic.Filter(g.nodes, func(p *node) bool {
+		return p.hasStarted() && p.Next == nil && p.state.Applied == n.state.Applied && !p.conf.Equal(n.conf)
+	})
+	if b := n.lastChange; n.unapplied > 0 && n.state.Applied >= n.changeIndex && n.counts[calltrace.Ready] > b.readys+2 {
+		// Rejecting a change is legal if every node does so. Another thread may apply it a little later.
+		hasDiverged := n.timeoutsSince(b.moment) > 0 && slices.ContainsFunc(others, func(p *node) bool { return p.hasChanges && p.unapplied == 0 })
+		n.deviate(confNotApplied, faultIf(hasDiverged, hint), n.locate(b, calltrace.CommittedEntries),
+			phrase.CountOf(n.unapplied, "committed change"), n.changeIndex).because(b.call)
+	}
+	for _, p := range others {
+		n.compareVoters(p)
+	}
+	n.checkVoters()
+	n.checkSnapshots()
+}
+
+// compareVoters reports n if it has fewer voters than p, at the same applied index.
+func (n *node) compareVoters(p *node) {
+	isSettled := func(o *node) bool { return o.state.Commit == o.state.Applied && o.unapplied == 0 }
+	isJoining := len(n.conf.Voters) == 0 && n.state.Applied == 0
+	isSmaller := cmp.Or(len(n.conf.Voters)-len(p.conf.Voters), slices.Compare(n.conf.Voters, p.conf.Voters)) < 0
+	if areSettled := isSettled(n) && isSettled(p); areSettled && isSmaller && !isJoining {
+		level := latent
+		if n.state.Applied == 0 {
+			level = hint
+		}
+		n.deviate(confDiffers, level, n.Creation, n.conf.Config(), n.state.Applied, p.ID, p.conf.Config())
+	}
+}
+
+// checkVoters looks beyond the cluster, because nodes with one ID or without common voters are never joined.
+func (n *node) checkVoters() {
+	isAlone := func(o *calltrace.Instance) bool {
+		return slices.Equal(o.Conf.Members(), []nodeID{o.ID}) && len(o.Cluster.Instances) == 1
+	}
+	missing, twins := slices.Clone(n.conf.Voters), ""
+	for _, c := range n.cluster.Siblings {
+		for _, o := range c.Instances {
+			missing = slices.DeleteFunc(missing, func(id nodeID) bool { return id == o.ID })
+			switch {
+			case c == n.Cluster || !o.Overlaps(n.Instance):
+			case n.cluster.find(o.ID, max(o.Start, n.Start)) != nil:
+				twins = fmt.Sprintf(", and several with ID %v", o.ID)
+			case isAlone(o) && isAlone(n.Instance):
+				n.deviate(separateGroups, hint, n.Creation, o.ID).because(o.Creation)
+				return
+			}
+		}
+	}
+	for _, id := range missing {
+		if !slices.ContainsFunc(n.cluster.nodes, func(p *node) bool { return p.heard[id] > 0 }) {
+			n.deviate(voterMissing, hint, cmp.Or(n.confChange, n.Creation), id, twins)
+		}
+	}
+}
+
+func (n *node) checkSnapshots() {
+	for _, id := range generic.SortedKeys(n.snapshots) {
+		m := n.snapshots[id]
+		hasCaughtUp := slices.ContainsFunc(n.cluster.nodes, func(p *node) bool { return p.ID == id && p.state.Commit >= m.Metadata.Index })
+		if m.step != nil && !hasCaughtUp && !slices.Contains(m.Metadata.Conf.Members(), id) {
+			// A newer snapshot may follow at once.
+			n.deviate(foreignSnapshot, faultIf(n.timeoutsSince(m.batch.moment) > 0, hint), m.batch.call, m.Metadata.Index, id).because(m.step)
+		}
+	}
+	for _, id := range generic.SortedKeys(n.waits) {
+		w, m := n.waits[id], n.snapshots[id]
+		isStuck := n.timeoutsSince(w.moment) >= snapshotTimeouts && n.heard[id]-w.heard >= manyResponses
+		switch {
+		case !w.isSent && isStuck:
+			n.deviate(badSnapshot, fault, w.call, id)
+		case w.isSent && m != nil && (isStuck || n.counts[calltrace.ReportSnapshot] == 0):
+			n.deviate(noSnapshotReport, faultIf(isStuck, hint), n.locate(m.batch, m.part), id).because(m.batch.call)
+		}
+	}
+}

@@ -1,0 +1,44 @@
+package contract
+
+import (
+	"fmt"
+
+	"github.com/raftdiag/raftdiag"
+)
+
+// A Rule is one requirement of a Raft library. Its texts have placeholders for the library's names.
+type Rule struct {
+	Name     string
+	Part     string // of the program: loop, timer, persist, send, apply, membership, snapshot or panic
+	Title    string // the requirement, as an imperative
+	IsMust   bool   // it protects safety; any other rule is needed for progress
+	IsUnsafe bool   // a proven deviation makes the run unsafe
+
+	call   string // that is missing or misused; empty for the call at which the deviation shows
+	says   string // a format for the sentence, after its subject
+	step   string // how to meet it, without a full stop
+	source string // the item or section of the library's documentation
+	cause  string // the matching cause in the catalogue; may be empty
+
+	isNear    bool // the mistake may be in code that is not traced
+	mayStall  bool // a hint or a latent deviation can be why writes stop
+	isDirect  bool // one Ready proves it, so the trace need not have its beginning
+	isOfPeers bool // it compares instances, so it rests on their being one cluster
+}
+
+// NextStep returns the step as a sentence that cites the documentation of a known library.
+func (r *Rule) NextStep(library raftdiag.System) string {
+	return libraries[library].Replace(fmt.Sprintf("%s (%s docs: %s).", r.step, library, r.source))
+}
+
+// variant returns another way to break r.
+func (r Rule) variant(call, says string) *Rule {
+	r.call, r.says = call, says
+	return &r
+}
+
+// inPast returns r for a deviation that has ended, and so cannot be why writes stop.
+func (r Rule) inPast() *Rule {
+	r.mayStall = false
+	return &r
+}

@@ -1,0 +1,212 @@
+package contract
+
+import (
+	"cmp"
+	"fmt"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/calltrace"
+)
+
+type entryID struct {
+	index index
+	term  raftdiag.Term
+}
+
+type storageState struct {
+	written calltrace.Recent[entryID, calltrace.Entry]
+	given   index               // the last committed entry that the program was given
+	stable  index               // the last entry that it started with or was told to store
+	voted   calltrace.HardState // of the last Ready that was read back
+
+	unsaved     *batch // the last Ready whose term or vote Storage did not return
+	unsavedRead *call
+	confChange  *call // the last that changed the membership
+	confRead    *call // the last read of the stored membership, if it was stale
+	staleReads  int
+}
+
+// checkReadBack compares Storage with the Ready that was advanced last.
+func (n *node) checkReadBack(c *call) {
+	if c.StoredConf != nil && n.confChange != nil {
+		if n.confRead, n.staleReads = c, n.staleReads+1; c.StoredConf.Equal(n.conf) {
+			n.staleReads = 0
+		}
+	}
+	b := n.ready
+	if b == nil || c.StoredFor != b.Number {
+		return
+	}
+	at := cmp.Or(b.advanced, c)
+	if c.StoredLog != nil && b.writesLog() {
+		n.checkStoredLog(b, at, c)
+	}
+	if want, got := b.HardState, c.StoredHardState; want != nil && got != nil {
+		differs := func(o calltrace.HardState) bool { return o.Term != want.Term || o.Vote != want.Vote }
+		mayBeWriting := at.Op == calltrace.AdvanceAsync && b.looks[calltrace.HardStatePart] != nil
+		if !differs(*got) {
+			n.unsaved = nil
+		} else if differs(n.voted) && !mayBeWriting {
+			n.unsaved, n.unsavedRead = b, c
+		}
+		n.voted = *want
+	}
+}
+
+func (n *node) checkStoredLog(b *batch, at, read *call) {
+	got, s := read.StoredLog, b.Snapshot
+	var end entryID
+	if k := len(b.Entries); k > 0 {
+		end = entryID{b.Entries[k-1].Index, b.Entries[k-1].Term}
+	} else {
+		end = entryID{s.Index, s.Term}
+	}
+	isCompacted := got.First > end.index+1 || got.First > end.index && len(b.Entries) > 0
+	if got.Last >= end.index && (isCompacted || got.Term == end.term) {
+		if got.Last > end.index {
+			n.deviate(staleSuffix, fault, at, end.index, got.Last).because(b.call, read)
+		}
+		return
+	}
+	has := fmt.Sprint("which ends at ", got.Last)
+	if got.Last >= end.index {
+		has = fmt.Sprintf("which has term %d there", got.Term)
+	}
+	if s != nil && (got.Last < s.Index || len(b.Entries) == 0) {
+		n.deviate(snapshotNotStored, fault, at, method(at), s.Index, has).because(b.call, read)
+	} else {
+		n.deviate(entriesNotStored, fault, at, method(at), end.index, end.term, has).because(b.call, read)
+	}
+}
+
+// checkEntries compares the entries that the library has read from Storage with those that it had stored.
+func (n *node) checkEntries(b *batch) {
+	if s := b.Snapshot; s != nil {
+		n.given, n.stable = s.Index, s.Index
+	}
+	for _, e := range b.Entries {
+		n.written.Put(entryID{e.Index, e.Term}, e)
+	}
+	for _, m := range b.Messages {
+		if m.Type == raftdiag.MsgApp {
+			n.checkRange(b, m.Index+1, m.Log)
+		}
+	}
+	if k := len(b.Committed); k > 0 {
+		due := n.given + 1
+		if due > n.stable && n.written.Get(entryID{due, b.Committed[0].Term}).Index == 0 { // the program has seeded Storage itself
+			due = b.Committed[0].Index
+		}
+		n.checkRange(b, due, b.Committed)
+		n.given = b.Committed[k-1].Index
+	}
+	if k := len(b.Entries); k > 0 && b.Entries[0].Index <= n.stable+1 {
+		n.stable = b.Entries[k-1].Index
+	}
+}
+
+func (n *node) checkRange(b *batch, first index, entries []calltrace.Entry) {
+	for i, e := range entries {
+		switch due, was := first+index(i), n.written.Get(entryID{e.Index, e.Term}); {
+		case e.Index != due:
+			n.deviate(storageRead, fault, b.call, e.Index, due)
+			return
+		case was.Index != 0 && was != e:
+			field := differingField(was, e)
+			n.deviate(entryChanged, faultIf(field != "context", latent), b.call, e.Index, field)
+		}
+	}
+}
+
+// differingField names the most important difference between two unequal entries.
+func differingField(a, b calltrace.Entry) string {
+	switch {
+	case a.Index != b.Index || a.Term != b.Term:
+		return "index or term"
+	case a.Type != b.Type:
+		return "entry type"
+	case a.Data != b.Data:
+		return "data"
+	}
+	return "context"
+}
+
+func (n *node) checkStart(c *call) {
+	if c.State == nil {
+		return
+	}
+	n.given, n.stable, n.voted = max(c.State.Applied, max(c.First, 1)-1), n.Last, c.State.HardState
+	old := n.cluster.of[n.Previous]
+	if !old.hasStarted() {
+		return
+	}
+	if !n.cluster.IsGuessed {
+		n.written = old.written
+	}
+	isOwnLog := c.First <= n.Applied && n.Last <= old.state.Last // and not a snapshot or a backup from elsewhere
+	switch replayed := min(old.state.Applied, n.Last); {
+	case n.Applied > old.given && isOwnLog && n.cluster.readsCommitted():
+		n.deviate(appliedAtRestart, fault, c, n.Applied, old.given)
+	case n.Applied == 0 && c.State.Applied < replayed:
+		n.deviate(appliedAgain, hint, c, replayed)
+	}
+}
+
+// checkRestart compares what n should have stored with the start of its successor, if it has one.
+func (n *node) checkRestart() {
+	if !n.hasStarted() {
+		return
+	}
+	var start *call
+	if next := n.cluster.of[n.Next]; next.hasStarted() && n.cluster.removed[n.ID] < n.Start { // a removed node may start empty
+		start = next.Creation
+		n.checkPromises(start)
+	}
+	// Storage may return the state of its start for as long as it runs, since the library asks only once.
+	isLive := func(read *call) bool {
+		return read.StoredHardState != nil && *read.StoredHardState != n.Creation.State.HardState
+	}
+	keptLog := start != nil && (start.Boot.Last > 0 || n.state.Last == 0)
+	if b := n.unsaved; b != nil {
+		want, got, level := b.HardState, n.unsavedRead.StoredHardState, hint
+		if b.looks[calltrace.HardStatePart] == nil {
+			level = latent
+		}
+		if keptLog && b.Number <= n.persisted && forgets(start.State, want.Term, want.Vote) {
+			level = fault
+		}
+		if level != hint || isLive(n.unsavedRead) {
+			n.deviate(hardStateNotStored, level, cmp.Or(b.advanced, b.call), want.Term, want.Vote, got.Term, got.Vote).because(b.call, start)
+		}
+	}
+	if n.staleReads >= 3 { // the program may save it with the next writes
+		// Replaying the log restores the membership too.
+		isLost := keptLog && start.Conf != nil && !start.Conf.Equal(n.conf) && start.State.Applied >= n.confChange.State.Commit
+		if isLost || isLive(n.confRead) {
+			n.deviate(confNotStored, faultIf(isLost, hint), n.confChange, n.conf.Config(), n.confRead.StoredConf.Config()).because(n.confRead, start)
+		}
+	}
+}
+
+func forgets(s *calltrace.State, term raftdiag.Term, vote nodeID) bool {
+	return s.Term < term || s.Term == term && vote != 0 && s.Vote != vote
+}
+
+// checkPromises reports a message of n that a peer has stepped, and that the start of its successor contradicts.
+func (n *node) checkPromises(start *call) {
+	report := func(m *sent, rule *Rule, args ...any) {
+		if m.batch.Number > n.persisted && start.Boot.Last >= min(n.state.Persisted, n.state.Commit) {
+			n.deviate(sentBeforeStored, fault, n.locate(m.batch, m.part), m.Name, ", and lost that Ready in a restart").because(m.step, start)
+		} else {
+			n.deviate(rule, fault, start, args...).because(m.step)
+		}
+	}
+	// The leader of a later term may have truncated what was acknowledged.
+	if m := n.ack; m != nil && start.Boot.Last < m.Index && m.Term == n.state.Term {
+		report(m, restartLost, m.Index, start.Boot.Last)
+	} else if m := n.vote; m != nil && start.State.Term == m.Term && start.State.Vote != m.To {
+		report(m, voteLost, m.To, m.Term, start.State.Vote)
+	} else if m := n.term; m != nil && start.State.Term < m.Term {
+		report(m, termLost, m.Name, m.Term, start.State.Term)
+	}
+}

@@ -1,0 +1,268 @@
+package contract
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"reflect"
+	"slices"
+	"strings"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/calltrace"
+)
+
+const (
+	mostInbound = 64 // messages to a node among which the original of a changed one is sought
+	mostChanged = 64 // changed messages of a node that are kept
+	mostChanges = 4  // fields in which a message may differ from its original
+	manyLost    = 3  // messages of one type on one link
+)
+
+// A sent is a message that the library has created. Equal messages of one node share it.
+type sent struct {
+	*message
+	by    *node
+	batch *batch // the first that had it
+	part  calltrace.Part
+	usage []*usage // of each channel that had it
+	step  *call    // the first; nil if none
+}
+
+type messageKind struct {
+	raftdiag.MessageType
+	isRejection bool
+}
+
+type route struct {
+	to   nodeID
+	name string // of the message type
+}
+
+// A link counts the messages that a node handed over on one route while the recipient existed.
+type link struct {
+	first      *batch
+	part       calltrace.Part
+	count      int
+	hasArrived bool
+}
+
+type change struct {
+	original *sent
+	step     *call
+}
+
+type transportState struct {
+	links           map[route]*link
+	inbound         []*sent
+	changed         []change
+	heard           map[nodeID]int // steps, by sender
+	ack, vote, term *sent          // the newest promises that a peer has stepped
+	early           *sent          // stepped before the writes of its Ready were read
+}
+
+func (n *node) noteCreated(b *batch) {
+	g := n.cluster
+	for _, part := range messageParts {
+		messages := b.MessagesOf(part)
+		for i := range messages {
+			m := g.sent.Get(messages[i].Key)
+			if m == nil || m.by != n {
+				m = &sent{message: &messages[i], by: n, batch: b, part: part}
+			}
+			if u := g.usage(b.isLight(), part); !slices.Contains(m.usage, u) {
+				m.usage = append(m.usage, u)
+			}
+			for _, old := range g.sent.Put(m.Key, m) {
+				g.forgotten[messageKind{old.Type, old.Reject}] = true
+			}
+			if to := g.find(m.To, b.Time); to != nil && m.step == nil {
+				to.inbound = append(to.inbound[max(len(to.inbound)-mostInbound, 0):], m)
+			}
+			if m.Metadata != nil {
+				n.snapshots[m.To] = m
+			}
+		}
+	}
+}
+
+func (n *node) link(m *message) *link {
+	r := route{m.To, m.Name}
+	if n.links[r] == nil {
+		n.links[r] = &link{}
+	}
+	return n.links[r]
+}
+
+// neededPart returns the writes that must be durable before m leaves, if its Ready has them.
+func (m *sent) neededPart() calltrace.Part {
+	switch {
+	case m.part != calltrace.PersistedMessages || m.Reject:
+	case m.Type == raftdiag.MsgAppResp && len(m.batch.Entries) > 0 && m.Index >= m.batch.Entries[0].Index:
+		return calltrace.Entries
+	case (m.Type == raftdiag.MsgVote || m.Type == raftdiag.MsgVoteResp) && m.batch.HardState != nil:
+		return calltrace.HardStatePart
+	}
+	return ""
+}
+
+// noteHandedOver is called for the first access to a part.
+func (n *node) noteHandedOver(b *batch, part calltrace.Part) {
+	if m := n.early; m != nil && m.batch == b && m.neededPart() == part {
+		n.deviate(sentBeforeStored, latent, b.looks[m.part], m.Name, "").because(m.step, b.looks[part])
+	}
+	for _, m := range b.MessagesOf(part) {
+		if l := n.link(&m); n.cluster.find(m.To, b.Time) != nil {
+			if l.count++; l.first == nil {
+				l.first, l.part = b, part
+			}
+		}
+	}
+}
+
+func (n *node) checkStep(c *call) {
+	g, m := n.cluster, c.Message
+	original := g.sent.Get(m.Key)
+	if isLocal := m.Term == 0 && (m.From == 0 || m.From == n.ID); isLocal && original == nil {
+		return
+	}
+	if m.To != 0 && m.To != n.ID {
+		n.deviate(wrongRecipient, fault, c, m.Name, m.To)
+		return
+	}
+	n.heard[m.From]++
+	if from := g.find(m.From, c.Time); from != nil {
+		from.link(m).hasArrived = true
+	}
+	if original != nil {
+		original.noteStep(c)
+	} else if !g.forgotten[messageKind{m.Type, m.Reject}] {
+		n.findOriginal(c)
+	}
+}
+
+func (m *sent) noteStep(c *call) {
+	n := m.by
+	m.step, n.link(m.message).hasArrived = cmp.Or(m.step, c), true
+	for _, u := range m.usage {
+		u.isStepped = u.isStepped || u.isRead
+	}
+	isPreVote := m.Type == raftdiag.MsgPreVote || m.Type == raftdiag.MsgPreVoteResp // its term is not the sender's
+	if m.Reject || isPreVote || m.batch.looks[m.part] == nil {
+		return
+	}
+	if p := m.neededPart(); p != "" && m.batch.looks[p] == nil {
+		n.early = m
+	}
+	keepNewest := func(kept **sent, applies bool) {
+		if o := *kept; applies && (o == nil || m.Term > o.Term || m.Term == o.Term && m.Type == raftdiag.MsgAppResp && m.Index > o.Index) {
+			*kept = m
+		}
+	}
+	keepNewest(&n.ack, m.Type == raftdiag.MsgAppResp)
+	keepNewest(&n.vote, m.Type == raftdiag.MsgVoteResp)
+	// A sole voter leads before its term is durable.
+	keepNewest(&n.term, m.part == calltrace.PersistedMessages || m.batch.Number <= n.persisted)
+}
+
+// findOriginal looks for the message of which a step has a changed copy.
+func (n *node) findOriginal(c *call) {
+	g, m := n.cluster, c.Message
+	if m.From != 0 && g.find(m.From, c.Time) == nil {
+		return // its sender is not traced
+	}
+	var best *sent
+	least := 2*mostChanges + 1
+	for _, o := range slices.Backward(n.inbound) {
+		if o.step != nil {
+			continue
+		}
+		changes, _ := compare(o.message, m)
+		distance := len(changes)
+		if o.Type != m.Type || o.From != m.From && m.From != 0 { // then nothing else may differ
+			distance *= mostChanges + 1
+		}
+		if distance < least && len(changes) <= mostChanges {
+			best, least = o, distance
+		}
+	}
+	if best == nil {
+		g.isStaged = g.isStaged || m.Type.IsNetwork()
+		return
+	}
+	for _, u := range best.usage {
+		u.isStepped = true
+	}
+	// The harmless changes of every message must leave room for a harmful one.
+	if _, level := compare(best.message, m); len(n.changed) < mostChanged/2 || level == fault && len(n.changed) < mostChanged {
+		n.changed = append(n.changed, change{best, c})
+	}
+}
+
+// compare describes how b differs from a, and how grave that is.
+func compare(a, b *message) (changes []string, worst level) {
+	worst = hint
+	note := func(differs bool, l level, text string) {
+		if differs {
+			changes, worst = append(changes, text), min(worst, l)
+		}
+	}
+	field := func(name string, l level, was, is any) {
+		if was != is {
+			note(true, l, fmt.Sprintf("%s %v became %v", name, was, is))
+		}
+	}
+	field("type", fault, a.Name, b.Name)
+	field("from", faultIf(a.Type.IsNetwork(), hint), a.From, b.From)
+	field("to", latent, a.To, b.To)
+	field("term", fault, a.Term, b.Term)
+	field("log term", fault, a.LogTerm, b.LogTerm)
+	field("index", fault, a.Index, b.Index)
+	field("commit", faultIf(a.Type == raftdiag.MsgApp || a.Type == raftdiag.MsgHeartbeat, latent), a.Commit, b.Commit)
+	field("commit term", latent, a.CommitTerm, b.CommitTerm)
+	field("reject", fault, a.Reject, b.Reject)
+	field("reject hint", fault, a.Hint, b.Hint)
+	field("entry count", fault, a.Entries, b.Entries)
+	// Programs add a context of their own, and replace a snapshot by a newer one.
+	note(a.Context != b.Context, faultIf(b.Context == 0, hint), "the context differs")
+	if a.Metadata != nil {
+		isLost := b.Metadata == nil || len(b.Metadata.Conf.Voters) == 0
+		note(!reflect.DeepEqual(a.Metadata, b.Metadata), faultIf(isLost, hint), "the snapshot's metadata differs")
+	}
+	for i, e := range a.Log[:min(len(a.Log), len(b.Log))] {
+		if e != b.Log[i] {
+			name := differingField(e, b.Log[i])
+			note(true, faultIf(name != "context", latent), fmt.Sprintf("the %s of entry %d differs", name, e.Index))
+			break
+		}
+	}
+	return changes, worst
+}
+
+func (n *node) checkDeliveries() {
+	for _, x := range n.changed {
+		if changes, level := compare(x.original.message, x.step.Message); x.original.step == nil && changes != nil {
+			n.deviate(messageChanged, level, x.step, x.original.Name, strings.Join(changes, ", ")).because(x.original.batch.call)
+		}
+	}
+	byRoute := func(a, b route) int { return cmp.Or(cmp.Compare(a.to, b.to), cmp.Compare(a.name, b.name)) }
+	for _, r := range slices.SortedFunc(maps.Keys(n.links), byRoute) {
+		l := n.links[r]
+		if l.hasArrived || l.count < manyLost {
+			continue
+		}
+		worksForType := slices.ContainsFunc(n.cluster.nodes, func(p *node) bool { return p.delivers(func(o route) bool { return o.name == r.name }) })
+		if !worksForType || !n.delivers(func(o route) bool { return o.to == r.to }) {
+			n.deviate(neverStepped, hint, l.first.looks[l.part], l.count, r.name, r.to).because(l.first.call)
+		}
+	}
+}
+
+func (n *node) delivers(matches func(route) bool) bool {
+	for r, l := range n.links {
+		if l.hasArrived && matches(r) {
+			return true
+		}
+	}
+	return false
+}

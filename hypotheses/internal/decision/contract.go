@@ -1,0 +1,95 @@
+package decision
+
+import (
+	"fmt"
+	"path"
+	"slices"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/verify"
+	"github.com/raftdiag/raftdiag/internal/answer"
+)
+
+// deriveFromContract makes the answer for a trace of the calls into a library.
+func (dc *Decider) deriveFromContract(g *raftdiag.Group) (a raftdiag.Answer) {
+	r := g.Replay
+	others := r.Deviations
+	switch {
+	case r.IsExplained():
+		if a, others = dc.ofBrokenCall(g, &others[0]), others[1:]; a.Unsafe && !r.Deviations[0].Unsafe {
+			others = addViolation(&a, g, others)
+		}
+	case len(others) > 0 && others[0].IsSuspect:
+		a, others = dc.ofSuspectCall(g, &others[0]), others[1:]
+	case r.Cut != nil:
+		a = raftdiag.Answer{State: raftdiag.Open, Certainty: raftdiag.Proven, Headline: "The trace is cut, and shows no fault up to there.",
+			Steps: []raftdiag.AnswerStep{{Says: "Trace a shorter run, such as a single test, and pass its files unchanged."}}}
+	case g.TestRun.Outcome == raftdiag.TestFailed && len(g.Episodes) == 0:
+		a = ofUnexplainedFailure(g)
+		a.Headline = "No call into " + r.Contract + " explains the failure."
+	case g.TestRun.Outcome == raftdiag.TestPassed && len(g.Members.AbsentVoters()) > 0: // it stopped them, or never started them
+		a = raftdiag.Answer{State: raftdiag.Open, Certainty: raftdiag.Proven, Headline: "The trace shows no safety violation."}
+	default:
+		a = dc.deriveFromFindings(g)
+	}
+	a.Deviations = r.Deviations
+	for _, d := range others[:min(len(others), mostOtherDeviations)] {
+		if !r.IsExplained() || d.Level == raftdiag.FaultLevel { // beside a fault, a hint is usually its effect
+			a.Also = append(a.Also, answer.SayDeviation(&d))
+		}
+	}
+	if r.Cut != nil {
+		a.Unknown = append(a.Unknown, fmt.Sprintf("The trace is cut at %s:%d; later calls were not judged.", path.Base(r.Cut.Source), r.Cut.Line))
+	} else if r.IsIncomplete {
+		a.Unknown = append(a.Unknown, "The start of the trace is missing, so most rules of the Ready contract were not checked.")
+	}
+	return a
+}
+
+// ofStall returns where writes stop at the end of the trace, without a cause. ok is false if that is not proven.
+func (dc *Decider) ofStall(g *raftdiag.Group) (a raftdiag.Answer, ok bool) {
+	e := answer.MainEpisode(g)
+	if e == nil || !e.IsOngoing() {
+		return a, false
+	}
+	a = dc.OfEpisode(g, e)
+	a.Cause, a.CauseNodes, a.Because, a.Rule, a.Unknown, a.Also, a.Steps = nil, nil, "", "", nil, nil, nil
+	return a, a.FailurePoint != nil && (&verify.Input{Answer: &a, Group: g}).FindFailure() == nil
+}
+
+func (dc *Decider) ofBrokenCall(g *raftdiag.Group, d *raftdiag.Deviation) raftdiag.Answer {
+	a, isStalled := dc.ofStall(g)
+	if isStalled && !d.Unsafe {
+		if a.Because, a.Detail, a.Since = d.Summary, "", nil; d.Cause == nil { // the screen labels only the causes of the catalogue
+			a.Because = "Cause: " + answer.Uncapitalize(d.Summary, d.Nodes)
+		}
+	} else {
+		hasPanicked := slices.ContainsFunc(g.Replay.Deviations, func(o raftdiag.Deviation) bool { return o.Explains && slices.Contains(o.Parts, "panic") })
+		isDown := a.State == raftdiag.Down || hasPanicked
+		if a = (raftdiag.Answer{State: raftdiag.Impaired, Scope: raftdiag.NodeScope, Nodes: d.Nodes, Headline: d.Summary}); isDown {
+			a.State = raftdiag.Down
+		}
+	}
+	a.Cause, a.CauseNodes, a.Certainty, a.Proof = d.Cause, d.Nodes, raftdiag.Proven, d.Proof
+	a.Steps, a.Unsafe = []raftdiag.AnswerStep{{Says: d.NextStep}}, g.Verdict == raftdiag.Unsafe
+	return a
+}
+
+// ofSuspectCall offers a deviation that a correct program can show too, as when its test cuts a link.
+func (dc *Decider) ofSuspectCall(g *raftdiag.Group, d *raftdiag.Deviation) raftdiag.Answer {
+	a, isStalled := dc.ofStall(g)
+	if !isStalled {
+		a = raftdiag.Answer{State: raftdiag.Open, Certainty: raftdiag.Likely, Headline: "No call into " + g.Replay.Contract + " is proven wrong."}
+		if e := answer.MainEpisode(g); e != nil && e.IsOngoing() {
+			a.Also = []string{dc.HeadlineOf(g, e)}
+		}
+	} else {
+		a.Certainty, a.Detail, a.Since = raftdiag.Possible, "", nil
+	}
+	a.Because, a.Proof = "Possible cause: "+answer.Uncapitalize(d.Summary, d.Nodes), d.Proof
+	a.Steps = []raftdiag.AnswerStep{{Says: d.NextStep}}
+	return a
+}
+
+// hasBrokenCall ranks the clusters of one trace: a broken call in one says more than its symptoms in another.
+func hasBrokenCall(g *raftdiag.Group) bool { return g.Replay.IsExplained() && g.Replay.Contract != "" }

@@ -1,0 +1,58 @@
+package logtext
+
+import (
+	"cmp"
+	"encoding/json"
+	"fmt"
+	"strings"
+)
+
+// describeCall summarises an event of kind call, whose tuples are unreadable: "node 1: ready #3 entries=4..6".
+// It returns "" for any other line.
+func describeCall(line string) string {
+	var e struct {
+		Kind string
+		Node any
+		Call map[string]any
+	}
+	if !strings.Contains(line, `"call"`) {
+		return ""
+	}
+	decoder := json.NewDecoder(strings.NewReader(line))
+	if decoder.UseNumber(); decoder.Decode(&e) != nil || e.Kind != "call" || e.Node == nil {
+		return ""
+	}
+	list := func(v any) []any { items, _ := v.([]any); return items }
+	at := func(v any, i int) any {
+		if items := list(v); 0 <= i && i < len(items) {
+			return items[i]
+		}
+		return nil
+	}
+	c := e.Call
+	method, _ := c["method"].(string)
+	text := fmt.Sprintf("node %v: %s", e.Node, cmp.Or(method, fmt.Sprint(c["op"])))
+	add := func(format string, args ...any) {
+		if args[0] != nil {
+			text += fmt.Sprintf(format, args...)
+		}
+	}
+	add(" %v of", c["part"])
+	add(" #%v", c["number"])
+	m := c["message"]
+	add(" %v %v->%v term=%v index=%v", at(m, 0), at(m, 1), at(m, 2), at(m, 3), at(m, 5))
+	add(" last=%v term=%v vote=%v commit=%v applied=%v", c["last"], at(c["state"], 1), at(c["state"], 2), at(c["state"], 4), c["applied"])
+	add(" voters=%v", at(c["conf"], 0))
+	add(" snapshot=%v", at(c["snapshot"], 0))
+	for _, key := range []string{"entries", "committed_entries"} {
+		add(" "+key+"=%v..%v", at(at(c[key], 0), 0), at(at(c[key], len(list(c[key]))-1), 0))
+	}
+	for _, key := range []string{"messages", "persisted_messages"} {
+		add(" "+key+"=%[2]d (%[1]v)", at(at(c[key], 0), 0), len(list(c[key])))
+	}
+	add(" term=%v vote=%v", at(c["hard_state"], 0), at(c["hard_state"], 1))
+	add("; Storage ends at %v", at(c["stored_log"], 1))
+	add(": %v", c["error"])
+	add(": panic: %v", c["panic"])
+	return Safe(text)
+}
