@@ -66,7 +66,7 @@ func TestCargo(t *testing.T) {
 	)
 	for _, c := range []struct{ name, script, output, trace string }{
 		{"warm target", build + " -q; trace " + run + "drop-replies 1",
-			"exit 101; onraft was built with tracing; !Compiling (raft-proto|slog)", `"at":"onraft/src/lib.rs:\d+"; !secret`},
+			"exit 101; take_persisted_messages; in handle_ready; onraft was built with tracing; !Compiling (raft-proto|slog)", `"at":"onraft/src/lib.rs:\d+"; !secret`},
 		{"switch", build + " -q; trace " + build + " -q; " + build + "; trace " + run + "1", "exit 0; !Compiling", "^$"},
 		{"plain build", "trace " + build + " -q 2>/dev/null; " + build + `; trace "$server" 1`, "exit 0; no trace was written", "^$"},
 		{"script and kill", `trace sh -c '` + build + `; "$0" 3 kill; exit 7' "$server"`, "exit 7", `"state":\["Follower",1,1,1,4,4,`},
@@ -76,6 +76,7 @@ func TestCargo(t *testing.T) {
 		{"own wrapper", "export RUSTC_WRAPPER=/no/wrapper; trace " + build, "exit 101; /no/wrapper", "^$"},
 		{"parallel tests", "trace " + test, "exit 101; run the failed test alone",
 			`"test":"fails_on_own_thread"; "test":"fails_on_other_thread"; !"passes"; !"program":"onraft"`},
+		{"killed tests", "trace " + test + "-- --ignored --test-threads=2", "exit 101", `"test":"hangs"`},
 		{"test with a server", "trace " + test + "other_process", "exit 101; !alone", `"program":"onraft"`},
 		{"passing test", "trace --fail-on unsafe " + test + "passes", "exit 0; no safety violation in 1 trace", "^$"},
 		{"cargo outside PATH", build + ` -q; trace sh -c '"$0" run -p onraft kill' "$(command -v cargo)"; ` + build + `; trace "$server"`,

@@ -31,7 +31,7 @@ func (t *Tests) set(key, name string) {
 	t.byKey[key] = name
 }
 
-// Add records that a test ran.
+// Add records that a test ran. An empty name stands for the unfinished tests of a binary that died.
 func (t *Tests) Add(name string) { t.set(name, name) }
 
 // Has reports whether a test was added.
@@ -54,7 +54,11 @@ func (t *Tests) of(pid, instance int, thread string) string {
 	if t.Has(thread) || strings.Contains(thread, "::") { // a test that hangs is not in the output
 		return thread
 	}
-	return t.byKey[fmt.Sprint(pid, "-", instance)]
+	name := t.byKey[fmt.Sprint(pid, "-", instance)]
+	if _, isIncomplete := t.byKey[""]; isIncomplete && name == "" {
+		return calltrace.TestOfThread(pid, instance, thread)
+	}
+	return name
 }
 
 // An Owner is a test. The zero value stands for the processes that no test is known to have started.

@@ -30,3 +30,20 @@ fn fails_in_other_process() {
 fn fails_without_raft() {
     panic!("no node is involved");
 }
+
+static BOTH_RUN: std::sync::Barrier = std::sync::Barrier::new(2);
+
+#[test]
+#[ignore = "needs kills_the_binary"]
+fn hangs() {
+    let _cluster = Cluster::elect();
+    BOTH_RUN.wait();
+    BOTH_RUN.wait();
+}
+
+#[test]
+#[ignore = "ends the other tests"]
+fn kills_the_binary() {
+    BOTH_RUN.wait();
+    std::process::exit(101);
+}
