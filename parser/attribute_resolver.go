@@ -426,7 +426,7 @@ func (r *resolver) emit(it *item.Item, id *identity) {
 		s.countFlaw(it)
 	}
 	s.countStamp(e.Time)
-	if e.Node == 0 && e.Kind != raftdiag.Garbled {
+	if e.Node == 0 && e.Kind != raftdiag.Garbled && e.Kind != raftdiag.Called { // the pulse of a process has no node
 		for len(id.zero) <= r.srcNo {
 			id.zero = append(id.zero, 0)
 		}

@@ -111,7 +111,7 @@ func (d *runDiagnosis) trace(ctx context.Context, o commandOutput, r *gotest.Run
 		if _, err := os.Stat(path); err != nil {
 			continue
 		}
-		found = true
+		found, d.q.output = true, o
 		run := judgedRun{TestRun: r.TestRun, trace: path}
 		if r.Outcome == raftdiag.TestFailed {
 			run.Failure = d.q.readFailure(o, r)

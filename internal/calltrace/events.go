@@ -100,10 +100,10 @@ func (v *converter) convert() {
 			}
 		}
 	case Propose, ProposeConfChange:
-		if v.emit(raftdiag.Proposing, 0, event{}); c.Error != "" {
-			v.emit(raftdiag.ProposalDropped, raftdiag.HasText, event{Text: c.Error})
-		} else if s := c.State; s != nil && s.Role == raftdiag.Leader {
+		if s := c.State; c.Error == "" && s != nil && s.Role == raftdiag.Leader { // with Proposing too, its index would be guessed
 			v.emit(raftdiag.Proposed, entryFields, event{Message: header{Index: s.Last, Term: s.Term}})
+		} else if v.emit(raftdiag.Proposing, 0, event{}); c.Error != "" {
+			v.emit(raftdiag.ProposalDropped, raftdiag.HasText, event{Text: c.Error})
 		}
 	case ReportSnapshot:
 		v.emit(raftdiag.SnapshotReported, raftdiag.HasPeer|raftdiag.HasReject,
@@ -156,7 +156,7 @@ func (v *converter) convertWrites() {
 }
 
 func (v *converter) convertState(s *State) {
-	c := v.call
+	c, applied := v.call, max(s.Applied, v.state.Applied)
 	if c.Conf != nil && (c.Op != New || v.isMuted) {
 		v.conf = c.Conf
 	}
@@ -165,8 +165,8 @@ func (v *converter) convertState(s *State) {
 		v.conf = nil
 	}
 	if c.Op == Ready || s.Role != v.state.Role || s.Term != v.state.Term {
-		v.emit(raftdiag.State, hardFields|raftdiag.HasRole|raftdiag.HasLead|raftdiag.HasApplied,
-			event{Message: header{Term: s.Term, Commit: s.Commit}, Vote: s.Vote, Role: s.Role, Lead: s.Lead, Applied: s.Applied})
+		v.emit(raftdiag.State, hardFields|raftdiag.HasRole|raftdiag.HasLead|raftdiag.HasApplied|raftdiag.HasLast,
+			event{Message: header{Term: s.Term, Commit: s.Commit}, Vote: s.Vote, Role: s.Role, Lead: s.Lead, Applied: applied, Last: s.Last})
 	}
 	if c.Op == Ready {
 		v.convertReady(s)
@@ -184,10 +184,15 @@ func (v *converter) convertState(s *State) {
 	for _, e := range c.Committed {
 		v.emit(raftdiag.EntryCommitted, entryFields|raftdiag.HasEntryType, event{Message: header{Index: e.Index, Term: e.Term}, EntryType: e.Type})
 	}
-	if s.Applied > v.state.Applied {
-		v.emit(raftdiag.Applied, raftdiag.HasIndex, event{Message: header{Index: s.Applied}})
+	// Unless the program reports it, the applied index lags until the next Ready, which would look like a blocked state machine.
+	if n := len(c.Committed); n > 0 && !c.Instance.reportsApplied {
+		applied = c.Committed[n-1].Index
+	}
+	if applied > v.state.Applied {
+		v.emit(raftdiag.Applied, raftdiag.HasIndex, event{Message: header{Index: applied}})
 	}
 	v.state = *s
+	v.state.Applied = applied
 }
 
 func (v *converter) convertReady(s *State) {
@@ -201,7 +206,7 @@ func (v *converter) convertReady(s *State) {
 			event{Progress: p})
 	}
 	v.emit(raftdiag.LogRow, raftdiag.HasLast|raftdiag.HasCommit|raftdiag.HasApplied|raftdiag.HasUnstable,
-		event{Message: header{Commit: s.Commit}, Last: s.Last, Applied: s.Applied, Unstable: s.Unstable})
+		event{Message: header{Commit: s.Commit}, Last: s.Last, Applied: max(s.Applied, v.state.Applied), Unstable: s.Unstable})
 	if c.Snapshot != nil {
 		v.emit(raftdiag.SnapshotReceived, entryFields, event{Message: header{Index: c.Snapshot.Index, Term: c.Snapshot.Term}})
 	}

@@ -21,16 +21,17 @@ type Instance struct {
 	Previous, Next *Instance      // with its ID in its cluster; may be nil
 	TakesMessages  bool           // it moves messages out of a Ready, so where it only borrows them it may not send them
 
-	process   *process
-	core      *Cluster // its cluster by unambiguous messages alone
-	rank      int      // how many instances with its ID its test had created before
-	calls     int
-	ticks     int
-	hasReadys bool
-	peers     map[raftdiag.NodeID]bool
-	written   map[raftdiag.Term][2]raftdiag.Index // the first and the last entry of each term
-	created   Recent[uint64, bool]                // by Message.Key
-	senders   map[raftdiag.NodeID]*link
+	process        *process
+	core           *Cluster // its cluster by unambiguous messages alone
+	rank           int      // how many instances with its ID its test had created before
+	calls          int
+	ticks          int
+	hasReadys      bool
+	reportsApplied bool
+	peers          map[raftdiag.NodeID]bool
+	written        map[raftdiag.Term][2]raftdiag.Index // the first and the last entry of each term
+	created        Recent[uint64, bool]                // by Message.Key
+	senders        map[raftdiag.NodeID]*link
 }
 
 const (
@@ -87,6 +88,8 @@ func (s *census) add(c *Call) {
 		n.ticks++
 	case Ready:
 		n.hasReadys = true
+	case AdvanceApply:
+		n.reportsApplied = true
 	case Take:
 		n.TakesMessages = n.TakesMessages || c.Part == Messages || c.Part == PersistedMessages
 	case Step:

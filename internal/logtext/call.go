@@ -4,8 +4,11 @@ import (
 	"cmp"
 	"encoding/json"
 	"fmt"
+	"regexp"
 	"strings"
 )
+
+var laterKey = regexp.MustCompile(`,"\w+":`)
 
 // describeCall summarises an event of kind call, whose tuples are unreadable: "node 1: ready #3 entries=4..6".
 // It returns "" for any other line.
@@ -17,6 +20,10 @@ func describeCall(line string) string {
 	}
 	if !strings.Contains(line, `"call"`) {
 		return ""
+	}
+	rest := ""
+	if keys := laterKey.FindAllStringIndex(line, -1); keys != nil && strings.HasSuffix(line, "…") { // drop the truncated value
+		line, rest = line[:keys[len(keys)-1][0]]+"}}", " …"
 	}
 	decoder := json.NewDecoder(strings.NewReader(line))
 	if decoder.UseNumber(); decoder.Decode(&e) != nil || e.Kind != "call" || e.Node == nil {
@@ -54,5 +61,5 @@ func describeCall(line string) string {
 	add("; Storage ends at %v", at(c["stored_log"], 1))
 	add(": %v", c["error"])
 	add(": panic: %v", c["panic"])
-	return Safe(text)
+	return Safe(text) + rest
 }

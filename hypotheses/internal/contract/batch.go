@@ -81,6 +81,9 @@ func (g *cluster) isUnread(b *batch, p calltrace.Part) bool {
 		return b.has(p)
 	}
 	u := g.usage(b.isLight(), p)
+	if p == calltrace.CommittedEntries { // a loop applies both kinds in the same way
+		return !u.isTaken && g.usage(!b.isLight(), p).isTaken
+	}
 	return slices.Contains(messageParts, p) && !u.isTaken && !u.isStepped
 }
 
@@ -169,6 +172,12 @@ func (n *node) reportUnread(b *batch, p calltrace.Part) {
 		level, what = faultIf(i >= 0, latent), fmt.Sprint("committed entry ", b.Committed[max(i, 0)].Index)
 		if mayBeQueued := ch.isLight && u.isRead && n.lastLight < b.Number; mayBeQueued || !g.readsCommitted() {
 			level = hint
+		}
+		if b.looks[p] != nil { // it may apply them in place
+			if i < 0 {
+				return
+			}
+			level, rule.says = hint, "only borrowed %s, and never called %s()"
 		}
 	}
 	n.deviate(rule, level, n.locate(b, p), what, ch).only(b.call, b.advanced)

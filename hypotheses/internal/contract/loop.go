@@ -61,6 +61,10 @@ func (n *node) checkOrder(c *call) {
 	if c.State == nil {
 		return
 	}
+	// A leader that takes no Ready is deposed before its work is overdue, and then takes one as a follower.
+	if w := n.waiting; w.call != nil && n.state.Role == raftdiag.Leader && c.State.Role != raftdiag.Leader && n.timeoutsSince(w) > 0 {
+		n.deviate(noReady, hint, w.call, phrase.CountOf(n.counts[calltrace.Tick]-w.ticks, "tick")).because(c)
+	}
 	if c.Op == calltrace.Ready || c.State.Queued+c.State.Unstable == 0 {
 		n.waiting = moment{}
 	} else if n.waiting.call == nil {

@@ -71,6 +71,9 @@ func (n *node) deviate(rule *Rule, l level, at *call, args ...any) *occurrence {
 		o.level = hint
 	}
 	key := place{rule.Name, rule.call, at.Site}
+	if rule.Name == notTaken.Name { // its location is whichever accessor was called last
+		key.site = nil
+	}
 	d := g.byPlace[key]
 	if d == nil {
 		d = &deviation{}
@@ -142,6 +145,9 @@ func (d *deviation) report(library raftdiag.System, o check.Options) raftdiag.De
 		Summary: phrase.Subject([]string{d.node.String()}) + " " + strings.TrimSuffix(says, ".") + "."}
 	if d.at.Site != nil {
 		out.Location = new(*d.at.Site)
+	}
+	if d.at.Panic != "" && rule.Part != libraryPanic.Part {
+		out.Parts = append(out.Parts, libraryPanic.Part)
 	}
 	if rule.cause != "" {
 		out.Cause = new(rule.cause)

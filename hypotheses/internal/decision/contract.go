@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/verify"
 	"github.com/raftdiag/raftdiag/internal/answer"
 )
@@ -27,6 +28,9 @@ func (dc *Decider) deriveFromContract(g *raftdiag.Group) (a raftdiag.Answer) {
 	case g.TestRun.Outcome == raftdiag.TestFailed && len(g.Episodes) == 0:
 		a = ofUnexplainedFailure(g)
 		a.Headline = "No call into " + r.Contract + " explains the failure."
+		if applied := findCommonApplied(g); applied > 0 { // the state machine is not traced
+			a.Detail = fmt.Sprintf("All nodes were given the committed entries up to index %d.", applied)
+		}
 	case g.TestRun.Outcome == raftdiag.TestPassed && len(g.Members.AbsentVoters()) > 0: // it stopped them, or never started them
 		a = raftdiag.Answer{State: raftdiag.Open, Certainty: raftdiag.Proven, Headline: "The trace shows no safety violation."}
 	default:
@@ -65,7 +69,7 @@ func (dc *Decider) ofBrokenCall(g *raftdiag.Group, d *raftdiag.Deviation) raftdi
 		}
 	} else {
 		hasPanicked := slices.ContainsFunc(g.Replay.Deviations, func(o raftdiag.Deviation) bool { return o.Explains && slices.Contains(o.Parts, "panic") })
-		isDown := a.State == raftdiag.Down || hasPanicked
+		isDown := a.State == raftdiag.Down || hasPanicked || g.TestRun.Outcome == raftdiag.TestFailed && !slices.ContainsFunc(g.Nodes, commitsAll)
 		if a = (raftdiag.Answer{State: raftdiag.Impaired, Scope: raftdiag.NodeScope, Nodes: d.Nodes, Headline: d.Summary}); isDown {
 			a.State = raftdiag.Down
 		}
@@ -73,6 +77,15 @@ func (dc *Decider) ofBrokenCall(g *raftdiag.Group, d *raftdiag.Deviation) raftdi
 	a.Cause, a.CauseNodes, a.Certainty, a.Proof = d.Cause, d.Nodes, raftdiag.Proven, d.Proof
 	a.Steps, a.Unsafe = []raftdiag.AnswerStep{{Says: d.NextStep}}, g.Verdict == raftdiag.Unsafe
 	return a
+}
+
+// commitsAll reports whether a node is a leader without uncommitted entries.
+func commitsAll(n raftdiag.NodeState) bool {
+	return n.Role == raftdiag.Leader.String() && generic.Deref(n.Commit) >= generic.Deref(n.Last)
+}
+
+func hasSuspectCall(a *raftdiag.Answer) bool {
+	return len(a.Deviations) > 0 && a.Deviations[0].IsSuspect
 }
 
 // ofSuspectCall offers a deviation that a correct program can show too, as when its test cuts a link.

@@ -147,6 +147,9 @@ func isWorse(a *raftdiag.Answer, g *raftdiag.Group, than *raftdiag.Answer, thanG
 	if order := cmp.Compare(slices.Index(statesWorstFirst, a.State), slices.Index(statesWorstFirst, than.State)); order != 0 {
 		return order < 0
 	}
+	if hasSuspectCall(a) != hasSuspectCall(than) {
+		return hasSuspectCall(a)
+	}
 	if g.Verdict != thanGroup.Verdict {
 		return g.Verdict.Worse(thanGroup.Verdict)
 	}
