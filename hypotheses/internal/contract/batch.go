@@ -125,6 +125,8 @@ func (n *node) access(c *call) {
 			if u.isRead = true; c.Op == calltrace.Take {
 				u.isTaken, b.looks[c.Part] = true, c
 			}
+		} else if c.Part == calltrace.CommittedEntries && c.Op == calltrace.Take {
+			u.isTaken = true // even an empty part shows how the loop applies entries
 		}
 		return
 	}
