@@ -356,6 +356,12 @@ func (s *scanner) open(source string, _ int) func(*raftdiag.Event) {
 
 func (f *feed) add(e *raftdiag.Event) {
 	s := f.s
+	if e.Kind == raftdiag.Called { // its group is known only from the traces of all processes
+		if s.firstErr == nil {
+			s.firstErr = fmt.Errorf("%s is a trace of calls, which cannot be divided into parts (hint: raftdiag analyze reads it)", f.source)
+		}
+		return
+	}
 	l := f.newest
 	if l == nil || !l.holds(e) {
 		l = f.lane(e)

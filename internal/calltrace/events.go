@@ -10,7 +10,7 @@ import (
 const TracerName = "calltrace"
 
 // MostEmitted is how many of a cluster's last calls become ordinary events. A timeline holds all of these in memory.
-const MostEmitted = 100_000
+const MostEmitted = 40_000
 
 // Emit passes the ordinary events that the calls imply to the functions that [Trace.Tap] was given.
 // Each has the position of its call, and its cluster as its group.
@@ -100,7 +100,7 @@ func (v *converter) convert() {
 			}
 		}
 	case Propose, ProposeConfChange:
-		if s := c.State; c.Error == "" && s != nil && s.Role == raftdiag.Leader { // with Proposing too, its index would be guessed
+		if s := c.State; c.Error == "" && s != nil && s.Role == raftdiag.Leader {
 			v.emit(raftdiag.Proposed, entryFields, event{Message: header{Index: s.Last, Term: s.Term}})
 		} else if v.emit(raftdiag.Proposing, 0, event{}); c.Error != "" {
 			v.emit(raftdiag.ProposalDropped, raftdiag.HasText, event{Text: c.Error})
@@ -198,6 +198,9 @@ func (v *converter) convertState(s *State) {
 func (v *converter) convertReady(s *State) {
 	c := v.call
 	v.ready = c
+	// This comes first, or a timeline adds the entries of the first Ready to a last index that already has them.
+	v.emit(raftdiag.LogRow, raftdiag.HasLast|raftdiag.HasCommit|raftdiag.HasApplied|raftdiag.HasUnstable,
+		event{Message: header{Commit: s.Commit}, Last: s.Last, Applied: max(s.Applied, v.state.Applied), Unstable: s.Unstable})
 	v.emit(raftdiag.Ready, raftdiag.HasEntries|raftdiag.HasCount|raftdiag.HasImmediate|raftdiag.HasPersisted,
 		event{Message: header{Entries: uint64(len(c.Entries))}, Count: uint64(len(c.Committed)),
 			Immediate: uint64(len(c.Messages)), Persisted: uint64(len(c.PersistedMessages))})
@@ -205,8 +208,6 @@ func (v *converter) convertReady(s *State) {
 		v.emit(raftdiag.ProgressRow, raftdiag.HasPeer|raftdiag.HasMatch|raftdiag.HasNext|raftdiag.HasProgressState|raftdiag.HasPaused,
 			event{Progress: p})
 	}
-	v.emit(raftdiag.LogRow, raftdiag.HasLast|raftdiag.HasCommit|raftdiag.HasApplied|raftdiag.HasUnstable,
-		event{Message: header{Commit: s.Commit}, Last: s.Last, Applied: max(s.Applied, v.state.Applied), Unstable: s.Unstable})
 	if c.Snapshot != nil {
 		v.emit(raftdiag.SnapshotReceived, entryFields, event{Message: header{Index: c.Snapshot.Index, Term: c.Snapshot.Term}})
 	}

@@ -125,7 +125,7 @@ func TestIdleLeaderNeedNotReportApplied(t *testing.T) {
 	r := judge(t, raftdiag.NoTest, save(t, expand(`1 new conf=[[1],[],[]]; 1 campaign Role="Leader" Term=1 Lead=1; 1 propose Last=1
 		1 ready number=1 entries=[[1,1,0,5,0]]; 1 advance number=1 committed_entries=[[1,1,0,5,0]] Commit=1
 		1 take number=1 light=true part="committed_entries"; wait; 20x 1 tick`)))
-	if r.Answer.State != raftdiag.Fine {
-		t.Errorf("%s: %s", r.Answer.State, r.Answer.Headline)
+	if last := *r.Groups[0].Nodes[0].Last; r.Answer.State != raftdiag.Fine || last != 1 {
+		t.Errorf("%s: %s Last index: %d", r.Answer.State, r.Answer.Headline, last)
 	}
 }
