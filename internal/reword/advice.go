@@ -2,7 +2,7 @@ package reword
 
 import "github.com/raftdiag/raftdiag"
 
-// mistakes has the next step for each mistake: on etcd's raft, and on any other library with the placeholders of terms.
+// mistakes has the next step for each mistake: on etcd's raft if it differs, and otherwise with the placeholders of terms.
 var mistakes = map[string]struct{ etcd, other string }{
 	"snapshot-not-taken": {
 		"Call CreateSnapshot before Compact, compact no further than its index, and return that snapshot from Storage.Snapshot.",
@@ -78,6 +78,10 @@ var mistakes = map[string]struct{ etcd, other string }{
 		"Save Ready.Entries, HardState and snapshots durably, load them at startup, and use RestartNode.",
 		"Check that {log} and {stable} are durable, and that a restarted node opens the same files.",
 	},
+	"light-ready-dropped": {other: "Apply the committed entries of the LightReady that advance() returns, as well as those of the Ready. " +
+		"Then rebuild the state machine of each node that skipped entries."},
+	"group-not-created": {other: "Create the Raft group on every voter, with the same name and voters."},
+	"sender-panics":     {other: "Fix the quoted panic first. RUST_BACKTRACE=1 shows its callers."},
 	"work-pending": {
 		"Let the program run for 10 s more, and analyse it again. If it hangs, take a stack dump.",
 		"Let the program run for 10 s more, and analyse it again. If it hangs, take a stack dump.",
@@ -86,7 +90,7 @@ var mistakes = map[string]struct{ etcd, other string }{
 
 // Advice returns the next step for a mistake, in the terms of a library, which may be unknown.
 func Advice(mistake string, library raftdiag.System) string {
-	if library == raftdiag.EtcdRaft {
+	if library == raftdiag.EtcdRaft && mistakes[mistake].etcd != "" {
 		return mistakes[mistake].etcd
 	}
 	return fill(mistakes[mistake].other, library)
