@@ -52,6 +52,7 @@ func mergeServerLogs(groups []raftdiag.Group, ends check.Endings, processes []*t
 		default:
 			preferSymptoms(&groups[i], &j, ends, hasMessages)
 		}
+		requireCommits(&j.End.Claim.Answer, o.Packs.Find(o.System))
 	}
 	return groups, histories
 }

@@ -5,3 +5,4 @@ library: true
 detect: ['immediate_msgs=', 'persisted_msgs=']
 writes: [raft-rs, readyloop]
 assumed_for: [raft-rs]
+show_commits: RUST_LOG=info,raft=debug
