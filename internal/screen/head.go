@@ -166,6 +166,9 @@ func (b *builder) describeTest() string {
 		outcome = "did not finish"
 	}
 	text := cmp.Or(g.Test, run.Name, run.Package, "The test") + " " + outcome
+	if b.isOfCalls() && run.Name+run.Package == "" { // it may be a server or a script
+		text = "The run " + outcome
+	}
 	if run.Runs > 1 {
 		text += fmt.Sprintf(" in run %d of %d", run.Number, run.Runs)
 	}

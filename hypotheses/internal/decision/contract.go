@@ -58,6 +58,11 @@ func (dc *Decider) ofStall(g *raftdiag.Group) (a raftdiag.Answer, ok bool) {
 	}
 	a = dc.OfEpisode(g, e)
 	a.Cause, a.CauseNodes, a.Because, a.Rule, a.Unknown, a.Also, a.Steps = nil, nil, "", "", nil, nil, nil
+	// Unanswered heartbeats also count as H2, whose sentence says that an append arrived. A trace of calls would show that.
+	hasArrived := func(p raftdiag.PairRow) bool { return p.Type == raftdiag.MsgApp.String() && p.Delivered > 0 }
+	if generic.Deref(a.FailurePoint) == "no-response" && !slices.ContainsFunc(g.Ledgers.Pairs, hasArrived) {
+		return a, false
+	}
 	return a, a.FailurePoint != nil && (&verify.Input{Answer: &a, Group: g}).FindFailure() == nil
 }
 
@@ -93,7 +98,7 @@ func (dc *Decider) ofSuspectCall(g *raftdiag.Group, d *raftdiag.Deviation) raftd
 	a, isStalled := dc.ofStall(g)
 	if !isStalled {
 		a = raftdiag.Answer{State: raftdiag.Open, Certainty: raftdiag.Likely, Headline: "No call into " + g.Replay.Contract + " is proven wrong."}
-		if e := answer.MainEpisode(g); e != nil && e.IsOngoing() {
+		if e := answer.MainEpisode(g); e != nil && e.IsOngoing() && e.FailurePoint == nil {
 			a.Also = []string{dc.HeadlineOf(g, e)}
 		}
 	} else {
