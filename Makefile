@@ -7,7 +7,7 @@ PORT        ?= 8080
 STATICCHECK ?= honnef.co/go/tools/cmd/staticcheck@v0.8.2
 VERSION     ?= $(shell git describe --tags --always --dirty 2>/dev/null)
 
-.PHONY: build test race lint golden fixtures fuzz promises same api bench profile picture accuracy long real examples mutants drills integration web site site-serve screenshots release ci clean
+.PHONY: rust build test race lint golden fixtures fuzz promises same api bench profile picture accuracy long real examples mutants drills integration web site site-serve screenshots release ci clean
 
 build: ## bin/raftdiag
 	$(GO) build -trimpath -ldflags "-X main.version=$(VERSION)" -o bin/raftdiag ./cmd/raftdiag
@@ -96,6 +96,9 @@ screenshots: build ## the pictures at the top of the README; needs npm, Chromium
 
 release: ## archives, packages, manifests and checksums for all platforms in dist/; VERSION=v1.2.3
 	$(GO) -C internal/dev/release run . -version "$(VERSION)" -out ../../../dist
+
+rust: ## the Rust example and the tracing of Rust programs; needs cargo
+	.ci/rust
 
 ci: ## what CI runs
 	.ci/run
