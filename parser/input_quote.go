@@ -147,7 +147,7 @@ func (r *Result) Text(p raftdiag.Position) string {
 	if s.log != nil && s.log.Form != "" {
 		raw = intake.Shown(bytes.TrimRight(raw, "\r\n"))
 	}
-	t := sanitize(raw)
+	t := c.withPanicMessage(s, line, sanitize(raw))
 	if len(c.cache) < 4096 {
 		c.cache[p.Line] = t
 	}

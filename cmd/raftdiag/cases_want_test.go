@@ -453,6 +453,11 @@ func misquoted(c caseFile, r *raftdiag.Report) (problems []string) {
 	lines := map[string][]string{}
 	for _, f := range c.files {
 		lines[f.Name] = strings.Split(string(f.Data), "\n")
+		for i, list := 1, lines[f.Name]; i < len(list); i++ { // a Rust panic is quoted with its message
+			if strings.Contains(list[i-1], " panicked at ") {
+				list[i-1] += list[i]
+			}
+		}
 	}
 	for i := range r.Groups {
 		for _, q := range quotesOf(&r.Groups[i]) {
