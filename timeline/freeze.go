@@ -73,6 +73,9 @@ func (t *Timeline) isFrozen(f *Freeze, p Patience) bool {
 	if f.Next.OK() {
 		end = f.Next.I
 	}
+	if boot, ok := l.First(raftdiag.Booted, f.First.I, end); ok { // later inputs go to another process
+		end = boot.I
+	}
 	inputs := [...]raftdiag.Kind{raftdiag.Proposing, raftdiag.Proposed, raftdiag.Waiting, raftdiag.Received, raftdiag.ProposalTimedOut}
 	for end > f.First.I+1 && !slices.Contains(inputs[:], l.rec(end-1).kind) {
 		end--
