@@ -58,6 +58,9 @@ func brief(r *raftdiag.Report) string {
 			}
 		}
 		for _, n := range g.Notes {
+			if n.Name == "skipped-rules" { // scripts leave out most fields; replay's TestProfile covers it
+				continue
+			}
 			fmt.Fprintf(&b, "note %s: %s\n", n.Name, n.Summary)
 		}
 	}

@@ -18,8 +18,17 @@ import (
 
 // judgeMessages judges all lives of a group by their messages and states.
 func judgeMessages(lives []*timeline.Timeline, o check.Options) raftdiag.Group {
+	profile := replay.ProfileOf(lives, o)
+	g := judgeByProfile(lives, o, profile)
+	if skipped := profile.DescribeSkipped(); skipped != "" {
+		g.Notes = append(g.Notes, raftdiag.Note{Name: "skipped-rules", Summary: skipped, Evidence: []raftdiag.Quote{}})
+	}
+	return g
+}
+
+func judgeByProfile(lives []*timeline.Timeline, o check.Options, profile replay.Profile) raftdiag.Group {
 	switch {
-	case !replay.Applies(lives, o):
+	case !profile.IsReplayable():
 		return messages.Judge(lives, o, messages.AllChecks, func(*raftdiag.Group) {})
 	case o.Test.IsFinished():
 		return judgeTestTrace(lives, o)
@@ -45,7 +54,8 @@ func findOngoingPoint(e *raftdiag.Episode) *catalogue.Hypothesis {
 }
 
 // judgeTestTrace judges a test, which injects faults on purpose. The checks that start from a stuck write would
-// find those faults, so they run only if the test failed and no deviation explains that.
+// find those faults, so they run only if the test failed and no deviation explains that. Lost messages are then
+// the answer if they still block a write, and the trace does not record them as the test's doing.
 func judgeTestTrace(lives []*timeline.Timeline, o check.Options) raftdiag.Group {
 	result, selection := replay.Judge(lives, o, nil), messages.BeyondReplay
 	if o.Test == raftdiag.TestFailed && !result.IsExplained() {
@@ -53,11 +63,13 @@ func judgeTestTrace(lives []*timeline.Timeline, o check.Options) raftdiag.Group 
 	}
 	g := messages.Judge(lives, o, selection, func(g *raftdiag.Group) {
 		isBlocked := func(e raftdiag.Episode) bool { return e.IsOngoing() && e.Impact != raftdiag.NoImpact }
-		if i := slices.IndexFunc(g.Episodes, isBlocked); i >= 0 && !isOutsideRaft(g.Episodes[i]) {
+		isAnswer := func(e raftdiag.Episode) bool { return isOutsideRaft(e) || isBlocked(e) && isLoss(e) && !result.Ending.IsInjected(&e) }
+		g.Episodes = slices.DeleteFunc(g.Episodes, func(e raftdiag.Episode) bool { return !isOutsideRaft(e) && result.Ending.HasHealed(&e) })
+		if i := slices.IndexFunc(g.Episodes, isBlocked); i >= 0 && !isAnswer(g.Episodes[i]) {
 			g.Verdict = raftdiag.Undecided
 			g.Notes = append(g.Notes, raftdiag.Note{Name: answer.StalledAtEnd, Summary: g.Episodes[i].Summary, Evidence: []raftdiag.Quote{}})
 		}
-		g.Episodes = generic.OrEmpty(generic.Filter(g.Episodes, isOutsideRaft))
+		g.Episodes = generic.OrEmpty(generic.Filter(g.Episodes, isAnswer))
 		if addReplay(g, result); result.Stall != nil {
 			g.Episodes = slices.Insert(g.Episodes, 0, check.NewEpisode(result.Stall))
 		}
@@ -80,6 +92,15 @@ func leaveUnchecked(g *raftdiag.Group, why string) {
 	for i, h := range catalogue.Points {
 		g.Hypotheses[i] = check.NewFinding(h, raftdiag.Unknown, "not checked, because "+why)
 	}
+}
+
+// isLoss reports whether a leader's write is stuck because messages between running nodes are lost.
+func isLoss(e raftdiag.Episode) bool {
+	point := findOngoingPoint(&e)
+	if point == nil || e.Leader == nil || len(e.Causes) == 0 {
+		return point == catalogue.NoDelivery
+	}
+	return causes.Has(e.Causes[0].Name, causes.IsInjectable) && !causes.Has(e.Causes[0].Name, causes.EndsProcess)
 }
 
 // isOutsideRaft reports whether an episode has a cause that neither a rule of the paper nor an injected fault accounts for,

@@ -2,8 +2,10 @@ package messages
 
 import (
 	"fmt"
+	"slices"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/replay"
 	"github.com/raftdiag/raftdiag/internal/reword"
 	"github.com/raftdiag/raftdiag/timeline"
 )
@@ -23,19 +25,10 @@ func (in *input) library() raftdiag.System {
 	return raftdiag.UnknownSystem
 }
 
-// isLibraryTrace reports whether all logs are traces of a program on a Raft library.
-// Without a tracer's name, votes that are saved outside a Ready loop mark a hand-written Raft.
+// isLibraryTrace reports whether all logs are traces of a program that may use a Raft library.
 func (in *input) isLibraryTrace() bool {
-	for _, l := range in.t.Lanes {
-		_, hi := l.Bounds()
-		saved, hasSaved := l.Last(raftdiag.HardStateSaved, hi)
-		savesVotes := hasSaved && saved.Event().Set.Has(raftdiag.HasVote) && l.Shows(raftdiag.Ready) == 0
-		isHandWritten := savesVotes || l.Tracer() == "rafttrace" || l.Tracer() == "overlay"
-		if isHandWritten || l.Adrift || logsSelectively(l, &in.o) {
-			return false
-		}
-	}
-	return in.isInstrumented()
+	isPartial := func(l *timeline.Lane) bool { return l.Adrift || logsSelectively(l, &in.o) }
+	return replay.OriginOf(in.t.Lanes) != replay.HandWritten && !slices.ContainsFunc(in.t.Lanes, isPartial) && in.isInstrumented()
 }
 
 // newMistake returns the result for a mistake that blocks no write. name is a row of reword.Advice.

@@ -4,11 +4,12 @@
 // allows. After a deviation it believes the trace, so that one mistake is reported once. Lost messages need no
 // explanation, and a rule that the trace cannot decide is silent.
 //
-// [Applies] selects the traces, and [Judge] replays them. A program on a Raft library is not replayed: package messages
+// [ProfileOf] selects the rules, and [Judge] runs them. A program on a Raft library is not replayed: package messages
 // calls [FindUnfinished] and [FindLostCommits] on its final state.
 //
 //	rule.go, rules.go        every rule, with its sentence and its next step
-//	trace.go, order.go       which traces are replayed, what they cover, and the order of their events
+//	profile.go               which rules a trace can decide, and why the others are skipped
+//	trace.go, order.go       what a trace covers, and the order of its events
 //	replay.go                the loop
 //	node.go, log.go          figure 2: state
 //	message.go, members.go   requests and their responses; voters and majorities
@@ -20,6 +21,7 @@
 //	deviation.go, rank.go    deviations and obligations, and which of them explain the failure
 //	result.go, scene.go      the deviations and their picture, for the report
 //	incident.go              the five hypotheses, for a deviation that stalls writes
+//	ending.go                the test's own faults that are in effect at the end
 //	end.go                   a library's trace: the work that is unfinished at its end
 //
 // Memory is bounded by the constants named most*, whatever the number of messages.

@@ -34,6 +34,7 @@ type node struct {
 	starts         int
 	bootLine       line
 	bootedAt       time.Duration
+	stoppedAt      time.Duration
 	isDisconnected bool // by the test
 	process
 }

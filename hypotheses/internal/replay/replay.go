@@ -38,12 +38,13 @@ type replay struct {
 	now     time.Duration // since start
 	timeout time.Duration // until the first campaign: an estimate of the election timeout
 
-	leaderships []*leadership // in the order of their start
-	elections   window[election]
-	commits     []commitRun
-	entries     window[entryFacts]
-	lastApply   application
-	progressed  time.Duration // when a node last applied a new entry
+	leaderships  []*leadership // in the order of their start
+	elections    window[election]
+	commits      []commitRun
+	entries      window[entryFacts]
+	newestCommit entry // see Ending
+	lastApply    application
+	progressed   time.Duration // when a node last applied a new entry
 
 	lastSites     map[Part]*raftdiag.Location // where each part has acted, for a tracer that does not declare it
 	appliesSingly bool                        // each applied line covers one entry, not a batch
@@ -97,6 +98,9 @@ func (r *replay) step(n *node, e *raftdiag.Event) {
 		n.inject(e.Text)
 	case n.isUp: // goroutines may outlive their node
 		r.act(n, e)
+		if n.commit > r.newestCommit.index && n.term != unknownTerm {
+			r.newestCommit = entry{n.commit, n.term}
+		}
 		if e.Trace.Site != nil && r.tracer.Sites == nil {
 			r.lastSites[actingPart(n, e)] = e.Trace.Site
 		}
@@ -138,6 +142,7 @@ func (r *replay) act(n *node, e *raftdiag.Event) {
 		n.reconfigure(e.Config)
 	case raftdiag.Stopped, raftdiag.Panicked:
 		r.stop(n)
+		n.stoppedAt = r.now
 	}
 }
 

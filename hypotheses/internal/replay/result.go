@@ -24,9 +24,11 @@ type Result struct {
 	Roles      map[string]raftdiag.Role // at the end of the trace, by node
 	// Stall is the incident that the first deviation causes. It is nil for damage and for a panic.
 	Stall *check.Result
+	// Ending is set for a failed test.
+	Ending Ending
 }
 
-// Judge replays a group for which [Applies] is true, and explains why its test failed. Outside a test the run is not known
+// Judge replays a group whose [Profile] is replayable, and explains why its test failed. Outside a test the run is not known
 // to have failed, so Judge explains only the failure point stuckAt, which may be nil.
 func Judge(lives []*timeline.Timeline, o check.Options, stuckAt *catalogue.Hypothesis) *Result {
 	result := &Result{Replay: raftdiag.Replay{Deviations: []raftdiag.Deviation{}}, Roles: map[string]raftdiag.Role{}}
@@ -41,7 +43,7 @@ func Judge(lives []*timeline.Timeline, o check.Options, stuckAt *catalogue.Hypot
 		switch {
 		case i < len(traces)-1:
 		case o.Test == raftdiag.TestFailed:
-			f = r.explain(all)
+			f, result.Ending = r.explain(all), r.ending()
 		case stuckAt != nil:
 			f = r.explainStall(generic.Filter(all, func(d *deviation) bool { return d.rule.point == stuckAt }), r.now-longestWait)
 		}

@@ -54,7 +54,7 @@ func TestRules(t *testing.T) {
 func TestRanking(t *testing.T) {
 	datadriven.RunTest(t, "testdata/ranking", func(t *testing.T, d *datadriven.TestData) string {
 		lives, o := buildScript(t, d.Input), check.Options{Test: raftdiag.TestOutcome(d.Cmd)}
-		if !Applies(lives, o) {
+		if !ProfileOf(lives, o).IsReplayable() {
 			return "not replayed"
 		}
 		result := Judge(lives, o, nil)

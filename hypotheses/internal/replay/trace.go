@@ -37,18 +37,6 @@ type trace struct {
 	kinds    uint64   // a bit for each kind of event that occurs
 }
 
-// Applies reports whether the lives of a group are the trace of a hand-written Raft.
-func Applies(lives []*timeline.Timeline, o check.Options) bool {
-	return !slices.ContainsFunc(lives, func(t *timeline.Timeline) bool {
-		isUnfit := func(l *timeline.Lane) bool { return l.Adrift || !isExact(l, o) || isOfLibrary(l) }
-		if len(t.Lanes) == 0 || len(t.Nodes) >= mostNodes || slices.ContainsFunc(t.Lanes, isUnfit) {
-			return true
-		}
-		hasPanicked := o.Failure != nil && o.Failure.IsPanic // perhaps before a second node started
-		return !isOneCluster(t.Lanes) && !hasPanicked || !tracesWholeCalls(t.Lanes)
-	})
-}
-
 // isExact reports whether a lane comes from event lines, and not from a known system's log or from debug prints.
 func isExact(l *timeline.Lane, o check.Options) bool {
 	if l.Len() == 0 || l.Node == 0 {
@@ -57,16 +45,6 @@ func isExact(l *timeline.Lane, o check.Options) bool {
 	source := firstEvent(l).Pos.Source
 	isHeuristic := o.ByWords != nil && o.ByWords(source)
 	return !isHeuristic && (o.SystemOf == nil || o.SystemOf(source) == raftdiag.UnknownSystem)
-}
-
-// isOfLibrary reports whether l traces a Raft library. Older traces do not name their tracer, and are recognised by events
-// that only a library's loop writes.
-func isOfLibrary(l *timeline.Lane) bool {
-	if tracer := firstEvent(l).Trace.Tracer; tracer != nil && tracer.Name != "" {
-		return tracer.Name != "rafttrace" && tracer.Name != "overlay"
-	}
-	samples := l.Shows(raftdiag.Ready) + l.Shows(raftdiag.State) + l.Shows(raftdiag.LogRow) + l.Shows(raftdiag.ProgressRow)
-	return samples+l.Prints(timeline.Out, raftdiag.MsgHeartbeat)+l.Prints(timeline.In, raftdiag.MsgHeartbeat) > 0
 }
 
 // isOneCluster reports whether the lanes show several nodes from their start that belong together.
@@ -186,7 +164,9 @@ func (t *trace) covers(c coverage) bool { return t.coverage&c == c }
 func (t *trace) shows(kind raftdiag.Kind) bool { return t.kinds>>kind&1 != 0 }
 
 // tracesMemory reports whether assignments are traced as state and log events. Otherwise only saves show the state.
-func (t *trace) tracesMemory() bool { return t.tracer.Name == "overlay" }
+func (t *trace) tracesMemory() bool {
+	return t.tracer.Name == "overlay" || t.tracer.Covers != nil && t.shows(raftdiag.State) && t.shows(raftdiag.LogRow)
+}
 
 // logKind is the kind of event that shows a change of a log.
 func (t *trace) logKind() raftdiag.Kind {

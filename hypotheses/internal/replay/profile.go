@@ -1,0 +1,126 @@
+package replay
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
+	"github.com/raftdiag/raftdiag/internal/phrase"
+	"github.com/raftdiag/raftdiag/timeline"
+)
+
+// An Origin is the kind of program that wrote a trace.
+type Origin uint8
+
+// The origins. A trace that shows neither kind gets the rules for both.
+const (
+	EitherOrigin Origin = iota
+	HandWritten
+	Library
+)
+
+// OriginOf returns what the lanes declare, or else what their events show. Another tracer's name declares nothing.
+func OriginOf(lanes []*timeline.Lane) Origin {
+	hasLoop, hasOwnState, sampled := false, false, 0
+	for _, l := range lanes {
+		switch l.Tracer() {
+		case "rafttrace", "overlay":
+			return HandWritten
+		case "etcdtrace", "hashicorptrace":
+			return Library
+		}
+		// The paper has neither a Ready nor a heartbeat message.
+		hasLoop = hasLoop || l.Shows(raftdiag.Ready)+l.Prints(timeline.Out, raftdiag.MsgHeartbeat)+l.Prints(timeline.In, raftdiag.MsgHeartbeat) > 0
+		_, hi := l.Bounds()
+		if saved, ok := l.Last(raftdiag.HardStateSaved, hi); ok && saved.Event().Set.Has(raftdiag.HasVote) {
+			hasOwnState = true
+		}
+		// A program polls its library's status. A single line is no polling.
+		sampled = max(sampled, l.Shows(raftdiag.State)+l.Shows(raftdiag.LogRow)+l.Shows(raftdiag.ProgressRow))
+	}
+	switch {
+	case hasLoop:
+		return Library
+	case hasOwnState:
+		return HandWritten
+	case sampled > 1:
+		return Library
+	}
+	return EitherOrigin
+}
+
+// A Profile says which rules the trace of a group can decide.
+type Profile struct {
+	obstacle string // why it decides none; may be empty
+	coverage coverage
+	isTrace  bool // rather than a log, for which nobody expects the rules to run
+}
+
+// ProfileOf returns the profile of the lives of a group.
+func ProfileOf(lives []*timeline.Timeline, o check.Options) Profile {
+	for _, t := range lives {
+		if obstacle := findObstacle(t, o); obstacle != "" {
+			return Profile{obstacle: obstacle, isTrace: slices.ContainsFunc(t.Lanes, func(l *timeline.Lane) bool { return l.Tracer() != "" })}
+		}
+	}
+	p := Profile{coverage: ^coverage(0), isTrace: true}
+	for _, t := range splitRuns(lives, o.Test) {
+		p.coverage &= t.coverage
+	}
+	return p
+}
+
+// findObstacle returns the need of all rules that t does not meet, or "".
+func findObstacle(t *timeline.Timeline, o check.Options) string {
+	hasPanicked := o.Failure != nil && o.Failure.IsPanic // perhaps before a second node started
+	switch {
+	case OriginOf(t.Lanes) == Library:
+		return "the program uses a Raft library, whose handlers are not traced"
+	case len(t.Lanes) == 0, slices.ContainsFunc(t.Lanes, func(l *timeline.Lane) bool { return l.Adrift || !isExact(l, o) }):
+		return "some lines are not event lines of a known node"
+	case len(t.Nodes) >= mostNodes:
+		return fmt.Sprintf("the cluster has more than %d nodes", mostNodes-1)
+	case !isOneCluster(t.Lanes) && !hasPanicked:
+		return "the trace does not show several nodes of one cluster from their start"
+	case !tracesWholeCalls(t.Lanes):
+		return "the trace does not show both ends of each RPC"
+	}
+	return ""
+}
+
+// IsReplayable reports whether the trace meets the needs that all rules share.
+func (p Profile) IsReplayable() bool { return p.obstacle == "" }
+
+// needNames describes the needs. A skipped rule is listed under the first that it lacks.
+var needNames = []struct {
+	coverage
+	name string
+}{
+	{coversMessages, "every message"}, {coversTerm, "every change of term"}, {coversVote, "every vote"},
+	{coversLog, "where each log ends (last, in boot and appended)"}, {coversCommit, "every commit"}, {coversApply, "every applied entry"},
+	{coversSaves, "the saved state"}, {coversProposals, "every proposal"}, {coversElections, "the elections from the first term on"},
+	{coversClock, "the time"},
+}
+
+// DescribeSkipped returns the rules that do not run and the reasons, or "".
+func (p Profile) DescribeSkipped() string {
+	if !p.IsReplayable() {
+		return textIf(p.isTrace, "all rules of the Raft paper, because "+p.obstacle)
+	}
+	var reasons []string
+	var listed coverage
+	for _, need := range needNames {
+		var names []string
+		for _, rule := range Rules {
+			if lacks := (rule.needs | coversMessages) &^ p.coverage; lacks&need.coverage != 0 && lacks&listed == 0 && rule != panicked {
+				names = append(names, rule.Name)
+			}
+		}
+		if listed |= need.coverage; len(names) > 0 {
+			reasons = append(reasons, strings.Join(names, ", ")+phrase.Plural(len(names), ", which needs", ", which need")+" a trace of "+need.name)
+		}
+	}
+	return strings.Join(reasons, "; ")
+}
