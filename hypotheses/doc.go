@@ -6,6 +6,7 @@
 //	messages    logs with Raft messages: H1 to H5, elections, safety
 //	serverlogs  servers' own logs, which have no messages
 //	statuses    status outputs and metrics
+//	openraft    openraft's own log: the trait method or setting at fault
 //	stored      data directories: whose data to keep
 //
 // traces.go combines the first two, and merge.go adds the third; where they overlap, messages take precedence. unread.go,

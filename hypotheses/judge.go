@@ -12,6 +12,7 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/contract"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/decision"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/openraft"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/statuses"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/stored"
 	"github.com/raftdiag/raftdiag/internal/calltrace"
@@ -123,6 +124,7 @@ func Conclude(t *timeline.Timelines, groups []raftdiag.Group, o Options) *raftdi
 	if len(t.Speakers()) == 0 {
 		judgeLeaderless(groups, ends)
 	}
+	openraft.Judge(groups, ends, t.Speakers(), o.forChecks())
 	verifier := &decision.Verifier{Histories: histories, IsHeuristic: o.IsHeuristic}
 	for i := range groups {
 		g := &groups[i]

@@ -20,6 +20,7 @@ type census struct {
 	exact     int   // lines in a known dialect
 
 	endsInPanic  bool
+	usesLibrary  bool
 	hasExactLine bool // a line matched a dialect, a process exited, or a test harness reported a violation
 	hasExactRaft bool // a dialect shows a role, a leader, an election or a message
 }
@@ -31,6 +32,9 @@ const linesPerRaftLine = 10
 // heuristically, and few match a dialect. A log with an election and messages with terms qualifies however many unrelated
 // lines it has.
 func (c *census) isRaftLog() bool {
+	if c.usesLibrary {
+		return false
+	}
 	if c.elections > 0 && c.messages > 1 && c.exact == 0 {
 		return true
 	}
@@ -55,6 +59,8 @@ func (c *census) addItem(it *item.Item, line int64) {
 	switch {
 	case it.Dialect == dialect.Freeform:
 		c.hasExactLine = c.hasExactLine || it.Row&freeform.FromHarness != 0
+	case it.Dialect == dialect.Openraft: // the program's other lines are not those of a Raft
+		c.hasExactLine, c.hasExactRaft, c.usesLibrary = true, true, true
 	case it.Dialect == dialect.None, it.Role == item.FileHead, e.Kind == raftdiag.Garbled, sign == raftdiag.NoiseLine:
 	case e.Kind == raftdiag.Panicked, sign == raftdiag.Died:
 		c.hasExactLine, c.endsInPanic = true, true

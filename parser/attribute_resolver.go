@@ -17,7 +17,7 @@ const defaultWindow = 1 << 14
 
 // A resolver attributes the items of one stream, in line order.
 type resolver struct {
-	leaders lastLeaders
+	appends lastAppends
 
 	st            *stream
 	window        int64
@@ -420,7 +420,7 @@ func (r *resolver) emit(it *item.Item, id *identity) {
 		}
 	}
 	if it.Dialect == dialect.Openraft {
-		r.leaders.completeResponse(e)
+		r.appends.completeResponse(e)
 	}
 	if it.Flaw != 0 && it.Dialect == dialect.Events {
 		s.countFlaw(it)

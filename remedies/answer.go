@@ -16,6 +16,9 @@ func (a Advisor) addSteps(g *raftdiag.Group, system raftdiag.System) {
 	if found.State == raftdiag.Fine || found.State == raftdiag.Recovered {
 		return
 	}
+	if i := found.Episode; system == "openraft" && i != nil && *i < len(g.Episodes) && g.Episodes[*i].Mistake != "" {
+		return // its step names the method or the setting
+	}
 	var name string
 	if known := cmp.Or(found.Cause, found.FailurePoint); known != nil {
 		name = *known

@@ -43,6 +43,7 @@
 // Symptoms from servers' own logs belong to no lane, because they refer to nodes by IDs,
 // names and addresses that are resolved later. They are kept per process, in a [Speaker]
 // (symptoms.go). Repeats in long logs are aggregated (fold.go, flapping.go).
+// The lines of openraft also update the state of each of its nodes (openraft.go).
 //
 // # Evaluation
 //

@@ -22,6 +22,8 @@ type Speaker struct {
 	Spans   []Span     // the periods in which it logged, in order
 	Dropped int        // number of old sightings discarded to bound memory
 
+	Openraft *OpenraftLog // nil if it has no line of openraft
+
 	fold  raftdiag.Stamp // repeats up to this far apart are one sighting; it grows with the log
 	full  int            // the length of Seen that triggers condense
 	total int            // number of symptoms logged, including those not kept
@@ -135,6 +137,7 @@ func (s *processSet) add(f *sourceFeed, e *raftdiag.Event) {
 	defer s.mu.Unlock()
 	proc := s.processOf(f, e)
 	proc.noteActivity(e)
+	e = proc.followOpenraft(e)
 	if e.Kind == raftdiag.SymptomSeen && e.Symptom.Sign == raftdiag.OtherLine {
 		return
 	}
@@ -282,7 +285,7 @@ func (t *Timelines) collectProcesses(feeds []*sourceFeed, node func(source, writ
 			proc.endRuns()
 		}
 		for _, proc := range f.processes.list {
-			if !slices.ContainsFunc(proc.Seen, isRaftEvidence) {
+			if !slices.ContainsFunc(proc.Seen, isRaftEvidence) && proc.Openraft == nil {
 				if only := proc.hintsOnly(); only != nil {
 					t.hintProcesses = append(t.hintProcesses, only)
 				}

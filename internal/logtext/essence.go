@@ -112,6 +112,9 @@ var linePrefix = regexp.MustCompile(`^(?:raft ?|\[[0-9]+\] )?(?:[\[(]?(?:[IWEFD]
 // ovsPrefix is the time, sequence number, module and level of Open vSwitch.
 var ovsPrefix = regexp.MustCompile(`^[-0-9T:.]+Z\|[0-9]+\|[^|]+\|[A-Z]+\|`)
 
+// openraftPrefix is the spans and the target of a line of openraft.
+var openraftPrefix = regexp.MustCompile(`^(?:\w+(?:\{[^{}]*\})?:)+ openraft(?:::\w+)+: `)
+
 // withoutPrefix strips the prefixes of syslog and of the logger from a line.
 func withoutPrefix(text string) string {
 	rest := text[len(writerHead.FindString(text)):]
@@ -119,7 +122,7 @@ func withoutPrefix(text string) string {
 	if rest = rest[len(linePrefix.FindString(rest)):]; len(rest) < 8 {
 		return text
 	}
-	return rest
+	return rest[len(openraftPrefix.FindString(rest)):]
 }
 
 var (

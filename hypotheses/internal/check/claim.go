@@ -15,6 +15,7 @@ type Basis uint8
 const (
 	Episodes       Basis = iota // the group's episodes and violations: Raft messages, status outputs, stored reports
 	LogEnd                      // the conditions that are open at the end of logs without messages
+	LibraryLog                  // openraft's own log
 	Directories                 // data directories without logs
 	UnknownError                // an error that no rule recognises, after the last sign of health
 	FatalLine                   // a log in an unknown format ends with a fatal error

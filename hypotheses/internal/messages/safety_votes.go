@@ -209,6 +209,9 @@ func (in *input) findAcknowledgedEnd(grant timeline.Proof, above raftdiag.Index)
 
 // findDoubleVotes looks for a node that grants its vote to two candidates in one term.
 func (in *input) findDoubleVotes() (results []*result) {
+	if in.allowsSharedTerms() {
+		return nil
+	}
 	type key struct {
 		voter raftdiag.NodeID
 		term  raftdiag.Term
@@ -294,7 +297,7 @@ func (in *input) findRestartBetween(n raftdiag.NodeID, a, b timeline.Proof) (tim
 // findVoteAfterOwn looks for a candidate that stores its vote for itself, and in the same term grants one to
 // another. No message shows the first of these votes, so findDoubleVotes misses it.
 func (in *input) findVoteAfterOwn(l *timeline.Lane) []*result {
-	if l.Adrift || l.Shows(raftdiag.HardStateSaved) == 0 || l.Node == 0 {
+	if l.Adrift || l.Shows(raftdiag.HardStateSaved) == 0 || l.Node == 0 || in.allowsSharedTerms() {
 		return nil
 	}
 	for _, grant := range listGrants(l) {

@@ -41,7 +41,7 @@ var stacks = map[string]stack{
 	"hypotheses/": {
 		{"internal/generic", "internal/catalogue", "internal/verify", "internal/conditions"},
 		{"internal/check"},
-		{"internal/serverlogs/history", "internal/replay", "internal/contract"},
+		{"internal/serverlogs/history", "internal/replay", "internal/contract", "internal/openraft"},
 		{"internal/members", "internal/decision"},
 		{"internal/serverlogs/patterns", "internal/serverlogs/conditions", "internal/messages", "internal/statuses"},
 		{"internal/serverlogs", "internal/stored"},

@@ -13,6 +13,8 @@ import (
 var tracingSamples = []Sample{
 	{`2024-05-06T10:11:12.123456Z DEBUG RaftCore{id=1 cluster="foo"}:handle_api_msg{state=Follower}: openraft::core: RAFT_event id=1`,
 		"debug openraft::core|RAFT_event id=1|id=1 cluster=foo state=Follower"},
+	{`2024-05-06T10:11:12.123456Z DEBUG RaftCore{id=1}:main:append_to_log: openraft::core: append_to_log`,
+		"debug openraft::core|append_to_log|id=1"},
 	{`2024-05-06T10:11:12.600123Z  INFO ThreadId(02) raft::raft: became leader at term 1`,
 		"info raft::raft|became leader at term 1|"},
 }
@@ -58,8 +60,13 @@ func readTracingRecord(p *Reader, r *Record) bool {
 			s = bytes.TrimLeft(s[1:], " ")
 			spans++
 			continue
-		case ':': // the target
-			if spans == 0 && bytes.Index(s[:n], []byte("::")) <= 0 {
+		case ':': // the target, or spans without fields
+			isPath := bytes.Index(s[:n], []byte("::")) > 0
+			if rest := bytes.TrimLeft(s[n+1:], " "); !isPath && ascii.HasPrefix(rest, "openraft::") {
+				s = rest
+				continue
+			}
+			if spans == 0 && !isPath {
 				return false
 			}
 			r.Logger, r.Fields = s[:n], fields
@@ -73,6 +80,15 @@ func readTracingRecord(p *Reader, r *Record) bool {
 		return true
 	}
 	return false
+}
+
+// IsOfRustLibrary reports whether openraft or raft-rs wrote the record. Hand-written Rafts also have a module raft::raft,
+// so that target needs raft-rs's field.
+func (r *Record) IsOfRustLibrary() bool {
+	if ascii.HasAnyPrefix(r.Logger, "openraft::", "raft::raw_node", "raft::raft_log", "raft::log_unstable") {
+		return true
+	}
+	return ascii.HasPrefix(r.Logger, "raft::") && (r.Get("raft_id") != nil || bytes.Contains(r.Msg, []byte("raft_id")))
 }
 
 // spanEnd finds the } that ends the fields of a span.

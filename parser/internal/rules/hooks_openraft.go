@@ -3,6 +3,7 @@ package rules
 import (
 	"bytes"
 	"regexp"
+	"slices"
 	"strings"
 
 	"github.com/raftdiag/raftdiag"
@@ -24,18 +25,38 @@ func openraftNode(text []byte) (raftdiag.NodeID, bool) {
 	return freeform.NodeID(n), ok
 }
 
-// openraftIndex reads the index of a log ID: T1-N2.5, 1.5 or None. Entry 0, the initial membership, counts as None,
+// openraftSelf returns the ID in the message, or else that of the innermost span. An outer span may be the program's.
+func openraftSelf(l *line) []byte {
+	if self := l.get("self"); self != nil {
+		return self
+	}
+	for _, f := range slices.Backward(l.Fields) {
+		if string(f.Key) == "id" {
+			return f.Value
+		}
+	}
+	return nil
+}
+
+// openraftIndex reads the index of a log ID: T1-N2.5, Some(1-5) or None. Entry 0, the initial membership, counts as None,
 // so that reports show openraft's own indexes.
 func openraftIndex(id []byte) (raftdiag.Index, bool) {
-	n, ok := ascii.ParseUint(id[bytes.LastIndexByte(id, '.')+1:])
+	id = bytes.Trim(id, "=: )")
+	n, ok := ascii.ParseUint(id[bytes.LastIndexAny(id, ".-")+1:])
 	return raftdiag.Index(n), ok || string(id) == "None"
 }
 
-var openraftEntry = regexp.MustCompile(`[\[,]((?:T\d+-N\d+|\d+)\.\d+)(?::(?:blank|normal|membership)|[,\]])`)
+var openraftEntry = regexp.MustCompile(`[\[,]((?:T\d+-N\d+|\d+)[.-]\d+)(?::(?:blank|normal|membership)|[,\]])`)
+
+// openraftEntries returns the list of entries in a message, with its brackets.
+func openraftEntries(l *line) []byte {
+	list, _, _ := bytes.Cut(l.Msg[max(bytes.IndexByte(l.Msg, '['), 0):], []byte(" now=Instant"))
+	return list
+}
 
 // lastOpenraftEntry returns the index of the last entry in the list that ends a message. A long list omits entries before it.
 func lastOpenraftEntry(l *line) (last raftdiag.Index, ok bool) {
-	_, list, _ := bytes.Cut(l.Msg, []byte("entries"))
+	list := openraftEntries(l)
 	all := openraftEntry.FindAllSubmatch(list, -1)
 	if len(all) == 0 || l.IsCut || !bytes.HasSuffix(list, []byte("]")) {
 		return 0, false
@@ -46,7 +67,7 @@ func lastOpenraftEntry(l *line) (last raftdiag.Index, ok bool) {
 // readOpenraftAppend converts an AppendEntries request to a message event. A sent one has its receiver in the span.
 func readOpenraftAppend(kind raftdiag.Kind) hook {
 	return func(l *line) bool {
-		e, receiver := l.ev, l.get("self")
+		e, receiver := l.ev, openraftSelf(l)
 		if kind == raftdiag.Sent {
 			receiver = l.get("target")
 		}
@@ -55,7 +76,7 @@ func readOpenraftAppend(kind raftdiag.Kind) hook {
 		prev, hasPrev := openraftIndex(l.get("prev"))
 		commit, hasCommit := openraftIndex(l.get("committed"))
 		last, hasLast := lastOpenraftEntry(l)
-		if bytes.HasSuffix(l.Msg, []byte("entries=[]")) {
+		if string(openraftEntries(l)) == "[]" {
 			last, hasLast = prev, true
 		}
 		hasEnds, hasEntries := hasFrom && hasTo, hasPrev && hasLast && last >= prev
@@ -70,6 +91,24 @@ func readOpenraftAppend(kind raftdiag.Kind) hook {
 		}
 		return true
 	}
+}
+
+// readOpenraftResponse converts a response that a leader of 0.9 received. The line repeats the request's range.
+func readOpenraftResponse(l *line) bool {
+	e, result := l.ev, string(l.get("result"))
+	self, hasSelf := openraftNode(openraftSelf(l))
+	peer, hasPeer := openraftNode(l.get("target"))
+	if isKnown := result == "Success" || result == "Conflict"; !isKnown || !hasSelf || !hasPeer {
+		return true
+	}
+	readOpenraftIndexes(l)
+	if e.Reject = result == "Conflict"; !e.Reject {
+		e.Index = e.Last
+	}
+	convertSymptom(e, raftdiag.Received, raftdiag.HasIndex)
+	e.Set |= raftdiag.HasType | raftdiag.HasFrom | raftdiag.HasTo | raftdiag.HasReject
+	e.Type, e.Node, e.From, e.To, e.Last = raftdiag.MsgAppResp, self, peer, self, 0
+	return true
 }
 
 // readOpenraftSavedVote derives the node's role from its saved vote. A committed vote, <T2-N1:Q>, identifies the leader.
@@ -94,7 +133,7 @@ func readOpenraftSavedVote(l *line) bool {
 }
 
 var (
-	openraftMembership = regexp.MustCompile(`membership:\{voters:\[\{(.*?)\}(?:,\{(.*?)\})?\], learners:\[(.*?)\]\}`)
+	openraftMembership = regexp.MustCompile(`membership: ?\{voters:\[\{(.*?)\}(?:,\{(.*?)\})?\], learners:\[(.*?)\]\}`)
 	openraftMember     = regexp.MustCompile(`(?:^|,)(\d+):`)
 )
 
@@ -102,7 +141,7 @@ var (
 // configuration, which takes effect at once. Other entries are proposals if the node is their leader.
 func readOpenraftEntries(l *line) bool {
 	e := l.ev
-	self, hasSelf := openraftNode(l.get("self"))
+	self, hasSelf := openraftNode(openraftSelf(l))
 	last, hasLast := lastOpenraftEntry(l)
 	if !hasSelf || !hasLast {
 		return true
@@ -120,7 +159,7 @@ func readOpenraftEntries(l *line) bool {
 		if lists[1] != nil { // joint: the new voters come last
 			e.Config.Voters, e.Config.VotersOutgoing = lists[1], lists[0]
 		}
-	} else if leader, _ := openraftNode(l.get("leader")); leader == self && last > 0 {
+	} else if leader, ok := openraftNode(l.get("leader")); ok && leader == self && last > 0 {
 		convertSymptom(e, raftdiag.Proposed, raftdiag.HasTerm)
 		e.Node, e.Index, e.Set = self, last, e.Set|raftdiag.HasIndex
 	}

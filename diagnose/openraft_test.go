@@ -1,0 +1,160 @@
+package diagnose_test
+
+import (
+	"fmt"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/raftdiag/raftdiag/diagnose"
+)
+
+// openraftLogs holds the lines of each node.
+type openraftLogs map[int][]string
+
+// at adds a line, given as "LEVEL module: message", at a time in milliseconds.
+func (l openraftLogs) at(ms, node int, line string) {
+	level, rest, _ := strings.Cut(line, " ")
+	stamp := time.Date(2025, 5, 6, 10, 0, 0, ms*1e6, time.UTC).Format("2006-01-02T15:04:05.000000Z")
+	span := ""
+	if level == "DEBUG" {
+		span = fmt.Sprintf("RaftCore{id=%d cluster=kv}:replication{target=3}:main: ", node)
+	}
+	l[node] = append(l[node], fmt.Sprintf("%s %5s %sopenraft::%s\n", stamp, level, span, rest))
+}
+
+// until repeats lines from the first second on.
+func (l openraftLogs) until(ms, node int, lines ...string) {
+	for at := 1000; at <= ms; at += 100 {
+		for i, line := range lines {
+			l.at(at+i, node, line)
+		}
+	}
+}
+
+func (l openraftLogs) start(ms, node int, vote, last string) {
+	l.at(ms, node, "INFO storage: get_initial_state vote="+vote+" last_applied=None last_log_id="+last)
+	l.at(ms+2, node, fmt.Sprintf("INFO engine: startup done: id=%d target_state: Learner", node))
+}
+
+func (l openraftLogs) initialize(node int, members string) {
+	l.at(20, node, "INFO core: received RaftMsg::Initialize: handle_api_msg members="+members)
+	l.at(21, node, fmt.Sprintf("INFO engine: elect, new candidate: {T1-N%d:uncommitted@10:00, progress:%s}", node, members))
+}
+
+func TestOpenraft(t *testing.T) {
+	const (
+		fatal   = "ERROR core::raft_core: quit RaftCore::main on error error="
+		to2     = "WARN replication: error replication to target=2 error="
+		to3     = "WARN replication: error replication to target=3 error="
+		refused = "Unreachable node: connection refused"
+		empty   = "WARN replication: limited_get_log_entries(3, 5) returned empty; this violates the API contract"
+		stop    = "INFO core::raft_core: recv from rx_shutdown"
+		core    = "DEBUG core::raft_core: "
+		tick    = "DEBUG core::tick: Tick sent: 1"
+		metrics = core + "report_metrics: Metrics{id:1, Leader, term:1, vote:T1-N1:committed, last_log:4, last_applied:T1-N1-4, " +
+			"leader:1(since_last_ack:1 ms), membership:{log_id:T0-N0-0, {voters:[{1:(),2:(),3:()}], learners:[]}}}"
+	)
+	type logs = openraftLogs
+	for _, c := range []struct {
+		name, want, says string // want is the state and the mistake; it is empty if there must be no mistake
+		write            func(logs)
+	}{
+		{"info level", "", "RUST_LOG=openraft=debug", func(logs) {}},
+		{"dropped callback", "down callback-dropped", "log_io_completed", func(l logs) { l.at(900, 1, fatal+"when Write Logs: channel closed") }},
+		{"fatal error before a restart", "", "", func(l logs) {
+			l.at(900, 2, fatal+"when Write Logs: channel closed")
+			l.start(2000, 2, "T1-N1:committed", "T1-N1-4")
+		}},
+		{"apply error", "down apply-failed", "Raft has stopped on node 2", func(l logs) { l.at(900, 2, fatal+"when Write Apply(4): no key") }},
+		{"teardown", "", "", func(l logs) { l.at(900, 2, fatal+"when Write Apply(4): channel closed") }},
+		{"panic", "down panicked", "left is not right", func(l logs) {
+			l.at(900, 2, "INFO core: purge_log\nthread 'tokio-rt-worker' panicked at openraft-0.9.1/src/engine/mod.rs:7:9:\nleft is not right")
+		}},
+		{"one empty read", "", "", func(l logs) { l.at(900, 1, empty) }},
+		{"empty reads", "impaired entries-missing", "RaftLogStorage::append", func(l logs) { l.until(3000, 1, empty) }},
+		{"lost vote", "impaired vote-lost", "save_vote", func(l logs) { l.start(900, 2, "T0-N0:uncommitted", "T1-N1-4") }},
+		{"lost membership", "impaired membership-lost", "applied_state", func(l logs) {
+			l.start(900, 2, "T1-N1:committed", "T1-N1-4")
+			l.at(901, 2, "INFO engine: startup begin: state: { effective: { configs: [], nodes: {} }, applied: Some(4) }")
+		}},
+		{"lost log", "down log-reverted", "Node 3 restarted without", func(l logs) {
+			l.start(900, 3, "T0-N0:uncommitted", "None")
+			l.at(950, 1, "INFO core: purge_log\nfollower log reversion is not allowed without a feature")
+		}},
+		{"two clusters", "impaired own-clusters", "Raft::initialize", func(l logs) { l.initialize(3, "{3: ()}") }},
+		{"same members twice", "", "", func(l logs) { l.initialize(3, "{1: (), 2: (), 3: ()}") }},
+		{"one address twice", "impaired same-address", "nodes 2 and 3", func(l logs) {
+			l[1], l[3] = l[1][:2], l[3][:2]
+			l.initialize(1, `{1: N { addr: "a" }, 2: N { addr: "b" }, 3: N { addr: "b" }}`)
+			l.at(5000, 1, "INFO core: purge_log")
+		}},
+		{"append waits", "down append-waits", "RaftLogStorage::append", func(l logs) { l.at(900, 1, core+"append_to_log"); l.until(3000, 1, tick) }},
+		{"pause in append", "", "", func(l logs) { l.at(900, 1, core+"append_to_log"); l.at(9000, 1, tick) }},
+		{"flush waits", "down append-waits", "io_completed", func(l logs) {
+			l.until(3000, 1, core+"RAFT_stats id=1  log_io: LogIO:(flushed/submitted:((1.3), (1.4)], accepted: (1.4))")
+		}},
+		{"apply waits", "down apply-waits", "RaftStateMachine::apply", func(l logs) { l.at(900, 1, core+"about to apply"); l.until(3000, 1, metrics) }},
+		{"metrics borrowed", "down metrics-borrowed", "Raft::metrics", func(l logs) {
+			l.until(1000, 1, core+"received tick: 1", metrics)
+			l.until(3000, 1, tick)
+		}},
+		{"idle", "", "", func(l logs) { l.until(3000, 1, tick, core+"received tick: 1", metrics) }},
+		{"large batch", "impaired batch-fails", "max_payload_entries", func(l logs) {
+			l.until(3000, 1, "DEBUG replication: read_log_entries: log_id_range: (1.3, 1.90]", to3+"stream error")
+			l.until(3000, 3, tick)
+		}},
+		{"slow peer", "impaired rpc-times-out", "heartbeat_interval (50 ms)", func(l logs) {
+			l.until(3000, 1, to3+"timeout after 50ms when AppendEntries 1->3")
+		}},
+		{"errors after a restart", "impaired rpc-fails", "RaftNetwork::append_entries", func(l logs) {
+			l.until(4000, 1, to3+refused)
+			l.start(2000, 3, "T1-N1:committed", "T1-N1-4")
+		}},
+		{"errors until a restart", "", "", func(l logs) {
+			l.until(4000, 1, to3+refused)
+			l.start(4000, 3, "T1-N1:committed", "T1-N1-4")
+			l.at(9000, 1, "INFO core: purge_log")
+		}},
+		{"lost majority, then a stop", "down peer-down", "2 of 3", func(l logs) { l.until(4000, 1, to2+refused, to3+refused); l.at(4100, 1, stop) }},
+		{"staggered shutdown", "", "", func(l logs) {
+			l.at(900, 2, stop)
+			l.at(900, 3, stop)
+			l.until(2500, 1, to2+refused, to3+refused)
+			l.at(2600, 1, stop)
+		}},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			l, dir := logs{}, t.TempDir()
+			for node := 1; node <= 3; node++ {
+				l.start(10, node, "T0-N0:uncommitted", "None")
+				l.at(30, node, "INFO engine: vote is changing from T1-N1:uncommitted to T1-N1:committed")
+			}
+			l.initialize(1, "{1: (), 2: (), 3: ()}")
+			c.write(l)
+			for node, lines := range l {
+				slices.Sort(lines)
+				if err := os.WriteFile(filepath.Join(dir, fmt.Sprintf("node%d.log", node)), []byte(strings.Join(lines, "")), 0o600); err != nil {
+					t.Fatal(err)
+				}
+			}
+			r, err := diagnose.Files(t.Context(), dir)
+			if err != nil {
+				t.Fatal(err)
+			}
+			a, got := r.Answer, ""
+			for _, e := range r.Groups[0].Episodes {
+				if e.Mistake != "" || a.State == "down" || a.State == "impaired" {
+					got = fmt.Sprint(a.State, " ", e.Mistake)
+				}
+			}
+			text := fmt.Sprint(a.Headline, a.Because, a.Steps[:min(len(a.Steps), 1)], a.Proof)
+			if got != c.want || !strings.Contains(text, c.says) || len(a.Withdrawn) > 0 {
+				t.Errorf("got %q, %s, withdrawn %v; want %q with %q", got, text, a.Withdrawn, c.want, c.says)
+			}
+		})
+	}
+}

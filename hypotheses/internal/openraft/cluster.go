@@ -1,0 +1,145 @@
+package openraft
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
+	"github.com/raftdiag/raftdiag/timeline"
+)
+
+const (
+	// patience is how long a wait or an error must last to count. openraft's default election timeout is at most 300 ms.
+	patience = raftdiag.Stamp(1e9)
+	// stagger is how far apart the nodes of a cluster may start or shut down.
+	stagger = 3 * patience
+	// repeats is how many lines make an error or a wait persistent.
+	repeats = 3
+)
+
+// A node is a Raft instance with the log of its process.
+type node struct {
+	*timeline.OpenraftNode
+	log *timeline.OpenraftLog
+}
+
+// A cluster is one group at the end of the logs.
+type cluster struct {
+	check.Options
+	runs   []node // every log of every node
+	nodes  []node // the newest run of each
+	voters []string
+	leader string // of the highest vote; it may have stopped since
+	end    raftdiag.Stamp
+	table  raftdiag.Members
+}
+
+func newCluster(runs []node, o check.Options) *cluster {
+	c := &cluster{Options: o, runs: runs}
+	slices.SortStableFunc(runs, func(a, b node) int {
+		return cmp.Or(cmp.Compare(len(a.ID), len(b.ID)), cmp.Compare(a.ID, b.ID), cmp.Compare(b.Seen.Last.Time, a.Seen.Last.Time))
+	})
+	c.nodes = slices.CompactFunc(slices.Clone(runs), func(a, b node) bool { return a.ID == b.ID && a.ID != "" })
+	var term raftdiag.Term
+	var voters []raftdiag.Member
+	for _, n := range c.nodes {
+		c.end = max(c.end, n.log.End)
+		if y := n.Vote.Symptom; y != nil && y.Sign == raftdiag.LeaderKnown && n.Vote.Term >= term {
+			c.leader, term = cmp.Or(y.Peer...), n.Vote.Term
+		}
+		if n.Metrics.Role == raftdiag.Leader && n.Metrics.Term >= term {
+			c.leader, term = n.ID, n.Metrics.Term
+		}
+	}
+	for _, n := range c.nodes { // at info level, only the leader logs a change
+		if len(n.Voters) > 0 && (voters == nil || n.ID == c.leader) {
+			if voters = n.Voters; n.ID == "" {
+				break
+			}
+		}
+	}
+	c.voters = listIDs(voters)
+	for _, n := range c.nodes {
+		if n.ID != "" {
+			c.describe(n)
+		}
+	}
+	for _, id := range c.voters {
+		c.member(id)
+	}
+	return c
+}
+
+func listIDs(members []raftdiag.Member) (ids []string) {
+	for _, m := range members {
+		ids = append(ids, cmp.Or(m.Words...))
+	}
+	slices.Sort(ids)
+	return ids
+}
+
+// find returns the node with that ID, or an empty one if there is no log of it.
+func (c *cluster) find(id string) node {
+	if i := slices.IndexFunc(c.nodes, func(n node) bool { return n.ID == id }); i >= 0 && id != "" {
+		return c.nodes[i]
+	}
+	return node{&timeline.OpenraftNode{}, &timeline.OpenraftLog{}}
+}
+
+// endOf returns when to judge a node: at its clean shutdown if that is part of the cluster's, else at the end of the logs.
+func (c *cluster) endOf(n node) raftdiag.Stamp {
+	if at := n.Stop.Last.Time; n.Stop.Times > 0 && c.end-at <= stagger {
+		return at
+	}
+	return c.end
+}
+
+// lacksQuorum reports whether no majority of the voters remains without these nodes.
+func (c *cluster) lacksQuorum(without []string) bool {
+	lost := generic.Filter(c.voters, func(id string) bool { return slices.Contains(without, id) })
+	return len(lost) > 0 && 2*len(lost) >= len(c.voters)
+}
+
+// member returns a node's row in the member table, which is valid until the next call.
+func (c *cluster) member(id string) *raftdiag.MemberState {
+	if c.table.Find(id) == nil {
+		isVoter := c.voters == nil || slices.Contains(c.voters, id)
+		c.table = append(c.table, raftdiag.MemberState{Name: id, Status: raftdiag.MemberUnknown, Voter: isVoter})
+	}
+	return c.table.Find(id)
+}
+
+func (c *cluster) describe(n node) {
+	m := c.member(n.ID)
+	if m.LastLine = lineOf(&n.Seen.Last); n.Metrics.Has(raftdiag.HasLast) {
+		m.LastIndex = new(uint64(n.Metrics.Last))
+	}
+	switch {
+	case n.Stop.Times > 0:
+		c.setStatus(n.ID, raftdiag.MemberStopped, &n.Stop.Last)
+	case c.end-n.Seen.Last.Time <= patience:
+		if c.setStatus(n.ID, raftdiag.MemberRunning, &n.Seen.Last); n.Metrics.Has(raftdiag.HasRole) {
+			m.Role = new(strings.ToLower(n.Metrics.Role.String()))
+		} else if n.ID == c.leader {
+			m.Role = new("leader")
+		}
+	}
+}
+
+func (c *cluster) setStatus(id string, status raftdiag.MemberStatus, shown *raftdiag.Event) {
+	if id != "" {
+		m := c.member(id)
+		m.Status, m.Role, m.Evidence = status, nil, lineOf(shown)
+	}
+}
+
+func lineOf(e *raftdiag.Event) *raftdiag.LineTime {
+	line := &raftdiag.LineTime{Source: e.Pos.Source, Line: e.Pos.Line}
+	if e.Time != raftdiag.NoStamp {
+		line.Time = e.Time.Time()
+	}
+	return line
+}

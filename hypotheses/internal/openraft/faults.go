@@ -1,0 +1,191 @@
+package openraft
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
+	"github.com/raftdiag/raftdiag/systems"
+	"github.com/raftdiag/raftdiag/timeline"
+)
+
+// A fault is a condition of systems/openraft/conditions.yaml on one node.
+type fault struct {
+	*systems.NodeCondition
+	name, node  string
+	caller      string // who fails to reach the node
+	since, took raftdiag.Stamp
+	proof       []raftdiag.Position
+}
+
+func (c *cluster) newFault(name, node string, first *raftdiag.Event) fault {
+	condition := c.Packs.Condition("openraft/" + name)
+	if condition == nil { // a user's pack may replace the built-in one
+		condition = systems.Set(nil).Condition("openraft/" + name)
+	}
+	return fault{NodeCondition: condition, name: name, node: node, since: first.Time, proof: []raftdiag.Position{first.Pos}}
+}
+
+func (f fault) stopsRaft() bool { return f.name == "fatal" || f.IsLike("fatal") }
+
+// findStated returns the faults that a node's lines state.
+func (c *cluster) findStated(n node) (faults []fault) {
+	for _, name := range generic.SortedKeys(n.Faults) {
+		lines := n.Faults[name]
+		f := c.newFault(strings.TrimPrefix(name, "openraft/"), n.ID, &lines.First)
+		if f.NodeCondition == nil || lines.Times < f.Needs {
+			continue
+		}
+		hasLapsed := f.Every > 0 && c.endOf(n)-lines.Last.Time > raftdiag.Stamp(repeats*f.Every)*patience
+		// A runtime that shuts down may drop the state machine's task before RaftCore.
+		isTeardown := f.name == "worker-gone" && n.log.Panic.IsZero() && n.log.End-f.since < patience
+		mayHaveRestarted := n.ID == "" && slices.ContainsFunc(n.log.Nodes, func(o *timeline.OpenraftNode) bool {
+			return o.Starts > 1 && o.Start.Last.Time > lines.Last.Time
+		})
+		if hasLapsed || isTeardown || mayHaveRestarted {
+			continue
+		}
+		if at := n.log.Panic; !at.IsZero() && (f.name == "panicked" || f.name == "worker-gone") {
+			f.proof = []raftdiag.Position{{Source: at.Source, Line: at.Line + 1}, at} // the message; the location, with the version
+		}
+		if faults = append(faults, f); f.stopsRaft() {
+			c.setStatus(n.ID, raftdiag.MemberDown, &lines.First)
+		}
+	}
+	return faults
+}
+
+// findWaits returns what a running node has been waiting for.
+func (c *cluster) findWaits(n node) (faults []fault) {
+	add := func(name string, wait *timeline.Streak) {
+		if c.isWaiting(n, wait) {
+			f := c.newFault(name, n.ID, &wait.First)
+			f.took, f.proof = wait.Length(), append(f.proof, wait.Last.Pos)
+			faults = append(faults, f)
+		}
+	}
+	add("append-waits", &n.Flush)
+	add("apply-waits", &n.Apply)
+	isCalled := slices.ContainsFunc(c.nodes, func(o node) bool { return o.Links[n.ID] != nil && o.Links[n.ID].Errors.Times >= repeats })
+	hasEnded := n.Stop.Times > 0 && n.Stop.First.Time < n.Blocked.Last.Time || !n.log.Panic.IsZero()
+	switch last := n.Blocked.First.Symptom; {
+	case last == nil, hasEnded:
+	case last.What == "openraft storing":
+		add("append-waits", &n.Blocked)
+	case !n.HasTicks && !isCalled: // the backlog may be another node's
+	case last.What == "openraft metrics":
+		add("metrics-borrowed", &n.Blocked)
+	default:
+		add("core-blocked", &n.Blocked)
+	}
+	return faults
+}
+
+// isWaiting reports whether a wait lasts to the end. Its longest gap does not count, since the process may have been paused.
+func (c *cluster) isWaiting(n node, wait *timeline.Streak) bool {
+	return wait.Times >= repeats && wait.Length()-wait.LongestGap > patience && wait.Lasts(c.endOf(n))
+}
+
+// findBootstrapFaults compares the calls of Raft::initialize.
+func (c *cluster) findBootstrapFaults() (faults []fault) {
+	founders := generic.Filter(c.runs, func(n node) bool { return len(n.Initialized) > 0 })
+	for i, n := range founders {
+		if len(n.Initialized) > 1 || i > 0 && founders[i-1].ID == n.ID {
+			return nil // several tests or groups use the same IDs
+		}
+	}
+	for _, n := range founders {
+		call := &n.Initialized[0]
+		members, ids := call.Symptom.Members, listIDs(call.Symptom.Members)
+		if slices.ContainsFunc(founders, func(o node) bool {
+			others := listIDs(o.Initialized[0].Symptom.Members)
+			mayBeOneCluster := len(ids) == 1 || len(others) == 1 || slices.Contains(ids, o.ID) || slices.Contains(others, n.ID)
+			return mayBeOneCluster && !slices.Equal(ids, others) && !slices.Equal(listIDs(n.Voters), listIDs(o.Voters))
+		}) {
+			faults = append(faults, c.newFault("own-clusters", n.ID, call))
+		}
+		for _, m := range members {
+			twins := listIDs(generic.Filter(members, func(o raftdiag.Member) bool {
+				return len(m.Words) > 1 && len(o.Words) > 1 && o.Words[1] == m.Words[1]
+			}))
+			// A transport that routes by ID needs no addresses, and reaches every member.
+			isPlaceholder := len(twins) == len(members) && len(n.log.Nodes) > 1
+			isUnreached := func(id string) bool { return c.find(id).Vote.Symptom == nil && slices.Contains(c.voters, id) }
+			if len(twins) > 1 && !isPlaceholder && slices.ContainsFunc(twins, isUnreached) {
+				faults = append(faults, c.newFault("same-address", m.Words[0], call))
+			}
+		}
+	}
+	for _, n := range c.nodes {
+		isEmpty := c.voters == nil && c.leader == "" && n.Metrics.Symptom != nil
+		if isEmpty && n.Seen.Length() > stagger {
+			f := c.newFault("uninitialized", n.ID, &n.Metrics)
+			f.since = n.Seen.First.Time
+			faults = append(faults, f)
+		}
+	}
+	return faults
+}
+
+// findLinkFaults returns the peers that the leader cannot reach. If there are none, it returns those of the candidate
+// that misses the most.
+func (c *cluster) findLinkFaults() (faults []fault) {
+	var caller node
+	for _, n := range c.nodes {
+		var own []fault
+		for _, peer := range generic.SortedKeys(n.Links) {
+			if f, ok := c.judgeLink(n, peer); ok {
+				own = append(own, f)
+			}
+		}
+		if len(own) > 1 && own[0].node == "" { // 0.10 names the peer only for heartbeats
+			own = own[1:]
+		}
+		if isLeader := n.ID == c.leader && len(own) > 0; isLeader || len(own) > len(faults) {
+			if faults, caller = own, n; isLeader {
+				break
+			}
+		}
+	}
+	for _, f := range faults {
+		last, status := &caller.Links[f.node].Errors.Last, c.table.StatusOf(f.node)
+		if f.name == "peer-down" {
+			c.setStatus(f.node, raftdiag.MemberDown, last)
+		} else if status == raftdiag.MemberUnknown {
+			c.setStatus(f.node, raftdiag.MemberUnreachable, last)
+		}
+	}
+	return faults
+}
+
+func (c *cluster) judgeLink(n node, id string) (fault, bool) {
+	link, peer := n.Links[id], c.find(id)
+	first, last := &link.Errors.First, &link.Errors.Last
+	since := max(first.Time, peer.Start.Last.Time)
+	if link.Errors.Times < repeats || !link.Errors.Lasts(c.endOf(n)) || last.Time-since <= patience {
+		return fault{}, false
+	}
+	isRunning := max(peer.Seen.Last.Time, link.Responded) > first.Time+patience/2 || peer.Start.Last.Time > first.Time
+	if peer.Stop.Times > 0 && peer.Stop.First.Time-since > patience {
+		last = first // the fault is older than the shutdown, which changes the error
+	}
+	hasRestarted := peer.Starts > 1 && since > first.Time // a stale connection fails with any batch
+	name, class := "rpc-fails", last.Symptom.Trouble
+	switch {
+	case peer.Stop.Times > 0 && last != first:
+		if name = "peer-stopped"; last.Time-since <= stagger {
+			return fault{}, false
+		}
+	case class == raftdiag.Refused && !isRunning:
+		name = "peer-down"
+	case last.Symptom.What == "openraft vote":
+	case last.Duration > 0, strings.HasPrefix(last.Text, "Err(Elapsed"):
+		name = "rpc-times-out"
+	case class == raftdiag.TooLarge, link.Batch > 1 && isRunning && !hasRestarted && class == raftdiag.UnclearTrouble:
+		name = "batch-fails"
+	}
+	f := c.newFault(name, id, last)
+	f.caller, f.since, f.took = n.ID, first.Time, raftdiag.Stamp(last.Duration)
+	return f, true
+}

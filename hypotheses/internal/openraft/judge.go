@@ -1,0 +1,204 @@
+// Package openraft finds, in openraft's own log, the trait method or setting with which a program breaks its cluster.
+//
+// It reads the final state of each node ([timeline.OpenraftLog]). cluster.go combines those states, faults.go finds the
+// conditions of systems/openraft/conditions.yaml, and judge.go reports the one with the highest rank.
+package openraft
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"time"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/catalogue"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
+	"github.com/raftdiag/raftdiag/internal/causes"
+	"github.com/raftdiag/raftdiag/internal/phrase"
+	"github.com/raftdiag/raftdiag/timeline"
+)
+
+// Judge replaces the ongoing incident of each group in which it finds a fault. Incidents that have ended remain.
+func Judge(groups []raftdiag.Group, ends check.Endings, processes []*timeline.Speaker, o check.Options) {
+	byGroup := map[string][]node{}
+	for _, p := range processes {
+		for _, n := range generic.Deref(p.Openraft).Nodes {
+			name := n.Group
+			if len(groups) == 1 && (name == "" || groups[0].Group == "") { // info lines name no group
+				name = groups[0].Group
+			}
+			byGroup[name] = append(byGroup[name], node{n, p.Openraft})
+		}
+	}
+	for i := range groups {
+		if g := &groups[i]; byGroup[g.Group] != nil {
+			c := newCluster(byGroup[g.Group], o)
+			if faults := c.findFaults(); len(faults) > 0 {
+				ends[g.Group] = []*check.Result{c.report(g, faults)}
+			} else if end := ends.FindLogEnd(g.Group); end != nil {
+				c.dismissPastErrors(end.Claim)
+			}
+		}
+	}
+}
+
+// dismissPastErrors withdraws a claim about unreachable peers if the errors have stopped, or end with the peer's start.
+// openraft logs each failed call, and at info level no successful one.
+func (c *cluster) dismissPastErrors(claim *check.Claim) {
+	cause := generic.Deref(claim.Cause)
+	if claim.State != raftdiag.Impaired || cause != "unreachable" && !causes.Has(cause, causes.LooksLikeDown|causes.NodeIsDown) {
+		return
+	}
+	var peers []string
+	for _, n := range c.nodes {
+		for id, link := range n.Links {
+			if link.Errors.Times == 0 || id == "" {
+				continue
+			}
+			if link.Errors.Lasts(n.log.End) && c.find(id).Start.Last.Time <= link.Errors.First.Time {
+				return
+			}
+			peers = append(peers, id)
+		}
+	}
+	if slices.Sort(peers); len(peers) > 0 {
+		values := phrase.Values{Nodes: slices.Compact(peers)}
+		claim.Answer = raftdiag.Answer{State: raftdiag.Open, Certainty: raftdiag.Proven, Nodes: values.Nodes, Proof: claim.Proof,
+			Headline: values.Fill("Calls to {node} failed earlier. This log level does not show whether they succeed now."),
+			Steps:    []raftdiag.AnswerStep{{Says: "Run the program with RUST_LOG=openraft=debug, and make a write.", Run: []string{}}}}
+	}
+}
+
+// findFaults returns the faults at the end of the logs, by rank.
+func (c *cluster) findFaults() []fault {
+	faults := c.findBootstrapFaults()
+	for _, n := range c.nodes {
+		stated := c.findStated(n)
+		if faults = append(faults, stated...); !slices.ContainsFunc(stated, fault.stopsRaft) {
+			faults = append(faults, c.findWaits(n)...)
+		}
+	}
+	if c.Test == raftdiag.TestPassed { // the test injected them
+		return nil
+	}
+	faults = append(faults, c.findLinkFaults()...)
+	slices.SortStableFunc(faults, func(a, b fault) int { return cmp.Compare(b.Rank, a.Rank) })
+	return faults
+}
+
+func listNodes(faults []fault, is func(fault) bool) (ids []string) {
+	for _, f := range faults {
+		if is(f) && f.node != "" && !slices.Contains(ids, f.node) {
+			ids = append(ids, f.node)
+		}
+	}
+	return ids
+}
+
+// report makes the first fault the group's ongoing episode, and returns its claim.
+func (c *cluster) report(g *raftdiag.Group, faults []fault) *check.Result {
+	a := c.explain(faults)
+	point := c.addImpact(&a, faults)
+	for _, e := range g.Episodes { // messages show more exactly where writes stop
+		i := slices.IndexFunc(catalogue.Points, func(h *catalogue.Hypothesis) bool { return h.Name == generic.Deref(e.FailurePoint) })
+		if isStall := i >= 0 && e.IsOngoing() && e.Index != nil; isStall && a.State == raftdiag.Down {
+			point = catalogue.Points[i]
+		}
+	}
+	g.Episodes = slices.DeleteFunc(g.Episodes, func(e raftdiag.Episode) bool { return e.IsOngoing() })
+	a.Episode = new(len(g.Episodes))
+	r := check.NewClaim(check.LibraryLog, a)
+	if r.Mistake, r.Remedy = faults[0].name, a.Steps[0].Says; point != nil {
+		r.State = check.Down
+		r.Confirm(point, a.Proof)
+	}
+	if row := causes.Get(*a.Cause); row.Class == "violation" || row.AsViolation != nil {
+		isKnown := func(v raftdiag.Violation) bool { return v.Name == row.Name }
+		if !slices.ContainsFunc(g.Violations, isKnown) {
+			g.Violations = append(g.Violations, raftdiag.Violation{Name: row.Name, Nodes: r.Causes[0].Nodes, Summary: r.Says,
+				Evidence: slices.Clone(a.Proof), Remedy: a.Steps[0].Says})
+		}
+	}
+	g.Episodes, g.Members = append(g.Episodes, check.NewEpisode(r)), c.table
+	g.Verdict, g.Hypotheses = raftdiag.Healthy, nil
+	check.SumUp(g, "", nil)
+	r.Claim.Unsafe = g.Verdict == raftdiag.Unsafe
+	return r
+}
+
+// explain returns the cause, the evidence and the step of the first fault, for all nodes that have it.
+func (c *cluster) explain(faults []fault) raftdiag.Answer {
+	top := faults[0]
+	isSame := func(f fault) bool { return f.name == top.name }
+	values := phrase.Values{Nodes: listNodes(faults, isSame), Took: time.Duration(top.took)}
+	a := raftdiag.Answer{Nodes: values.Nodes, CauseNodes: values.Nodes, Cause: new(top.Cause), Certainty: top.Certainty,
+		Because: values.Fill(top.Says), Since: phrase.Stamp(top.since),
+		Steps: []raftdiag.AnswerStep{{Says: values.Fill(top.Step.Says), Run: []string{}}}}
+	var lines []raftdiag.Position
+	for _, f := range generic.Filter(faults, isSame) {
+		lines = append(lines, f.proof...)
+	}
+	if top.name == "log-reverted" { // the leader panics, and does not name the follower
+		a.CauseNodes = nil
+		for _, n := range c.nodes {
+			if start := n.Start.First; n.Starts > 1 && start.Has(raftdiag.HasLast) && start.Last == 0 {
+				a.CauseNodes, lines = append(a.CauseNodes, n.ID), append(lines, start.Pos)
+				a.Because = phrase.Values{Nodes: a.CauseNodes}.Fill("{Node} restarted without the entries that {it|they} had acknowledged.")
+			}
+		}
+	}
+	lines = slices.Compact(lines)
+	for _, at := range lines[:min(len(lines), repeats)] {
+		q := raftdiag.Quote{Source: at.Source, Line: at.Line}
+		if c.Text != nil {
+			q.Text = c.Text(at)
+		}
+		a.Proof = append(a.Proof, q)
+	}
+	return a
+}
+
+// addImpact sets the state and the headline of a, and returns the failure point if the cluster's writes fail.
+func (c *cluster) addImpact(a *raftdiag.Answer, faults []fault) (point *catalogue.Hypothesis) {
+	top, leader := faults[0], c.find(c.leader)
+	lost := listNodes(faults, func(f fault) bool {
+		return f.stopsRaft() || f.Layer == "link" || f.Effect == "blocked" && f.name != "apply-waits"
+	})
+	// A candidate that reaches nobody may be the only one cut off.
+	isCutOff := top.Layer == "link" && top.caller != c.leader && top.Cause == "unreachable" &&
+		(len(c.nodes) == 1 || c.table.StatusOf(c.leader) == raftdiag.MemberRunning)
+	isStuck := c.isWaiting(leader, &leader.Commit)
+	switch a.State = raftdiag.Impaired; {
+	case top.name == "apply-waits" && slices.Contains(a.Nodes, c.leader):
+		point, a.Headline = catalogue.ApplyStalled, "Writes get no reply."
+	case top.Cause == "empty-voters" && c.voters == nil:
+		point, a.Headline = catalogue.NoLeader, "The cluster has no leader."
+	case c.lacksQuorum(lost) && isCutOff:
+		a.State, a.Headline = raftdiag.Down, phrase.Values{Nodes: []string{top.caller}}.Fill("{Node} cannot reach a majority.")
+	case c.lacksQuorum(lost):
+		voters := generic.Filter(lost, func(id string) bool { return slices.Contains(c.voters, id) })
+		point, a.Headline = catalogue.NoQuorum, fmt.Sprintf("No quorum: %d of %d voters are unavailable.", len(voters), len(c.voters))
+		if top.name == "peer-down" {
+			a.Cause = new("dead-voters")
+		}
+	case isStuck, slices.Contains(lost, c.leader) && top.Layer != "link":
+		a.State, a.Headline = raftdiag.Down, "Writes to leader "+c.leader+" do not complete."
+	case top.Layer == "link":
+		a.Headline = phrase.Values{Nodes: a.Nodes}.Fill("Replication to {node} fails.")
+	case !top.stopsRaft():
+		a.Headline, a.Because = a.Because, ""
+	}
+	if top.stopsRaft() {
+		a.Nodes = listNodes(faults, fault.stopsRaft)
+		a.State, a.Claim = raftdiag.Down, &raftdiag.Claim{Kind: raftdiag.ClaimDown, Nodes: a.Nodes}
+		a.Headline = phrase.Values{Nodes: a.Nodes}.Fill("Raft has stopped on {node}.")
+	}
+	if point != nil {
+		a.State, a.Scope = raftdiag.Down, raftdiag.ClusterScope
+	}
+	if isStuck {
+		a.Detail = fmt.Sprintf("Leader %s has applied index %d of %d.", c.leader, leader.Metrics.Applied, leader.Metrics.Last)
+	}
+	return point
+}

@@ -1,0 +1,271 @@
+package timeline
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"github.com/raftdiag/raftdiag"
+)
+
+// An OpenraftLog is the state of the openraft nodes of one process at the end of its log. A debug log has hundreds of
+// lines for each write, so they update this state and are not kept. systems/openraft/lines.yaml marks them by their What.
+type OpenraftLog struct {
+	Nodes []*OpenraftNode
+	End   raftdiag.Stamp
+	Panic raftdiag.Position // the first panic of a runtime thread since the last start
+
+	groups   map[string][]*OpenraftNode
+	starting []raftdiag.Event // the lines of a start, until one gives the node's ID
+	members  raftdiag.Event   // the last call of Raft::initialize, until a campaign shows that it was accepted
+	backlog  int              // ticks and requests that were queued, less those that a RaftCore took
+}
+
+// An OpenraftNode is one Raft instance since its last start.
+type OpenraftNode struct {
+	Group, ID   string // the ID is empty for the lines that cannot be attributed, such as most info lines of a test
+	Starts      int
+	Initialized []raftdiag.Event // the first two accepted calls of Raft::initialize, in any run
+
+	Start, Stop, Seen Streak
+	Metrics           raftdiag.Event // the last report; debug level only
+	Vote              raftdiag.Event // the last campaign, or line that names the leader
+	Voters            []raftdiag.Member
+	Faults            map[string]*Streak // by condition
+	Links             map[string]*OpenraftLink
+
+	// What the node has waited for, without progress. Blocked begins at RaftCore's last line before a silence.
+	Blocked, Flush, Apply, Commit Streak
+	HasTicks                      bool
+
+	core              raftdiag.Event // RaftCore's last line
+	backlog, applying int            // the log's backlog at that line; unfinished calls of apply
+}
+
+// An OpenraftLink holds a node's calls to one peer.
+type OpenraftLink struct {
+	Errors    Streak         // since the last success
+	Responded raftdiag.Stamp // debug level only
+	Batch     uint64         // entries in the request that failed first; debug level only
+
+	prev, last, failed raftdiag.Index // the range of the last request; where the failed one began
+}
+
+// A Streak is a series of lines about one state. It is empty if Times is 0.
+type Streak struct {
+	First, Last raftdiag.Event
+	Times       int
+	LongestGap  raftdiag.Stamp
+}
+
+// Length returns the time from the first line to the last.
+func (s *Streak) Length() raftdiag.Stamp { return s.Last.Time - s.First.Time }
+
+// Lasts reports whether the lines may still be repeating at the given time. Retries back off, to a few seconds.
+func (s *Streak) Lasts(at raftdiag.Stamp) bool {
+	return s.Times > 0 && at-s.Last.Time <= max(2*s.LongestGap, 1e9)
+}
+
+func (s *Streak) add(e *raftdiag.Event) {
+	if s.Times++; s.Times == 1 {
+		s.First = *e
+	} else {
+		s.LongestGap = max(s.LongestGap, e.Time-s.Last.Time)
+	}
+	s.Last = *e
+}
+
+// repeat adds an error, and begins again after a longer break than any retry or election timeout.
+func (s *Streak) repeat(e *raftdiag.Event) {
+	if gap := e.Time - s.Last.Time; gap > 30e9 || s.Times > 3 && gap > max(4*s.LongestGap, 2e9) {
+		*s = Streak{}
+	}
+	s.add(e)
+}
+
+// wait extends a wait, or ends it if there was progress.
+func (s *Streak) wait(e *raftdiag.Event, isWaiting, hasProgressed bool) {
+	if !isWaiting || hasProgressed {
+		*s = Streak{}
+	}
+	if isWaiting {
+		s.add(e)
+	}
+}
+
+// followOpenraft updates the process's OpenraftLog, and returns what to keep of e as a symptom.
+func (proc *Speaker) followOpenraft(e *raftdiag.Event) *raftdiag.Event {
+	y := e.Symptom
+	isOwnPanic := e.Kind == raftdiag.Panicked && strings.Contains(e.Text, "openraft") && !strings.Contains(e.Text, "tests")
+	isOwnLine := y != nil && (strings.HasPrefix(y.What, "openraft") || strings.HasPrefix(y.Condition, "openraft/"))
+	if proc.Openraft == nil {
+		if !isOwnLine && !isOwnPanic {
+			return e
+		}
+		proc.Openraft = &OpenraftLog{groups: map[string][]*OpenraftNode{}}
+	}
+	l := proc.Openraft
+	if l.End = max(l.End, e.Time); !isOwnLine && e.Kind != raftdiag.Panicked {
+		return e
+	}
+	line := *e
+	line.Time = cmp.Or(e.Time, l.End) // a panic has no timestamp
+	if !isOwnLine {
+		if l.Panic.IsZero() && (isOwnPanic || strings.HasPrefix(e.Text, "thread 'tokio")) {
+			l.Panic = e.Pos
+		}
+		if isOwnPanic {
+			line.Text, line.Symptom = "", &raftdiag.Symptom{Sign: raftdiag.Died, Condition: "openraft/panicked"}
+			l.add(&line)
+		}
+		return e
+	}
+	if l.add(&line); y.Sign == raftdiag.NoiseLine && len(y.Members) > 0 {
+		line.Symptom = &raftdiag.Symptom{Sign: y.Sign, Level: y.Level, Self: y.Self} // or each report of metrics would be kept
+		return new(line)
+	}
+	return e
+}
+
+func (l *OpenraftLog) add(e *raftdiag.Event) {
+	y := e.Symptom
+	step := strings.TrimPrefix(y.What, "openraft ")
+	switch {
+	case step == "stored":
+		l.starting = append(l.starting[max(len(l.starting)-fewSeen, 0):], *e)
+		return
+	case step == "initialize":
+		l.members = *e
+	case step == "tick", step == "dequeued":
+		l.backlog--
+	}
+	// Elsewhere the ID comes from a span, which may be the program's.
+	statesID := y.Sign == raftdiag.StartedUp || slices.Contains([]string{"identity", "metrics", "heartbeat"}, step) || e.Duration > 0
+	n := l.findNode(e, statesID)
+	startsAsLeader := step == "identity" &&
+		slices.ContainsFunc(l.starting, func(s raftdiag.Event) bool { return s.Symptom.Sign == raftdiag.StartedUp })
+	if y.Sign == raftdiag.StartedUp || startsAsLeader {
+		*n = OpenraftNode{Group: n.Group, ID: n.ID, Starts: n.Starts + 1, Initialized: n.Initialized}
+		for i := range l.starting {
+			n.Start.add(&l.starting[i])
+			n.add(&l.starting[i], "")
+		}
+		n.Start.add(e)
+		l.starting, l.Panic = nil, raftdiag.Position{}
+	}
+	if y.Sign == raftdiag.CampaignBegun && e.Term == 1 && l.members.Symptom != nil && len(n.Initialized) < 2 {
+		call := l.members
+		if !slices.EqualFunc(call.Symptom.Members, y.Members, func(a, b raftdiag.Member) bool { return slices.Equal(a.Words[:1], b.Words) }) {
+			call = *e // the last call was another node's
+		}
+		n.Initialized = append(n.Initialized, call)
+	}
+	switch n.add(e, step); step {
+	case "queued":
+		l.backlog++
+		for _, n := range l.groups[n.Group] {
+			// A paused or killed process queues nothing, and an idle RaftCore takes each message at once.
+			if n.core.Symptom != nil && l.backlog-n.backlog >= 3 && e.Time-n.core.Time > pause {
+				n.Blocked = Streak{First: n.core, Last: *e, Times: l.backlog - n.backlog}
+			}
+		}
+	case "core", "metrics", "storing", "flushed", "tick":
+		n.core, n.backlog = *e, l.backlog
+	}
+}
+
+// findNode returns the node that logged e. A line without an ID or a group belongs to the only one, if there is only one.
+func (l *OpenraftLog) findNode(e *raftdiag.Event, statesID bool) *OpenraftNode {
+	group, self, id := e.Group, e.Symptom.Self, ""
+	if len(l.groups) == 1 {
+		if first := l.Nodes[0].Group; group == "" {
+			group = first
+		} else if first == "" {
+			l.groups = map[string][]*OpenraftNode{group: slices.Clone(l.Nodes)}
+			for _, n := range l.Nodes {
+				n.Group = group
+			}
+		}
+	}
+	if statesID && len(self) > 0 {
+		id, self = self[0], self[:1]
+	}
+	nodes := l.groups[group]
+	if len(nodes) == 1 && (id == "" || nodes[0].ID == "") {
+		nodes[0].ID = cmp.Or(id, nodes[0].ID)
+		return nodes[0]
+	}
+	for _, name := range slices.Backward(append([]string{id}, self...)) {
+		if i := slices.IndexFunc(nodes, func(n *OpenraftNode) bool { return n.ID == name }); i >= 0 {
+			return nodes[i]
+		}
+	}
+	n := &OpenraftNode{Group: group, ID: id}
+	l.Nodes, l.groups[group] = append(l.Nodes, n), append(nodes, n)
+	return n
+}
+
+func (n *OpenraftNode) add(e *raftdiag.Event, step string) {
+	y := e.Symptom
+	if n.Seen.add(e); len(y.Members) > 0 && step != "initialize" {
+		n.Voters = y.Members
+	}
+	if strings.HasPrefix(y.Condition, "openraft/") {
+		entryOf(&n.Faults, y.Condition).repeat(e)
+	}
+	switch y.Sign {
+	case raftdiag.ShuttingDown:
+		n.Stop.add(e)
+	case raftdiag.CampaignBegun:
+		n.Vote = *e
+	case raftdiag.LeaderKnown:
+		if n.Vote = *e; !slices.Contains(y.Peer, n.ID) {
+			n.Links = nil // a follower calls nobody
+		}
+	}
+	switch step {
+	case "tick":
+		n.HasTicks = true
+	case "metrics":
+		n.Apply.wait(e, n.applying > 0, false)
+		n.Commit.wait(e, e.Role == raftdiag.Leader && e.Last > e.Applied, e.Applied != n.Metrics.Applied)
+		n.Metrics = *e
+	case "flushed":
+		n.Flush.wait(e, e.Text != "", e.Text != n.Flush.Last.Text)
+	case "applying":
+		n.applying++
+		n.Apply.add(e)
+	case "applied":
+		n.applying, n.Apply = max(n.applying-1, 0), Streak{}
+	case "batch", "response", "append", "heartbeat", "vote":
+		entryOf(&n.Links, cmp.Or(y.Peer...)).add(e, step)
+	}
+}
+
+func (k *OpenraftLink) add(e *raftdiag.Event, step string) {
+	switch {
+	case step == "batch":
+		k.prev, k.last = e.Index, max(e.Index, e.Last)
+	case step == "response":
+		if k.Responded = e.Time; k.Batch == 0 || e.Index > k.failed { // heartbeats may pass while entries fail
+			k.Errors, k.Batch = Streak{}, 0
+		}
+	case e.Symptom.Sign == raftdiag.LinkDown:
+		if k.Errors.repeat(e); k.Errors.Times == 1 && step == "append" {
+			k.Batch, k.failed = uint64(k.last-k.prev), k.prev
+		} else if step != "append" || k.prev == k.last {
+			k.Batch = 0
+		}
+	}
+}
+
+// entryOf returns the value under key, and creates it and the map if needed.
+func entryOf[T any](m *map[string]*T, key string) *T {
+	if *m == nil {
+		*m = map[string]*T{}
+	}
+	if (*m)[key] == nil {
+		(*m)[key] = new(T)
+	}
+	return (*m)[key]
+}
