@@ -82,6 +82,7 @@ func (r *resolver) reset() {
 		now := r.writer(name)
 		now.all.merged, now.named, now.only = was.merged, was.list[0].named, was.list[0].only
 		now.all.hasEnds, now.all.ends = was.hasEnds, was.ends
+		now.all.heading.isContradicted = was.heading.isContradicted
 		for _, w := range was.list {
 			now.all.selves = append(now.all.selves, w.self())
 		}
@@ -172,6 +173,11 @@ func (r *resolver) addItem(it *item.Item, at int64) {
 		return
 	}
 	w := r.writer(e.Writer)
+	if it.Role == item.SlogHead {
+		w.all.heading.node = e.Node
+		return
+	}
+	w.all.heading.apply(it)
 	if w.isPrivateCopy || e.Symptom != nil {
 		w.skipPrivateCopy(it)
 	}

@@ -15,6 +15,7 @@ import (
 // writerParts are the writers that share a name. There is one, unless logs were concatenated: then a new part begins
 // wherever the clock jumps back.
 type writerParts struct {
+	heading     slogHeading
 	list        []*writer
 	merged      bool              // lines of several nodes are interleaved
 	namedNode   raftdiag.NodeID   // from the prefix, file name or label, or 0

@@ -60,7 +60,7 @@ func (p *reader) readOpened(rec *envelope.Record, it *item.Item) item.Outcome {
 		rec.Msg = nil // method names would mislead the heuristics
 		return p.setTraceLine(rec, it, nil)
 	}
-	if rec.IsWrapped && p.messages.ReadWrapped(rec, it) {
+	if rec.IsWrapped && p.messages.ReadWrapped(rec, it) || p.readCompactSlog(rec, it) {
 		return item.Raft
 	}
 	// CockroachDB quotes the library's texts in lines of its own.

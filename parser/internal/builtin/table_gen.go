@@ -5242,7 +5242,7 @@ var Table = systems.Table{Order: systems.Order{Systems: []raftdiag.System{"etcd"
 	}, Harmless: []systems.HarmlessLine{
 		{Text: "follower did not have entry at", When: "passing", Why: "a member is catching up", Unless: "it never finishes"},
 	}},
-	{Name: "raft-rs", Detection: systems.Detection{Detect: []string{"immediate_msgs=", "persisted_msgs="}, Writes: []string{"raft-rs", "readyloop"}, AssumedFor: []string{"raft-rs"}}, Dialects: []systems.Dialect{
+	{Name: "raft-rs", Detection: systems.Detection{Detect: []string{"immediate_msgs=", "persisted_msgs=", "RawNode::new"}, Writes: []string{"raft-rs", "readyloop"}, AssumedFor: []string{"raft-rs"}}, Dialects: []systems.Dialect{
 		{Name: "raft-rs", Doc: "tikv/raft-rs 0.6 and later: role changes, votes, snapshots and configurations at info, messages (Sending from 1 to 2) at debug. raft_id is the node; in TiKV it is a peer of the region region_id.", Family: "raft-rs", Applies: []systems.Pairs[[]string]{{{Key: "envelope", Value: []string{"TiKV log"}}}, {{Key: "raft_id", Value: []string{"{}"}}}, {{Key: "logger", Value: []string{"{}raft::{}"}}}}, Keys: systems.Pairs[string]{{Key: "raft_id", Value: "self"}, {Key: "region_id", Value: "group=region-"}, {Key: "term", Value: "term"}}, Finish: "nameRegionPeers", Rules: []systems.Rule{
 			{Text: "newRaft", Effect: systems.Effect{Sign: "started", Hook: "readRaftRsPeers"}, Keys: systems.Pairs[string]{{Key: "last index", Value: "last"}, {Key: "last_index", Value: "last"}, {Key: "commit", Value: "commit"}, {Key: "applied", Value: "applied"}}},
 			{Text: "RawNode created with id {self:int}.", Effect: systems.Effect{Sign: "noise"}},

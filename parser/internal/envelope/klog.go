@@ -105,7 +105,7 @@ func readSlogTerm(p *Reader, r *Record) bool {
 		return false
 	}
 	r.setMonthDay(p, month, ascii.TwoDigits(s[4:]), since)
-	r.Level, r.Msg = level, rest[5:]
+	r.Level, r.Msg, r.IsCompactSlog = level, rest[5:], true
 	return true
 }
 

@@ -152,9 +152,11 @@ var innermost = [Count]bool{TiKV: true, CockroachDB: true, Klog: true, Log4j: tr
 
 // Open strips all envelopes from r.
 func (p *Reader) Open(r *Record) {
+	isIndented := ascii.HasPrefix(r.Msg, " ")
 	for depth := 0; depth < 8 && p.OpenOne(r); depth++ {
 	}
 	r.Level = cmp.Or(r.Level, r.Priority)
+	r.IsCompactSlog = r.IsCompactSlog && (isIndented || r.IsWrapped || r.Writer != "") // a collector's prefix hides the indentation
 }
 
 // isServerMessage reports whether the non-empty r.Msg follows a known server's header, which never wraps another one.

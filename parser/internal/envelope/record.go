@@ -28,6 +28,8 @@ type Record struct {
 	IsHeadless bool // the message was found without a recognised header
 	IsIndented bool // it continues the message of an Erlang process
 
+	IsCompactSlog bool // it has slog-term's header, and may be below a heading with more fields
+
 	Guess stamp.Guess // of its time
 	Zone  stamp.Zone
 }

@@ -34,10 +34,11 @@ func readSlogRecord(p *Reader, r *Record) bool {
 			}
 		}
 	}
-	at := bytes.Index(r.Msg, []byte(", raft_id: "))
-	if at < 0 {
-		return false
-	}
+	return bytes.Contains(r.Msg, []byte(", raft_id: ")) && r.SplitSlogFields()
+}
+
+// SplitSlogFields moves each ", key: value" of the message to the fields, and reports whether there was one.
+func (r *Record) SplitSlogFields() bool {
 	end := -1
 	fields := r.Fields
 	for s := r.Msg; len(s) > 0; {

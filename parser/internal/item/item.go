@@ -29,6 +29,7 @@ const (
 	Hint              // a Raft server's failure that matches no rule
 	RaftHint          // the same, mentioning a Raft concept
 	ModuleHint        // the same, from the part of the server that runs Raft
+	SlogHead          // raft_id: 1
 )
 
 // An Item is the result of parsing one line: an event, its relation to the surrounding lines, and its position in the block.

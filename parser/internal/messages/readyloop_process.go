@@ -124,7 +124,9 @@ func (p *Reader) readBoot(s []byte, it *item.Item) item.Outcome {
 		bit raftdiag.Field
 		at  *uint64
 	}{
-		{" term: ", raftdiag.HasTerm, (*uint64)(&e.Term)}, {"commit: ", raftdiag.HasCommit, (*uint64)(&e.Commit)},
+		{" term: ", raftdiag.HasTerm, (*uint64)(&e.Term)},
+		{", term: ", raftdiag.HasTerm, (*uint64)(&e.Term)}, // slog-term prints "last term" first
+		{"commit: ", raftdiag.HasCommit, (*uint64)(&e.Commit)},
 		{"applied: ", raftdiag.HasApplied, (*uint64)(&e.Applied)}, {"lastindex: ", raftdiag.HasLast, (*uint64)(&e.Last)},
 		{"last_index: ", raftdiag.HasLast, (*uint64)(&e.Last)}, {"last index: ", raftdiag.HasLast, (*uint64)(&e.Last)},
 		{"raft_id: ", 0, (*uint64)(&e.Node)},

@@ -117,6 +117,7 @@ func (p *Reader) NoteMarker(r *Rule) {
 func (s *PackSet) Detect(formats *[dialect.Count][envelope.Count]int64, markers []int32, statusSystem raftdiag.System) raftdiag.System {
 	best, most := dialect.None, int64(0)
 	var in [envelope.Count]int64
+	isOfRaftRs := slices.ContainsFunc(markers, func(n int32) bool { return s.detector.markers[n].system == raftdiag.RaftRs })
 	for d := range formats {
 		sum := int64(0)
 		for e, n := range formats[d] {
@@ -130,6 +131,8 @@ func (s *PackSet) Detect(formats *[dialect.Count][envelope.Count]int64, markers 
 		}
 		switch id := dialect.ID(d); {
 		case sum == 0, id == dialect.None, id == dialect.Custom, id == dialect.Status && best != dialect.None:
+		case id == dialect.HashicorpRaft && (sum == formats[d][envelope.Tracing] || best == dialect.ReadyLoop && isOfRaftRs):
+			// A Rust program has logged a common phrase, such as "shutdown complete".
 		case best == dialect.None, best == dialect.ReadyLoop, sum > most: // any program's lines can read like those of a Ready loop
 			best, most = dialect.ID(d), sum
 		}
