@@ -8,6 +8,7 @@ import (
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/answer"
 	"github.com/raftdiag/raftdiag/internal/causes"
+	"github.com/raftdiag/raftdiag/internal/reword"
 )
 
 // maxCauses is how many causes of an episode get remedies.
@@ -49,6 +50,9 @@ func (a Advisor) Advise(r *raftdiag.Report, system func(source string) raftdiag.
 		}
 		if g.Answer != nil {
 			a.addSteps(g, whole)
+		}
+		if reword.IsRust(whole) && !g.IsInstrumented {
+			reword.ForLibrary(g, whole)
 		}
 	}
 }

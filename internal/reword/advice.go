@@ -82,6 +82,10 @@ var mistakes = map[string]struct{ etcd, other string }{
 		"Then rebuild the state machine of each node that skipped entries."},
 	"group-not-created": {other: "Create the Raft group on every voter, with the same name and voters."},
 	"sender-panics":     {other: "Fix the quoted panic first. RUST_BACKTRACE=1 shows its callers."},
+	"ready-not-advanced": {other: "Store the entries of every Ready, then pass it to advance(). After advance_append_async(), call " +
+		"on_persist_ready() before sending the persisted messages."},
+	"votes-not-received": {other: "Check that the loop sends take_persisted_messages(), which holds the vote requests. Then check the " +
+		"peers' addresses, and that the receiver calls step()."},
 	"work-pending": {
 		"Let the program run for 10 s more, and analyse it again. If it hangs, take a stack dump.",
 		"Let the program run for 10 s more, and analyse it again. If it hangs, take a stack dump.",

@@ -9,19 +9,21 @@ import (
 	"github.com/raftdiag/raftdiag/internal/causes"
 )
 
+const openraft raftdiag.System = "openraft"
+
 // terms are the names of a library's parts.
-var terms = []struct{ placeholder, hashicorp, dragonboat, other string }{
-	{"{transport}", "the Transport", "the transport", "the transport"},
-	{"{log}", "the LogStore", "the LogDB", "the log's storage"},
-	{"{stable}", "the StableStore", "NodeHostDir", "the storage of term and vote"},
-	{"{snapshots}", "the SnapshotStore", "the snapshot directory", "the snapshot storage"},
-	{"{apply}", "FSM.Apply", "Update", "the state machine"},
-	{"{snapshot}", "FSM.Snapshot and FSMSnapshot.Persist", "SaveSnapshot", "the code that writes snapshots"},
-	{"{restore}", "FSM.Restore", "RecoverFromSnapshot", "the code that restores snapshots"},
-	{"{bootstrap}", "BootstrapCluster", "StartReplica with initial members", "the bootstrap function"},
-	{"{add}", "AddVoter", "SyncRequestAddReplica", "the call that adds a voter"},
-	{"{id}", "Config.LocalID", "ReplicaID", "ID"},
-	{"{notify}", "the send to Config.NotifyCh", "the RaftEventListener", "the leadership callback"},
+var terms = []struct{ placeholder, hashicorp, dragonboat, openraft, other string }{
+	{"{transport}", "the Transport", "the transport", "RaftNetwork", "the transport"},
+	{"{log}", "the LogStore", "the LogDB", "RaftLogStorage", "the log's storage"},
+	{"{stable}", "the StableStore", "NodeHostDir", "RaftLogStorage::save_vote", "the storage of term and vote"},
+	{"{snapshots}", "the SnapshotStore", "the snapshot directory", "RaftStateMachine", "the snapshot storage"},
+	{"{apply}", "FSM.Apply", "Update", "RaftStateMachine::apply", "the state machine"},
+	{"{snapshot}", "FSM.Snapshot and FSMSnapshot.Persist", "SaveSnapshot", "RaftSnapshotBuilder::build_snapshot", "the code that writes snapshots"},
+	{"{restore}", "FSM.Restore", "RecoverFromSnapshot", "RaftStateMachine::install_snapshot", "the code that restores snapshots"},
+	{"{bootstrap}", "BootstrapCluster", "StartReplica with initial members", "Raft::initialize", "the bootstrap function"},
+	{"{add}", "AddVoter", "SyncRequestAddReplica", "add_learner and change_membership", "the call that adds a voter"},
+	{"{id}", "Config.LocalID", "ReplicaID", "NodeId", "ID"},
+	{"{notify}", "the send to Config.NotifyCh", "the RaftEventListener", "the task that watches Raft::metrics", "the leadership callback"},
 }
 
 func fill(text string, library raftdiag.System) string {
@@ -32,6 +34,8 @@ func fill(text string, library raftdiag.System) string {
 			term = t.hashicorp
 		case raftdiag.Dragonboat:
 			term = t.dragonboat
+		case openraft:
+			term = t.openraft
 		}
 		text = strings.ReplaceAll(text, t.placeholder, term)
 	}
@@ -77,12 +81,33 @@ var ownLoopPhrases = []string{
 	"Step returns", "Raft returns", "Step fails", "Raft fails", "to Step", "to Raft",
 }
 
+// raftRsPhrases are the same for raft-rs. A name that is also a word, or part of a message type, is matched with its context.
+var raftRsPhrases = []string{
+	"all of Ready.Messages, and in raft-rs also", "take_messages() and", "Ready.Messages", "Ready::messages()",
+	"; in raft-rs also", ", and then", "persisted messages in raft-rs", "persisted messages",
+	"on_persist in raft-rs", "on_persist_ready()", "on_persist, or Advance", "on_persist_ready(), or advance()",
+	"Propose or Step", "propose() or step()", "to Step", "to step()", "'s Step", "'s step()", "of Step", "of step()",
+	"and Step", "and step()", "reaches Step", "reaches step()", "Step returns", "step() returns", "Step fail", "step() fail",
+	"that Tick", "that tick()", "calls Tick", "calls tick()", "and Advance", "and advance()", "then Advance", "then advance()",
+	"all Advance", "all advance()", "before Advance", "before advance()",
+	"PreVote and CheckQuorum", "pre_vote and check_quorum", "ApplyConfChange", "apply_conf_change()",
+	"ReportSnapshot", "report_snapshot()", "ReportUnreachable", "report_unreachable()",
+	"MaxInflightMsgs", "max_inflight_msgs", "MaxUncommittedEntriesSize", "max_uncommitted_size",
+	", or set DisableProposalForwarding to false", "", "goroutine or task", "thread or task",
+}
+
+// ownRaftAdvice matches the catalogue's closing sentence for the author of a hand-written Raft.
+var ownRaftAdvice = regexp.MustCompile(` In your own Raft, .*`)
+
+// IsRust reports whether a system is one of the Rust libraries.
+func IsRust(system raftdiag.System) bool { return system == raftdiag.RaftRs || system == openraft }
+
 // readyLoopTerm matches the names that only etcd's raft and its ports have.
 var readyLoopTerm = regexp.MustCompile(`\b(Step|HardState|Ready|ConfState|ApplyConfChange|Tick|ReportSnapshot|Progress)\b| Advance\b`)
 
 var replacers = sync.OnceValue(func() map[raftdiag.System]*strings.Replacer {
-	all := map[raftdiag.System]*strings.Replacer{}
-	for _, library := range []raftdiag.System{raftdiag.HashicorpRaft, raftdiag.Dragonboat} {
+	all := map[raftdiag.System]*strings.Replacer{raftdiag.RaftRs: strings.NewReplacer(raftRsPhrases...)}
+	for _, library := range []raftdiag.System{raftdiag.HashicorpRaft, raftdiag.Dragonboat, openraft} {
 		var pairs []string
 		for _, row := range ownLoopAdvice {
 			for name := range strings.FieldsSeq(row.causes) {
@@ -116,5 +141,8 @@ func listAdvice(row *causes.Row) []string {
 func ForLibrary(p any, library raftdiag.System) {
 	if r := replacers()[library]; r != nil {
 		All(p, r.Replace)
+	}
+	if IsRust(library) {
+		All(p, func(text string) string { return ownRaftAdvice.ReplaceAllString(text, "") })
 	}
 }

@@ -11,13 +11,15 @@ import (
 
 func TestNoTermsOfAnotherLibrary(t *testing.T) {
 	foreign := regexp.MustCompile(`\b(Step|HardState|Ready|ConfState|ApplyConfChange|Tick)\b|\{(log|stable|add|id)\}`)
-	for _, library := range []raftdiag.System{raftdiag.HashicorpRaft, raftdiag.Dragonboat} {
+	for _, library := range []raftdiag.System{raftdiag.HashicorpRaft, raftdiag.Dragonboat, openraft} {
 		var texts []string
 		for _, row := range causes.Rows {
 			texts = append(append(texts, row.Rule, row.Ask), listAdvice(&row)...)
 		}
 		for name := range mistakes {
-			texts = append(texts, Advice(name, library))
+			if !strings.Contains(name, "ready-") { // only a Ready loop can make these mistakes
+				texts = append(texts, Advice(name, library))
+			}
 		}
 		ForLibrary(&texts, library)
 		for _, text := range texts {
@@ -40,5 +42,18 @@ func TestQuotedLinesStay(t *testing.T) {
 	q := raftdiag.Quote{Source: "a.log", Text: "line", Says: "note"}
 	if All(&q, strings.ToUpper); q != (raftdiag.Quote{Source: "a.log", Text: "line", Says: "NOTE"}) {
 		t.Errorf("got %+v", q)
+	}
+}
+
+func TestRaftRsGetsNoGoNames(t *testing.T) {
+	foreign := regexp.MustCompile(`\b(Step|Tick|CheckQuorum|goroutine|own Raft)\b| Advance\b|\b(Ready\.|Report|Apply|Max)[A-Z]`)
+	for _, row := range causes.Rows {
+		texts := append(listAdvice(&row), row.Ask)
+		ForLibrary(&texts, raftdiag.RaftRs)
+		for _, text := range texts {
+			if foreign.MatchString(text) {
+				t.Errorf("%s: %s", row.Name, text)
+			}
+		}
 	}
 }

@@ -60,7 +60,11 @@ func (dc *Decider) deriveFromFindings(g *raftdiag.Group) raftdiag.Answer {
 		}
 		a.Unknown = append(a.Unknown, answer.Say(key, answer.About(g, missing)))
 	}
-	reword.ForLibrary(&a, g.Library)
+	library := g.Library
+	if library == raftdiag.UnknownSystem && reword.IsRust(dc.report.System) { // only an instrumented group names its library
+		library = dc.report.System
+	}
+	reword.ForLibrary(&a, library)
 	return a
 }
 
