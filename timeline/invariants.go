@@ -155,6 +155,10 @@ func (l *Lane) Panic() (Proof, bool) { return l.Last(raftdiag.Panicked, l.hi) }
 // that the lane continues.
 func (t *Timeline) responseWasSent(l *Lane, i, end int) bool {
 	r := l.rec(i)
+	if ready, ok := l.Last(raftdiag.Ready, i); ok && ready.Event().Persisted > 0 {
+		// A program may take raft-rs's persisted messages early, and hold them until its write completes.
+		return t.isReceived(l, i) || t.isMatched(l, i, end)
+	}
 	if l.handed.has(r.mtype) {
 		return l.handOver(i, DefaultPatience) == Yes
 	}
@@ -165,12 +169,55 @@ func (t *Timeline) responseWasSent(l *Lane, i, end int) bool {
 		return false // with asynchronous storage writes the loop continues while responses wait for the disk
 	}
 	loop := l.kinds[raftdiag.Ready]+l.kinds[raftdiag.State] > 0
+	// raft-rs's own log continues while the response waits, until it reports the entry as persisted.
+	awaitsStorage := !loop && !l.ShowsIn() && l.kinds[raftdiag.Appended] > 0 && r.mtype == raftdiag.MsgAppResp
 	for k := i + 1; k < end; k++ {
 		switch kind := l.rec(k).kind; {
+		case awaitsStorage && (kind != raftdiag.Appended || l.Event(k).Index < r.index()):
 		case kind == raftdiag.Ready, kind == raftdiag.State:
 			return true
 		case !loop && isRaft(kind) && kind != raftdiag.Sent:
 			return true
+		}
+	}
+	return false
+}
+
+// isMatched reports whether the leader's match index covers the accept at position i, although no accept from position end
+// on can account for that.
+func (t *Timeline) isMatched(l *Lane, i, end int) bool {
+	r := l.rec(i)
+	if r.mtype != raftdiag.MsgAppResp {
+		return false
+	}
+	later := positionsIn(l.Sends(Channel{l.Node, l.store.nodes.list[r.to], r.mtype}), end, l.hi)
+	return slices.ContainsFunc(t.Tenures(), func(ten *Tenure) bool {
+		if ten.Term != r.term() {
+			return false
+		}
+		match, _ := ten.Match(l.Node)
+		return match >= r.index()
+	}) && !slices.ContainsFunc(later, func(k int32) bool {
+		o := l.rec(int(k))
+		return o.hasTerm(r.term()) && o.accepts(r.index())
+	})
+}
+
+// WasRemovedAfter reports whether a configuration change removed the sender of an accept after that entry had committed, and
+// a later one added it again. It is then a new member, which starts with an empty log.
+func (t *Timeline) WasRemovedAfter(ack Proof) bool {
+	e := ack.Event()
+	for _, l := range t.Lanes {
+		wasMember, wasRemoved := false, false
+		for _, p := range l.Configs() {
+			c := p.Event().Config
+			isMember := slices.Contains(c.Voters, e.From) || slices.Contains(c.Learners, e.From)
+			if isMember && wasRemoved {
+				return true
+			}
+			commit, _ := l.CommitAt(p.I)
+			isRemoval := wasMember && !isMember && len(c.Voters) > 0 // a node that starts empty lists no voters
+			wasMember, wasRemoved = isMember, wasRemoved || isRemoval && commit >= e.Index
 		}
 	}
 	return false
@@ -229,11 +276,12 @@ func (t *Timeline) LostAfterRestart(l *Lane) (ack, row Proof, index, last raftdi
 		if !ack.OK() {
 			continue
 		}
+		isLost := func(last raftdiag.Index) bool { return last < index && (last > 0 || !t.WasRemovedAfter(ack)) }
 		for i := now.Begin; i < now.End && i < now.Begin+4*blockRows; i++ {
 			r := l.rec(i)
 			if r.isWide() {
 				if e := l.Event(i); e.Kind == raftdiag.Booted && e.Has(raftdiag.HasLast) {
-					if e.Last < index {
+					if isLost(e.Last) {
 						return ack, Proof{l, i}, index, e.Last, true
 					}
 					break
@@ -241,7 +289,7 @@ func (t *Timeline) LostAfterRestart(l *Lane) (ack, row Proof, index, last raftdi
 				continue
 			}
 			if r.kind == raftdiag.LogRow && r.has(raftdiag.HasLast) {
-				if raftdiag.Index(r.a) < index {
+				if isLost(raftdiag.Index(r.a)) {
 					return ack, Proof{l, i}, index, raftdiag.Index(r.a), true
 				}
 				break

@@ -79,7 +79,7 @@ func (in *input) findOverload(l *timeline.Lane) []*result {
 // findPause looks for a node that paused and resumed without a restart, while others waited for it.
 func (in *input) findPause(l *timeline.Lane) []*result {
 	gap, ok := in.t.Pause(l, in.pat)
-	if !ok {
+	if !ok || l.Event(gap.Last+1).Kind == raftdiag.Stopped { // a node whose next line is its stop has not resumed
 		return nil
 	}
 	meanwhile := "a quorum kept working"

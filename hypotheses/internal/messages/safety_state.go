@@ -128,6 +128,10 @@ func (in *input) findRetractedAccept(l *timeline.Lane) (results []*result) {
 		return results
 	}
 	a, r := ack.Event(), reject.Event()
+	diedBeforeSend := a.Kind == raftdiag.Sent && l.RestartBetween(ack.I, reject.I) && !in.t.HasLeft(ack)
+	if diedBeforeSend || r.Hint == 0 && in.t.WasRemovedAfter(ack) {
+		return results
+	}
 	commit, _ := l.CommitAt(reject.I)
 	if mayBeCompacted := r.Kind == raftdiag.Sent && r.Index < commit; mayBeCompacted && !l.RestartBetween(ack.I, reject.I) {
 		return results // a follower may reject an append below its snapshot

@@ -25,12 +25,21 @@ func seeLostData(c *Incident, m *history.Member) []*history.Fact {
 		c.OwnLines(m, history.WithSign(raftdiag.EntriesLost)),
 		c.OwnLines(m, func(f *history.Fact) bool {
 			hasEmptyLog := f.Has(raftdiag.HasIndex|raftdiag.HasTerm) && f.Index == 0
-			return f.Sign == raftdiag.CampaignBegun && hasEmptyLog && f.Term > history.Repeated
+			return f.Sign == raftdiag.CampaignBegun && hasEmptyLog && f.Term > history.Repeated && hadEntries(c, f)
 		}),
 		c.OwnLines(m, func(f *history.Fact) bool {
 			endsBeforeCommit := f.Has(raftdiag.HasLast|raftdiag.HasCommit) && f.Last < f.Commit
 			return f.HasSign(raftdiag.Died, raftdiag.JoinFailed) && (f.What() == "bootstrapped before" || endsBeforeCommit)
 		}))
+}
+
+// hadEntries reports whether an earlier line of f's node shows entries in its log. A high term does not: it also rises in a
+// node that has never heard from a leader.
+func hadEntries(c *Incident, f *history.Fact) bool {
+	return slices.ContainsFunc(history.Between(c.FactsBy[f.By.Index], 0, f.At), func(o *history.Fact) bool {
+		showsOwnLog := o.HasSign(raftdiag.StartedUp, raftdiag.VoteGranted, raftdiag.VoteRefused) && o.Last > 0
+		return o.Group == f.Group && (showsOwnLog || o.Sign == raftdiag.CampaignBegun && o.Index > 0)
+	})
 }
 
 // seeWaitingAppends finds that appends to m time out while heartbeats, which need no disk access, succeed. The leader's log
