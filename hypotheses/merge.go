@@ -54,6 +54,7 @@ func mergeServerLogs(groups []raftdiag.Group, ends check.Endings, processes []*t
 		}
 		requireCommits(&j.End.Claim.Answer, o.Packs.Find(o.System))
 	}
+	explainReadyPanics(groups, ends)
 	return groups, histories
 }
 

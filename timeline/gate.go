@@ -424,6 +424,9 @@ func (v *voterView) markGates() {
 		v.setUnknown(Heard, fmt.Sprintf("more of node %s's log", v.leader), "node %s's log may end before the response could arrive", v.leader)
 	}
 	v.markReceived()
+	if v.pat.CreatedOnly && p.Reply.OK() {
+		v.setMark(Received, Yes, p.Reply, "node %s created a response to it", p.Node)
+	}
 	v.markSent()
 	v.markPausedProbe()
 	v.markStrippedEntries()

@@ -116,6 +116,8 @@ func (v *voterView) showsEntryCreation() bool {
 func (l *Lane) handOver(i int, pat Patience) Answer {
 	r := l.rec(i)
 	switch {
+	case pat.CreatedOnly:
+		return CannotSay
 	case l.handed.has(r.mtype) || l.HandOverCoverage(r.mtype, pat) != NotLogged:
 	case l.handed == 0:
 		return Yes

@@ -17,6 +17,7 @@ type Patience struct {
 	Whole       bool // no log is cut short, so a log that ends early shows that its node fell silent
 	OneProcess  bool // all nodes run in one process, as in a Go test
 	InfersTypes bool // a log that shows some message types may be assumed to show all; see Coverage
+	CreatedOnly bool // messages are logged when Raft creates them, and no line shows a send or a receipt
 }
 
 // DefaultPatience is three rounds, or five seconds in a log without rounds.

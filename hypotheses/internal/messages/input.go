@@ -40,7 +40,9 @@ func newInput(t *timeline.Timeline, o check.Options) *input {
 	}
 	pat.Complete, pat.Whole, pat.OneProcess = o.Complete, o.Test.IsFinished(), o.Test.IsFinished()
 	pat.InfersTypes = len(o.Packs) == 0 && !slices.ContainsFunc(t.Lanes, func(l *timeline.Lane) bool { return logsSelectively(l, &o) })
-	return &input{test: o.Test, t: t, o: o, pat: pat}
+	in := &input{test: o.Test, t: t, o: o, pat: pat}
+	in.pat.CreatedOnly = in.logsCreationOnly()
+	return in
 }
 
 // logsSelectively reports whether each message type of a lane has its own log statement, so that seeing one type does not

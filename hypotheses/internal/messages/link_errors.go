@@ -78,6 +78,7 @@ func (in *input) nameElectionMistake(r *result, v timeline.Vacancy) {
 	case len(missing) > 0 && len(r.Causes) > 0 && r.Causes[0].Name == "step-error":
 		r.Mistake, r.Says = "group-not-created", "no leader: this Raft group does not exist on "+phrase.NodeIDs(missing)
 	default:
+		in.suggestUnsentVotes(r)
 		return
 	}
 	r.Remedy = reword.Advice(r.Mistake, in.library())

@@ -79,6 +79,7 @@ func (c *stalledEntry) explain(r *result, ruling gateRuling) {
 		for i := range r.Causes {
 			r.Causes[i].Suggested = c.restsOnEndOfLog(&r.Causes[i])
 		}
+		c.suggestUnsentResponses(r)
 		r.Ask(c.ask(ruling))
 	}
 	for _, h := range catalogue.Points {

@@ -26,8 +26,14 @@ func (v *view) addReadyLoopFaults() {
 	isLate := func(m *history.Member) bool {
 		return v.HasStamps && m.LastLineAt()-v.lastStart(m).At > v.Timeouts(history.Quiet)
 	}
+	votesLost, logsConnections := "votes-lost", true
+	// raft-rs has no transport. A user's pack of that name may lack the condition.
+	if v.Options.System == raftdiag.RaftRs && v.packs.Condition("raft-rs/votes-not-received") != nil {
+		votesLost, logsConnections = "raft-rs/votes-not-received", false
+	}
 	isUnheard := func(m *history.Member) bool {
-		return history.CountLines(campaigns(m)) >= history.Repeated && v.IsConnectedSince(m, v.lastStart(m).At) &&
+		mayBeConnected := !logsConnections || v.IsConnectedSince(m, v.lastStart(m).At)
+		return history.CountLines(campaigns(m)) >= history.Repeated && mayBeConnected &&
 			!slices.ContainsFunc(v.FactsAbout[m.Index], isElectionMessage)
 	}
 	hasCampaigns := slices.ContainsFunc(voters, func(m *history.Member) bool { return len(campaigns(m)) > 0 })
@@ -35,7 +41,7 @@ func (v *view) addReadyLoopFaults() {
 	for _, m := range voters {
 		switch {
 		case areAllUnheard:
-			v.open = append(v.open, v.derive("votes-lost", m, campaigns(m)[0]))
+			v.open = append(v.open, v.derive(votesLost, m, campaigns(m)[0]))
 		case hasCampaigns:
 		case !v.HasVoterList(v.group):
 			v.open = append(v.open, v.derive("no-voters-listed", m, v.lastStart(m)))

@@ -1,0 +1,44 @@
+package hypotheses
+
+import (
+	"regexp"
+	"slices"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
+	"github.com/raftdiag/raftdiag/internal/reword"
+)
+
+// unfinishedReady matches the assertions of RawNode::ready and Raft::become_leader that a new leader's earlier entries were
+// reported as persisted. They have no message, so only their place in a released crate identifies them.
+var unfinishedReady = regexp.MustCompile(
+	`\braft-0\.(7\.0.src.(raw_node\.rs:49[67]|raft\.rs:1214)|6\.0.src.(raw_node\.rs:46[23]|raft\.rs:1170)):`)
+
+// explainReadyPanics gives the episodes that rest on such a panic their cause, since a restarted node would panic again.
+func explainReadyPanics(groups []raftdiag.Group, ends check.Endings) {
+	const mistake, says = "ready-not-advanced", "raft-rs panicked in a new leader: an earlier Ready was not stored and advanced"
+	for i := range groups {
+		g := &groups[i]
+		for k := range g.Episodes {
+			e := &g.Episodes[k]
+			c := raftdiag.Cause{Name: "ready-not-drained", Summary: says, Proven: true}
+			for _, other := range e.Causes {
+				if at := slices.IndexFunc(other.Evidence, isReadyPanic); at >= 0 {
+					c.Nodes, c.Evidence = other.Nodes, []raftdiag.Quote{other.Evidence[at]}
+				}
+			}
+			if c.Evidence == nil || !e.IsOngoing() {
+				continue
+			}
+			c.Remedy = reword.Advice(mistake, raftdiag.RaftRs)
+			e.Mistake, e.Summary, e.Remedy, e.Causes = mistake, says, c.Remedy, check.PutFirst(e.Causes, []raftdiag.Cause{c})
+			if end := ends.FindLogEnd(g.Group); end != nil {
+				a := end.Claim
+				end.Causes, a.Cause, a.CauseNodes, a.Proof = []raftdiag.Cause{c}, &c.Name, c.Nodes, c.Evidence
+				a.Because, a.Steps = says+".", []raftdiag.AnswerStep{{Says: c.Remedy, Run: []string{}}}
+			}
+		}
+	}
+}
+
+func isReadyPanic(q raftdiag.Quote) bool { return unfinishedReady.MatchString(q.Text) }
