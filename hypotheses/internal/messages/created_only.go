@@ -42,11 +42,11 @@ func (c *stalledEntry) suggestUnsentResponses(r *result) {
 	}
 }
 
-// suggestUnsentVotes explains a leaderless period in which all voters keep creating vote requests, and none has ever
-// created anything else. The first request to arrive would get a response.
+// suggestUnsentVotes explains a leaderless period in which all voters keep creating vote requests, and none
+// creates anything else. The first request to arrive would get a response.
 func (in *input) suggestUnsentVotes(r *result) {
 	isUnexplained := len(r.Causes) > 0 && r.Causes[0].Name == "quorum-lost"
-	if !in.pat.CreatedOnly || !isUnexplained || len(in.votersWithoutLog()) > 0 || !in.areAllFromBoot() {
+	if !in.pat.CreatedOnly || !isUnexplained || len(in.votersWithoutLog()) > 0 || len(in.t.Leaders()) > 0 {
 		return
 	}
 	for _, l := range in.t.Lanes {
