@@ -53,6 +53,12 @@ type slogHeading struct {
 func (h *slogHeading) apply(it *item.Item) {
 	e := &it.Event
 	isOfLibrary := it.Dialect == dialect.RaftRs || e.Kind == raftdiag.Booted || e.Kind == raftdiag.ConfigChanged
+	isVote := e.Kind == raftdiag.Sent && e.Has(raftdiag.HasTerm) // raft-rs logs the term of votes only
+	if h.isContradicted && isOfLibrary && isVote {
+		// Its outcome is in a line without a node, so the election would appear never to end.
+		*e = raftdiag.Event{Time: e.Time, Writer: e.Writer}
+		it.SetOtherLine(e.Time, it.Envelope)
+	}
 	if h.node == 0 || h.isContradicted || !isOfLibrary {
 		return
 	}

@@ -137,7 +137,7 @@ func (c *coverageCounter) line(p *reader, line []byte) {
 	case got == item.Unreadable:
 		c.c.Garbled++
 		return
-	case got == item.Raft && (it.Role == item.FileHead || isFrame):
+	case got == item.Raft && (it.Role == item.FileHead || it.Role == item.SlogHead || isFrame):
 		c.c.Other++
 		return
 	case isRecognised && (it.Dialect != dialect.None || !guess.IsAboutLease(p.openRecord(line))):
