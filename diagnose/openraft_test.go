@@ -110,6 +110,13 @@ func TestOpenraft(t *testing.T) {
 		{"slow peer", "impaired rpc-times-out", "heartbeat_interval (50 ms)", func(l logs) {
 			l.until(3000, 1, to3+"timeout after 50ms when AppendEntries 1->3")
 		}},
+		{"paused peer", "impaired peer-silent", "paused", func(l logs) {
+			l.at(900, 3, core+"received tick: 1")
+			l.until(3000, 1, to3+"timeout after 50ms when AppendEntries 1->3")
+		}},
+		{"unread stream", "down entries-unapplied", "whole stream", func(l logs) {
+			l.at(900, 2, "INFO core: purge_log\nthread 'tokio-rt-worker' panicked at openraft-0.10.0/src/core/sm/worker.rs:7:9:\nassertion failed")
+		}},
 		{"errors after a restart", "impaired rpc-fails", "RaftNetwork::append_entries", func(l logs) {
 			l.until(4000, 1, to3+refused)
 			l.start(2000, 3, "T1-N1:committed", "T1-N1-4")
@@ -120,6 +127,11 @@ func TestOpenraft(t *testing.T) {
 			l.at(9000, 1, "INFO core: purge_log")
 		}},
 		{"lost majority, then a stop", "down peer-down", "2 of 3", func(l logs) { l.until(4000, 1, to2+refused, to3+refused); l.at(4100, 1, stop) }},
+		{"a member has just stopped", "", "shut down cleanly", func(l logs) {
+			l.at(11, 3, core+"raft node is initializing")
+			l.at(900, 3, stop)
+			l.until(3000, 1, to3+refused)
+		}},
 		{"staggered shutdown", "", "", func(l logs) {
 			l.at(900, 2, stop)
 			l.at(900, 3, stop)

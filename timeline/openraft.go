@@ -105,7 +105,13 @@ func (proc *Speaker) followOpenraft(e *raftdiag.Event) *raftdiag.Event {
 		proc.Openraft = &OpenraftLog{groups: map[string][]*OpenraftNode{}}
 	}
 	l := proc.Openraft
-	if l.End = max(l.End, e.Time); !isOwnLine && e.Kind != raftdiag.Panicked {
+	l.End = max(l.End, e.Time)
+	// Another line reports the same start or stop, or the same error with its peer.
+	repeatsError := !isOwnLine && y != nil && y.Sign == raftdiag.LinkDown && len(y.Peer) == 0
+	if repeatsError || e.Kind == raftdiag.Booted || e.Kind == raftdiag.Stopped {
+		return &raftdiag.Event{Kind: raftdiag.SymptomSeen, Symptom: &raftdiag.Symptom{Sign: raftdiag.OtherLine}}
+	}
+	if !isOwnLine && e.Kind != raftdiag.Panicked {
 		return e
 	}
 	line := *e
@@ -142,16 +148,22 @@ func (l *OpenraftLog) add(e *raftdiag.Event) {
 	// Elsewhere the ID comes from a span, which may be the program's.
 	statesID := y.Sign == raftdiag.StartedUp || slices.Contains([]string{"identity", "metrics", "heartbeat"}, step) || e.Duration > 0
 	n := l.findNode(e, statesID)
-	startsAsLeader := step == "identity" &&
+	startsAsLeader := step == "identity" && y.Sign != raftdiag.CampaignBegun &&
 		slices.ContainsFunc(l.starting, func(s raftdiag.Event) bool { return s.Symptom.Sign == raftdiag.StartedUp })
 	if y.Sign == raftdiag.StartedUp || startsAsLeader {
 		*n = OpenraftNode{Group: n.Group, ID: n.ID, Starts: n.Starts + 1, Initialized: n.Initialized}
-		for i := range l.starting {
-			n.Start.add(&l.starting[i])
-			n.add(&l.starting[i], "")
+		for _, hasVote := range []bool{true, false} { // one line of each kind, since the starts of several nodes may overlap
+			for i, line := range slices.Backward(l.starting) {
+				if line.Has(raftdiag.HasTerm) == hasVote {
+					n.Start.add(&line)
+					n.add(&line, "")
+					l.starting = slices.Delete(l.starting, i, i+1)
+					break
+				}
+			}
 		}
 		n.Start.add(e)
-		l.starting, l.Panic = nil, raftdiag.Position{}
+		l.Panic = raftdiag.Position{}
 	}
 	if y.Sign == raftdiag.CampaignBegun && e.Term == 1 && l.members.Symptom != nil && len(n.Initialized) < 2 {
 		call := l.members

@@ -56,6 +56,13 @@ entries-unreadable:
   says: RaftLogReader::try_get_log_entries did not return entries that had been appended.
   step: &readable
     says: Make entries readable by every log reader before RaftLogStorage::append returns, and check the bounds of the range.
+entries-unapplied:
+  like: fatal
+  rank: 94
+  certainty: likely
+  says: RaftStateMachine::apply returned before its last entry, or RaftLogReader::try_get_log_entries did not return that entry.
+  step:
+    says: Read the whole stream in apply, and make entries readable before RaftLogStorage::append returns.
 reply-count:
   like: fatal
   rank: 95
@@ -205,8 +212,16 @@ rpc-times-out:
   says: "{Node} {does|do} not respond to AppendEntries within heartbeat_interval[[ ({took})]]."
   step:
     says: >-
-      Raise Config::heartbeat_interval and the election timeouts if a round trip with its disk write takes longer. Otherwise check the
-      link, and use RUST_LOG=openraft=debug to see whether RaftCore is blocked.
+      Check for a pause, a broken link or a blocked RaftCore (RUST_LOG=openraft=debug shows it). If the round trip and the disk write
+      are only slow, raise Config::heartbeat_interval and the election timeouts.
+peer-silent:
+  like: rpc-fails
+  rank: 43
+  says: Calls to {node} time out.
+  step:
+    says: >-
+      Check whether {node} {is|are} paused, cut off, or blocked in RaftLogStorage or by a borrow of Raft::metrics.
+      With RUST_LOG=openraft=debug, a running node logs every tick.
 peer-down:
   like: rpc-fails
   rank: 42

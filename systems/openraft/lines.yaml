@@ -166,6 +166,56 @@ dialects:
           - line: '2025-05-06T10:00:00.001Z ERROR openraft::raft::raft_inner: response dropped without a reply while RaftCore is running, when: receiving rx from RaftCore'
             means: 'symptom Symptom:request_failed Condition:openraft/reply-dropped'
 
+      # Calls to a Raft handle whose RaftCore has ended.
+      - text: 'failure {} RaftCore; message: '
+        sign: request_failed
+        cases: &after-shutdown
+          - {if: {message: ['{}Err(Stopped)', '{}=Stopped', '{}raft stopped']}, sign: noise}
+        samples:
+          - line: '2025-05-06T10:00:00.001Z ERROR openraft::raft::raft_inner: failure sending RaftMsg to RaftCore; message: ClientWriteRequest core_result=Err(Panicked)'
+            means: 'symptom Symptom:request_failed'
+      - text: 'error when openraft::'
+        sign: request_failed
+        cases: *after-shutdown
+        samples:
+          - line: '2025-05-06T10:00:00.001Z ERROR openraft::raft::raft_inner: error when openraft::raft::raft_inner::RaftInner<_>::recv_msg error=Stopped'
+            means: 'symptom Symptom:noise'
+      - text: 'core_call fatal error'
+        sign: request_failed
+        cases: *after-shutdown
+        samples:
+          - line: '2025-05-06T10:00:00.001Z ERROR openraft::raft::raft_inner: core_call fatal error error=Panicked'
+            means: 'symptom Symptom:request_failed'
+      - text: 'failed to send RaftMsg to RaftCore: '
+        sign: request_failed
+        cases: *after-shutdown
+        samples:
+          - line: '2025-05-06T10:00:00.001Z ERROR openraft::raft::raft_inner: failed to send RaftMsg to RaftCore: ClientWrite, error: raft stopped'
+            means: 'symptom Symptom:noise'
+      - text: 'openraft::raft::{}::recv_msg: error: '
+        sign: request_failed
+        cases: *after-shutdown
+        samples:
+          - line: '2025-05-06T10:00:00.001Z ERROR openraft::raft::raft_inner: openraft::raft::raft_inner::RaftInner<_>::recv_msg: error: panicked'
+            means: 'symptom Symptom:request_failed'
+      - text: 'failed to receive from RaftCore: '
+        sign: noise
+        samples:
+          - line: '2025-05-06T10:00:00.001Z ERROR openraft::raft::raft_inner: failed to receive from RaftCore: None'
+            means: 'symptom Symptom:noise'
+      - text: error reporting metrics
+        sign: noise
+        note: The program has dropped its Raft handle.
+        samples:
+          - line: '2025-05-06T10:00:00.001Z ERROR openraft::core::raft_core: error reporting metrics error=channel closed id=1'
+            means: 'symptom Symptom:noise'
+      - text: failed to report metrics
+        sign: noise
+        note: The program has dropped its Raft handle.
+        samples:
+          - line: '2025-05-06T10:00:00.001Z ERROR openraft::core::raft_core: failed to report metrics, error: channel closed, id: 1'
+            means: 'symptom Symptom:noise'
+
       # Failed RPCs.
       - text: 'error replication to target={peer:word}{}'
         sign: link_down
@@ -173,13 +223,14 @@ dialects:
         what: openraft append
         read: [message: ['{} error={err}', '{} error: {err}'], event.text: 'timeout after {dur:word} when {} {self:word}->{}']
         cases: &not-of-link
+          - {if: {event.text: 'seen a higher vote: {}:committed GT {}'}, sign: noise, clear: [trouble, way]}  # a former leader returns
           - {if: {event.text: 'seen a higher vote{}'}, sign: higher_term, clear: [trouble, way]}
           - {if: {event.text: ['when Read {}', 'Replication is closed{}', '{}try to get log at index{}']}, sign: noise, what: openraft, clear: [trouble, way]}
         samples:
           - line: '2025-05-06T10:00:00.001Z  WARN openraft::replication: error replication to target=3 error=timeout after 50ms when AppendEntries 1->3'
             means: 'symptom Duration:50ms Text:"timeout after 50ms when AppendEntries 1->3" Symptom:link_down timed_out out Self:1 Peer:3 What:openraft append'
-          - line: '2025-05-06T10:00:00.001Z  WARN openraft::replication: error replication to target=3 error=seen a higher vote: T3-N3:committed GT mine: T2-N1:committed'
-            means: 'symptom Text:"seen a higher vote: T3-N3:committed GT mine: T2-N1:committed" Symptom:higher_term Peer:3 What:openraft append'
+          - line: '2025-05-06T10:00:00.001Z  WARN openraft::replication: error replication to target=3 error=seen a higher vote: T3-N3:uncommitted GT mine: T2-N1:committed'
+            means: 'symptom Text:"seen a higher vote: T3-N3:uncommitted GT mine: T2-N1:committed" Symptom:higher_term Peer:3 What:openraft append'
       - text: 'error replication to target: {peer:word}, error: {err}'
         sign: snapshot_send_failed
         cases: *not-of-link
@@ -408,6 +459,7 @@ dialects:
 
       # Elections. 0.10 also logs "becomes leader" during Raft::initialize, so that line only identifies the node.
       - text: 'become leader id={self:word}'
+        cases: [{if: {target: '{}'}, clear: [peer]}]
         sign: role
         role: Leader
         what: openraft identity
@@ -429,6 +481,7 @@ dialects:
             means: 'symptom Term:2 Symptom:campaign Self:1 Members:1 2 What:openraft identity'
       - text: 'vote is changing from {} to T{term:int}-N{peer:word}:committed'
         sign: leader
+        cases: [{if: {peer: '{peer}'}, clear: [peer]}]
         what: openraft
         samples:
           - line: '2025-05-06T10:00:00.001Z  INFO openraft::engine::handler::vote_handler: vote is changing from T2-N1:uncommitted to T2-N1:committed'
@@ -436,12 +489,15 @@ dialects:
       - text: 'vote is changing from {} to <T{term:int}-N{peer:word}:Q>'
         sign: leader
         what: openraft
-        cases: [{if: {term: '0'}, sign: noise}]
+        cases:
+          - {if: {term: '0'}, sign: noise}
+          - {if: {peer: '{peer}'}, clear: [peer]}  # the target in a span is the last voter
         samples:
-          - line: '2025-05-06T10:00:00.001Z  INFO openraft::engine::handler::vote_handler: vote is changing from <T2-N1:-> to <T2-N1:Q>'
+          - line: '2025-05-06T10:00:00.001Z  INFO handle_vote_resp{target=3}: openraft::engine::handler::vote_handler: vote is changing from <T2-N1:-> to <T2-N1:Q>'
             means: 'symptom Term:2 Symptom:leader Peer:1 What:openraft'
       - text: a quorum granted my vote
         sign: role
+        cases: [{if: {target: '{}'}, clear: [peer]}]
         role: Leader
         samples:
           - line: '{"timestamp":"2024-05-06T10:11:13.125456Z","level":"INFO","fields":{"message":"a quorum granted my vote"},"target":"openraft::engine","span":{"id":1,"cluster":"foo","name":"RaftCore"}}'
@@ -491,6 +547,7 @@ dialects:
         unverified: true
       - text: 'received Notify::HigherVote: {text}'
         sign: higher_term
+        cases: [{if: {message: '{}:committed sender_vote={}'}, sign: noise}]
         unverified: true
       - text: RPCError
         sign: link_down

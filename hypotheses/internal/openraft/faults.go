@@ -1,6 +1,7 @@
 package openraft
 
 import (
+	"regexp"
 	"slices"
 	"strings"
 
@@ -29,6 +30,9 @@ func (c *cluster) newFault(name, node string, first *raftdiag.Event) fault {
 
 func (f fault) stopsRaft() bool { return f.name == "fatal" || f.IsLike("fatal") }
 
+// workerAssertion is where 0.10 asserts, without a message, that apply has read its last entry.
+var workerAssertion = regexp.MustCompile(`openraft-0\.10\S*sm.worker\.rs`)
+
 // findStated returns the faults that a node's lines state.
 func (c *cluster) findStated(n node) (faults []fault) {
 	for _, name := range generic.SortedKeys(n.Faults) {
@@ -47,7 +51,13 @@ func (c *cluster) findStated(n node) (faults []fault) {
 			continue
 		}
 		if at := n.log.Panic; !at.IsZero() && (f.name == "panicked" || f.name == "worker-gone") {
-			f.proof = []raftdiag.Position{{Source: at.Source, Line: at.Line + 1}, at} // the message; the location, with the version
+			f.proof = []raftdiag.Position{at}
+			if c.Text != nil && workerAssertion.MatchString(c.Text(at)) {
+				f.name, f.NodeCondition = "entries-unapplied", c.newFault("entries-unapplied", n.ID, &lines.First).NodeCondition
+			}
+		}
+		if lines.First.Symptom.Level == raftdiag.UnknownLevel { // a panic has only the time of the line before it
+			f.since = raftdiag.NoStamp
 		}
 		if faults = append(faults, f); f.stopsRaft() {
 			c.setStatus(n.ID, raftdiag.MemberDown, &lines.First)
@@ -179,7 +189,8 @@ func (c *cluster) judgeLink(n node, id string) (fault, bool) {
 		}
 	case class == raftdiag.Refused && !isRunning:
 		name = "peer-down"
-	case last.Symptom.What == "openraft vote":
+	case class == raftdiag.TimedOut && (last.Symptom.What == "openraft vote" || peer.HasTicks && !isRunning):
+		name = "peer-silent" // a vote waits for a whole election timeout, and a slow peer would still log its ticks
 	case last.Duration > 0, strings.HasPrefix(last.Text, "Err(Elapsed"):
 		name = "rpc-times-out"
 	case class == raftdiag.TooLarge, link.Batch > 1 && isRunning && !hasRestarted && class == raftdiag.UnclearTrouble:

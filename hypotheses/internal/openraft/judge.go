@@ -47,8 +47,12 @@ func Judge(groups []raftdiag.Group, ends check.Endings, processes []*timeline.Sp
 // openraft logs each failed call, and at info level no successful one.
 func (c *cluster) dismissPastErrors(claim *check.Claim) {
 	cause := generic.Deref(claim.Cause)
-	if claim.State != raftdiag.Impaired || cause != "unreachable" && !causes.Has(cause, causes.LooksLikeDown|causes.NodeIsDown) {
+	isOfErrors := cause == "unreachable" || causes.Has(cause, causes.LooksLikeDown|causes.NodeIsDown|causes.IsInferred)
+	if claim.State != raftdiag.Impaired || !isOfErrors {
 		return
+	}
+	if cause == "process-paused" && !c.find(cmp.Or(claim.CauseNodes...)).HasTicks { // at info level, a healthy follower is silent too
+		claim.Cause, claim.CauseNodes, claim.Because, claim.Steps = nil, nil, "", nil
 	}
 	var peers []string
 	for _, n := range c.nodes {
@@ -72,6 +76,9 @@ func (c *cluster) dismissPastErrors(claim *check.Claim) {
 
 // findFaults returns the faults at the end of the logs, by rank.
 func (c *cluster) findFaults() []fault {
+	if c.Test == raftdiag.TestPassed { // the test injected any that there are
+		return nil
+	}
 	faults := c.findBootstrapFaults()
 	for _, n := range c.nodes {
 		stated := c.findStated(n)
@@ -79,10 +86,11 @@ func (c *cluster) findFaults() []fault {
 			faults = append(faults, c.findWaits(n)...)
 		}
 	}
-	if c.Test == raftdiag.TestPassed { // the test injected them
-		return nil
-	}
 	faults = append(faults, c.findLinkFaults()...)
+	stopped := listNodes(faults, func(f fault) bool { return f.name == "peer-stopped" })
+	if c.Test != raftdiag.NoTest && len(stopped) == len(faults) && !c.lacksQuorum(stopped) {
+		return nil // tests stop a minority on purpose
+	}
 	slices.SortStableFunc(faults, func(a, b fault) int { return cmp.Compare(b.Rank, a.Rank) })
 	return faults
 }
@@ -172,13 +180,13 @@ func (c *cluster) addImpact(a *raftdiag.Answer, faults []fault) (point *catalogu
 	switch a.State = raftdiag.Impaired; {
 	case top.name == "apply-waits" && slices.Contains(a.Nodes, c.leader):
 		point, a.Headline = catalogue.ApplyStalled, "Writes get no reply."
-	case top.Cause == "empty-voters" && c.voters == nil:
+	case top.Cause == "empty-voters" && (c.voters == nil || c.lacksQuorum(a.Nodes)):
 		point, a.Headline = catalogue.NoLeader, "The cluster has no leader."
 	case c.lacksQuorum(lost) && isCutOff:
 		a.State, a.Headline = raftdiag.Down, phrase.Values{Nodes: []string{top.caller}}.Fill("{Node} cannot reach a majority.")
 	case c.lacksQuorum(lost):
 		voters := generic.Filter(lost, func(id string) bool { return slices.Contains(c.voters, id) })
-		point, a.Headline = catalogue.NoQuorum, fmt.Sprintf("No quorum: %d of %d voters are unavailable.", len(voters), len(c.voters))
+		point, a.Headline = catalogue.NoQuorum, fmt.Sprintf("No quorum: %d of %d voters cannot acknowledge writes.", len(voters), len(c.voters))
 		if top.name == "peer-down" {
 			a.Cause = new("dead-voters")
 		}
