@@ -22,6 +22,9 @@ func (t *Timeline) IsInFinalShutdown(f *Lane) bool {
 	}
 	stops := []raftdiag.Stamp{stop.Time()}
 	for _, l := range t.Lanes {
+		if l != f && l.unansweredFor(f.Node) > time.Duration(len(t.Lanes)-1)*stopInterval {
+			return false // measured on one clock, so it also holds if the nodes' clocks differ
+		}
 		if later, ok := l.FinalStop(); ok {
 			stops = append(stops, max(later.Time(), stop.Time()))
 		} else if l.End().Time() > stop.Time() {
@@ -35,6 +38,17 @@ func (t *Timeline) IsInFinalShutdown(f *Lane) bool {
 		}
 	}
 	return true
+}
+
+// unansweredFor returns how long the lane keeps sending requests to n after its last message from n.
+func (l *Lane) unansweredFor(n raftdiag.NodeID) (longest time.Duration) {
+	heard := l.lastReceiptFrom(n)
+	for c, positions := range l.sends.all() {
+		if late := positionsIn(positions, heard, l.hi); c.To == n && !c.Type.IsResponse() && len(late) > 0 {
+			longest = max(longest, l.elapsed(int(late[0]), int(late[len(late)-1])+1))
+		}
+	}
+	return longest
 }
 
 // EndsBefore reports whether n's log ends where the open vacancy v begins, or earlier, while v's node campaigns several times

@@ -44,8 +44,11 @@ func dropFinalShutdown(c *combiner) {
 		if !r.At.OK() || r.At.Event().Kind == raftdiag.Panicked {
 			return false
 		}
-		// An entry that was in flight at the first stop is not stuck either.
 		l := r.At.Lane
+		if l.Outlasts(r.At.I, c.in.pat.Clock) {
+			return false // too long for a shutdown, whatever the other nodes' clocks say
+		}
+		// An entry that was in flight at the first stop is not stuck either.
 		begin, ok := l.PlaceAt(slices.Min(stops))
 		return ok && (r.At.I >= begin || r.Stall != nil && !l.Passed(c.in.pat, 1, r.At.I, begin) && l.Committed())
 	})

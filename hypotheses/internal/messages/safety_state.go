@@ -111,6 +111,10 @@ func (in *input) findStrayMessages(l *timeline.Lane) (results []*result) {
 // address for the peer is its own.
 func isLoopedBack(l *timeline.Lane, c timeline.Channel) bool {
 	receipts := l.Receives(c)
+	source := l.Position(int(receipts[0])).Source
+	if slices.ContainsFunc(l.Sends(c), func(i int32) bool { return l.Position(int(i)).Source != source }) {
+		return false // another log has the same sender, and the pre-votes of two processes are identical
+	}
 	return !slices.ContainsFunc(receipts[:min(len(receipts), lookBack)], func(i int32) bool {
 		received := l.Event(int(i))
 		isOwn := func(e *raftdiag.Event) bool {
