@@ -59,7 +59,8 @@ func (t *Timeline) EndsBefore(n raftdiag.NodeID, v Vacancy, p Patience) bool {
 		return false
 	}
 	campaigns := positionsIn(l.rounds[electionRound], max(v.From-1, l.lastReceiptFrom(n)), l.hi)
-	if len(campaigns) < p.Rounds || f.End().Time() >= l.StampNear(int(campaigns[0])) {
+	isLong := len(campaigns) > 1 && l.Outlasts(max(l.lo, l.lastReceiptFrom(n)), p.Clock) // an election timeout may be seconds
+	if len(campaigns) < p.Rounds && !isLong || f.End().Time() >= l.StampNear(int(campaigns[0])) {
 		return false
 	}
 	if _, leads := f.LeadsAtEnd(); leads && t.GoesOn(n, l.Node, p) {

@@ -81,7 +81,13 @@ func isOutlived(t *timeline.Timeline, own *timeline.Lane, p timeline.Patience) b
 	return slices.ContainsFunc(t.Lanes, func(l *timeline.Lane) bool {
 		at, ok := l.PlaceAt(own.End().Time())
 		_, hi := l.Bounds()
-		if l == own || !ok || !l.Passed(p, 1, at, hi) {
+		if l == own || !ok {
+			return false
+		}
+		if v := l.Vacancies(); len(v) > 0 && v[len(v)-1].Open && t.EndsBefore(own.Node, v[len(v)-1], p) {
+			return true
+		}
+		if !l.Passed(p, 1, at, hi) {
 			return false
 		}
 		return l.Outlasts(at, p.Clock) || l.Overdue(p, at, hi-1) || l.Elections(at, hi) >= p.Rounds

@@ -43,7 +43,7 @@ func (in *input) sortVacancies() *vacancies {
 			switch {
 			case v.Ignored > 0:
 				// There is a leader of an earlier term, which this node ignores.
-			case v.Open && v.Rounds >= need:
+			case v.Open && (v.Rounds >= need || in.hasSilentMajority(v)):
 				all.open[l.Node] = v
 			case !v.Open && (v.Rounds >= manyRounds*in.pat.Rounds || in.isUnanswered(v)):
 				all.closed[l.Node] = append(all.closed[l.Node], v)

@@ -224,3 +224,9 @@ func (in *input) findSilentMajority(v timeline.Vacancy, voters timeline.Voters) 
 	summary := phrase.NodeIDs(who) + " stopped logging and responding, which leaves no quorum"
 	return cause{"dead-voters", who, summary, append(errors, ends...)}, lacksQuorum(silent, &voters) && !in.isAllHeuristic()
 }
+
+// hasSilentMajority reports whether v's node campaigns repeatedly after the logs of a majority have ended.
+func (in *input) hasSilentMajority(v timeline.Vacancy) bool {
+	_, ok := in.findSilentMajority(v, in.allVoters())
+	return ok && slices.ContainsFunc(in.t.Nodes, func(n raftdiag.NodeID) bool { return in.t.EndsBefore(n, v, in.pat) })
+}
