@@ -11,7 +11,7 @@ import (
 
 const (
 	maxPages     = 14
-	maxPageBytes = 120_000 // of all pages together
+	maxPageBytes = 130_000 // of all pages together
 )
 
 var (
