@@ -61,7 +61,7 @@ func findLaneStatus(t *timeline.Timeline, n raftdiag.NodeID, p timeline.Patience
 		received, sent := findLastMessage(l, timeline.In, n), findLastMessage(l, timeline.Out, n)
 		if failures := l.Failures(n, max(lo, received, hi-recentRows), hi); len(failures) > 0 {
 			missed = failures[len(failures)-1]
-		} else if sent > received && t.GoesOn(l.Node, n, p) && l.ShowsIn() {
+		} else if sent > received && (t.GoesOn(l.Node, n, p) || campaignsWithout(t, l, n, p)) && l.ShowsIn() {
 			missed = l.Proof(sent)
 		} else if received >= 0 && !t.GoesOn(l.Node, n, p) && !isOutlived(t, l, p) {
 			heard = l.Proof(received)
@@ -84,7 +84,7 @@ func isOutlived(t *timeline.Timeline, own *timeline.Lane, p timeline.Patience) b
 		if l == own || !ok {
 			return false
 		}
-		if v := l.Vacancies(); len(v) > 0 && v[len(v)-1].Open && t.EndsBefore(own.Node, v[len(v)-1], p) {
+		if campaignsWithout(t, l, own.Node, p) {
 			return true
 		}
 		if !l.Passed(p, 1, at, hi) {
@@ -92,6 +92,12 @@ func isOutlived(t *timeline.Timeline, own *timeline.Lane, p timeline.Patience) b
 		}
 		return l.Outlasts(at, p.Clock) || l.Overdue(p, at, hi-1) || l.Elections(at, hi) >= p.Rounds
 	})
+}
+
+// campaignsWithout reports whether l ends with several campaigns that follow the end of n's log.
+func campaignsWithout(t *timeline.Timeline, l *timeline.Lane, n raftdiag.NodeID, p timeline.Patience) bool {
+	v := l.Vacancies()
+	return len(v) > 0 && v[len(v)-1].Open && t.EndsBefore(n, v[len(v)-1], p)
 }
 
 // findLastMessage returns the position of the last message that l received from, or sent to, a peer, or -1.

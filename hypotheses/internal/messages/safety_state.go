@@ -110,6 +110,9 @@ func (in *input) findStrayMessages(l *timeline.Lane) (results []*result) {
 // isLoopedBack reports whether the messages that l receives on c are the ones that the same process has just sent: its
 // address for the peer is its own.
 func isLoopedBack(l *timeline.Lane, c timeline.Channel) bool {
+	if l.Shows(raftdiag.Booted) > 2 {
+		return false // several processes share the stream; one start has at most a line of the program and one of its library
+	}
 	receipts := l.Receives(c)
 	source := l.Position(int(receipts[0])).Source
 	if slices.ContainsFunc(l.Sends(c), func(i int32) bool { return l.Position(int(i)).Source != source }) {

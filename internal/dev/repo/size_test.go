@@ -21,7 +21,7 @@ var lineLimits = map[string]int{
 	"examples":     2740,
 	"export":       1213,
 	"fetch":        2659,
-	"hypotheses":   37374,
+	"hypotheses":   37383,
 	"intake":       3483,
 	"internal":     39563,
 	"parser":       32458,
