@@ -58,6 +58,9 @@ func (t *Timeline) EndsBefore(n raftdiag.NodeID, v Vacancy, p Patience) bool {
 	if f == nil || f == l || t.outlivesPeers(f, n, p) {
 		return false
 	}
+	if own := f.Vacancies(); len(own) > 0 && own[len(own)-1].Open && own[len(own)-1].Campaigns > 0 {
+		return false // it had no leader while it still ran, so the end of its log does not explain v
+	}
 	campaigns := positionsIn(l.rounds[electionRound], max(v.From-1, l.lastReceiptFrom(n)), l.hi)
 	isLong := len(campaigns) > 1 && l.Outlasts(max(l.lo, l.lastReceiptFrom(n)), p.Clock) // an election timeout may be seconds
 	if len(campaigns) < p.Rounds && !isLong || f.End().Time() >= l.StampNear(int(campaigns[0])) {

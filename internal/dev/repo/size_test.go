@@ -35,7 +35,7 @@ var lineLimits = map[string]int{
 	"status":       4092,
 	"steps":        2333,
 	"systems":      1604,
-	"timeline":     15150,
+	"timeline":     15153,
 	"watch":        2632,
 }
 
