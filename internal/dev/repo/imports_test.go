@@ -22,6 +22,7 @@ var stacks = map[string]stack{
 			"internal/secrets", "internal/shell", "systems", "status", "diff", "raftlog", "examples"},
 		{"internal/calltrace", "internal/errclass", "internal/redact", "internal/reword", "internal/inpod", "cluster"},
 		// Input. The lab cannot import the parser or the judges that it grades.
+		{"internal/goshim"},
 		{"parser", "timeline", "internal/answer", "internal/collect", "internal/datadir", "internal/gotest", "internal/instrument",
 			"internal/lab", "internal/rusttrace"},
 		// The diagnosis. The screen is below it, and so cannot decide an answer.
@@ -91,6 +92,7 @@ var thirdParty = map[string][]string{
 	"internal/datadir":    {"go.etcd.io/raft/v3/raftpb", "google.golang.org/protobuf"},
 	"internal/gotest":     {"github.com/tidwall/gjson"},
 	"internal/instrument": {"golang.org/x/tools/"},
+	"internal/goshim":     {"golang.org/x/tools/"},
 	"internal/lab":        {"github.com/tidwall/gjson", "go.etcd.io/raft/v3"},
 	"internal/mcpserver":  {"github.com/modelcontextprotocol/go-sdk/"},
 	"cmd":                 {"github.com/spf13/", "github.com/charmbracelet/", "github.com/modelcontextprotocol/go-sdk/", "golang.org/x/"},
