@@ -365,6 +365,9 @@ type Replay struct {
 	Untraced []string `json:"untraced,omitzero"`
 	// IsIncomplete is set if lines are missing from the trace. A deviation that rests on an absent line may be wrong.
 	IsIncomplete bool `json:"incomplete,omitempty"`
+	// Agreed is set if a test of a service failed although Raft did its part: it is the index up to which the
+	// trace shows the same commands committed and applied in order.
+	Agreed uint64 `json:"agreed,omitempty"`
 
 	// These are set for a trace of calls.
 	Contract string  `json:"contract,omitempty"` // the library whose contract was checked
@@ -392,7 +395,7 @@ type Deviation struct {
 
 	Nodes    []string `json:"nodes"`    // all that broke the rule there
 	Unsafe   bool     `json:"unsafe"`   // the trace proves a safety violation
-	Explains bool     `json:"explains"` // it leads to the failure at the end of the trace
+	Explains bool     `json:"explains"` // it can have caused the failure
 	Cause    *string  `json:"cause"`    // the matching name from the cause catalogue
 
 	// Each of these is one or more whole sentences.
@@ -406,6 +409,47 @@ type Deviation struct {
 	IsNear bool           `json:"near,omitempty"` // the mistake may be in untraced code, and Location is where it shows
 	// IsSuspect is set if the deviation can stop writes, but the trace does not prove it to be a mistake.
 	IsSuspect bool `json:"suspect,omitempty"`
+
+	// Certainty says how sure it is that the deviation caused the failure. It is empty if that is proven, or not claimed.
+	Certainty Certainty `json:"certainty,omitempty"`
+
+	// These are set where stacks were read.
+	Callers []Location        `json:"callers,omitzero"` // of Location, in the user's code, innermost first
+	Related []RelatedLocation `json:"related,omitzero"` // the first screen shows these below Location
+	Stacks  []Stack           `json:"stacks,omitzero"`  // of the goroutines that are involved
+}
+
+// A RelatedLocation is a further line that a deviation involves, such as the one that took a lock.
+type RelatedLocation struct {
+	Label    string   `json:"label"` // precedes the location: "locked at"
+	Location Location `json:"location"`
+}
+
+// A Stack is the calls in the user's code of one or more goroutines.
+type Stack struct {
+	Label  string     `json:"label"` // their part in the deviation: "holds the mutex"
+	State  string     `json:"state"` // as the runtime prints it; read or write for a data race
+	Count  int        `json:"count"`
+	Frames []Location `json:"frames"` // innermost first
+}
+
+// Locations returns every location in the deviation, for the caller to edit.
+func (d *Deviation) Locations() (all []*Location) {
+	if d.Location != nil {
+		all = append(all, d.Location)
+	}
+	for i := range d.Callers {
+		all = append(all, &d.Callers[i])
+	}
+	for i := range d.Related {
+		all = append(all, &d.Related[i].Location)
+	}
+	for _, s := range d.Stacks {
+		for i := range s.Frames {
+			all = append(all, &s.Frames[i])
+		}
+	}
+	return all
 }
 
 // A DeviationLevel says what a trace proves about a deviation from a library's contract.

@@ -808,6 +808,10 @@ type Location struct {
 	Function string   `json:"function"`
 	Guards   []string `json:"guards,omitzero"`  // the functions that the guarding condition calls
 	Source   string   `json:"source,omitempty"` // the text of the line; never taken from a trace
+	// Before and After are the lines around Source, for the main locations of a deviation. Indent is that of Source.
+	Before []string `json:"before,omitzero"`
+	After  []string `json:"after,omitzero"`
+	Indent string   `json:"indent,omitempty"`
 }
 
 // String returns FILE:LINE.

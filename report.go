@@ -647,6 +647,14 @@ type TestFailure struct {
 	IsPanic  bool      `json:"is_panic"`           // also a fatal error of the runtime, but not the timeout of go test
 	Location *Location `json:"location,omitempty"` // of a panic: the top frame in the user's code
 	Shown    Quote     `json:"shown"`              // the line of the output
+
+	Context *FailureContext `json:"-"` // an input of the diagnosis; may be nil
+}
+
+// A FailureContext is what a test's output shows beyond the message of its failure.
+type FailureContext struct {
+	Package    string      // the import path of the test; empty if unknown
+	Deviations []Deviation // the panic, hang or data race in its stacks, best first
 }
 
 // A TestTimeout describes a test binary that exceeded the -timeout of go test.

@@ -270,6 +270,9 @@ func structSchema(t reflect.Type, defs *object, known map[string]bool) object {
 	for i := range t.NumField() {
 		f := t.Field(i)
 		key, opts, _ := strings.Cut(f.Tag.Get("json"), ",")
+		if key == "-" {
+			continue
+		}
 		if opts != "omitempty" && opts != "omitzero" && f.Tag.Get("schema") != "optional" {
 			required = append(required, key)
 		}

@@ -49,6 +49,9 @@ var rules = map[string]rule{
 	"raftdiag.Quote.Source":         file,
 	"raftdiag.Location.File":        file,
 	"raftdiag.Location.Source":      omitted,
+	"raftdiag.Location.Before":      omitted,
+	"raftdiag.Location.After":       omitted,
+	"raftdiag.Stack.State":          fixed,
 	"raftdiag.Deviation.Rule":       fixed,
 	"raftdiag.Deviation.Parts":      fixed,
 	"raftdiag.Deviation.Cause":      fixed,
@@ -182,6 +185,15 @@ func (r *Redactor) LearnReport(rep *raftdiag.Report) {
 			r.learnFile(f.Shown.Source)
 			if f.Location != nil {
 				r.learnFile(f.Location.File)
+			}
+		}
+		if g.Replay != nil {
+			for _, d := range g.Replay.Deviations {
+				for _, l := range d.Locations() {
+					if len(d.Stacks) > 0 { // unlike a trace, a stack has absolute paths
+						r.learnFile(l.File)
+					}
+				}
 			}
 		}
 		r.groups[g.Group], r.stale = true, true

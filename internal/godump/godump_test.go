@@ -1,0 +1,44 @@
+package godump
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+)
+
+const waiter = `goroutine 7 gp=0xc01 m=nil [sync.Mutex.Lock, 2 minutes, locked to thread]:
+internal/sync.(*Mutex).lockSlow(0xc010)
+	/go/src/internal/sync/mutex.go:149 +0x15d fp=0x1 sp=0x2 pc=0x3
+sync.(*Mutex).Lock(...)
+	/go/src/sync/mutex.go:46
+example.com/kv.(*Store).Get(0xc008, {0x1, 0x2})
+	C:/my kv/store.go:12 +0x18
+a log line
+example.com/kv.(*Store).serve.func1(0x5)
+	/kv/store.go:30 +0x18
+example.com/kv.(*Store).serve(0xc999?)
+	/kv/store.go:31 +0x18
+github.com/hashicorp/raft.(*Raft).runFSM(0x1)
+	/copy/fsm.go:1 +0x18
+created by example.com/kv.New in goroutine 1
+	/kv/store.go:5 +0x18
+
+`
+
+func TestParse(t *testing.T) {
+	for _, newline := range []string{"\n", "\r\n"} {
+		all := Parse(strings.ReplaceAll(waiter+`goroutine 8 [select labels:{"a": "b", "c": "d"}]:`+"\n", "\n", newline))
+		if len(all) != 2 || all[1].State != "select" {
+			t.Fatalf("got %+v", all)
+		}
+		g := all[0]
+		mutex, isWaiting := g.Mutex()
+		got := fmt.Sprintf("%d %s %d %x %v %d", g.ID, g.State, g.Minutes, mutex, isWaiting, g.Creator.Line)
+		for _, f := range g.Own() {
+			got += fmt.Sprintf(", %s %s:%d %x", ShortName(f.Name), f.File, f.Line, f.Receiver)
+		}
+		if want := "7 sync.Mutex.Lock 2 c010 true 5, Get C:/my kv/store.go:12 c008, serve /kv/store.go:30 0, serve /kv/store.go:31 0"; got != want {
+			t.Errorf("got  %s\nwant %s", got, want)
+		}
+	}
+}
