@@ -6,6 +6,7 @@
 package remedies
 
 import (
+	"regexp"
 	"slices"
 	"strings"
 
@@ -126,6 +127,7 @@ func (a Advisor) findRemedies(cause string, c Cluster) []systems.Remedy {
 			fits := matchesError && matchesSystem && matchesCluster
 			if fits && isInherited {
 				r.Steps, fits = inheritSteps(r.Steps, p.Client, lineage[0].ClientSetup)
+				fits = fits && (!losesData(r) || slices.Contains(lineage[0].Adopts, cause))
 			}
 			if fits {
 				list = append(list, r)
@@ -139,6 +141,14 @@ func (a Advisor) findRemedies(cause string, c Cluster) []systems.Remedy {
 		}
 	}
 	return nil
+}
+
+// movesFiles matches a command that moves or deletes files.
+var movesFiles = regexp.MustCompile(`\b(mv|rm) `)
+
+// losesData reports whether a remedy destroys something or moves files. What that costs differs between distributions.
+func losesData(r systems.Remedy) bool {
+	return r.Destroys != "" || slices.ContainsFunc(r.Steps, func(s systems.Step) bool { return movesFiles.MatchString(s.Run) })
 }
 
 // inheritSteps returns the steps of a remedy as a distribution needs them, and whether

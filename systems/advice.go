@@ -15,6 +15,7 @@ type Advice struct {
 	Logging     string    `yaml:"logging" doc:"How to make the system log more of its Raft, for raftdiag explain logging."`
 	Client      string    `yaml:"client" doc:"The system's command-line client. With it, a distribution inherits only the remedies that call nothing else."`
 	ClientSetup *Step     `yaml:"client_setup" doc:"For a distribution: the step before each inherited remedy that calls the client."`
+	Adopts      []string  `yaml:"adopts" doc:"The causes for which it inherits destructive remedies too."`
 	DataFolder  string    `yaml:"data_folder" doc:"A folder in the data directory. What stands before it in a logged path fills DATA_DIR."`
 	Settings    *Settings `yaml:"settings" doc:"Where the commands of remedies get a node's data directory and id from, beside the logs."`
 	Probes      []Probe   `yaml:"probes" doc:"Commands that only read and show where Raft stands, the most useful first."`
@@ -142,6 +143,9 @@ func (p *Pack) checkAdvice() error {
 			problems = append(problems, probe.At.Errorf("the probe has a script, so the system needs collect"))
 		}
 	}
+	if len(p.Adopts) > 0 && p.Runs == "" {
+		problems = append(problems, p.At.Errorf("adopts is for a distribution, so the system needs runs"))
+	}
 	if p.ClientSetup != nil && p.Runs == "" {
 		problems = append(problems, p.At.Errorf("client_setup is for a distribution, so the system needs runs"))
 	}
@@ -171,6 +175,7 @@ func (p *Pack) CheckNames(causes, readers []string) error {
 			problems = append(problems, probe.At.Errorf("status: %w", err))
 		}
 	}
+	check(p.At, "adopts", p.Adopts)
 	remedies, _ := p.Remedies() // Check reports that error
 	for _, r := range remedies {
 		check(r.At, "causes", r.Causes)

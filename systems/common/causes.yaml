@@ -237,8 +237,8 @@
   step:
     says: Find out which of the two is the copy before you stop either.
   remedy: >-
-    Stop the clone and keep the original, which is the node whose address is in the member list. Move the clone's data aside and add
-    it with its own ID.
+    Stop the clone and keep the original, which is the node whose address is in the member list. Back up the clone, and follow
+    the system's procedure for adding a node with its own ID.
   code: Check where each node gets its ID, and whether a node has its own address for a peer.
   as_violation:
     title: a node received a message from its own ID
@@ -262,7 +262,7 @@
   doc: Several nodes lead the same group in the same term, each with itself as the only voter.
   traits: [remedy-moves-data]
   says: Each node [has|had] bootstrapped its own cluster.
-  remedy: Back up all nodes, and keep the one that clients wrote to. Move the others' data aside and join them to it.
+  remedy: Back up all nodes, and keep the one that clients wrote to. Follow the system's procedure for joining the others to it.
   code: >-
     If these nodes should form one cluster, check the bootstrap code: either all nodes start with the same voters, or one bootstraps
     and the others join it.
@@ -506,8 +506,8 @@
   says: The nodes [do|did] not all have the same cluster ID.
   says_of_member: "{Node} {has|have} a different cluster ID than {its|their} peers."
   remedy: >-
-    Compare the cluster IDs of all members and find the one that differs from the majority. Move its data aside without deleting it,
-    and let it rejoin.
+    Compare the cluster IDs of all members and find the one that differs from the majority. Back it up, and follow the system's
+    procedure for replacing a member.
   code: Check where each node gets its cluster ID. A joining node must take that of the cluster, and keep it across restarts.
 
 - name: undecodable
@@ -814,7 +814,7 @@
   traits: [prevents-start, stops-node, remedy-moves-data]
   says: "{Node} lost entries that {it|they} had acknowledged."
   remedy: >-
-    Do not keep restarting it. If the other voters have a leader, remove the node, move its data aside, and add it as a new member.
+    Do not keep restarting it. If the other voters have a leader, back it up and follow the system's procedure for replacing a member.
     For a single voter, copy its data directory, then restore a backup.
   code: &log-lost-code >-
     Check the storage code: entries must be appended and synced before they are acknowledged, and reloaded at startup.
@@ -825,7 +825,7 @@
     title: acknowledged entries were lost
     doc: last_index is below what the node acknowledged, or below its commit.
     remedy: >-
-      Back up its data directory first. If the other voters have a leader, remove the node, move its data aside, and add it as a new
+      Back up its data directory first. If the other voters have a leader, follow the system's procedure for replacing a
       member.
 
 - name: log-corrupt
@@ -834,8 +834,8 @@
   traits: [prevents-start, stops-node, remedy-moves-data]
   says: The stored data of {node} [is|was] corrupt.
   remedy: >-
-    Back up its data directory first. If the other voters have a leader, add the node back as a new member. A single voter, or a
-    majority, must be restored from a backup.
+    Back up its data directory first. If the other voters have a leader, follow the system's procedure for replacing a member. A single
+    voter, or a majority, must be restored from a backup.
   code: *log-lost-code
 
 - name: member-removed

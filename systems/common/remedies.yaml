@@ -1,4 +1,5 @@
 # For unknown systems, and for causes that are fixed in the same way everywhere. System-specific commands do not belong here.
+# No step here moves or deletes data: only a system's own pack knows what its directories hold. `destroys` warns of the vendor's procedure.
 
 - causes: [node-down]
   title: Start NODE with its existing data directory and address
@@ -38,7 +39,7 @@
     - does: "find the newest copy: the one whose last entry has the highest term, then the highest index"
     - does: run your system's documented quorum recovery on that one voter
       destroys: writes missing from this copy
-    - does: move the other data directories aside and add those nodes as new members. Make sure that no old member restarts on its own
+    - does: follow the same documentation for the other nodes. Make sure that no old member restarts on its own
 
 - causes: [packet-loss]
   title: Find out whether the network or the sender drops the messages
@@ -98,15 +99,16 @@
 
 - causes: [disk-failed]
   cluster: can-remove-voter
-  title: Replace the disk, then add the node back as a new member
-  destroys: the replica on that disk
+  title: Copy what is readable, then follow your system's procedure for replacing a disk
+  destroys: any data that only this disk holds
   not_when: the other voters have no leader, since this disk may then hold the newest data
   keep: the old disk until the new member has caught up
   steps:
     - run: dmesg -T | tail -n 50
       does: "on NODE: check for disk and controller errors"
     - does: check that the other voters have a leader
-    - does: remove the node from the cluster, replace the disk, and add it as a new member with an empty data directory
+    - does: stop NODE, and copy whatever can still be read from the disk
+    - does: follow your system's documented procedure for replacing a disk
 
 - causes: [clock-step]
   title: Fix time synchronisation and let the clock adjust gradually
@@ -141,13 +143,13 @@
 
 - causes: [duplicate-id]
   title: Stop the cloned node and keep the original
-  destroys: the cloned data directory, which is moved aside
+  destroys: any data that only the clone holds
   not_when: you do not know which of the two is the original
   keep: the node whose address is in the member list
   steps:
     - does: "on both hosts: compare the data directory, node name and advertised address to see whether a disk or VM was cloned"
     - does: stop the clone now. Two processes that share one vote can elect two leaders
-    - does: move the clone's data directory aside and add it as a new member with its own ID
+    - does: back up the clone's data directory, then follow your system's documented procedure for adding a node with its own ID
 
 - causes: [log-lost, log-corrupt, disk-failed]
   cluster: cannot-remove-voter
@@ -160,16 +162,16 @@
 
 - causes: [log-lost, log-corrupt]
   cluster: can-remove-voter
-  title: "If the other voters have a leader: remove NODE, move its data aside, and add it as a new member"
-  destroys: the replica on NODE
+  title: "If the other voters have a leader: back up NODE, then follow your system's procedure for replacing a member"
+  destroys: any data that only NODE holds
   not_when: the others have no leader, or the cluster has two voters
-  keep: the moved directory until the new member has caught up
+  keep: the backup until you have verified the data
   steps:
     - does: check that the other voters have a leader. If not, stop here and back up every data directory first
     - does: stop NODE. Restarting it will not help
-    - run: mv DATA_DIR DATA_DIR.bad
-      does: "on NODE: move the data aside. Do not delete it yet"
-    - does: remove NODE from the cluster, then add it as a new member with an empty data directory
+    - run: cp -a DATA_DIR DATA_DIR.copy
+      does: "on NODE: back up the data directory. It may hold data that Raft does not replicate"
+    - does: follow your system's documented procedure for replacing a member
 
 - causes: [log-lost, log-corrupt, disk-failed]
   cluster: one-voter
@@ -181,7 +183,7 @@
     - does: stop the process
     - run: cp -a DATA_DIR DATA_DIR.copy
       does: copy the data before you try anything else
-    - does: restore the latest backup into an empty data directory. Without a backup, try your system's documented state file recovery on a second copy
+    - does: follow your system's documented procedure for restoring a backup. Without a backup, try its state file recovery on a second copy
       destroys: writes since the backup
 
 - causes: [log-lost, log-corrupt]
@@ -192,11 +194,10 @@
   keep: an untouched copy of every data directory
   steps:
     - does: stop every voter
-    - run: mv DATA_DIR DATA_DIR.bad
-      does: "on every voter: move the data aside. Do not delete it"
-    - does: restore the latest backup on one node, and start it as a new cluster. Without a backup, try your system's documented state file recovery on a copy of the least damaged directory
+    - run: cp -a DATA_DIR DATA_DIR.copy
+      does: "on every voter: back up the data directory"
+    - does: follow your system's documented procedure for restoring a cluster. Without a backup, try its state file recovery on a copy of the least damaged directory
       destroys: writes since the backup
-    - does: once that node is the leader, add the others as new members with empty data directories
 
 - causes: [cluster-id-mismatch]
   title: Compare the cluster IDs of all members to find the one that differs
@@ -207,14 +208,14 @@
 
 - causes: [cluster-id-mismatch]
   cluster: several-voters
-  title: Stop the mismatched member, move its data aside, and join it to the others
+  title: Back up the mismatched member, then follow your system's procedure for replacing a member
   destroys: writes that only the mismatched member has
   not_when: the members are split evenly, or you have checked only one of them
-  keep: the moved directory until you are sure that nothing in it is needed
+  keep: the backup until you are sure that nothing in it is needed
   steps:
-    - run: mv DATA_DIR DATA_DIR.odd
-      does: "on the mismatched member: stop the process, then run this to move its data aside"
-    - does: add it to the cluster as a new member
+    - run: cp -a DATA_DIR DATA_DIR.copy
+      does: "on the mismatched member: stop the process, then run this to back up its data"
+    - does: follow your system's documented procedure for replacing a member
 
 - causes: [one-node-groups]
   title: Keep the node that clients wrote to, and join the others to it
@@ -224,8 +225,7 @@
   steps:
     - does: compare the number of keys or records on each node
     - does: back up every node, and copy any data that only the others have to the node that you keep
-    - does: stop the others and move their data directories aside
-    - does: join them to the node that you keep. Only one node may bootstrap the cluster
+    - does: follow your system's documented procedure for joining the others to that node. Only one node may bootstrap the cluster
 
 - causes: [ghost-voters]
   title: Start the missing voters, or remove their IDs while the cluster has a quorum
@@ -258,7 +258,7 @@
   title: Find the exceeded quota, then free space or raise the quota
   steps:
     - does: look up the configured limit and the current usage
-    - does: delete unneeded data with the system's own commands. Do not delete files on disk
+    - does: follow your system's documented procedure for freeing space. Do not delete files on disk
 
 # The catalogue's advice on the causes below is for authors of Raft programs. Operators of a product cannot change its code.
 

@@ -2,6 +2,7 @@
 name: k3s
 title: k3s
 runs: etcd
+adopts: [quota-exceeded]  # as in Rancher's guide to troubleshooting etcd nodes
 detect: [rancher/k3s, 'k3s[', Starting k3s, test data store connection]  # RKE2 prints "test data store connection" too, and a text of its own before it.
 election_timeout: 5s  # election-timeout of the embedded etcd
 client_setup:

@@ -2,6 +2,7 @@
 name: kubeadm
 title: etcd under kubeadm
 runs: etcd
+adopts: [quota-exceeded]  # tested in a drill
 detect: ['/etc/kubernetes/pki/etcd', '/etc/kubernetes/manifests', 'kube-system_etcd-', 'kube-system/etcd-', 'Name:etcd-',
   # kube-apiserver as process 1, and so in a pod. One that systemd runs has another process ID, and its etcd is a service too.
   '  1 watcher.go:', '  1 cacher.go:', '  1 finisher.go:', '  1 instance.go:', '  1 genericapiserver.go:', '  1 logging.go:', '  1 status.go:']

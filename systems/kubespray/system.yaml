@@ -2,4 +2,5 @@
 name: kubespray
 title: etcd under Kubespray
 runs: etcd
+adopts: [quota-exceeded]  # it installs plain etcd
 detect: ['/etc/ssl/etcd/ssl']

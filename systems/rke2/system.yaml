@@ -2,6 +2,7 @@
 name: rke2
 title: RKE2
 runs: etcd
+adopts: [quota-exceeded]  # as in Rancher's guide to troubleshooting etcd nodes
 detect: [rancher/rke2, 'rke2[', rke2-server]
 election_timeout: 5s  # as k3s
 probes:

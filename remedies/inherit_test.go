@@ -1,0 +1,33 @@
+package remedies_test
+
+import (
+	"regexp"
+	"slices"
+	"testing"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/remedies"
+)
+
+// A step that moves or deletes data comes from the system's own pack, which has drilled it or cites the vendor.
+func TestNoInheritedStepMovesData(t *testing.T) {
+	moves := regexp.MustCompile(`\b(mv|rm) |\baside\b|(into|member with|members with)( an)? empty data`)
+	each(func(cause string, c remedies.Cluster, list []raftdiag.Remedy) {
+		for _, r := range list {
+			for _, s := range r.Steps {
+				if r.Source == "" && r.Tried == "" && moves.MatchString(s.Run+" "+s.Does) {
+					t.Errorf("%s in %q: %s: %s", cause, c.System, s.Run, s.Does)
+				}
+			}
+		}
+	})
+}
+
+func TestDestructiveRemedyMustBeAdopted(t *testing.T) {
+	for system, want := range map[raftdiag.System]bool{raftdiag.Kubeadm: true, "talos": false} {
+		list := remedies.For("quota-exceeded", remedies.Cluster{System: system})
+		if got := slices.ContainsFunc(list, func(r raftdiag.Remedy) bool { return r.Destroys != "" }); got != want || len(list) == 0 {
+			t.Errorf("%s compacts: %t, want %t: %+v", system, got, want, list)
+		}
+	}
+}
