@@ -14,6 +14,9 @@ type conventions struct {
 	commitShift, applyShift, entryShift int64
 	requestShift                        [probe.TypeSnapshot + 1]int64
 
+	hasExclusiveCommit bool // see makeCommitInclusive
+	isEncoded          bool // the number of entries in a request is unknown
+
 	compactedFrom int // the position of the first sign of a snapshot
 	layout        layout
 }
@@ -48,10 +51,14 @@ func (r *run) calibrate() {
 	if r.program.ends == nil { // the course's tests require commands to count from 1
 		r.applyShift = r.commitShift
 	}
+	r.isEncoded = r.program.hasEncodedEntries()
 	hasDummy := r.empty[probe.SlotLength] > 0
 	for _, e := range r.records {
 		if e.node == nil {
 			continue
+		}
+		if r.program.ends == nil && !hasDummy && e.what == probe.Offered && isCommand(e.values) {
+			r.applyShift |= probe.Flag(e.values[probe.DeliveryIndex] == 0) // commitIndex may count the committed entries
 		}
 		if e.what == probe.Compacted || r.hasCompacted(e.state) {
 			r.compactedFrom = min(r.compactedFrom, e.position)

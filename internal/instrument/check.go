@@ -92,6 +92,9 @@ func (r *run) check() {
 	for _, n := range r.nodes {
 		r.checkAssignments(n)
 	}
+	if r.isEncoded {
+		r.untrace("log", "AppendEntries carries encoded entries, which cannot be counted")
+	}
 	r.checkMeanings()
 	r.checkApplies()
 	// With a commit index that counts from the snapshot, each compaction lowers it.
@@ -158,7 +161,7 @@ func (r *run) checkMeanings() {
 
 // checkApplies checks that the apply channel shows what is applied, and in which order.
 func (r *run) checkApplies() {
-	if r.program.hasCommandIndex {
+	if r.program.hasCommandIndex || r.hidesNoOps() {
 		r.untrace("apply", "commands and log entries have separate indexes")
 		r.untrace("propose", "commands and log entries have separate indexes")
 	}

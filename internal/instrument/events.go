@@ -61,8 +61,8 @@ func (r *run) addBoot(n *incarnation) {
 	if r.program.ends != nil {
 		fields += `,"config":{"voters":` + toJSON(slices.Sorted(maps.Values(r.names))) + "}"
 	}
-	if id := n.stringID(); id != "" {
-		fields += `,"text":` + toJSON(id)
+	if id := n.stringID(); id != "" && id != r.names[n.id] {
+		fields += `,"names":` + toJSON([]string{id})
 	}
 	sites := map[string]json.RawMessage{}
 	for part, s := range r.program.parts {
@@ -179,8 +179,8 @@ func (r *run) writeTrace(path string) error {
 			}
 			v.node.seq++
 			stopped[v.node] = v.kind == "stop"
-			fmt.Fprintf(out, `{"time":"%s","node":%q,"kind":"%s"%s,"seq":%d%s}`+"\n",
-				time.Unix(0, now).UTC().Format("2006-01-02T15:04:05.000000Z"), r.names[v.node.id], v.kind, v.fields, v.node.seq, locations[v.site])
+			fmt.Fprintf(out, `{"time":"%s",%s,"kind":"%s"%s,"seq":%d%s}`+"\n",
+				time.Unix(0, now).UTC().Format("2006-01-02T15:04:05.000000Z"), v.node.subject, v.kind, v.fields, v.node.seq, locations[v.site])
 		}
 	}
 	if err := errors.Join(out.Flush(), file.Close()); err != nil {

@@ -56,7 +56,10 @@ func (r *run) requestFields(c *call, h []int64) string {
 	fields := fmt.Sprintf(`,"log_term":%d,"index":%d`, max(h[probe.HeaderLogTerm], 0)*probe.Flag(index > 0), index)
 	switch h[probe.HeaderType] {
 	case probe.TypeAppend:
-		typ, fields = "MsgApp", fields+fmt.Sprintf(`,"entries":%d,"commit":%d`, h[probe.HeaderEntries], max(h[probe.HeaderCommit]+r.commitShift, 0))
+		if !r.isEncoded {
+			fields += fmt.Sprintf(`,"entries":%d`, h[probe.HeaderEntries])
+		}
+		typ, fields = "MsgApp", fields+fmt.Sprintf(`,"commit":%d`, max(h[probe.HeaderCommit]+r.commitShift, 0))
 	case probe.TypeSnapshot:
 		typ, fields = "MsgSnap", fmt.Sprintf(`,"snapshot":%d`, index)
 	}
@@ -96,7 +99,8 @@ func (r *run) addRequests() {
 			newest = c.number
 			at.emit(n, cmp.Or(c.built, c.sent).site, "sent", "%s", r.requestFields(c, c.sent.values))
 		}
-		if e := c.entered; e != nil {
+		// Tests on net/rpc cut a link by having the handler return an error at once. Such a request never reached Raft.
+		if e := c.entered; e != nil && (!c.hasFailed || c.abandoned != nil) {
 			at, _ = r.span(c)
 			at.emit(e.node, e.site, "received", "%s", r.requestFields(c, e.values))
 		}
@@ -109,10 +113,17 @@ func (r *run) addResponses() {
 			_, at := r.span(c)
 			at.emit(e.node, e.site, "sent", "%s", r.responseFields(c, e.values))
 		}
+		reason := ""
+		if c.hasFailed {
+			reason = `,"text":"the handler returned an error"`
+		}
+		if e := c.abandoned; e != nil {
+			e.emit(e.node, e.site, "step_failed", "%s%s", r.requestFields(c, c.sent.values), reason)
+		}
 		if e := c.returned; c.hasReturned() {
 			e.emit(c.sent.node, r.program.readerOf(c, e.site), "received", "%s", r.responseFields(c, e.values))
 		} else if e != nil {
-			e.emit(c.sent.node, e.site, "send_failed", "%s", r.requestFields(c, c.sent.values))
+			e.emit(c.sent.node, e.site, "send_failed", "%s%s", r.requestFields(c, c.sent.values), reason)
 		}
 	}
 }

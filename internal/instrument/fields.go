@@ -46,7 +46,7 @@ func (f field) value() string {
 // A fieldSet has the fields of a struct that have no meaning yet, outermost first.
 type fieldSet struct {
 	fields []field
-	labels map[*types.Var]string
+	labels map[types.Object]*label
 }
 
 func (p *program) fieldsOf(root types.Type) *fieldSet {
@@ -74,10 +74,10 @@ func (p *program) fieldsOf(root types.Type) *fieldSet {
 // take removes and returns the field with a comment //raftdiag:label, or else the first whose path matches a pattern.
 // Earlier patterns win. Paths are matched without underscores.
 func (s *fieldSet) take(label string, fits func(types.Type) bool, patterns ...string) field {
-	at := slices.IndexFunc(s.fields, func(f field) bool { return strings.EqualFold(s.labels[f.last()], label) && fits(f.last().Type()) })
+	at := slices.IndexFunc(s.fields, func(f field) bool { return fits(f.last().Type()) && s.labels[f.last()].use(label) })
 	for i := 0; at < 0 && i < len(patterns); i++ {
 		at = slices.IndexFunc(s.fields, func(f field) bool {
-			return s.labels[f.last()] == "" && fits(f.last().Type()) && matches(patterns[i], strings.ReplaceAll(f.String(), "_", ""))
+			return s.labels[f.last()] == nil && fits(f.last().Type()) && matches(patterns[i], strings.ReplaceAll(f.String(), "_", ""))
 		})
 	}
 	if at < 0 {
@@ -133,6 +133,9 @@ func isID(t types.Type) bool      { return isInteger(t) || isString(t) }
 func isEntries(t types.Type) bool { return is[*types.Slice](t) && is[*types.Struct](element(t)) }
 func isMutex(t types.Type) bool   { return strings.HasSuffix(typeName(t), "Mutex") }
 func isAnything(types.Type) bool  { return true }
+
+func isBytes(t types.Type) bool { return types.Identical(element(t), types.Typ[types.Byte]) }
+func isList(t types.Type) bool  { return is[*types.Slice](t) && !isBytes(t) }
 
 func isInteger(t types.Type) bool {
 	isAtomicInteger := isAtomic(t) && matches(`^u?int`, typeName(t))

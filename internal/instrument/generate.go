@@ -75,15 +75,18 @@ func (w *rewriter) typeText(t types.Type) string {
 	if types.Identical(t, types.NewInterfaceType(nil, nil)) {
 		return "interface{}" // a module before Go 1.18 has no any
 	}
-	return types.TypeString(t, func(p *types.Package) string {
-		if p == w.Types {
-			return ""
-		}
-		if spec := fmt.Sprintf("raftdiag_%s %q", p.Name(), p.Path()); !slices.Contains(w.imports, spec) {
-			w.imports = append(w.imports, spec)
-		}
-		return "raftdiag_" + p.Name()
-	})
+	return types.TypeString(t, w.qualify)
+}
+
+// qualify imports a package into the generated file, and returns its name there.
+func (w *rewriter) qualify(p *types.Package) string {
+	if p == w.Types {
+		return ""
+	}
+	if spec := fmt.Sprintf("raftdiag_%s %q", p.Name(), p.Path()); !slices.Contains(w.imports, spec) {
+		w.imports = append(w.imports, spec)
+	}
+	return "raftdiag_" + p.Name()
 }
 
 // store generates the statement that copies a field of x to a slot of out.
@@ -93,7 +96,7 @@ func (w *rewriter) store(slot int, f field) {
 	}
 	form := "int64(%s)"
 	switch t := f.last().Type(); {
-	case isEntries(t):
+	case isList(t):
 		form = "int64(len(%s))"
 	case isBool(t):
 		form = "raftdiagFlag(bool(%s))"
@@ -164,7 +167,7 @@ func (w *rewriter) generateState() {
 		if f, value := w.state[probe.SlotRole], w.roleValue(roles[i]); value != "" {
 			w.printf("%s", f.guarded(fmt.Sprintf("if %s == %s { out[raftdiagSlotRole] = %d }", f.value(), value, i)))
 		} else if roles[i] != "Candidate" {
-			w.state[probe.SlotRole] = nil
+			w.state[probe.SlotRole], w.unreadRole = nil, f
 		}
 	}
 	withEntry("len(log)-1", func() {
@@ -188,16 +191,39 @@ func (w *rewriter) roleValue(role string) string {
 	if isBool(f.last().Type()) {
 		return map[string]string{"Follower": "false", "Leader": "true"}[role]
 	}
-	if value := w.constantOf(f, pattern); value != "" {
+	if value := w.findValue(f, func(o types.Object) bool { return w.labels[o].use(role) }); value != "" {
 		return value
 	}
-	for _, name := range w.Types.Scope().Names() {
-		c, ok := w.Types.Scope().Lookup(name).(*types.Const)
-		if ok && matches(pattern, name) && isString(c.Type()) == isString(f.last().Type()) {
-			return c.Val().ExactString()
+	for _, pattern := range []string{pattern, role + `$`} {
+		if value := w.constantOf(f, pattern); value != "" {
+			return value
+		}
+		const other = `^err|(no|not|wrong|current|last)_?leader` // such as ErrWrongLeader
+		isNamed := func(o types.Object) bool { return matches(pattern, o.Name()) && !matches(other, o.Name()) }
+		if value := w.findValue(f, isNamed); value != "" {
+			return value
 		}
 	}
-	return w.constantOf(f, role+`$`)
+	return ""
+}
+
+// findValue returns an expression for the first wanted constant or package variable that the program uses and f can hold, or "".
+func (w *rewriter) findValue(f field, isWanted func(types.Object) bool) string {
+	for _, in := range w.functions {
+		for c := range in.cursor.Preorder((*ast.Ident)(nil)) {
+			switch o := w.TypesInfo.Uses[c.Node().(*ast.Ident)].(type) {
+			case *types.Const:
+				if isID(o.Type()) && isString(o.Type()) == isString(f.last().Type()) && isWanted(o) {
+					return o.Val().ExactString()
+				}
+			case *types.Var:
+				if o.Parent() == o.Pkg().Scope() && types.Identical(o.Type(), f.last().Type()) && isWanted(o) {
+					return strings.TrimPrefix(w.qualify(o.Pkg())+"."+o.Name(), ".")
+				}
+			}
+		}
+	}
+	return ""
 }
 
 func (w *rewriter) generateIdentity() {

@@ -4,10 +4,11 @@ import (
 	"go/ast"
 	"go/types"
 	"slices"
+	"strconv"
 	"strings"
 )
 
-// harnessMethods are the methods by which the course's harnesses inject faults, with their probes. Their first parameter is a node.
+// harnessMethods are the methods by which the course's harnesses inject faults, with their probes. Their last int parameter is a node.
 var harnessMethods = map[string]string{
 	"connect":        "raftdiagConnected",
 	"disconnect":     "raftdiagDisconnected",
@@ -28,7 +29,7 @@ func (h *harness) rewrite(file *ast.File, isTest bool) {
 		switch n := n.(type) {
 		case *ast.FuncDecl:
 			if n.Body != nil && n.Recv != nil && usesLabRPC {
-				h.traceFault(n)
+				h.traceFault(file, n)
 			} else if n.Body != nil && isTest && strings.HasPrefix(n.Name.Name, "Test") {
 				h.traceTest(n.Type, n.Body)
 			}
@@ -72,16 +73,51 @@ func (h *harness) traceTest(f *ast.FuncType, body *ast.BlockStmt) {
 	h.first(body, "raftdiagBeginTest(%q, %s)", h.importPath, t[0])
 }
 
-func (h *harness) traceFault(f *ast.FuncDecl) {
-	ids, sides := paramsOf(f.Type, "int"), paramsOf(f.Type, "[]int")
-	switch name := f.Name.Name; {
-	case !matches(`^\*(config|servergrp)$`, types.ExprString(f.Recv.List[0].Type)):
-	case harnessMethods[name] != "" && len(ids) == 1:
-		h.hasFaults = true
-		h.first(f.Body, "raftdiagInject(%s, %s)", harnessMethods[name], ids[0])
-	case strings.EqualFold(name, "partition") && len(sides) == 2:
-		h.first(f.Body, "defer raftdiagIsolate(%s, %s)", sides[0], sides[1])
-	case strings.EqualFold(name, "cleanup"):
-		h.first(f.Body, "raftdiagInject(raftdiagDismantled, 0)")
+func (h *harness) traceFault(file *ast.File, f *ast.FuncDecl) {
+	receiver := f.Recv.List[0]
+	if !matches(`^\*(config|servergrp)$`, types.ExprString(receiver.Type)) {
+		return
 	}
+	ids, sides := paramsOf(f.Type, "int"), paramsOf(f.Type, "[]int")
+	group, isOfNode := groupOf(file, f, ids)
+	switch name := f.Name.Name; {
+	case harnessMethods[name] != "" && isOfNode:
+		h.hasFaults = true
+		h.first(f.Body, "raftdiagInject(%s, %s, %s)", harnessMethods[name], ids[len(ids)-1], group)
+	case matches(`^start(1|\w*server)$`, name) && isOfNode:
+		h.first(f.Body, "raftdiagInject(raftdiagStarting, %s, %s)", ids[len(ids)-1], group)
+	case strings.EqualFold(name, "partition") && len(sides) == 2:
+		h.first(f.Body, "defer raftdiagIsolate(%s, %s, %s)", sides[0], sides[1], group)
+	case strings.EqualFold(name, "cleanup"):
+		h.first(f.Body, "raftdiagInject(raftdiagDismantled, 0, %s)", group)
+	}
+}
+
+// groupOf returns the arguments of a probe that identify the group of a harness's method, and whether the last of ids is a node.
+// The course has one ServerGrp for each group. Its older shardkv has one config, whose methods take the index of a group.
+func groupOf(file *ast.File, f *ast.FuncDecl, ids []string) (args string, isOfNode bool) {
+	receiver := f.Recv.List[0]
+	if len(receiver.Names) == 0 || receiver.Names[0].Name == "_" {
+		return "(*int)(nil), " + strconv.Itoa(onlyGroup), len(ids) == 1
+	}
+	x, typ, number := receiver.Names[0].Name, types.ExprString(receiver.Type)[1:], strconv.Itoa(onlyGroup)
+	switch {
+	case len(ids) == 2 && hasField(file, typ, "groups") && hasField(file, "group", "gid"):
+		return x + ", int(" + x + ".groups[" + ids[0] + "].gid)", true
+	case hasField(file, typ, "gid"):
+		number = "int(" + x + ".gid)"
+	case matches(`ctrler|master`, f.Name.Name):
+		number = strconv.Itoa(controllerGroup)
+	}
+	return x + ", " + number, len(ids) == 1
+}
+
+func hasField(file *ast.File, typ, name string) bool {
+	for n := range ast.Preorder(file) {
+		if spec, ok := n.(*ast.TypeSpec); ok && spec.Name.Name == typ {
+			s, isStruct := spec.Type.(*ast.StructType)
+			return isStruct && slices.ContainsFunc(s.Fields.List, func(f *ast.Field) bool { return len(f.Names) > 0 && f.Names[0].Name == name })
+		}
+	}
+	return false
 }

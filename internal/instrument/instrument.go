@@ -61,9 +61,9 @@ func Prepare(ctx context.Context, dir string, args []string) (*Overlay, error) {
 	}
 	w := &rewriter{program: p, editor: &editor{p.Fset, map[string][]edit{}}}
 	if w.rewrite(); w.boots == 0 {
-		return nil, fmt.Errorf("no function creates and returns a *%s", typeName(p.raft))
+		return nil, withRafttraceHint(fmt.Errorf("no function creates and returns a *%s", typeName(p.raft)))
 	} else if w.senders == 0 {
-		return nil, errors.New("no RPC call has the form Call(method, args, &reply) of net/rpc and labrpc")
+		return nil, withRafttraceHint(errors.New("no RPC call has the form Call(method, args, &reply) of net/rpc and labrpc"))
 	}
 	o := &Overlay{Root: p.root, program: w, harness: harness{editor: w.editor}, command: c, places: p.findPlaces(), created: time.Now()}
 	if o.dir, err = abort.MkdirTemp("raftdiag-overlay-*"); err != nil {

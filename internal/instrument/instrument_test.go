@@ -15,6 +15,8 @@ import (
 	"testing"
 
 	"github.com/santhosh-tekuri/jsonschema/v6"
+
+	"github.com/raftdiag/raftdiag"
 )
 
 func must[T any](v T, err error) T {
@@ -88,8 +90,12 @@ func sourceAt(root, at string) string {
 
 // values returns a field of the events that fit a filter such as "kind=sent node=1". A missing field is "-".
 func (tr trace) values(filter, field string) (values []string) {
+	names := raftdiag.NodeNames{}
+	for _, name := range []string{"a", "b", "c"} { // of testdata/netrpc
+		names.Add(name)
+	}
 	for _, e := range tr {
-		get := func(key string) string { return strings.ReplaceAll(fmt.Sprint(e[key]), "<nil>", "-") }
+		get := func(key string) string { return names.Replace(strings.ReplaceAll(fmt.Sprint(e[key]), "<nil>", "-")) }
 		if !slices.ContainsFunc(strings.Fields(filter), func(pair string) bool {
 			key, value, _ := strings.Cut(pair, "=")
 			return get(key) != value
@@ -130,7 +136,7 @@ func (tr trace) expectWellFormed(t *testing.T) {
 		if err := schema.Validate(line); err != nil {
 			t.Fatalf("%v: %v", line, err)
 		}
-		node, message := e["node"], fmt.Sprintln(e["type"], e["from"], e["to"], e["request"], e["term"], e["index"])
+		node, message := fmt.Sprintln(e["group"], e["node"]), fmt.Sprintln(e["group"], e["type"], e["from"], e["to"], e["request"], e["term"], e["index"])
 		if e["kind"] == "boot" {
 			next[node] = 1
 		}
@@ -189,10 +195,12 @@ func TestLab(t *testing.T) {
 	out.traces["TestHiddenWrite"].expect(t, [3]string{"kind=untraced", "text", "commit"}, [3]string{"kind=entry", "index", ""})
 	out.traces["TestSubtests_b"].expect(t, [3]string{"kind=boot", "node", "0 1 2"})
 	out.traces["TestFatal"].expect(t, [3]string{"kind=applied", "index", "1 1 1"}, [3]string{"kind=stop", "node", ""})
-	if out.traces["TestDirectCall"] != nil || out.traces["TestTwoGroups"] != nil {
+	out.traces["TestTwoGroups"].expect(t, [3]string{"kind=boot", "group", "1 1 1 2 2 2"}, [3]string{"kind=injected", "group", "1"})
+	out.traces["TestLoop"].expect(t, [3]string{"kind=boot", "group", "- - -"}, [3]string{"kind=proposed", "index", "1 2"})
+	if out.traces["TestDirectCall"] != nil {
 		t.Error("a trace was written although its messages are unexplained")
 	}
-	expectText(t, out.warnings, "commit rules were not checked in 1 test run: commitIndex changed without", "no trace was written in 2 test runs")
+	expectText(t, out.warnings, "commit rules were not checked in 1 test run: commitIndex changed without", "no trace was written in 1 test run")
 
 	at := regexp.MustCompile(`raft_test.go:\d+`).FindString(out.output)
 	expectText(t, sourceAt(filepath.Join(dir, "raft"), at), "log.Fatal")
@@ -209,16 +217,20 @@ func TestNetRPC(t *testing.T) {
 	expectText(t, out.summary, "currentTerm=epoch", "missed:  nextIndex, matchIndex", "//raftdiag:nextIndex")
 	out.traces["TestCommit"].expectWellFormed(t)
 	out.traces["TestCommit"].expect(t, [][3]string{
-		{"kind=boot node=1", "covers", "[term vote log commit apply propose role messages]"},
-		{"kind=boot", "text", "a b c"},
-		{"kind=state", "vote", "1 0 1 0 1"}, // a voter adopts the term, and then votes
+		{"kind=boot node=a", "covers", "[term vote log commit apply propose role messages]"},
+		{"kind=boot", "names", "[a] [b] [c]"},
+		{"kind=state", "vote", "a 0 a 0 a"}, // a voter adopts the term, and then votes
 		{"kind=proposed", "index", "1 2 3"},
-		{"kind=log node=2", "last", "1 2 3"}, // without the truncations that each append undoes
-		{"kind=sent type=MsgApp to=3", "commit", "0 1 2"},
-		{"kind=sent type=MsgAppResp node=3", "index", "1 2 3"},
-		{"kind=entry node=1", "index", "1 2 3"},
-		{"kind=applied node=3", "index", "1 2"},
+		{"kind=log node=b", "last", "1 2 3"}, // without the truncations that each append undoes
+		{"kind=sent type=MsgApp to=c", "commit", "0 1 2"},
+		{"kind=sent type=MsgAppResp node=c", "index", "1 2 3"},
+		{"kind=entry node=a", "index", "1 2 3"},
+		{"kind=applied node=c", "index", "1 2"},
 	}...)
+	out.traces["TestGroups"].expect(t, [3]string{"kind=boot", "group", "1 1 1 2 2 2"}, [3]string{"kind=proposed", "group", "2 1"})
+	if strings.Contains(out.output, "FAIL") {
+		t.Error("tracing made a test fail")
+	}
 	out.traces["TestReusedReply"].expect(t, [3]string{"type=MsgVoteResp request=3", "reject", "true false"})
 	expectText(t, out.warnings, "no trace was written in 2 test runs: tests ran in parallel")
 }
@@ -231,7 +243,8 @@ func TestRefusals(t *testing.T) {
 		{"errors", "", "", "no Raft implementation"},
 		{"./missing", "", "", "missing"},
 		{".", "//raftdiag:currentTerm", "", "//raftdiag:currentTerm"},
-		{".", "PrevIndex", "After", "a field of Batch with //raftdiag:prevLogIndex"},
+		{".", "PrevIndex", "After", "an integer field of Batch with //raftdiag:prevLogIndex"},
+		{".", "a *Answer) ", "a *Answer, _ ...int) ", "of net/rpc and labrpc; to trace any other Raft, add calls of package rafttrace"},
 		{".", "n.commit++", "n.comit++", "it does not compile"},
 		{".", "func New(", "var _ = struct{ Candidate string; Term, LastIndex, LastTerm int }(Ballot{})\nfunc New(", "the rewritten package does not compile"},
 	} {

@@ -53,7 +53,7 @@ func TestOtherConventions(t *testing.T) {
 		[3]string{"node.go", "OK   bool", "Success int"}, [3]string{"node.go", "a.OK = b.Term > n.epoch; a.OK {", "b.Term > n.epoch { a.Success = 1"},
 		[3]string{"node.go", "true}", "1}"}, [3]string{"node.go", "!a.OK", "a.Success != 1"}, [3]string{"node_test.go", "OK: true", ""})
 	runTraced(t, dir, "go", "test", "-trimpath", "-run", "Commit").traces["TestCommit"].expect(t,
-		[3]string{"kind=sent type=MsgVoteResp term=1", "reject", "false false"}, [3]string{"kind=entry node=1", "term", "1 1 1"})
+		[3]string{"kind=sent type=MsgVoteResp term=1", "reject", "false false"}, [3]string{"kind=entry node=a", "term", "1 1 1"})
 }
 
 func TestPrebuiltPeers(t *testing.T) {

@@ -22,7 +22,7 @@ type program struct {
 	syntax    inspector.Cursor
 	functions []*function
 	byObject  map[types.Object]*function
-	labels    map[*types.Var]string // from //raftdiag: comments
+	labels    map[types.Object]*label
 
 	requests map[types.Type]*request
 	replies  map[types.Type]*reply
@@ -47,8 +47,9 @@ type raftStruct struct {
 }
 
 type request struct {
-	kind   int
-	header [probe.HeaderSlots]field
+	kind      int
+	header    [probe.HeaderSlots]field
+	isEncoded bool // its entries travel as bytes
 }
 
 type reply struct {
@@ -59,6 +60,15 @@ type reply struct {
 // recognise finds Raft's state and messages by their types and field names.
 func (p *program) recognise() error {
 	p.index()
+	if err := p.findRaft(); err != nil {
+		return withRafttraceHint(err)
+	}
+	p.findMethods()
+	p.findApplyMessage()
+	return nil
+}
+
+func (p *program) findRaft() error {
 	candidates := p.findHandlers()
 	best := 0
 	for _, t := range p.structs() {
@@ -67,10 +77,12 @@ func (p *program) recognise() error {
 		}
 	}
 	switch {
+	case !slices.ContainsFunc(p.functions, (*function).hasHandlerShape): // first, because no label would help
+		return errNoHandler
 	case p.raft == nil:
 		return errors.New("no struct has Raft's state (hint: mark its integer fields with //raftdiag:currentTerm and //raftdiag:votedFor)")
 	case p.id == nil:
-		return fmt.Errorf("%s has no node ID (hint: mark the field with //raftdiag:me)", typeName(p.raft))
+		return fmt.Errorf("%s has no node ID (hint: if %s holds it, mark that with //raftdiag:me)", typeName(p.raft), anID)
 	case len(p.missed) > 0:
 		return fmt.Errorf("RPC fields were not recognised (hint: mark %s)", strings.Join(p.missed, ", "))
 	}
@@ -81,8 +93,15 @@ func (p *program) recognise() error {
 		}
 	}
 	if len(p.handlers) == 0 {
-		return errors.New("no RPC handler has the form RequestVote(args, *reply) of net/rpc and labrpc")
+		return errNoHandler
 	}
+	return nil
+}
+
+var errNoHandler = errors.New("no RPC handler has the form RequestVote(args, *reply) of net/rpc and labrpc")
+
+// findMethods finds the methods that take commands and stop the node.
+func (p *program) findMethods() {
 	for _, f := range p.functions {
 		mayStop := p.stop == nil && p.ends == nil && f.Name.IsExported()
 		switch name := f.Name.Name; {
@@ -93,8 +112,6 @@ func (p *program) recognise() error {
 			p.stop = f
 		}
 	}
-	p.findApplyMessage()
-	return nil
 }
 
 // structs returns the package's struct types.
@@ -149,6 +166,9 @@ func (p *program) asRaft(t types.Type) (r raftStruct, score int) {
 			score += 10 - len(f)
 		}
 	}
+	if r.id != nil { // a struct that holds only the state is part of the one with the ID
+		score += 100
+	}
 	return r, score
 }
 
@@ -183,20 +203,26 @@ func (p *program) recogniseRPC(method string, args, result types.Type) bool {
 	h := &q.header
 	h[probe.HeaderTerm] = set.take("term", isInteger, `^term$`, `\b(cur\w*|leaders?|candidates?|my|req\w*|sender)?term(id|num)?$`)
 	h[probe.HeaderFrom] = set.take("from", isID, `\b(leader|candidate|from|sender|server|peer)(id|idx|index)?$`, `^(id|me)$`)
-	h[probe.HeaderEntries] = set.take("entries", isEntries, ``)
+	if h[probe.HeaderEntries] = set.take("entries", isEntries, ``); h[probe.HeaderEntries] == nil {
+		h[probe.HeaderEntries] = set.take("entries", isList, `entr|logs?$`) // each may be encoded
+	}
+	isBlob := func(t types.Type) bool { return isBytes(t) || isString(t) || is[*types.Map](t) || types.IsInterface(t) }
+	hasBlob := h[probe.HeaderEntries] == nil && set.take("entries", isBlob, `entr(y|ies)$|logs$`) != nil
 	labels := []string{probe.HeaderTerm: "term", probe.HeaderCommit: ""}
 	take := func(slot int, label string, patterns ...string) {
 		h[slot], labels[slot] = set.take(label, isInteger, patterns...), label
 	}
-	hasBytes := set.take("data", func(t types.Type) bool { return element(t).String() == "byte" }, ``) != nil
+	hasBytes := set.take("data", isBytes, ``) != nil
 	switch {
 	case h[probe.HeaderTerm] == nil && !matches(`vote|append`, name):
 		return false
 	case matches(`snap`, name), hasBytes && h[probe.HeaderEntries] == nil && !matches(`append`, name):
 		q.kind, h[probe.HeaderEntries] = probe.TypeSnapshot, nil
 		take(probe.HeaderIndex, "lastIncludedIndex", `(includ|last|snap).*log(index|idx)`, `(includ|last|snap).*(index|idx)`, `index|idx`)
-	case h[probe.HeaderEntries] != nil, matches(`append`, name):
-		q.kind, labels[probe.HeaderEntries] = probe.TypeAppend, "entries"
+	case h[probe.HeaderEntries] != nil, hasBlob, matches(`append`, name):
+		if q.kind, q.isEncoded = probe.TypeAppend, h[probe.HeaderEntries] == nil && (hasBytes || hasBlob); !q.isEncoded {
+			labels[probe.HeaderEntries] = "entries"
+		}
 		take(probe.HeaderCommit, "leaderCommit", `commit(t?ed)?(index|idx)?$`, `commit`)
 		take(probe.HeaderLogTerm, "prevLogTerm", `pre.*term`, `term`)
 		take(probe.HeaderIndex, "prevLogIndex", `pre.*(index|idx|id)`, `(last|before).*(index|idx)|indexbefore`)
@@ -204,11 +230,15 @@ func (p *program) recogniseRPC(method string, args, result types.Type) bool {
 		q.kind, h[probe.HeaderIsPreVote] = probe.TypeVote, set.take("preVote", isBool, `pre`)
 		take(probe.HeaderLogTerm, "lastLogTerm", `last.*term`, `term`)
 		take(probe.HeaderIndex, "lastLogIndex", `last.*(index|idx|id)`, `index|idx`)
+		isEnum := func(t types.Type) bool { return isBool(t) || isID(t) && typeName(t) != "" }
+		if h[probe.HeaderVariant] = set.take("variant", isID, `type|kind|phase|mode|stage|pre`); h[probe.HeaderVariant] == nil {
+			h[probe.HeaderVariant] = set.take("variant", isEnum, ``)
+		}
 	default:
 		return false
 	}
 	// An unfinished program lacks some fields. Only one that may be there under another name is missed.
-	hasOthers := set.take("other", func(t types.Type) bool { return isInteger(t) || isEntries(t) || is[*types.Map](t) }, ``) != nil
+	hasOthers := set.take("other", func(t types.Type) bool { return isInteger(t) || isList(t) || is[*types.Map](t) }, ``) != nil
 	for slot, label := range labels {
 		if label != "" && h[slot] == nil && hasOthers {
 			p.miss(args, label)
@@ -220,7 +250,10 @@ func (p *program) recogniseRPC(method string, args, result types.Type) bool {
 }
 
 func (p *program) miss(t types.Type, label string) {
-	p.missed = append(p.missed, fmt.Sprintf("a field of %s with //raftdiag:%s", typeName(t), label))
+	hint := fmt.Sprintf("%s of %s with //raftdiag:%s", labelTargets[label], typeName(t), label)
+	if !slices.Contains(p.missed, hint) { // RPCs may share a reply
+		p.missed = append(p.missed, hint)
+	}
 }
 
 func (p *program) recogniseReply(t types.Type, kind int) {
@@ -231,6 +264,9 @@ func (p *program) recogniseReply(t types.Type, kind int) {
 	r.response[probe.ResponseTerm] = set.take("term", isInteger, `^term$`, `\b(cur\w*|re[sp]\w*|follower|my|peer|voter?)?term(id|num)?$`)
 	r.response[probe.ResponseHint] = set.take("conflictIndex", isInteger, `\b(x|\w*conflict\w*|next\w*)(index|idx)$`)
 	ok := set.take(label, isBool, `suc|grant`, `\b(is)?(ok|accept|vote|agree|result|match|approve|support)`)
+	if ok == nil { // a reply that RPCs share has only one of the labels
+		ok = set.take(map[string]string{"success": "voteGranted", "voteGranted": "success"}[label], isBool)
+	}
 	if ok == nil {
 		ok, r.success = set.take("reject", isBool, `reject|refuse`), " == false"
 	}

@@ -1,15 +1,16 @@
 package instrument
 
 import (
-	"cmp"
 	"encoding/binary"
 	"errors"
 	"io/fs"
+	"maps"
 	"os"
 	"path/filepath"
 	"slices"
 	"strconv"
 
+	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/instrument/probe"
 )
 
@@ -19,7 +20,8 @@ type record struct {
 	incarnation, goroutine, time int64
 	values                       []int64
 
-	position int
+	position int          // among the records of the group that is being converted
+	start    *record      // of a boot: the harness's call that led to it, or nil
 	node     *incarnation // nil if it is unknown
 	state    *probe.State // of the node after this record
 	call     *call        // that the record is part of
@@ -29,6 +31,7 @@ type record struct {
 // An incarnation is a node from one start until it stops.
 type incarnation struct {
 	id          int64
+	subject     string // the JSON members that name it and its group
 	boot, stop  *record
 	records     []*record
 	hasReceiver bool // the receiving end of its apply channel is traced
@@ -41,11 +44,14 @@ type call struct {
 	built, sent, returned *record // by the caller
 	entered, left         *record // by the handler
 	first, last           *record // of the handler's work
+	hasAssigned           bool    // the handler changed the state
+	hasFailed             bool    // the handler returned an error
+	abandoned             *record // that return, if the handler had changed the state
 	number                int
 	to                    int64
 }
 
-// A run is the records of one test run, and what is concluded from them.
+// A run is the records of one test run or of one of its groups, and what is concluded from them.
 type run struct {
 	*Overlay
 	conventions
@@ -81,33 +87,57 @@ func (o *Overlay) Finish(dir string) {
 
 func (r *run) convert(path string) error {
 	r.countTermsFromZero()
-	for _, step := range []func() error{r.linkNodes, r.linkCalls, r.checkMessages} {
-		if err := step(); err != nil {
+	for _, g := range splitGroups(r.records) {
+		for i, e := range g.records {
+			e.position = i
+		}
+		part := &run{Overlay: r.Overlay, records: g.records, names: map[int64]string{}, untraced: map[string]string{}}
+		if err := part.convertGroup(); err != nil { // the other groups alone could clear Raft wrongly
 			return err
 		}
+		for _, n := range part.nodes {
+			if n.subject = `"node":` + toJSON(part.names[n.id]); g.name != "" {
+				n.subject += `,"group":` + toJSON(g.name)
+			}
+		}
+		maps.Copy(r.untraced, part.untraced)
 	}
-	r.calibrate()
-	r.check()
 	for _, word := range coverWords {
 		if reason := r.untraced[word]; reason != "" {
 			r.warn("the "+word+" rules were not checked", reason)
 		}
 	}
-	r.addEvents()
 	return r.writeTrace(path)
+}
+
+// convertGroup adds the events of one group to its records.
+func (r *run) convertGroup() error {
+	for _, step := range []func() error{r.linkNodes, r.linkCalls, r.checkMessages} {
+		if err := step(); err != nil {
+			return err
+		}
+	}
+	r.makeCommitInclusive()
+	r.findPreVotes()
+	r.calibrate()
+	r.check()
+	r.addEvents()
+	return nil
 }
 
 // leastValues is the number of values that each kind of record must have.
 var leastValues = [probe.Overflowed + 1]int{
 	probe.Booted: probe.Slots + 2, probe.Assigned: probe.Slots + 1, probe.Unlocked: probe.Slots, probe.Saved: probe.Slots + 1,
 	probe.Called: probe.HeaderSlots + 2, probe.Entered: probe.HeaderSlots, probe.Returned: probe.ResponseSlots + 2,
-	probe.Answered: probe.ResponseSlots, probe.Offered: len(probe.Delivery{}), probe.Taken: len(probe.Delivery{}), probe.Progressed: 3,
-	probe.Built: 1, probe.Proposing: 1, probe.Declined: 1, probe.Compacted: 1, probe.Connected: 1, probe.Disconnected: 1, probe.Crashed: 1,
+	probe.Answered: probe.ResponseSlots + 1, probe.Offered: len(probe.Delivery{}), probe.Taken: len(probe.Delivery{}), probe.Progressed: 3,
+	probe.Built: 1, probe.Proposing: 1, probe.Declined: 1, probe.Compacted: 1,
+	probe.Starting: 4, probe.Connected: 4, probe.Disconnected: 4, probe.Crashed: 4,
 }
 
 // decode keeps the records of the last cluster that the test started.
 func (r *run) decode(data []byte) error {
 	var numbers []int64
+	var starts []*record
 	for v, n := binary.Varint(data); n > 0; v, n = binary.Varint(data) {
 		numbers, data = append(numbers, v), data[n:]
 	}
@@ -122,8 +152,12 @@ func (r *run) decode(data []byte) error {
 			return errors.New("tests ran in parallel (hint: go test -parallel=1)")
 		case e.what == probe.Overflowed && isRunning:
 			return errors.New("a process wrote two million records (hint: look for a loop that sends RPCs without waiting)")
-		case e.what == probe.Booted && !isRunning:
-			r.records, isRunning = nil, true
+		case e.what == probe.Starting:
+			starts = append(starts, e)
+		case e.what == probe.Booted:
+			if e.start = findStart(starts, e); !isRunning {
+				r.records, isRunning = nil, true
+			}
 		}
 		if isRunning {
 			e.position, r.records, isRunning = len(r.records), append(r.records, e), e.what != probe.Dismantled
@@ -146,13 +180,15 @@ func (r *run) linkNodes() error {
 			n := &incarnation{id: e.values[probe.Slots], boot: e}
 			tracesStops := r.harness.hasFaults || r.program.stop != nil
 			if old := byID[n.id]; old != nil && old.stop == nil && tracesStops {
-				return errors.New("two running nodes have the same ID (hint: trace a test with one Raft group)")
+				return errors.New("two running nodes have the same ID (hint: name each Raft group with rafttrace.Group)")
 			} else if old != nil && r.startsNewCluster(e) {
 				return errors.New("all nodes restart without state, which may be a new cluster (hint: start each cluster in its own t.Run)")
 			}
 			e.node, byNumber[e.incarnation], byID[n.id], r.nodes, r.names[n.id] = n, n, n, append(r.nodes, n), r.nameOf(n)
-		case e.what == probe.Connected || e.what == probe.Disconnected || e.what == probe.Crashed:
+		case e.isFault():
 			e.node = byID[e.values[0]]
+		case e.node != nil && byID[e.node.id] != e.node && e.what != probe.Called: // some harnesses deliver the requests of a replaced node
+			e.node = nil
 		}
 		if n := e.node; n != nil {
 			r.add(n, e)
@@ -167,10 +203,12 @@ func (r *run) startsNewCluster(boot *record) bool {
 	return isEmpty && !hasPeers && !r.harness.hasFaults
 }
 
-// nameOf returns a node's ID in the trace. That must be a number, so nodes with string IDs count from 1 in the order of their start.
+// nameOf returns a node's ID in the trace. That must be a number, so any other string is hashed, and the boot event has its text.
 func (r *run) nameOf(n *incarnation) string {
-	if isString(r.program.id.last().Type()) {
-		return cmp.Or(r.names[n.id], strconv.Itoa(len(r.names)+1))
+	if id := n.stringID(); matches(`^(0|[1-9]\d{0,17})$`, id) {
+		return id
+	} else if id != "" {
+		return raftdiag.HashName(id).String()
 	}
 	return strconv.FormatUint(uint64(n.id), 10)
 }
@@ -240,14 +278,29 @@ func (r *run) linkCalls() error {
 		case c == nil:
 		case e.what == probe.Answered || e.what == probe.Proposed:
 			c.left, e.call = e, c
+			if e.what == probe.Answered && e.values[probe.ResponseSlots] == 1 {
+				c.fail()
+			}
 			delete(running, goroutine)
 		default:
+			c.hasAssigned = c.hasAssigned || e.what == probe.Assigned
 			if e.call, c.last = c, e; c.first == nil {
 				c.first = e
 			}
 		}
 	}
 	return nil
+}
+
+// fail handles a handler that returns an error, so that no reply is sent.
+func (c *call) fail() {
+	switch {
+	case c.left.values[probe.ResponseOK] == 1: // it did all its work, as if the reply were lost
+		return
+	case c.hasAssigned:
+		c.abandoned = c.left
+	}
+	c.left, c.hasFailed = nil, true
 }
 
 func (r *run) where(e *record) string {

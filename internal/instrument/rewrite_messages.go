@@ -6,6 +6,7 @@ import (
 	"go/ast"
 	"go/types"
 	"slices"
+	"strconv"
 	"strings"
 
 	"golang.org/x/tools/go/ast/inspector"
@@ -89,13 +90,16 @@ func (w *rewriter) traceReturns(f *function) {
 	}
 }
 
+// tagField pairs the two ends of a call, so it must be exported. It is 0 in a request that a test builds, whose encoding stays the same.
+const tagField = "Raftdiag int64 `json:\",omitempty\" xml:\",omitempty\" yaml:\",omitempty\"`"
+
 // tagRequests adds the tag to the request types and their literals, including those in tests.
 func (w *rewriter) tagRequests() {
 	for spec := range inspector.All[*ast.TypeSpec](w.syntax.Inspector()) {
 		if s, ok := spec.Type.(*ast.StructType); ok && w.requests[w.typeOf(spec.Name)] != nil && len(s.Fields.List) > 0 {
-			w.after(s.Fields.List[len(s.Fields.List)-1], "Raftdiag int64")
+			w.after(s.Fields.List[len(s.Fields.List)-1], tagField)
 		} else if ok && w.requests[w.typeOf(spec.Name)] != nil {
-			w.insert(s.Fields.Closing, "Raftdiag int64")
+			w.insert(s.Fields.Closing, tagField)
 		}
 	}
 	for c := range w.syntax.Preorder((*ast.CompositeLit)(nil)) {
@@ -194,10 +198,11 @@ func (w *rewriter) traceCall(f *function, call *ast.CallExpr) {
 	w.insert(call.Pos(), "raftdiagSend%d(%s, %s, ", w.senders, owner, to)
 	w.replace(call.Lparen, 1, ", ")
 	var params, args []string
-	n, method, succeeded := len(call.Args), `""`, "result"
+	name, _ := called(call)
+	n, method, succeeded := len(call.Args), strconv.Quote(name), "result"
 	for i, v := range slices.Collect(s.Params().Variables()) {
 		params, args = append(params, fmt.Sprintf("a%d %s", i, w.typeText(v.Type()))), append(args, fmt.Sprint("a", i))
-		if v.Type() == types.Typ[types.String] {
+		if v.Type() == types.Typ[types.String] && types.ExprString(call.Args[i]) != to && !w.selects(call.Args[i], w.id) {
 			method = args[i]
 		}
 	}

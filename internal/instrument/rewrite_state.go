@@ -33,6 +33,7 @@ type rewriter struct {
 
 	generated  strings.Builder
 	imports    []string
+	unreadRole field // the role field, if its values were not recognised
 	senders    int
 	boots      int
 	saved      int // mask

@@ -5,7 +5,6 @@ import (
 	"go/token"
 	"go/types"
 	"path/filepath"
-	"regexp"
 	"slices"
 	"strings"
 
@@ -46,11 +45,9 @@ func (f *function) returnsIndex() bool {
 	return f.signature.Params().Len() == 1 && results.Len() == 3 && isBool(results.At(2).Type())
 }
 
-var labelComment = regexp.MustCompile(`//\s*raftdiag:(\w+)`)
-
 // index collects the functions, their callers and the labelled fields.
 func (p *program) index() {
-	p.syntax, p.byObject, p.labels = inspector.New(p.Syntax).Root(), map[types.Object]*function{}, map[*types.Var]string{}
+	p.syntax, p.byObject = inspector.New(p.Syntax).Root(), map[types.Object]*function{}
 	p.requests, p.replies, p.handlers = map[types.Type]*request{}, map[types.Type]*reply{}, map[*function]*request{}
 	for c := range p.syntax.Preorder((*ast.FuncDecl)(nil)) {
 		if d := c.Node().(*ast.FuncDecl); d.Body != nil && !strings.HasSuffix(p.Fset.File(d.Pos()).Name(), "_test.go") {
@@ -63,16 +60,7 @@ func (p *program) index() {
 			f.callers = append(f.callers, c)
 		}
 	}
-	for f := range inspector.All[*ast.Field](p.syntax.Inspector()) {
-		for _, group := range []*ast.CommentGroup{f.Doc, f.Comment} {
-			for i := 0; group != nil && len(f.Names) > 0 && i < len(group.List); i++ {
-				v, isField := p.TypesInfo.Defs[f.Names[0]].(*types.Var)
-				if m := labelComment.FindStringSubmatch(group.List[i].Text); isField && m != nil {
-					p.labels[v] = m[1]
-				}
-			}
-		}
-	}
+	p.readLabels()
 }
 
 // callee returns the program's function that n calls, or nil.

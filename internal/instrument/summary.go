@@ -52,7 +52,10 @@ func (o *Overlay) Summary() []string {
 		"  events:  " + strings.Join(events, ", "),
 	}
 	if len(missed) > 0 {
-		lines = append(lines, fmt.Sprintf("  missed:  %s (hint: mark the field with a comment, as in //raftdiag:%s)", strings.Join(missed, ", "), missed[0]))
+		lines = append(lines, "  missed:  "+w.describeMissed(missed))
+	}
+	for _, text := range w.unusedLabels() {
+		lines = append(lines, "  unused:  "+text)
 	}
 	return lines
 }

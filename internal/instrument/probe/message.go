@@ -24,6 +24,7 @@ const (
 	HeaderEntries
 	HeaderCommit
 	HeaderIsPreVote
+	HeaderVariant // a hash of the method and of the field, if any, that selects a kind of vote
 	HeaderSlots
 )
 
@@ -84,7 +85,11 @@ func Send(site int, owner, to interface{}, method string, args interface{}) (tag
 	if h[HeaderTag] < 0 {
 		return args, 0
 	}
-	h[HeaderIsPreVote] |= Flag(strings.Contains(strings.ToLower(method), "prevote"))
+	if h[HeaderType] == TypeVote {
+		name := strings.ToLower(method)
+		h[HeaderIsPreVote] |= Flag(strings.Contains(name, "prevote") || strings.Contains(name, "prerequest"))
+		h[HeaderVariant] += Hash(method)
+	}
 	if tag = recordCall(site, owner, to, h); h[HeaderType] == 0 {
 		return args, tag
 	}
@@ -176,11 +181,8 @@ func Decide(site int, reply interface{}) {
 
 // Respond is deferred in a handler. err points to its result, or is nil.
 func (c *Handling) Respond(err *error) {
-	if err != nil && *err != nil {
-		c.Exit = 0
-	}
 	r := responseOf(c.reply)
-	c.leave(Answered, r[:])
+	c.leave(Answered, append(r[:], Flag(err != nil && *err != nil)))
 }
 
 // Accept is deferred in the method that takes commands, with pointers to its results.

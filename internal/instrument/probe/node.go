@@ -37,7 +37,7 @@ type Raft interface {
 	raftdiagFile(path string) int
 }
 
-// A node is an incarnation. Of one that is replaced, only the requests are recorded, because some harnesses still deliver them.
+// A node is an incarnation. It is recorded until its test ends, because a later one with its ID may be of another group.
 type node struct {
 	raft              Raft
 	path              string
@@ -45,7 +45,6 @@ type node struct {
 	applyCh           int64
 	assigned, checked State
 	isHeld, isDirty   bool
-	isReplaced        bool
 	hasReceiver       bool
 	calls             *Handling
 	older             *node
@@ -61,7 +60,7 @@ var (
 //go:norace
 func find(part interface{}) *node {
 	for n := nodes; n != nil; n = n.older {
-		if !n.isReplaced && n.path == filePath && n.has(part) {
+		if n.path == filePath && n.has(part) {
 			return n
 		}
 	}
@@ -131,7 +130,7 @@ func Boot(site int, applyCh interface{}, raft Raft) Raft {
 	id, peers := raft.raftdiagIdentity()
 	n := &node{raft: raft, path: os.Getenv(pathVariable), id: Number(id), applyCh: Number(applyCh)}
 	identity := []int64{n.id, int64(peers)}
-	for text, _ := id.(string); text != "" && len(identity) < 64; text = text[1:] {
+	for text, _ := id.(string); text != "" && len(identity) < 256; text = text[1:] {
 		identity = append(identity, int64(text[0]))
 	}
 	acquire()
@@ -147,10 +146,10 @@ func Boot(site int, applyCh interface{}, raft Raft) Raft {
 		if old.raft == raft || old.path != n.path {
 			*link = old.older
 		} else {
-			old.isReplaced, link = old.isReplaced || old.id == n.id, &old.older
+			link = &old.older
 		}
 	}
-	n.record(Booted, site, n.assigned[:], identity...)
+	emit(Booted, site, n.incarnation, goroutineID(), n.assigned[:], identity...)
 	return raft
 }
 

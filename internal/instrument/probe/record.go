@@ -12,6 +12,7 @@ import (
 	"encoding/binary"
 	"os"
 	"path/filepath"
+	"reflect"
 	"regexp"
 	"runtime"
 	"strconv"
@@ -33,7 +34,7 @@ const (
 	Called              // header, tag of the Built record, destination
 	Returned            // response, tag, whether the call succeeded
 	Entered             // header
-	Answered            // response
+	Answered            // response, whether the handler returned an error
 	Proposing           // hash
 	Proposed            // index, term, whether accepted; nothing if the method does not return them
 	Offered             // delivery
@@ -42,9 +43,10 @@ const (
 	Declined            // index of the snapshot
 	Compacted           // index
 	Stopped             //
-	Connected           // ID
-	Disconnected        // ID
-	Crashed             // ID
+	Starting            // ID, harness, group, process
+	Connected           // likewise
+	Disconnected        // likewise
+	Crashed             // likewise
 	Dismantled          //
 	Overlapped          //
 	Overflowed          //
@@ -130,16 +132,22 @@ func emitTo(path string, what, id int) {
 	emit(what, 0, 0, 0, nil, int64(id))
 }
 
-// Inject records what the harness does to a node.
-func Inject(what, id int) { emitTo(os.Getenv(pathVariable), what, id) }
+// Inject records what a harness, which is a pointer, does to a node of one of its groups.
+func Inject(what, id int, harness interface{}, group int) {
+	path, address := os.Getenv(pathVariable), int64(reflect.ValueOf(harness).Pointer())
+	acquire()
+	defer release()
+	switchTo(path)
+	emit(what, 0, 0, goroutineID(), nil, int64(id), address, int64(group), int64(os.Getpid()))
+}
 
 // Isolate records the smaller side of a partition as disconnected.
-func Isolate(a, b []int) {
+func Isolate(a, b []int, harness interface{}, group int) {
 	if len(b) < len(a) {
 		a = b
 	}
 	for _, id := range a {
-		Inject(Disconnected, id)
+		Inject(Disconnected, id, harness, group)
 	}
 }
 

@@ -1,6 +1,7 @@
 package netrpc
 
 import (
+	"encoding/json"
 	"net"
 	"net/rpc"
 	"sync"
@@ -42,5 +43,17 @@ func TestParallel(t *testing.T) {
 			started.Wait()
 			elect(t)
 		})
+	}
+}
+
+func TestGroups(t *testing.T) {
+	first, second := elect(t), elect(t)
+	second.Submit("x")
+	first.Submit("y")
+}
+
+func TestEncoding(t *testing.T) {
+	if text, _ := json.Marshal(Ballot{"a", 1, 2, 3}); string(text) != `{"Candidate":"a","Term":1,"LastIndex":2,"LastTerm":3}` {
+		t.Errorf("got %s", text)
 	}
 }

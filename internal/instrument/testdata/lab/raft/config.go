@@ -38,7 +38,7 @@ type config struct {
 func newConfig(t *testing.T, size int) *config {
 	c := &config{t: t, nodes: make([]*Raft, size), isCut: map[int]bool{}, applied: map[int]int{}}
 	for id := range c.nodes {
-		c.launch(id, nil)
+		c.start1(id, nil)
 	}
 	time.Sleep(time.Second)
 	return c
@@ -50,7 +50,7 @@ func (c *config) locked(f func()) {
 	f()
 }
 
-func (c *config) launch(id int, state []byte) {
+func (c *config) start1(id int, state []byte) {
 	var ends []*labrpc.ClientEnd
 	for peer := range c.nodes {
 		peer := peer

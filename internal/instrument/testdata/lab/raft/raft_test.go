@@ -35,7 +35,7 @@ func TestRecovery(t *testing.T) {
 		c.submit(2, 2, 3, 4, 5)
 		state := c.crash1(0)
 		c.connect(2)
-		c.launch(0, state)
+		c.start1(0, state)
 		time.Sleep(2 * time.Second)
 		c.submit(3, 6)
 	})
@@ -44,8 +44,8 @@ func TestRecovery(t *testing.T) {
 func TestLateRequest(t *testing.T) {
 	simulate(t, 3, func(c *config) {
 		old := c.nodes[2]
-		c.launch(2, c.crash1(2))
-		c.launch(2, c.crash1(2))
+		c.start1(2, c.crash1(2))
+		c.start1(2, c.crash1(2))
 		old.call(1, "Raft.RequestVote", VoteArgs{7, 2, 0, 0}, func(Reply) {})
 		time.Sleep(20 * time.Millisecond)
 	})
@@ -73,7 +73,22 @@ func TestDirectCall(t *testing.T) {
 }
 
 func TestTwoGroups(t *testing.T) {
-	simulate(t, 3, func(c *config) { newConfig(c.t, 3).cleanup() })
+	simulate(t, 3, func(c *config) {
+		other := newConfig(c.t, 3)
+		defer other.cleanup()
+		c.disconnect(2)
+		c.submit(2, "a")
+		other.submit(3, "b")
+	})
+}
+
+func TestLoop(t *testing.T) {
+	simulate(t, 3, func(c *config) {
+		c.submit(3, "a")
+		next := newConfig(c.t, 3)
+		defer next.cleanup()
+		next.submit(3, "b", "c")
+	})
 }
 
 func TestSubtests(t *testing.T) {
