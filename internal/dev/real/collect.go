@@ -98,6 +98,9 @@ var (
 	errorLine = regexp.MustCompile(`"level":"(warn|error)"| [WE] \| |\[(WARN|ERROR)\]|rejected connection|handshake`)
 	// slowLine matches the warnings that a busy machine causes.
 	slowLine = regexp.MustCompile(`took too long|heartbeat on time|likely overloaded|slow fdatasync`)
+	// abortedHandshake matches a client that closes its connection during the handshake. etcdctl does that in a few percent of
+	// its successful calls on a busy machine. A wrong scheme or certificate gives a TLS error instead.
+	abortedHandshake = regexp.MustCompile(`rejected connection.*127\.0\.0\.1.*("EOF"|connection reset by peer|broken pipe)`)
 )
 
 func (c collection) run(ctx context.Context, raftdiag string, p *product) error {
@@ -133,6 +136,9 @@ func (c collection) run(ctx context.Context, raftdiag string, p *product) error 
 		return err
 	}
 	for line := range strings.Lines(string(after[len(before):])) {
+		if len(c.flags) > 0 && abortedHandshake.MatchString(line) { // etcdctl uses TLS only with these flags
+			continue
+		}
 		if errorLine.MatchString(line) && !slowLine.MatchString(line) {
 			return fmt.Errorf("the server logged: %s", strings.TrimSpace(line))
 		}
