@@ -2,6 +2,7 @@ package calltrace
 
 import (
 	"slices"
+	"time"
 
 	"github.com/raftdiag/raftdiag"
 )
@@ -13,6 +14,7 @@ type Op string
 const (
 	New               Op = "new"
 	Drop              Op = "drop"
+	Bootstrap         Op = "bootstrap" // the library writes the first members to the log
 	Tick              Op = "tick"
 	Step              Op = "step"
 	Campaign          Op = "campaign"
@@ -32,7 +34,9 @@ const (
 	ReportSnapshot    Op = "report_snapshot"
 	Borrow            Op = "borrow" // a part of a Ready is read, perhaps only to log it
 	Take              Op = "take"
-	Cut               Op = "cut" // the trace reached its size limit
+	ReportUnreachable Op = "report_unreachable"
+	Overdue           Op = "overdue" // no call: the tracer has waited for Method, and recorded the stacks
+	Cut               Op = "cut"     // the trace reached its size limit
 )
 
 // A Part is one kind of work in a Ready.
@@ -86,6 +90,13 @@ type Call struct {
 	StoredHardState *HardState
 	StoredConf      *Conf
 
+	// Of Overdue.
+	Waited    time.Duration
+	Goroutine int    // that does the work; 0 if unknown
+	Stacks    string // of all goroutines, unless IsPartial
+	IsPartial bool
+
+	isLate        bool // the program got its result before the line was written
 	pid, instance uint64
 	node          raftdiag.NodeID
 	process       *process
@@ -109,7 +120,11 @@ type Boot struct {
 	Applied, Last                  raftdiag.Index
 	LastTerm                       raftdiag.Term
 	ElectionTick                   int
+	IsAsync                        bool // its Readys are not advanced, and a message reports each write
 }
+
+// HasAccessors reports whether the trace shows which parts of a Ready the program reads. In Go they are fields.
+func (b *Boot) HasAccessors() bool { return b.Library != string(raftdiag.EtcdRaft) }
 
 // A HardState is what a node must keep across restarts.
 type HardState struct {
@@ -162,6 +177,8 @@ type Snapshot struct {
 	Index raftdiag.Index
 	Term  raftdiag.Term
 	Conf  Conf
+
+	Size, Data uint64 // its length and its hash; 0 if it is empty or the tracer leaves them out
 }
 
 // A Message is a Raft message without its payloads.

@@ -2,6 +2,7 @@ package calltrace
 
 import (
 	"strings"
+	"time"
 
 	"github.com/tidwall/gjson"
 
@@ -60,6 +61,18 @@ func (c *Call) decodeField(key, text string, t *tuples, boot *Boot) {
 		boot.ElectionTick = int(min(t.number(), 1<<24))
 	case "message":
 		c.Message = new(t.message())
+	case "async":
+		boot.IsAsync = t.flag()
+	case "late":
+		c.isLate = t.flag()
+	case "waited_ms":
+		c.Waited = time.Duration(t.number()) * time.Millisecond
+	case "goroutine":
+		c.Goroutine = int(t.number())
+	case "stacks":
+		c.Stacks = text
+	case "partial":
+		c.IsPartial = t.flag()
 	case "polls":
 		c.Polls = t.number()
 	case "peer":
@@ -195,8 +208,13 @@ func (t *tuples) snapshot() *Snapshot {
 		return nil
 	}
 	t.expect("[")
-	defer t.expect("]")
-	return &Snapshot{t.index(), t.term(), t.conf()}
+	s := &Snapshot{Index: t.index(), Term: t.term(), Conf: t.conf()}
+	if hash := t.hash; !t.accept("]") {
+		s.Size, s.Data = t.number(), t.number()
+		t.hash = hash // it is the same message if the program sends the data separately
+		t.expect("]")
+	}
+	return s
 }
 
 func (t *tuples) progress() raftdiag.Progress {

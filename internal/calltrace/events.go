@@ -43,9 +43,10 @@ type access struct {
 type converter struct {
 	call    *Call
 	isMuted bool
-	state   State // before the call
-	conf    *Conf // not yet emitted
-	ready   *Call // the last
+	state   State   // before the call
+	conf    *Conf   // not yet emitted
+	ready   *Call   // the last
+	writes  []*Call // asynchronous Readys that are not yet stored
 	unsent  Recent[access, []Message]
 	event   raftdiag.Event
 }
@@ -108,6 +109,11 @@ func (v *converter) convert() {
 	case ReportSnapshot:
 		v.emit(raftdiag.SnapshotReported, raftdiag.HasPeer|raftdiag.HasReject,
 			event{Progress: raftdiag.Progress{Peer: c.Peer}, Message: header{Reject: c.HasFailed}})
+	case ReportUnreachable:
+		if !c.Instance.HasAccessors() { // nothing else shows what the transport does
+			v.emit(raftdiag.SendFailed, raftdiag.HasPeer|raftdiag.HasText,
+				event{Progress: raftdiag.Progress{Peer: c.Peer}, Text: "the transport reported the peer unreachable"})
+		}
 	case Take, Borrow:
 		if key := (access{c.Number, c.IsLight, c.Part}); c.Op == Take || !c.Instance.TakesMessages {
 			for _, m := range v.unsent.Get(key) {
@@ -139,9 +145,19 @@ func (v *converter) convertCreation() {
 // convertWrites emits what a Ready has stored, once the program advances it. Storage's own answer outranks that.
 func (v *converter) convertWrites() {
 	c, r := v.call, v.ready
-	if r == nil || c.Number != r.Number || !slices.Contains([]Op{Advance, AdvanceAppend, AdvanceAsync}, c.Op) {
-		return
+	if r != nil && c.Number == r.Number && slices.Contains([]Op{Advance, AdvanceAppend, AdvanceAsync}, c.Op) {
+		v.emitStored(r)
 	}
+	for ; c.Op == Persisted && len(v.writes) > 0 && v.writes[0].Number <= c.Number; v.writes = v.writes[1:] {
+		v.emitStored(v.writes[0])
+	}
+	if c.Op == Ready && c.Instance.IsAsync && (len(c.Entries) > 0 || c.Snapshot != nil) {
+		v.writes = append(v.writes[max(len(v.writes)-mostUnsent, 0):], c)
+	}
+}
+
+func (v *converter) emitStored(r *Call) {
+	c := v.call
 	isStored := func(i raftdiag.Index) bool { return c.StoredLog == nil || c.StoredLog.Last >= i }
 	if s := r.Snapshot; s != nil && isStored(s.Index) {
 		v.emit(raftdiag.SnapshotInstalled, entryFields, event{Message: header{Index: s.Index, Term: s.Term}})

@@ -81,6 +81,8 @@ func (s *census) add(c *Call) {
 	if n.calls++; c.Op == Drop {
 		n.End = c.Time
 		return
+	} else if c.Op == Overdue {
+		return
 	}
 	n.LastUse = c.Time
 	switch c.Op {
@@ -88,6 +90,8 @@ func (s *census) add(c *Call) {
 		n.ticks++
 	case Ready:
 		n.hasReadys = true
+	case New:
+		n.reportsApplied = !n.HasAccessors() // by advancing
 	case AdvanceApply:
 		n.reportsApplied = true
 	case Take:

@@ -5,6 +5,7 @@ import (
 	"encoding/binary"
 	"iter"
 	"slices"
+	"strings"
 	"sync"
 
 	"github.com/tidwall/gjson"
@@ -35,6 +36,7 @@ type process struct {
 	pid, seq   uint64
 	start, end raftdiag.Stamp
 	isHeadless bool
+	hasLate    bool
 	cut        *Gap
 	chunks     []chunk
 	tail       []byte // not yet in a chunk
@@ -69,7 +71,7 @@ func (t *Trace) add(byPID map[uint64]*process, e *raftdiag.Event, emit func(*raf
 	defer t.mu.Unlock()
 	p := byPID[pid]
 	switch {
-	case p == nil, seq == 1 && e.Time > p.end: // a process ID can be reused
+	case p == nil, seq == 1 && e.Time != p.start: // a process ID can be reused, and a process has a trace for each subtest
 		p = &process{source: e.Pos.Source, emit: emit, pid: pid, start: e.Time, isHeadless: seq != 1, instances: map[uint64]*Instance{}}
 		byPID[pid], t.processes = p, append(t.processes, p)
 	case p.cut != nil, seq != 0 && seq <= p.seq: // a repeated line
@@ -78,6 +80,7 @@ func (t *Trace) add(byPID map[uint64]*process, e *raftdiag.Event, emit func(*raf
 		p.cut = &Gap{Pos: e.Pos, Time: p.end}
 		return
 	}
+	p.hasLate = p.hasLate || strings.Contains(raw, `"late":true`)
 	p.seq, p.end = seq, max(p.end, e.Time) // the clock may step back
 	for _, n := range [...]uint64{uint64(p.end), uint64(e.Node), uint64(e.Pos.Line), t.internSite(e.Trace.Site), uint64(len(raw))} {
 		p.tail = binary.AppendUvarint(p.tail, n)
@@ -121,9 +124,10 @@ func (t *Trace) sortProcesses() {
 // A cursor reads the calls of one process.
 type cursor struct {
 	*process
-	rest []chunk
-	data []byte
-	call *Call
+	rest  []chunk
+	data  []byte
+	call  *Call
+	ahead []*Call // read, and after call
 }
 
 func (r *cursor) number() uint64 {
@@ -132,11 +136,40 @@ func (r *cursor) number() uint64 {
 	return n
 }
 
-// advance reads the next call, and reports whether there is one. A malformed call is a gap.
+// mostAhead is by how many lines a late one may follow the effects of its call.
+const mostAhead = 4096
+
+// advance moves to the next call, and reports whether there is one.
+//
+// A Node of etcd's raft learns that its Ready was taken only afterwards, when a peer may already have stepped its messages.
+// Such a line moves to when the Ready was offered, which is right after the node's previous line.
 func (r *cursor) advance(t *Trace) bool {
+	for len(r.ahead) == 0 || r.hasLate && len(r.ahead) < mostAhead {
+		c, i := r.read(t), len(r.ahead)
+		if c == nil {
+			break
+		}
+		for c.isLate && i > 0 && r.ahead[i-1].instance != c.instance {
+			i--
+		}
+		if c.isLate && len(r.ahead) > 0 {
+			c.Time = r.ahead[max(i-1, 0)].Time
+		}
+		r.ahead = slices.Insert(r.ahead, i, c)
+	}
+	if len(r.ahead) == 0 {
+		return false
+	}
+	r.call, r.ahead = r.ahead[0], r.ahead[1:]
+	r.call.Instance = r.instances[r.call.instance]
+	return true
+}
+
+// read returns the call of the next line, or nil. A malformed call is a gap.
+func (r *cursor) read(t *Trace) *Call {
 	for len(r.data) == 0 {
 		if len(r.rest) == 0 {
-			return false
+			return nil
 		}
 		r.data, r.rest = t.spool.get(r.rest[0]), r.rest[1:]
 	}
@@ -150,10 +183,11 @@ func (r *cursor) advance(t *Trace) bool {
 		if r.cut == nil || r.cut.Pos != c.Pos { // only the first pass writes
 			r.cut, r.end = &Gap{c.Pos, c.Time, c.Op == Cut}, c.Time
 		}
-		return false
+		r.data, r.rest = nil, nil
+		return nil
 	}
-	r.call, r.data, c.Instance = c, r.data[size:], r.instances[c.instance]
-	return true
+	r.data = r.data[size:]
+	return c
 }
 
 // merged yields the lines of all processes in the order of time.

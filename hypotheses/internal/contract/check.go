@@ -46,6 +46,7 @@ type node struct {
 	latest  map[calltrace.Op]*call
 	last    *call // apart from its drop
 	panic   *call
+	overdue *call // the last
 
 	loopState
 	batchState
@@ -103,6 +104,9 @@ func (n *node) check(c *call) {
 		n.checkStart(c)
 	case calltrace.Drop:
 		n.checkDrop(c)
+		return
+	case calltrace.Overdue:
+		n.overdue = c
 		return
 	case calltrace.Step:
 		n.checkStep(c)

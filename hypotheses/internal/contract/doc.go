@@ -7,6 +7,7 @@
 //	library.go          the names that each library has for the calls
 //	check.go            the loop, and the model of a node
 //	loop.go, batch.go   the order of calls, and the parts of a Ready that nobody reads
+//	blocked.go          where overdue work is blocked, from the recorded stacks
 //	storage.go          what Storage holds and returns, also after a restart
 //	transport.go        messages, from their creation to a peer's step
 //	members.go          membership, snapshots for peers, and safety

@@ -59,11 +59,12 @@ type occurrence struct {
 	at    *call
 	args  []any
 	proof []*call // may contain nil
+	blockage
 }
 
 // deviate records that n broke a rule. at gives the location, and args fill in the rule's sentence.
 func (n *node) deviate(rule *Rule, l level, at *call, args ...any) *occurrence {
-	g, o := n.cluster, occurrence{rule, l, n.ID, at, args, []*call{at}}
+	g, o := n.cluster, occurrence{rule: rule, level: l, node: n.ID, at: at, args: args, proof: []*call{at}}
 	if g.IsHeadless && !rule.isDirect {
 		return &o
 	}
@@ -146,6 +147,7 @@ func (d *deviation) report(library raftdiag.System, o check.Options) raftdiag.De
 	if d.at.Site != nil {
 		out.Location = new(*d.at.Site)
 	}
+	d.blockage.addTo(&out)
 	if d.at.Panic != "" && rule.Part != libraryPanic.Part {
 		out.Parts = append(out.Parts, libraryPanic.Part)
 	}

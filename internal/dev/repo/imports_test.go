@@ -24,7 +24,7 @@ var stacks = map[string]stack{
 		// Input. The lab cannot import the parser or the judges that it grades.
 		{"internal/goshim"},
 		{"parser", "timeline", "internal/answer", "internal/collect", "internal/datadir", "internal/gotest", "internal/instrument",
-			"internal/lab", "internal/rusttrace"},
+			"internal/lab", "internal/libtrace", "internal/rusttrace"},
 		// The diagnosis. The screen is below it, and so cannot decide an answer.
 		{"remedies", "internal/screen"},
 		{"hypotheses"},
@@ -94,6 +94,7 @@ var thirdParty = map[string][]string{
 	"internal/instrument": {"golang.org/x/tools/"},
 	"internal/goshim":     {"golang.org/x/tools/"},
 	"internal/lab":        {"github.com/tidwall/gjson", "go.etcd.io/raft/v3"},
+	"internal/libtrace":   {"golang.org/x/mod/", "go.etcd.io/raft/v3/raftpb"},
 	"internal/mcpserver":  {"github.com/modelcontextprotocol/go-sdk/"},
 	"cmd":                 {"github.com/spf13/", "github.com/charmbracelet/", "github.com/modelcontextprotocol/go-sdk/", "golang.org/x/"},
 }

@@ -1,0 +1,78 @@
+package contract
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/godump"
+)
+
+// mostBystanders is how many other stacks a blockage lists.
+const mostBystanders = 5
+
+// A blockage is the stacks at a time when some work was overdue.
+type blockage struct {
+	worker *godump.Goroutine // nil if it is unknown, or has ended
+	all    []*godump.Goroutine
+}
+
+func readBlockage(overdue *call) blockage {
+	b := blockage{all: godump.Parse(overdue.Stacks)}
+	if i := slices.IndexFunc(b.all, func(g *godump.Goroutine) bool { return g.ID == overdue.Goroutine }); i >= 0 {
+		b.worker = b.all[i]
+	}
+	return b
+}
+
+// deviateBlocked reports overdue work at the line where it is blocked. That is a hint, because the work may only be slow.
+func (n *node) deviateBlocked(rule *Rule, overdue *call, args ...any) *occurrence {
+	o := n.deviate(rule, hint, overdue, args...)
+	o.blockage = readBlockage(overdue)
+	return o
+}
+
+// describe says what the worker does, as in "blocked in a channel send".
+func (b blockage) describe() string {
+	g := b.worker
+	_, wantsMutex := g.Mutex()
+	switch own := slices.IndexFunc(g.Frames, godump.Frame.IsOwn); {
+	case g.IsRunning():
+		return "still running"
+	case wantsMutex:
+		return "waiting for a mutex"
+	case own > 0 && !strings.HasPrefix(g.Frames[own-1].Name, "runtime."):
+		return "blocked in " + godump.ShortName(g.Frames[own-1].Name) + "()"
+	}
+	return "blocked in a " + strings.Replace(g.State, "chan ", "channel ", 1)
+}
+
+// addTo locates a deviation at the worker, and lists the goroutines that wait in the methods of the same types.
+func (b blockage) addTo(d *raftdiag.Deviation) {
+	if b.worker == nil || len(b.worker.Own()) == 0 {
+		return
+	}
+	own := b.worker.Own()
+	frames := godump.Locations(own)
+	d.Location, d.Callers, d.IsNear = &frames[0], frames[1:], false
+	d.Stacks = []raftdiag.Stack{b.worker.Stack("is overdue")}
+	sharesReceiver := func(f godump.Frame) bool {
+		return f.Type() != "" && slices.ContainsFunc(own, func(o godump.Frame) bool {
+			return o.Type() == f.Type() && (o.Receiver == f.Receiver || min(o.Receiver, f.Receiver) == 0)
+		})
+	}
+	for _, g := range b.all {
+		if g == b.worker || g.IsRunning() || !slices.ContainsFunc(g.Own(), sharesReceiver) {
+			continue
+		}
+		s := g.Stack("also waits")
+		i := slices.IndexFunc(d.Stacks, func(o raftdiag.Stack) bool {
+			return o.Frames[0].File == s.Frames[0].File && o.Frames[0].Line == s.Frames[0].Line
+		})
+		if i > 0 {
+			d.Stacks[i].Count++
+		} else if i < 0 && len(d.Stacks) <= mostBystanders {
+			d.Stacks = append(d.Stacks, s)
+		}
+	}
+}

@@ -1,0 +1,14 @@
+// Package libtrace traces the Raft library of a Go program without changing any of the program's files.
+//
+// A [Tracer] makes an overlay that adds hooks to the library's source. The go command refuses an overlay in the module cache,
+// so a library from there is copied, and the overlay also replaces go.mod. The hooks write the lines that package calltrace reads.
+//
+//	tracer.go    finds the libraries of a build, and collects the trace of each test
+//	module.go    the copy of a module, and the replace directive
+//	source.go    edits of a package that keep its line numbers
+//	library.go   the supported libraries; each has a file that places its hooks
+//	hooks/       the code that runs in the traced program; runtime*.go serves all libraries
+//
+// The files in hooks/ become part of the library's package. They are limited to the language of Go 1.12, which a library's
+// go.mod may ask for, and to the standard library of Go 1.19.
+package libtrace

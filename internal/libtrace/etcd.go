@@ -1,0 +1,115 @@
+package libtrace
+
+import (
+	"cmp"
+	"fmt"
+	"regexp"
+	"strings"
+)
+
+var etcd = &library{
+	paths:   []string{"go.etcd.io/raft/v3", "go.etcd.io/etcd/raft/v3", "go.etcd.io/etcd/v3/raft", "go.etcd.io/etcd/raft", "github.com/coreos/etcd/raft"},
+	adapter: "github.com/raftdiag/raftdiag/rafttrace/etcdtrace",
+	hook: func(s *source) {
+		injectEtcd(s)
+		s.addField("raft", "raftdiag *raftdiagTracer")
+		s.rename("newRaft", "raftdiagNewRaft")
+		hookRawNode(s)
+		hookNode(s)
+	},
+}
+
+// injectEtcd adapts the hooks, which are written for v3.7, to the version of s.
+func injectEtcd(s *source) {
+	_, vendored, _ := strings.Cut(s.importPath, "/vendor/")
+	pairs := []string{"go.etcd.io/raft/v3", cmp.Or(vendored, s.importPath)}
+	if !s.has("raft.trk") { // before v3.6
+		pairs = append(pairs, "r.trk.", "r.prs.")
+	}
+	if !s.has("Config.AsyncStorageWrites") {
+		pairs = append(pairs, "c.AsyncStorageWrites", "false", "m.GetResponses()", "[]pb.Message(nil)", "nextUnstableEnts", "unstableEntries")
+	}
+	if s.has("raft.learnerPrs") { // before v3.4
+		pairs = append([]string{"r.trk.Progress", "raftdiagProgress(r)", "r.trk.ConfState()", "raftdiagConfState(r)",
+			"cs.GetVoters()", "cs.Nodes", "cs.GetVotersOutgoing()", "nil"}, pairs...)
+		s.injectText(strings.NewReplacer(pairs...).Replace(s.readHooks("etcd_v33.go")))
+	}
+	for _, name := range []string{"etcd.go", "etcd_node.go", "etcd_encode.go"} {
+		text := strings.NewReplacer(pairs...).Replace(s.readHooks(name))
+		if !s.contains("Step(m *pb.Message)") { // before v3.7, messages are values without getters
+			text = regexp.MustCompile(`\.Get([A-Z]\w*)\(\)`).ReplaceAllString(text, ".$1")
+			text = regexp.MustCompile(`\*(pb\.(Message|Entry|ConfState))\b`).ReplaceAllString(text, "$1")
+		}
+		s.injectText(text)
+	}
+}
+
+func hookRawNode(s *source) {
+	hook := func(method, begin string, canFail bool) {
+		result := "nil"
+		if canFail {
+			s.replace("RawNode."+method, `\A(.*\)) error`, "$1 (raftdiagError error)")
+			result = "&raftdiagError"
+		}
+		s.prepend("RawNode."+method, fmt.Sprintf("if t := $r.raft.raftdiag; t.isRaw() { t.%s; t.call.at = raftdiagCaller(); defer t.leave(%s) };",
+			begin, result))
+	}
+	hook("Tick", `begin("tick")`, false)
+	hook("Campaign", `begin("campaign")`, true)
+	hook("Propose", `begin("propose")`, true)
+	hook("ProposeConfChange", `begin("propose_conf_change")`, true)
+	hook("ApplyConfChange", `begin("apply_conf_change")`, false)
+	hook("Step", `beginStep($1)`, true)
+	hook("Advance", `beginAdvance()`, false)
+	hook("ReadIndex", `begin("read_index")`, false)
+	hook("TransferLeader", `beginReport("transfer_leader", $1, false)`, false)
+	hook("ReportUnreachable", `beginReport("report_unreachable", $1, false)`, false)
+	hook("ReportSnapshot", `beginReport("report_snapshot", $1, $2 == SnapshotFailure)`, false)
+	if s.has("RawNode.TickQuiesced") {
+		hook("TickQuiesced", `begin("tick")`, false)
+	}
+	if s.has("RawNode.Bootstrap") {
+		hook("Bootstrap", `begin("bootstrap")`, true)
+	} else {
+		s.replace("NewRawNode", `return rn, nil`, "r.raftdiag.bootstrapped(); $0")
+		s.replace("StartNode", `n := newNode`, "r.raftdiag.bootstrapped(); $0")
+	}
+	s.rename("RawNode.Ready", "raftdiagReady")
+}
+
+// hookNode traces a Node on its own goroutine, which has the state. Its methods only note their callers.
+func hookNode(s *source) {
+	s.addField("node", "raftdiag *raftdiagTracer")
+	raft := "r"
+	if s.has("node.rn") {
+		raft = "n.rn.raft"
+	} else if s.contains("go n.run(rn)") {
+		raft = "rn.raft"
+	}
+	for _, name := range []string{"StartNode", "RestartNode"} {
+		s.replace(name, `go n\.run\(`, "n.raftdiag = "+raft+".raftdiag.startNode(); $0")
+	}
+	ifTraced := func(code string) string { return " if t := n.raftdiag; t != nil { " + code + " };" }
+	for _, m := range [][2]string{{"Tick", "tick"}, {"Campaign", "campaign"}, {"Propose", "propose"}, {"Ready", "ready"}, {"Advance", "advance"},
+		{"ApplyConfChange", "apply_conf_change"}, {"ReadIndex", "read_index"}, {"TransferLeadership", "transfer_leader"},
+		{"ReportUnreachable", "report_unreachable"}, {"ReportSnapshot", "report_snapshot"}, {"Stop", "drop"}} {
+		s.prepend("node."+m[0], ifTraced(fmt.Sprintf("t.noteCaller(%q)", m[1])))
+	}
+	s.prepend("node.Step", ifTraced("t.noteCaller(t.opOf($2))"))
+	s.prepend("node.run", ifTraced("defer t.leave(nil)"))
+	after := func(pattern, code string) { s.replace("node.run", pattern, "${0}"+ifTraced(code)) }
+	after(`(?m)^\tfor \{`, "t.end()")
+	s.replace("node.run", `(?m)^\t\tselect \{`, ifTraced("if readyc != nil { t.offer(&rd) }")+"$0")
+	if s.has("msgWithResult") {
+		after(`case pm := <-propc:`, "t.beginStep(pm.m)")
+		s.replace("node.run", `if pm\.result != nil`, ifTraced("t.call.err = err")+"$0")
+	} else {
+		after(`case m := <-propc:`, "t.beginStep(m)")
+	}
+	after(`case m := <-n\.recvc:`, "t.beginStep(m)")
+	after(`case cc := <-n\.confc:`, `t.begin("apply_conf_change")`)
+	after(`case <-n\.tickc:`, "t.beginTick()")
+	after(`case readyc <- rd:`, "t.beginReady()")
+	after(`case <-advancec:`, "t.beginAdvance()")
+	after(`case <-n\.stop:`, "t.drop()")
+}

@@ -1,0 +1,238 @@
+//go:build ignore
+
+package hooks
+
+import (
+	"fmt"
+
+	pb "go.etcd.io/raft/v3/raftpb"
+)
+
+// A raftdiagTracer traces one RawNode or Node. Only the goroutine that may use the raft changes it, apart from callers.
+type raftdiagTracer struct {
+	node                       *raftdiagNode
+	watch                      *raftdiagWatch
+	r                          *raft
+	id                         uint64
+	isNode, isAsync, readsBack bool
+
+	call           raftdiagCall // in progress
+	offered, taken raftdiagWork
+	isHeld         bool           // taken is not advanced
+	writes         []raftdiagWork // asynchronous ones without a response
+	callers        raftdiagCallers
+}
+
+type raftdiagCall struct {
+	op      string // empty if there is none to write
+	at      raftdiagSite
+	fields  raftdiagJSON
+	err     error
+	hasConf bool
+}
+
+// A raftdiagWork is what the tracer keeps of a Ready.
+type raftdiagWork struct {
+	number   uint64
+	last     uint64     // the last index that it stores; 0 if none
+	response *[3]uint64 // term, index and log term of its MsgStorageAppendResp
+	fields   raftdiagJSON
+}
+
+func newRaft(c *Config) *raft {
+	n := raftdiagStart(c.ID)
+	if n == nil {
+		return raftdiagNewRaft(c)
+	}
+	t := &raftdiagTracer{node: n, watch: n.watch("Ready"), id: c.ID, isAsync: c.AsyncStorageWrites,
+		readsBack: raftdiagEnv("RAFTDIAG_NO_READ_BACK") == ""}
+	b := raftdiagJSON(nil).text("library", "etcd-raft").num("applied", c.Applied).num("election_tick", uint64(c.ElectionTick))
+	t.call = raftdiagCall{op: "new", at: raftdiagCaller(), fields: b.flag("async", t.isAsync), hasConf: true}
+	defer t.leave(nil)
+	t.r = raftdiagNewRaft(c)
+	t.r.raftdiag = t
+	t.call.fields = t.call.fields.num("last", t.lastIndex())
+	if first, _, term, ok := t.readLog(t.lastIndex()); ok {
+		t.call.fields = t.call.fields.num("first", first).num("last_term", term)
+	}
+	return t.r
+}
+
+func (t *raftdiagTracer) isRaw() bool { return t != nil && !t.isNode }
+
+func (t *raftdiagTracer) begin(op string) {
+	t.call = raftdiagCall{op: op, fields: t.call.fields[:0], hasConf: op == "apply_conf_change" || op == "bootstrap"}
+	if t.isNode {
+		t.call.at = t.callers.get(op)
+	}
+}
+
+// leave is deferred, to end a call that may panic.
+func (t *raftdiagTracer) leave(err *error) {
+	if p := recover(); p != nil {
+		if t.call.op == "" { // between two calls, a Node prepares its next Ready
+			t.begin("ready")
+		}
+		t.node.call(t.call.at, t.call.op, t.call.fields.text("panic", fmt.Sprint(p)))
+		panic(p)
+	}
+	if err != nil {
+		t.call.err = *err
+	}
+	t.end()
+}
+
+func (t *raftdiagTracer) end() {
+	c, r := &t.call, t.r
+	if c.op == "" || r == nil {
+		return
+	}
+	if c.err != nil {
+		c.fields = c.fields.text("error", c.err.Error())
+	}
+	if c.hasConf {
+		c.fields = c.fields.key("conf").conf(r.trk.ConfState())
+	}
+	l := r.raftLog
+	c.fields = c.fields.key("state").raw("[").name(r.state.String(), "State").items(r.Term, r.Vote, r.lead, l.committed, l.applied,
+		l.unstable.offset-1, t.lastIndex(), uint64(len(l.nextUnstableEnts())), uint64(len(r.msgs))).raw("]")
+	t.node.call(c.at, c.op, c.fields)
+	c.op = ""
+}
+
+// lastIndex does not ask Storage, which the program may have locked.
+func (t *raftdiagTracer) lastIndex() uint64 {
+	u := &t.r.raftLog.unstable
+	return u.offset + uint64(len(u.entries)) - 1
+}
+
+// readLog returns the range of Storage and its term at an index.
+// InitialState is never read back: the library calls it only once, so even MemoryStorage does not lock it.
+func (t *raftdiagTracer) readLog(index uint64) (first, last, term uint64, ok bool) {
+	if !t.readsBack {
+		return 0, 0, 0, false
+	}
+	defer func() { _ = recover() }() // the program may have closed it
+	storage := t.r.raftLog.storage
+	first, err := storage.FirstIndex()
+	if err == nil {
+		last, err = storage.LastIndex()
+	}
+	if err == nil && index > 0 && first <= index+1 && index <= last {
+		term, err = storage.Term(index)
+	}
+	return first, last, term, err == nil || err == ErrUnavailable
+}
+
+// noteStored adds the Ready that the program claims to have stored. Storage is comparable only if no other Ready has followed.
+func (t *raftdiagTracer) noteStored(w raftdiagWork) {
+	t.call.fields = t.call.fields.num("number", w.number)
+	if w.last == 0 || w.number != t.taken.number {
+		return
+	}
+	if first, last, term, ok := t.readLog(w.last); ok {
+		t.call.fields = t.call.fields.num("stored_for", w.number).key("stored_log").tuple(first, last, term)
+	}
+}
+
+func (t *raftdiagTracer) beginReport(op string, peer uint64, hasFailed bool) {
+	t.begin(op)
+	t.call.fields = t.call.fields.num("peer", peer).flag("failed", hasFailed)
+}
+
+// opOf returns the operation that a message stands for. A Node passes most calls to its goroutine as messages.
+func (t *raftdiagTracer) opOf(m *pb.Message) string {
+	isOwn, entries := m.GetTo() == None, m.GetEntries()
+	switch name := raftdiagTypeOf(m); {
+	case name == "MsgStorageAppendResp":
+		return "persisted"
+	case name == "MsgStorageApplyResp":
+		return "advance_apply"
+	case name == "MsgHup":
+		return "campaign"
+	case name == "MsgUnreachable":
+		return "report_unreachable"
+	case name == "MsgSnapStatus":
+		return "report_snapshot"
+	case name == "MsgTransferLeader" && m.GetTerm() == 0:
+		return "transfer_leader"
+	case name == "MsgReadIndex" && isOwn:
+		return "read_index"
+	case name == "MsgProp" && isOwn && len(entries) > 0 && entries[0].GetType() != pb.EntryNormal:
+		return "propose_conf_change"
+	case name == "MsgProp" && isOwn:
+		return "propose"
+	case m.GetFrom() == t.id && m.GetTo() == t.id:
+		return "step_own"
+	}
+	return "step"
+}
+
+func (t *raftdiagTracer) beginStep(m *pb.Message) {
+	switch op := t.opOf(m); op {
+	case "report_unreachable", "report_snapshot", "transfer_leader":
+		t.beginReport(op, m.GetFrom(), m.GetReject())
+	case "step":
+		t.begin(op)
+		t.call.fields, t.call.hasConf = t.call.fields.key("message").message(m), m.GetType() == pb.MsgSnap
+	case "persisted":
+		t.begin(op)
+		for i, w := range t.writes {
+			if *w.response == [3]uint64{m.GetTerm(), m.GetIndex(), m.GetLogTerm()} {
+				t.noteStored(w)
+				t.writes = t.writes[i+1:]
+				break
+			}
+		}
+	default:
+		t.begin(op)
+	}
+}
+
+// beginReady notes that the program has taken the offered Ready.
+func (t *raftdiagTracer) beginReady() {
+	t.begin("ready")
+	t.taken = raftdiagWork{number: t.taken.number + 1, last: t.offered.last, response: t.offered.response}
+	t.call.fields = append(t.call.fields.flag("late", t.isNode).num("number", t.taken.number), t.offered.fields...)
+	t.offered.fields, t.isHeld = t.offered.fields[:0], !t.isAsync
+	if t.taken.response != nil {
+		t.writes = append(t.writes, t.taken)
+	}
+	if t.isHeld || t.isNode {
+		t.watch.begin()
+	}
+}
+
+func (t *raftdiagTracer) beginAdvance() {
+	if t.begin("advance"); t.isHeld {
+		t.noteStored(t.taken)
+	} else if !t.isAsync { // its Ready was empty
+		t.call.op = ""
+	}
+	if t.isHeld = false; t.isNode {
+		t.watch.begin()
+	} else {
+		t.watch.end()
+	}
+}
+
+// Ready leaves out the empty Readys of a loop that does not ask HasReady.
+func (rn *RawNode) Ready() Ready {
+	t := rn.raft.raftdiag
+	if !t.isRaw() {
+		return rn.raftdiagReady()
+	}
+	at := raftdiagCaller()
+	t.begin("ready")
+	t.call.at = at
+	defer t.leave(nil)
+	rd := rn.raftdiagReady()
+	t.call.op = ""
+	if len(rd.Messages)+len(rd.Entries)+len(rd.CommittedEntries)+len(rd.ReadStates) > 0 || !IsEmptyHardState(rd.HardState) || !IsEmptySnap(rd.Snapshot) {
+		t.offer(&rd)
+		t.beginReady()
+		t.watch.claim()
+		t.call.at = at
+	}
+	return rd
+}

@@ -1,0 +1,61 @@
+//go:build ignore
+
+package hooks
+
+// raftdiagCallers has the last caller of each method of a Node. The runtime's lock guards it.
+type raftdiagCallers [16]struct {
+	op    string
+	at    raftdiagSite
+	count int
+}
+
+//go:norace
+func (c *raftdiagCallers) find(op string) (i int) {
+	for c[i].op != op && c[i].op != "" {
+		i++
+	}
+	return i
+}
+
+//go:norace
+func (c *raftdiagCallers) get(op string) raftdiagSite {
+	raftdiagLock()
+	defer raftdiagUnlock()
+	return c[c.find(op)].at
+}
+
+// noteCaller runs on the program's goroutines.
+//
+//go:norace
+func (t *raftdiagTracer) noteCaller(op string) {
+	at := raftdiagCaller()
+	raftdiagLock()
+	c := &t.callers[t.callers.find(op)]
+	c.op, c.at, c.count = op, at, c.count+1
+	// A program that asks for the channel only once may pass it to another goroutine.
+	isLoop := op == "ready" || op == "advance" && t.callers[t.callers.find("ready")].count == 1
+	raftdiagUnlock()
+	if isLoop {
+		t.watch.claim()
+	}
+}
+
+func (t *raftdiagTracer) startNode() *raftdiagTracer {
+	if t != nil {
+		t.isNode = true
+		t.watch.begin()
+	}
+	return t
+}
+
+// beginTick takes a tick as progress of the loop only while no Ready waits for it, because another goroutine may tick.
+func (t *raftdiagTracer) beginTick() {
+	if t.begin("tick"); !t.isHeld && len(t.offered.fields) == 0 {
+		t.watch.begin()
+	}
+}
+
+func (t *raftdiagTracer) drop() {
+	t.node.stop()
+	t.node.call(t.callers.get("drop"), "drop", nil)
+}

@@ -1,0 +1,107 @@
+//go:build ignore
+
+package hooks
+
+import (
+	"hash/crc32"
+	"reflect"
+	"runtime"
+	"strconv"
+	"strings"
+	"unicode/utf8"
+)
+
+// A raftdiagJSON is a part of a line. Each field starts with a comma.
+// Packages fmt and encoding/json are avoided, because their pools order goroutines for the race detector.
+type raftdiagJSON []byte
+
+func (b raftdiagJSON) raw(s string) raftdiagJSON           { return append(b, s...) }
+func (b raftdiagJSON) uint(n uint64) raftdiagJSON          { return strconv.AppendUint(b, n, 10) }
+func (b raftdiagJSON) key(k string) raftdiagJSON           { return b.raw(`,"`).raw(k).raw(`":`) }
+func (b raftdiagJSON) num(k string, n uint64) raftdiagJSON { return b.key(k).uint(n) }
+func (b raftdiagJSON) open() raftdiagJSON                  { return b.raw(`,"call":{"pid":`).uint(uint64(raftdiagPID)) }
+
+// flag and text leave out a zero value.
+func (b raftdiagJSON) flag(k string, isSet bool) raftdiagJSON {
+	if isSet {
+		return b.key(k).raw("true")
+	}
+	return b
+}
+
+func (b raftdiagJSON) text(k, s string) raftdiagJSON {
+	if s == "" {
+		return b
+	}
+	b = b.key(k).raw(`"`)
+	for _, r := range s {
+		switch {
+		case r == '"' || r == '\\':
+			b = append(b, '\\', byte(r))
+		case r == '\n':
+			b = b.raw(`\n`)
+		case r < ' ':
+			b = b.raw(`\u00`).raw(strconv.FormatInt(int64(0x100+r), 16)[1:])
+		default:
+			b = utf8.AppendRune(b, r)
+		}
+	}
+	return b.raw(`"`)
+}
+
+// raftdiagHash is 0 only for an empty payload.
+func raftdiagHash(data []byte) uint64 {
+	if sum := crc32.ChecksumIEEE(data); sum != 0 || len(data) == 0 {
+		return uint64(sum)
+	}
+	return 1
+}
+
+// A raftdiagSite is the top of a stack. It has no pointers, so that goroutines can share it unseen by the race detector.
+type raftdiagSite [6]uintptr
+
+var raftdiagPackage = reflect.TypeOf(raftdiagSite{}).PkgPath() + "."
+
+// raftdiagCaller returns the callers of the function that calls it.
+func raftdiagCaller() (at raftdiagSite) {
+	runtime.Callers(3, at[:])
+	return at
+}
+
+// appendTo adds the first frame outside the library.
+func (at raftdiagSite) appendTo(b raftdiagJSON) raftdiagJSON {
+	for frames, more := runtime.CallersFrames(at[:]), at[0] != 0; more; {
+		var f runtime.Frame
+		if f, more = frames.Next(); f.File == "" || strings.HasPrefix(f.Function, "runtime.") {
+			break
+		} else if !strings.HasPrefix(f.Function, raftdiagPackage) {
+			return b.text("at", raftdiagRelative(f.File)+":"+strconv.Itoa(f.Line)).text("func", raftdiagDeclared(f.Function))
+		}
+	}
+	return b
+}
+
+// raftdiagRelative shortens the path of a file in the main module, also after -trimpath, or in the module cache.
+func raftdiagRelative(file string) string {
+	if strings.HasPrefix(file, raftdiagRoot) {
+		return file[len(raftdiagRoot):]
+	} else if _, cached, ok := strings.Cut(file, "/pkg/mod/"); ok {
+		return cached
+	} else if raftdiagModule == "/" {
+		return file
+	}
+	return strings.TrimPrefix(file, raftdiagModule)
+}
+
+// raftdiagDeclared returns run for example.com/kv.(*node).run.func1.
+func raftdiagDeclared(function string) string {
+	for {
+		function = strings.TrimSuffix(function, "[...]")
+		dot := strings.LastIndexByte(function, '.')
+		name, _, _ := strings.Cut(function[dot+1:], "-")
+		if stem := strings.TrimRight(name, "0123456789"); dot < 0 || stem != "" && stem != "func" && stem != "gowrap" && stem != "deferwrap" {
+			return name
+		}
+		function = function[:dot]
+	}
+}

@@ -1,0 +1,135 @@
+package libtrace
+
+import (
+	"bufio"
+	"bytes"
+	"cmp"
+	"context"
+	"fmt"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/raftdiag/raftdiag/internal/goshim"
+)
+
+// A Tracer is the [goshim.Tracer] for Raft libraries. The zero value is ready to use.
+type Tracer struct{ warnings []string }
+
+// Rewrite hooks the libraries that a build imports.
+func (*Tracer) Rewrite(ctx context.Context, c *goshim.Call, o *goshim.Overlay) error {
+	for _, p := range c.Packages {
+		l, name := findLibrary(p.ImportPath), p.ImportPath
+		if m := p.Module; m != nil && m.Version != "" {
+			name += " " + m.Version
+		}
+		switch {
+		case l == nil || len(p.GoFiles) == 0:
+		case slices.ContainsFunc(c.Packages, func(p *goshim.Package) bool { return p.ImportPath == l.adapter }):
+			o.Warnings = append(o.Warnings, name+" is not traced twice: the program writes its own trace with "+filepath.Base(l.adapter))
+		case len(p.TestGoFiles) > 0:
+			o.Warnings = append(o.Warnings, name+" is not traced: the command runs its own tests, which use its private fields")
+		default:
+			if err := hook(ctx, c, o, l, p); err != nil {
+				return fmt.Errorf("%s: %w", name, err)
+			}
+			o.Summary = append(o.Summary, "tracing the calls into "+name)
+		}
+	}
+	return nil
+}
+
+func hook(ctx context.Context, c *goshim.Call, o *goshim.Overlay, l *library, p *goshim.Package) error {
+	s := readSource(p)
+	s.inject("runtime.go", "runtime_line.go", "runtime_watch.go")
+	s.injectText(settings(c, p))
+	if l.hook(s); s.err != nil {
+		return fmt.Errorf("the hooks do not fit this version: %w", s.err)
+	}
+	dir, err := makeEditable(ctx, c, o, p)
+	for name, f := range s.files {
+		if f.edits != nil {
+			o.Edits[filepath.Join(dir, name)] = f.edits
+		}
+	}
+	return err
+}
+
+// settings returns the part of the runtime that depends on the build.
+func settings(c *goshim.Call, p *goshim.Package) string {
+	root, modulePath, isRace := c.Dir, "", false
+	if m := c.Packages[0].Module; m != nil && m.Dir != "" {
+		root, modulePath = m.Dir, m.Path
+	}
+	for _, flag := range slices.Concat(strings.Fields(c.GoEnv.GOFLAGS), c.BuildFlags) {
+		if name, value, _ := strings.Cut(strings.TrimLeft(flag, "-"), "="); name == "race" {
+			isRace = value != "false"
+		}
+	}
+	var hide, reveal string
+	if isRace {
+		hide, reveal = "runtime.RaceDisable()", "runtime.RaceEnable()"
+	}
+	// A program may have two libraries, and each has a runtime and a file of its own.
+	return fmt.Sprintf(`package hooks
+		const raftdiagRoot, raftdiagModule, raftdiagPrefix = %q, %q, %q
+		const raftdiagDirLabel, raftdiagDirVariable, raftdiagFinished = %q, %q, %q
+		func raftdiagHide() {%s}
+		func raftdiagReveal() {%s}`, filepath.ToSlash(root)+"/", modulePath+"/", rawPrefix+strings.ReplaceAll(p.ImportPath, "/", "_")+"-",
+		goshim.DirLabel, goshim.DirVariable, goshim.TraceFile, hide, reveal)
+}
+
+// rawPrefix starts the name of the file that each process writes.
+const rawPrefix = "calls-"
+
+func listRaw(t *goshim.Test) []string {
+	names, _ := fs.Glob(os.DirFS(t.Dir), rawPrefix+"*") // the pattern is valid
+	return names
+}
+
+// Finish joins the files of a test's processes. If an outer test has nodes, it gets them, because they may belong to its cluster.
+func (tr *Tracer) Finish(t *goshim.Test) {
+	for _, name := range listRaw(t) {
+		owner := t
+		for outer := t.Parent; outer != nil && outer.Name != ""; outer = outer.Parent {
+			if listRaw(outer) != nil {
+				owner = outer
+			}
+		}
+		if err := appendRaw(owner, filepath.Join(t.Dir, name)); err != nil {
+			tr.warnings = append(tr.warnings, fmt.Sprintf("the trace of %s is incomplete: %v", cmp.Or(t.Name, "the command"), err))
+		}
+	}
+}
+
+// appendRaw moves the whole lines of a file to the trace of a test. What follows the test's return is its teardown.
+func appendRaw(t *goshim.Test, path string) error {
+	from, err := os.Open(path)
+	if err != nil {
+		return err
+	}
+	defer os.Remove(path)
+	defer from.Close()
+	to, err := os.OpenFile(filepath.Join(t.Dir, goshim.TraceFile), os.O_WRONLY|os.O_APPEND|os.O_CREATE, 0o666)
+	if err != nil {
+		return err
+	}
+	end := t.Returned
+	if len(t.Subtests) > 0 { // parallel ones run after their parent has returned
+		end = t.Ended
+	}
+	for r, w := bufio.NewReader(from), bufio.NewWriter(to); ; {
+		line, err := r.ReadBytes('\n')
+		stamp, _, _ := bytes.Cut(bytes.TrimPrefix(line, []byte(`{"time":"`)), []byte(`"`))
+		if at, _ := time.Parse(time.RFC3339Nano, string(stamp)); err != nil || !end.IsZero() && at.After(end) {
+			return cmp.Or(w.Flush(), to.Close())
+		}
+		_, _ = w.Write(line) // Flush returns the error
+	}
+}
+
+// Warnings returns the traces that could not be written.
+func (tr *Tracer) Warnings() []string { return tr.warnings }
