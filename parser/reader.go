@@ -137,6 +137,9 @@ func (p *reader) readAnyLine(s []byte, it *item.Item) item.Outcome {
 		}
 		return item.NotRaft
 	}
+	if ascii.HasPrefix(s, `{"raftdiag_test":`) { // ends a trace of run --trace, and may quote any error
+		return item.NotRaft
+	}
 	if !ascii.IsDigit(s[0]) && s[0] != '{' && p.readHeading(s, it) {
 		return item.Raft
 	}

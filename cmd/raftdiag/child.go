@@ -30,16 +30,17 @@ type child struct {
 	args           []string
 	stdin          io.Reader
 	stdout, stderr io.Writer
-	env            []string // added to ours
-	copy           *tail    // receives a copy of the output; may be nil
-	isCaptured     bool     // its standard output goes only to copy, and its standard error only to stderr
-	betweenLines   func()   // called when the forwarded output is at a line boundary; may be nil
+	env            []string             // added to ours
+	copy           *tail                // receives a copy of the output; may be nil
+	isCaptured     bool                 // its standard output goes only to copy, and its standard error only to stderr
+	attributes     *syscall.SysProcAttr // may be nil
+	betweenLines   func()               // called when the forwarded output is at a line boundary; may be nil
 }
 
 // run runs the command and returns the exit code that a shell would.
 func (c *child) run() (code int, err error) {
 	cmd := exec.Command(c.args[0], c.args[1:]...)
-	cmd.Env = append(os.Environ(), c.env...)
+	cmd.Env, cmd.SysProcAttr = append(os.Environ(), c.env...), c.attributes
 	if cmd.Stdin = c.stdin; c.stdin == nil {
 		cmd.Stdin = os.Stdin
 	}

@@ -2,6 +2,7 @@ package main
 
 import (
 	"context"
+	"io"
 	"os"
 	"os/signal"
 	"runtime/debug"
@@ -10,14 +11,22 @@ import (
 	"time"
 
 	"github.com/raftdiag/raftdiag/internal/abort"
+	"github.com/raftdiag/raftdiag/internal/goshim"
 	"github.com/raftdiag/raftdiag/internal/rusttrace"
 )
 
 func main() {
-	if code, isTool := rusttrace.RunTool(os.Args, os.Stderr); isTool { // run --trace links this program as cargo and rustc's wrapper
-		os.Exit(code)
-	}
+	exitIfTool()
 	os.Exit(run(prepareProcess(), os.Args[1:], os.Stdin, os.Stdout, os.Stderr))
+}
+
+// exitIfTool serves the other names under which run --trace links this program, such as go and cargo.
+func exitIfTool() {
+	for _, tool := range []func([]string, io.Writer) (int, bool){rusttrace.RunTool, goshim.RunTool, wrapTestBinary} {
+		if code, isTool := tool(os.Args, os.Stderr); isTool {
+			os.Exit(code)
+		}
+	}
 }
 
 // prepareProcess sets up signal and panic handling. It returns a context that the first interrupt cancels.

@@ -20,6 +20,7 @@ import (
 )
 
 func TestMain(m *testing.M) {
+	exitIfTool()
 	testscript.Main(tests{m}, map[string]func(){"raftdiag": main, "raftdiag-server": serve, "raftdiag-stuck": stuckMain})
 }
 

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"io"
@@ -17,6 +18,8 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses"
 	"github.com/raftdiag/raftdiag/internal/gotest"
 	"github.com/raftdiag/raftdiag/internal/phrase"
+	"github.com/raftdiag/raftdiag/internal/rusttrace"
+	"github.com/raftdiag/raftdiag/internal/shell"
 	"github.com/raftdiag/raftdiag/parser"
 	"github.com/raftdiag/raftdiag/report"
 )
@@ -143,9 +146,9 @@ type runner struct {
 	watcher *testWatcher // nil with --logs
 
 	// These are set by --trace.
-	finishTrace func(dir string) // see overlayTraces
-	sourceRoot  string           // the directory that the locations in traces are relative to
-	rust        *rustTrace       // nil for Go
+	tracesGo bool
+	goTrace  *goTrace   // nil for cargo, or if it could not start
+	rust     *rustTrace // nil for go
 }
 
 // run returns the command's exit code, or that of a safety violation, as an error.
@@ -158,14 +161,25 @@ func (r *runner) run(c *child) error {
 	}
 	if len(r.logs) == 0 {
 		release, err := r.watch(c)
-		if err != nil {
+		if err != nil && r.checksSafety {
 			return fmt.Errorf("run: keep a copy of the output: %w", err)
+		} else if err != nil {
+			return r.runPlain(c, err)
 		}
 		defer release()
+	}
+	if r.tracesGo {
+		if err := r.startGo(c); err != nil {
+			return err
+		}
 	}
 	code, err := c.run()
 	if r.watcher != nil {
 		r.watcher.finish()
+	}
+	if r.goTrace != nil {
+		r.closeGo()
+		defer r.goTrace.release()
 	}
 	if err != nil {
 		if code == 0 {
@@ -204,6 +218,18 @@ func (r *runner) run(c *child) error {
 	return exit(code)
 }
 
+// runPlain runs a command that cannot be diagnosed, because its output cannot be kept.
+func (r *runner) runPlain(c *child, cause error) error {
+	r.warn("running the command untraced and without a diagnosis: " + cause.Error() + " (hint: set TMPDIR and " + artifactsVariable +
+		" to writable directories)")
+	c.copy = nil
+	code, err := c.run()
+	if err != nil {
+		return exitError{cmp.Or(code, exitInternal), fmt.Errorf("run: %w", err)}
+	}
+	return exit(code)
+}
+
 // watch prepares to follow the test runs in the command's output. release removes what is not kept.
 func (r *runner) watch(c *child) (release func(), err error) {
 	base := os.Getenv(artifactsVariable)
@@ -222,19 +248,16 @@ func (r *runner) watch(c *child) (release func(), err error) {
 		return nil, err
 	}
 	var echo io.Writer
-	if c.args, c.isCaptured = withJSON(c.args, r.checksSafety || r.finishTrace != nil); c.isCaptured {
+	if c.args, c.isCaptured = withJSON(c.args, r.checksSafety || r.tracesGo); c.isCaptured {
 		echo = c.stdout
 	}
 	progress := newTestProgress(r.stderr, c.isCaptured && isTerminal(r.stderr))
 	r.watcher = newTestWatcher(c.copy, dir, progress, echo)
-	if r.finishTrace != nil {
-		r.watcher.traces = newOverlayTraces(dir, r.finishTrace)
-	}
 	if r.rust != nil {
 		r.rust.follow(r.watcher)
 	}
 	if r.checksSafety {
-		r.watcher.checker = newSafetyChecker(r.q, r.watcher.traces)
+		r.watcher.checker = newSafetyChecker(r.q)
 	}
 	c.env, c.betweenLines = append(c.env, artifactsVariable+"="+dir), progress.show
 	return func() {
@@ -253,8 +276,9 @@ func (r *runner) watch(c *child) (release func(), err error) {
 
 // analyze diagnoses the files that the command wrote, its test runs, or else its whole output.
 func (r *runner) analyze(ctx context.Context, hasFailed bool) error {
-	if r.sourceRoot != "" {
-		r.q.module.Root = r.sourceRoot
+	if g := r.goTrace; g != nil && hasFailed && len(r.watcher.kept) == 0 && r.watcher.interrupted == nil && g.Command.Trace() != "" {
+		g.isCommandReported = true
+		return r.commandTraces(ctx, []rusttrace.Part{{Path: g.Command.Trace()}})
 	}
 	if r.rust != nil && r.rust.HasTrace() {
 		if traces, err := r.attachRustTraces(ctx, hasFailed); err != nil {
@@ -359,6 +383,10 @@ func (r *runner) write(code int) error {
 			"\nraftdiag: the command failed, but no Raft log lines were recognised (hint: pass --logs FILES if the nodes log to files)\n")
 	case code == 0:
 		fmt.Fprint(r.stderr, "\nraftdiag: the command succeeded, but its Raft logs show a safety violation:\n")
+		err = write(r.stderr, rep, o)
+	case w != nil && w.interrupted != nil && len(r.runs) > 0:
+		fmt.Fprintf(r.stderr, "\nraftdiag: %s did not finish; its output is in %s\n", report.Safe(w.interrupted.Name), report.Safe(w.interrupted.path))
+		o.Arguments = shell.Files(cmp.Or(r.runs[0].trace, w.interrupted.path))
 		err = write(r.stderr, rep, o)
 	default:
 		fmt.Fprint(r.stderr, "\nraftdiag: the command failed; diagnosis of its Raft logs:\n")

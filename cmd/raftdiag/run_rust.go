@@ -23,9 +23,8 @@ type rustTrace struct {
 	checked int // traces that --fail-on unsafe has judged
 }
 
-// runRust runs the command so that cargo compiles its Raft library with hooks. notGo says why the command is not traced as Go,
-// and is reported if it does not use Rust either.
-func (r *runner) runRust(c *child, notGo error) error {
+// runRust runs the command so that cargo compiles its Raft library with hooks.
+func (r *runner) runRust(c *child) error {
 	var session *rusttrace.Session
 	self, err := os.Executable()
 	if err == nil {
@@ -40,8 +39,8 @@ func (r *runner) runRust(c *child, notGo error) error {
 	c.args, c.env, r.rust = session.Args, append(c.env, session.Env...), &rustTrace{Session: session}
 	result := r.run(c)
 	warnings := session.Warnings()
-	if _, err := os.Stat("Cargo.toml"); err != nil && notGo != nil && !session.RanRust() {
-		warnings = []string{"the command ran untraced: it built no Rust workspace, and tracing Go failed: " + notGo.Error()}
+	if !r.isRustCommand() {
+		warnings = nil
 	} else if r.watcher != nil && r.watcher.splitter.HasBuildFailed && !session.HasTrace() {
 		warnings = []string{"no trace was written, because the build failed"}
 	}

@@ -1,61 +1,95 @@
 package main
 
 import (
+	"cmp"
 	"fmt"
 	"os"
-	"path/filepath"
 	"slices"
 	"strings"
 	"syscall"
 
+	"github.com/raftdiag/raftdiag/internal/goshim"
 	"github.com/raftdiag/raftdiag/internal/instrument"
+	"github.com/raftdiag/raftdiag/internal/libtrace"
 	"github.com/raftdiag/raftdiag/internal/rusttrace"
 	"github.com/raftdiag/raftdiag/report"
 )
 
-// runTraced runs the command with an overlay that traces its Raft package. If the overlay cannot be built, it runs a go command
-// untraced, with a warning, and traces any other as Rust.
+// goTracers returns the tracers in the order in which they see a build. The last is the first to go if that does not compile.
+func goTracers() []goshim.Tracer {
+	return []goshim.Tracer{
+		&instrument.Tracer{IsLibrary: libtrace.IsLibrary},
+		&libtrace.Tracer{},
+	}
+}
+
+// runTraced runs the command with tracing. Any command but go and cargo may call either.
 func (r *runner) runTraced(c *child) error {
 	if len(r.logs) > 0 {
 		return usagef("run --trace: cannot be combined with --logs (hint: the trace replaces the nodes' logs)")
 	}
-	if rusttrace.IsCargo(c.args) {
-		return r.runRust(c, nil)
-	}
-	dir, err := os.Getwd()
-	if err != nil {
-		return fmt.Errorf("run --trace: %w", err)
-	}
-	ctx, stop := interruptible()
-	overlay, err := instrument.Prepare(ctx, dir, c.args)
-	isInterrupted := ctx.Err() != nil
-	stop()
-	if err != nil && isInterrupted {
-		return exit(exitSignal + int(syscall.SIGINT))
-	} else if err != nil && strings.TrimSuffix(filepath.Base(c.args[0]), ".exe") != "go" {
-		return r.runRust(c, err)
-	} else if err != nil {
-		r.warn("running the tests untraced: " + err.Error())
+	if r.tracesGo = !rusttrace.IsCargo(c.args); goshim.IsGo(c.args[0]) {
 		return r.run(c)
 	}
-	summary := overlay.Summary()
-	for i, line := range summary {
-		summary[i] = report.Safe(line)
+	return r.runRust(c)
+}
+
+// startGo puts the go shim in the command's PATH, or warns that it cannot. It returns an error only after an interrupt.
+func (r *runner) startGo(c *child) error {
+	g := newGoTrace(r.watcher, r.q)
+	g.Tracers, g.Print = goTracers(), func(lines []string) {
+		for i, line := range lines {
+			if line = report.Safe(line); i == 0 || !strings.HasPrefix(line, " ") {
+				line = "raftdiag: " + line
+			}
+			fmt.Fprintln(r.stderr, line)
+		}
 	}
-	fmt.Fprintf(r.stderr, "raftdiag: %s\n", strings.Join(summary, "\n"))
-	c.env, r.finishTrace, r.sourceRoot = append(c.env, overlay.Env...), overlay.Finish, overlay.Root
-	result := r.run(c)
-	for _, text := range overlay.Warnings() {
-		r.warn(text)
+	ctx, stop := interruptible()
+	defer stop()
+	dir, _ := os.Getwd() // go reports a missing directory
+	args, env, err := g.Start(ctx, dir, c.args, append(os.Environ(), c.env...))
+	if err != nil {
+		r.warn("running the command untraced: " + err.Error())
+		return nil
+	} else if ctx.Err() != nil {
+		g.Stop()
+		g.release()
+		_, _ = g.Close() // nothing was built
+		return exit(exitSignal + int(syscall.SIGINT))
 	}
-	removed, err := overlay.Close()
+	c.args, c.env, r.goTrace, r.watcher.traces = args, append(c.env, env...), g, g
+	g.follow()
+	return nil
+}
+
+// closeGo says what was not traced. That comes before the diagnosis, which must stay on the screen.
+func (r *runner) closeGo() {
+	g := r.goTrace
+	r.q.module.Root = cmp.Or(g.Root, r.q.module.Root)
+	if !r.isRustCommand() && !(r.watcher.splitter.HasBuildFailed && r.watcher.total == 0) {
+		for _, text := range g.Warnings() {
+			r.warn(text)
+		}
+	}
+	removed, err := g.Close()
 	for _, path := range removed {
 		fmt.Fprintf(r.stderr, "raftdiag: removed %s, which was built with tracing\n", report.Safe(path))
 	}
 	if err != nil {
 		r.warn("remove the traced files: " + err.Error())
 	}
-	return result
+	if g.Root != "" && os.Getenv(keepVariable) != "" {
+		fmt.Fprintf(r.stderr, "raftdiag: all traces are in %s\n", report.Safe(g.Artifacts))
+	}
+}
+
+// isRustCommand reports whether a missing trace is explained in the terms of Rust.
+func (r *runner) isRustCommand() bool {
+	if g := r.goTrace; g != nil && r.rust != nil {
+		return g.Root == "" && r.rust.RanRust() || !g.RanGo() && isPresent("Cargo.toml")
+	}
+	return r.rust != nil
 }
 
 func (r *runner) warn(text string) {
@@ -70,6 +104,6 @@ func (r *runner) suggestTrace(args []string) {
 	case rusttrace.IsCargo(args):
 		fmt.Fprintln(r.stderr, "raftdiag: to trace raft-rs or openraft without any edits, add --trace: raftdiag run --trace -- cargo test")
 	default:
-		fmt.Fprintln(r.stderr, "raftdiag: to trace a hand-written Raft without editing it, add --trace: raftdiag run --trace -- go test")
+		fmt.Fprintln(r.stderr, "raftdiag: to trace a hand-written Raft, etcd's raft or hashicorp/raft without edits, add --trace: raftdiag run --trace -- go test")
 	}
 }

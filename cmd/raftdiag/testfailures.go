@@ -96,7 +96,9 @@ func resultOf(r savedRun, judged []judgedRun) report.FailedRun {
 	if r.Cut {
 		j.report.Notes = append(j.report.Notes, cutNote)
 	}
-	if j.trace != "" {
+	if readTestRecord(j.trace) != nil {
+		result.Logs, result.Arguments = j.trace, shell.Files(j.trace)
+	} else if j.trace != "" {
 		result.Logs, result.Arguments = j.trace, "--test-outcome "+string(j.Outcome)+" "+shell.Files(j.trace)
 		if _, output := splitTestOutput([]string{j.trace, r.path}); output != "" && j.Failure != nil {
 			result.Arguments += " " + shell.Files(output)
@@ -105,10 +107,15 @@ func resultOf(r savedRun, judged []judgedRun) report.FailedRun {
 	return result
 }
 
+func isPresent(path string) bool {
+	_, err := os.Stat(path)
+	return err == nil
+}
+
 // trace diagnoses a run by the logs that --trace, rafttrace or raftdiagtest kept for it, and reports whether they exist.
 func (d *runDiagnosis) trace(ctx context.Context, o commandOutput, r *gotest.Run) (found bool, err error) {
 	for _, path := range r.Logs {
-		if _, err := os.Stat(path); err != nil {
+		if !isPresent(path) {
 			continue
 		}
 		found, d.q.output = true, o

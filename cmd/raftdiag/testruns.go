@@ -135,6 +135,13 @@ func (d *runDiagnosis) test(ctx context.Context, o commandOutput, r *gotest.Run)
 		return nil
 	}
 	if d.readsTraces {
+		if slices.ContainsFunc(r.Logs, isPresent) { // its subtests may have clusters of their own as well
+			for _, sub := range gotest.All(r.Subtests) {
+				if _, err := d.trace(ctx, o, sub); err != nil {
+					return err
+				}
+			}
+		}
 		if found, err := d.trace(ctx, o, r); found || err != nil {
 			return err
 		}

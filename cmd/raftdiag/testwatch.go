@@ -14,6 +14,7 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/abort"
+	"github.com/raftdiag/raftdiag/internal/goshim"
 	"github.com/raftdiag/raftdiag/internal/gotest"
 )
 
@@ -35,7 +36,7 @@ type testWatcher struct {
 	err            error     // the first error in saving a run
 
 	checker *safetyChecker // nil if passing runs are not checked
-	traces  *overlayTraces // nil without --trace
+	traces  *goTrace       // nil unless Go is traced
 }
 
 // A savedRun is a run of a top-level test, and the file with its output.
@@ -43,6 +44,7 @@ type savedRun struct {
 	*gotest.Run
 	path  string
 	order int
+	test  *goshim.Test // of a traced run that passed
 }
 
 func newTestWatcher(output *tail, dir string, progress *testProgress, echo io.Writer) *testWatcher {
@@ -59,16 +61,14 @@ func newTestWatcher(output *tail, dir string, progress *testProgress, echo io.Wr
 }
 
 func (w *testWatcher) ended(r *gotest.Run) {
-	w.traces.claim(r)
 	isFailed := len(gotest.Failed([]*gotest.Run{r})) > 0
 	if !isFailed && r.Outcome != raftdiag.TestPassed {
 		if r.Aborted && w.interrupted == nil && len(w.kept) == 0 {
 			if saved, err := w.save(r); err == nil {
 				w.interrupted = &saved
-				return
+				w.show(saved)
 			}
 		}
-		w.traces.discard(r)
 		return
 	}
 	if r.Mixed {
@@ -81,8 +81,7 @@ func (w *testWatcher) ended(r *gotest.Run) {
 		w.failed++
 	}
 	w.progress.update(w.total, w.failed, r.Number > 1)
-	if !isFailed && (w.checker == nil || r.Mixed) {
-		w.traces.discard(r)
+	if !isFailed && (w.checker == nil || r.Mixed || w.traces.checks(r)) {
 		return
 	}
 	saved, err := w.save(r)
@@ -93,31 +92,44 @@ func (w *testWatcher) ended(r *gotest.Run) {
 		w.checker.queue <- saved
 	default:
 		w.kept = append(w.kept, saved)
-		if w.echo != nil && r.Name != "" { // the splitter has passed on the lines outside of tests
-			w.progress.clear()
-			w.err = cmp.Or(w.err, copyFile(w.echo, saved.path))
-		}
+		w.show(saved)
 	}
 }
 
-// save writes a run to a file such as TestA-17.log.
-func (w *testWatcher) save(r *gotest.Run) (savedRun, error) {
-	w.saved++
+// show prints the output of a run, unless the command's output is forwarded.
+func (w *testWatcher) show(r savedRun) {
+	if w.echo != nil && r.Name != "" { // the splitter has passed on the lines outside of tests
+		w.progress.clear()
+		w.err = cmp.Or(w.err, copyFile(w.echo, r.path))
+	}
+}
+
+// outputPath returns an unused path for the output of a run, such as TestA-17.log.
+func outputPath(dir string, r *gotest.Run) string {
 	name := fileName(cmp.Or(r.Name, r.Package, "test"))
 	name = name[:min(len(name), 100)]
 	if r.Number > 0 {
 		name += "-" + strconv.Itoa(r.Number)
 	}
-	path := filepath.Join(w.dir, name+".log")
-	if _, err := os.Stat(path); err == nil { // another package has a test of that name
-		path = filepath.Join(w.dir, fmt.Sprintf("%s.%d.log", name, w.saved))
+	path := filepath.Join(dir, name+".log")
+	for n := 2; ; n++ { // another package or process may have a test of that name
+		if _, err := os.Stat(path); err != nil {
+			return path
+		}
+		path = filepath.Join(dir, fmt.Sprintf("%s.%d.log", name, n))
 	}
+}
+
+// save writes a run to a file.
+func (w *testWatcher) save(r *gotest.Run) (savedRun, error) {
+	w.saved++
+	path := outputPath(w.dir, r)
 	f, err := os.Create(path)
 	if err != nil {
 		return savedRun{}, err
 	}
 	saved, err := r.Save(f, w.output.whole(), w.output.dropped)
-	return savedRun{saved, path, w.saved}, errors.Join(err, f.Close())
+	return savedRun{Run: saved, path: path, order: w.saved}, errors.Join(err, f.Close())
 }
 
 func copyFile(to io.Writer, path string) error {
@@ -138,21 +150,26 @@ func (w *testWatcher) finish() {
 	if w.output.err != nil {
 		w.err = cmp.Or(w.err, fmt.Errorf("keep a copy of the output: %w", w.output.err))
 	}
+	for _, r := range w.kept {
+		r.AddTotals()
+	}
+	if w.traces != nil {
+		w.traces.finish()
+	}
 	if c := w.checker; c != nil {
 		close(c.queue)
 		c.done.Wait()
+		for _, r := range c.unsafe {
+			if r.test == nil {
+				r.AddTotals()
+			} else {
+				w.traces.addTotals(r.Run)
+			}
+		}
 		w.kept, w.err = append(w.kept, c.unsafe...), cmp.Or(w.err, c.err)
 	}
 	w.progress.clear()
 	slices.SortFunc(w.kept, func(a, b savedRun) int { return a.order - b.order })
-	for _, r := range w.kept {
-		r.AddTotals()
-	}
-	kept := slices.Clone(w.kept)
-	if w.interrupted != nil {
-		kept = append(kept, *w.interrupted)
-	}
-	w.traces.close(kept)
 }
 
 // A safetyChecker diagnoses passing runs in the background, and removes the files of those without a safety violation.
@@ -165,14 +182,13 @@ type safetyChecker struct {
 	err     error
 }
 
-func newSafetyChecker(q query, traces *overlayTraces) *safetyChecker {
+func newSafetyChecker(q query) *safetyChecker {
 	c := &safetyChecker{queue: make(chan savedRun, 64)}
 	q.jobs = 1
 	c.done.Go(func() {
 		defer abort.ExitOnPanic()
 		for r := range c.queue {
-			d := runDiagnosis{q: q, names: map[string]bool{}, readsTraces: traces != nil}
-			traces.attach(r.Run)
+			d := runDiagnosis{q: q, names: map[string]bool{}, readsTraces: r.test != nil}
 			err := d.saved(context.Background(), r)
 			if c.err = cmp.Or(c.err, err); len(d.runs) > 0 {
 				c.checked++
@@ -181,7 +197,9 @@ func newSafetyChecker(q query, traces *overlayTraces) *safetyChecker {
 				c.unsafe = append(c.unsafe, r)
 			} else if err == nil {
 				_ = os.Remove(r.path) // a leftover file does no harm
-				traces.discard(r.Run)
+				if r.test != nil {
+					discardTraces(r.test)
+				}
 			}
 		}
 	})

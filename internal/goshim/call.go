@@ -2,12 +2,15 @@ package goshim
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
 	"fmt"
+	"go/version"
 	"os/exec"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 )
@@ -30,6 +33,9 @@ type Call struct {
 
 	flags   map[string]string // by name, with those of GOFLAGS
 	flagsAt int               // where flags can be added to Args
+
+	patternsEnd, vetEnd int  // in Args
+	isAnticipated       bool // see Session.anticipate
 }
 
 // A Package is as go list prints it.
@@ -77,14 +83,14 @@ func (c *Call) parse() bool {
 	for i := 0; i < len(c.Args) && !slices.Contains([]string{"--", "-args", "--args"}, c.Args[i]); i++ {
 		arg := c.Args[i]
 		isFlag := strings.HasPrefix(arg, "-")
-		if c.Verb == "run" && len(c.Patterns) > 0 && (isFlag || filepath.Ext(arg) != ".go" || filepath.Ext(c.Patterns[0]) != ".go") {
+		if c.Verb == "run" && len(c.Patterns) > 0 && (isFlag || filepath.Ext(arg) != ".go" || !c.namesFiles()) {
 			break // the program's own arguments
 		}
 		if !isFlag {
 			if c.Verb == "" {
 				c.Verb, c.flagsAt = arg, i+1
 			} else if !hasAllPatterns {
-				c.Patterns = append(c.Patterns, arg)
+				c.Patterns, c.patternsEnd = append(c.Patterns, arg), i+1
 			}
 			continue
 		}
@@ -98,11 +104,28 @@ func (c *Call) parse() bool {
 		hasAllPatterns = hasAllPatterns || len(c.Patterns) > 0 || !takesValue && !slices.Contains(switches, name)
 		if c.flags[name] = value; name == "C" { // which must be the first flag
 			c.flagsAt = i + 1
+		} else if name == "vet" {
+			c.vetEnd = i + 1
 		} else if slices.Contains(buildFlags, name) {
 			c.BuildFlags = append(c.BuildFlags, arg)
 		}
 	}
 	return slices.Contains([]string{"test", "build", "run", "install"}, c.Verb) && !c.has("h", "help", "n", "list")
+}
+
+// runsTool reports whether the call is about another module's program, such as gotestsum. That finds GOROOT/bin first in its PATH.
+func (c *Call) runsTool() bool {
+	return c.Verb == "tool" || len(c.Patterns) > 0 && c.Verb != "get" && versioned.MatchString(c.Patterns[0])
+}
+
+var versioned = regexp.MustCompile(`^\w[^:]*@[^/]+$`)
+
+func (c *Call) namesFiles() bool { return len(c.Patterns) > 0 && filepath.Ext(c.Patterns[0]) == ".go" }
+
+// isBefore reports whether the toolchain is older than a release. A development version is not.
+func (c *Call) isBefore(release string) bool {
+	v, _, _ := strings.Cut(c.GoEnv.GOVERSION, " ")
+	return v == "" || version.IsValid(v) && version.Compare(v, release) < 0
 }
 
 func cutFlag(arg string) (name, value string, hasValue bool) {
@@ -137,7 +160,13 @@ func (c *Call) Load(ctx context.Context) error {
 			c.Dir = dir
 		}
 	}
-	out, err := c.Tool(ctx, strings.Fields("env -json GOVERSION GOROOT GOMOD GOWORK GOMODCACHE GOFLAGS GOOS GOARCH GOEXE")...)
+	out, err := c.Tool(ctx, "env", "GOVERSION")
+	if c.GoEnv.GOVERSION = out; err != nil {
+		return err
+	} else if c.isBefore("go1.19") {
+		return fmt.Errorf("tracing needs Go 1.19 or later, and %s is %s", c.Go, cmp.Or(out, "older"))
+	}
+	out, err = c.Tool(ctx, strings.Fields("env -json GOROOT GOMOD GOWORK GOMODCACHE GOFLAGS GOOS GOARCH GOEXE")...)
 	if err != nil {
 		return err
 	} else if err := json.Unmarshal([]byte(out), &c.GoEnv); err != nil {
@@ -187,10 +216,26 @@ func (c *Call) Tool(ctx context.Context, args ...string) (string, error) {
 	if err == nil {
 		return strings.TrimSpace(string(out)), nil
 	}
+	failure := &toolError{}
 	for line := range strings.Lines(stderr.String()) {
-		if !strings.HasPrefix(line, "#") && !strings.HasPrefix(line, "go: downloading") {
-			return "", errors.New(strings.TrimSpace(line))
+		if strings.HasPrefix(line, "#") {
+			failure.packages = append(failure.packages, line)
+		} else if !strings.HasPrefix(line, "go: downloading") {
+			failure.first = cmp.Or(failure.first, strings.TrimSpace(line))
 		}
 	}
-	return "", fmt.Errorf("go %s: %w", args[0], err)
+	failure.first = cmp.Or(failure.first, fmt.Sprintf("go %s: %v", args[0], err))
+	return "", failure
+}
+
+type toolError struct {
+	first    string
+	packages []string
+}
+
+func (e *toolError) Error() string { return e.first }
+
+// brokenPackages returns the packages that an error of Tool is about.
+func brokenPackages(err error) []string {
+	return slices.Sorted(slices.Values(err.(*toolError).packages))
 }

@@ -17,6 +17,8 @@ type Overlay struct {
 	Files    map[string][]byte // new or replaced
 	Edits    map[string][]Edit // of files on disk; several tracers may edit one
 	Programs map[string]string // main files to build as well, by their name in $RAFTDIAG_PROGRAMS
+	Packages []string          // the patterns that are enough to check it; nil means all
+	Root     string            // what its locations are relative to, if not the main module
 	Summary  []string          // what is traced, printed once
 	Warnings []string          // what is not
 }

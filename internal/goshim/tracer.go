@@ -1,8 +1,15 @@
 // Package goshim adds tracing to every go command that another command runs, and records the tests that it starts.
+//
+// A [Session] links the raftdiag binary as go, first in PATH (tool.go). That shim sends each [Call] to the session, whose tracers
+// fill an [Overlay] (build.go), and then runs the real go with it. The overlay also hooks the tests (hook.go): each run makes a
+// directory for its trace and notes its outcome (journal.go). A wrapper sends the session the output of each test binary, so
+// nothing depends on what the command prints.
 package goshim
 
 import (
 	"context"
+	"os"
+	"path/filepath"
 	"time"
 
 	"github.com/raftdiag/raftdiag"
@@ -31,18 +38,37 @@ type Tracer interface {
 
 // A Test is one run of a test or subtest. One without a name stands for all that ran outside of tests.
 type Test struct {
-	Name     string               `json:"test,omitempty"`
-	Package  string               `json:"package,omitempty"`
-	Process  int                  `json:"process,omitempty"`
-	Outcome  raftdiag.TestOutcome `json:"outcome,omitempty"`
-	Failure  string               `json:"failure,omitempty"`
-	Began    time.Time            `json:"began,omitzero"`
-	Returned time.Time            `json:"returned,omitzero"` // after its deferred calls, and before its cleanups
-	Ended    time.Time            `json:"ended,omitzero"`    // zero if the process ended first
+	Name, Package string
+	Process       int
+	Outcome       raftdiag.TestOutcome // a skipped test is unfinished
+	Began         time.Time
+	Returned      time.Time // after its deferred calls, and before its cleanups
+	Ended         time.Time // zero if the process ended first
 
-	Dir      string  `json:"-"`
-	Output   string  `json:"-"` // the file with the output of the top-level test; empty if that passed
-	Overlaps bool    `json:"-"` // its process ran an unrelated test at the same time
-	Parent   *Test   `json:"-"`
-	Subtests []*Test `json:"-"`
+	Dir         string
+	Output      string // the file with the output of the top-level test; empty if that passed
+	Overlaps    bool   // its process ran an unrelated test at the same time
+	IsPaused    bool   // in t.Parallel
+	IsDiscarded bool   // nobody will read its trace
+
+	Binary, Parent *Test
+	Subtests       []*Test
+}
+
+// All returns the test and its subtests at any depth, each before its own.
+func (t *Test) All() []*Test {
+	all := []*Test{t}
+	for _, sub := range t.Subtests {
+		all = append(all, sub.All()...)
+	}
+	return all
+}
+
+// Trace returns the path of the finished trace, or "" if there is none.
+func (t *Test) Trace() string {
+	path := filepath.Join(t.Dir, TraceFile)
+	if _, err := os.Stat(path); err != nil || t.Dir == "" {
+		return ""
+	}
+	return path
 }

@@ -37,8 +37,7 @@ type Run struct {
 	IsRust bool // Package is then the crate name of its binary, or nextest's ID for that
 	Shared *Run // the uncaptured lines that any parallel Rust test of its binary may have printed; may be nil
 
-	Logs     []string // the paths of the logs that rafttrace or raftdiagtest kept for it
-	TraceDir string   // its directory under raftdiag run --trace, which the caller sets
+	Logs []string // the paths of the logs that rafttrace or raftdiagtest kept for it
 
 	tally   *tally // nil unless it was passed to Splitter.Ended
 	seconds string // how long it took, as go test prints it

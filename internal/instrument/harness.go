@@ -16,29 +16,22 @@ var harnessMethods = map[string]string{
 	"ShutdownServer": "raftdiagCrashed",
 }
 
-// A harness adds probes to tests and to the course's tester. It needs only their syntax.
+// A harness adds probes to the course's tester. It needs only their syntax.
 type harness struct {
 	*editor
-	importPath                 string // of the file that is being rewritten
 	hasFaults, startsProcesses bool
 }
 
-func (h *harness) rewrite(file *ast.File, isTest bool) {
+func (h *harness) rewrite(file *ast.File) {
 	usesLabRPC := slices.ContainsFunc(file.Imports, func(s *ast.ImportSpec) bool { return strings.HasSuffix(s.Path.Value, `labrpc"`) })
 	for n := range ast.Preorder(file) {
 		switch n := n.(type) {
 		case *ast.FuncDecl:
 			if n.Body != nil && n.Recv != nil && usesLabRPC {
 				h.traceFault(file, n)
-			} else if n.Body != nil && isTest && strings.HasPrefix(n.Name.Name, "Test") {
-				h.traceTest(n.Type, n.Body)
 			}
 		case *ast.CallExpr:
-			if isTest && calls("Run")(n) && len(n.Args) == 2 {
-				if subtest, ok := n.Args[1].(*ast.FuncLit); ok {
-					h.traceTest(subtest.Type, subtest.Body)
-				}
-			} else if usesLabRPC && types.ExprString(n.Fun) == "exec.Command" && len(n.Args) > 0 {
+			if usesLabRPC && types.ExprString(n.Fun) == "exec.Command" && len(n.Args) > 0 {
 				h.startsProcesses = true
 				h.insert(n.Args[0].Pos(), "raftdiagProgram(")
 				h.insert(n.Args[0].End(), ")")
@@ -57,20 +50,6 @@ func paramsOf(f *ast.FuncType, typ string) (names []string) {
 		}
 	}
 	return names
-}
-
-func (h *harness) traceTest(f *ast.FuncType, body *ast.BlockStmt) {
-	t := paramsOf(f, "*testing.T")
-	if len(t) != 1 {
-		return
-	}
-	for _, s := range body.List {
-		if e, ok := s.(*ast.ExprStmt); ok && calls("Parallel")(e.X) { // the test only runs once this returns
-			h.after(s, "raftdiagBeginTest(%q, %s)", h.importPath, t[0])
-			return
-		}
-	}
-	h.first(body, "raftdiagBeginTest(%q, %s)", h.importPath, t[0])
 }
 
 func (h *harness) traceFault(file *ast.File, f *ast.FuncDecl) {

@@ -1,171 +1,181 @@
 // Package instrument traces a hand-written Raft without changing its source.
 //
-// [Prepare] finds Raft's state and messages by their types (recognise.go), adds calls of package probe to copies of the source
+// A [Tracer] finds Raft's state and messages by their types (recognise.go), adds calls of package probe to copies of the source
 // (rewrite_*.go, harness.go, generate.go), and passes the copies to the go command as an overlay. The probes write raw records.
-// After each test, [Overlay.Finish] works out the program's conventions from its records (calibrate.go), checks them (check.go),
+// After each test, [Tracer.Finish] works out the program's conventions from its records (calibrate.go), checks them (check.go),
 // and writes the trace (events*.go).
 //
 // A wrong trace would accuse correct code, so whatever fails a check is left out, with a warning.
 package instrument
 
 import (
-	"bytes"
+	"cmp"
 	"context"
-	"debug/buildinfo"
-	"encoding/json"
+	"crypto/sha256"
 	"errors"
 	"fmt"
 	"go/parser"
+	"go/token"
 	"io/fs"
+	"maps"
 	"os"
 	"path/filepath"
 	"slices"
 	"strings"
-	"sync"
-	"time"
 
-	"github.com/raftdiag/raftdiag/internal/abort"
+	"github.com/raftdiag/raftdiag/internal/goshim"
 )
 
-// An Overlay is the rewritten source for one command.
-type Overlay struct {
-	Env  []string // to add to the command's environment
-	Root string   // the directory that locations are relative to
+// A Tracer is the [goshim.Tracer] of hand-written Rafts.
+type Tracer struct {
+	IsLibrary func(importPath string) bool // reports whether another tracer covers a package
 
-	program *rewriter
-	harness harness
-	command *command
-	places  map[int]*place
-	dir     string
-	created time.Time
-
-	mu       sync.Mutex
-	booted   int // test runs in which a node started
+	root     string
+	overlays []*Overlay
 	warnings []warning
 }
 
-// Prepare rewrites the Raft package that a command tests when it runs in the absolute directory dir. An error explains why
-// the tests must run untraced.
-func Prepare(ctx context.Context, dir string, args []string) (*Overlay, error) {
-	c, err := parseCommand(ctx, dir, args)
+// An Overlay is the rewritten source of one Raft package.
+type Overlay struct {
+	*Tracer
+	id      string // see probe.FileName
+	program *rewriter
+	harness harness
+	places  map[int]*place
+}
+
+// Rewrite adds probes to each package that implements Raft, and to the course's harness.
+func (t *Tracer) Rewrite(ctx context.Context, c *goshim.Call, out *goshim.Overlay) error {
+	var found []*Overlay
+	var first error
+	hasLibrary := slices.ContainsFunc(c.Packages, func(p *goshim.Package) bool { return t.IsLibrary(p.ImportPath) })
+	for _, p := range c.Packages {
+		if !p.IsLocal() || t.IsLibrary(p.ImportPath) {
+			continue
+		}
+		source := sourceOf(p)
+		has := func(text string) bool { return strings.Contains(source, text) }
+		isLikely := has("votedfor") || has("//raftdiag:") // the users of a Raft also mention votes and terms
+		if !has("vote") || !has("term") || hasLibrary && !isLikely {
+			continue
+		}
+		o, err := t.load(ctx, c, p, source)
+		if err == nil {
+			found = append(found, o)
+		} else if err = fmt.Errorf("package %s: %w", filepath.Base(p.Dir), err); isLikely {
+			out.Warnings = append(out.Warnings, err.Error())
+		}
+		first = cmp.Or(first, err)
+	}
+	switch {
+	case len(found) > 0 && c.Covers:
+		return errors.New("go cannot measure the coverage of rewritten source (hint: omit -cover, -coverprofile and -coverpkg)")
+	case len(found) > 0:
+		return t.write(c, found, out)
+	case len(out.Warnings) > 0:
+		return nil
+	}
+	return first
+}
+
+// sourceOf returns the text of a package in lower case.
+func sourceOf(p *goshim.Package) string {
+	var all []byte
+	for _, name := range p.Files() {
+		text, _ := os.ReadFile(filepath.Join(p.Dir, name)) // go reports a file that cannot be read
+		all = append(all, text...)
+	}
+	return strings.ToLower(string(all))
+}
+
+func (t *Tracer) load(ctx context.Context, c *goshim.Call, l *goshim.Package, source string) (*Overlay, error) {
+	if strings.Contains(source, "rafttrace.start(") {
+		return nil, errors.New("it writes its own trace with rafttrace")
+	}
+	checked, err := c.Check(ctx, l)
 	if err != nil {
 		return nil, err
 	}
-	all, err := c.list(ctx)
-	if err != nil {
+	p := &program{Package: checked, root: l.Dir}
+	if l.Module != nil {
+		p.root = l.Module.Dir
+	}
+	p.root = cmp.Or(t.root, p.root) // a report has one root for all its locations
+	if err := p.recognise(); err != nil {
 		return nil, err
 	}
-	p, err := c.findProgram(ctx, all)
-	if err != nil {
-		return nil, err
-	}
-	w := &rewriter{program: p, editor: &editor{p.Fset, map[string][]edit{}}}
+	w := &rewriter{program: p, editor: &editor{p.Fset, map[string][]goshim.Edit{}}}
 	if w.rewrite(); w.boots == 0 {
 		return nil, withRafttraceHint(fmt.Errorf("no function creates and returns a *%s", typeName(p.raft)))
 	} else if w.senders == 0 {
 		return nil, withRafttraceHint(errors.New("no RPC call has the form Call(method, args, &reply) of net/rpc and labrpc"))
 	}
-	o := &Overlay{Root: p.root, program: w, harness: harness{editor: w.editor}, command: c, places: p.findPlaces(), created: time.Now()}
-	if o.dir, err = abort.MkdirTemp("raftdiag-overlay-*"); err != nil {
-		return nil, err
-	}
-	if err = o.write(all); err == nil {
-		err = o.compile(ctx, all)
-	}
-	if err != nil {
-		return nil, errors.Join(err, abort.RemoveAll(o.dir))
-	}
-	// A cached test result would come without a trace. The user's own -count is later, and wins.
-	o.Env = []string{fmt.Sprintf(`GOFLAGS=-count=1 %s "%s"`, c.goFlags, o.flag()), "RAFTDIAG_PROGRAMS=" + o.dir}
-	return o, nil
+	t.root = p.root
+	within, _ := filepath.Rel(p.root, l.Dir) // both are absolute
+	id := fmt.Sprintf("%.6x", sha256.Sum256([]byte(within+source)))
+	return &Overlay{Tracer: t, id: id, program: w, places: p.findPlaces()}, nil
 }
 
-func (o *Overlay) flag() string { return "-overlay=" + filepath.Join(o.dir, "overlay.json") }
-
-// write adds the probes of the tests and the harness, and writes all files of the overlay.
-func (o *Overlay) write(all []*listed) (err error) {
-	w, replaced := o.program, map[string]string{}
-	add := func(path string, text []byte, cause error) {
-		replaced[path] = filepath.Join(o.dir, fmt.Sprint(len(replaced), "-", filepath.Base(path)))
-		err = errors.Join(err, cause, os.WriteFile(replaced[path], text, 0o600))
-	}
+// write adds the rewritten packages, the probes of the harness and the files of package probe to the overlay.
+func (t *Tracer) write(c *goshim.Call, found []*Overlay, out *goshim.Overlay) (err error) {
 	inject := func(dir, pkg, suffix string, names ...string) {
-		if replaced[filepath.Join(dir, "raftdiag_record"+suffix)] == "" {
+		if out.Files[filepath.Join(dir, "raftdiag_record"+suffix)] == nil {
 			files, cause := probeFiles(pkg, names...)
 			for name, text := range files {
-				add(filepath.Join(dir, "raftdiag_"+name+suffix), text, nil)
+				out.Files[filepath.Join(dir, "raftdiag_"+name+suffix)] = text
 			}
 			err = errors.Join(err, cause)
 		}
 	}
-	inject(w.Dir, w.Name, ".go", "record", "node", "message", "value")
-	add(filepath.Join(w.Dir, "raftdiag_types.go"), w.generate(), nil)
-	for _, l := range all {
-		o.harness.importPath = l.ImportPath
-		for _, name := range l.files() {
-			path, suffix := filepath.Join(l.Dir, name), ".go"
-			file, syntaxErr := parser.ParseFile(w.Fset, path, nil, parser.SkipObjectResolution)
+	for _, o := range found {
+		w := o.program
+		inject(w.Dir, w.Name, ".go", "record", "node", "message", "value")
+		out.Files[filepath.Join(w.Dir, "raftdiag_types.go")] = fmt.Appendf(w.generate(), "\nfunc init() { raftdiagBuildID = %q }\n", o.id)
+		maps.Copy(out.Edits, w.edits)
+		relative, _ := filepath.Rel(c.Dir, w.Dir) // both are absolute
+		out.Root, out.Packages = w.root, append(out.Packages, "./"+filepath.ToSlash(relative))
+	}
+	h := harness{editor: &editor{token.NewFileSet(), out.Edits}}
+	for _, p := range c.Packages {
+		if !p.IsLocal() {
+			continue
+		}
+		for _, name := range p.Files() {
+			path, suffix := filepath.Join(p.Dir, name), ".go"
+			file, syntaxErr := parser.ParseFile(h.fset, path, nil, parser.SkipObjectResolution)
 			if syntaxErr != nil {
 				continue // go test reports it
 			}
-			if slices.Contains(l.XTestGoFiles, name) {
+			if slices.Contains(p.XTestGoFiles, name) {
 				suffix = "_test.go"
 			}
-			if o.harness.rewrite(file, strings.HasSuffix(name, "_test.go")); len(w.edits[path]) > 0 {
-				text, cause := w.apply(path)
-				add(path, text, cause)
-				inject(l.Dir, file.Name.Name, suffix, "record")
+			if h.rewrite(file); len(out.Edits[path]) > 0 {
+				inject(p.Dir, file.Name.Name, suffix, "record")
 			}
 		}
 	}
-	text, cause := json.Marshal(map[string]any{"Replace": replaced})
-	return errors.Join(err, cause, os.WriteFile(filepath.Join(o.dir, "overlay.json"), text, 0o600))
+	t.overlays = append(t.overlays, found...)
+	for _, o := range found {
+		if isForIt := len(found) == 1 || o.program.ends != nil; isForIt && h.hasFaults {
+			for _, same := range t.overlays { // an earlier call may have built its server, without the harness
+				same.harness.hasFaults = same.harness.hasFaults || same.program.Dir == o.program.Dir
+			}
+		}
+		out.Summary = append(out.Summary, o.Summary()...)
+	}
+	if h.startsProcesses && c.Verb == "test" {
+		addPeerPrograms(c, out)
+	}
+	return err
 }
 
-// compile checks the overlay, which also fills the build cache for the command.
-// If the harness runs peers as prebuilt programs, which go test does not build, it builds traced ones.
-func (o *Overlay) compile(ctx context.Context, all []*listed) error {
-	c, flags := *o.command, append([]string{o.flag()}, o.command.buildFlags...)
-	if !c.isGoTest { // the other packages may be unfinished, and not part of this command
-		c.dir, c.patterns = o.program.Dir, nil
-	}
-	if _, err := c.goTool(ctx, slices.Concat([]string{"list", "-export", "-test"}, flags, c.patterns)...); err != nil {
-		return fmt.Errorf("the rewritten package does not compile: %w", err)
-	}
-	if !c.isGoTest || !o.harness.startsProcesses {
-		return nil
-	}
-	sources, _ := fs.Glob(os.DirFS(o.Root), "main/*d.go") // the pattern is valid
+// addPeerPrograms covers a harness that runs peers as prebuilt programs, which go test does not build.
+func addPeerPrograms(c *goshim.Call, out *goshim.Overlay) {
+	sources, _ := fs.Glob(os.DirFS(out.Root), "main/*d.go") // the pattern is valid
 	for _, source := range sources {
 		name := strings.TrimSuffix(filepath.Base(source), ".go")
-		if slices.ContainsFunc(all, func(l *listed) bool { return !l.DepOnly && l.contains(`"`+name+`"`) }) {
-			args := slices.Concat([]string{"build", "-o", filepath.Join(o.dir, name)}, flags, []string{filepath.Join(o.Root, source)})
-			if _, err := c.goTool(ctx, args...); err != nil {
-				return fmt.Errorf("build %s: %w", source, err)
-			}
+		if slices.ContainsFunc(c.Packages, func(p *goshim.Package) bool { return !p.DepOnly && strings.Contains(sourceOf(p), `"`+name+`"`) }) {
+			out.Programs[name] = filepath.Join(out.Root, source)
 		}
 	}
-	return nil
-}
-
-// Close removes the overlay, and the traced programs that the command has built in the module. It returns their paths.
-func (o *Overlay) Close() (removed []string, err error) {
-	if !o.command.isGoTest {
-		marker := bytes.ToUpper([]byte("raftdiag_records")) // computed, so that this program does not have it
-		err = filepath.WalkDir(o.Root, func(path string, _ fs.DirEntry, _ error) error {
-			info, err := os.Lstat(path)
-			if isNew := err == nil && info.Mode().IsRegular() && info.ModTime().After(o.created); !isNew {
-				return nil
-			}
-			if _, err := buildinfo.ReadFile(path); err != nil {
-				return nil // no Go program
-			}
-			if content, err := os.ReadFile(path); err != nil || !bytes.Contains(content, marker) {
-				return err
-			}
-			removed = append(removed, path)
-			return os.Remove(path)
-		})
-	}
-	return removed, errors.Join(err, abort.RemoveAll(o.dir))
 }

@@ -16,6 +16,8 @@ import (
 
 	"github.com/santhosh-tekuri/jsonschema/v6"
 
+	"github.com/raftdiag/raftdiag/internal/goshim"
+
 	"github.com/raftdiag/raftdiag"
 )
 
@@ -52,32 +54,44 @@ type outcome struct {
 	removed                   []string
 }
 
+func TestMain(m *testing.M) {
+	if code, isTool := goshim.RunTool(os.Args, os.Stderr); isTool {
+		os.Exit(code)
+	}
+	m.Run()
+}
+
 func runTraced(t *testing.T, dir string, args ...string) outcome {
 	t.Helper()
-	o, err := Prepare(t.Context(), dir, args)
+	out := outcome{traces: map[string]trace{}}
+	s := &goshim.Session{Tracers: []goshim.Tracer{&Tracer{IsLibrary: func(string) bool { return false }}}, Artifacts: t.TempDir(),
+		Print: func(lines []string) { out.summary += strings.Join(lines, "\n") + "\n" }}
+	args, env, err := s.Start(t.Context(), dir, args, os.Environ())
 	if err != nil {
 		t.Fatal(err)
 	}
-	artifacts, cmd := t.TempDir(), exec.Command(args[0], args[1:]...)
+	cmd := exec.Command(args[0], args[1:]...)
 	cmd.Dir = dir
-	cmd.Env = slices.Concat(cmd.Environ(), o.Env, []string{"RAFTDIAG_ARTIFACTS=" + artifacts})
+	cmd.Env = append(cmd.Environ(), env...)
 	output, _ := cmd.CombinedOutput() // some tests fail on purpose
-	out := outcome{output: string(output), summary: strings.Join(o.Summary(), "\n"), traces: map[string]trace{}}
-	for _, d := range must(os.ReadDir(artifacts)) {
-		o.Finish(filepath.Join(artifacts, d.Name()))
-		text, _ := os.ReadFile(filepath.Join(artifacts, d.Name(), "trace.log"))
-		for line := range strings.Lines(string(text)) {
-			var e map[string]any
-			must(0, json.Unmarshal([]byte(line), &e))
-			if at, ok := e["at"].(string); ok {
-				e["source"] = sourceAt(o.Root, at)
+	s.Stop()
+	for _, top := range append(s.Ended(), s.Unfinished()...) {
+		s.Finish(top)
+		for _, test := range top.All() {
+			text, _ := os.ReadFile(test.Trace())
+			for line := range strings.Lines(string(text)) {
+				var e map[string]any
+				must(0, json.Unmarshal([]byte(line), &e))
+				if at, ok := e["at"].(string); ok {
+					e["source"] = sourceAt(s.Root, at)
+				}
+				name := strings.ReplaceAll(test.Name, "/", "_")
+				out.traces[name] = append(out.traces[name], e)
 			}
-			test := strings.Split(d.Name(), "-")[1]
-			out.traces[test] = append(out.traces[test], e)
 		}
 	}
-	out.warnings, out.removed = strings.Join(o.Warnings(), "\n"), must(o.Close())
-	t.Logf("%s\n%s%s", out.summary, out.output, out.warnings)
+	out.output, out.warnings, out.removed = string(output), strings.Join(s.Warnings(), "\n"), must(s.Close())
+	t.Logf("%s%s%s", out.summary, out.output, out.warnings)
 	return out
 }
 
@@ -232,13 +246,13 @@ func TestNetRPC(t *testing.T) {
 		t.Error("tracing made a test fail")
 	}
 	out.traces["TestReusedReply"].expect(t, [3]string{"type=MsgVoteResp request=3", "reject", "true false"})
-	expectText(t, out.warnings, "no trace was written in 2 test runs: tests ran in parallel")
+	expectText(t, out.warnings, "no trace was written", "tests ran in parallel")
 }
 
 func TestRefusals(t *testing.T) {
 	t.Parallel()
 	for _, c := range []struct{ args, from, to, want string }{
-		{"-coverprofile c.out", "", "", "omit -coverprofile"},
+		{"-covermode set", "", "", "omit -cover"},
 		{"-overlay=o.json", "", "", "its own -overlay"},
 		{"errors", "", "", "no Raft implementation"},
 		{"./missing", "", "", "missing"},
@@ -249,19 +263,7 @@ func TestRefusals(t *testing.T) {
 		{".", "func New(", "var _ = struct{ Candidate string; Term, LastIndex, LastTerm int }(Ballot{})\nfunc New(", "the rewritten package does not compile"},
 	} {
 		dir := copyProgram(t, "netrpc", [3]string{"node.go", c.from, c.to})
-		_, err := Prepare(t.Context(), dir, strings.Fields("go test -trimpath "+c.args))
-		expectText(t, fmt.Sprint(err), c.want)
-	}
-}
-
-func TestParseCommand(t *testing.T) {
-	t.Setenv("GOFLAGS", "-mod=mod")
-	for args, want := range map[string]string{
-		"go test -run 2A -race -tags a,b ./raft -v":   "/ [./raft] [-mod=mod -race -tags=a,b]",
-		"go -C src test -count 5 . ./kv -args -cover": "/src [. ./kv] [-mod=mod]",
-		"make -C /labs -k raft1":                      "/labs [./...] [-mod=mod]",
-	} {
-		c := must(parseCommand(t.Context(), "/", strings.Fields(args)))
-		expectText(t, fmt.Sprintln(c.dir, c.patterns, c.buildFlags), want)
+		out := runTraced(t, dir, strings.Fields("go build -trimpath "+c.args)...)
+		expectText(t, out.summary+out.warnings, "untraced", c.want)
 	}
 }

@@ -81,5 +81,4 @@ func TestPeers(t *testing.T) {
 			t.Errorf("%v: a traced program remains; removed %v", args, out.removed)
 		}
 	}
-	expectText(t, runTraced(t, dir, "sh", "-c", test).warnings, "no node wrote an event")
 }

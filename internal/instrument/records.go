@@ -9,8 +9,10 @@ import (
 	"path/filepath"
 	"slices"
 	"strconv"
+	"time"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/goshim"
 	"github.com/raftdiag/raftdiag/internal/instrument/probe"
 )
 
@@ -62,26 +64,53 @@ type run struct {
 	untraced map[string]string // the reason, by word of covers
 }
 
-// Finish replaces the records in the directory of a test run with trace.log. It writes no trace if no node started, or if the
-// messages fail their checks. It is safe for concurrent use, and does nothing the second time.
-func (o *Overlay) Finish(dir string) {
-	o.mu.Lock()
-	defer o.mu.Unlock()
-	path := filepath.Join(dir, probe.FileName)
-	data, err := os.ReadFile(path)
-	if errors.Is(err, fs.ErrNotExist) {
+// Finish replaces the records of a test run with its trace. It writes none if no node started, or if the messages fail their checks.
+func (t *Tracer) Finish(test *goshim.Test) {
+	path := filepath.Join(test.Dir, probe.FileName)
+	defer os.Remove(path) // Windows refuses while the process has it open, which does no harm
+	var booted []*Overlay
+	for _, o := range t.overlays {
+		if os.Remove(path+"."+o.id) == nil {
+			booted = append(booted, o)
+		}
+	}
+	if len(booted) == 0 {
 		return
 	}
-	r := &run{Overlay: o, names: map[int64]string{}, untraced: map[string]string{}}
-	if err = errors.Join(err, os.Remove(path)); err == nil {
+	r := &run{Overlay: booted[0], names: map[int64]string{}, untraced: map[string]string{}}
+	data, err := os.ReadFile(path)
+	switch {
+	case errors.Is(err, fs.ErrNotExist):
+		err = errors.New("a write to " + filepath.Dir(test.Dir) + " failed (hint: if its disk is full, set RAFTDIAG_ARTIFACTS)")
+	case test.Overlaps:
+		err = errors.New("tests ran in parallel (hint: go test -parallel=1)")
+	case len(booted) > 1:
+		err = errors.New("its nodes come from different Raft packages or builds")
+	case err == nil:
 		err = r.decode(data)
 	}
-	if err == nil && len(r.records) > 0 {
-		o.booted++
-		err = r.convert(filepath.Join(dir, "trace.log"))
+	if r.endAt(test.Ended); err == nil && len(r.records) > 0 {
+		err = r.convert(filepath.Join(test.Dir, goshim.TraceFile))
 	}
 	if err != nil {
-		o.warn("no trace was written", err.Error())
+		t.warn("no trace was written", err.Error())
+	}
+}
+
+// endAt drops what the nodes did after their test, and marks its end. ended is zero if the process ended first.
+func (r *run) endAt(ended time.Time) {
+	if ended.IsZero() {
+		return
+	}
+	if i := slices.IndexFunc(r.records, func(e *record) bool { return e.time > ended.UnixNano() }); i >= 0 {
+		r.records = r.records[:i]
+	}
+	if n := len(r.records); n > 0 && r.records[n-1].what != probe.Dismantled {
+		end := &record{what: probe.Dismantled, time: ended.UnixNano(), position: n}
+		if last := r.records[n-1].time; last < ended.AddDate(-1, 0, 0).UnixNano() { // the clock of testing/synctest
+			end.time = last
+		}
+		r.records = append(r.records, end)
 	}
 }
 
@@ -148,8 +177,6 @@ func (r *run) decode(data []byte) error {
 		}
 		e := &record{what: int(v[0]), site: int(v[1]), incarnation: v[2], goroutine: v[3], time: v[4], values: v[5:]}
 		switch {
-		case e.what == probe.Overlapped:
-			return errors.New("tests ran in parallel (hint: go test -parallel=1)")
 		case e.what == probe.Overflowed && isRunning:
 			return errors.New("a process wrote two million records (hint: look for a loop that sends RPCs without waiting)")
 		case e.what == probe.Starting:

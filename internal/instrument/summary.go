@@ -66,23 +66,18 @@ type warning struct {
 	runs            int
 }
 
-func (o *Overlay) warn(subject, reason string) {
-	i := slices.IndexFunc(o.warnings, func(w warning) bool { return w.subject == subject })
+func (t *Tracer) warn(subject, reason string) {
+	i := slices.IndexFunc(t.warnings, func(w warning) bool { return w.subject == subject })
 	if i < 0 {
-		i, o.warnings = len(o.warnings), append(o.warnings, warning{subject, reason, 0})
+		i, t.warnings = len(t.warnings), append(t.warnings, warning{subject, reason, 0})
 	}
-	o.warnings[i].runs++
+	t.warnings[i].runs++
 }
 
 // Warnings returns what the finished traces lack.
-func (o *Overlay) Warnings() (lines []string) {
-	o.mu.Lock()
-	defer o.mu.Unlock()
-	for _, w := range o.warnings {
+func (t *Tracer) Warnings() (lines []string) {
+	for _, w := range t.warnings {
 		lines = append(lines, fmt.Sprintf("%s in %s: %s", w.subject, phrase.CountOf(w.runs, "test run"), w.reason))
-	}
-	if o.booted == 0 && len(lines) == 0 {
-		lines = append(lines, "no node wrote an event (hint: select a test that starts nodes; if they are separate programs, the command must build them)")
 	}
 	return lines
 }

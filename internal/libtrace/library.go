@@ -25,3 +25,6 @@ func findLibrary(importPath string) *library {
 	}
 	return nil
 }
+
+// IsLibrary reports whether an import path is that of a library with hooks.
+func IsLibrary(importPath string) bool { return findLibrary(importPath) != nil }

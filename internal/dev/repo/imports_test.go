@@ -19,7 +19,7 @@ var stacks = map[string]stack{
 		// Shared types and utilities.
 		{".", "intake", "fetch", "rafttrace"}, // these import nothing of ours
 		{"internal/abort", "internal/causes", "internal/logpath", "internal/logtext", "internal/moment", "internal/phrase",
-			"internal/godump", "internal/secrets", "internal/shell", "systems", "status", "diff", "raftlog", "examples"},
+			"internal/godump", "internal/secrets", "internal/shell", "internal/shim", "systems", "status", "diff", "raftlog", "examples"},
 		{"internal/calltrace", "internal/errclass", "internal/redact", "internal/reword", "internal/inpod", "cluster"},
 		// Input. The lab cannot import the parser or the judges that it grades.
 		{"internal/goshim"},

@@ -13,9 +13,7 @@ import (
 	"os"
 	"path/filepath"
 	"reflect"
-	"regexp"
 	"runtime"
-	"strconv"
 	"sync"
 	"syscall"
 	"time"
@@ -48,16 +46,14 @@ const (
 	Disconnected        // likewise
 	Crashed             // likewise
 	Dismantled          //
-	Overlapped          //
 	Overflowed          //
 )
 
 const (
-	// FileName is the file of records in the directory of a test run.
-	FileName = "records"
-	// A variable reaches the probes of other packages and of child processes. Only a traced binary has its name in one piece.
-	pathVariable = "RAFTDIAG_" + "RECORDS"
-	mostRecords  = 2000000 // for each process and test
+	// FileName is the file of records in the directory of a test run. An empty file with the suffix .BuildID says how to read it.
+	FileName     = "records"
+	pathVariable = "RAFTDIAG_TEST_DIR" // see goshim.DirVariable
+	mostRecords  = 2000000             // for each process and test
 )
 
 var (
@@ -66,9 +62,8 @@ var (
 	filePath string
 	written  int
 
-	// Package testing already orders the starts and ends of tests, so these need not be hidden from the race detector.
-	testsGuard   sync.Mutex
-	runningTests = map[string]string{} // path by name
+	// BuildID identifies the rewritten source. Only a Raft package has one.
+	BuildID string
 )
 
 // Replaced in builds with -race.
@@ -78,7 +73,7 @@ func raceOn()  {}
 func acquire() { raceOff(); guard.Lock() }
 func release() { guard.Unlock(); raceOn() }
 
-// switchTo directs the records to path.
+// switchTo directs the records to the directory path.
 //
 //go:norace
 func switchTo(path string) {
@@ -88,7 +83,10 @@ func switchTo(path string) {
 	if filePath != "" {
 		_ = syscall.Close(file)
 	}
-	opened, err := syscall.Open(path, syscall.O_WRONLY|syscall.O_APPEND|syscall.O_CREAT|syscall.O_CLOEXEC, 0666)
+	if filePath = ""; path == "" {
+		return
+	}
+	opened, err := syscall.Open(path+"/"+FileName, syscall.O_WRONLY|syscall.O_APPEND|syscall.O_CREAT|syscall.O_CLOEXEC, 0666)
 	if file, filePath, written = opened, path, 0; err != nil {
 		filePath = ""
 	}
@@ -103,6 +101,11 @@ func emit(what, site int, incarnation, goroutine int64, values []int64, more ...
 	} else if written == mostRecords {
 		what = Overflowed
 	}
+	if what == Booted {
+		if mark, err := syscall.Open(filePath+"/"+FileName+"."+BuildID, syscall.O_WRONLY|syscall.O_CREAT|syscall.O_CLOEXEC, 0666); err == nil {
+			_ = syscall.Close(mark)
+		}
+	}
 	var buf [1024]byte
 	size := 0
 	head := []int64{int64(5 + len(values) + len(more)), int64(what), int64(site), incarnation, goroutine, time.Now().UnixNano()}
@@ -112,7 +115,7 @@ func emit(what, site int, incarnation, goroutine int64, values []int64, more ...
 		}
 	}
 	if n, _ := syscall.Write(file, buf[:size]); n != size {
-		_ = syscall.Unlink(filePath) // no trace is better than one with a gap
+		_ = syscall.Unlink(filePath + "/" + FileName) // no trace is better than one with a gap
 	}
 }
 
@@ -123,13 +126,6 @@ func goroutineID() (id int64) {
 		id = id*10 + int64(buf[i]-'0')
 	}
 	return id
-}
-
-func emitTo(path string, what, id int) {
-	acquire()
-	defer release()
-	switchTo(path)
-	emit(what, 0, 0, 0, nil, int64(id))
 }
 
 // Inject records what a harness, which is a pointer, does to a node of one of its groups.
@@ -158,53 +154,4 @@ func Program(path string) string {
 		return traced
 	}
 	return path
-}
-
-// createDir makes the directory of a test run appear complete, because raftdiag lists these while the next test starts.
-func createDir(dir, pkg string) error {
-	if err := os.MkdirAll(dir+".new", 0777); err != nil {
-		return err
-	}
-	if err := os.WriteFile(filepath.Join(dir+".new", "package"), []byte(pkg), 0666); err != nil {
-		return err
-	}
-	return os.Rename(dir+".new", dir)
-}
-
-// BeginTest gives a test the records of the nodes that start until it ends.
-func BeginTest(pkg string, t interface {
-	Name() string
-	Cleanup(func())
-}) {
-	testsGuard.Lock()
-	defer testsGuard.Unlock()
-	name, base, outer := t.Name(), os.Getenv("RAFTDIAG_ARTIFACTS"), os.Getenv(pathVariable)
-	plain := regexp.MustCompile(`[^\w.-]`).ReplaceAllString(name, "_")
-	if len(plain) > 100 {
-		plain = plain[:100]
-	}
-	dir := filepath.Join(base, "raftdiag-"+plain+"-"+strconv.FormatInt(time.Now().UnixNano(), 10))
-	if base == "" || runningTests[name] != "" || createDir(dir, pkg) != nil {
-		return
-	}
-	path := filepath.Join(dir, FileName)
-	for other, otherPath := range runningTests {
-		if isParent := len(name) > len(other) && name[:len(other)+1] == other+"/"; !isParent {
-			emitTo(otherPath, Overlapped, 0)
-			emitTo(path, Overlapped, 0)
-		}
-	}
-	runningTests[name] = path
-	os.Setenv(pathVariable, path)
-	t.Cleanup(func() {
-		testsGuard.Lock()
-		defer testsGuard.Unlock()
-		delete(runningTests, name)
-		if os.Getenv(pathVariable) == path { // or else a parallel test still runs
-			os.Setenv(pathVariable, outer)
-		}
-		if _, err := os.Stat(path); err == nil {
-			emitTo(path, Dismantled, 0)
-		}
-	})
 }

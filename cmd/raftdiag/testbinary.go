@@ -1,0 +1,40 @@
+package main
+
+import (
+	"fmt"
+	"io"
+	"os"
+	"runtime"
+	"syscall"
+
+	"github.com/raftdiag/raftdiag/internal/goshim"
+	"github.com/raftdiag/raftdiag/internal/shim"
+)
+
+// wrapTestBinary runs a test binary and copies its output to run --trace, if the process was started for that. args is os.Args.
+func wrapTestBinary(args []string, stderr io.Writer) (code int, isTool bool) {
+	if shim.Name(args[0]) != goshim.WrapperName || len(args) < 2 {
+		return 0, false
+	}
+	runtime.LockOSThread() // see dieWithParent
+	session, env, err := goshim.OpenOutput()
+	c := &child{args: args[1:], stdout: os.Stdout, stderr: stderr, env: env, attributes: dieWithParent()}
+	if err == nil {
+		c.copy = &tail{follower: session, err: errEnded} // which stores nothing
+	}
+	if code, err = c.run(); err != nil {
+		return shim.ExitCode(err, stderr), true
+	}
+	signal, status := syscall.Signal(code-exitSignal), fmt.Sprint("exit status ", code)
+	isKilled := signal == syscall.SIGINT || signal == syscall.SIGTERM || signal == syscall.SIGKILL
+	if isKilled {
+		status = "signal: " + signal.String()
+	}
+	if c.copy != nil && code != 0 { // as go test does; the journal has the package
+		fmt.Fprintf(session, "\n%s\nFAIL\t-\n", status)
+	}
+	if isKilled {
+		exitBySignal(signal)
+	}
+	return code, true
+}

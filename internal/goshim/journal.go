@@ -1,0 +1,136 @@
+package goshim
+
+import (
+	"bufio"
+	"fmt"
+	"os"
+	"slices"
+	"strings"
+	"sync"
+	"time"
+
+	"github.com/raftdiag/raftdiag"
+)
+
+// A journal reads the file in which hook/hook.go notes the start and the outcome of each test.
+type journal struct {
+	file *os.File
+
+	mu       sync.Mutex
+	partial  string              // a line that is still being written
+	binaries map[int]*Test       // the newest of each process ID
+	open     map[string]*Test    // by directory
+	ended    []*Test             // top-level tests that Session.Ended has not returned yet
+	packages map[string][]string // by the name of a top-level test; a binary has the name ""
+	failure  string              // why a test has no directory
+}
+
+// read applies the new lines. The caller holds mu.
+func (j *journal) read() {
+	for in := bufio.NewReader(j.file); ; j.partial = "" {
+		line, err := in.ReadString('\n')
+		if j.partial += line; err != nil {
+			return
+		}
+		var event, dir, text string
+		var process int
+		var nanoseconds int64
+		if _, err := fmt.Sscanf(j.partial, "%s %d %d %q %q", &event, &process, &nanoseconds, &dir, &text); err == nil {
+			j.apply(event, process, time.Unix(0, nanoseconds), dir, text)
+		}
+	}
+}
+
+func (j *journal) apply(event string, process int, at time.Time, dir, text string) {
+	switch t, binary := j.open[dir], j.binaries[process]; {
+	case event == "error":
+		j.failure = text
+	case event == "binary":
+		if t == nil { // its output is not copied, so it has no directory of its own
+			t = &Test{}
+		}
+		t.Package, t.Process, j.binaries[process] = text, process, t
+		j.notePackage(t)
+	case event == "began" && binary != nil:
+		j.begin(&Test{Name: text, Package: binary.Package, Process: process, Outcome: raftdiag.TestUnfinished, Began: at, Dir: dir, Binary: binary})
+	case t == nil:
+	case event == "paused":
+		t.IsPaused, t.Overlaps = true, false
+	case event == "resumed":
+		t.IsPaused = false
+		j.markOverlaps(t)
+	case event == "returned":
+		t.Returned = at
+	default:
+		if t.Ended = at; event != "skipped" {
+			t.Outcome = raftdiag.TestOutcome(event)
+		}
+		if delete(j.open, dir); t.Parent == nil {
+			j.ended = append(j.ended, t)
+		}
+	}
+}
+
+func (j *journal) begin(t *Test) {
+	for _, o := range j.open {
+		if o.contains(t) && (t.Parent == nil || t.Parent.contains(o)) {
+			t.Parent = o
+		}
+	}
+	if t.Parent != nil {
+		t.Parent.Subtests = append(t.Parent.Subtests, t)
+	} else {
+		j.notePackage(t)
+	}
+	j.open[t.Dir] = t
+	j.markOverlaps(t)
+}
+
+func (j *journal) notePackage(t *Test) {
+	if !slices.Contains(j.packages[t.Name], t.Package) {
+		j.packages[t.Name] = append(j.packages[t.Name], t.Package)
+	}
+}
+
+func (j *journal) markOverlaps(t *Test) {
+	for _, o := range j.open {
+		isRunning := o.Binary == t.Binary && !o.IsPaused && o.Returned.IsZero()
+		if isRunning && o != t && !o.contains(t) {
+			o.Overlaps, t.Overlaps = true, true
+		}
+	}
+}
+
+func (t *Test) contains(sub *Test) bool {
+	return t.Binary == sub.Binary && strings.HasPrefix(sub.Name, t.Name+"/")
+}
+
+// Ended returns the top-level tests that have ended since the last call.
+func (j *journal) Ended() (tests []*Test) {
+	j.mu.Lock()
+	defer j.mu.Unlock()
+	j.read()
+	tests, j.ended = j.ended, nil
+	return tests
+}
+
+// Unfinished returns the top-level tests that have not ended, oldest first.
+func (j *journal) Unfinished() (tests []*Test) {
+	j.mu.Lock()
+	defer j.mu.Unlock()
+	for _, t := range j.open {
+		if t.Name != "" && t.Parent == nil {
+			tests = append(tests, t)
+		}
+	}
+	slices.SortFunc(tests, func(a, b *Test) int { return a.Began.Compare(b.Began) })
+	return tests
+}
+
+// Records reports whether a top-level test has recorded itself. pkg is empty if it is unknown.
+func (j *journal) Records(pkg, name string) bool {
+	j.mu.Lock()
+	defer j.mu.Unlock()
+	j.read()
+	return slices.ContainsFunc(j.packages[name], func(p string) bool { return p == pkg || pkg == "" })
+}

@@ -1,0 +1,217 @@
+package goshim
+
+import (
+	"bufio"
+	"cmp"
+	"context"
+	"encoding/json"
+	"errors"
+	"io"
+	"net"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+	"sync"
+	"sync/atomic"
+	"time"
+
+	"github.com/raftdiag/raftdiag/internal/abort"
+	"github.com/raftdiag/raftdiag/internal/shim"
+)
+
+// A Session traces the go calls of one command.
+type Session struct {
+	Tracers   []Tracer
+	Artifacts string                          // an absolute directory for those of the tests
+	Print     func(lines []string)            // shows a message at once
+	Output    func(binary *Test, r io.Reader) // reads what a test binary prints, concurrently; may be nil
+
+	Command *Test  // what ran outside of test binaries
+	Root    string // the directory that the locations in traces are relative to; valid after Stop
+
+	journal
+	dir       string
+	listener  net.Listener
+	cancel    func()
+	serving   sync.WaitGroup
+	isTracing atomic.Bool
+
+	tracing           sync.Mutex        // guards the tracers and the fields below
+	builds            map[string]*build // by Call.key
+	printed           map[string]bool
+	outputs           []string // where the traced calls may have put programs
+	hasCall, hasTrace bool
+	hasRefused        bool // a call ran untraced, and the user was told why
+}
+
+var goName = regexp.MustCompile(`^go(1\.[\w.]+|tip)?$`)
+
+// IsGo reports whether a program is the go command, or one of its versions from golang.org/dl.
+func IsGo(program string) bool { return goName.MatchString(shim.Name(program)) }
+
+// Start prepares for a command that runs in the absolute directory dir with the environment env. It returns the command to run,
+// and additions to env. The running program must call [RunTool]. ctx limits only Start.
+func (s *Session) Start(ctx context.Context, dir string, args, env []string) (command, added []string, err error) {
+	if err := s.listen(); err != nil {
+		_, _ = s.Close() // the first error explains more
+		return nil, nil, err
+	}
+	command, added = slices.Clone(args), []string{sessionVariable + "=" + s.dir, DirVariable + "=" + s.Command.Dir, parentVariable + "="}
+	program, c := "go", &Call{Args: args[1:]}
+	if c.parse(); IsGo(args[0]) {
+		program = args[0]
+	}
+	if program, err = exec.LookPath(program); err != nil { // a script that looks for go must not find one
+		return command, added, nil
+	}
+	if IsGo(args[0]) {
+		command[0], added = shim.Path(s.dir, "go"), append(added, goVariable+"="+program)
+	}
+	if !IsGo(args[0]) || c.runsTool() {
+		added = append(added, s.anticipate(ctx, &Call{Go: program, Dir: dir, Env: env}, args)...)
+	}
+	path := os.Getenv("PATH")
+	for _, pair := range env {
+		if value, ok := strings.CutPrefix(pair, "PATH="); ok {
+			path = value
+		}
+	}
+	return command, append(added, "PATH="+s.dir+string(os.PathListSeparator)+path), nil
+}
+
+func (s *Session) listen() error {
+	s.builds, s.printed = map[string]*build{}, map[string]bool{}
+	s.binaries, s.open, s.packages = map[int]*Test{}, map[string]*Test{}, map[string][]string{}
+	self, err := os.Executable()
+	if err != nil {
+		return err
+	}
+	if s.dir, err = abort.MkdirTemp(sessionPrefix + "*"); err != nil {
+		return err
+	}
+	if s.dir, err = filepath.Abs(s.dir); err != nil {
+		return err
+	}
+	s.file, err = os.Create(filepath.Join(s.dir, "journal"))
+	if err = cmp.Or(err, shim.Link(self, shim.Path(s.dir, "go"))); s.Output != nil {
+		err = cmp.Or(err, shim.Link(self, shim.Path(s.dir, WrapperName)))
+	}
+	s.Command = &Test{Dir: filepath.Join(s.Artifacts, "command"), Began: time.Now()}
+	if err = cmp.Or(err, os.Mkdir(s.Command.Dir, 0o777)); err != nil {
+		return err
+	}
+	if s.listener, err = atSocket(s.dir, net.Listen); err != nil {
+		return err
+	}
+	ctx, cancel := context.WithCancel(context.Background())
+	s.cancel = cancel
+	s.serving.Go(func() {
+		defer abort.ExitOnPanic()
+		for conn, err := s.listener.Accept(); err == nil; conn, err = s.listener.Accept() {
+			s.serving.Go(func() {
+				defer abort.ExitOnPanic()
+				s.serve(ctx, conn)
+			})
+		}
+	})
+	return nil
+}
+
+// lateOutput is how long Stop waits for a test binary that outlives the command.
+const lateOutput = 3 * time.Second
+
+// serve answers the shim or the wrapper. If it does not, they run their program untraced.
+func (s *Session) serve(ctx context.Context, conn net.Conn) {
+	defer conn.Close()
+	defer context.AfterFunc(ctx, func() { _ = conn.SetDeadline(time.Now().Add(lateOutput)) })()
+	var c *Call
+	in, out := bufio.NewReader(conn), json.NewEncoder(conn)
+	if line, err := in.ReadBytes('\n'); err != nil || json.Unmarshal(line, &c) != nil {
+		return
+	} else if c != nil {
+		_ = out.Encode(s.answer(ctx, c)) // the shim may have been killed
+		return
+	}
+	dir, err := os.MkdirTemp(s.Artifacts, "binary-*")
+	binary := &Test{Dir: dir, Began: time.Now()}
+	s.mu.Lock()
+	if err != nil {
+		s.failure = err.Error()
+	} else {
+		s.open[dir] = binary
+	}
+	s.mu.Unlock()
+	if err == nil {
+		_ = out.Encode(reply{Env: []string{DirVariable + "=" + dir}}) // then its output is empty
+		s.Output(binary, in)
+	}
+}
+
+// Stop is called when the command has ended. It waits for the calls of Output.
+func (s *Session) Stop() {
+	s.listener.Close()
+	s.cancel()
+	s.serving.Wait()
+}
+
+// Finish has the tracers write the traces of a test and its subtests.
+func (s *Session) Finish(top *Test) {
+	s.tracing.Lock()
+	defer s.tracing.Unlock()
+	for _, t := range slices.Backward(top.All()) {
+		t.Output, t.IsDiscarded = top.Output, top.IsDiscarded
+		raw, _ := os.ReadDir(t.Dir) // without entries there is no trace
+		for _, tracer := range s.Tracers {
+			tracer.Finish(t)
+		}
+		s.hasTrace = s.hasTrace || t.Trace() != "" || t.IsDiscarded && len(raw) > 0
+	}
+}
+
+// IsTracing reports whether a build has been traced so far.
+func (s *Session) IsTracing() bool { return s.isTracing.Load() }
+
+// RanGo reports whether the command has built anything with go, or run a traced program. Call it after Stop.
+func (s *Session) RanGo() bool { return s.hasCall || s.hasTrace || len(s.binaries) > 0 }
+
+// Warnings explains what was not traced. Call it after the last Finish.
+func (s *Session) Warnings() (lines []string) {
+	for _, tracer := range s.Tracers {
+		lines = append(lines, tracer.Warnings()...)
+	}
+	// Traced code cannot report a failed write.
+	check := filepath.Join(s.Artifacts, "write-check")
+	if err := os.WriteFile(check, make([]byte, 64<<10), 0o666); err != nil {
+		s.failure = errors.Unwrap(err).Error()
+	}
+	switch _ = os.Remove(check); {
+	case s.failure != "":
+		return []string{"traces cannot be written to " + s.Artifacts + ": " + s.failure + " (hint: set RAFTDIAG_ARTIFACTS to another directory)"}
+	case s.hasTrace || s.hasRefused || len(lines) > 0:
+		return lines
+	case !s.RanGo():
+		return []string{"the command ran untraced: it built nothing with the go or cargo in PATH " +
+			"(hint: call them without a directory; make needs -B if its targets are up to date)"}
+	case s.Root == "":
+		return []string{"the command ran untraced: no Raft implementation was found in the packages that it built"}
+	}
+	return []string{"no node wrote an event (hint: select a test that starts nodes; if they are separate programs, the command must build them)"}
+}
+
+// Close removes the session's files, and the traced programs that the command has built. It returns their paths.
+func (s *Session) Close() (removed []string, err error) {
+	for _, path := range s.outputs {
+		if !isTracedProgram(path, s.Command.Began) {
+			continue
+		} else if cause := os.Remove(path); cause != nil {
+			err = cause
+		} else {
+			removed = append(removed, path)
+		}
+	}
+	s.file.Close()
+	return removed, cmp.Or(err, abort.RemoveAll(s.dir))
+}
