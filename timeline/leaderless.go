@@ -157,7 +157,8 @@ func (t *Timeline) Transferred(term raftdiag.Term) bool {
 					continue
 				}
 				for _, i := range positions {
-					if r := l.rec(int(i)); !r.has(raftdiag.HasTerm) || r.term()+1 == term {
+					role, _ := l.RoleAt(int(i)) // hashicorp/raft's request has no term
+					if r := l.rec(int(i)); !r.has(raftdiag.HasTerm) || r.term()+1 == term || r.term() == 0 && role.Term+1 == term {
 						return true
 					}
 				}

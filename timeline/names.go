@@ -2,6 +2,9 @@ package timeline
 
 import "github.com/raftdiag/raftdiag"
 
+// unnamed is the hash of the empty name, which hashicorptrace logs for a request without its sender's ID. It is not a node.
+const unnamed raftdiag.NodeID = 2166136261
+
 // noteNames keeps the node names that an event lists.
 func (f *sourceFeed) noteNames(names []string) {
 	if f.nodeNames == nil {

@@ -244,6 +244,11 @@ func (f *sourceFeed) add(e *raftdiag.Event) {
 			return
 		}
 	}
+	if e.From == unnamed {
+		e.From, e.Set = 0, e.Set&^raftdiag.HasFrom
+	} else if e.To == unnamed {
+		e.To, e.Set = 0, e.Set&^raftdiag.HasTo
+	}
 	if e.Trace.Names != nil {
 		f.noteNames(*e.Trace.Names)
 	}

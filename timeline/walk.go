@@ -259,6 +259,10 @@ func (w *walker) endTenure(i int, how string, by Proof) {
 	}
 }
 
+func (w *walker) hasLed(term raftdiag.Term) bool {
+	return len(w.l.tenures) > 0 && w.l.tenures[len(w.l.tenures)-1].Term == term
+}
+
 func (w *walker) visitSend(i int, r *record, c *channelScan) {
 	term := r.term()
 	own := c.From == w.l.Node && r.has(raftdiag.HasTerm) && term > 0
@@ -270,7 +274,8 @@ func (w *walker) visitSend(i int, r *record, c *channelScan) {
 		}
 		// A queued message of an older term may be logged after its sender stepped down.
 		isNewLeadership := w.role.Term < term || w.role.Term == term && w.role.Role != raftdiag.Leader
-		if own && isNewLeadership {
+		// hashicorp/raft replicates from goroutines that outlive the leadership, and its tracer logs every change of role.
+		if own && isNewLeadership && !(w.hasLed(term) && w.l.Tracer() == "hashicorptrace") {
 			w.setRole(i, raftdiag.Leader, term, w.l.Node)
 		}
 		if r.has(raftdiag.HasCommit) {

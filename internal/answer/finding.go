@@ -309,6 +309,11 @@ func (s *Source) sayFailurePoint(g *raftdiag.Group, e *raftdiag.Episode, point s
 	switch {
 	case e.FailurePoint == nil:
 		key = "member/" + key
+		// The cause of a link names both of its ends, and the sentence has the leader already.
+		if others := slices.DeleteFunc(slices.Clone(v.Nodes), func(n string) bool { return n == v.Leader }); point == "no-delivery" &&
+			len(others) > 0 {
+			v.Nodes, v.Who = others, About(g, others).Who
+		}
 	case key == "no-quorum" && countsDeadVoters:
 		key, v.Count, v.Voters = "no-quorum/dead", int64(len(e.Causes[0].Nodes)), cmp.Or(g.Members.CountVoters(), len(g.Voters))
 		v.Nodes, v.Who = e.Causes[0].Nodes, About(g, e.Causes[0].Nodes).Who

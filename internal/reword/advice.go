@@ -49,6 +49,10 @@ var mistakes = map[string]struct{ etcd, other string }{
 		"Start a joining node with RestartNode and a new Storage. StartNode and Bootstrap are only for the initial nodes.",
 		"Do not call {bootstrap} on a joining node. Start it, and add it with {add} on the leader.",
 	},
+	"restart-bootstraps": {other: "Check that a restarted node opens the same storage. A member that has lost its state must not " +
+		"bootstrap: remove it from the cluster, and add it again."},
+	"groups-unnamed": {other: "If these are several Raft groups, pass rafttrace.Group(w, name) as the output of each, or remove the " +
+		"adapter and use raftdiag run --trace."},
 	"wrong-member-id": {
 		"Set the NodeID of the ConfChange to the Config.ID of the new node.",
 		"Pass {add} exactly the new node's {id}, not its address or another name.",

@@ -77,6 +77,9 @@ func TestPipelinedReplication(t *testing.T) {
 		`node:2,kind:sent,type:MsgAppResp,from:2,to:1,term:\d+,index:` + last,
 		`node:1,kind:received,type:MsgAppResp,from:2,to:1,term:\d+,index:` + last,
 		"node:1,kind:applied,index:" + last, "node:1,kind:stop", `node:1,kind:boot,tracer:hashicorptrace,term:[1-9]\d*,last:` + last}
+	if strings.Contains(text, "snapshot_failed") {
+		t.Error("BootstrapCluster was traced as a failed snapshot")
+	}
 	if !regexp.MustCompile(`node:2,kind:committed,commit:[2-9]`).MatchString(text) {
 		t.Errorf("the follower's commit index is missing:\n%s", text)
 	}

@@ -28,10 +28,10 @@ func (s snapshotStore) Open(id string) (*raft.SnapshotMeta, io.ReadCloser, error
 	return meta, data, s.t.snapshotFailed(err)
 }
 
-// List is called when a follower needs a snapshot.
+// List is called on a leader when a follower needs a snapshot. BootstrapCluster calls it too, and expects none.
 func (s snapshotStore) List() ([]*raft.SnapshotMeta, error) {
 	list, err := s.SnapshotStore.List()
-	if err == nil && len(list) == 0 && s.t.raft.Load() != nil {
+	if r := s.t.raft.Load(); err == nil && len(list) == 0 && r != nil && r.State() == raft.Leader {
 		s.t.begin().Event("snapshot_failed").Word("text", "SnapshotStore.List returns no snapshot").Flush()
 	}
 	return list, s.t.snapshotFailed(err)

@@ -11,6 +11,7 @@ import (
 var mistakeEffects = map[string][]string{
 	"all-bootstrap":       {"two-leaders", "committed-conflict"},
 	"joiner-bootstraps":   {"two-leaders", "committed-conflict"},
+	"restart-bootstraps":  {"two-leaders", "committed-conflict", "log-lost", "term-regressed"},
 	"snapshot-not-stored": {"log-lost"},
 	"wrong-member-id":     {"wrong-peer-address"},
 }

@@ -25,7 +25,7 @@ func (in *input) emptyVoterCauses() (out []cause) {
 		}
 		p := configs[len(configs)-1]
 		_, hi := l.Bounds()
-		if len(p.Event().Config.Voters) == 0 && l.Elections(p.I, hi) == 0 {
+		if len(p.Event().Config.Voters) == 0 && l.Elections(p.I, hi) == 0 && !in.isWaitingToJoin(l) {
 			out = append(out, cause{"empty-voters", []raftdiag.NodeID{l.Node}, fmt.Sprintf("node %s's configuration has no voters", l.Node),
 				in.quote(p, "the configuration")})
 		}

@@ -59,6 +59,8 @@ func (c *stalledEntry) linkCauses(p *timeline.Place, from, to raftdiag.NodeID) [
 				continue
 			}
 			seen[name] = true
+			q = c.in.preferRepeatedError(q, to, hi)
+			text = q.Event().Text
 			out = append(out, cause{name, who, fmt.Sprintf("the transport from node %s to node %s reports: %s", from, to, text), c.in.cite(q, text)})
 		}
 	}

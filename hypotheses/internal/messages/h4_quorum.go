@@ -146,7 +146,30 @@ func (in *input) findDownNodes() (down map[raftdiag.NodeID]timeline.Proof) {
 			down[n] = by
 		}
 	}
+	// Once one stop is known not to be part of a shutdown, neither are the others that precede a client's write.
+	if write, ok := in.findUnservedWrite(); ok && len(down) > 0 {
+		for _, l := range in.t.Lanes {
+			if stop, ok := l.FinalStop(); ok && isEarlierInLog(stop, write) {
+				down[l.Node] = stop
+			}
+		}
+	}
 	return down
+}
+
+// findUnservedWrite returns the last proposal to the last leader, if nothing commits after it.
+func (in *input) findUnservedWrite() (timeline.Proof, bool) {
+	ten := in.lastTenure()
+	if ten == nil {
+		return timeline.Proof{}, false
+	}
+	p, ok := ten.Lane.Last(raftdiag.Proposing, ten.End)
+	return p, ok && p.I > ten.Begin && ten.Lane.Commits(p.I) == 0
+}
+
+// isEarlierInLog reports whether a precedes b in one file, which needs no comparison of clocks.
+func isEarlierInLog(a, b timeline.Proof) bool {
+	return a.Position().Source == b.Position().Source && a.Position().Line < b.Position().Line
 }
 
 // lacksQuorum reports whether the voters in down leave the others without a quorum.
@@ -163,8 +186,9 @@ func lacksQuorum(down map[raftdiag.NodeID]timeline.Proof, voters *timeline.Voter
 // order of nodes in a shutdown of the whole cluster is not a fault.
 func (in *input) areStoppedTogether(down map[raftdiag.NodeID]timeline.Proof) bool {
 	var last raftdiag.Stamp
+	write, isUnserved := in.findUnservedWrite()
 	for _, p := range down {
-		if p.Event().Kind != raftdiag.Stopped {
+		if p.Event().Kind != raftdiag.Stopped || isUnserved && isEarlierInLog(p, write) {
 			return false
 		}
 		last = max(last, p.Event().Time)

@@ -95,6 +95,7 @@ var gateSteps = []gateStep{
 	run(extraBootstrap, unlessHarmless, explainByMistake),
 	{edit: dropInjectedFaults},
 	{edit: requireCleanEnd},
+	{edit: reportUnnamedGroups},
 	{edit: noteLaterCommits},
 }
 

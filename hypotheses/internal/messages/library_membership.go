@@ -8,6 +8,7 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses/internal/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
+	"github.com/raftdiag/raftdiag/internal/errclass"
 	"github.com/raftdiag/raftdiag/internal/phrase"
 	"github.com/raftdiag/raftdiag/timeline"
 )
@@ -51,8 +52,82 @@ func findBootstrap(l *timeline.Lane) (config timeline.Proof) {
 	return config
 }
 
+// findSecondBootstrap returns the configurations around a restart at which a member of a cluster became a new cluster of one.
+func findSecondBootstrap(l *timeline.Lane) (before, again timeline.Proof) {
+	boot, ok := l.Last(raftdiag.Booted, l.End().I+1)
+	if !ok || boot.Event().Set&raftdiag.HasTerm == 0 || boot.Event().Term > 1 {
+		return before, again
+	}
+	for _, p := range l.Configs() {
+		if p.I < boot.I {
+			before = p
+		} else if len(membersOf(p)) > 0 {
+			again = p
+		}
+	}
+	if !before.OK() || !again.OK() || len(membersOf(before)) < 2 {
+		return before, timeline.Proof{}
+	}
+	if !slices.Equal(membersOf(again), []raftdiag.NodeID{l.Node}) {
+		return before, timeline.Proof{}
+	}
+	return before, again
+}
+
+// isWaitingToJoin reports whether a member has added l's node, which has not been reached yet. It has no voters until then.
+func (in *input) isWaitingToJoin(l *timeline.Lane) bool {
+	return l.Shows(raftdiag.Received) == 0 && slices.ContainsFunc(in.t.Lanes, func(o *timeline.Lane) bool {
+		added := findConfigWith(o, l.Node)
+		return added.OK() && len(o.Failures(l.Node, added.I, o.End().I+1)) > 0
+	})
+}
+
+// areSeparateClusters reports whether nodes that each lead alone were meant to: their test passed, or each stopped before
+// the next one started.
+func (in *input) areSeparateClusters(nodes []raftdiag.NodeID) bool {
+	precedes := func(a, b raftdiag.NodeID) bool {
+		stop, ok := in.t.Lane(a).FinalStop()
+		lo, _ := in.t.Lane(b).Bounds()
+		return ok && isEarlierInLog(stop, in.t.Lane(b).Proof(lo))
+	}
+	return in.test == raftdiag.TestPassed || !slices.ContainsFunc(nodes, func(a raftdiag.NodeID) bool {
+		return slices.ContainsFunc(nodes, func(b raftdiag.NodeID) bool { return a != b && !precedes(a, b) && !precedes(b, a) })
+	})
+}
+
+// reportUnnamedGroups prevents a healthy verdict for a test in which every node starts again before it has done anything. These
+// are several groups with the same IDs, of which an adapter traces only the last.
+func reportUnnamedGroups(c *combiner) {
+	if c.in.test == raftdiag.NoTest || len(c.results)+len(c.states) > 0 || len(c.t.Lanes) < 2 {
+		return
+	}
+	var boots []timeline.Proof
+	for _, l := range c.t.Lanes {
+		lo, hi := l.Bounds()
+		if boots = l.All(raftdiag.Booted, lo, hi); len(boots) < 2 || l.Tracer() != "hashicorptrace" && l.Tracer() != "etcdtrace" {
+			return
+		}
+		if l.Count(raftdiag.Stopped, lo, boots[1].I)+l.Count(raftdiag.Sent, lo, boots[1].I) > 0 {
+			return
+		}
+	}
+	r := c.in.newMistake("groups-unnamed", "", nil, boots[1], nil,
+		"each node ID starts several times without a stop, and only its last instance was traced")
+	step := r.Remedy
+	r.SuspectAny(catalogue.Points, append(c.in.cite(boots[0], ""), c.in.cite(boots[1], "the same ID")...), "name the groups")
+	r.State, r.Causes, r.Remedy = check.Open, nil, step
+	c.add(r)
+}
+
 // findExtraBootstraps looks for nodes that bootstrap although another node adds them to its cluster.
 func (in *input) findExtraBootstraps() []*result {
+	for _, l := range in.t.Lanes {
+		if before, again := findSecondBootstrap(l); again.OK() {
+			return one(in.newMistake("restart-bootstraps", "one-node-groups", []raftdiag.NodeID{l.Node}, again,
+				append(in.quote(before, "its members before the restart"), in.quote(again, "its members afterwards")...),
+				"node %s restarted without its state and bootstrapped a cluster of its own", l.Node))
+		}
+	}
 	for _, bootstrapper := range generic.Filter(in.t.Lanes, (*timeline.Lane).Reconfigured) {
 		bootstrap := findBootstrap(bootstrapper)
 		if !bootstrap.OK() {
@@ -137,6 +212,9 @@ func (in *input) findWrongAddress(added timeline.Proof, l *timeline.Lane) []*res
 	}
 	last := failures[len(failures)-1]
 	if _, hasResponded := in.lastTenure().FirstResponse(l.Node); hasResponded || !leader.Passed(in.pat, manyRounds, failures[0].I, last.I) {
+		return nil
+	}
+	if errclass.Of(last.Event().Text).InTransport == "tls-failure" { // something listens there, and the error states the cause
 		return nil
 	}
 	r := in.newMistake("wrong-member-address", "wrong-peer-address", []raftdiag.NodeID{l.Node}, failures[0],

@@ -22,7 +22,10 @@ func (in *input) findFailedSnapshots() []*result {
 	var proof []raftdiag.Quote
 	for _, l := range in.t.Lanes {
 		p, ok := l.Last(raftdiag.SnapshotFailed, l.End().I+1)
-		if ok && !cmp.Or(p.Next(raftdiag.SnapshotCreated, nil), p.Next(raftdiag.SnapshotRestoring, nil), p.Next(raftdiag.Sent, isSnapshot)).OK() {
+		if !ok || !in.isSnapshotNeeded(p) {
+			continue
+		}
+		if !cmp.Or(p.Next(raftdiag.SnapshotCreated, nil), p.Next(raftdiag.SnapshotRestoring, nil), p.Next(raftdiag.Sent, isSnapshot)).OK() {
 			who, first, proof = append(who, l.Node), cmp.Or(first, p), append(proof, in.cite(p, p.Event().Text)...)
 		}
 	}
@@ -35,6 +38,42 @@ func (in *input) findFailedSnapshots() []*result {
 	}
 	return one(in.newMistake("snapshot-not-"+stage, "snapshot-failed", who, first, proof,
 		"snapshot not %s on %s: %s", stage, phrase.NodeIDs(who), first.Event().Text))
+}
+
+// emptyStore is what hashicorptrace reports when the library finds no snapshot to send. Its early releases also report it when
+// BootstrapCluster checks that a node is new.
+const emptyStore = "SnapshotStore.List returns no snapshot"
+
+// isSnapshotNeeded reports whether the error at p withholds a snapshot that matters. A state machine also returns an error to
+// decline one.
+func (in *input) isSnapshotNeeded(p timeline.Proof) bool {
+	l := p.Lane
+	if role, _ := l.RoleAt(p.I); p.Event().Text == emptyStore {
+		return role.Role == raftdiag.Leader
+	}
+	if last, ok := l.Last(raftdiag.Received, p.I); ok && isSnapshot(last.Event()) {
+		return true
+	}
+	since, _ := l.Bounds()
+	created, hasCreated := l.Last(raftdiag.SnapshotCreated, p.I)
+	if hasCreated {
+		since = created.I
+	}
+	if in.hasFollowerBehind(l) {
+		return true
+	}
+	isUnchanged := l.Shows(raftdiag.Applied) > 0 && l.Count(raftdiag.EntryCommitted, since, p.I) == 0
+	isAtShutdown := l.Count(raftdiag.SnapshotFailed, since, p.I) == 0 && p.I < l.End().I && l.Event(p.I+1).Kind == raftdiag.Stopped
+	return !isUnchanged && !isAtShutdown && in.test != raftdiag.TestPassed
+}
+
+// hasFollowerBehind reports whether l is the last leader, and replication to one of its followers has stopped.
+func (in *input) hasFollowerBehind(l *timeline.Lane) bool {
+	ten := in.lastTenure()
+	return ten != nil && ten.Lane == l && slices.ContainsFunc(in.t.Nodes, func(n raftdiag.NodeID) bool {
+		_, responds := check.RespondsSince(ten, n, in.pat)
+		return n != l.Node && responds && in.isLagging(n)
+	})
 }
 
 func isSnapshot(e raftdiag.Event) bool { return e.Type == raftdiag.MsgSnap }
@@ -79,13 +118,20 @@ func (x transfer) isOverdue(p timeline.Proof) bool {
 	if p.Lane.Passed(x.pat, snapshotPatience, p.I, p.Lane.End().I+1) {
 		return !p.Next(raftdiag.Booted, nil).OK()
 	}
-	if x.tenure == nil || p.Event().Kind != raftdiag.SnapshotRestoring || x.isDown(p.Lane.Node) {
+	mayBlock := p.Event().Kind == raftdiag.SnapshotRestoring || endsLoop(p)
+	if x.tenure == nil || !mayBlock || x.isDown(p.Lane.Node) {
 		return false
 	}
 	since, ok := x.tenure.Lane.PlaceAt(p.Time())
 	match, _ := x.tenure.Match(p.Lane.Node)
 	commit, _ := x.tenure.Lane.CommitAt(x.tenure.End)
 	return ok && match < commit && x.tenure.Lane.Passed(x.pat, snapshotPatience, since, x.tenure.End)
+}
+
+// endsLoop reports whether p is a snapshot in the last Ready of a node that an adapter traces, and that has not stopped.
+func endsLoop(p timeline.Proof) bool {
+	return p.Event().Kind == raftdiag.SnapshotReceived && p.Lane.Tracer() != "" &&
+		!cmp.Or(p.Next(raftdiag.Ready, nil), p.Next(raftdiag.Stopped, nil), p.Next(raftdiag.Booted, nil)).OK()
 }
 
 // checkStored follows the last snapshot that Raft has accepted into the follower's storage.
@@ -111,6 +157,12 @@ func (x transfer) checkStored() *result {
 	}
 	if !crash.OK() && !x.isOverdue(accepted) {
 		return nil
+	}
+	if !crash.OK() && endsLoop(accepted) && !accepted.Next(raftdiag.Received, nil).OK() {
+		r := x.fail("restored", "snapshot-failed", timeline.Answered, accepted, crash,
+			"the Ready loop of node %s stops at snapshot %d", l.Node, index)
+		r.Assumes = "its log is complete"
+		return r
 	}
 	return x.fail("stored", "snapshot-failed", timeline.Matched, accepted, crash,
 		"node %s accepted snapshot %d, which never reaches its storage", l.Node, index)

@@ -31,6 +31,21 @@ func (in *input) repeatedErrorCause(l *timeline.Lane, to raftdiag.NodeID, lo, hi
 	return last, true
 }
 
+// preferRepeatedError returns the send error that keeps recurring after the one at p and before hi, if it is of the same class,
+// or else p. The first error often only reports the end of the old connection.
+func (in *input) preferRepeatedError(p timeline.Proof, to raftdiag.NodeID, hi int) timeline.Proof {
+	failures := p.Lane.Failures(to, p.I, hi)
+	if len(failures) <= in.pat.Rounds {
+		return p
+	}
+	text := failures[len(failures)-1].Event().Text
+	same := generic.Filter(failures, func(q timeline.Proof) bool { return q.Event().Text == text })
+	if 2*len(same) > len(failures) && errclass.Of(text).InTransport == errclass.Of(p.Event().Text).InTransport {
+		return same[0]
+	}
+	return p
+}
+
 // sendErrorCause returns the cause for the send error at p. An error without a class only shows that the peer is unreachable.
 func (in *input) sendErrorCause(p timeline.Proof, to raftdiag.NodeID) cause {
 	text, who := p.Event().Text, []raftdiag.NodeID{p.Lane.Node, to}

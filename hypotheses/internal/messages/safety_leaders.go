@@ -84,7 +84,7 @@ func (in *input) findOneNodeGroups() []*result {
 		alone, assumes = in.findLoneProposers(), timeline.AssumesMessage(timeline.Out, raftdiag.MsgApp)
 	}
 	who := generic.SortedKeys(alone)
-	if len(who) < 2 {
+	if len(who) < 2 || in.areSeparateClusters(who) {
 		return nil
 	}
 	var lines []raftdiag.Quote
@@ -151,7 +151,7 @@ func (in *input) findTwoLeadersHeard() (results []*result) {
 			leader raftdiag.NodeID
 			at     timeline.Proof
 		}
-		claims := func(c timeline.Channel) bool { return isFromLeader(c) && c.To == l.Node }
+		claims := func(c timeline.Channel) bool { return isFromLeader(c) && c.To == l.Node && c.From != 0 }
 		channels := l.Channels(timeline.In)
 		one := slices.IndexFunc(channels, claims)
 		if one < 0 || !slices.ContainsFunc(channels, func(c timeline.Channel) bool { return claims(c) && c.From != channels[one].From }) {

@@ -1,6 +1,7 @@
 package corpus
 
 import (
+	"cmp"
 	"encoding/json"
 	"strconv"
 	"strings"
@@ -12,12 +13,13 @@ import (
 
 // A script is a log in shorthand. A line is "NODE KIND key=value ...", and is appended to that node's log. The lines between
 // "repeat N" and "end" are repeated N times, and each round advances the clock by 100 ms. A value with commas is a list of
-// voters.
+// voters. After "file NAME", all nodes write to that file.
 type script struct {
 	store *timeline.Store
 	feeds map[string]func(*raftdiag.Event)
 	lines map[string]int64
 	now   raftdiag.Stamp
+	file  string
 }
 
 func newScript() *script {
@@ -44,6 +46,10 @@ func (s *script) run(t *testing.T, lines []string) {
 				s.now += 100_000_000
 			}
 			i = end
+			continue
+		}
+		if name, ok := strings.CutPrefix(line, "file "); ok {
+			s.file = name
 			continue
 		}
 		s.line(t, line)
@@ -81,7 +87,7 @@ func (s *script) line(t *testing.T, line string) {
 	if err := e.UnmarshalJSON(raw); err != nil {
 		t.Fatalf("%s: %v", line, err)
 	}
-	src := "n" + fields[0]
+	src := cmp.Or(s.file, "n"+fields[0])
 	if s.feeds[src] == nil {
 		s.feeds[src] = s.store.Open(src, len(s.feeds))
 	}
