@@ -1,14 +1,14 @@
 package libtrace
 
 import (
-	"cmp"
 	"fmt"
 	"regexp"
 	"strings"
 )
 
 var etcd = &library{
-	paths:   []string{"go.etcd.io/raft/v3", "go.etcd.io/etcd/raft/v3", "go.etcd.io/etcd/v3/raft", "go.etcd.io/etcd/raft", "github.com/coreos/etcd/raft"},
+	paths: []string{"go.etcd.io/raft/v3", "go.etcd.io/etcd/raft/v3", "go.etcd.io/etcd/v3/raft",
+		"go.etcd.io/etcd/raft", "github.com/coreos/etcd/raft"},
 	adapter: "github.com/raftdiag/raftdiag/rafttrace/etcdtrace",
 	hook: func(s *source) {
 		injectEtcd(s)
@@ -21,8 +21,12 @@ var etcd = &library{
 
 // injectEtcd adapts the hooks, which are written for v3.7, to the version of s.
 func injectEtcd(s *source) {
-	_, vendored, _ := strings.Cut(s.importPath, "/vendor/")
-	pairs := []string{"go.etcd.io/raft/v3", cmp.Or(vendored, s.importPath)}
+	var pairs []string
+	for _, spec := range s.imports { // go.etcd.io/etcd v3.3 imports it from github.com/coreos
+		if strings.HasPrefix(spec, "pb ") {
+			pairs = []string{`pb "go.etcd.io/raft/v3/raftpb"`, spec}
+		}
+	}
 	if !s.has("raft.trk") { // before v3.6
 		pairs = append(pairs, "r.trk.", "r.prs.")
 	}

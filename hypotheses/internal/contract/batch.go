@@ -89,6 +89,7 @@ func (g *cluster) isUnread(b *batch, p calltrace.Part) bool {
 
 func (n *node) addBatch(c *call) {
 	b := &batch{moment: n.now(c), looks: map[calltrace.Part]*call{}}
+	isRepeat := !n.HasAccessors() && n.holdsReady() // etcd's raft returns committed entries until they are advanced
 	if !b.isLight() {
 		n.ready = b
 	}
@@ -104,9 +105,27 @@ func (n *node) addBatch(c *call) {
 		}
 	}
 	n.open = append(n.open, b)
-	n.checkEntries(b)
-	n.checkCommitted(b)
-	n.noteCreated(b)
+	if !isRepeat {
+		n.checkEntries(b)
+		n.checkCommitted(b)
+	} else if k := len(c.Committed); k > 0 {
+		n.given = c.Committed[k-1].Index
+	}
+	if n.noteCreated(b); !n.HasAccessors() && !b.isLight() {
+		n.takeAll(b)
+	}
+}
+
+// takeAll assumes that the program reads all fields of a Ready. One that it ignores shows only by its effects.
+func (n *node) takeAll(b *batch) {
+	for _, p := range append(slices.Clip(owedParts), calltrace.Entries, calltrace.HardStatePart) {
+		u := n.cluster.usage(false, p)
+		b.looks[p], u.isRead, u.isTaken = b.call, true, true
+		n.noteHandedOver(b, p)
+	}
+	if n.IsAsync {
+		n.noteAdvanced(b.call)
+	}
 }
 
 func (n *node) access(c *call) {

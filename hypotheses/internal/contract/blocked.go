@@ -1,11 +1,15 @@
 package contract
 
 import (
+	"cmp"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/calltrace"
 	"github.com/raftdiag/raftdiag/internal/godump"
+	"github.com/raftdiag/raftdiag/internal/phrase"
 )
 
 // mostBystanders is how many other stacks a blockage lists.
@@ -30,6 +34,41 @@ func (n *node) deviateBlocked(rule *Rule, overdue *call, args ...any) *occurrenc
 	o := n.deviate(rule, hint, overdue, args...)
 	o.blockage = readBlockage(overdue)
 	return o
+}
+
+// teardown is how long before the end of a node its loop may resume and still count as blocked: shutting down often unblocks it.
+const teardown = time.Second / 4
+
+// checkOverdue reports whether the stacks show why the loop has stopped.
+func (n *node) checkOverdue() bool {
+	c := n.overdue
+	if c == nil || c.Goroutine == 0 || n.resumed != nil && n.livedAfter(n.resumed) > teardown {
+		return false
+	}
+	b, ready := readBlockage(c), cmp.Or(n.latest[calltrace.Ready], n.Creation)
+	switch g := b.worker; {
+	case g == nil && !c.IsPartial && n.resumed == nil:
+		n.deviate(loopReturned, hint, ready).because(c)
+	case g == nil, len(g.Own()) == 0, g.IsTest() && !n.holdsReady(): // a test may drive the node only now and then
+		return false
+	case !b.isIdle(ready.Site, n.hasWork()):
+		n.deviateBlocked(loopBlocked, c, phrase.Duration(c.Waited), b.describe())
+	case n.holdsReady() && n.resumed == nil:
+		n.deviate(notAdvanced, hint, ready, n.ready.Number).because(c)
+	default:
+		return false
+	}
+	return true
+}
+
+// isIdle reports whether the worker waits for input at the top of its loop. The line of a select precedes those of its cases.
+func (b blockage) isIdle(ready *raftdiag.Location, hasWork bool) bool {
+	g := b.worker
+	if !g.Frames[0].IsOwn() || g.State != "select" && g.State != "chan receive" {
+		return false
+	}
+	at := g.Frames[0].Location()
+	return !hasWork || ready != nil && at.Function == ready.Function && at.Line <= ready.Line
 }
 
 // describe says what the worker does, as in "blocked in a channel send".

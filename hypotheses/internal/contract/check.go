@@ -32,6 +32,8 @@ type cluster struct {
 	forgotten map[messageKind]bool // some were evicted from sent
 	channels  map[channel]*usage
 	committed calltrace.Recent[index, commitment]
+	leaders   calltrace.Recent[raftdiag.Term, election]
+	votes     calltrace.Recent[ballot, *sent]
 	removed   map[nodeID]raftdiag.Stamp
 	isStaged  bool // the program forged a message or a leader, as tests of a library do
 }
@@ -47,6 +49,7 @@ type node struct {
 	last    *call // apart from its drop
 	panic   *call
 	overdue *call // the last
+	resumed *call // the first progress of its loop since then
 
 	loopState
 	batchState
@@ -87,7 +90,7 @@ func newCluster(c *calltrace.Cluster) *cluster {
 	g := &cluster{Result: &Result{Cluster: c, byPlace: map[place]*deviation{}}, of: map[*calltrace.Instance]*node{},
 		forgotten: map[messageKind]bool{}, channels: map[channel]*usage{}, removed: map[nodeID]raftdiag.Stamp{}}
 	size := max(fewRemembered, mostRemembered/len(c.Siblings))
-	g.sent.Size, g.committed.Size = size, size
+	g.sent.Size, g.committed.Size, g.leaders.Size, g.votes.Size = size, size, size, size
 	for _, in := range c.Instances {
 		n := &node{Instance: in, cluster: g, counts: map[calltrace.Op]int{}, latest: map[calltrace.Op]*call{}}
 		n.sites, n.accessors, n.links = map[*raftdiag.Location]int{}, map[channel]*call{}, map[route]*link{}
@@ -106,7 +109,7 @@ func (n *node) check(c *call) {
 		n.checkDrop(c)
 		return
 	case calltrace.Overdue:
-		n.overdue = c
+		n.overdue, n.resumed = c, nil
 		return
 	case calltrace.Step:
 		n.checkStep(c)
@@ -115,6 +118,7 @@ func (n *node) check(c *call) {
 	}
 	n.checkOrder(c)
 	n.checkMembers(c)
+	n.checkElection(c)
 	if isBatch := c.Op == calltrace.Ready || c.Op == calltrace.Advance || c.Op == calltrace.AdvanceAppend; isBatch && c.Panic == "" {
 		n.addBatch(c)
 	}
@@ -173,6 +177,8 @@ func method(c *call) string {
 	switch {
 	case c.Op == calltrace.New:
 		return "{new}"
+	case !c.Instance.HasAccessors():
+		return "{" + string(c.Op) + "}"
 	case c.Part != "":
 		return channel{c.IsLight, c.Part}.String()
 	}

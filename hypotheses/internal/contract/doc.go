@@ -10,7 +10,8 @@
 //	blocked.go          where overdue work is blocked, from the recorded stacks
 //	storage.go          what Storage holds and returns, also after a restart
 //	transport.go        messages, from their creation to a peer's step
-//	members.go          membership, snapshots for peers, and safety
+//	members.go          membership, and snapshots for peers
+//	safety.go           one vote and one leader in each term, and one entry at each index
 //	result.go           the deviations, ranked for the report
 //
 // The memory for each instance is bounded by the constants named most*, whatever the number of calls.

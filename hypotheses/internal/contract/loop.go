@@ -40,7 +40,12 @@ var (
 
 func (n *node) holdsReady() bool { return n.ready != nil && n.ready.advanced == nil }
 
+func (n *node) hasWork() bool { return n.holdsReady() || n.waiting.call != nil }
+
 func (n *node) checkOrder(c *call) {
+	if c.Op == calltrace.Ready || c.Op == calltrace.Advance || c.Op == calltrace.Tick && !n.hasWork() {
+		n.resumed = cmp.Or(n.resumed, c)
+	}
 	switch {
 	case c.Op == calltrace.Ready:
 		if n.intruder = nil; n.holdsReady() && (n.ready.writesLog() || n.ready.HardState != nil) {
@@ -50,6 +55,7 @@ func (n *node) checkOrder(c *call) {
 		n.checkAdvance(c)
 	case c.Op == calltrace.Persisted:
 		n.notePersisted(c.Number)
+	case !n.HasAccessors(): // etcd's raft allows calls while a Ready is open
 	case n.holdsReady() && slices.Contains(inputs, c.Op) && c.State != nil && *c.State != n.state:
 		n.intruder = cmp.Or(n.intruder, c)
 	}
@@ -62,7 +68,8 @@ func (n *node) checkOrder(c *call) {
 		return
 	}
 	// A leader that takes no Ready is deposed before its work is overdue, and then takes one as a follower.
-	if w := n.waiting; w.call != nil && n.state.Role == raftdiag.Leader && c.State.Role != raftdiag.Leader && n.timeoutsSince(w) > 0 {
+	if w := n.waiting; w.call != nil && n.state.Role == raftdiag.Leader && c.State.Role != raftdiag.Leader && n.timeoutsSince(w) > 0 &&
+		!n.holdsReady() {
 		n.deviate(noReady, hint, w.call, phrase.CountOf(n.counts[calltrace.Tick]-w.ticks, "tick")).because(c)
 	}
 	if c.Op == calltrace.Ready || c.State.Queued+c.State.Unstable == 0 {
@@ -79,11 +86,8 @@ func (n *node) checkOrder(c *call) {
 
 func (n *node) checkAdvance(c *call) {
 	if n.holdsReady() && n.ready.Number == c.Number {
-		if n.ready.advanced = c; n.intruder != nil {
+		if n.noteAdvanced(c); n.intruder != nil {
 			n.deviate(callInsideReady, faultIf(c.Panic != "", latent), n.intruder, method(n.intruder)).because(n.ready.call, c)
-		}
-		if n.ready.writesLog() && len(n.unpersisted) < mostBatches {
-			n.unpersisted = append(n.unpersisted, n.now(c))
 		}
 	}
 	if c.Op != calltrace.AdvanceAsync {
@@ -91,7 +95,16 @@ func (n *node) checkAdvance(c *call) {
 	}
 }
 
+func (n *node) noteAdvanced(c *call) {
+	if n.ready.advanced = c; n.ready.writesLog() && len(n.unpersisted) < mostBatches {
+		n.unpersisted = append(n.unpersisted, n.now(c))
+	}
+}
+
 func (n *node) notePersisted(number uint64) {
+	if b := n.ready; b != nil && b.Number == number && b.HardState != nil {
+		n.hardState = b
+	}
 	n.persisted = max(n.persisted, number)
 	n.unpersisted = slices.DeleteFunc(n.unpersisted, func(m moment) bool { return m.Number <= number })
 }
@@ -168,8 +181,11 @@ func (n *node) checkLoopEnd() {
 
 // checkActivity finds a loop that has stopped, or that runs without one of its calls.
 func (n *node) checkActivity() {
+	if n.checkOverdue() {
+		return
+	}
 	switch w := n.waiting; {
-	case n.holdsReady() && n.skipped == nil && n.livedAfter(n.ready.call) > longSilence:
+	case n.holdsReady() && n.skipped == nil && (n.livedAfter(n.ready.call) > longSilence || n.timeoutsSince(n.ready.moment) >= longOverdue):
 		n.deviate(readyHeld, hint, cmp.Or(n.ready.lastLook, n.ready.call), n.ready.Number, phrase.Duration(n.livedAfter(n.ready.call)))
 	case n.livedAfter(n.last) > longSilence:
 		n.deviate(loopStopped, hint, n.last, phrase.Duration(n.livedAfter(n.last)))

@@ -16,12 +16,6 @@ const (
 	manyResponses    = 10 // show that the peer is reachable meanwhile
 )
 
-// A commitment is the first entry that a node committed at an index.
-type commitment struct {
-	calltrace.Entry
-	call *call
-}
-
 // A wait is a peer's need for a snapshot, since a Ready of its leader.
 type wait struct {
 	moment
@@ -34,6 +28,8 @@ type memberState struct {
 	unapplied   int    // committed membership changes
 	lastChange  *batch // that committed one
 	changeIndex index
+	confIndex   index // of the last change or snapshot, also a replayed one
+	bootstrap   *call
 	waits       map[nodeID]wait
 	snapshots   map[nodeID]*sent // the last for each peer
 }
@@ -49,6 +45,10 @@ func (n *node) checkMembers(c *call) {
 			if !slices.Contains(c.Conf.Members(), id) {
 				n.cluster.removed[id] = c.Time
 			}
+		}
+	case calltrace.Bootstrap:
+		if c.State != nil && c.Error == "" {
+			n.bootstrap = c
 		}
 	case calltrace.BecomeLeader:
 		if len(n.conf.Voters) > 1 && len(n.cluster.nodes) > 1 {
@@ -74,23 +74,19 @@ func (n *node) checkMembers(c *call) {
 }
 
 func (n *node) checkCommitted(b *batch) {
-	g := n.cluster
 	for _, e := range b.Committed {
-		// A program may skip the changes that it had applied before a restart.
-		if e.Type != raftdiag.EntryNormal && n.hasStarted() && e.Index > n.Creation.State.Commit {
-			n.hasChanges, n.unapplied, n.lastChange, n.changeIndex = true, n.unapplied+1, b, e.Index
-		}
-		first := g.committed.Get(e.Index)
-		if first.call == nil {
-			g.committed.Put(e.Index, commitment{e, b.call})
+		if n.checkAgreement(e, b.call); e.Type == raftdiag.EntryNormal {
 			continue
 		}
-		haveData := e.Data != 0 && first.Data != 0 // a witness stores none
-		if peer := first.call.Instance; e.Term != first.Term || haveData && e.Data != first.Data {
-			isProven := n.IsProvenPeer(peer) && !g.isStaged
-			n.deviate(committedConflict, faultIf(isProven, hint), b.call, e.Index, peer.ID).because(first.call)
+		// A program may skip the changes that it had applied before a restart, and those that the library applied itself.
+		if n.confIndex = e.Index; n.hasStarted() && e.Index > n.Creation.State.Commit && !n.hasBootstrapped(e.Index) {
+			n.hasChanges, n.unapplied, n.lastChange, n.changeIndex = true, n.unapplied+1, b, e.Index
 		}
 	}
+}
+
+func (n *node) hasBootstrapped(i index) bool {
+	return n.bootstrap != nil && i <= n.bootstrap.State.Commit
 }
 
 func (n *node) checkMembersEnd() {

@@ -28,12 +28,22 @@ type Rule struct {
 
 // NextStep returns the step as a sentence that cites the documentation of a known library.
 func (r *Rule) NextStep(library raftdiag.System) string {
-	return libraries[library].Replace(fmt.Sprintf("%s (%s docs: %s).", r.step, library, r.source))
+	step, source := r.step, r.source
+	if own, ok := etcdSteps[r.Name]; ok && library == raftdiag.EtcdRaft {
+		step, source = own[0], own[1]
+	}
+	return libraries[library].Replace(fmt.Sprintf("%s (%s docs: %s).", step, library, source))
 }
 
 // variant returns another way to break r.
 func (r Rule) variant(call, says string) *Rule {
 	r.call, r.says = call, says
+	return &r
+}
+
+// stalling returns r for a deviation that can be why writes stop.
+func (r Rule) stalling() *Rule {
+	r.mayStall = true
 	return &r
 }
 

@@ -2,10 +2,11 @@ package contract
 
 // Rules lists every rule, causes before their effects.
 var Rules = []*Rule{
-	noVoters, noAdvance, loopPanicked, loopStopped, callInsideReady, snapshotNotStored, entriesNotStored, staleSuffix, notTaken,
+	noVoters, noAdvance, loopPanicked, loopBlocked, loopStopped, callInsideReady, snapshotNotStored, entriesNotStored, staleSuffix, notTaken,
 	noReady, noTick, tickGap, noPersistNotice, hardStateNotStored, sentBeforeStored, confNotStored, restartLost, appliedAtRestart,
 	storageRead, confNotApplied, confDiffers, noAdvanceApply, applyOutOfRange, badSnapshot, noSnapshotReport,
-	wrongRecipient, messageChanged, voterMissing, separateGroups, neverStepped, forcedLeader, committedConflict, libraryPanic, callRefused,
+	wrongRecipient, messageChanged, voterMissing, separateGroups, neverStepped, forcedLeader,
+	doubleVote, twoLeaders, committedConflict, libraryPanic, callRefused,
 }
 
 // The loop.
@@ -14,14 +15,20 @@ var (
 		call: "{advance}", source: "{RawNode.}{ready}", mayStall: true,
 		says: "called {ready}() again without passing Ready %d to {advance}()",
 		step: "Pass every Ready to {advance}() once it is stored, also on early returns and errors"}
+	notAdvanced  = noAdvance.variant("{advance}", "waits for the next Ready without having called {advance}() for Ready %d")
 	loopPanicked = &Rule{Name: "loop-panicked", Part: "panic", Title: "keep the thread of the loop alive",
 		source: "{doc.ready}", isNear: true, mayStall: true, isDirect: true,
 		says: "was dropped by a panic outside the library, after this call",
 		step: "Fix the panic in the program's output; it ended the loop of this node"}
+	loopBlocked = &Rule{Name: "loop-blocked", Part: "loop", Title: "never block the loop",
+		call: "{ready}", source: "{doc.ready}", mayStall: true, isDirect: true,
+		says: "made no progress in its Ready loop for %s: it is %s",
+		step: "Check whether what this line waits for needs the loop itself, as a proposal does. Move the wait out of the loop, or bound it"}
 	loopStopped = &Rule{Name: "loop-stopped", Part: "loop", Title: "keep the loop running",
 		source: "{doc.tick}", isNear: true, mayStall: true,
 		says: "made no call for the last %s",
 		step: "Unless the node was stopped on purpose, check what follows this line for a lock, a full channel, a blocking send or a return"}
+	loopReturned    = loopStopped.variant("{ready}", "was not stopped, but the goroutine of its Ready loop has ended")
 	readyHeld       = loopStopped.variant("{advance}", "held Ready %d for the last %s without calling {advance}()")
 	callInsideReady = &Rule{Name: "call-inside-ready", Part: "loop", Title: "leave the node unchanged while a Ready is open",
 		source: "{RawNode.}{ready}", isDirect: true,
@@ -119,6 +126,7 @@ var (
 		call: "{apply_conf_change}", source: "{Storage.initial_state}", isNear: true, isOfPeers: true,
 		says: "got %v from {apply_conf_change}(), but Storage kept %v",
 		step: "Save the ConfState that {apply_conf_change}() returns, and return it from {Storage.initial_state} and in snapshots"}
+	confLost       = confNotStored.variant("{Storage.initial_state}", "restarted with %v at applied index %d, where it had %v").stalling()
 	confNotApplied = &Rule{Name: "conf-not-applied", Part: "membership", Title: "apply each committed membership change", IsMust: true,
 		call: "{apply_conf_change}", source: "{RawNode.}{apply_conf_change}", isNear: true, mayStall: true, isOfPeers: true,
 		says: "did not call {apply_conf_change}() for %s up to index %d",
@@ -127,7 +135,8 @@ var (
 		call: "{Storage.initial_state}", source: "{Storage.initial_state}", isNear: true, mayStall: true, isOfPeers: true,
 		says: "had %v at applied index %d, where node %v had %v",
 		step: "Start all founding nodes with the same ConfState, and change it only through committed entries and snapshots"}
-	voterMissing = &Rule{Name: "voter-missing", Part: "membership", Title: "run one node for each voter",
+	bootstrapDiffers = confDiffers.variant("{new}", "bootstrapped its own log, in which entry %d differs from that of node %v")
+	voterMissing     = &Rule{Name: "voter-missing", Part: "membership", Title: "run one node for each voter",
 		call: "{Config.id}", source: "{Config.id}", isNear: true, mayStall: true,
 		says: "counted node %v as a voter, but the trace has no {RawNode} with that ID%s",
 		step: "Check that each voter is started and traced, with its own {Config.id}"}
@@ -149,6 +158,14 @@ var (
 		source: "{RawNode.}{campaign}", mayStall: true,
 		says: "called {become_leader}() as one of %d voters",
 		step: "Call {campaign}() instead, or let the election timeout expire"}
+	doubleVote = &Rule{Name: "double-vote", Part: "persist", Title: "vote once in each term", IsMust: true, IsUnsafe: true,
+		call: "{Ready.}{hard_state}", source: "{doc.ready}", cause: "double-vote", isNear: true, isOfPeers: true,
+		says: "voted for both node %v and node %v in term %d",
+		step: "Save {Ready.}{hard_state}() before sending messages, and return it from {Storage.initial_state} after a restart"}
+	twoLeaders = &Rule{Name: "two-leaders", Part: "membership", Title: "elect one leader in each term", IsMust: true, IsUnsafe: true,
+		source: "Storage", cause: "two-leaders", isNear: true, isOfPeers: true,
+		says: "became leader in term %d, in which node %v was also elected",
+		step: "Check that all nodes start with the same voters, and that Storage keeps term and vote across restarts"}
 	committedConflict = &Rule{Name: "committed-conflict", Part: "apply", Title: "commit one entry at each index", IsMust: true, IsUnsafe: true,
 		source: "Storage", cause: "committed-conflict", isNear: true, isOfPeers: true,
 		says: "committed a different entry at index %d than node %v had",
@@ -165,7 +182,8 @@ var (
 		source: "{RawNode.}{step}", isNear: true, isOfPeers: true,
 		says: "stepped a %s that changed in transit: %s",
 		step: "Check the transport's encoding and decoding: serialise the whole message instead of copying some fields"}
-	neverStepped = &Rule{Name: "never-stepped", Part: "send", Title: "pass each message to the recipient's node",
+	snapshotChanged = messageChanged.variant("{step}", "stepped snapshot %d with other data than node %v sent: %d bytes instead of %d").stalling()
+	neverStepped    = &Rule{Name: "never-stepped", Part: "send", Title: "pass each message to the recipient's node",
 		call: "{step}", source: "{doc.ready}", isNear: true, mayStall: true,
 		says: "took %d %s for node %v, which passed none to {step}()",
 		step: "Unless that link was cut on purpose, check the transport from here to {step}(): the address, a filter by type, " +

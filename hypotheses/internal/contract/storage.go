@@ -19,6 +19,7 @@ type storageState struct {
 	stable  index               // the last entry that it started with or was told to store
 	voted   calltrace.HardState // of the last Ready that was read back
 
+	hardState   *batch // the last Ready with one that was reported as stored
 	unsaved     *batch // the last Ready whose term or vote Storage did not return
 	unsavedRead *call
 	confChange  *call // the last that changed the membership
@@ -38,6 +39,9 @@ func (n *node) checkReadBack(c *call) {
 		return
 	}
 	at := cmp.Or(b.advanced, c)
+	if n.IsAsync {
+		at = c
+	}
 	if c.StoredLog != nil && b.writesLog() {
 		n.checkStoredLog(b, at, c)
 	}
@@ -82,7 +86,7 @@ func (n *node) checkStoredLog(b *batch, at, read *call) {
 // checkEntries compares the entries that the library has read from Storage with those that it had stored.
 func (n *node) checkEntries(b *batch) {
 	if s := b.Snapshot; s != nil {
-		n.given, n.stable = s.Index, s.Index
+		n.given, n.stable, n.confIndex = s.Index, s.Index, s.Index
 	}
 	for _, e := range b.Entries {
 		n.written.Put(entryID{e.Index, e.Term}, e)
@@ -167,6 +171,9 @@ func (n *node) checkRestart() {
 		return read.StoredHardState != nil && *read.StoredHardState != n.Creation.State.HardState
 	}
 	keptLog := start != nil && (start.Boot.Last > 0 || n.state.Last == 0)
+	if keptLog && !n.HasAccessors() {
+		n.checkInitialState(start)
+	}
 	if b := n.unsaved; b != nil {
 		want, got, level := b.HardState, n.unsavedRead.StoredHardState, hint
 		if b.looks[calltrace.HardStatePart] == nil {
@@ -186,6 +193,20 @@ func (n *node) checkRestart() {
 			n.deviate(confNotStored, faultIf(isLost, hint), n.confChange, n.conf.Config(), n.confRead.StoredConf.Config()).because(n.confRead, start)
 		}
 	}
+}
+
+// checkInitialState stands in for reading it back, which is not safe while etcd's raft runs.
+func (n *node) checkInitialState(start *call) {
+	if b, got := n.hardState, start.State; b != nil && forgets(got, b.HardState.Term, b.HardState.Vote) {
+		n.deviate(hardStateNotStored, fault, b.advanced, b.HardState.Term, b.HardState.Vote, got.Term, got.Vote).because(b.call, start)
+	}
+	next := n.cluster.of[n.Next]
+	isReplayed := start.State.Applied < n.confIndex || next.counts[calltrace.ApplyConfChange] > 0
+	if start.Conf == nil || start.Conf.Equal(n.conf) || isReplayed || n.confIndex == 0 || n.unapplied > 0 || start.State.Applied > n.given {
+		return
+	}
+	// A forced recovery replaces the members on purpose, but never by none.
+	n.deviate(confLost, faultIf(len(next.conf.Voters) == 0, hint), start, start.Conf.Config(), start.State.Applied, n.conf.Config())
 }
 
 func forgets(s *calltrace.State, term raftdiag.Term, vote nodeID) bool {

@@ -136,6 +136,10 @@ func (n *node) checkStep(c *call) {
 	}
 	if original != nil {
 		original.noteStep(c)
+		// A program may send the data separately, or attach it in its transport.
+		if a, b := original.Metadata, m.Metadata; a != nil && b != nil && a.Data != b.Data && min(a.Size, b.Size) > 0 {
+			n.deviate(snapshotChanged, hint, c, a.Index, m.From, b.Size, a.Size).because(original.batch.call)
+		}
 	} else if !g.forgotten[messageKind{m.Type, m.Reject}] {
 		n.findOriginal(c)
 	}
@@ -151,6 +155,7 @@ func (m *sent) noteStep(c *call) {
 	if m.Reject || isPreVote || m.batch.looks[m.part] == nil {
 		return
 	}
+	n.checkVote(m)
 	if p := m.neededPart(); p != "" && m.batch.looks[p] == nil {
 		n.early = m
 	}
