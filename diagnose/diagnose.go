@@ -99,7 +99,7 @@ type Logs struct {
 	*parser.Result
 	Timelines *timeline.Timelines
 
-	calls *calltrace.Trace // may be nil
+	Calls *calltrace.Trace // from which timelines were derived; may be nil
 }
 
 // Open reads logs. They must be closed.
@@ -128,7 +128,7 @@ func Open(ctx context.Context, paths []string, o Options) (l *Logs, err error) {
 	if err != nil {
 		return nil, err
 	}
-	result.Notes = append(result.Notes, emitCalls(calls)...)
+	result.Notes = append(result.Notes, calls.Finish()...)
 	store.Discard(result.IsLeftOut)
 	store.DiscardSpeakers(result.IsBystander)
 	return &Logs{result, store.Finish(result.Node), calls}, nil
@@ -158,7 +158,7 @@ func (l *Logs) Judge(o Options) *raftdiag.Report {
 func (l *Logs) judgeOptions(o Options) hypotheses.Options {
 	libraries := findLibraries(l.Inputs)
 	return hypotheses.Options{
-		Calls:     l.calls,
+		Calls:     l.Calls,
 		Patience:  o.Patience,
 		Complete:  o.Complete,
 		Test:      o.Test,

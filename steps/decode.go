@@ -199,7 +199,12 @@ func (r *decoder) rest(what uint64) error {
 		}
 	}
 	if what>>hasTrace&1 != 0 {
-		return r.trace()
+		if err := r.trace(); err != nil {
+			return err
+		}
+	}
+	if what>>hasCall&1 != 0 {
+		r.ev.Trace.Call = new(r.string())
 	}
 	return nil
 }

@@ -66,6 +66,7 @@ const (
 	hasSymptom
 	hasStatus
 	hasTrace
+	hasCall
 )
 
 // A shape is the layout that many events share.
@@ -162,6 +163,7 @@ func (w *encoder) add(e *raftdiag.Event, lane *laneID) {
 	flag(hasConfig, e.Config != nil)
 	flag(hasSymptom, e.Symptom != nil)
 	flag(hasStatus, e.Status != nil)
+	flag(hasCall, e.Trace.Call != nil)
 	flag(hasTrace, e.Trace != raftdiag.EventTrace{})
 	w.scratch = b
 
@@ -257,6 +259,9 @@ func (w *encoder) rest(e *raftdiag.Event) {
 	}
 	if e.Trace != (raftdiag.EventTrace{}) {
 		w.trace(e.Trace)
+	}
+	if e.Trace.Call != nil {
+		w.buf = appendString(w.buf, *e.Trace.Call)
 	}
 }
 

@@ -1,7 +1,11 @@
 package steps
 
 import (
+	"slices"
+
+	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/diagnose"
+	"github.com/raftdiag/raftdiag/internal/calltrace"
 	"github.com/raftdiag/raftdiag/picture"
 	"github.com/raftdiag/raftdiag/timeline"
 )
@@ -41,13 +45,29 @@ func (m *Merged) worst() (*diagnose.Logs, *picture.Recorder, error) {
 	}
 	store := timeline.New()
 	l.shard(store, g.Group == "")
-	if err := l.replay(m.ctx, store, files, &g.Group, m.options.Workers); err != nil {
-		return nil, nil, err
-	}
 	drawn := map[string]*picture.Source{}
 	for _, t := range l.result.Turns() {
 		drawn[t.Source] = rec.Source(t.Source, t.Order)
 	}
+	calls, isDerived := &calltrace.Trace{}, false
+	defer calls.Close()
+	tap := func(next sink) sink {
+		tracks := map[laneKey]*picture.Track{}
+		return calls.Tap(func(e *raftdiag.Event) {
+			if key := (laneKey{e.Writer, e.Group, e.Node}); isDerived { // the scan has drawn the others
+				if tracks[key] == nil {
+					tracks[key] = drawn[e.Pos.Source].Track(e, e.Writer, e.Group)
+				}
+				tracks[key].Add(e)
+			}
+			next(e)
+		})
+	}
+	if err := l.replay(m.ctx, store, files, &g.Group, m.options.Workers, tap); err != nil {
+		return nil, nil, err
+	}
+	isDerived = true
+	calls.Finish()
 	for _, s := range l.logs {
 		for _, part := range files {
 			if !s.has(part) {
@@ -81,7 +101,9 @@ func (m *Merged) worst() (*diagnose.Logs, *picture.Recorder, error) {
 
 // DrawnPart returns the part whose files Lanes and Picture read, or NoPart.
 func (m *Merged) DrawnPart() int {
-	if g := picture.Worst(m.Report); g != nil && g.Group != "" {
+	if g := picture.Worst(m.Report); g != nil && slices.Contains(m.clusters, g.Group) {
+		return callsPart
+	} else if g != nil && g.Group != "" {
 		return partOf(g.Group, m.scanSet.parts)
 	}
 	return NoPart

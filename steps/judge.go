@@ -15,6 +15,7 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/diagnose"
+	"github.com/raftdiag/raftdiag/internal/calltrace"
 	"github.com/raftdiag/raftdiag/parser"
 	"github.com/raftdiag/raftdiag/picture"
 	"github.com/raftdiag/raftdiag/timeline"
@@ -43,6 +44,8 @@ type partial struct {
 	Scans        []string
 	Mixed        bool             `json:",omitempty"`
 	Unattributed map[string]int64 `json:",omitempty"`
+	Clusters     []string         `json:",omitempty"` // the groups that were derived from calls
+	Notes        []string         `json:",omitempty"`
 }
 
 // sum returns a hash that identifies the set of logs.
@@ -80,12 +83,15 @@ func Judge(ctx context.Context, scans []fs.FS, part int, out io.Writer, o JudgeO
 	}
 	store := timeline.New()
 	l.shard(store, part == 0)
-	if err := l.replay(ctx, store, []int{factsFile, part}, nil, o.Workers); err != nil {
+	calls := &calltrace.Trace{}
+	defer calls.Close()
+	if err := l.replay(ctx, store, []int{factsFile, part}, nil, o.Workers, calls.Tap); err != nil {
 		return err
 	}
+	notes := calls.Finish()
 	store.Discard(l.result.IsLeftOut)
 	store.DiscardSpeakers(l.result.IsBystander)
-	logs := &diagnose.Logs{Result: l.result, Timelines: store.Finish(l.result.Node)}
+	logs := &diagnose.Logs{Result: l.result, Timelines: store.Finish(l.result.Node), Calls: calls}
 	atLeast := 0
 	for _, s := range l.logs {
 		if s.Symptom {
@@ -102,7 +108,10 @@ func Judge(ctx context.Context, scans []fs.FS, part int, out io.Writer, o JudgeO
 		return err
 	}
 	head := partial{Part: part, Parts: l.parts, Patience: o.Patience, Complete: o.Complete, Logs: l.sum(), Scans: o.Scans,
-		Mixed: logs.Timelines.Mixed, Unattributed: logs.Timelines.Unattributed}
+		Mixed: logs.Timelines.Mixed, Unattributed: logs.Timelines.Unattributed, Notes: notes}
+	for _, c := range calls.Clusters {
+		head.Clusters = append(head.Clusters, c.Name)
+	}
 	w := newSectionWriter(out)
 	put := func(tag byte, v any) error {
 		b, err := json.Marshal(v)
@@ -160,11 +169,12 @@ type MergeOptions struct {
 
 // A Merged is the report of a whole cluster.
 type Merged struct {
-	Report  *raftdiag.Report
-	ctx     context.Context
-	scanSet *scanSet
-	logs    *diagnose.Logs
-	options diagnose.Options
+	Report   *raftdiag.Report
+	ctx      context.Context
+	scanSet  *scanSet
+	logs     *diagnose.Logs
+	options  diagnose.Options
+	clusters []string // see partial
 
 	// Cached by worst.
 	drawn    *diagnose.Logs
@@ -222,7 +232,7 @@ func (l *scanSet) merge(ctx context.Context, partials []*Partial, o MergeOptions
 		return nil, err
 	}
 	store := timeline.New()
-	if err := l.replay(ctx, store, []int{signsFile}, nil, o.Workers); err != nil {
+	if err := l.replay(ctx, store, []int{signsFile}, nil, o.Workers, nil); err != nil {
 		return nil, err
 	}
 	t := store.Signs(l.result.Node)
@@ -242,6 +252,7 @@ func (l *scanSet) merge(ctx context.Context, partials []*Partial, o MergeOptions
 	first := by[0]
 	m := &Merged{ctx: ctx, scanSet: l, logs: &diagnose.Logs{Result: l.result, Timelines: t},
 		options: JudgeOptions{Patience: first.Patience, Complete: first.Complete, Workers: o.Workers, Formats: o.Formats}.options()}
+	m.clusters, l.result.Notes = by[callsPart].Clusters, append(l.result.Notes, by[callsPart].Notes...)
 	m.Report, err = m.logs.Conclude(groups, m.options)
 	if lost := l.quoteError(); lost != nil {
 		return nil, lost

@@ -102,15 +102,20 @@ func load(ctx context.Context, scans []fs.FS, formats *parser.Described) (*scanS
 	return l, nil
 }
 
+type sink = func(*raftdiag.Event)
+
 // replay adds the events in the given files of every log to store. If only is not nil, it skips all other named groups.
-func (l *scanSet) replay(ctx context.Context, store *timeline.Store, files []int, only *string, workers int) error {
+// tap, which may be nil, gets the events of each source before store.
+func (l *scanSet) replay(ctx context.Context, store *timeline.Store, files []int, only *string, workers int, tap func(sink) sink) error {
 	add := map[string]func(*raftdiag.Event){}
 	for _, t := range l.result.Turns() {
 		open := store.Open
 		if t.GoesOn {
 			open = store.Continue
 		}
-		add[t.Source] = open(t.Source, t.Order)
+		if add[t.Source] = open(t.Source, t.Order); tap != nil {
+			add[t.Source] = tap(add[t.Source])
+		}
 	}
 	each := func(s *scanned) error {
 		for _, part := range files {

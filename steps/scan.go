@@ -326,6 +326,8 @@ type feed struct {
 	order  []*lane
 	cache  []*lane
 	newest *lane
+
+	callLanes map[laneKey]laneID
 }
 
 type laneKey struct {
@@ -356,10 +358,8 @@ func (s *scanner) open(source string, _ int) func(*raftdiag.Event) {
 
 func (f *feed) add(e *raftdiag.Event) {
 	s := f.s
-	if e.Kind == raftdiag.Called { // its group is known only from the traces of all processes
-		if s.firstErr == nil {
-			s.firstErr = fmt.Errorf("%s is a trace of calls, which cannot be divided into parts (hint: raftdiag analyze reads it)", f.source)
-		}
+	if e.Kind == raftdiag.Called || e.Kind == raftdiag.Garbled && f.callLanes != nil {
+		f.addCall(e)
 		return
 	}
 	l := f.newest
@@ -394,6 +394,22 @@ func (f *feed) add(e *raftdiag.Event) {
 	f.keep(l.part, e)
 	if len(l.home.buf) >= sectionSize {
 		s.flush(l.part, l.home)
+	}
+}
+
+// callsPart has all calls into a library, because their groups are known only from the traces of all processes.
+const callsPart = 0
+
+func (f *feed) addCall(e *raftdiag.Event) {
+	if f.callLanes == nil {
+		f.callLanes = map[laneKey]laneID{}
+	}
+	to, key := f.s.stream(callsPart), laneKey{e.Writer, e.Group, e.Node}
+	id := f.callLanes[key]
+	to.add(e, &id)
+	f.callLanes[key] = id
+	if f.keep(callsPart, e); len(to.buf) >= sectionSize {
+		f.s.flush(callsPart, to)
 	}
 }
 

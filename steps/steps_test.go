@@ -3,8 +3,10 @@ package steps_test
 import (
 	"bytes"
 	"errors"
+	"fmt"
 	"io/fs"
 	"math/rand/v2"
+	"os"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -112,6 +114,27 @@ func TestDivided(t *testing.T) {
 	for _, logs := range all[:min(tried, len(all))] {
 		if got, want := inJSON(t, divided(t, logs, rng)), inJSON(t, whole(t, logs)); got != want {
 			t.Errorf("%s: %s", filepath.Dir(logs[0]), difference(got, want))
+		}
+	}
+}
+
+// The nodes of a cluster are in different files, and one ID is in two clusters or in one.
+func TestDividedCalls(t *testing.T) {
+	const message = `["MsgApp",1,2,1,0,0,0,0,false,0,0,[],null]`
+	var logs []string
+	for i, call := range []string{`"ready","messages":[` + message + `]`, `"step","message":` + message, `"tick","panic":"no log"`} {
+		trace := ""
+		for seq, op := range []string{`"new","library":"etcd-raft","conf":[[1,2],[],[]]`, call, `"tick"`} {
+			trace += fmt.Sprintf(`{"time":"2026-01-02T03:04:0%d.%dZ","node":"%d","kind":"call","seq":%[1]d,"at":"node.go:7",`+
+				`"call":{"pid":%[2]d,"instance":1,"op":%[4]s,"state":["Follower",1,0,0,0,0,0,0,0,0]}}`+"\n", seq+1, i+1, i%2+1, op)
+		}
+		logs = append(logs, filepath.Join(t.TempDir(), "calls.jsonl"))
+		if err := os.WriteFile(logs[i], []byte(trace), 0o666); err != nil {
+			t.Fatal(err)
+		}
+		got, want := inJSON(t, divided(t, logs, rand.New(rand.NewPCG(1, uint64(i))))), inJSON(t, whole(t, logs))
+		if got != want || !strings.Contains(got, `"contract"`) {
+			t.Errorf("%d files: %s", len(logs), difference(got, want))
 		}
 	}
 }

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/phrase"
 )
 
 // TracerName is the tracer in the boot events that [Trace.Emit] derives.
@@ -11,6 +12,20 @@ const TracerName = "calltrace"
 
 // MostEmitted is how many of a cluster's last calls become ordinary events. A timeline holds all of these in memory.
 const MostEmitted = 40_000
+
+// Finish joins the clusters, passes on the events that the calls imply, and returns notes for the report.
+func (t *Trace) Finish() (notes []string) {
+	t.Join(TestOfThread)
+	t.Emit()
+	if slices.ContainsFunc(t.Clusters, func(c *Cluster) bool { return c.Calls > MostEmitted }) {
+		notes = append(notes, "the Ready contract was checked on all calls; H1 to H5 and the timeline cover the last "+
+			phrase.Count(MostEmitted)+" of a cluster")
+	}
+	if slices.ContainsFunc(t.Clusters, func(c *Cluster) bool { return c.IsGuessed }) {
+		notes = append(notes, "several clusters use the same node IDs, and some nodes were assigned by their order of creation")
+	}
+	return notes
+}
 
 // Emit passes the ordinary events that the calls imply to the functions that [Trace.Tap] was given.
 // Each has the position of its call, and its cluster as its group.
