@@ -212,8 +212,12 @@ func (v *voterView) markPausedProbe() {
 	if !isPaused || !noneArrived || len(responses) < healedFactor*v.pat.Rounds {
 		return
 	}
+	held := v.f.HeldBack(back, int(responses[0]), v.f.hi, v.pat)
+	if len(held) > 0 && v.f.Tracer() == "calltrace" {
+		return // H2 says that the append arrived, and a trace of calls proves that it did not
+	}
 	v.setMark(Received, Yes, Proof{}, "node %s receives the leader's heartbeats", p.Node)
-	if held := v.f.HeldBack(back, int(responses[0]), v.f.hi, v.pat); len(held) > 0 {
+	if len(held) > 0 {
 		v.setMark(Answered, No, held[0], "its heartbeat responses are created but never handed to the transport")
 		v.noteAssumption(Answered, v.f.HandOverCoverage(back.Type, v.pat), AssumesHandOver(back.Type))
 		return
