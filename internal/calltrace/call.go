@@ -96,7 +96,8 @@ type Call struct {
 	Stacks    string // of all goroutines, unless IsPartial
 	IsPartial bool
 
-	isLate        bool // the program got its result before the line was written
+	written       raftdiag.Stamp // after Time if it is late
+	isLate        bool           // the program got its result before the line was written
 	pid, instance uint64
 	node          raftdiag.NodeID
 	process       *process

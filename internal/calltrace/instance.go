@@ -84,7 +84,7 @@ func (s *census) add(c *Call) {
 	} else if c.Op == Overdue {
 		return
 	}
-	n.LastUse = c.Time
+	n.LastUse = c.written
 	switch c.Op {
 	case Tick:
 		n.ticks++

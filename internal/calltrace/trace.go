@@ -186,7 +186,7 @@ func (r *cursor) read(t *Trace) *Call {
 		r.data, r.rest = nil, nil
 		return nil
 	}
-	r.data = r.data[size:]
+	r.data, c.written = r.data[size:], c.Time
 	return c
 }
 

@@ -46,7 +46,11 @@ func TestRules(t *testing.T) {
 		}
 		return "not broken"
 	})
+	onlyInRust := []string{"call-inside-ready", "not-taken", "forced-leader"}
 	for _, r := range contract.Rules {
+		if step := r.NextStep(raftdiag.EtcdRaft); strings.ContainsAny(step, "{_") && !slices.Contains(onlyInRust, r.Name) {
+			t.Errorf("%s: next step for etcd's raft: %s", r.Name, step)
+		}
 		if step := r.NextStep(raftdiag.RaftRs); !tested[r.Name] || strings.Contains(step, "{") {
 			t.Errorf("%s: has a script: %v; next step: %s", r.Name, tested[r.Name], step)
 		}
@@ -127,5 +131,30 @@ func TestIdleLeaderNeedNotReportApplied(t *testing.T) {
 		1 take number=1 light=true part="committed_entries"; wait; 20x 1 tick`)))
 	if last := *r.Groups[0].Nodes[0].Last; r.Answer.State != raftdiag.Fine || last != 1 {
 		t.Errorf("%s: %s Last index: %d", r.Answer.State, r.Answer.Headline, last)
+	}
+}
+
+// A Node learns that its Ready was taken only afterwards. Without its message, the two clusters could not be told apart.
+func TestLateReadyPrecedesItsEffects(t *testing.T) {
+	r := judge(t, raftdiag.TestPassed, save(t, expand(`etcd: 1 new; 1b new; 2 new; 2 step message=MsgApp(1,2,1,0)
+		1b ready late=true number=1 messages=[MsgApp(1,2,1,0)] committed_entries=[[1,1,0,5,0]]; 2 ready committed_entries=[[1,1,0,6,0]]`)))
+	if !r.Answer.Unsafe {
+		t.Errorf("the conflict is not proven: %s", r.Answer.Headline)
+	}
+}
+
+func TestNoResponseNeedsAnAppend(t *testing.T) {
+	script := `2 new; 1 campaign Role="Leader" Term=1 Lead=1; 1 propose Last=1; 2 take part="messages"
+		1 ready number=1 entries=[[1,1,0,5,0]] messages=[MsgApp(1,2,1,0)]; 1 take number=1 part="messages"; 1 advance number=1
+		2 ready number=1 messages=[MsgHeartbeatResp(2,3,1,0)]; 2 take number=1 part="messages"; 2 advance number=1;`
+	for i := 2; i < 40; i++ {
+		script += fmt.Sprintf(`1 ready number=%d messages=[MsgHeartbeat(1,2,1,0)] progress=[[1,1,2,"Replicate",false],[2,0,1,"Probe",true]]
+			1 take number=%[1]d part="messages"; 1 advance number=%[1]d; 2 step message=MsgHeartbeat(1,2,1,0) Term=1 Lead=1
+			2 ready number=%[1]d persisted_messages=[MsgHeartbeatResp(2,1,1,0)]; 2 advance number=%[1]d; wait;`, i)
+	}
+	for _, e := range judge(t, raftdiag.TestFailed, save(t, expand(script))).Groups[0].Episodes {
+		if e.FailurePoint != nil && *e.FailurePoint == "no-response" {
+			t.Error(e.Summary)
+		}
 	}
 }

@@ -24,9 +24,14 @@ var (
 // expand converts a script to a trace. A statement is "[COUNTx] INSTANCE OP KEY=JSON..." or "wait", which takes 3 s.
 // The instances 1 and 1b have the node ID 1, and are created on first use. Capitalised keys change an instance's state,
 // MsgApp(FROM,TO,TERM,INDEX) is a message, and ~ is a space. The location of a call is its line in the script.
+// A script that starts with "etcd:" is of etcd's raft.
 func expand(script string) string {
 	var out strings.Builder
 	var names []string
+	library := "raft-rs"
+	if rest, ok := strings.CutPrefix(script, "etcd:"); ok {
+		library, script = "etcd-raft", rest
+	}
 	now, seq, states, pids := time.Unix(1_700_000_000, 0).UTC(), map[string]int{}, map[string][]string{}, map[string]string{}
 	var write func(line int, name, op string, pairs ...string)
 	write = func(line int, name, op string, pairs ...string) {
@@ -36,7 +41,7 @@ func expand(script string) string {
 		fields := ""
 		if op == "new" {
 			names, states[name] = append(names, name), strings.Fields(`"Follower" 0 0 0 0 0 0 0 0 0`)
-			fields = `,"library":"raft-rs","election_tick":2,"first":1,"last":0,"conf":[[1,2],[],[]]`
+			fields = `,"library":"` + library + `","election_tick":2,"first":1,"last":0,"conf":[[1,2],[],[]]`
 		}
 		for _, pair := range pairs {
 			key, value, _ := strings.Cut(strings.ReplaceAll(pair, "~", " "), "=")
@@ -48,7 +53,7 @@ func expand(script string) string {
 				fields += fmt.Sprintf(",%q:%s", key, shortMessage.ReplaceAllString(value, `["$1",$2,$3,$4,0,$5,0,0,false,0,0,[],null]`))
 			}
 		}
-		if !slices.Contains([]string{"take", "borrow", "drop"}, op) && !strings.Contains(fields, `"panic"`) {
+		if !slices.Contains([]string{"take", "borrow", "drop", "overdue"}, op) && !strings.Contains(fields, `"panic"`) {
 			fields += `,"state":[` + strings.Join(states[name], ",") + "]"
 		}
 		pid := cmp.Or(pids[name], "7")

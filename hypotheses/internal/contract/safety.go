@@ -1,0 +1,83 @@
+package contract
+
+import (
+	"slices"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/calltrace"
+)
+
+// A commitment is the first entry that a node committed at an index.
+type commitment struct {
+	calltrace.Entry
+	call *call
+}
+
+// An election is the call in which a node became leader, with its voters.
+type election struct {
+	call   *call
+	voters []nodeID
+}
+
+type ballot struct {
+	voter nodeID
+	term  raftdiag.Term
+}
+
+// levelOfConflict is a fault only if the other call is surely of the same cluster.
+func (n *node) levelOfConflict(other *call) level {
+	return faultIf(n.IsProvenPeer(other.Instance) && !n.cluster.isStaged, hint)
+}
+
+func (n *node) checkAgreement(e calltrace.Entry, c *call) {
+	g := n.cluster
+	first := g.committed.Get(e.Index)
+	if first.call == nil {
+		g.committed.Put(e.Index, commitment{e, c})
+		return
+	}
+	if haveData := e.Data != 0 && first.Data != 0; e.Term == first.Term && (!haveData || e.Data == first.Data) { // a witness stores none
+		return
+	}
+	// Founders that list the same peers in another order have different first entries, with the same effect.
+	peer := g.of[first.call.Instance]
+	isFounding := e.Term == first.Term && e.Type != raftdiag.EntryNormal && peer.hasBootstrapped(e.Index)
+	switch level := n.levelOfConflict(first.call); {
+	case isFounding && n.hasBootstrapped(e.Index) && !n.conf.Equal(peer.conf):
+		n.deviate(bootstrapDiffers, hint, n.bootstrap, e.Index, peer.ID).because(c, first.call)
+	case isFounding:
+	case n.hasBootstrapped(e.Index):
+		n.deviate(bootstrapDiffers, level, n.bootstrap, e.Index, peer.ID).because(c, first.call)
+		fallthrough
+	default:
+		n.deviate(committedConflict, level, c, e.Index, peer.ID).because(first.call)
+	}
+}
+
+func (n *node) checkElection(c *call) {
+	s, g := c.State, n.cluster
+	if s == nil || s.Role != raftdiag.Leader || n.state.Role == raftdiag.Leader && n.state.Term == s.Term {
+		return
+	}
+	first := g.leaders.Get(s.Term)
+	isShared := func(id nodeID) bool { return slices.Contains(n.conf.Voters, id) }
+	if first.call == nil {
+		g.leaders.Put(s.Term, election{c, n.conf.Voters})
+	} else if peer := first.call.Instance; peer.ID != n.ID && slices.ContainsFunc(first.voters, isShared) {
+		n.deviate(twoLeaders, n.levelOfConflict(first.call), c, s.Term, peer.ID).because(first.call)
+	}
+}
+
+// checkVote takes a message of n that a peer has stepped. A vote that never left may be forgotten.
+// So may that of a candidate for itself, because it counts only once it is durable.
+func (n *node) checkVote(m *sent) {
+	if m.Type != raftdiag.MsgVoteResp {
+		return
+	}
+	g, key := n.cluster, ballot{n.ID, m.Term}
+	if first := g.votes.Get(key); first == nil || g.removed[n.ID] > first.batch.Time {
+		g.votes.Put(key, m)
+	} else if first.To != m.To {
+		n.deviate(doubleVote, n.levelOfConflict(first.batch.call), m.batch.call, first.To, m.To, m.Term).because(first.step, m.step)
+	}
+}
