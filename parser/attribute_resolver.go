@@ -81,7 +81,7 @@ func (r *resolver) reset() {
 	for name, was := range old {
 		now := r.writer(name)
 		now.all.merged, now.named, now.only = was.merged, was.list[0].named, was.list[0].only
-		now.all.hasEnds, now.all.ends = was.hasEnds, was.ends
+		now.all.hasEnds, now.all.ends, now.all.hasUnnamed = was.hasEnds, was.ends, was.hasUnnamed
 		now.all.heading.isContradicted = was.heading.isContradicted
 		for _, w := range was.list {
 			now.all.selves = append(now.all.selves, w.self())
@@ -296,6 +296,7 @@ func (r *resolver) attribute(w *writer, h *head, it *item.Item) {
 		id.learn(e)
 	}
 	if r.firstPass {
+		w.all.hasUnnamed = w.all.hasUnnamed || e.Node == 0
 		return
 	}
 	if it.Dialect == dialect.RaftRs {

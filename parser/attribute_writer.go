@@ -18,6 +18,7 @@ type writerParts struct {
 	heading     slogHeading
 	list        []*writer
 	merged      bool              // lines of several nodes are interleaved
+	hasUnnamed  bool              // some event in the window does not name its node
 	namedNode   raftdiag.NodeID   // from the prefix, file name or label, or 0
 	selves      []raftdiag.NodeID // the sender ID of each part in the window
 	symptoms    bool              // a rule matched one of its lines as a symptom

@@ -265,7 +265,7 @@ func (r *Result) addNotes(s *source, in raftdiag.Input) {
 				"pass one log per node to avoid ambiguity)", s.name, len(nodes), byWriter(w))
 		case s.system() == raftdiag.Etcd: // it logs no messages, and a restore changes its ID
 			add("%s has several member IDs%s: the member was restored or replaced, or the file mixes logs", s.name, byWriter(w))
-		default:
+		case w.all.hasUnnamed:
 			add("%s contains lines from several nodes%s; they were attributed by sender and recipient (hint: pass one log per node, "+
 				"or prefix each line, to avoid ambiguity)", s.name, byWriter(w))
 		}

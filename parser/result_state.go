@@ -84,6 +84,7 @@ type StreamState struct {
 type WriterState struct {
 	Name   string
 	Merged bool `json:",omitempty"`
+	Named  bool `json:",omitempty"` // it is merged, and every event names its node
 	Dated  bool `json:",omitempty"`
 	Server bool `json:",omitempty"` // a line proves that it is a Raft server
 	Parts  []PartState
@@ -235,7 +236,8 @@ func (res *resolver) state() StreamState {
 		out.Sources = append(out.Sources, s.name)
 	}
 	for _, w := range sortedWriters(res) {
-		x := WriterState{Name: w.name, Merged: w.all.merged, Server: w.all.isServer, Dated: w.all.isDated}
+		x := WriterState{Name: w.name, Merged: w.all.merged, Server: w.all.isServer, Dated: w.all.isDated,
+			Named: w.all.merged && !w.all.hasUnnamed}
 		for _, part := range w.all.list {
 			x.Parts = append(x.Parts, PartState{Said: uint64(part.namedNode), Panics: part.panics, Traces: part.traces(len(w.all.list) == 1)})
 		}
@@ -426,7 +428,7 @@ func (x *StreamState) resolver() *resolver {
 		res.freeform.loggingNodes[raftdiag.NodeID(n)] = true
 	}
 	for _, w := range x.Writers {
-		all := &writerParts{merged: w.Merged, isServer: w.Server, isDated: w.Dated}
+		all := &writerParts{merged: w.Merged, hasUnnamed: !w.Named, isServer: w.Server, isDated: w.Dated}
 		res.writers[w.Name] = all
 		for _, p := range w.Parts {
 			part := newWriter(w.Name, all)

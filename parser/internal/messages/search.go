@@ -2,6 +2,7 @@ package messages
 
 import (
 	"bytes"
+	"cmp"
 	"slices"
 
 	"github.com/raftdiag/raftdiag"
@@ -178,7 +179,12 @@ func (p *Reader) readAfterLevel(s []byte, it *item.Item, depth int, head []byte)
 		p.markLogged(it, true)
 		return got
 	}
-	return p.searchLoopText(s, it, true, depth)
+	got := p.searchLoopText(s, it, true, depth)
+	if got == item.Raft && it.Event.Node == 0 {
+		it.Event.Node = nodeOfSpan(s)
+		it.Thread = cmp.Or(it.Thread, uint32(it.Event.Node)) // keeps apart the lists that several nodes log at once
+	}
+	return got
 }
 
 // rememberTarget caches a target such as "chronik_raft::replica: ", since most lines share it. No Ready loop message begins
