@@ -17,13 +17,19 @@ import (
 func judgeCalls(lives []*timeline.Timeline, o check.Options, calls *contract.Result) raftdiag.Group {
 	o.LibraryOf = func(string) raftdiag.System { return raftdiag.System(calls.Library) }
 	o.Complete = o.Complete && calls.Gap == nil
-	g := messages.Judge(lives, o, messages.BesideReplay, func(g *raftdiag.Group) {
+	checks := messages.BesideReplay
+	if r := calls.Report(o, false); r != nil && r.IsExplained() {
+		checks = messages.BesideBrokenContract
+	}
+	g := messages.Judge(lives, o, checks, func(g *raftdiag.Group) {
 		isStalled := o.Test != raftdiag.TestPassed && calls.Gap == nil &&
 			slices.ContainsFunc(g.Episodes, func(e raftdiag.Episode) bool { return e.IsOngoing() })
 		if g.Replay = calls.Report(o, o.Test == raftdiag.TestFailed || isStalled); g.Replay == nil {
 			return
 		}
-		g.IsInstrumented, g.Violations = true, listViolations(g.Replay)
+		// The calls of one node prove this one, so it does not rest on a guessed cluster.
+		own := generic.Filter(g.Violations, func(v raftdiag.Violation) bool { return v.Name == "log-regressed" })
+		g.IsInstrumented, g.Violations = true, append(listViolations(g.Replay), own...)
 		g.Episodes = generic.OrEmpty(generic.Filter(g.Episodes, func(e raftdiag.Episode) bool {
 			switch {
 			case g.Replay.IsExplained():

@@ -244,15 +244,18 @@ type Selection int
 
 // The selections.
 const (
-	AllChecks    Selection = iota
-	BesideReplay           // all but those that the rules of package replay replace
-	BeyondReplay           // only the checks for impossible states that no such rule covers
+	AllChecks            Selection = iota
+	BesideReplay                   // all but those that the rules of package replay replace
+	BeyondReplay                   // only the checks for impossible states that no such rule covers
+	BesideBrokenContract           // BesideReplay, and the check that makes a leader's lost entries H5
 )
 
 func (s Selection) includes(c *messageCheck) bool {
 	switch s {
 	case BesideReplay:
 		return !slices.Contains(replacedChecks, c)
+	case BesideBrokenContract:
+		return c == regression || BesideReplay.includes(c)
 	case BeyondReplay:
 		return c == strayMessage || c == reportedViolation
 	}
