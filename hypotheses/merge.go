@@ -124,6 +124,7 @@ func addSymptoms(g, symptoms *raftdiag.Group) {
 		isRemoval := isOfNode && e.Causes[0].Name == "member-removed"
 		addsNoPoint := e.FailurePoint == nil || isDuring && !isOfNode
 		switch {
+		case isOfNode && isFinalStop(g, &e, isDuring):
 		case isOfNode && hasCaughtUp(g, e.Causes[0]):
 		case isRemoval && g.IsInstrumented && !slices.ContainsFunc(e.Causes[0].Nodes, isVoter):
 		// The leader's configuration shows the removal, so it was intended.
@@ -144,6 +145,15 @@ func addSymptoms(g, symptoms *raftdiag.Group) {
 			}
 		}
 	}
+}
+
+// isFinalStop reports whether e is only the clean shutdown of all voters. The messages decide whether errors among them
+// had ended, and the last nodes to stop are refused by the first.
+func isFinalStop(g *raftdiag.Group, e *raftdiag.Episode, isDuringMessages bool) bool {
+	stop := e.Causes[0]
+	stopsAll := len(g.Voters) > 0 && !slices.ContainsFunc(g.Voters, func(n string) bool { return !slices.Contains(stop.Nodes, n) })
+	isExplained := isDuringMessages || len(e.Causes) > 1 && e.Causes[1].Name == "connection-refused"
+	return stop.Name == "stopped" && e.FailurePoint == nil && stopsAll && isExplained
 }
 
 // hasCaughtUp reports whether c repeats a loss that the messages report, on nodes that have since committed as far as any

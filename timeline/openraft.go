@@ -18,6 +18,7 @@ type OpenraftLog struct {
 	groups   map[string][]*OpenraftNode
 	starting []raftdiag.Event // the lines of a start, until one gives the node's ID
 	members  raftdiag.Event   // the last call of Raft::initialize, until a campaign shows that it was accepted
+	quitting []*OpenraftNode  // the nodes whose RaftCore has left its loop, and has not yet logged the error
 	backlog  int              // ticks and requests that were queued, less those that a RaftCore took
 }
 
@@ -133,6 +134,12 @@ func (proc *Speaker) followOpenraft(e *raftdiag.Event) *raftdiag.Event {
 	return e
 }
 
+// mayBeLate reports whether an old timestamp can belong to this log, which may be nil. Processes that share a full pipe
+// write their lines seconds late. Another log would begin with a start.
+func (l *OpenraftLog) mayBeLate(e *raftdiag.Event) bool {
+	return l != nil && len(l.Nodes) > 1 && (e.Symptom == nil || e.Symptom.What != "openraft stored")
+}
+
 func (l *OpenraftLog) add(e *raftdiag.Event) {
 	y := e.Symptom
 	step := strings.TrimPrefix(y.What, "openraft ")
@@ -147,7 +154,7 @@ func (l *OpenraftLog) add(e *raftdiag.Event) {
 	}
 	// Elsewhere the ID comes from a span, which may be the program's.
 	statesID := y.Sign == raftdiag.StartedUp || slices.Contains([]string{"identity", "metrics", "heartbeat"}, step) || e.Duration > 0
-	n := l.findNode(e, statesID)
+	n := l.followExit(l.findNode(e, statesID), e)
 	startsAsLeader := step == "identity" && y.Sign != raftdiag.CampaignBegun &&
 		slices.ContainsFunc(l.starting, func(s raftdiag.Event) bool { return s.Symptom.Sign == raftdiag.StartedUp })
 	if y.Sign == raftdiag.StartedUp || startsAsLeader {
@@ -175,15 +182,40 @@ func (l *OpenraftLog) add(e *raftdiag.Event) {
 	switch n.add(e, step); step {
 	case "queued":
 		l.backlog++
-		for _, n := range l.groups[n.Group] {
+		receivers := l.groups[n.Group]
+		if slices.Contains(y.Self, n.ID) { // the others may be paused processes
+			receivers = []*OpenraftNode{n}
+		}
+		for _, n := range receivers {
 			// A paused or killed process queues nothing, and an idle RaftCore takes each message at once.
 			if n.core.Symptom != nil && l.backlog-n.backlog >= 3 && e.Time-n.core.Time > pause {
 				n.Blocked = Streak{First: n.core, Last: *e, Times: l.backlog - n.backlog}
 			}
 		}
 	case "core", "metrics", "storing", "flushed", "tick":
-		n.core, n.backlog = *e, l.backlog
+		// In a stream without its head, the lines of all nodes are unattributed until each has stated its ID.
+		if n.ID != "" || len(y.Self) == 0 {
+			n.core, n.backlog = *e, l.backlog
+		}
 	}
+}
+
+// followExit returns the node of RaftCore's fatal error, which has no ID, and n for any other line. RaftCore reports its
+// metrics once more outside its span, and then logs the error. Nodes that fail at once are paired in that order.
+func (l *OpenraftLog) followExit(n *OpenraftNode, e *raftdiag.Event) *OpenraftNode {
+	switch y := e.Symptom; {
+	case y.What == "openraft metrics":
+		l.quitting = slices.DeleteFunc(l.quitting, func(o *OpenraftNode) bool { return o == n })
+		if hasLeftSpan := e.Text == "no span" && n.Metrics.Symptom != nil && n.Metrics.Text == ""; hasLeftSpan && n.Stop.Times == 0 {
+			l.quitting = append(l.quitting, n)
+		}
+	case y.What == "openraft quit" && len(l.quitting) > 0:
+		if n.ID == "" {
+			n = l.quitting[0]
+		}
+		l.quitting = slices.DeleteFunc(l.quitting, func(o *OpenraftNode) bool { return o == n })
+	}
+	return n
 }
 
 // findNode returns the node that logged e. A line without an ID or a group belongs to the only one, if there is only one.

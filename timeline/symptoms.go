@@ -104,7 +104,7 @@ func (s *processSet) processOf(f *sourceFeed, e *raftdiag.Event) *openProcess {
 	if proc != nil && proc.feed != f && proc.continuesAt(e.Time) {
 		proc.feed, proc.Later = f, append(proc.Later, f.name)
 	}
-	if proc == nil || proc.feed != f || proc.startsAnotherLog(e.Time) {
+	if proc == nil || proc.feed != f || proc.startsAnotherLog(e.Time) && !proc.Openraft.mayBeLate(e) {
 		if s.by == nil {
 			s.by = map[string]*openProcess{}
 		}

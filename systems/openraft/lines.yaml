@@ -112,25 +112,25 @@ dialects:
       # Errors that stop RaftCore. The process keeps running.
       - text: 'quit RaftCore::main on error'
         sign: died
-        what: openraft
+        what: openraft quit
         raises: openraft/fatal
         cases: *fatal
         read: {message: '{} error={err}'}
         samples:
           - line: '2025-05-06T10:00:00.001Z ERROR openraft::core::raft_core: quit RaftCore::main on error error=when Write Logs: channel closed'
-            means: 'symptom Text:"when Write Logs: channel closed" Symptom:died unclear What:openraft Condition:openraft/callback-dropped'
+            means: 'symptom Text:"when Write Logs: channel closed" Symptom:died unclear What:openraft quit Condition:openraft/callback-dropped'
           - line: '2025-05-06T10:00:00.001Z ERROR openraft::core::raft_core: quit RaftCore::main on error error=''LogIndex(4)'' violates: ''try to get log at index 4 but got None'''
-            means: 'symptom Text:"''LogIndex(4)'' violates: ''try to get log at index 4 but got None''" Symptom:died unclear What:openraft Condition:openraft/entries-unreadable'
+            means: 'symptom Text:"''LogIndex(4)'' violates: ''try to get log at index 4 but got None''" Symptom:died unclear What:openraft quit Condition:openraft/entries-unreadable'
       - text: 'RaftCore::main error: {err}'
         sign: died
-        what: openraft
+        what: openraft quit
         raises: openraft/fatal
         cases: *fatal
         samples:
           - line: '2025-05-06T10:00:00.001Z ERROR openraft::core::raft_core: RaftCore::main error: when Read Snapshot(None): snapshot not found'
-            means: 'symptom Text:"when Read Snapshot(None): snapshot not found" Symptom:died unclear What:openraft Condition:openraft/snapshot-missing'
+            means: 'symptom Text:"when Read Snapshot(None): snapshot not found" Symptom:died unclear What:openraft quit Condition:openraft/snapshot-missing'
           - line: '2025-05-06T10:00:00.001Z ERROR openraft::core::raft_core: RaftCore::main error: when Write Vote: No space left on device (os error 28)'
-            means: 'symptom Text:"when Write Vote: No space left on device (os error 28)" Symptom:died disk_full What:openraft Condition:openraft/disk-full'
+            means: 'symptom Text:"when Write Vote: No space left on device (os error 28)" Symptom:died disk_full What:openraft quit Condition:openraft/disk-full'
       - text: '{err} while execute state machine command'
         sign: died
         what: openraft

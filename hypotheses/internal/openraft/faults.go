@@ -7,6 +7,7 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
+	"github.com/raftdiag/raftdiag/internal/causes"
 	"github.com/raftdiag/raftdiag/systems"
 	"github.com/raftdiag/raftdiag/timeline"
 )
@@ -66,6 +67,18 @@ func (c *cluster) findStated(n node) (faults []fault) {
 	return faults
 }
 
+// isUnsafe reports whether f proves a violation of safety. That needs a restart, since a test may fill a new node's storage
+// with entries and no vote.
+func (c *cluster) isUnsafe(f fault) bool {
+	starts := 0
+	for _, n := range c.runs {
+		if n.ID == f.node {
+			starts += n.Starts
+		}
+	}
+	return starts > 1 && f.Certainty == raftdiag.Proven && causes.Has(f.Cause, causes.BreaksSafety)
+}
+
 // findWaits returns what a running node has been waiting for.
 func (c *cluster) findWaits(n node) (faults []fault) {
 	add := func(name string, wait *timeline.Streak) {
@@ -79,8 +92,10 @@ func (c *cluster) findWaits(n node) (faults []fault) {
 	add("apply-waits", &n.Apply)
 	isCalled := slices.ContainsFunc(c.nodes, func(o node) bool { return o.Links[n.ID] != nil && o.Links[n.ID].Errors.Times >= repeats })
 	hasEnded := n.Stop.Times > 0 && n.Stop.First.Time < n.Blocked.Last.Time || !n.log.Panic.IsZero()
+	// A shutdown can release a blocked RaftCore. One that resumes within a few seconds was only slow.
+	wasSlow := n.Metrics.Time > n.Blocked.Last.Time && n.Blocked.Length() <= stagger
 	switch last := n.Blocked.First.Symptom; {
-	case last == nil, hasEnded:
+	case last == nil, hasEnded, wasSlow:
 	case last.What == "openraft storing":
 		add("append-waits", &n.Blocked)
 	case !n.HasTicks && !isCalled: // the backlog may be another node's

@@ -76,15 +76,15 @@ func (c *cluster) dismissPastErrors(claim *check.Claim) {
 
 // findFaults returns the faults at the end of the logs, by rank.
 func (c *cluster) findFaults() []fault {
-	if c.Test == raftdiag.TestPassed { // the test injected any that there are
-		return nil
-	}
 	faults := c.findBootstrapFaults()
 	for _, n := range c.nodes {
 		stated := c.findStated(n)
 		if faults = append(faults, stated...); !slices.ContainsFunc(stated, fault.stopsRaft) {
 			faults = append(faults, c.findWaits(n)...)
 		}
+	}
+	if c.Test == raftdiag.TestPassed { // the test injected any other fault
+		return generic.Filter(faults, c.isUnsafe)
 	}
 	faults = append(faults, c.findLinkFaults()...)
 	stopped := listNodes(faults, func(f fault) bool { return f.name == "peer-stopped" })
@@ -125,7 +125,7 @@ func (c *cluster) report(g *raftdiag.Group, faults []fault) *check.Result {
 		isKnown := func(v raftdiag.Violation) bool { return v.Name == row.Name }
 		if !slices.ContainsFunc(g.Violations, isKnown) {
 			g.Violations = append(g.Violations, raftdiag.Violation{Name: row.Name, Nodes: r.Causes[0].Nodes, Summary: r.Says,
-				Evidence: slices.Clone(a.Proof), Remedy: a.Steps[0].Says})
+				Evidence: slices.Clone(a.Proof), Remedy: a.Steps[0].Says, Unsafe: c.isUnsafe(faults[0])})
 		}
 	}
 	g.Episodes, g.Members = append(g.Episodes, check.NewEpisode(r)), c.table
@@ -205,7 +205,9 @@ func (c *cluster) addImpact(a *raftdiag.Answer, faults []fault) (point *catalogu
 	if point != nil {
 		a.State, a.Scope = raftdiag.Down, raftdiag.ClusterScope
 	}
-	if isStuck {
+	if top.stopsRaft() && len(a.Nodes) == 0 && len(c.nodes) > 1 {
+		a.Detail = "The error names no node. One log per node would show which have stopped."
+	} else if isStuck {
 		a.Detail = fmt.Sprintf("Leader %s has applied index %d of %d.", c.leader, leader.Metrics.Applied, leader.Metrics.Last)
 	}
 	return point

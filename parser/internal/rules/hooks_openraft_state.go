@@ -66,11 +66,15 @@ func readOpenraftVoters(l *line) bool {
 	return true
 }
 
-// readOpenraftMetrics reads a node's report of its metrics, and adds it as a sample of its state.
+// readOpenraftMetrics reads a node's report of its metrics, and adds it as a sample of its state. The text marks
+// a report outside RaftCore's span, which is the last one.
 func readOpenraftMetrics(l *line) bool {
+	if l.Get("id") == nil {
+		l.fill("text", []byte("no span"))
+	}
 	readOpenraftIndexes(l)
 	if e := l.ev; l.fill("role", l.get("state")) {
-		state := raftdiag.Event{Kind: raftdiag.State, Set: e.Set &^ raftdiag.HasSymptom, Role: e.Role, Last: e.Last, Applied: e.Applied}
+		state := raftdiag.Event{Kind: raftdiag.State, Set: e.Set &^ (raftdiag.HasSymptom | raftdiag.HasText), Role: e.Role, Last: e.Last, Applied: e.Applied}
 		state.Term, state.Set = e.Term, state.Set|raftdiag.HasLead
 		if leader, ok := openraftNode(l.get("leader")); ok {
 			state.Lead = leader
