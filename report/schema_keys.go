@@ -250,7 +250,7 @@ var docs = map[string]string{
 	"Quote":        "a line of an input",
 	"Quote.source": "the input",
 	"Quote.line":   "the line, from 1",
-	"Quote.text":   "the line's text, made safe and capped in length",
+	"Quote.text":   "the line's text, made safe and capped in length; for a Rust panic, a space and the next line (its message) follow",
 	"Quote.says":   "what it proves",
 	"Quote.time":   "when it was logged, RFC 3339; absent if the line prints no time",
 	"Quote.node":   "the node that logged it; absent if unknown",
