@@ -2,11 +2,14 @@ use std::time::{SystemTime, UNIX_EPOCH};
 
 /// Logs a message; peer is the other node. Pass leaderCommit as commit for a MsgApp, and -1 otherwise or if unknown.
 #[allow(clippy::too_many_arguments)]
-pub fn raft_message(node: u64, kind: &str, typ: &str, peer: u64, term: u64, index: u64, entries: u64,
-    commit: i64, reject: bool, text: &str) {
+pub fn raft_message(
+    node: u64, kind: &str, typ: &str, peer: u64, term: u64, index: u64, entries: u64, commit: i64, reject: bool,
+    text: &str,
+) {
     let arrives = kind == "received" || kind == "step_failed";
     let (from, to) = if arrives { (peer, node) } else { (node, peer) };
-    let mut more = format!(r#","index":{index},"type":"{typ}","from":"{from}","to":"{to}","entries":{entries},"reject":{reject}"#);
+    let mut more =
+        format!(r#","index":{index},"type":"{typ}","from":"{from}","to":"{to}","entries":{entries},"reject":{reject}"#);
     if typ == "MsgApp" && commit >= 0 {
         more += &format!(r#","commit":{commit}"#);
     }

@@ -1,39 +1,49 @@
 //! A replicated counter on raft-rs. The leader increments it on every tick.
 //! Storage is in memory, so a node that has stopped must not rejoin its cluster.
 
+mod disk;
+mod library_log;
 mod raft_log;
 
 use std::net::{SocketAddr, UdpSocket};
+use std::sync::mpsc::Sender;
 use std::thread::{self, Scope};
 use std::time::{Duration, Instant};
 
 use protobuf::Message as _;
-use raft::{prelude::*, storage::MemStorage, LightReady, StateRole};
+use raft::{prelude::*, storage::MemStorage, StateRole};
 
 pub type Result<T> = std::result::Result<T, Box<dyn std::error::Error + Send + Sync>>;
 
 const GROUP: &str = "counter-0";
+const MAX_BATCH: usize = 64;
 const TICK: Duration = Duration::from_millis(100);
 
-/// The Ready loop: three correct styles, and two bugs in the first style.
-#[derive(Clone, Copy, PartialEq)]
-pub enum Mode {
+/// The correct ways to finish a Ready.
+#[derive(Clone, Copy)]
+pub enum Style {
     Advance,
     AdvanceAppend,
     Async,
+}
+
+/// A deliberate mistake. examples/README.md describes each.
+#[derive(Clone, Copy, PartialEq)]
+pub enum Bug {
+    NoAppends,
     NoResponses,
+    ResponsesLost,
     NoStore,
 }
 
 /// Runs node `id` until `done`, which gets the counter on every tick, returns true.
 /// Node N listens on `peers[N - 1]`. Pending sends finish before this returns.
 pub fn serve(
-    id: u64,
-    socket: &UdpSocket,
-    peers: &[SocketAddr],
-    mode: Mode,
+    id: u64, socket: &UdpSocket, peers: &[SocketAddr], style: Style, bug: Option<Bug>,
     mut done: impl FnMut(u64) -> bool,
 ) -> Result<()> {
+    // With this span, raftdiag can read the lines of all nodes from one stream.
+    let _span = tracing::info_span!("raft", node_id = id).entered();
     let config = Config {
         pre_vote: true,
         check_quorum: true,
@@ -41,27 +51,22 @@ pub fn serve(
         ..Config::new(id)
     };
     let store = MemStorage::new_with_conf_state((1..=peers.len() as u64, []));
-    let raw = RawNode::new(
-        &config,
-        store,
-        &slog::Logger::root(slog::Discard, slog::o!()),
-    )?;
+    let raw = RawNode::new(&config, store, &library_log::logger())?;
+    raft_log::started(GROUP, &raw);
     socket.set_read_timeout(Some(TICK / 10))?;
     thread::scope(|senders| {
-        let mut node = Node {
-            raw,
-            socket,
-            peers,
-            senders,
-            mode,
-            counter: 0,
-        };
+        let (disk, synced) = disk::start(senders);
+        let mut node = Node { raw, socket, peers, senders, disk, style, bug, counter: 0 };
         let mut ticked = Instant::now();
         loop {
-            node.receive();
+            node.receive()?;
+            for (number, messages) in synced.try_iter() {
+                node.raw.on_persist_ready(number);
+                node.send(messages);
+            }
             if ticked.elapsed() >= TICK {
                 if done(node.counter) {
-                    tracing::info!("Shutting down node {id}, counter={}", node.counter);
+                    raft_log::stopping(GROUP, id);
                     return Ok(());
                 }
                 ticked = Instant::now();
@@ -79,17 +84,30 @@ struct Node<'scope, 'env> {
     socket: &'env UdpSocket,
     peers: &'env [SocketAddr],
     senders: &'scope Scope<'scope, 'env>,
-    mode: Mode,
+    disk: Sender<disk::Write>,
+    style: Style,
+    bug: Option<Bug>,
     counter: u64,
 }
 
 impl Node<'_, '_> {
-    fn receive(&mut self) {
+    /// Waits briefly for a message, then steps all that have arrived, so that one Ready covers them.
+    fn receive(&mut self) -> Result<()> {
         let mut buffer = [0; 4096];
-        let Ok(size) = self.socket.recv(&mut buffer) else {
-            return; // usually the read timeout
-        };
-        match Message::parse_from_bytes(&buffer[..size]) {
+        for _ in 0..MAX_BATCH {
+            let Ok(size) = self.socket.recv(&mut buffer) else {
+                break; // usually the read timeout
+            };
+            self.step(&buffer[..size]);
+            self.socket.set_nonblocking(true)?;
+        }
+        Ok(self.socket.set_nonblocking(false)?)
+    }
+
+    fn step(&mut self, datagram: &[u8]) {
+        match Message::parse_from_bytes(datagram) {
+            Ok(message)
+                if self.bug == Some(Bug::ResponsesLost) && message.msg_type == MessageType::MsgAppendResponse => {}
             Ok(message) => {
                 raft_log::received(GROUP, &message);
                 if let Err(err) = self.raw.step(message) {
@@ -116,28 +134,29 @@ impl Node<'_, '_> {
         raft_log::ready(GROUP, &self.raw, &ready);
         self.send(ready.take_messages());
         self.apply(ready.take_committed_entries());
-        if self.mode != Mode::NoStore {
+        if self.bug != Some(Bug::NoStore) {
             self.raw.store().wl().append(ready.entries())?;
         }
         if let Some(state) = ready.hs() {
             self.raw.store().wl().set_hardstate(state.clone());
         }
-        let mut messages = ready.take_persisted_messages();
-        if self.mode == Mode::NoResponses {
-            messages.retain(|m| m.msg_type != MessageType::MsgAppendResponse);
-        }
-        self.send(messages);
-
-        let mut light = match self.mode {
-            Mode::Async => {
-                // With a disk, call on_persist_ready when the write has completed.
-                let number = ready.number();
-                self.raw.advance_append_async(ready);
-                self.raw.on_persist_ready(number);
-                LightReady::default()
+        let messages = ready.take_persisted_messages();
+        let mut light = match self.style {
+            Style::Advance => {
+                self.send(messages);
+                self.raw.advance(ready)
             }
-            Mode::AdvanceAppend => self.raw.advance_append(ready),
-            _ => self.raw.advance(ready),
+            Style::AdvanceAppend => {
+                self.send(messages);
+                self.raw.advance_append(ready)
+            }
+            Style::Async => {
+                // The entries are readable but not yet durable. The loop continues during the sync.
+                self.disk.send((ready.number(), messages))?;
+                self.raw.advance_append_async(ready);
+                self.raw.advance_apply();
+                return Ok(());
+            }
         };
         raft_log::light_ready(GROUP, &light);
         if let Some(commit) = light.commit_index() {
@@ -150,16 +169,21 @@ impl Node<'_, '_> {
     }
 
     /// Sends each message in its own thread, so messages may be reordered.
-    fn send(&self, messages: Vec<Message>) {
+    fn send(&self, mut messages: Vec<Message>) {
+        match self.bug {
+            Some(Bug::NoAppends) => messages.retain(|m| m.msg_type != MessageType::MsgAppend),
+            Some(Bug::NoResponses) => messages.retain(|m| m.msg_type != MessageType::MsgAppendResponse),
+            _ => {}
+        }
         if messages.is_empty() {
             raft_log::nothing_to_send(GROUP);
         }
         for message in messages {
             raft_log::sending(GROUP, &message);
-            let (socket, peers) = (self.socket, self.peers);
+            let (socket, peers, span) = (self.socket, self.peers, tracing::Span::current());
             self.senders.spawn(move || {
                 if let Err(err) = transmit(socket, peers, &message) {
-                    raft_log::send_failed(message.to, &err);
+                    span.in_scope(|| raft_log::send_failed(message.to, &err));
                 }
             });
         }
@@ -175,9 +199,7 @@ impl Node<'_, '_> {
 }
 
 fn transmit(socket: &UdpSocket, peers: &[SocketAddr], message: &Message) -> Result<()> {
-    let address = peers
-        .get((message.to as usize).wrapping_sub(1))
-        .ok_or("no address")?;
+    let address = peers.get((message.to as usize).wrapping_sub(1)).ok_or("no address")?;
     socket.send_to(&message.write_to_bytes()?, address)?;
     Ok(())
 }

@@ -1,38 +1,55 @@
 use std::net::{SocketAddr, UdpSocket};
-use std::time::Instant;
+use std::process::ExitCode;
+use std::sync::atomic::{AtomicBool, Ordering::Relaxed};
+use std::sync::Arc;
 
-use raftrscounter::{serve, Mode, Result};
+use raftrscounter::{serve, Bug, Result, Style};
+use signal_hook::consts::{SIGINT, SIGTERM};
 
-const USAGE: &str =
-    "usage: raftrscounter ID advance|advance-append|async|no-responses|no-store SECONDS ADDRESS...";
+const USAGE: &str = "usage: raftrscounter -id N -peers ADDRESS,ADDRESS,... [-style NAME] [-bug NAME]";
 
-fn main() -> Result<()> {
-    let args: Vec<String> = std::env::args().collect();
-    let [_, id, mode, seconds, peers @ ..] = &args[..] else {
-        return Err(USAGE.into());
-    };
-    let mode = match mode.as_str() {
-        "advance" => Mode::Advance,
-        "advance-append" => Mode::AdvanceAppend,
-        "async" => Mode::Async,
-        "no-responses" => Mode::NoResponses,
-        "no-store" => Mode::NoStore,
-        _ => return Err(USAGE.into()),
-    };
-    let id: usize = id.parse().map_err(|_| USAGE)?;
-    let seconds: u64 = seconds.parse().map_err(|_| USAGE)?;
-    let peers = peers
-        .iter()
-        .map(|p| p.parse().map_err(|err| format!("{p}: {err}").into()))
-        .collect::<Result<Vec<SocketAddr>>>()?;
-    let address = peers
-        .get(id.wrapping_sub(1))
-        .ok_or("ID must be between 1 and the number of addresses")?;
-    let socket = UdpSocket::bind(address)?;
+const STYLES: &[(&str, Style)] =
+    &[("advance", Style::Advance), ("advance-append", Style::AdvanceAppend), ("async", Style::Async)];
+
+const BUGS: &[(&str, Bug)] = &[
+    ("no-appends", Bug::NoAppends),
+    ("no-responses", Bug::NoResponses),
+    ("responses-lost", Bug::ResponsesLost),
+    ("no-store", Bug::NoStore),
+];
+
+fn main() -> ExitCode {
+    run().inspect_err(|err| eprintln!("raftrscounter: {err}")).map_or(ExitCode::FAILURE, |()| ExitCode::SUCCESS)
+}
+
+fn run() -> Result<()> {
+    let (mut id, mut peers, mut style, mut bug) = (0_usize, Vec::<SocketAddr>::new(), Style::Advance, None);
+    let mut args = std::env::args().skip(1);
+    while let Some(flag) = args.next() {
+        let value = args.next().ok_or(USAGE)?;
+        match flag.as_str() {
+            "-id" => id = value.parse().map_err(|err| format!("-id {value}: {err}"))?,
+            "-peers" => {
+                for peer in value.split(',') {
+                    peers.push(peer.parse().map_err(|err| format!("-peers {peer}: {err}"))?);
+                }
+            }
+            "-style" => style = choose(STYLES, &value)?,
+            "-bug" => bug = Some(choose(BUGS, &value)?),
+            _ => return Err(USAGE.into()),
+        }
+    }
+    let address = peers.get(id.wrapping_sub(1)).ok_or(format!("-id must be a position in -peers, from 1\n{USAGE}"))?;
+    let socket = UdpSocket::bind(address).map_err(|err| format!("listen on {address}: {err}"))?;
+    let stop = Arc::new(AtomicBool::new(false));
+    for signal in [SIGINT, SIGTERM] {
+        signal_hook::flag::register(signal, stop.clone())?;
+    }
     tracing_subscriber::fmt().init();
-    let _span = tracing::info_span!("raft", node_id = id).entered();
-    let start = Instant::now();
-    serve(id as u64, &socket, &peers, mode, |_| {
-        start.elapsed().as_secs() >= seconds
-    })
+    serve(id as u64, &socket, &peers, style, bug, |_| stop.load(Relaxed))
+}
+
+fn choose<T: Copy>(choices: &[(&str, T)], name: &str) -> Result<T> {
+    let names: Vec<_> = choices.iter().map(|choice| choice.0).collect();
+    Ok(choices.iter().find(|choice| choice.0 == name).ok_or(format!("{name} is not one of {}", names.join(", ")))?.1)
 }

@@ -12,10 +12,7 @@ pub fn ready<T: Storage>(group: &str, node: &RawNode<T>, ready: &Ready) {
         group, raft.state, raft.term, raft.raft_log.committed, raft.leader_id
     );
     let hard_state = match ready.hs() {
-        Some(hs) => format!(
-            "Some(HardState {{ term: {}, vote: {}, commit: {} }})",
-            hs.term, hs.vote, hs.commit
-        ),
+        Some(hs) => format!("Some(HardState {{ term: {}, vote: {}, commit: {} }})", hs.term, hs.vote, hs.commit),
         None => "None".to_string(),
     };
     info!(
@@ -36,7 +33,13 @@ pub fn ready<T: Storage>(group: &str, node: &RawNode<T>, ready: &Ready) {
         for (id, pr) in peers {
             info!(
                 "  Peer {}: matched={}, next_idx={}, state={:?}, paused={}, pending_snapshot={}, recent_active={}",
-                id, pr.matched, pr.next_idx, pr.state, pr.is_paused(), pr.pending_snapshot, pr.recent_active
+                id,
+                pr.matched,
+                pr.next_idx,
+                pr.state,
+                pr.is_paused(),
+                pr.pending_snapshot,
+                pr.recent_active
             );
         }
     }
@@ -48,10 +51,7 @@ pub fn ready<T: Storage>(group: &str, node: &RawNode<T>, ready: &Ready) {
         raft.raft_log.applied,
         raft.raft_log.unstable_entries().len()
     );
-    outgoing(
-        group,
-        ready.messages().iter().chain(ready.persisted_messages()),
-    );
+    outgoing(group, ready.messages().iter().chain(ready.persisted_messages()));
     committed(group, ready.committed_entries());
 }
 
@@ -127,10 +127,7 @@ pub fn proposing(group: &str, size: usize) {
 
 /// Call it after propose() on the leader, with raft_log.last_index().
 pub fn proposed(group: &str, index: u64) {
-    info!(
-        "Proposed entry at index {} to {}, waiting for commit",
-        index, group
-    );
+    info!("Proposed entry at index {} to {}, waiting for commit", index, group);
 }
 
 /// Call it with the transport's own error, which identifies the cause.
@@ -138,10 +135,34 @@ pub fn send_failed(peer: u64, err: &dyn std::fmt::Display) {
     error!("Failed to send message to peer {}: {}", peer, err);
 }
 
+/// Call it after `RawNode::new`. The line shows a restart, and who the voters are.
+pub fn started<T: Storage>(group: &str, node: &RawNode<T>) {
+    let raft = &node.raft;
+    let conf = raft.prs().conf().to_conf_state();
+    info!(
+        "Created Raft replica for {}: node_id={}, term={}, commit={}, conf_state=ConfState {{ voters: {:?}, \
+         learners: {:?}, voters_outgoing: {:?} }}",
+        group, raft.id, raft.term, raft.raft_log.committed, conf.voters, conf.learners, conf.voters_outgoing
+    );
+}
+
+/// Call it when the loop ends. The line distinguishes a shutdown from a crash.
+pub fn stopping(group: &str, id: u64) {
+    info!("Shutting down Raft node {} for {}", id, group);
+}
+
 fn header(m: &Message) -> String {
     let mut s = format!(
         "type={:?}, from={}, to={}, term={}, log_term={}, index={}, commit={}, entries={}, reject={}",
-        m.get_msg_type(), m.from, m.to, m.term, m.log_term, m.index, m.commit, m.entries.len(), m.reject
+        m.get_msg_type(),
+        m.from,
+        m.to,
+        m.term,
+        m.log_term,
+        m.index,
+        m.commit,
+        m.entries.len(),
+        m.reject
     );
     if m.reject {
         s.push_str(&format!(", reject_hint={}", m.reject_hint));

@@ -1,10 +1,10 @@
 use std::net::UdpSocket;
 use std::sync::atomic::{AtomicU64, Ordering::SeqCst};
 
-use raftrscounter::{serve, Mode};
+use raftrscounter::{serve, Bug, Style};
 
 /// Runs three nodes until each has counted to 10.
-fn replicate(mode: Mode) {
+fn replicate(style: Style, bug: Option<Bug>, max_ticks: u32) {
     // Only the first test of a process installs the subscriber.
     let _ = tracing_subscriber::fmt().with_test_writer().try_init();
     let sockets = [(); 3].map(|_| UdpSocket::bind("127.0.0.1:0").unwrap());
@@ -13,11 +13,10 @@ fn replicate(mode: Mode) {
     std::thread::scope(|scope| {
         for (i, socket) in sockets.iter().enumerate() {
             scope.spawn(move || {
-                let _span = tracing::info_span!("raft", node_id = i + 1).entered();
                 let mut ticks = 0;
-                serve(i as u64 + 1, socket, peers, mode, |counter| {
+                serve(i as u64 + 1, socket, peers, style, bug, |counter| {
                     ticks += 1;
-                    assert!(ticks < 600, "the counters are stuck at {counters:?}");
+                    assert!(ticks < max_ticks, "the counters are stuck at {counters:?}");
                     counters[i].store(counter, SeqCst);
                     counters.iter().all(|c| c.load(SeqCst) >= 10)
                 })
@@ -29,15 +28,21 @@ fn replicate(mode: Mode) {
 
 #[test]
 fn advance() {
-    replicate(Mode::Advance);
+    replicate(Style::Advance, None, 600);
 }
 
 #[test]
 fn advance_append() {
-    replicate(Mode::AdvanceAppend);
+    replicate(Style::AdvanceAppend, None, 600);
 }
 
 #[test]
 fn asynchronous() {
-    replicate(Mode::Async);
+    replicate(Style::Async, None, 600);
+}
+
+#[test]
+#[ignore = "fails, to show a diagnosis"]
+fn no_store() {
+    replicate(Style::Advance, Some(Bug::NoStore), 120);
 }

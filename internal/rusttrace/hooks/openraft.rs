@@ -122,10 +122,7 @@ impl Scope {
     }
 
     fn current() -> Scope {
-        Scope::polled().unwrap_or_else(|| Scope {
-            owner: OWNER.with(|owner| *owner),
-            spans: "".into(),
-        })
+        Scope::polled().unwrap_or_else(|| Scope { owner: OWNER.with(|owner| *owner), spans: "".into() })
     }
 }
 
@@ -137,10 +134,7 @@ pub struct Span {
 
 impl Span {
     pub fn current() -> Span {
-        Span {
-            real: ::tracing::Span::current(),
-            scope: Scope::current(),
-        }
+        Span { real: ::tracing::Span::current(), scope: Scope::current() }
     }
 
     pub fn or_current(mut self) -> Span {
@@ -153,13 +147,7 @@ impl Span {
         span.borrow().clone()
     }
 
-    pub fn child(
-        self,
-        real: ::tracing::Span,
-        level: Level,
-        name: &str,
-        fields: Fields<'_>,
-    ) -> Span {
+    pub fn child(self, real: ::tracing::Span, level: Level, name: &str, fields: Fields<'_>) -> Span {
         let mut scope = self.scope;
         if level <= Level::DEBUG {
             scope.spans = match render(fields).trim_start() {

@@ -25,9 +25,7 @@ thread_local! {
 }
 
 fn lock<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
-    mutex
-        .lock()
-        .unwrap_or_else(|poisoned| poisoned.into_inner())
+    mutex.lock().unwrap_or_else(|poisoned| poisoned.into_inner())
 }
 
 struct Trace {
@@ -50,12 +48,7 @@ impl Trace {
         if cfg!(panic = "abort") {
             on_panic(record_abort);
         }
-        Some(Mutex::new(Trace {
-            sink,
-            pid: std::process::id().into(),
-            seq: 0,
-            line: String::new(),
-        }))
+        Some(Mutex::new(Trace { sink, pid: std::process::id().into(), seq: 0, line: String::new() }))
     }
 
     /// Writes an event. `text` has the keys after `seq`, and leaves the object `call` open.
@@ -228,11 +221,8 @@ impl Scope {
     #[track_caller]
     pub fn creation(config: &Config) -> Scope {
         static NEXT: AtomicU64 = AtomicU64::new(1);
-        let instance = Trace::get().map(|_| Instance {
-            id: config.id,
-            number: NEXT.fetch_add(1, Relaxed),
-            ..Instance::default()
-        });
+        let instance =
+            Trace::get().map(|_| Instance { id: config.id, number: NEXT.fetch_add(1, Relaxed), ..Instance::default() });
         Scope::enter(instance.map(Arc::new).as_ref(), "new")
     }
 
@@ -291,11 +281,7 @@ impl Call {
         text.push_str(r#","call":{"op":"#);
         op.write(&mut text);
         put(&mut text, "instance", instance.number);
-        Call {
-            instance: instance.clone(),
-            ready: 0,
-            text,
-        }
+        Call { instance: instance.clone(), ready: 0, text }
     }
 
     pub fn put(&mut self, key: &str, value: impl Json) {
@@ -393,12 +379,7 @@ impl Call {
     }
 
     fn batch(&self, is_light: bool) -> Batch {
-        Batch {
-            instance: Some(self.instance.clone()),
-            number: self.ready,
-            is_light,
-            filled: Vec::new(),
-        }
+        Batch { instance: Some(self.instance.clone()), number: self.ready, is_light, filled: Vec::new() }
     }
 
     fn part(&mut self, batch: &mut Batch, name: &'static str, items: &[impl Json]) {
@@ -415,10 +396,8 @@ impl Call {
         if !wanted.is_due {
             return;
         }
-        *lock(&self.instance.pending) = ReadBack {
-            conf_reads: wanted.conf_reads.saturating_sub(1),
-            ..ReadBack::default()
-        };
+        *lock(&self.instance.pending) =
+            ReadBack { conf_reads: wanted.conf_reads.saturating_sub(1), ..ReadBack::default() };
         self.put("stored_for", wanted.ready);
         // A read that only tracing makes must not fail the program.
         let _ = catch_unwind(AssertUnwindSafe(|| self.stored(raft.store(), wanted)));

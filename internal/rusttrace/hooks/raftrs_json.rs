@@ -142,8 +142,9 @@ fn hash(bytes: &[u8]) -> u64 {
     const FNV_PRIME: u32 = 16_777_619;
     let (head, rest) = bytes.split_at(bytes.len().min(END));
     let tail = &rest[rest.len().saturating_sub(END)..];
-    let sum = head.iter().chain(tail).fold(bytes.len() as u32, |sum, b| {
-        (sum.rotate_left(5) ^ u32::from(*b)).wrapping_mul(FNV_PRIME)
-    });
+    let sum = head
+        .iter()
+        .chain(tail)
+        .fold(bytes.len() as u32, |sum, b| (sum.rotate_left(5) ^ u32::from(*b)).wrapping_mul(FNV_PRIME));
     u64::from(sum).max(u64::from(!bytes.is_empty()))
 }

@@ -111,9 +111,9 @@ impl Origin {
         thread_local!(static IS_ANNOUNCED: Cell<bool> = const { Cell::new(false) });
         let path = env::current_exe().unwrap_or_default();
         let program = path.file_stem().unwrap_or_default().to_string_lossy();
-        let is_test = program.rsplit_once('-').is_some_and(|(_, hash)| {
-            hash.len() == 16 && hash.bytes().all(|b| b.is_ascii_hexdigit())
-        });
+        let is_test = program
+            .rsplit_once('-')
+            .is_some_and(|(_, hash)| hash.len() == 16 && hash.bytes().all(|b| b.is_ascii_hexdigit()));
         // Older versions of nextest name the test only in the arguments.
         let test = env::var("NEXTEST_TEST_NAME").ok().or_else(|| {
             env::var_os("NEXTEST")?;
@@ -126,11 +126,7 @@ impl Origin {
             let line = format!("raftdiag: trace {}-{}\n", process::id(), instance);
             eprint!("{line}"); // in one write, because other threads print too
         }
-        Origin {
-            program: program.into(),
-            thread,
-            test: test.unwrap_or_default(),
-        }
+        Origin { program: program.into(), thread, test: test.unwrap_or_default() }
     }
 }
 

@@ -15,10 +15,7 @@ impl Cluster {
             let store = MemStorage::new_with_conf_state((vec![1, 2, 3], vec![]));
             RawNode::new(&Config::new(id), store, &logger).unwrap()
         };
-        let mut cluster = Cluster {
-            nodes: (1..=3).map(start).collect(),
-            drops_replies: false,
-        };
+        let mut cluster = Cluster { nodes: (1..=3).map(start).collect(), drops_replies: false };
         cluster.nodes[0].campaign().unwrap();
         cluster.settle();
         cluster
@@ -26,9 +23,7 @@ impl Cluster {
 
     /// Returns when every node has applied one more entry.
     pub fn write(&mut self) {
-        self.nodes[0]
-            .propose(vec![], b"secret payload".to_vec())
-            .unwrap();
+        self.nodes[0].propose(vec![], b"secret payload".to_vec()).unwrap();
         let index = self.nodes[0].raft.raft_log.last_index();
         for _ in 0..100 {
             self.settle();

@@ -8,10 +8,7 @@ fn main() {
             "apply-too-far" => cluster.nodes[0].advance_apply_to(1000),
             "kill" => {
                 let script = ["-c", "kill -9 $PPID"];
-                std::process::Command::new("sh")
-                    .args(script)
-                    .status()
-                    .unwrap();
+                std::process::Command::new("sh").args(script).status().unwrap();
             }
             count => (0..count.parse().unwrap()).for_each(|_| cluster.write()),
         }
