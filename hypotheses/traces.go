@@ -64,7 +64,7 @@ func judgeTestTrace(lives []*timeline.Timeline, o check.Options) raftdiag.Group 
 	g := messages.Judge(lives, o, selection, func(g *raftdiag.Group) {
 		isBlocked := func(e raftdiag.Episode) bool { return e.IsOngoing() && e.Impact != raftdiag.NoImpact }
 		isAnswer := func(e raftdiag.Episode) bool {
-			return isOutsideRaft(e) || isBlocked(e) && isLoss(e) && !result.Ending.IsInjected(&e)
+			return isOutsideRaft(e) || isBlocked(e) && isLoss(e) && !result.Ending.IsInjected(&e) && !result.Ending.NeedsElection(&e)
 		}
 		g.Episodes = slices.DeleteFunc(g.Episodes, func(e raftdiag.Episode) bool { return !isOutsideRaft(e) && result.Ending.HasHealed(&e) })
 		if i := slices.IndexFunc(g.Episodes, isBlocked); i >= 0 && !isAnswer(g.Episodes[i]) {

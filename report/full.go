@@ -43,6 +43,7 @@ type fullReport struct {
 	medium
 	report     *raftdiag.Report
 	source     *answer.Source
+	group      *raftdiag.Group // that is being written
 	quoted     map[raftdiag.Position]bool
 	procedures []screen.Procedure // that were written
 }
@@ -202,7 +203,7 @@ func (f *fullReport) writeEvidence(list []raftdiag.Quote, limit int) {
 	var fresh []screen.Evidence
 	for _, q := range list {
 		if !f.quoted[q.Position()] {
-			fresh, f.quoted[q.Position()] = append(fresh, screen.Quote(q, "")), true
+			fresh, f.quoted[q.Position()] = append(fresh, screen.QuoteIn(f.group, q, "")), true
 		}
 	}
 	if len(fresh) > 0 {

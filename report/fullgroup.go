@@ -14,6 +14,7 @@ import (
 
 // writeGroup writes the details of one group, which represents its class unless that is healthy.
 func (f *fullReport) writeGroup(g *raftdiag.Group, k groupClass, isMain bool) {
+	f.group = g
 	name := groupName(g.Group)
 	if g.Group == "" && len(f.report.Groups) == 1 {
 		name = "Details"

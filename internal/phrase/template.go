@@ -14,20 +14,22 @@ import (
 //
 //	{node} {peer}             the nodes or peers; {Node} and {Peer} begin a sentence; {who} is {node}
 //	{leader} {what}           words
+//	{append} {response}       names of messages
 //	{count} {voters} {index}  numbers
 //	{took}                    a duration
 //	{is|are}                  by the number of the nodes or peers named last, else named next, else by {count}
 //	[is|was]                  while the fault lasts, and after it
 //	[[ for {took}]]           left out if there is no duration
 type Values struct {
-	Nodes, Peers []string
-	Who          string // replaces the names of Nodes
-	Leader, What string
-	Count        int64
-	Voters       int
-	Index        uint64
-	Took         time.Duration
-	IsPast       bool
+	Nodes, Peers     []string
+	Who              string // replaces the names of Nodes
+	Leader, What     string
+	Append, Response string // the names of those messages
+	Count            int64
+	Voters           int
+	Index            uint64
+	Took             time.Duration
+	IsPast           bool
 }
 
 var (
@@ -61,6 +63,10 @@ func (v Values) Fill(template string) string {
 				return "the leader"
 			}
 			return "leader " + v.Leader
+		case "append":
+			return v.Append
+		case "response":
+			return v.Response
 		case "what":
 			return v.What
 		case "count":

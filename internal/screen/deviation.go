@@ -130,7 +130,7 @@ func sceneTable(scene *raftdiag.Scene, offender string) *Table {
 	if scene == nil || len(scene.Nodes) == 0 {
 		return nil
 	}
-	t := &Table{Columns: []string{"NODE", "ROLE", "TERM", "LOG", "COMMIT", ""}}
+	t := &Table{Columns: []string{"NODE", "ROLE", "TERM", "LOG (INDEX:TERM)", "COMMIT", ""}}
 	for _, n := range scene.Nodes {
 		cells := []string{n.Node, n.Role, fmt.Sprint(n.Term), describeLog(n.Log), fmt.Sprint(n.Commit), ""}
 		if n.CommitBefore != n.Commit {
@@ -157,24 +157,24 @@ func sceneTable(scene *raftdiag.Scene, offender string) *Table {
 	return t
 }
 
-// describeLog lists the terms of a log's last entries: "1 1 2", or "… 3×12 5" with the length of a long run.
+// describeLog lists the last entries of a log with their terms: "1-2:1 3:2", or "… 9-20:3 21:5".
 func describeLog(runs []raftdiag.EntryRange) string {
-	const longRun, widest = 4, 18
+	const widest = 20
 	if runs == nil {
 		return "?"
 	}
 	text := ""
 	for _, run := range slices.Backward(runs) {
-		term, n := "?", run.Last-run.First+1
+		term := "?"
 		if run.Term != nil {
 			term = fmt.Sprint(*run.Term)
 		}
-		word := fmt.Sprintf("%s×%d ", term, n)
-		if n < longRun {
-			word = strings.Repeat(term+" ", int(n))
+		word := fmt.Sprintf("%d:%s ", run.Last, term)
+		if run.First < run.Last {
+			word = fmt.Sprint(run.First, "-", word)
 		}
 		if text != "" && len(word+text) > widest {
-			return fmt.Sprintf("… %s(to %d)", text, runs[len(runs)-1].Last)
+			return "… " + strings.TrimSpace(text)
 		}
 		text = word + text
 	}

@@ -13,6 +13,7 @@ import (
 
 // An entry is the log entry that an episode follows to each follower. Its counts cover the time for which it waited.
 type entry struct {
+	answer.MessageNames
 	group     *raftdiag.Group
 	episode   *raftdiag.Episode
 	followers followers
@@ -21,7 +22,7 @@ type entry struct {
 }
 
 func newEntry(g *raftdiag.Group, e *raftdiag.Episode) *entry {
-	x := &entry{group: g, episode: e, leader: "the leader", name: "the new entries"}
+	x := &entry{MessageNames: answer.NameMessages(g), group: g, episode: e, leader: "the leader", name: "the new entries"}
 	x.followers = followers(e.Followers).where(func(f *raftdiag.Place) bool { return !f.Leader })
 	if e.Leader != nil {
 		x.leader = "leader " + *e.Leader
@@ -146,26 +147,26 @@ func (x *entry) describeSuccess(st stage, passed followers) string {
 	switch st.id {
 	case "H1":
 		if n, snapshots := passed.count(appendsSent), passed.count(snapshotsSent); snapshots.total > 0 {
-			return fmt.Sprintf("%s sent %s MsgApp and %s MsgSnap to %s",
+			return fmt.Sprintf("%s sent %s "+x.Append+" and %s "+x.Snapshot+" to %s",
 				x.leader, phrase.Count(n.total), phrase.Count(snapshots.total), passed.names())
 		} else if n.total > 0 {
-			return fmt.Sprintf("%s sent %s to %s", x.leader, n.of("MsgApp"), passed.names())
+			return fmt.Sprintf("%s sent %s to %s", x.leader, n.of(x.Append), passed.names())
 		}
 		return fmt.Sprintf("%s sent %s to %s", x.leader, x.name, passed.names())
 	case "H2":
 		if n := passed.count(responsesSent); n.total > 0 {
-			return passed.names() + " sent " + n.of("MsgAppResp")
+			return passed.names() + " sent " + n.of(x.Responses)
 		}
 		return passed.names() + " responded to " + x.name
 	}
 	if heard := passed.thatPassed("heard"); len(heard) > 0 && slices.Index(answer.Gates, x.stopGate()) > slices.Index(answer.Gates, "heard") {
 		if n := heard.count(responsesReceived); n.total > 0 {
-			return x.leader + " received " + n.outOf(heard.count(responsesSent), "MsgAppResp")
+			return x.leader + " received " + n.outOf(heard.count(responsesSent), x.Responses)
 		}
 		return x.leader + " received the responses of " + heard.names()
 	}
 	if n := passed.count(appendsReceived); n.total > 0 {
-		return passed.names() + " received " + n.outOf(passed.count(appendsSent), "MsgApp")
+		return passed.names() + " received " + n.outOf(passed.count(appendsSent), x.Append)
 	}
 	return passed.names() + " received " + x.name
 }
@@ -192,27 +193,27 @@ func (x *entry) describeFailure(st stage, stopped, down followers) string {
 			text = cmp.Or(x.describeMatch(at), "the match index of "+at.names()+" does not advance")
 		}
 		if n := at.count(rejections); n.total > 0 {
-			return text + "; " + phrase.Count(n.total) + " MsgApp rejected"
+			return text + "; " + phrase.Count(n.total) + " " + x.Append + " rejected"
 		} else if len(down) > 0 {
 			return text + "; " + down.say("{node} {is|are} down")
 		}
 		return text
 	case st.id == "H1":
 		if n := at.count(appendsSent); at.count(appendsHeld).least > 0 {
-			return fmt.Sprintf("%s created %s MsgApp for %s and sent none", x.leader, phrase.Count(n.total), at.names())
+			return fmt.Sprintf("%s created %s %s for %s and sent none", x.leader, phrase.Count(n.total), x.Append, at.names())
 		}
-		return fmt.Sprintf("%s sent 0 MsgApp with %s to %s", x.leader, x.name, at.names())
+		return fmt.Sprintf("%s sent 0 %s with %s to %s", x.leader, x.Append, x.name, at.names())
 	case st.id == "H2":
 		if n := at.count(responsesSent); at.count(responsesHeld).least > 0 {
-			return fmt.Sprintf("%s created %s and sent none", at.names(), n.of("MsgAppResp"))
+			return fmt.Sprintf("%s created %s and sent none", at.names(), n.of(x.Responses))
 		} else if n.isKnown && n.total == 0 {
-			return at.names() + " sent 0 MsgAppResp"
+			return at.names() + " sent 0 " + x.Responses
 		}
-		return fmt.Sprintf("%s sent no MsgAppResp for %s", at.names(), x.name)
+		return fmt.Sprintf("%s sent no %s for %s", at.names(), x.Response, x.name)
 	}
-	text := x.describeLoss(at.names(), at.count(appendsReceived), at.count(appendsSent), "MsgApp")
+	text := x.describeLoss(at.names(), at.count(appendsReceived), at.count(appendsSent), x.Append)
 	if gate == "heard" {
-		text = x.describeLoss(x.leader, at.count(responsesReceived), at.count(responsesSent), "MsgAppResp")
+		text = x.describeLoss(x.leader, at.count(responsesReceived), at.count(responsesSent), x.Responses)
 	}
 	if at.count(heartbeatResponses).least > 1 { // one may have been in flight
 		text += "; heartbeats arrive"

@@ -1,11 +1,13 @@
 package screen
 
 import (
+	"cmp"
 	"regexp"
 	"slices"
 	"strings"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/answer"
 	"github.com/raftdiag/raftdiag/internal/logtext"
 )
 
@@ -22,14 +24,9 @@ type Evidence struct {
 func (b *builder) evidence() (title string, list []Evidence) {
 	a, dir := b.answer, SharedDir(b.report.Inputs)
 	title, list = "Evidence", []Evidence{}
-	names := raftdiag.NodeNames{}
-	for _, n := range b.group.Nodes {
-		names.Add(n.Node)
-	}
 	for _, q := range a.Proof {
-		list = append(list, Quote(q, dir))
-		x := &list[len(list)-1]
-		if x.Text = names.Replace(x.Text); x.Note == "" {
+		list = append(list, QuoteIn(b.group, q, dir))
+		if x := &list[len(list)-1]; x.Note == "" {
 			x.Note = b.nameID(x.Text)
 		}
 	}
@@ -59,6 +56,20 @@ func Quote(q raftdiag.Quote, dir string) Evidence {
 	if !strings.Contains(x.Text, strings.TrimSuffix(q.Says, "...")) {
 		x.Note = q.Says
 	}
+	return x
+}
+
+// QuoteIn is [Quote] with the node names of a group, and in the paper's words for a hand-written Raft.
+func QuoteIn(g *raftdiag.Group, q raftdiag.Quote, dir string) Evidence {
+	x, names, hasNodeZero := Quote(q, dir), raftdiag.NodeNames{}, false
+	for _, n := range g.Nodes {
+		names.Add(n.Node)
+		hasNodeZero = hasNodeZero || n.Node == raftdiag.NodeZero.String()
+	}
+	if answer.IsHandWritten(g) {
+		x.Text = cmp.Or(logtext.InPaperTerms(q.Text, hasNodeZero && !slices.Contains(g.Replay.Untraced, "vote")), x.Text)
+	}
+	x.Text = names.Replace(x.Text)
 	return x
 }
 

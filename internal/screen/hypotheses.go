@@ -179,6 +179,7 @@ func listUnavailable(g *raftdiag.Group, e *raftdiag.Episode) []string {
 // describeLedgers gives the counts of a stage over the whole logs. It is empty if they have no line about it.
 func describeLedgers(g *raftdiag.Group, st stage) string {
 	appends, responses := sumPairs(g, "MsgApp"), sumPairs(g, "MsgAppResp")
+	names := answer.NameMessages(g)
 	var commits []uint64
 	for _, n := range g.Nodes {
 		if n.Commit != nil && *n.Commit > 0 {
@@ -188,11 +189,12 @@ func describeLedgers(g *raftdiag.Group, st stage) string {
 	slices.Sort(commits)
 	switch received := appends.Delivered + responses.Delivered; {
 	case st.id == "H1" && appends.Sent > 0:
-		return phrase.Count(appends.Sent) + " MsgApp sent"
+		return phrase.Count(appends.Sent) + " " + names.Append + " sent"
 	case st.id == "H2" && responses.Sent > 0:
-		return phrase.Count(responses.Sent) + " MsgAppResp sent"
+		return phrase.Count(responses.Sent) + " " + names.Responses + " sent"
 	case st.id == "H3" && received > 0:
-		return fmt.Sprintf("%s MsgApp and %s MsgAppResp received", phrase.Count(appends.Delivered), phrase.Count(responses.Delivered))
+		return fmt.Sprintf("%s %s and %s %s received",
+			phrase.Count(appends.Delivered), names.Append, phrase.Count(responses.Delivered), names.Responses)
 	case st.id == "H4" && len(commits) > 0:
 		return fmt.Sprintf("a majority stored entry %d", commits[len(commits)-1])
 	case st.id == "H5" && len(commits) > 1 && commits[0] == commits[len(commits)-1]:

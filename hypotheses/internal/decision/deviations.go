@@ -36,6 +36,8 @@ func (dc *Decider) deriveReplayed(g *raftdiag.Group) (a raftdiag.Answer) {
 	}
 	if g.Replay.IsIncomplete && len(a.Deviations) > 0 {
 		a.Unknown = append(a.Unknown, "Lines are missing from the trace, which can look like a deviation.")
+	} else if g.Replay.IsIncomplete && a.State == raftdiag.Open {
+		a.Unknown = append(a.Unknown, "Lines are missing from the trace, so some rules could not be checked.")
 	}
 	return a
 }

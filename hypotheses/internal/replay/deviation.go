@@ -83,7 +83,7 @@ func (r *replay) deviate(n *node, rule *Rule, d deviation) *deviation {
 }
 
 func (r *replay) record(d *deviation) *deviation {
-	if !r.covers(d.rule.needs | coversMessages) {
+	if !r.covers(d.rule.needs|coversMessages) || r.isStateUnknown && d.violation != proven {
 		return nil
 	}
 	if r.found == nil {

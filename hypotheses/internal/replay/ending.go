@@ -11,6 +11,7 @@ type Ending struct {
 	committed   entry    // the highest commit index, and the term in which a node first reached it
 	faulted     []string // the nodes that the test is recorded to have disconnected or stopped
 	hasMajority bool     // without those
+	replaceable []string // the leaders that a connected majority has left behind
 }
 
 func (r *replay) ending() Ending {
@@ -20,7 +21,24 @@ func (r *replay) ending() Ending {
 	}
 	others := r.nodesWhere(func(n *node) bool { return !isFaulted(n) })
 	return Ending{r.newestCommit, r.names(r.nodesWhere(isFaulted)),
-		slices.ContainsFunc(r.nodes, func(n *node) bool { return others.has(n) && r.isMajority(n, others) })}
+		slices.ContainsFunc(r.nodes, func(n *node) bool { return others.has(n) && r.isMajority(n, others) }), r.names(r.nodesWhere(r.isReplaceable))}
+}
+
+// isReplaceable reports whether n still leads, while a majority in later terms keeps exchanging requests and responses without it.
+func (r *replay) isReplaceable(n *node) bool {
+	return n.leads != nil && slices.ContainsFunc(r.nodes, func(candidate *node) bool {
+		responders := r.nodesWhere(func(peer *node) bool {
+			return slices.ContainsFunc(peer.link(candidate).sent, func(m *message) bool {
+				return m.isDelivered && m.request != nil && m.term > n.term && r.now-m.time < 2*r.patience()
+			})
+		})
+		return candidate != n && r.isMajority(candidate, responders.with(candidate))
+	})
+}
+
+// NeedsElection reports whether the stall e would end if the connected majority elected a leader, as it should.
+func (end Ending) NeedsElection(e *raftdiag.Episode) bool {
+	return e.Leader != nil && slices.Contains(end.replaceable, *e.Leader)
 }
 
 // HasHealed reports whether a later leader committed after the stall e.

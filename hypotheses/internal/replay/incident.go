@@ -124,8 +124,8 @@ func (r *replay) weighEarlierStages(incident *check.Result, point *catalogue.Hyp
 	}
 	who, committed := cmp.Or(textIf(set == 0, "followers"), phrase.Nodes(r.names(set))), r.highestCommit()
 	weigh(catalogue.NoBroadcast, sent > 0, "leader %s sent %s to %s", leader.name(), phrase.CountOf(sent, "request"), who)
-	weigh(catalogue.NoResponse, responses > 0, "%s sent %s", who, phrase.CountOf(responses, "response"))
-	weigh(catalogue.NoDelivery, 2*(received+returned) > sent+responses, "%s%s arrived",
+	weigh(catalogue.NoResponse, 2*responses > received, "%s sent %s", who, phrase.CountOf(responses, "response"))
+	weigh(catalogue.NoDelivery, 2*received > sent && (responses == 0 || 2*returned > received), "%s%s arrived",
 		phrase.CountOf(received, "request"), textIf(responses > 0, " and "+phrase.CountOf(returned, "response")))
 	if point == catalogue.NoCommitAdvance {
 		weigh(catalogue.NoQuorum, true, "%d of %d voters stored entry %d", w.d.count, w.d.total, w.d.want.index)

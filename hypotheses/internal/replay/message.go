@@ -174,6 +174,8 @@ func (r *replay) receive(n *node, e *raftdiag.Event) {
 	if m == nil {
 		m = &message{header: h}
 		r.isIncomplete = r.isIncomplete || !h.isRejection
+		// Only the leader's own lines show the terms of the entries that it sends.
+		r.isStateUnknown = r.isStateUnknown || !peer.isTraced && (h.entries() > 0 || h.kind == raftdiag.MsgSnap)
 	}
 	m.isDelivered, n.receivedAt = true, r.line
 	peer.promise(m)
@@ -202,6 +204,14 @@ func (r *replay) receiveRequest(n *node, q *request) {
 	}
 	if d := r.owe(n, noResponse, nil, r.patience()); d != nil {
 		d.also, d.request = blocker, q
+	}
+}
+
+// abandonRequest handles a handler that returns an error. It sends no response, and is not blocked.
+func (r *replay) abandonRequest(n *node, e *raftdiag.Event) {
+	if i := slices.IndexFunc(n.inbox, func(q *request) bool { return q.from.id == e.From && q.matches(headerOf(e)) }); i >= 0 {
+		n.inbox = slices.Delete(n.inbox, i, i+1)
+		r.settle(n, noResponse, nil)
 	}
 }
 

@@ -54,6 +54,9 @@ type process struct {
 	leads               *leadership // nil unless it acts as the leader of its term
 	campaign            *campaign   // its latest
 
+	assignedTip  *entry        // by its latest log line; nil if there is none
+	assignedRole raftdiag.Role // by its latest role line
+
 	shown     termAndVote // by its latest line about them
 	raised    termChange
 	newerTerm termChange // the highest term in a response, if that was above its own

@@ -53,9 +53,10 @@ func OriginOf(lanes []*timeline.Lane) Origin {
 
 // A Profile says which rules the trace of a group can decide.
 type Profile struct {
-	obstacle string // why it decides none; may be empty
-	coverage coverage
-	isTrace  bool // rather than a log, for which nobody expects the rules to run
+	obstacle    string // why it decides none; may be empty
+	coverage    coverage
+	conventions []*convention
+	isTrace     bool // rather than a log, for which nobody expects the rules to run
 }
 
 // ProfileOf returns the profile of the lives of a group.
@@ -67,7 +68,7 @@ func ProfileOf(lives []*timeline.Timeline, o check.Options) Profile {
 	}
 	p := Profile{coverage: ^coverage(0), isTrace: true}
 	for _, t := range splitRuns(lives, o.Test) {
-		p.coverage &= t.coverage
+		p.coverage, p.conventions = p.coverage&t.coverage, append(p.conventions, t.conventions...)
 	}
 	return p
 }
@@ -101,7 +102,7 @@ var needNames = []struct {
 	{coversMessages, "every message"}, {coversTerm, "every change of term"}, {coversVote, "every vote"},
 	{coversLog, "where each log ends (last, in boot and appended)"}, {coversCommit, "every commit"}, {coversApply, "every applied entry"},
 	{coversSaves, "the saved state"}, {coversProposals, "every proposal"}, {coversElections, "the elections from the first term on"},
-	{coversClock, "the time"},
+	{coversClock, "the time"}, {coversEntries, "the number of entries in each request"},
 }
 
 // DescribeSkipped returns the rules that do not run and the reasons, or "".
@@ -117,6 +118,9 @@ func (p Profile) DescribeSkipped() string {
 			if lacks := (rule.needs | coversMessages) &^ p.coverage; lacks&need.coverage != 0 && lacks&listed == 0 && rule != panicked {
 				names = append(names, rule.Name)
 			}
+		}
+		if i := slices.IndexFunc(p.conventions, func(c *convention) bool { return c.hides&need.coverage != 0 }); i >= 0 {
+			need.name += " (here " + p.conventions[i].reason + ")"
 		}
 		if listed |= need.coverage; len(names) > 0 {
 			reasons = append(reasons, strings.Join(names, ", ")+phrase.Plural(len(names), ", which needs", ", which need")+" a trace of "+need.name)

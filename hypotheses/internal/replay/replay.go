@@ -46,9 +46,10 @@ type replay struct {
 	lastApply    application
 	progressed   time.Duration // when a node last applied a new entry
 
-	lastSites     map[Part]*raftdiag.Location // where each part has acted, for a tracer that does not declare it
-	appliesSingly bool                        // each applied line covers one entry, not a batch
-	isIncomplete  bool                        // a line is known to be missing
+	lastSites      map[Part]*raftdiag.Location // where each part has acted, for a tracer that does not declare it
+	appliesSingly  bool                        // each applied line covers one entry, not a batch
+	isIncomplete   bool                        // a line is known to be missing
+	isStateUnknown bool                        // so is one that the model depends on, so only lines that are present prove anything
 	findings
 }
 
@@ -77,6 +78,8 @@ func (r *replay) run(observe func(*node)) {
 			observe(n)
 		}
 		n.advance()
+		// The missing lines may come right now, before those of other nodes.
+		r.isStateUnknown = r.isStateUnknown || n.seq > 0 && n.head.Trace.Seq > n.seq+1
 	}
 	for _, n := range r.nodes {
 		if n.isUp {
@@ -96,6 +99,11 @@ func (r *replay) step(n *node, e *raftdiag.Event) {
 		r.boot(n, e)
 	case e.Kind == raftdiag.Injected:
 		n.inject(e.Text)
+	case r.isUnreadable(e):
+		if n.isUp && e.Kind == raftdiag.Sent { // a vote message of either kind shows that the election timer runs
+			r.settle(n, noVoteRequest, r.node(e.To))
+			r.resetTimer(n, nil)
+		}
 	case n.isUp: // goroutines may outlive their node
 		r.act(n, e)
 		if n.commit > r.newestCommit.index && n.term != unknownTerm {
@@ -113,15 +121,19 @@ func (r *replay) act(n *node, e *raftdiag.Event) {
 		r.send(n, e)
 	case raftdiag.Received:
 		r.receive(n, e)
+	case raftdiag.StepFailed:
+		r.abandonRequest(n, e)
 	case raftdiag.State:
 		r.setTermAndVote(n, e)
 	case raftdiag.HardStateSaved:
 		r.saveTermAndVote(n, e)
 	case raftdiag.LogRow:
-		r.observeLog(n, entry{e.Last, termIf(e, raftdiag.HasLogTerm, e.LogTerm)})
+		n.assignedTip = &entry{e.Last, termIf(e, raftdiag.HasLogTerm, e.LogTerm)}
+		r.observeLog(n, *n.assignedTip)
 	case raftdiag.Appended:
 		r.saveLog(n, e)
 	case raftdiag.RoleChanged:
+		n.assignedRole = e.Role
 		r.changeRole(n, e)
 	case raftdiag.ProgressRow:
 		l := n.link(r.node(e.Peer))

@@ -63,7 +63,7 @@ func (result *Result) add(r *replay, best []ranked) {
 	result.Untraced, result.IsIncomplete = r.untraced, result.IsIncomplete || r.isIncomplete
 	for _, n := range r.nodes {
 		if _, isOfLaterRun := result.Roles[n.name()]; n.isTraced && !isOfLaterRun {
-			result.Roles[n.name()] = n.role()
+			result.Roles[n.name()] = r.roleOf(n)
 		}
 	}
 	for _, x := range best {

@@ -72,6 +72,7 @@ func (r *replay) describe(d *deviation, subjects ...string) string {
 	values := []string{
 		"{Node}", phrase.Subject(subjects), "{Leader}", plural("Leader ", "Leaders ") + phrase.List(subjects),
 		"{it}", plural("it", "they"), "{its}", plural("its", "their"), "{peer}", d.peer.phrase(),
+		"after {rival}", "after " + cmp.Or(textIf(d.rival == d.node, plural("it", "they")), d.rival.phrase()),
 		"{rival}", cmp.Or(textIf(d.rival == d.node, plural("itself", "themselves")), d.rival.phrase()),
 		"{term}", formatTerm(d.term), "{count}", phrase.Count(d.count), "{total}", phrase.Count(d.total),
 		"{got.index}", fmt.Sprint(d.got.index), "{got.term}", formatTerm(d.got.term), "{got.ends}", describeEnd(d.got),

@@ -199,13 +199,13 @@ var (
 		proof: "the election",
 		Step: "Send heartbeats well within the election timeout, and never wait for one follower's response before sending to the " +
 			"others"}
-	entriesWithheld = &Rule{Name: "entries-withheld", Part: sendPart,
+	entriesWithheld = &Rule{Name: "entries-withheld", Part: sendPart, needs: coversEntries,
 		stalls: stuckWrite, point: catalogue.NoBroadcast,
 		Title: "send a follower the entries that it lacks", Paper: "figure 2, rules for leaders",
 		says:  "{Leader} did not send entry {want.index} to {peer}, which accepted {count} requests without it.",
 		proof: "the latest response",
 		Step:  "Send the entries from nextIndex on, or the snapshot if they are compacted, and advance nextIndex after each success"}
-	commitWithheld = &Rule{Name: "commit-withheld", Part: sendPart, needs: coversCommit,
+	commitWithheld = &Rule{Name: "commit-withheld", Part: sendPart, needs: coversCommit | coversEntries,
 		stalls: stuckWrite, point: catalogue.ApplyStalled, cause: "follower-lagging",
 		Title: "tell followers the commit index", Paper: "figure 2, AppendEntries",
 		says:  "{Leader} did not confirm {its} commit index {want.index} to {peer} in {count} requests.",
@@ -302,14 +302,14 @@ var (
 
 // nextIndex and matchIndex.
 var (
-	noBackOff = &Rule{Name: "no-back-off", Part: progressPart,
+	noBackOff = &Rule{Name: "no-back-off", Part: progressPart, needs: coversEntries,
 		stalls: stuckWrite, point: catalogue.NoQuorum, cause: "rejected",
 		Title: "back off after a rejection", Paper: "figure 2, rules for leaders",
 		says:  "{Leader} got {count} rejections from {peer} and did not get past prevLogIndex {got.index}.",
 		proof: "the latest rejection",
 		Step: "After a rejection, lower nextIndex and retry from there, or send the snapshot if that entry is compacted. Check the " +
 			"follower's conflict hint too"}
-	slowBackOff = &Rule{Name: "slow-back-off", Part: progressPart,
+	slowBackOff = &Rule{Name: "slow-back-off", Part: progressPart, needs: coversEntries,
 		stalls: stuckWrite, point: catalogue.NoQuorum, cause: "rejected",
 		Title: "back off fast enough to finish", Paper: "section 5.3",
 		says:  "{Leader} searched{elapsed} for an entry that {peer} has, over {count} rejections.",
@@ -319,18 +319,18 @@ var (
 
 // The leader's commit rule.
 var (
-	commitWithoutMajority = &Rule{Name: "commit-without-majority", Part: commitPart, IsMust: true, IsUnsafe: true, needs: coversCommit,
+	commitWithoutMajority = &Rule{Name: "commit-without-majority", Part: commitPart, IsMust: true, IsUnsafe: true, needs: coversCommit | coversEntries,
 		violation: "minority-commit",
 		Title:     "commit only what a majority has", Paper: "figure 2, rules for leaders",
 		says:  "{Leader} committed entry {got.index} {copies}.",
 		proof: "the last copy made",
 		Step:  "Commit index N only if matchIndex >= N on a majority, counting the leader once"}
-	commitUnacknowledged = &Rule{Name: "commit-unacknowledged", Part: commitPart, IsMust: true, needs: coversCommit,
+	commitUnacknowledged = &Rule{Name: "commit-unacknowledged", Part: commitPart, IsMust: true, needs: coversCommit | coversEntries,
 		Title: "commit only what a majority has acknowledged", Paper: "figure 2, rules for leaders",
 		says:  "{Leader} committed entry {got.index} when {count} of {total} voters had acknowledged it.",
 		proof: "the last copy known to it",
 		Step:  "Reset matchIndex after an election, and set it to prevLogIndex + len(entries) of the request that succeeded"}
-	oldTermCommitted = &Rule{Name: "old-term-committed", Part: commitPart, IsMust: true, needs: coversCommit,
+	oldTermCommitted = &Rule{Name: "old-term-committed", Part: commitPart, IsMust: true, needs: coversCommit | coversEntries,
 		violation: "old-term-committed", cause: "old-term-committed",
 		Title: "count copies only for an entry of the current term", Paper: "section 5.4.2",
 		says:  "{Leader} committed entry {got.index} of term {got.term} in term {term} by counting its copies.",
@@ -342,7 +342,7 @@ var (
 		says:  "{Node} committed entry {got.index} with term {got.term}, after {rival} had committed it with term {want.term}.",
 		proof: "the other commit",
 		Step:  "Check the leader's commit rule, the follower's consistency check and its handling of conflicts"}
-	noCommit = &Rule{Name: "no-commit", Part: commitPart, needs: coversCommit,
+	noCommit = &Rule{Name: "no-commit", Part: commitPart, needs: coversCommit | coversEntries,
 		isOmission: true, stalls: stuckWrite, point: catalogue.NoCommitAdvance,
 		Title: "commit what a majority has", Paper: "figure 2, rules for leaders",
 		says:  "{Leader} did not commit entry {want.index}{elapsed}, although {count} of {total} voters had it.",

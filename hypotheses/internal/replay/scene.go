@@ -89,7 +89,7 @@ func (w *watcher) addNodes(actor *node) {
 			continue
 		}
 		s := raftdiag.SceneNode{Node: n.name(), Term: uint64(n.term), Commit: uint64(n.commit), CommitBefore: uint64(n.commit),
-			Role:     cmp.Or(textIf(!n.isUp, "stopped"), strings.ToLower(n.role().String())),
+			Role:     cmp.Or(textIf(!n.isUp, "stopped"), strings.ToLower(w.r.roleOf(n).String())),
 			Injected: cmp.Or(textIf(n.isCrashed, "crashed"), textIf(n.isDisconnected, "disconnected"))}
 		if n == actor {
 			s.CommitBefore = uint64(w.commit)
@@ -98,14 +98,23 @@ func (w *watcher) addNodes(actor *node) {
 			s.Term = uint64(w.d.got.term)
 		}
 		if log := n.log; w.r.covers(coversLog) {
-			if n.unexplained != nil {
-				log = w.r.likeliestLog(n, *n.unexplained)
+			// The model has the log that the node should have.
+			if tip := cmp.Or(n.unexplained, n.assignedTip); tip != nil && !log.endsAt(*tip) {
+				log = w.r.likeliestLog(n, *tip)
 			}
 			s.Log = listRuns(log)
 		}
 		w.Nodes = append(w.Nodes, s)
 	}
 	slices.SortFunc(w.Nodes, func(a, b raftdiag.SceneNode) int { return compareNames(a.Node, b.Node) })
+}
+
+// roleOf prefers a node's own role field to its behaviour, because a faulty follower may act as a leader.
+func (r *replay) roleOf(n *node) raftdiag.Role {
+	if r.tracesMemory() && n.leads != nil && n.assignedRole != raftdiag.UnknownRole {
+		return n.assignedRole
+	}
+	return n.role()
 }
 
 func (n *node) role() raftdiag.Role {

@@ -22,6 +22,7 @@ const (
 	coversMessages
 	coversElections // RequestVote, from the first term on
 	coversClock
+	coversEntries // how many entries each AppendEntries has
 )
 
 // coverageNames are the words by which a tracer declares its coverage.
@@ -30,11 +31,12 @@ var coverageNames = map[string]coverage{"term": coversTerm, "vote": coversVote, 
 
 // A trace is one run of one cluster, with what is known of it before the replay.
 type trace struct {
-	lanes    []*timeline.Lane // a node has several if the timeline took its restart for a new cluster
-	tracer   raftdiag.Tracer  // zero in older traces
-	coverage coverage
-	untraced []string // the fields that failed the tracer's self-check
-	kinds    uint64   // a bit for each kind of event that occurs
+	lanes       []*timeline.Lane // a node has several if the timeline took its restart for a new cluster
+	tracer      raftdiag.Tracer  // zero in older traces
+	coverage    coverage
+	untraced    []string // the fields that failed the tracer's self-check
+	conventions []*convention
+	kinds       uint64 // a bit for each kind of event that occurs
 }
 
 // isExact reports whether a lane comes from event lines, and not from a known system's log or from debug prints.
@@ -150,6 +152,7 @@ func newTrace(lanes []*timeline.Lane) *trace {
 		isDeclared := t.tracer.Covers == nil || slices.Contains(t.tracer.Covers, name)
 		t.dropUnless(isDeclared && !slices.Contains(t.untraced, name), bit)
 	}
+	t.findConventions()
 	return t
 }
 

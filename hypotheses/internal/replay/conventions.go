@@ -1,0 +1,112 @@
+package replay
+
+import (
+	"iter"
+	"slices"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/timeline"
+)
+
+// A convention is a way to write a correct Raft that breaks a rule on every occasion if its trace is read by the paper.
+// The tracer converts those that it recognises. These checks serve the others, and traces that are already stored.
+type convention struct {
+	subject   string // for Replay.Untraced
+	reason    string
+	hides     coverage
+	isShownBy func(*timeline.Lane) bool
+}
+
+var (
+	exclusiveCommit = &convention{"commit", "commitIndex is the first uncommitted index", coversCommit, showsExclusiveCommit}
+	unmarkedPreVote = &convention{"vote", "pre-votes look like votes", coversElections, showsUnmarkedPreVote}
+	encodedEntries  = &convention{"log", "the entries in AppendEntries are not counted", coversEntries | coversLog, showsEncodedEntries}
+)
+
+func (t *trace) findConventions() {
+	for _, c := range []*convention{exclusiveCommit, unmarkedPreVote, encodedEntries} {
+		if t.tracesMemory() && slices.ContainsFunc(t.lanes, c.isShownBy) {
+			t.conventions, t.coverage = append(t.conventions, c), t.coverage&^c.hides
+			if !slices.Contains(t.untraced, c.subject) {
+				t.untraced = append(t.untraced, c.subject)
+			}
+		}
+	}
+}
+
+func (t *trace) follows(c *convention) bool { return slices.Contains(t.conventions, c) }
+
+func eventsOf(l *timeline.Lane) iter.Seq[*raftdiag.Event] {
+	return func(yield func(*raftdiag.Event) bool) {
+		var e raftdiag.Event
+		for i, hi := l.Bounds(); i < hi; i++ {
+			if l.ReadEvent(i, &e); !yield(&e) {
+				return
+			}
+		}
+	}
+}
+
+// showsExclusiveCommit reports whether a node starts with an empty log and commitIndex 1, and never applies the entry at commitIndex.
+func showsExclusiveCommit(l *timeline.Lane) bool {
+	var commit index
+	for e := range eventsOf(l) {
+		switch {
+		case e.Kind == raftdiag.EntryCommitted:
+			commit = e.Index
+		case commit == 0 && (e.Kind != raftdiag.Booted || e.Last > 0):
+			return false
+		case e.Kind == raftdiag.Applied && e.Index >= commit:
+			return false
+		}
+	}
+	return commit > 0
+}
+
+// showsUnmarkedPreVote reports whether a node's first campaign has two rounds: it gets a grant before it enters the
+// new term, and asks again afterwards.
+func showsUnmarkedPreVote(l *timeline.Lane) bool {
+	var own, asked, granted term
+	for e := range eventsOf(l) {
+		isRequest := e.Kind == raftdiag.Sent && e.Type == raftdiag.MsgVote
+		switch {
+		case e.Kind == raftdiag.State || e.Kind == raftdiag.Booted:
+			own = e.Term
+		case isRequest && e.Term > own:
+			asked = e.Term
+		case isRequest:
+			return granted > 0 && e.Term == granted
+		case e.Kind == raftdiag.Received && e.Type == raftdiag.MsgVoteResp && !e.Reject && own < asked:
+			granted = asked
+		}
+	}
+	return false
+}
+
+// showsEncodedEntries reports whether a node's log grows by requests of which none has entries.
+func showsEncodedEntries(l *timeline.Lane) (grows bool) {
+	var pending *index // prevLogIndex of the request that is being handled
+	for e := range eventsOf(l) {
+		switch {
+		case e.Type == raftdiag.MsgApp && !e.Has(raftdiag.HasEntries):
+			return l.Tracer() == "overlay" // which otherwise writes the count, also if it is 0
+		case e.Type == raftdiag.MsgApp && e.Entries > 0, e.Type == raftdiag.MsgSnap && !grows:
+			return false
+		case e.Type == raftdiag.MsgApp && e.Kind == raftdiag.Received:
+			pending = new(e.Index)
+		case e.Kind == raftdiag.Sent:
+			pending = nil
+		case e.Kind == raftdiag.LogRow && pending != nil && e.Last > *pending:
+			grows = true
+		}
+	}
+	return grows
+}
+
+// isUnreadable reports whether the model must ignore an event, because a convention gives it another meaning.
+func (t *trace) isUnreadable(e *raftdiag.Event) bool {
+	if e.Kind == raftdiag.EntryCommitted || e.Kind == raftdiag.Committed {
+		return t.follows(exclusiveCommit)
+	}
+	return (e.Type == raftdiag.MsgVote || e.Type == raftdiag.MsgVoteResp) && t.follows(unmarkedPreVote)
+}

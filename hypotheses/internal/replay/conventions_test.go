@@ -1,0 +1,51 @@
+package replay
+
+import (
+	"testing"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
+)
+
+// TestExcuses runs each script twice. The left side of each {broken|excused} must break the rule, and the right side must not.
+func TestExcuses(t *testing.T) {
+	const (
+		boot    = " boot term=0 vote=0 last=0 voters=1,2,3 tracer=overlay; "
+		start   = "2" + boot + "3" + boot + "1" + boot
+		elected = "1 state term=1 vote=1; ask 1 2 1 0/0; 2 state term=1 vote=1; grant 2 1 1; "
+		stored  = elected + "1 log last=1 log_term=1; append 1 2 1 0/0 1 0; 2 log last=1 log_term=1; accept 2 1 1 1; "
+	)
+	for name, c := range map[string]struct {
+		rule   *Rule
+		script string
+	}{
+		"exclusive commit": {commitWithoutMajority, start + "1 entry index=1; " + stored + "1 entry index=2; apply 1 {2|1}"},
+		"pre-vote":         {doubleVote, start + "ask 1 2 1 0/0; grant 2 1 1; ask 3 2 1 0/0; grant 2 3 1; {|" + elected + "}"},
+		"encoded entries":  {wrongLog, start + "{" + stored + "|" + elected + "} append 1 2 1 0/0 0 0; 2 log last=2 log_term=1; accept 2 1 1 0"},
+		"gap in seq":       {commitWithoutMajority, "running; 2 proposing seq=1; propose 1 2/1; commit 1 2/1; 2 proposing seq={2|5}"},
+		"missing leader":   {mismatchAccepted, "running; {|2 received from=4 to=2 type=MsgApp term=1 index=1 entries=1}; heartbeat 1 2 1 5/1 0"},
+		"handler error": {noResponse, "running; append 1 2 1 1/1 0 1; " +
+			"{|2 step_failed type=MsgApp from=1 to=2 term=1 index=1 log_term=1 entries=0 commit=1}; wait 3s; 2 stop"},
+	} {
+		for side, want := range map[string]bool{"$1": true, "$2": false} {
+			if got := len(replayScript(t, c.script, side).found[c.rule]) > 0; got != want {
+				t.Errorf("%s: %s is broken: %t, want %t", name, c.rule.Name, got, want)
+			}
+		}
+	}
+}
+
+func replayScript(t *testing.T, script, side string) *replay {
+	r := newReplay(splitRuns(buildScript(t, alternatives.ReplaceAllString(script, side)), raftdiag.TestFailed)[0], check.Options{})
+	r.run(nil)
+	return r
+}
+
+func TestNeedsElection(t *testing.T) {
+	for side, want := range map[string]bool{"$1": true, "$2": false} {
+		end := replayScript(t, "running; wait 3s; ask 2 3 2 1/1; {refuse 3 2 2|}", side).ending()
+		if got := end.NeedsElection(&raftdiag.Episode{Leader: new("1")}); got != want {
+			t.Errorf("got %t, want %t", got, want)
+		}
+	}
+}
