@@ -156,6 +156,30 @@ func TestCorrectVariants(t *testing.T) {
 	}
 }
 
+// A restarted node stays in its group, although no message connects it to its earlier incarnation.
+func TestShardedHarness(t *testing.T) {
+	dir := copyProgram(t, "lab", newFile("shards/shards_test.go", `package shards
+import ("testing"; _ "lab/labrpc"; "lab/raft")
+func start(id int) { raft.Make(nil, id, &raft.Persister{}, nil).Kill() }
+type group struct{ gid int }
+type config struct{ groups []group }
+func (c *config) StartCtrlerserver(id int) { start(id) }
+func (c *config) StartServer(g, id int) { start(id) }
+type ServerGrp struct{ gid int }
+func (g *ServerGrp) StartServer(id int) { start(id) }
+func (g *ServerGrp) disconnect(id int) {}
+func TestShards(t *testing.T) {
+	c, g := &config{[]group{{100}, {101}}}, &ServerGrp{7}
+	g.StartServer(0)
+	c.StartCtrlerserver(0)
+	c.StartServer(0, 0)
+	c.StartServer(1, 0)
+	c.StartServer(0, 0)
+}`))
+	runTraced(t, dir, "go", "test", "-trimpath", "./shards").traces["TestShards"].expect(t,
+		[3]string{"kind=boot", "group", "7 controller 100 101 100"})
+}
+
 // TestLabels renames whatever a hint may ask to label. With the labels, the trace must be that of the original names.
 func TestLabels(t *testing.T) {
 	labelled := map[string]string{ // by the name in the lab's Raft
