@@ -299,7 +299,6 @@ func (s *Source) HeadlineOf(g *raftdiag.Group, e *raftdiag.Episode) string {
 // sayFailurePoint returns the headline for a confirmed failure point. It has the hypothesis ID if messages show it.
 func (s *Source) sayFailurePoint(g *raftdiag.Group, e *raftdiag.Episode, point string, v phrase.Values) string {
 	key, cause := point, ""
-	v.Append, v.Response = NameMessages(g).Append, NameMessages(g).Response
 	if len(e.Causes) > 0 {
 		cause = e.Causes[0].Name
 	}

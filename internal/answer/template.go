@@ -17,7 +17,8 @@ import (
 // About returns the values of a sentence about some nodes.
 func About(g *raftdiag.Group, nodes []string) phrase.Values {
 	nodes = slices.SortedFunc(slices.Values(nodes), func(a, b string) int { return cmp.Or(cmp.Compare(len(a), len(b)), cmp.Compare(a, b)) })
-	v := phrase.Values{Nodes: nodes, Who: phrase.SomeNodes(nodes, "a node")}
+	names := NameMessages(g)
+	v := phrase.Values{Nodes: nodes, Who: phrase.SomeNodes(nodes, "a node"), Append: names.Append, Response: names.Response}
 	if len(nodes) == 1 && (IsNamedByFile(g, nodes[0]) || nodes[0] == raftdiag.NodeID(0).String()) {
 		v.Who = "this node"
 	}
