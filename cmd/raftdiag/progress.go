@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"io"
 	"os"
+	"slices"
 	"sync"
 	"time"
 
@@ -27,6 +28,7 @@ const (
 	largeInput     = 64 << 20
 	hugeInput      = 1 << 30
 	maxCompression = 32 // logs rarely compress better
+	slowInput      = 2 * time.Second
 	meterEvery     = 200 * time.Millisecond
 )
 
@@ -43,6 +45,9 @@ func (m *meter) announce(inputs []string, cost func(text int64) string) *meter {
 	if m == nil {
 		return nil
 	}
+	if m.draws && slices.Contains(inputs, "-") {
+		time.AfterFunc(slowInput, m.explainWait)
+	}
 	var paths []string
 	size := int64(0)
 	for _, f := range parser.Find(inputs) {
@@ -57,6 +62,16 @@ func (m *meter) announce(inputs []string, cost func(text int64) string) *meter {
 		fmt.Fprintf(m.w, "raftdiag: %s\n", cost(text))
 	}
 	return m
+}
+
+// explainWait covers a pipe from a running cluster, which would leave the terminal blank.
+func (m *meter) explainWait() {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	if !m.ended && !m.shown {
+		fmt.Fprint(m.w, "raftdiag: reading standard input until it ends; Ctrl-C stops at the lines so far\n"+
+			"(hint: for a live view, pipe into raftdiag watch)\n")
+	}
 }
 
 // eventCompression is the minimum ratio of log size to stored event size; see docs/SCALE.md.
