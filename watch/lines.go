@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"strings"
 
+	"github.com/raftdiag/raftdiag/internal/logtext"
 	"github.com/raftdiag/raftdiag/report"
 )
 
@@ -35,14 +36,14 @@ func (c Change) String() string {
 	return report.Safe(text)
 }
 
-// formatEvidence returns the position of the line that proves the incident, or the line itself if
+// formatEvidence returns the position of the line that proves the incident, or its message if
 // it came from standard input.
 func (x *Incident) formatEvidence() string {
 	switch {
 	case x.Proof.Source == "":
 		return ""
 	case x.Proof.Source == "-" && x.Quote != "":
-		return x.Quote
+		return logtext.Essence(x.Quote)
 	}
 	return fmt.Sprintf("%s:%d", x.Proof.Source, x.Proof.Line)
 }
