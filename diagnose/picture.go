@@ -27,7 +27,7 @@ func (l *Logs) draw(r *raftdiag.Report, rec *picture.Recorder, messages bool) *p
 	}
 	name := in.Group.Group
 	in.Sayings = hypotheses.GroupChronology(l.Timelines.Speakers(), name, l.judgeOptions(Options{}))
-	if !messages {
+	if !messages || l.Timelines.CountNodes(name) > hypotheses.MostNodes {
 		return picture.Build(in)
 	}
 	if lives := l.Timelines.Build(name); len(lives) > 0 {

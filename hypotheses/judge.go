@@ -62,8 +62,8 @@ func Judge(t *timeline.Timelines, o Options) *raftdiag.Report {
 	return Conclude(t, Alone(t, o, len(t.Groups())), o)
 }
 
-// mostNodes is the largest group that is judged by its messages. The cost grows with the cube of its nodes.
-const mostNodes = 500
+// MostNodes is the largest group that is judged by its messages. The cost grows with the cube of its nodes.
+const MostNodes = 500
 
 // Alone evaluates each group by its messages and states: the part of Judge that can be distributed. atLeast is a lower bound
 // on the cluster's number of groups; above [raftdiag.MostWhole], healthy groups may be shortened.
@@ -84,10 +84,10 @@ func Alone(t *timeline.Timelines, o Options, atLeast int) []raftdiag.Group {
 		calls = contract.Check(o.Calls)
 	}
 	runParallel(names, o.Workers, func(i int) {
-		if n := t.CountNodes(names[i]); n > mostNodes {
+		if n := t.CountNodes(names[i]); n > MostNodes {
 			groups[i] = check.NewGroup(names[i])
 			check.LeaveUndecided(&groups[i],
-				newDoubt(fmt.Sprintf("this group has lines from %d nodes, and groups of more than %d are not analyzed", n, mostNodes),
+				newDoubt(fmt.Sprintf("this group has lines from %d nodes, and groups of more than %d are not analyzed", n, MostNodes),
 					"pass the logs of a single cluster, and check which field is parsed as the node (see raftdiag events LOG)"))
 			return
 		}

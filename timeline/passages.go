@@ -1,6 +1,7 @@
 package timeline
 
 import (
+	"cmp"
 	"iter"
 	"slices"
 
@@ -63,9 +64,9 @@ func (t *Timeline) Proposals(f Filter) iter.Seq[raftdiag.ProposalPath] {
 			later = progress[k].prependTo(slices.Clone(later))
 		}
 		for _, c := range progress {
-			for i := max(c.first, 1); i <= c.last; i++ {
+			for i := max(c.first, 1, f.Index); i > 0 && i <= c.last && (f.Index == 0 || i == f.Index); i = c.nextProposal(i) {
 				at := c.firstPositionOf(i)
-				if f.Index > 0 && i != f.Index || !f.includesTime(c.l.StampNear(at)) {
+				if !f.includesTime(c.l.StampNear(at)) {
 					continue
 				}
 				if !yield(c.proposalPath(i, at)) {
@@ -74,4 +75,16 @@ func (t *Timeline) Proposals(f Filter) iter.Seq[raftdiag.ProposalPath] {
 			}
 		}
 	}
+}
+
+// nextProposal returns the index after i. It skips the rest of a batch that is too large to be real, such as a garbled count.
+func (c *tenureProgress) nextProposal(i raftdiag.Index) raftdiag.Index {
+	const largestBatch = 1 << 20
+	if c.last-i > largestBatch {
+		k, _ := slices.BinarySearchFunc(c.lasts, i, func(s Step, i raftdiag.Index) int { return cmp.Compare(s.Value, i) })
+		if end := c.lasts[k].Value; end-i > largestBatch {
+			return end + 1
+		}
+	}
+	return i + 1
 }
