@@ -8,6 +8,8 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/charmbracelet/lipgloss"
+
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/answer"
 	"github.com/raftdiag/raftdiag/internal/phrase"
@@ -32,33 +34,56 @@ type failureKind struct {
 // TestRuns groups failed test runs by their diagnosis, or by the rule that they broke and its location.
 // It writes the report on the first run of each kind with
 // write, which is Brief or Text, and then the summary. total counts all finished runs, and is 0 if that is unknown.
+// With a single run the summary comes first, so that the report stays on the screen.
 func TestRuns(w io.Writer, total int, runs []FailedRun, write func(io.Writer, *raftdiag.Report, Options) error, o Options) error {
 	kinds := sortIntoKinds(runs)
 	p := newPage(o)
+	if len(runs) == 1 {
+		p.writeRunSummary(total, runs, kinds)
+	}
 	for _, k := range kinds {
 		first := k.runs[0]
 		if first.Report == nil && first.Timeout == nil {
 			continue
 		}
-		p.blank()
-		p.wrap([]span{styled(faint, "=== ")}, styled(strong, phrase.CountOf(len(k.runs), "run")+" "+k.label()+"."))
+		if p.blank(); len(runs) > 1 {
+			p.wrap([]span{styled(faint, "=== ")}, styled(strong, phrase.CountOf(len(k.runs), "run")+" "+k.label()+"."))
+		}
+		own, below := o, newPage(o)
+		if d := first.deviation(); first.Timeout != nil && (d == nil || len(d.Stacks) == 0) {
+			below.writeTestTimeout(first.Timeout)
+		}
+		if own.Arguments = first.Arguments; first.deviation() != nil && first.Arguments != "" { // the screen would drop a long path
+			own.Arguments, own.Command = "", ""
+			below.blank()
+			below.line(styled(strong, "More: "), span{text: "raftdiag analyze --full " + first.Arguments, whole: true})
+		}
+		if len(runs) == 1 { // the command has scrolled off, so only the prompt needs a row
+			own.Rows = min(screenRows, screenRows+1-below.terminalRows())
+		}
 		if first.Report != nil {
-			own := o
-			if own.Arguments = first.Arguments; first.deviation() != nil { // the long paths would take the rows of the node table
-				own.Arguments, own.Command = "", ""
-			}
 			if err := write(&p.b, first.Report, own); err != nil {
 				return err
 			}
-			if own.Arguments != first.Arguments {
-				p.blank()
-				p.line(styled(strong, "More: "), span{text: "raftdiag analyze --full " + first.Arguments, whole: true})
-			}
 		}
-		if first.Timeout != nil {
-			p.writeTestTimeout(first.Timeout)
-		}
+		p.b.WriteString(below.b.String())
 	}
+	if len(runs) != 1 {
+		p.writeRunSummary(total, runs, kinds)
+	}
+	_, err := io.WriteString(w, p.b.String())
+	return err
+}
+
+// terminalRows counts the rows of the page once the terminal has wrapped its long lines.
+func (p *page) terminalRows() (rows int) {
+	for line := range strings.Lines(p.b.String()) {
+		rows += 1 + max(lipgloss.Width(line)-1, 0)/p.width
+	}
+	return rows
+}
+
+func (p *page) writeRunSummary(total int, runs []FailedRun, kinds []*failureKind) {
 	p.blank()
 	p.wrap(nil, styled(badStrong, summarizeRuns(total, runs, kinds)))
 	for _, k := range kinds {
@@ -71,8 +96,6 @@ func TestRuns(w io.Writer, total int, runs []FailedRun, write func(io.Writer, *r
 	if i := slices.IndexFunc(kinds, func(k *failureKind) bool { return k.runs[0].Report != nil && k.runs[0].Arguments != "" }); i >= 0 {
 		p.line(styled(faint, "Picture: "), span{text: "raftdiag analyze -o html=raft.html " + kinds[i].runs[0].Arguments, whole: true})
 	}
-	_, err := io.WriteString(w, p.b.String())
-	return err
 }
 
 // messages returns the message of each test's first run, with its name if the kind has several tests.

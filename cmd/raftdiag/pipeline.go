@@ -58,6 +58,7 @@ func (q query) options() library.Options {
 		o.Tap = q.recorder.Tap
 	}
 	if record := o.Tap; q.redactor != nil {
+		o.Test.Package = "" // an import path identifies its owner
 		o.Tap = func(source string, order int, next func(*raftdiag.Event)) func(*raftdiag.Event) {
 			if record != nil {
 				next = record(source, order, next)

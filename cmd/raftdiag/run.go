@@ -18,8 +18,8 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses"
 	"github.com/raftdiag/raftdiag/internal/gotest"
 	"github.com/raftdiag/raftdiag/internal/phrase"
+	"github.com/raftdiag/raftdiag/internal/redact"
 	"github.com/raftdiag/raftdiag/internal/rusttrace"
-	"github.com/raftdiag/raftdiag/internal/shell"
 	"github.com/raftdiag/raftdiag/parser"
 	"github.com/raftdiag/raftdiag/report"
 )
@@ -44,6 +44,7 @@ func newRun() *cobra.Command {
 		formats  []string
 		failOn   string
 		isTraced bool
+		redacts  bool
 	)
 	cmd := &cobra.Command{
 		Use:   "run [flags] -- COMMAND [ARG...]",
@@ -58,10 +59,10 @@ or by the broken rule and its line of code, with one screen per kind. Their logs
 are kept in $RAFTDIAG_ARTIFACTS or the temporary directory. After a timeout, run
 lists the calls that were blocked.
 
---trace finds the Raft state and RPCs in the Go package under test, and compiles
-the tests from traced copies of its source. The report then names the line that
-broke a rule of Raft. It supports net/rpc and the MIT 6.5840 (6.824) labs, also
-through make. Your files are not changed.
+In Go 1.19 or later, --trace compiles traced copies of etcd's raft, hashicorp/raft,
+or a hand-written Raft on net/rpc or the MIT 6.5840 (6.824) labs. The report then
+names the line that broke a rule. The command may be go test, go run, make or any
+script that calls go, wherever its output goes. Your files are not changed.
 
 In Rust, --trace compiles a copy of raft-rs or openraft with hooks, under cargo
 test, cargo run, nextest or a script. For raft-rs the report names the call that
@@ -102,6 +103,9 @@ through a pipe, so the command may turn off colour.`,
 			if r.q.formats, err = formatFiles(formats); err != nil {
 				return err
 			}
+			if r.q.redactor, err = newRedactor(redacts, false, ""); err != nil {
+				return err
+			}
 			if r.evidenceOut != "" {
 				if err := checkEvidenceDir(r.evidenceOut); err != nil {
 					return err
@@ -128,7 +132,8 @@ through a pipe, so the command may turn off colour.`,
 	flags.StringVar(&failOn, "fail-on", "never",
 		"fail a successful command whose logs have this `VERDICT`: "+strings.Join(runFailNames, ", "))
 	complete(cmd, "fail-on", runFailNames)
-	flags.BoolVar(&isTraced, "trace", false, "trace raft-rs, openraft or a hand-written Raft in Go, without edits")
+	flags.BoolVar(&isTraced, "trace", false, "trace a Go or Rust program's Raft, without edits")
+	flags.BoolVar(&redacts, "redact", false, "redact the diagnosis, reports and evidence as analyze does, but not the command's output or kept logs")
 	flags.BoolVar(&r.full, "full", false, "print every finding, not just the first screen")
 	colorFlags(cmd, &r.color)
 	return cmd
@@ -187,7 +192,9 @@ func (r *runner) run(c *child) error {
 		}
 		return exitError{code, fmt.Errorf("run: %w", err)}
 	}
-	if code == 0 && !r.checksSafety || code == exitSignal+int(syscall.SIGPIPE) { // a broken pipe is not a failure
+	// A loop exits with the code of its last run.
+	hasFailed := code != 0 || r.goTrace != nil && r.goTrace.hasFailure
+	if !hasFailed && !r.checksSafety || code == exitSignal+int(syscall.SIGPIPE) { // a broken pipe is not a failure
 		if r.writePassed(code); r.rust != nil && os.Getenv(keepVariable) != "" {
 			if _, err := r.attachRustTraces(context.Background(), false); err != nil {
 				r.warn("keep the traces: " + err.Error())
@@ -198,12 +205,12 @@ func (r *runner) run(c *child) error {
 	// The signal that ended the command must not end the diagnosis.
 	ctx, stop := interruptible()
 	defer stop()
-	err = r.analyze(ctx, code != 0)
+	err = r.analyze(ctx, hasFailed)
 	isUnsafe := r.report != nil && *r.report.Verdict == raftdiag.Unsafe
 	switch {
-	case code == 0 && !isUnsafe && err != nil:
+	case code == 0 && r.checksSafety && !isUnsafe && err != nil:
 		return fmt.Errorf("run: the command succeeded, but its safety was not checked: %w", err)
-	case code == 0 && !isUnsafe:
+	case !hasFailed && !isUnsafe:
 		r.writePassed(code)
 		return nil
 	}
@@ -212,7 +219,7 @@ func (r *runner) run(c *child) error {
 			fmt.Fprintf(r.stderr, "raftdiag: warning: could not diagnose the failure: %s\n", report.Safe(err.Error()))
 		}
 	}
-	if code == 0 {
+	if code == 0 && r.checksSafety && isUnsafe {
 		code = exitUnsafe
 	}
 	return exit(code)
@@ -353,10 +360,32 @@ func (r *runner) hasSummary() bool {
 	})
 }
 
+// redact replaces the results with redacted copies, and returns one of the report. The paths of the kept logs stay usable.
+func (r *runner) redact() *raftdiag.Report {
+	with := r.q.redactor
+	if r.report != nil {
+		with.LearnReport(r.report)
+	}
+	for _, f := range r.results {
+		with.LearnReport(cmp.Or(f.Report, &raftdiag.Report{Groups: []raftdiag.Group{{TestRun: f.TestRun}}}))
+	}
+	for i := range r.results {
+		f := &r.results[i]
+		f.Package, f.Failure, f.Report, f.Timeout = "", redact.Copy(with, f.Failure), redact.Copy(with, f.Report), redact.Copy(with, f.Timeout)
+		if f.Arguments != "" {
+			f.Arguments = "--redact " + f.Arguments
+		}
+	}
+	return redact.Copy(with, r.report)
+}
+
 // write writes the diagnosis of a command that exited with code, and the reports that were asked for.
 func (r *runner) write(code int) error {
+	fmt.Fprint(r.stderr, r.evidenceNotes)
 	rep, o, write := r.report, renderOptions(r.stderr, r.color), report.Brief
-	o.SourceRoot = r.q.module.Root
+	if o.SourceRoot = r.q.module.Root; r.q.redactor != nil {
+		rep, o.Links, o.Files, o.SourceRoot = r.redact(), nil, nil, ""
+	}
 	if o.Command = "raftdiag run"; r.full {
 		write = report.Text
 	}
@@ -385,8 +414,9 @@ func (r *runner) write(code int) error {
 		fmt.Fprint(r.stderr, "\nraftdiag: the command succeeded, but its Raft logs show a safety violation:\n")
 		err = write(r.stderr, rep, o)
 	case w != nil && w.interrupted != nil && len(r.runs) > 0:
-		fmt.Fprintf(r.stderr, "\nraftdiag: %s did not finish; its output is in %s\n", report.Safe(w.interrupted.Name), report.Safe(w.interrupted.path))
-		o.Arguments = shell.Files(cmp.Or(r.runs[0].trace, w.interrupted.path))
+		fmt.Fprintf(r.stderr, "\nraftdiag: %s did not finish; diagnosis of %s:\n", report.Safe(cmp.Or(w.interrupted.Name, "a test")),
+			report.Safe(cmp.Or(r.runs[0].trace, w.interrupted.path)))
+		o.Rows = 20 // leaves the path on the screen
 		err = write(r.stderr, rep, o)
 	default:
 		fmt.Fprint(r.stderr, "\nraftdiag: the command failed; diagnosis of its Raft logs:\n")
@@ -398,7 +428,6 @@ func (r *runner) write(code int) error {
 	if w != nil && len(r.results) < len(w.kept) {
 		fmt.Fprintf(r.stderr, "raftdiag: warning: %s not analyzed\n", phrase.CountOf(len(w.kept)-len(r.results), "more failed run"))
 	}
-	fmt.Fprint(r.stderr, r.evidenceNotes)
 	if rep == nil {
 		rep = &raftdiag.Report{Schema: raftdiag.ReportSchema, Summary: "no Raft events found in the input"}
 		hypotheses.Decide(rep)

@@ -34,7 +34,7 @@ type goTrace struct {
 	total   int
 	err     error
 
-	isCommandReported bool
+	hasFailure, isCommandReported bool
 }
 
 // A runTally counts the runs of one test in all processes.
@@ -275,7 +275,7 @@ func (g *goTrace) keep(t *goshim.Test) {
 		}
 	}
 	if isFailed {
-		w.kept = append(w.kept, run)
+		w.kept, g.hasFailure = append(w.kept, run), true
 	} else {
 		w.interrupted = &run
 	}
