@@ -10,6 +10,8 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+
+	"github.com/raftdiag/raftdiag/internal/shim"
 )
 
 var (
@@ -45,7 +47,7 @@ func runCargo(args []string) error {
 		os.Setenv(name, value)
 	}
 	os.Unsetenv("CARGO_MANIFEST_DIR")
-	return become(slices.Concat([]string{cargo}, args)...)
+	return shim.Become(slices.Concat([]string{cargo}, args)...)
 }
 
 // isBuildSeparate reports whether the shim has kept the cargo that calls the wrapper from the plain build. A program under
@@ -57,10 +59,10 @@ func isBuildSeparate() bool {
 // realCargo returns the first cargo in PATH that is not a shim, or "".
 func realCargo() string {
 	for _, dir := range filepath.SplitList(os.Getenv("PATH")) {
-		if _, err := os.Stat(executable(dir, wrapperName)); err == nil || !filepath.IsAbs(dir) {
+		if _, err := os.Stat(shim.Path(dir, wrapperName)); err == nil || !filepath.IsAbs(dir) {
 			continue
 		}
-		if path, err := exec.LookPath(executable(dir, shimName)); err == nil {
+		if path, err := exec.LookPath(shim.Path(dir, shimName)); err == nil {
 			return path
 		}
 	}
@@ -154,13 +156,13 @@ func lockedLibraries(lock string) (names []string) {
 // wrapperEnv returns the settings that put the wrapper of the session in dir before the one that cargo would use.
 func wrapperEnv(dir string) []string {
 	next, isSet := os.LookupEnv("RUSTC_WRAPPER")
-	if programName(next) == wrapperName {
+	if shim.Name(next) == wrapperName {
 		next, isSet = os.LookupEnv(nextWrapperVariable)
 	}
 	if !isSet {
 		next = cmp.Or(os.Getenv("CARGO_BUILD_RUSTC_WRAPPER"), configuredWrapper())
 	}
-	env := []string{"RUSTC_WRAPPER=" + executable(filepath.Join(dir, toolDir), wrapperName)}
+	env := []string{"RUSTC_WRAPPER=" + shim.Path(filepath.Join(dir, toolDir), wrapperName)}
 	if isSet || next != "" {
 		env = append(env, nextWrapperVariable+"="+next)
 	}

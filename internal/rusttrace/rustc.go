@@ -10,6 +10,8 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+
+	"github.com/raftdiag/raftdiag/internal/shim"
 )
 
 // runRustc handles one call of the compiler, which is args[0].
@@ -27,7 +29,7 @@ func runRustc(args []string, stderr io.Writer) error {
 	}
 	root := slices.IndexFunc(args, func(arg string) bool { return libraryAt(arg) != nil })
 	if root < 0 || slices.Contains(args, "--test") || !strings.Contains(option(args, "--emit"), "link") {
-		return become(plain...)
+		return shim.Become(plain...)
 	}
 	stem := filepath.Join(option(args, "--out-dir"), option(args, "--crate-name")+option(args, "extra-filename"))
 	messages, reason := compileHooked(slices.Clone(args), root, stem)

@@ -18,6 +18,7 @@ import (
 	"strings"
 
 	"github.com/raftdiag/raftdiag/internal/abort"
+	"github.com/raftdiag/raftdiag/internal/shim"
 )
 
 const (
@@ -51,7 +52,7 @@ type Session struct {
 var ErrLimit = errors.New(limitVariable + " must be a positive number of MiB")
 
 // IsCargo reports whether a command is cargo or one of its plugins.
-func IsCargo(args []string) bool { return strings.HasPrefix(programName(args[0])+"-", "cargo-") }
+func IsCargo(args []string) bool { return strings.HasPrefix(shim.Name(args[0])+"-", "cargo-") }
 
 // Prepare sets up tracing for a command. self is a program that calls RunTool.
 func Prepare(self string, args []string) (*Session, error) {
@@ -67,11 +68,11 @@ func Prepare(self string, args []string) (*Session, error) {
 		return nil, err
 	}
 	s, tools := &Session{Args: slices.Clone(args), dir: dir}, filepath.Join(dir, toolDir)
-	err = errors.Join(os.Mkdir(tools, 0o777), link(self, executable(tools, wrapperName)))
+	err = errors.Join(os.Mkdir(tools, 0o777), shim.Link(self, shim.Path(tools, wrapperName)))
 	if cargo := realCargo(); cargo != "" {
-		err = errors.Join(err, link(self, executable(tools, shimName)))
+		err = errors.Join(err, shim.Link(self, shim.Path(tools, shimName)))
 		if args[0] == shimName || args[0] == cargo { // the command itself is looked up in our PATH
-			s.Args[0] = executable(tools, shimName)
+			s.Args[0] = shim.Path(tools, shimName)
 		}
 	}
 	if err != nil {
@@ -81,18 +82,6 @@ func Prepare(self string, args []string) (*Session, error) {
 		"PATH="+tools+string(os.PathListSeparator)+os.Getenv("PATH"),
 		"CARGO_CACHE_RUSTC_INFO=0") // each cargo then calls the wrapper before it builds
 	return s, nil
-}
-
-// link makes a program available under another path. Windows restricts symbolic links, so it may copy.
-func link(program, path string) error {
-	if os.Symlink(program, path) == nil {
-		return nil
-	}
-	content, err := os.ReadFile(program)
-	if err != nil {
-		return err
-	}
-	return os.WriteFile(path, content, 0o777)
 }
 
 // Close removes the tools and the traces that were not collected.

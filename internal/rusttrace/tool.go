@@ -1,15 +1,10 @@
 package rusttrace
 
 import (
-	"errors"
-	"fmt"
 	"io"
-	"os"
-	"os/exec"
-	"os/signal"
-	"path/filepath"
-	"runtime"
 	"strings"
+
+	"github.com/raftdiag/raftdiag/internal/shim"
 )
 
 // The names under which a Session links the raftdiag binary.
@@ -21,7 +16,7 @@ const (
 // RunTool acts as the cargo shim or the rustc wrapper, if the process was started as one. args is os.Args.
 func RunTool(args []string, stderr io.Writer) (code int, isTool bool) {
 	var err error
-	switch name := programName(args[0]); {
+	switch name := shim.Name(args[0]); {
 	case name == shimName:
 		err = runCargo(args[1:])
 	case name == wrapperName && len(args) > 1:
@@ -29,33 +24,7 @@ func RunTool(args []string, stderr io.Writer) (code int, isTool bool) {
 	default:
 		return 0, false
 	}
-	if exit, ok := errors.AsType[*exec.ExitError](err); ok {
-		return exit.ExitCode(), true
-	} else if err != nil {
-		fmt.Fprintf(stderr, "raftdiag: run --trace: %v\n", err)
-		return 1, true
-	}
-	return 0, true
-}
-
-func programName(path string) string { return strings.TrimSuffix(filepath.Base(path), ".exe") }
-
-func executable(dir, name string) string {
-	if runtime.GOOS == "windows" {
-		name += ".exe"
-	}
-	return filepath.Join(dir, name)
-}
-
-// become replaces this process with a command, so that signals reach it. Where that is impossible, it waits for it.
-func become(args ...string) error {
-	cmd := exec.Command(args[0], args[1:]...)
-	if cmd.Err == nil {
-		replaceProcess(cmd)
-	}
-	signal.Notify(make(chan os.Signal, 1), os.Interrupt) // the console interrupts the command too
-	cmd.Stdin, cmd.Stdout, cmd.Stderr = os.Stdin, os.Stdout, os.Stderr
-	return cmd.Run()
+	return shim.ExitCode(err, stderr), true
 }
 
 // option returns the value in the first "name value" or "name=value".

@@ -9,6 +9,8 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+
+	"github.com/raftdiag/raftdiag/internal/shim"
 )
 
 // A workspace is where a cargo command builds.
@@ -59,7 +61,7 @@ func (w workspace) evictPlain() {
 func tracedPrograms(target string) (paths []string) {
 	walkFiles(target, []string{"deps", "build", "tmp"}, func(path string) {
 		isProgram := slices.Contains([]string{"", ".exe", ".so", ".dylib", ".dll", ".a"}, filepath.Ext(path))
-		if _, isHashed := crateOf(programName(path)); isProgram && !isHashed && fileContains(path, dirVariable) {
+		if _, isHashed := crateOf(shim.Name(path)); isProgram && !isHashed && fileContains(path, dirVariable) {
 			paths = append(paths, path)
 		}
 	})
