@@ -5,6 +5,7 @@ import (
 	"cmp"
 	"io"
 	"os"
+	"path/filepath"
 	"slices"
 	"sync"
 	"time"
@@ -188,6 +189,13 @@ func (g *goTrace) finish() {
 	w := g.watcher
 	g.q.module.Root = cmp.Or(g.Root, g.q.module.Root)
 	tests := append(g.failed, g.Unfinished()...)
+	for binary, o := range g.outputs { // a failure outside of tests, as in TestMain
+		hasCrashed := slices.ContainsFunc(o.kept, func(r savedRun) bool { return r.Name == "" })
+		isInTest := slices.ContainsFunc(tests, func(t *goshim.Test) bool { return t.Binary == binary && t.Ended.IsZero() })
+		if hasCrashed && !isInTest && binary.Package != "" {
+			tests = append(tests, &goshim.Test{Package: binary.Package, Binary: binary, Dir: filepath.Join(binary.Dir, "main")})
+		}
+	}
 	runsOf := func(r savedRun) []*goshim.Test {
 		return slices.DeleteFunc(slices.Clone(tests), func(t *goshim.Test) bool {
 			isSameTest := r.Name == t.Name || r.Name == "" && t.Ended.IsZero()

@@ -3,8 +3,6 @@
 package main
 
 import (
-	"cmp"
-	"encoding/json"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -16,22 +14,22 @@ import (
 	"github.com/rogpeppe/go-internal/testscript"
 )
 
-// goSettings returns what lets the go command keep its caches and its proxy under another home directory.
-func goSettings(t testing.TB) (env []string) {
-	var settings map[string]string
-	out, err := exec.Command("go", "env", "-json", "GOCACHE", "GOMODCACHE", "GOPROXY", "GOSUMDB").Output()
-	if err = cmp.Or(err, json.Unmarshal(out, &settings)); err != nil {
+// isolateGo clears the flags that an old go does not know, and puts the copies of libraries in a new directory.
+func isolateGo(t testing.TB) {
+	cache, err := exec.Command("go", "env", "GOCACHE").Output()
+	if err != nil {
 		t.Fatal(err)
 	}
-	for name, value := range settings {
-		env = append(env, name+"="+value)
-	}
-	return append(env, "GOFLAGS=-buildvcs=false")
+	t.Setenv("GOCACHE", strings.TrimSpace(string(cache)))
+	t.Setenv("XDG_CACHE_HOME", t.TempDir())
+	t.Setenv("GOFLAGS", "-buildvcs=false")
+	t.Setenv("GOROOT", "")
+	t.Setenv(artifactsVariable, "")
 }
 
 // TestGoTrace runs programs under the go in $RAFTDIAG_TEST_GO, a directory, or else under ours. .ci/gotrace runs it with both.
 func TestGoTrace(t *testing.T) {
-	env := goSettings(t)
+	isolateGo(t)
 	for _, dir := range []string{"etcd", "hashicorp"} {
 		if out, err := exec.Command("go", "-C", "testdata/gotrace/"+dir, "list", "-deps", "-test").CombinedOutput(); err != nil {
 			t.Fatalf("download the modules of %s: %v\n%s", dir, err, out)
@@ -42,7 +40,6 @@ func TestGoTrace(t *testing.T) {
 		RequireExplicitExec: true,
 		Cmds:                map[string]func(*testscript.TestScript, bool, []string){"code": code},
 		Setup: func(e *testscript.Env) error {
-			e.Vars = append(append(e.Vars, env...), "HOME="+e.WorkDir)
 			if dir := os.Getenv("RAFTDIAG_TEST_GO"); dir != "" {
 				e.Setenv("PATH", dir+string(os.PathListSeparator)+e.Getenv("PATH"))
 			}
@@ -64,7 +61,8 @@ func BenchmarkGoTrace(b *testing.B) {
 			var first, later, plainTests, tracedTests time.Duration
 			for b.Loop() {
 				// The build cache has nothing for new directories.
-				dir, env := b.TempDir(), append(goSettings(b), "XDG_CACHE_HOME="+b.TempDir())
+				isolateGo(b)
+				dir := b.TempDir()
 				if err := os.CopyFS(dir, os.DirFS(p[0])); err != nil {
 					b.Fatal(err)
 				}
@@ -72,7 +70,6 @@ func BenchmarkGoTrace(b *testing.B) {
 					args := slices.Concat(strings.Fields(prefix+" go test -count=1"), p[1:], more)
 					cmd := exec.Command(args[0], args[1:]...)
 					cmd.Dir = dir
-					cmd.Env = append(cmd.Environ(), env...)
 					if out, err := cmd.CombinedOutput(); err != nil || strings.Contains(string(out), "untraced") {
 						b.Fatalf("%s: %v\n%s", args, err, out)
 					}

@@ -11,6 +11,13 @@ import (
 
 var failure = flag.String("failure", "", "how TestElection fails")
 
+func TestMain(m *testing.M) {
+	if flag.Parse(); *failure == "setup" {
+		log.Fatalf("the setup got %d leaders", Elect(2))
+	}
+	os.Exit(m.Run())
+}
+
 func TestElection(t *testing.T) {
 	if *failure == "split" {
 		t.Fatalf("got %d leaders in %s", Elect(2), os.Getenv("RUN"))
