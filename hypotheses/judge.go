@@ -16,6 +16,7 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses/internal/statuses"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/stored"
 	"github.com/raftdiag/raftdiag/internal/calltrace"
+	"github.com/raftdiag/raftdiag/internal/testfail"
 	"github.com/raftdiag/raftdiag/remedies"
 	"github.com/raftdiag/raftdiag/systems"
 	"github.com/raftdiag/raftdiag/timeline"
@@ -129,6 +130,7 @@ func Conclude(t *timeline.Timelines, groups []raftdiag.Group, o Options) *raftdi
 	for i := range groups {
 		g := &groups[i]
 		g.TestRun = o.Test
+		doubtHealth(g)
 		decision.Weigh(g, ends[g.Group], data[i].HasDirectories, verifier)
 		data[i].Advise(g.Answer)
 	}
@@ -166,6 +168,14 @@ func Conclude(t *timeline.Timelines, groups []raftdiag.Group, o Options) *raftdi
 		}
 	}
 	return r
+}
+
+// doubtHealth withdraws a healthy verdict if the stacks of the failed test show a hang or a data race.
+func doubtHealth(g *raftdiag.Group) {
+	found := testfail.Merge(testfail.Deviations(g.TestRun.Failure), nil, false)
+	if isExplained := len(found) > 0 && found[0].Explains; isExplained && g.Verdict == raftdiag.Healthy && !g.TestRun.Failure.IsPanic {
+		g.Verdict, g.Summary = raftdiag.Undecided, "the program broke the rule "+found[0].Rule
+	}
 }
 
 // shortenHealthy reduces a healthy group to its summary, to bound the size of a report.

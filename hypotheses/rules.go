@@ -4,6 +4,7 @@ import (
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/contract"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/replay"
+	"github.com/raftdiag/raftdiag/internal/testfail"
 )
 
 // A Rule is a requirement of the Raft paper, or of a Raft library, that traces are checked against.
@@ -28,6 +29,11 @@ func ContractRules() (rules []Rule) {
 func Rules() (rules []Rule) {
 	for _, r := range replay.Rules {
 		rules = append(rules, Rule{r.Name, string(r.Part), r.Title, r.NextStep(), r.IsMust, r.IsUnsafe})
+		if r.Part == testfail.Part {
+			for _, s := range testfail.Rules {
+				rules = append(rules, Rule{Name: s.Name, Part: testfail.Part, Title: s.Title, NextStep: s.NextStep})
+			}
+		}
 	}
 	return rules
 }

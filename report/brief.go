@@ -107,7 +107,9 @@ func newFitter(p *page, s *screen.Screen, o Options) *fitter {
 		f.offer(rankFirstNote, x, func(p *page) { p.subline(s, line, 0) })
 	}
 	if s.Code != nil {
-		f.offer(rankHeadline, f.add(codeSection, nil), func(p *page) { p.code(s.Code) })
+		code := f.add(codeSection, nil)
+		f.offer(rankHeadline, code, func(p *page) { p.code(&screen.Code{Place: s.Code.Place, Source: s.Code.Source}) })
+		f.offer(rankCause, code, func(p *page) { p.code(s.Code) })
 	}
 	tableRank := rankTable
 	switch {

@@ -52,7 +52,9 @@ func (h head) plainLines() []string {
 		lines = append(lines, capText(line))
 	}
 	if c := s.Code; c != nil {
-		lines = append(lines, capText(strings.TrimSuffix(c.Place+": "+c.Source, ": ")))
+		for _, c := range append([]screen.Code{*c}, c.Others...) {
+			lines = append(lines, capText(strings.TrimSuffix(c.Place+": "+c.Source, ": ")))
+		}
 	}
 	for _, x := range s.Hypotheses {
 		lines = append(lines, strings.Join(strings.Fields(x.Mark.Glyph()+" "+x.ID+" "+x.Name), " ")+": "+capText(x.Counts))

@@ -58,7 +58,7 @@ func fill(t *rapid.T, v reflect.Value, s *rapid.Generator[string], name string, 
 	switch v.Kind() {
 	case reflect.Struct:
 		for i := range v.NumField() {
-			if v.Type().Field(i).IsExported() {
+			if f := v.Type().Field(i); f.IsExported() && f.Tag.Get("json") != "-" {
 				fill(t, v.Field(i), s, v.Type().Field(i).Name, depth+1)
 			}
 		}

@@ -213,8 +213,10 @@ func (d *document) head(s *screen.Screen) {
 		d.paragraph(styled(normal, line))
 	}
 	if c := s.Code; c != nil {
-		if d.paragraph(styled(strong, c.Place)); c.Source != "" {
-			d.addBlocks(codeBlock(Safe(c.Source)))
+		for _, c := range append([]screen.Code{*c}, c.Others...) {
+			if d.paragraph(styled(strong, c.Place)); c.Source != "" {
+				d.addBlocks(codeBlock(Safe(c.Source)))
+			}
 		}
 	}
 	var rows [][]span

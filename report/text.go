@@ -57,6 +57,7 @@ func (p *page) head(s *screen.Screen) {
 	if s.Code != nil {
 		p.blank()
 		p.code(s.Code)
+		p.stacks(s.Code.Stacks)
 	}
 	if s.Hypotheses != nil || s.Members != nil {
 		p.blank()
@@ -68,6 +69,20 @@ func (p *page) code(c *screen.Code) {
 	p.wrap(indent, styled(strong, capText(c.Place)))
 	if c.Source != "" {
 		p.wrapToWidth([]span{styled(normal, "      ")}, p.measure, 2, styled(normal, capText(c.Source)))
+	}
+	for i := range c.Others {
+		p.code(&c.Others[i])
+	}
+}
+
+// stacks writes the goroutines of a hang or a data race.
+func (p *page) stacks(all []raftdiag.Stack) {
+	for _, s := range all {
+		p.blank()
+		p.wrap(indent, styled(strong, capText(fmt.Sprintf("%s [%s]: %s", countOf(s.Count, "goroutine"), s.State, s.Label))))
+		for _, at := range s.Frames {
+			p.wrap([]span{styled(normal, "    ")}, styled(place, capText(at.String())), styled(normal, capText(at.Function)))
+		}
 	}
 }
 

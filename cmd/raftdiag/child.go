@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"github.com/raftdiag/raftdiag/internal/abort"
+	"github.com/raftdiag/raftdiag/internal/godump"
 )
 
 // The exit codes that shells use for a command that could not start or was killed by a signal.
@@ -34,6 +35,7 @@ type child struct {
 	copy           *tail                // receives a copy of the output; may be nil
 	isCaptured     bool                 // its standard output goes only to copy, and its standard error only to stderr
 	attributes     *syscall.SysProcAttr // may be nil
+	dumps          string               // the file for the goroutine dumps that are folded on a terminal; may be empty
 	betweenLines   func()               // called when the forwarded output is at a line boundary; may be nil
 }
 
@@ -51,6 +53,9 @@ func (c *child) run() (code int, err error) {
 		}
 	}()
 	open := func(to io.Writer) (*os.File, error) {
+		if c.dumps != "" && isTerminal(to) {
+			to = &godump.Folder{To: to, Kept: c.dumps, Keeps: true}
+		}
 		in, out, err := os.Pipe()
 		if err == nil {
 			streams = append(streams, &stream{in: in, out: out, to: to, lines: lineWriter{to: c.copy}, betweenLines: c.betweenLines,
@@ -148,6 +153,9 @@ func (s *stream) pass() {
 	defer close(s.done)
 	defer s.lines.end()
 	defer s.in.Close()
+	if folder, ok := s.to.(*godump.Folder); ok {
+		defer folder.Close()
+	}
 	buf := make([]byte, 64<<10)
 	for {
 		n, err := s.in.Read(buf)

@@ -77,7 +77,7 @@ func reproduce(s *evidence.Slice, q query, dir string) string {
 	}) {
 		files = []string{dir}
 	}
-	if f := q.test.Failure; f != nil && f.IsPanic && len(q.held) == 0 { // the verdict depends on the test's output
+	if f := q.test.Failure; dependsOnOutput(f) && len(q.held) == 0 {
 		files = append(files, f.Shown.Source)
 	}
 	early := ""

@@ -266,6 +266,7 @@ func (r *runner) watch(c *child) (release func(), err error) {
 	if r.checksSafety {
 		r.watcher.checker = newSafetyChecker(r.q)
 	}
+	c.dumps = filepath.Join(dir, "stacks.txt")
 	c.env, c.betweenLines = append(c.env, artifactsVariable+"="+dir), progress.show
 	return func() {
 		c.copy.close()

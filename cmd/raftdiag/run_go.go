@@ -173,9 +173,9 @@ func (g *goTrace) attach(top *goshim.Test, saved savedRun) {
 		} else {
 			saved.Subtests = append(saved.Subtests, r)
 		}
-		record := testRecord{raftdiag.TestRun{Name: t.Name, Package: t.Package, Outcome: r.Outcome}, t.Process}
+		record := testRecord{Test: raftdiag.TestRun{Name: t.Name, Package: t.Package, Outcome: r.Outcome}, Process: t.Process}
 		if r.Outcome == raftdiag.TestFailed {
-			record.Test.Failure = g.q.readFailure(commandOutput{saved.path, text}, r)
+			record.Test.Failure = g.q.readFailure(commandOutput{saved.path, text}, r, t.Trace())
 		}
 		r.Logs, g.err = append(r.Logs, t.Trace()), cmp.Or(g.err, record.appendTo(t.Trace()))
 	}

@@ -11,6 +11,7 @@ import (
 	"github.com/raftdiag/raftdiag/internal/goshim"
 	"github.com/raftdiag/raftdiag/internal/instrument"
 	"github.com/raftdiag/raftdiag/internal/libtrace"
+	"github.com/raftdiag/raftdiag/internal/locktrace"
 	"github.com/raftdiag/raftdiag/internal/rusttrace"
 	"github.com/raftdiag/raftdiag/report"
 )
@@ -20,6 +21,7 @@ func goTracers() []goshim.Tracer {
 	return []goshim.Tracer{
 		&instrument.Tracer{IsLibrary: libtrace.IsLibrary},
 		&libtrace.Tracer{},
+		&locktrace.Tracer{},
 	}
 }
 

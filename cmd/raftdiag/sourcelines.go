@@ -19,13 +19,26 @@ func (q query) quoteSource(r *raftdiag.Report) {
 		if f := g.TestRun.Failure; f != nil {
 			f.Location = q.module.Quote(f.Location, q.tracedAt(f.Shown))
 		}
-		if g.Replay == nil {
-			continue
+		if g.Answer != nil {
+			q.quoteDeviations(g.Answer.Deviations)
 		}
-		for k := range g.Replay.Deviations { // the answers share these
-			d := &g.Replay.Deviations[k]
-			d.Location = q.module.Quote(d.Location, q.tracedAt(d.Proof...))
-			d.Location = q.quoteRust(d.Location, q.tracedAt(d.Proof...))
+		if g.Replay != nil {
+			q.quoteDeviations(g.Replay.Deviations)
+		}
+	}
+}
+
+func (q query) quoteDeviations(all []raftdiag.Deviation) {
+	for i := range all {
+		d, traced := all[i], q.tracedAt(all[i].Proof...)
+		if len(d.Stacks)+len(d.Callers) > 0 {
+			q.shortenPaths(&d)
+		}
+		d.Stacks = nil // these are shown without their source
+		for _, at := range d.Locations() {
+			if at.Source == "" {
+				*at = *q.quoteRust(q.module.Quote(at, traced), traced)
+			}
 		}
 	}
 }

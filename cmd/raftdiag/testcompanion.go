@@ -10,6 +10,7 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/gotest"
+	"github.com/raftdiag/raftdiag/internal/stacks"
 	"github.com/raftdiag/raftdiag/parser"
 )
 
@@ -38,14 +39,14 @@ func (q *query) takeTestOutput() error {
 	}
 	q.test = raftdiag.TestRun{Name: r.Name, Outcome: cmp.Or(q.test.Outcome, r.Outcome)}
 	if q.test.Outcome == raftdiag.TestFailed && r.Outcome != raftdiag.TestPassed {
-		q.test.Failure = q.readFailure(commandOutput{output, text}, r)
+		q.test.Failure = q.readFailure(commandOutput{output, text}, r, traces[0])
 	}
 	return nil
 }
 
 // splitTestOutput returns nothing unless each input is a trace, or the only output of go test.
 func splitTestOutput(inputs []string) (traces []string, output string) {
-	files := parser.Find(inputs)
+	files := slices.DeleteFunc(parser.Find(inputs), func(f parser.File) bool { return filepath.Base(f.Name) == stacks.RecordFile })
 	if len(files) < 2 {
 		return nil, ""
 	}
@@ -96,13 +97,4 @@ func runOfTrace(runs []*gotest.Run, trace string) *gotest.Run {
 		return nil
 	}
 	return runs[0]
-}
-
-// readFailure returns why a run failed, or nil.
-func (q query) readFailure(o commandOutput, r *gotest.Run) *raftdiag.TestFailure {
-	f := r.ReadFailure(o.text, o.name)
-	if f != nil && f.Location != nil {
-		f.Location.File = q.module.Relative(f.Location.File)
-	}
-	return f
 }

@@ -121,7 +121,7 @@ func (d *runDiagnosis) trace(ctx context.Context, o commandOutput, r *gotest.Run
 		found, d.q.output = true, o
 		run := judgedRun{TestRun: r.TestRun, trace: path}
 		if r.Outcome == raftdiag.TestFailed {
-			run.Failure = d.q.readFailure(o, r)
+			run.Failure = d.q.readFailure(o, r, path)
 		}
 		if err := d.judge(ctx, run, []string{path}, nil); err != nil {
 			return true, err

@@ -9,6 +9,7 @@ import (
 	"os"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/testfail"
 	"github.com/raftdiag/raftdiag/parser"
 )
 
@@ -16,9 +17,16 @@ import (
 type testRecord struct {
 	Test    raftdiag.TestRun `json:"raftdiag_test"`
 	Process int              `json:"process"`
+
+	// The context of its failure, which a report's JSON omits.
+	Folder string               `json:"folder,omitempty"`
+	Stacks []raftdiag.Deviation `json:"stacks,omitempty"`
 }
 
 func (r testRecord) appendTo(trace string) error {
+	if f := r.Test.Failure; f != nil && f.Context != nil {
+		r.Folder, r.Stacks = f.Context.Package, f.Context.Deviations
+	}
 	f, err := os.OpenFile(trace, os.O_WRONLY|os.O_APPEND, 0)
 	if err != nil {
 		return err
@@ -38,6 +46,17 @@ func readTestRecord(trace string) (r *testRecord) {
 	end, _ := io.ReadAll(io.NewSectionReader(f, max(size-longest, 0), longest))
 	if i := bytes.LastIndex(end, []byte("\n"+`{"raftdiag_test":`)); i < 0 || json.Unmarshal(end[i:], &r) != nil {
 		return nil
+	}
+	if f := r.Test.Failure; f != nil {
+		f.Context = &raftdiag.FailureContext{Package: r.Folder}
+		for _, d := range r.Stacks {
+			for _, at := range d.Locations() { // source is never taken from a trace
+				*at = raftdiag.Location{File: at.File, Line: at.Line, Function: at.Function}
+			}
+			if testfail.IsFromStacks(d) {
+				f.Context.Deviations = append(f.Context.Deviations, d)
+			}
+		}
 	}
 	return r
 }

@@ -14,6 +14,7 @@ import (
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/evidence"
 	"github.com/raftdiag/raftdiag/internal/gotest"
+	"github.com/raftdiag/raftdiag/internal/testfail"
 	"github.com/raftdiag/raftdiag/parser"
 	"github.com/raftdiag/raftdiag/report"
 )
@@ -179,7 +180,7 @@ func (d *runDiagnosis) test(ctx context.Context, o commandOutput, r *gotest.Run)
 		run.TestRun = failed[0].TestRun
 	}
 	if run.Outcome == raftdiag.TestFailed {
-		if f := d.readFailure(o, r, run.Name); f != nil && f.IsPanic { // any other line may be part of the Raft logs
+		if f := d.readFailure(o, r, run.Name); dependsOnOutput(f) { // any other line may be part of the Raft logs
 			run.Failure = f
 		}
 	}
@@ -207,7 +208,7 @@ func (d *runDiagnosis) test(ctx context.Context, o commandOutput, r *gotest.Run)
 
 // readFailure returns why a run failed, or nil, and notes the first such reason.
 func (d *runDiagnosis) readFailure(o commandOutput, r *gotest.Run, name string) *raftdiag.TestFailure {
-	f := d.q.readFailure(o, r)
+	f := d.q.readFailure(o, r, "")
 	if f != nil && d.firstFailure == "" {
 		d.firstFailure = cmp.Or(name, "the test") + " failed after: " + f.Message
 	}
@@ -226,7 +227,14 @@ func (d *runDiagnosis) judge(ctx context.Context, run judgedRun, inputs []string
 	}
 	q := d.q
 	q.inputs, q.held, q.test, q.groups = inputs, held, run.TestRun, run.groups
-	if run.report, err = d.diagnose(ctx, q, evidenceOut); err != nil || run.report.Verdict == nil {
+	run.report, err = d.diagnose(ctx, q, evidenceOut)
+	if err == nil && run.report.Verdict == nil && len(testfail.Deviations(run.Failure)) > 0 {
+		inputs := run.report.Inputs
+		run.report, run.note = openReport(run.TestRun, noOwnLines, "trace the test with raftdiag run --trace"), ""
+		run.report.Inputs = inputs
+		q.quoteSource(run.report)
+	}
+	if err != nil || run.report.Verdict == nil {
 		delete(d.names, run.name)
 		return err
 	}

@@ -14,6 +14,7 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/abort"
+	"github.com/raftdiag/raftdiag/internal/godump"
 	"github.com/raftdiag/raftdiag/internal/goshim"
 	"github.com/raftdiag/raftdiag/internal/gotest"
 )
@@ -138,7 +139,9 @@ func copyFile(to io.Writer, path string) error {
 		return err
 	}
 	defer f.Close()
-	if _, err := io.Copy(to, f); err != nil && !isClosed(err) {
+	folder := &godump.Folder{To: to, Kept: path}
+	_, err = io.Copy(folder, f)
+	if err = cmp.Or(err, folder.Close()); err != nil && !isClosed(err) {
 		return err
 	}
 	return nil

@@ -174,6 +174,9 @@ func LastLeader(g *raftdiag.Group) *raftdiag.TermRow {
 
 // MainDeviation returns the deviation that a group's answer is about, or nil if there are only hints.
 func MainDeviation(g *raftdiag.Group) *raftdiag.Deviation {
+	if a := g.Answer; a != nil && len(a.Deviations) > 0 && a.Deviations[0].Explains && len(a.Deviations[0].Stacks) > 0 {
+		return &a.Deviations[0] // stacks need no replay
+	}
 	r := g.Replay
 	if leadsToViolation := r != nil && r.Scene != nil && len(r.Deviations) > 0; leadsToViolation || r.IsExplained() {
 		return &r.Deviations[0]

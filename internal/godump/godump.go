@@ -5,6 +5,7 @@
 package godump
 
 import (
+	"cmp"
 	"regexp"
 	"slices"
 	"strconv"
@@ -137,6 +138,9 @@ var lockCall = regexp.MustCompile(`^(internal/)?sync\.\(\*(RW)?Mutex\)\.(R?Lock|
 // Mutex reports whether the goroutine waits for a mutex. The address is 0 if the stack does not show it.
 func (g *Goroutine) Mutex() (address uint64, isWaiting bool) {
 	for _, f := range g.Frames {
+		if isWaiting && strings.Contains(f.Name, ".(*raftdiagMutex).") { // the probe of run --trace, which also shows that of a RWMutex
+			return cmp.Or(f.Receiver, address), true
+		}
 		if g.IsRunning() || !f.IsStandard() {
 			break
 		}

@@ -2,6 +2,9 @@ package godump
 
 import (
 	"fmt"
+	"os"
+	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 )
@@ -39,6 +42,35 @@ func TestParse(t *testing.T) {
 		}
 		if want := "7 sync.Mutex.Lock 2 c010 true 5, Get C:/my kv/store.go:12 c008, serve /kv/store.go:30 0, serve /kv/store.go:31 0"; got != want {
 			t.Errorf("got  %s\nwant %s", got, want)
+		}
+	}
+}
+
+func TestFolder(t *testing.T) {
+	stack := strings.Replace(waiter, "a log line\n", "", 1)
+	text := "panic: boom\n\n" + strings.Repeat(stack, 10) + "FAIL\n" + stack + "no newline"
+	want := "panic: boom\n\n" + strings.Repeat(stack, 3) + "raftdiag: 112 more lines of stacks are in a.log\nFAIL\n" + stack + "no newline"
+	for _, size := range []int{1, 7, len(text)} {
+		var got strings.Builder
+		f := Folder{To: &got, Kept: "a.log"}
+		for part := range slices.Chunk([]byte(text), size) {
+			_, _ = f.Write(part)
+		}
+		if err := f.Close(); err != nil || got.String() != want {
+			t.Errorf("in writes of %d bytes: %v\n%s", size, err, &got)
+		}
+	}
+}
+
+func TestFolderLosesNothing(t *testing.T) {
+	text := strings.Repeat(strings.Replace(waiter, "a log line\n", "", 1), 10)
+	for name, isWritable := range map[string]bool{"stacks.txt": true, "missing/stacks.txt": false} {
+		var shown strings.Builder
+		f := Folder{To: &shown, Kept: filepath.Join(t.TempDir(), name), Keeps: true}
+		_, _ = f.Write([]byte(text))
+		kept, _ := os.ReadFile(f.Kept)
+		if (string(kept) == text) != isWritable || (shown.String() == text) == isWritable {
+			t.Errorf("%s: of %d bytes, %d are shown and %d kept", name, len(text), shown.Len(), len(kept))
 		}
 	}
 }

@@ -2,12 +2,17 @@ package gotest
 
 import (
 	"bufio"
+	"bytes"
+	"cmp"
 	"io"
 	"regexp"
 	"slices"
 	"strings"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/godump"
+	"github.com/raftdiag/raftdiag/internal/stacks"
+	"github.com/raftdiag/raftdiag/internal/testfail"
 )
 
 // exitNote records in a saved run that go test printed no result for it.
@@ -26,13 +31,16 @@ var (
 	// routineLine matches events, and the lines of go test and of our test helpers.
 	routineLine = regexp.MustCompile(`^(\{"|exit status \d+$|(FAIL|PASS)(\t|$)|coverage: |rafttrace: |raftdiag(test)?: |Trace kept: |Picture: )|` +
 		Reported)
-	// hangPanic matches the panics in which no goroutine is at fault.
-	hangPanic = regexp.MustCompile(`^(panic: (test timed out|deadlock: )|fatal error: all goroutines are asleep)`)
 )
 
 // ReadFailure returns why the run or one of its subtests failed, or nil if its lines do not show that.
 // output is what Read has read, and source is its name.
 func (r *Run) ReadFailure(output io.ReaderAt, source string) *raftdiag.TestFailure {
+	return r.ExplainFailure(output, source, stacks.Program{})
+}
+
+// ExplainFailure is ReadFailure with further evidence about the program's mutexes.
+func (r *Run) ExplainFailure(output io.ReaderAt, source string, p stacks.Program) *raftdiag.TestFailure {
 	if r.IsRust {
 		return r.readRustFailure(output, source)
 	}
@@ -42,7 +50,7 @@ func (r *Run) ReadFailure(output io.ReaderAt, source string) *raftdiag.TestFailu
 		o.eachLine(output, func(line int64, text string) {
 			f.read(raftdiag.Quote{Source: source, Line: line, Text: text})
 		})
-		if failure := f.result(); found == nil || failure != nil && failure.IsPanic {
+		if failure := f.explain(r.Package, p); found == nil || failure != nil && failure.IsPanic {
 			found = failure
 		}
 	}
@@ -84,8 +92,10 @@ type failureReader struct {
 	isOpen   bool           // the latest message has its text on a later line
 	last     raftdiag.Quote // the latest direct line, unless a message follows it
 
-	panic raftdiag.Quote
-	stack stackReader // of the panic
+	panic   raftdiag.Quote
+	timeout *raftdiag.TestTimeout
+	race    message       // the first report of the race detector
+	dump    godump.Reader // with the goroutines of the panic
 }
 
 // A message is the output of one call of t.Log, t.Error or t.Fatal, which go test prints alike.
@@ -95,7 +105,10 @@ type message struct {
 }
 
 func (f *failureReader) read(q raftdiag.Quote) {
-	if f.panic.Line > 0 && f.stack.read(q.Text) {
+	f.timeout = readTimeoutLine(f.timeout, q.Text)
+	if f.dump.Read(q); f.panic.Line == 0 {
+		f.dump.Goroutines = nil // the program printed them itself
+	} else if len(f.dump.Goroutines) > 0 {
 		return
 	}
 	if strings.Contains(q.Text, "\x1b") {
@@ -109,7 +122,11 @@ func (f *failureReader) read(q raftdiag.Quote) {
 	case text == exitNote, strings.HasPrefix(text, exitPrefix):
 		f.hasExited = true
 	case routineLine.MatchString(text):
-	case isPanic([]byte(text)):
+	case text == "WARNING: DATA RACE":
+		f.race = cmp.Or(f.race, message{text: text, shown: q})
+	case testfail.Verdict.MatchString(text):
+		f.add(message{"", logPrefix.ReplaceAllString(text, ""), q})
+	case isPanic([]byte(text)), text == "SIGQUIT: quit":
 		f.panic, f.last = q, q
 	case strings.HasPrefix(text, "Fatal: "): // a harness that prints its reason and calls t.FailNow
 		f.add(message{"Fatal", strings.TrimPrefix(text, "Fatal: "), q})
@@ -128,10 +145,17 @@ func (f *failureReader) readLogged(q raftdiag.Quote) {
 		text, isError := strings.CutPrefix(strings.TrimSpace(q.Text), "Error:")
 		if last := len(f.messages) - 1; f.isOpen && (isError || f.messages[last].text == "") {
 			f.messages[last].text = strings.TrimSpace(text)
+		} else if f.isOpen && strings.HasSuffix(f.messages[last].text, ":") && len(f.messages[last].text) < maxMessage {
+			f.messages[last].text += " " + text // the error itself is on the next line
 		}
 		return
 	}
-	if m == nil {
+	if m == nil || strings.HasPrefix(m[1], "_testmain.go") { // the latter is a frame of a race report
+		return
+	}
+	if strings.HasPrefix(m[1], "testing.go:") && testfail.KindOf(m[2]) == testfail.Race { // any other failure takes precedence
+		q.Text = strings.TrimSpace(q.Text)
+		f.race, f.last = message{text: m[2], shown: q}, raftdiag.Quote{}
 		return
 	}
 	f.indent, f.isOpen, f.isOurs = indent, false, routineLine.MatchString(m[2])
@@ -148,20 +172,50 @@ func (f *failureReader) add(m message) {
 
 func (f *failureReader) result() *raftdiag.TestFailure {
 	m, isCertain := f.bestMessage()
-	hasPanicked := f.stack.hasBegun // a program may also log a panic that it recovers from
+	hasPanicked := len(f.dump.Goroutines) > 0 // a program may also log a panic that it recovers from
 	switch {
-	case hasPanicked && !hangPanic.MatchString(f.panic.Text):
+	case isCertain && testfail.KindOf(m.text) != testfail.Unknown: // a later panic is of the cleanup
+		return m.failure()
+	case hasPanicked && testfail.KindOf(f.panic.Text) != testfail.Hang:
 		text, _, _ := strings.Cut(f.panic.Text, " [recovered")
-		return &raftdiag.TestFailure{Message: text, IsPanic: true, Location: f.stack.top, Shown: f.panic}
+		return &raftdiag.TestFailure{Message: text, IsPanic: true, Shown: f.panic}
 	case hasPanicked && !isCertain: // otherwise the hang is that of the cleanup after t.Fatal
 		return &raftdiag.TestFailure{Message: f.panic.Text, Shown: f.panic}
-	case !hasPanicked && f.hasExited && f.last.Line > 0:
+	case !hasPanicked && f.hasExited && f.last.Line > 0 && strings.Trim(f.last.Text, "=") != "": // that line closes a race report
 		return &raftdiag.TestFailure{Message: logPrefix.ReplaceAllString(f.last.Text, ""), Shown: f.last}
+	case f.race.text != "" && !isCertain:
+		return f.race.failure()
 	case m != nil:
-		m.shown.Text = strings.TrimSpace(m.shown.Text)
-		return &raftdiag.TestFailure{Message: m.site + ": " + m.text, Shown: m.shown}
+		return m.failure()
 	}
 	return nil
+}
+
+func (m message) failure() *raftdiag.TestFailure {
+	m.shown.Text = strings.TrimSpace(m.shown.Text)
+	return &raftdiag.TestFailure{Message: strings.TrimPrefix(m.site+": "+m.text, ": "), Shown: m.shown}
+}
+
+// explain returns the result, with what the stacks show.
+func (f *failureReader) explain(pkg string, p stacks.Program) *raftdiag.TestFailure {
+	failure := f.result()
+	if failure == nil {
+		return nil
+	}
+	kind, _ := testfail.Classify(failure)
+	if f.timeout != nil && !f.timeout.IsHang() { // the dump is of an arbitrary moment
+		f.dump.Goroutines = nil
+	}
+	found := stacks.Explain(failure, kind, &f.dump, p)
+	if failure.IsPanic && len(found) > 0 && found[0].Explains {
+		failure.Location = new(*found[0].Location)
+	}
+	failure.Context = &raftdiag.FailureContext{Package: strings.TrimPrefix(pkg, "command-line-arguments"), Deviations: found}
+	return failure
+}
+
+func isPanic(line []byte) bool {
+	return bytes.HasPrefix(line, []byte("panic: ")) || bytes.HasPrefix(line, []byte("fatal error: "))
 }
 
 // bestMessage returns the last of the messages that look most like a failure, since nodes and cleanups keep logging after
@@ -171,7 +225,7 @@ func (f *failureReader) bestMessage() (best *message, isCertain bool) {
 	highest := worded
 	for i, m := range f.messages {
 		score := 0
-		if failureWord.MatchString(m.text) || m.site == "Fatal" {
+		if failureWord.MatchString(m.text) || m.site == "Fatal" || testfail.KindOf(m.text) != testfail.Unknown {
 			score += worded
 		}
 		if f.counts[m.site] <= loggerMessages {

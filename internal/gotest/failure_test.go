@@ -56,6 +56,8 @@ func TestReadFailure(t *testing.T) {
 		{"our report", failed + fatal + "    a_test.go:2: TestA failed; " + Reported + "\n        raft.go:1: not this\n", "a_test.go:9: no leader"},
 		{"subtest", failed + "    a_test.go:3: seed 1\n    --- FAIL: TestA/b (0.00s)\n    " + fatal, "a_test.go:9: no leader"},
 		{"testify", failed + "    a_test.go:9: \n        \tError Trace:\ta_test.go:9\n        \tError:  \tShould be true\n", "a_test.go:9: Should be true"},
+		{"testify's error", failed + "    a_test.go:9: \n        \tError:  \tunexpected:\n        \t  \tdisk full\n        \tTest: A\n",
+			"a_test.go:9: unexpected: disk full"},
 		{"printed by a harness", begin + "\x1b[0;31mFatal: lost a write\x1b[0m\ndebug\n" + failed, "Fatal: lost a write"},
 		{"t.Fail", begin + "debug\n" + failed, ""},
 		{"log.Fatal", begin + "    a_test.go:3: seed 1\n2026/01/02 03:04:05 disk full\n" + died, "disk full"},

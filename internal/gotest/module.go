@@ -13,11 +13,13 @@ import (
 	"time"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/godump"
 )
 
 const (
 	maxSourceFile = 4 << 20 // bytes
 	maxSourceLine = 300     // bytes
+	linesAround   = 4       // on each side of a quoted line
 )
 
 var moduleLine = regexp.MustCompile(`(?m)^module\s+"?([^\s"]+)`)
@@ -58,20 +60,34 @@ func (m Module) Relative(file string) string {
 	return file
 }
 
-// Quote returns a copy of l with its source line, or else l. A trace may name any path, and may come from another program.
+// Quote returns a copy of l with its source line and those around it, or else l. A trace may name any path, and may come from another program.
 // The line must therefore be in a Go file of the module, inside the function that l names, and the file must not have
 // changed since the time traced.
 func (m Module) Quote(l *raftdiag.Location, traced time.Time) *raftdiag.Location {
-	if l == nil || path.Ext(l.File) != ".go" {
+	text := m.Source(l, traced)
+	if text == nil {
 		return l
 	}
-	text := m.read(l.File, traced)
-	if text == nil || !isInFunction(text, l) {
-		return l
+	lines := strings.Split(string(text), "\n")
+	for i, line := range lines {
+		lines[i] = strings.TrimRight(strings.ToValidUTF8(line[:min(len(line), maxSourceLine)], ""), " \t\r")
 	}
-	quoted, line := *l, strings.TrimSpace(strings.Split(string(text), "\n")[l.Line-1])
-	quoted.Source = strings.ToValidUTF8(line[:min(len(line), maxSourceLine)], "")
+	quoted, i := *l, l.Line-1
+	quoted.Source = strings.TrimSpace(lines[i])
+	quoted.Indent, _, _ = strings.Cut(lines[i], quoted.Source)
+	quoted.Before, quoted.After = lines[max(i-linesAround, 0):i], lines[i+1:min(i+1+linesAround, len(lines))]
 	return &quoted
+}
+
+// Source returns the file of l under the conditions of Quote, or nil.
+func (m Module) Source(l *raftdiag.Location, traced time.Time) []byte {
+	if l == nil || path.Ext(l.File) != ".go" {
+		return nil
+	}
+	if text := m.read(l.File, traced); text != nil && isInFunction(text, l) {
+		return text
+	}
+	return nil
 }
 
 // read returns a regular file that was last modified before a time, which may be zero; otherwise nil.
@@ -103,6 +119,6 @@ func isInFunction(text []byte, l *raftdiag.Location) bool {
 	return err == nil && slices.ContainsFunc(file.Decls, func(d ast.Decl) bool {
 		f, ok := d.(*ast.FuncDecl)
 		contains := lineOf(d.Pos()) <= l.Line && l.Line <= lineOf(d.End()-1)
-		return ok && contains && f.Name.Name == shortName(l.Function)
+		return ok && contains && f.Name.Name == godump.ShortName(l.Function)
 	})
 }

@@ -114,6 +114,7 @@ var rules = map[string]rule{
 
 	"screen.Screen.More":        arguments,
 	"screen.Code.Source":        omitted,
+	"screen.Code.Around":        omitted,
 	"screen.Hypothesis.ID":      fixed,
 	"screen.Hypothesis.Name":    fixed,
 	"screen.Evidence.Source":    file,
@@ -187,8 +188,8 @@ func (r *Redactor) LearnReport(rep *raftdiag.Report) {
 				r.learnFile(f.Location.File)
 			}
 		}
-		if g.Replay != nil {
-			for _, d := range g.Replay.Deviations {
+		if g.Answer != nil {
+			for _, d := range g.Answer.Deviations {
 				for _, l := range d.Locations() {
 					if len(d.Stacks) > 0 { // unlike a trace, a stack has absolute paths
 						r.learnFile(l.File)

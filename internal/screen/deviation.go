@@ -12,27 +12,54 @@ import (
 	"github.com/raftdiag/raftdiag/internal/phrase"
 )
 
-// Code is the line of the user's program that a deviation points to.
+// Code is a line of the user's program that a deviation points to.
 type Code struct {
-	Place  string `json:"place"`            // "raft.go:412, in advanceCommitIndex"
-	Source string `json:"source,omitempty"` // the text of the line
+	Place  string   `json:"place"`            // "raft.go:412, in advanceCommitIndex"
+	Source string   `json:"source,omitempty"` // the text of the line
+	Line   int      `json:"line,omitempty"`
+	Around []string `json:"around,omitzero"` // the lines around Line, from First on
+	First  int      `json:"first,omitempty"`
+
+	// These are set for the main line.
+	Others []Code           `json:"others,omitzero"` // its nearest callers, and the related lines
+	Stacks []raftdiag.Stack `json:"stacks,omitzero"`
 }
 
-// code returns the location of the main deviation or else of a panic, or nil.
+// mostCallers is enough to get from a log accessor to the handler that used it.
+const mostCallers = 2
+
+// code returns the locations of the main deviation or else of a panic, or nil.
 func (b *builder) code() *Code {
-	var at *raftdiag.Location
-	d := cmp.Or(b.deviation, b.suspect())
-	if d != nil {
-		at = d.Location
-	} else if f := b.group.TestRun.Failure; f != nil {
-		at = f.Location
+	d := cmp.Or(b.deviation, b.suspect(), &raftdiag.Deviation{Location: deref(b.group.TestRun.Failure).Location})
+	var all []Code
+	if d.Location != nil && d.IsNear {
+		all = append(all, newCode("near", *d.Location))
+	} else if d.Location != nil {
+		all = append(all, newCode("", *d.Location))
 	}
-	if at == nil {
+	for _, at := range d.Callers[:min(len(d.Callers), mostCallers)] {
+		if at.Before, at.After = nil, nil; len(d.Related) > 0 { // those need the rows
+			at.Source = ""
+		}
+		all = append(all, newCode("called from", at))
+	}
+	for _, r := range d.Related {
+		all = append(all, newCode(r.Label, r.Location))
+	}
+	if len(all) == 0 {
 		return nil
 	}
-	c := &Code{Place: at.String(), Source: strings.TrimSpace(at.Source)}
-	if d != nil && d.IsNear {
-		c.Place = "near " + c.Place
+	all[0].Others, all[0].Stacks = all[1:], d.Stacks
+	return &all[0]
+}
+
+func newCode(label string, at raftdiag.Location) Code {
+	c := Code{Place: strings.TrimSpace(label + " " + at.String()), Source: strings.TrimSpace(at.Source)}
+	if c.Source != "" && len(at.Before)+len(at.After) > 0 {
+		c.Line, c.First, c.Around = at.Line, at.Line-len(at.Before), slices.Concat(at.Before, []string{at.Indent + at.Source}, at.After)
+		for i, line := range c.Around { // the outputs reduce a tab to one space
+			c.Around[i] = strings.ReplaceAll(line, "\t", "    ")
+		}
 	}
 	if at.Function != "" {
 		c.Place += ", in " + at.Function
@@ -65,13 +92,16 @@ func (b *builder) ownErrors() (texts []string) {
 	return texts
 }
 
-// otherDeviations describes the deviations other than the main one. Without a main one they are only hints.
+// otherDeviations describes the deviations other than the main one. Without a main one or a failure they are only hints.
 func (b *builder) otherDeviations() (texts []string, kind NoteKind) {
 	for _, d := range b.answer.Deviations {
 		texts = append(texts, answer.SayDeviation(&d))
 	}
 	if b.suspect() != nil {
 		return texts[1:], HintNote
+	}
+	if b.deviation == nil && b.group.TestRun.Outcome == raftdiag.TestFailed && !b.isOfCalls() {
+		return texts, AlsoNote
 	}
 	if b.deviation == nil {
 		return texts, HintNote
@@ -83,7 +113,7 @@ func (b *builder) otherDeviations() (texts []string, kind NoteKind) {
 func (b *builder) centre() ([]Hypothesis, *Table) {
 	g, d := b.group, b.deviation
 	switch {
-	case b.isOfCalls() && cmp.Or(d, b.suspect()) != nil:
+	case (b.isOfCalls() || g.Replay == nil) && cmp.Or(d, b.suspect()) != nil:
 		if b.answer.FailurePoint == nil {
 			return nil, nil
 		}

@@ -178,7 +178,7 @@ func (b *builder) describeTest() string {
 	if run.Name != "" && run.Package != "" {
 		text += ", in package " + run.Package
 	}
-	if f := run.Failure; f != nil && !(f.IsPanic && b.deviation != nil && !b.isOfCalls()) { // a panic is in the headline
+	if f := run.Failure; f != nil && !(f.IsPanic && b.deviation != nil && b.deviation.Summary == b.answer.Headline && !b.isOfCalls()) { // a panic is in the headline
 		return text + ": " + f.Message
 	}
 	return text + "."

@@ -107,7 +107,8 @@ func Of(source *answer.Source, r *raftdiag.Report, a *raftdiag.Answer, g *raftdi
 		b.deviation = answer.MainDeviation(g)
 	}
 	s := &Screen{Label: LabelOf(a), IsOfDeviation: b.deviation != nil, Code: b.code(), More: []string{}}
-	s.IsOfCall = b.isOfCalls() && cmp.Or(b.deviation, b.suspect()) != nil
+	d := cmp.Or(b.deviation, b.suspect())
+	s.IsOfCall = d != nil && (b.isOfCalls() || len(d.Stacks) > 0)
 	s.Hypotheses, s.Members = b.centre()
 	for i := range s.Hypotheses {
 		if h := &s.Hypotheses[i]; h.Counts == string(NotLogged) && source.IsAllHeuristic() {

@@ -5,7 +5,7 @@
 //   - [Weigh] ranks the claims that the judges of server logs, status outputs and stored data make about the end of
 //     the logs (choose.go).
 //   - For any other group, [Decider.Fill] derives it from the deviations, violations and episodes (derive.go,
-//     deviations.go, contract.go, testrun.go). That needs the report's inputs and remedies, so it comes last.
+//     deviations.go, contract.go, testrun.go, stacks.go). That needs the report's inputs and remedies, so it comes last.
 //
 // Verification only weakens an answer (weaken.go), and advice only adds steps to it.
 package decision
@@ -88,6 +88,7 @@ func (dc *Decider) decide(g *raftdiag.Group) *raftdiag.Answer {
 		excuseStoppedNodes(&a, g)
 		withdrawUnsupported(verify.Input{Answer: &a, Group: g, IsHeuristic: dc.IsHeuristic})
 		reportPanic(&a, g)
+		reportStacks(&a, g)
 	}
 	answer.GuardUnjustifiedLosses(&a, g) // the remedies may have added steps since Weigh
 	answer.AddFirstStep(&a, g)
@@ -149,6 +150,9 @@ func isWorse(a *raftdiag.Answer, g *raftdiag.Group, than *raftdiag.Answer, thanG
 	}
 	if hasSuspectCall(a) != hasSuspectCall(than) {
 		return hasSuspectCall(a)
+	}
+	if isCleared(g) != isCleared(thanGroup) { // the service is blamed only if every group is cleared
+		return isCleared(thanGroup)
 	}
 	if g.Verdict != thanGroup.Verdict {
 		return g.Verdict.Worse(thanGroup.Verdict)

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"strings"
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
@@ -22,7 +23,9 @@ func (dc *Decider) deriveReplayed(g *raftdiag.Group) (a raftdiag.Answer) {
 		if a, others = dc.ofDeviation(g, d), others[1:]; a.Unsafe && !d.Unsafe {
 			others = addViolation(&a, g, others)
 		}
-	case g.TestRun.Outcome == raftdiag.TestFailed && len(g.Episodes)+len(g.Violations) == 0:
+	case isCleared(g):
+		a = ofService(g)
+	case g.TestRun.Outcome == raftdiag.TestFailed && len(g.Episodes) == 0 && !hasOtherViolation(g):
 		a = ofUnexplainedFailure(g)
 	default:
 		a = dc.deriveFromFindings(g)
@@ -45,8 +48,8 @@ func (dc *Decider) deriveReplayed(g *raftdiag.Group) (a raftdiag.Answer) {
 func (dc *Decider) ofDeviation(g *raftdiag.Group, d *raftdiag.Deviation) raftdiag.Answer {
 	a := raftdiag.Answer{State: raftdiag.Impaired, Scope: raftdiag.NodeScope, Nodes: d.Nodes, Headline: d.Summary, Detail: sayRepeats(d)}
 	switch e := answer.MainEpisode(g); {
-	case e == nil && d.Explains: // damage, or a panic
-		a.State = raftdiag.Down
+	case e == nil && d.Explains: // damage, or what stacks show
+		a.State = stateOfDeviation(d)
 	case e == nil || !e.IsOngoing():
 	case !d.Explains:
 		if a.Also = []string{dc.HeadlineOf(g, e)}; dc.StateOf(g, e) == raftdiag.Down {
@@ -73,11 +76,44 @@ func (dc *Decider) ofDeviation(g *raftdiag.Group, d *raftdiag.Deviation) raftdia
 		a.Certainty = raftdiag.Likely
 	}
 	a.Steps = []raftdiag.AnswerStep{{Says: d.NextStep}}
-	a.Unsafe = g.Verdict == raftdiag.Unsafe
+	if a.Unsafe = g.Verdict == raftdiag.Unsafe; d.Certainty != "" && !d.Unsafe {
+		a.Certainty, a.Detail = d.Certainty, strings.TrimSpace(a.Detail+" "+sayCertainty(d))
+	}
 	if g.TestRun.Outcome == raftdiag.TestFailed && !d.Explains {
 		a.Unknown = append(a.Unknown, "The trace does not show that this is why the test failed.")
 	}
 	return a
+}
+
+// hasOtherViolation reports whether g is unsafe, or has a violation that is not listed as a deviation.
+func hasOtherViolation(g *raftdiag.Group) bool {
+	return slices.ContainsFunc(g.Violations, func(v raftdiag.Violation) bool {
+		return v.Unsafe || !slices.ContainsFunc(g.Replay.Deviations, func(d raftdiag.Deviation) bool { return generic.Deref(d.Cause) == v.Name })
+	})
+}
+
+func sayCertainty(d *raftdiag.Deviation) string {
+	switch d.Certainty {
+	case raftdiag.Likely:
+		return "Likely cause of the failure."
+	case raftdiag.Possible:
+		return "Possible cause of the failure."
+	}
+	return ""
+}
+
+// isCleared reports whether the trace shows that Raft did its part for a service whose test failed.
+func isCleared(g *raftdiag.Group) bool {
+	return g.Replay != nil && g.Replay.Agreed > 0 && len(g.Episodes)+len(g.Violations) == 0
+}
+
+func ofService(g *raftdiag.Group) raftdiag.Answer {
+	return raftdiag.Answer{State: raftdiag.Open, Certainty: raftdiag.Likely,
+		Headline: "Look at the service: Raft committed and applied the same commands in the same order.",
+		Detail:   fmt.Sprintf("No node skipped, repeated or changed an entry, up to index %d.", g.Replay.Agreed),
+		Unknown:  []string{"The trace does not show the contents of snapshots, or reads that bypass the log."},
+		Steps: []raftdiag.AnswerStep{{Says: "Check how the service executes commands, detects duplicate requests, " +
+			"matches results to waiting clients, and restores its state."}}}
 }
 
 func sayRepeats(d *raftdiag.Deviation) string {

@@ -19,6 +19,7 @@
 //	leader.go, commit.go     figure 2: rules for leaders, and commitIndex
 //	apply.go, persist.go     figure 2: lastApplied, and persistent state
 //	deviation.go, rank.go    deviations and obligations, and which of them explain the failure
+//	failure.go, progress.go  what can cause the failure that the test saw, and what it was waiting for
 //	result.go, scene.go      the deviations and their picture, for the report
 //	incident.go              the five hypotheses, for a deviation that stalls writes
 //	ending.go                the test's own faults that are in effect at the end

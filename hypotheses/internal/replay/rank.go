@@ -28,6 +28,8 @@ const (
 type failure struct {
 	stall stall        // 0 for damage
 	path  []*deviation // those that lead to it
+
+	certainty raftdiag.Certainty // that they do; empty if it is proven
 }
 
 // A harm is a broken safety property that remains at the end. A test does not see what has healed.
@@ -133,7 +135,7 @@ func (r *replay) explainHarm(h harm, all []*deviation) []*deviation {
 	if len(path) == 0 && h.shown != nil {
 		return generic.Filter(all, func(d *deviation) bool { return d.rule.IsMust && !d.isIdle })
 	}
-	if h.shown != nil {
+	if slices.Contains(all, h.shown) {
 		path = append(path, h.shown)
 	}
 	return path
@@ -169,21 +171,21 @@ func (r *replay) explainStall(all []*deviation, since time.Duration) failure {
 	for _, isCutOff := range []bool{false, true} {
 		for _, s := range stalls {
 			if path := generic.Filter(recent, func(d *deviation) bool { return d.rule.stalls&s != 0 && d.isCutOff == isCutOff }); len(path) > 0 {
-				return failure{stalls[0], path}
+				return failure{stall: stalls[0], path: path}
 			}
 		}
 	}
 	return failure{}
 }
 
-// explain finds what is wrong at the end: damage that remains, or else a stall.
-func (r *replay) explain(all []*deviation) failure {
+// explain finds what is wrong at the end: damage that remains, or else a stall. Only those in fit can be its cause.
+func (r *replay) explain(all, fit []*deviation) failure {
 	for _, h := range r.listHarms(all) {
-		if path := r.explainHarm(h, all); len(path) > 0 {
+		if path := r.explainHarm(h, fit); len(path) > 0 {
 			return failure{path: path}
 		}
 	}
-	return r.explainStall(all, max(min(r.progressed, r.now-shortestWait), r.now-longestWait))
+	return r.explainStall(fit, max(min(r.progressed, r.now-shortestWait), r.now-longestWait))
 }
 
 // A ranked deviation represents its group in the report.
@@ -192,6 +194,8 @@ type ranked struct {
 	effect   *deviation // the reason for listing it: itself, or a consequence
 	explains bool
 	stall    stall // that it explains
+
+	certainty raftdiag.Certainty // see failure
 }
 
 // rank returns one deviation for each rule and location, best first. A cause comes before its consequences.
@@ -209,12 +213,21 @@ func (r *replay) rank(all []*deviation, f failure) (best []ranked) {
 	slices.SortStableFunc(all, func(a, b *deviation) int { return tier(a) - tier(b) })
 	for _, d := range all {
 		for _, x := range []*deviation{d.root(), d} {
-			if !slices.ContainsFunc(best, func(o ranked) bool { return o.group == x.group }) {
-				best = append(best, ranked{x, d, onPath[d], f.stall})
+			if !slices.ContainsFunc(best, func(o ranked) bool { return r.isSameFinding(o.deviation, x) }) {
+				best = append(best, ranked{x, d, onPath[d], f.stall, f.certainty})
 			}
 		}
 	}
 	return best
+}
+
+// isSameFinding reports whether two deviations have one rule and location. The latter may have moved since they were grouped.
+func (r *replay) isSameFinding(a, b *deviation) bool {
+	if a.group == b.group || a.rule != b.rule {
+		return a.group == b.group
+	}
+	here, there := r.locate(a), r.locate(b)
+	return here != nil && there != nil && here.File == there.File && here.Line == there.Line
 }
 
 // isHint reports whether a deviation that explains nothing is worth a look. The others occur in correct programs too.

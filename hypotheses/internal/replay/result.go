@@ -38,18 +38,35 @@ func Judge(lives []*timeline.Timeline, o check.Options, stuckAt *catalogue.Hypot
 	traces := splitRuns(lives, o.Test)
 	for i, t := range slices.Backward(traces) {
 		r := newReplay(t, o)
+		if i == len(traces)-1 && o.Test == raftdiag.TestFailed {
+			result.addFailure(r)
+			continue
+		}
 		r.run(nil)
 		all, f := r.listDeviations(), failure{}
-		switch {
-		case i < len(traces)-1:
-		case o.Test == raftdiag.TestFailed:
-			f, result.Ending = r.explain(all), r.ending()
-		case stuckAt != nil:
+		if i == len(traces)-1 && stuckAt != nil {
 			f = r.explainStall(generic.Filter(all, func(d *deviation) bool { return d.rule.point == stuckAt }), r.now-longestWait)
 		}
 		result.add(r, r.rank(all, f))
 	}
 	return result
+}
+
+// addFailure replays the cluster with which a test failed.
+func (result *Result) addFailure(r *replay) {
+	p := &progress{r: r}
+	r.run(p.observe)
+	p.conclude()
+	all := r.listDeviations()
+	result.Ending = r.ending()
+	if result.add(r, r.rank(all, r.explainFailure(all, p))); !result.IsExplained() {
+		result.Agreed = uint64(r.findAgreed(all, p))
+		if d := r.findStuckWrite(all); d != nil {
+			x := ranked{deviation: d, effect: d, stall: stuckWrite}
+			result.Stall = r.describeStall(x, new(r.report(x)), r.watch(d))
+		}
+	}
+	result.addStacks(r, p)
 }
 
 func (result *Result) addPanic(f *raftdiag.TestFailure) {
@@ -79,7 +96,8 @@ func (result *Result) add(r *replay, best []ranked) {
 		if result.Deviations = append(result.Deviations, d); len(result.Deviations) > 1 {
 			continue
 		}
-		if x.explains || r.isViolation(x.effect) {
+		// Beside a failure that it does not explain, only a safety violation is the headline.
+		if x.explains || r.isUnsafe(x.effect) || r.isViolation(x.effect) && r.options.Test != raftdiag.TestFailed {
 			w := r.watch(x.deviation)
 			if result.Scene = &w.Scene; x.stall != 0 {
 				result.Stall = r.describeStall(x, &d, w)
@@ -122,6 +140,9 @@ func (r *replay) report(x ranked) raftdiag.Deviation {
 	out := raftdiag.Deviation{Rule: rule.Name, Parts: []string{string(d.mainPart())}, Node: d.node.name(), Must: rule.IsMust,
 		Count: d.group.count, Location: cloneLocation(r.locate(d)), Proof: r.quoteProof(d), Nodes: r.names(d.group.nodes),
 		Explains: x.explains, Summary: r.describe(d, r.names(alike)...), NextStep: rule.NextStep()}
+	if x.explains {
+		out.Certainty = x.certainty
+	}
 	if d.also != "" && d.also != d.mainPart() {
 		out.Parts = append(out.Parts, string(d.also))
 	}

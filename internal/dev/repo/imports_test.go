@@ -19,12 +19,13 @@ var stacks = map[string]stack{
 		// Shared types and utilities.
 		{".", "intake", "fetch", "rafttrace"}, // these import nothing of ours
 		{"internal/abort", "internal/causes", "internal/logpath", "internal/logtext", "internal/moment", "internal/phrase",
-			"internal/godump", "internal/secrets", "internal/shell", "internal/shim", "systems", "status", "diff", "raftlog", "examples"},
-		{"internal/calltrace", "internal/errclass", "internal/redact", "internal/reword", "internal/inpod", "cluster"},
+			"internal/godump", "internal/secrets", "internal/shell", "internal/shim", "internal/testfail",
+			"systems", "status", "diff", "raftlog", "examples"},
+		{"internal/calltrace", "internal/errclass", "internal/redact", "internal/reword", "internal/inpod", "internal/stacks", "cluster"},
 		// Input. The lab cannot import the parser or the judges that it grades.
 		{"internal/goshim"},
 		{"parser", "timeline", "internal/answer", "internal/collect", "internal/datadir", "internal/gotest", "internal/instrument",
-			"internal/lab", "internal/libtrace", "internal/rusttrace"},
+			"internal/lab", "internal/libtrace", "internal/locktrace", "internal/rusttrace"},
 		// The diagnosis. The screen is below it, and so cannot decide an answer.
 		{"remedies", "internal/screen"},
 		{"hypotheses"},
@@ -95,6 +96,7 @@ var thirdParty = map[string][]string{
 	"internal/goshim":     {"golang.org/x/tools/"},
 	"internal/lab":        {"github.com/tidwall/gjson", "go.etcd.io/raft/v3"},
 	"internal/libtrace":   {"golang.org/x/mod/", "go.etcd.io/raft/v3/raftpb"},
+	"internal/locktrace":  {"golang.org/x/tools/go/cfg"},
 	"internal/mcpserver":  {"github.com/modelcontextprotocol/go-sdk/"},
 	"cmd":                 {"github.com/spf13/", "github.com/charmbracelet/", "github.com/modelcontextprotocol/go-sdk/", "golang.org/x/"},
 }

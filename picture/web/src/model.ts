@@ -10,7 +10,7 @@ export interface Model {
 
 // These are the types of internal/screen.
 export interface Screen {
-  label: string; lines: string[] | null; code?: { place: string; source?: string }; hypotheses?: Hypothesis[]; members?: Members;
+  label: string; lines: string[] | null; code?: Code; hypotheses?: Hypothesis[]; members?: Members;
   evidence_title: string; evidence: { file: string; line: number; text: string; note?: string }[];
   notes: Note[]; details: Note[];
   next: Procedure | null; pointers: { procedure: number; text: string; destructive: boolean }[]; procedures: Procedure[];
@@ -35,6 +35,8 @@ export interface SceneNode {
   node: string; role: string; term: number; commit: number; commit_before: number; injected?: string;
   log?: { first: number; last: number; term: number | null }[];
 }
+export interface Code { place: string; source?: string; line?: number; first?: number; around?: string[]; others?: Code[]; stacks?: Stack[] }
+export interface Stack { label: string; state: string; count: number; frames: { file: string; line: number; function: string }[] | null }
 export interface SceneStep { from: string; to?: string; label: string; at: { source: string; line: number }; rejection?: boolean; lost?: boolean; offending?: boolean }
 
 export interface Episode { from: number; to: number; main: boolean; open: boolean; impact: string; point: string; says: string }

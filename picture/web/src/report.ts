@@ -1,4 +1,5 @@
 // The report in the layout that all outputs share. internal/screen decides its content.
+import { sources, stacks } from "./code";
 import type { Diagram } from "./diagram";
 import type { Hypothesis, Members, Model, Note, Procedure, Screen } from "./model";
 import { command, section, table } from "./panels";
@@ -17,10 +18,8 @@ export function report(model: Model, names: Names) {
   $("headline").textContent = model.headline;
   if (!screen) return;
   $("lines").append(...(screen.lines ?? []).map(line => element("p", line)));
-  if (screen.code) {
-    const box = $("lines").appendChild(element("div", screen.code.place, "source"));
-    if (screen.code.source) box.append(element("code", screen.code.source));
-  }
+  if (screen.code) $("lines").append(sources(screen.code));
+  if (screen.code?.stacks?.length) $("notes").append(stacks(screen.code.stacks));
   if (screen.hypotheses) $("status").append(hypotheses(screen.hypotheses));
   if (screen.members) $("status").append(members(screen.members));
   $("notes").append(...notes(screen.notes));

@@ -162,6 +162,18 @@ function earlyCommit() {
   return lines.join("\n") + "\n";
 }
 
+test("a hang without Raft logs: its stacks", { skip }, async () => {
+  const frames = ["kv/raft.Make()", "\t/kv/raft.go:7", "kv/raft.TestA()", "\t/kv/a_test.go:3", "testing.tRunner()", "\t/go/testing.go:1"];
+  const output = ["=== RUN   TestA", "panic: test timed out after 2m0s", "", "goroutine 7 [chan send]:", ...frames, "FAIL\tkv/raft\t120s", ""];
+  writeFileSync(join(folder, "hang.txt"), output.join("\n"));
+  execFileSync(program, ["analyze", "--fail-on", "never", "-o", "html=hang.html", "hang.txt"], { cwd: folder });
+  const page = await browser.newPage();
+  await page.goto(pathToFileURL(join(folder, "hang.html")).href);
+  await page.locator(".stacks").waitFor();
+  assert.deepEqual(await page.locator(".stacks code").allTextContents(), ["/kv/raft.go:7, in Make", "/kv/a_test.go:3, in TestA"]);
+  await page.close();
+});
+
 test("a deviation: its source line, the messages around it and the logs", { skip }, async () => {
   const source = "index = n // </script><b>";
   writeFileSync(join(folder, "go.mod"), "module kv\n");
@@ -169,7 +181,8 @@ test("a deviation: its source line, the messages around it and the logs", { skip
   writeFileSync(join(folder, "trace.log"), earlyCommit());
   execFileSync(program, ["analyze", "--fail-on", "never", "--test-outcome", "failed", "-o", "html=deviation.html", "trace.log"], { cwd: folder });
   const { page, wrong } = await open(pathToFileURL(join(folder, "deviation.html")).href, 1440, "dark");
-  assert.equal(await page.locator(".source code").textContent(), source);
+  assert.equal(await page.locator(".source .marked[data-line='4']").textContent(), "    " + source);
+  assert.equal(await page.locator(".source [data-line='3']").textContent(), "func commit() {");
   assert.equal(await page.locator(".step .arrow").count(), 9);
   assert.match(await page.locator(".step.lost").textContent(), /AppendEntries term=2 prev=40\/1 entries=1/);
   assert.match(await page.locator(".step.offending").textContent(), /commitIndex = 41Leader 1 committed entry 41/);

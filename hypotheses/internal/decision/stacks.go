@@ -1,0 +1,58 @@
+package decision
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/answer"
+	"github.com/raftdiag/raftdiag/internal/testfail"
+)
+
+// reportStacks adds the panic, hang or data race in a failed test's output to its answer. A stuck write keeps its hypothesis and
+// its state, and a safety violation its label.
+func reportStacks(a *raftdiag.Answer, g *raftdiag.Group) {
+	isReplayed := slices.ContainsFunc(a.Deviations, testfail.IsFromStacks)
+	if found := testfail.Deviations(g.TestRun.Failure); !isReplayed && len(found) > 0 {
+		isPanic := g.TestRun.Failure.IsPanic
+		if a.Unsafe || isPanic && (g.Replay.IsExplained() || a.FailurePoint != nil || a.Cause != nil) { // a panic is often the effect
+			found[0].Explains, found[0].IsSuspect = false, false
+		}
+		isBlockedCall := len(a.Deviations) > 0 && len(a.Deviations[0].Stacks)+len(a.Deviations[0].Callers) > 0
+		a.Deviations = testfail.Merge(found, slices.Clone(a.Deviations), isBlockedCall)
+		for _, d := range found {
+			if d.Rule != "panic" { // the test's message has it
+				a.Also = append(slices.Clip(a.Also), answer.SayDeviation(&d))
+			}
+		}
+	}
+	if len(a.Deviations) == 0 || !testfail.IsFromStacks(a.Deviations[0]) {
+		return
+	}
+	d := &a.Deviations[0]
+	switch {
+	case d.Rule == "panic" || d.Explains && isReplayed: // reportPanic or ofDeviation has made the answer
+		return
+	case d.Explains && a.FailurePoint != nil && answer.IsFailing(a):
+		a.Because, a.Cause, a.CauseNodes, a.Rule = "Likely cause: "+answer.Uncapitalize(d.Summary, nil), nil, nil, ""
+		a.Certainty = raftdiag.Likely
+	case d.Explains:
+		*a = raftdiag.Answer{State: stateOfDeviation(d), Scope: raftdiag.NodeScope, Certainty: cmp.Or(d.Certainty, raftdiag.Proven), Group: a.Group,
+			Headline: d.Summary, Detail: sayCertainty(d), Also: a.Also, Deviations: a.Deviations, Harmless: a.Harmless, Members: a.Members}
+	case d.IsSuspect && a.Cause == nil:
+		a.Because = "Possible cause: " + answer.Uncapitalize(d.Summary, nil)
+	default:
+		d.IsSuspect = false
+		return
+	}
+	a.Also = slices.DeleteFunc(slices.Clone(a.Also), func(text string) bool { return text == answer.SayDeviation(d) })
+	a.Proof, a.Steps = d.Proof, []raftdiag.AnswerStep{{Says: d.NextStep}}
+}
+
+// stateOfDeviation returns the state for a deviation that explains a failure without an episode.
+func stateOfDeviation(d *raftdiag.Deviation) raftdiag.AnswerState {
+	if d.Rule == testfail.DataRace.Name {
+		return raftdiag.Impaired
+	}
+	return raftdiag.Down
+}

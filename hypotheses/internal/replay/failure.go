@@ -1,0 +1,186 @@
+package replay
+
+import (
+	"path"
+	"slices"
+	"strings"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
+	"github.com/raftdiag/raftdiag/internal/testfail"
+)
+
+// A causeSet is the deviations that can cause one kind of failure.
+type causeSet struct {
+	parts      []Part
+	rules      []*Rule
+	hasAll     bool
+	hasAllMust bool
+}
+
+var (
+	// quietRules are often broken without harm, so they count only where a causeSet names them.
+	quietRules = []*Rule{applyAgain, wrongReplyTerm, commitLowered}
+	// deliveryRules are those that a service can observe.
+	deliveryRules = []*Rule{commandsDiffer, committedConflict, applyGap, applyOutOfOrder, snapshotBackwards, wrongSnapshot}
+
+	electionParts = []Part{votePart, campaignPart, timerPart, stepDownPart, lockPart}
+	wrongLeaders  = []*Rule{doubleVote, minorityLeader, twoLeaders, noNewTerm, oldTermAccepted}
+
+	causesOf = map[testfail.Kind]causeSet{
+		testfail.NoLeader:      {parts: electionParts, rules: []*Rule{noHeartbeat, silentLeader}},
+		testfail.UnstableTerms: {parts: electionParts, rules: []*Rule{noHeartbeat, silentLeader, commandRefused, wrongReplyTerm}},
+		testfail.ExtraLeader:   {parts: []Part{stepDownPart, persistPart}, rules: wrongLeaders},
+		testfail.NoAgreement:   {hasAll: true},
+		testfail.Hang:          {hasAll: true},
+		testfail.ApplyMismatch: {hasAllMust: true},
+		testfail.ApplyOrder:    {hasAllMust: true, rules: []*Rule{applyAgain, commitLowered}},
+		testfail.EarlyCommit: {parts: []Part{stepDownPart, persistPart}, rules: slices.Concat(wrongLeaders,
+			[]*Rule{commitWithoutMajority, commitUnacknowledged, commitUnconfirmed, wrongLeaderCommit, applyUncommitted})},
+		testfail.WrongIndex: {parts: []Part{proposePart}, rules: []*Rule{wrongLog, entriesDuplicated, logLost}},
+		testfail.OverBudget: {parts: []Part{timerPart, progressPart, snapshotPart}},
+		testfail.Service:    {hasAllMust: true},
+		testfail.Race:       {},
+		testfail.Panic:      {hasAll: true, rules: quietRules},
+		testfail.Unknown:    {hasAll: true, rules: quietRules},
+	}
+)
+
+func (s causeSet) has(d *deviation) bool {
+	isIncluded := s.hasAll || s.hasAllMust && d.rule.IsMust || slices.Contains(s.parts, d.rule.Part) || slices.Contains(s.parts, d.part)
+	return slices.Contains(s.rules, d.rule) || isIncluded && !slices.Contains(quietRules, d.rule)
+}
+
+// testsService reports whether the failed test checks a service: by its message, or because it is outside Raft's package.
+func (r *replay) testsService(kind testfail.Kind) bool {
+	f, site := r.options.Failure, r.tracer.Sites[string(appendPart)]
+	if kind == testfail.Service {
+		return true
+	}
+	isOfRaft := kind != testfail.Unknown && kind != testfail.Hang && kind != testfail.Panic
+	if isOfRaft || f == nil || f.Context == nil || site == nil {
+		return false
+	}
+	test, raft := f.Context.Package, path.Dir(site.File)
+	if raft == "." { // only a path within the module can be compared with its root
+		return strings.HasPrefix(test, "./")
+	}
+	return test != "" && path.Base(test) != path.Base(raft)
+}
+
+// explainFailure returns the deviations that can have caused what the test observed.
+func (r *replay) explainFailure(all []*deviation, p *progress) (f failure) {
+	kind, named := testfail.Classify(r.options.Failure)
+	isService := r.testsService(kind)
+	fit := generic.Filter(all, func(d *deviation) bool {
+		isElsewhere := named != "" && d.node.name() != named && (d.peer == nil || d.peer.name() != named)
+		mayBeReader := isService && d.rule == noApply // a service that does not read its channel looks the same
+		return causesOf[kind].has(d) && !isElsewhere && !mayBeReader
+	})
+	switch {
+	case isService:
+		f = r.explainService(all, fit)
+	case kind.IsStall():
+		f = p.explainWait(kind, all, fit)
+	default:
+		if f = r.explain(all, fit); kind == testfail.Unknown || kind == testfail.Panic || kind == testfail.OverBudget {
+			break
+		}
+		if f.stall == 0 && len(f.path) > 0 {
+			return f
+		}
+		if f.stall = 0; len(f.path) == 0 { // the test saw damage, and checks for it within seconds
+			f.path = generic.Filter(fit, func(d *deviation) bool { return d.rule.IsMust && !d.isIdle && r.now-d.until < shortestWait })
+		}
+	}
+	if f.certainty = raftdiag.Likely; kind == testfail.OverBudget {
+		f.certainty = raftdiag.Possible
+	}
+	return f
+}
+
+// explainService blames Raft only for what a service can observe: wrong deliveries, or none.
+func (r *replay) explainService(all, fit []*deviation) failure {
+	for _, d := range fit {
+		if slices.Contains(deliveryRules, d.rule) {
+			return failure{path: r.explainHarm(harm{index: d.got.index, shown: d}, fit)}
+		}
+	}
+	if kind, _ := testfail.Classify(r.options.Failure); kind == testfail.Service || r.isServing() {
+		return failure{}
+	}
+	return r.explain(all, fit)
+}
+
+// isServing reports whether the trace ends with a leader that has a majority and keeps up with its clients.
+func (r *replay) isServing() bool {
+	l := r.lastLeadership()
+	isApplying := r.progressed > 0 && r.now-r.progressed < r.patience()
+	isLed := l != nil && r.now-l.until < r.patience()
+	return isLed && (isApplying || r.servesClients())
+}
+
+// findAgreed returns the index up to which the trace clears Raft of a service's failure, or 0. That takes positive evidence.
+func (r *replay) findAgreed(all []*deviation, p *progress) (agreed index) {
+	kind, _ := testfail.Classify(r.options.Failure)
+	isDoubt := func(d *deviation) bool {
+		isStuck := (d.rule == noResponse || d.rule == noApply && kind != testfail.Service) && !d.isCutOff && r.now-d.until < minTimeout
+		isVisible := slices.Contains(deliveryRules, d.rule) || slices.Contains([]*Rule{applyAgain, applyUncommitted, wrongIndex}, d.rule)
+		return isStuck || isVisible || r.isViolation(d)
+	}
+	isShown := r.covers(coversApply|coversCommit|coversMessages) && !r.isIncomplete && !p.lacksHashes
+	if !r.testsService(kind) || !isShown || !r.isServing() || slices.ContainsFunc(all, isDoubt) {
+		return 0
+	}
+	for _, n := range r.nodes {
+		if !n.isTraced {
+			return 0
+		}
+		agreed = max(agreed, n.highestApplied)
+	}
+	return agreed
+}
+
+// findStuckWrite returns a deviation that blocks writes at the end of the trace, whatever the test observed, or nil.
+func (r *replay) findStuckWrite(all []*deviation) *deviation {
+	i := slices.IndexFunc(all, func(d *deviation) bool {
+		isOverdue := !d.isCutOff && !d.isIdle && d.elapsed > r.patience() && r.now-d.until < minTimeout
+		return isOverdue && d.rule.point != nil && d.rule.stalls&stuckWrite != 0
+	})
+	if l := r.lastLeadership(); i < 0 || l == nil || l.proposed <= l.node.applied || r.isServing() {
+		return nil
+	}
+	return all[i]
+}
+
+// addStacks merges the panic, hang or data race in the test's output with the deviations of the trace.
+func (result *Result) addStacks(r *replay, p *progress) {
+	found := testfail.Deviations(r.options.Failure)
+	if len(found) == 0 {
+		return
+	}
+	d := &found[0]
+	if r.options.Failure.IsPanic { // addPanic has put it first
+		if d.Rule == panicked.Name {
+			if !r.testsService(testfail.Panic) {
+				d.NextStep = panicked.NextStep()
+			}
+			result.Deviations[0], found = *d, found[1:]
+		}
+		result.Deviations = slices.Insert(result.Deviations, 1, found...)
+		return
+	}
+	if d.Certainty == raftdiag.Possible && p.confirmsHolder(d) {
+		d.Certainty = raftdiag.Likely
+	}
+	isSymptom := slices.ContainsFunc(result.Deviations, func(o raftdiag.Deviation) bool { return o.Explains && o.Rule == noResponse.Name }) ||
+		result.IsExplained() && slices.ContainsFunc(Rules, func(o *Rule) bool { return o.Name == result.Deviations[0].Rule && o.isOmission })
+	if result.Deviations = testfail.Merge(found, result.Deviations, isSymptom); testfail.IsFromStacks(result.Deviations[0]) {
+		result.Scene, result.Agreed = nil, 0
+	}
+	if d.Explains && result.Stall != nil {
+		if result.Stall.Causes = nil; result.Stall.Leader == nil { // no write is stuck
+			result.Stall = nil
+		}
+	}
+}

@@ -1,0 +1,49 @@
+package replay
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
+)
+
+func TestFailureSelectsCause(t *testing.T) {
+	const (
+		noAgreement, notLinear = "cannot reach agreement", "it is not linearizable"
+		beat                   = "heartbeat 1 2 1 1/1 1; heartbeat 1 3 1 1/1 1"
+		early                  = "running; propose 1 2/1; commit 1 2/1"
+		stuck                  = "running; propose 1 2/1; replicate 1 2 1 1/1 2; replicate 1 3 1 1/1 2\n" +
+			"25 times: wait 100ms; heartbeat 1 2 1 2/1 1; heartbeat 1 3 1 2/1 1"
+	)
+	hashed := strings.NewReplacer("apply 1 1", "1 applied index=1 hash=aa", "apply 2 1", "2 applied index=1 hash=aa",
+		"apply 3 1", "3 applied index=1 hash=aa").Replace(macros["running"])
+	for _, c := range []struct{ name, script, message, want string }{
+		{"fits", early, "1 committed but no quorum", "commit-without-majority UNSAFE"},
+		{"unknown failure", early, "oops", "commit-without-majority likely UNSAFE"},
+		{"does not fit", early, "want a leader, got none", "UNSAFE"},
+		{"named node", "running; apply 2 1", "server 2 apply out of turn", "apply-again"},
+		{"other node", "running; apply 2 1", "server 3 apply out of turn", ""},
+		{"quiet rule", "running; apply 2 1", noAgreement, ""},
+		{"stall", stuck, noAgreement, "no-commit likely no-commit-advance"},
+		{"a stuck write keeps its hypothesis", stuck, notLinear, "no-commit-advance"},
+		{"final silence", "running; wait 250ms; 1 stop", noAgreement, "no-heartbeat likely"},
+		{"usual pause", "running; wait 300ms; " + beat + "; wait 250ms; 1 stop", noAgreement, ""},
+		{"service", hashed, notLinear, "service"},
+		{"commands unknown", "running", notLinear, ""},
+		{"applied twice", hashed + "; 2 applied index=1 hash=aa", notLinear, ""},
+		{"commands differ", strings.TrimSuffix(hashed, "aa") + "bb", notLinear, "commands-differ likely UNSAFE"},
+	} {
+		result := Judge(buildScript(t, c.script), check.Options{Test: raftdiag.TestFailed, Failure: &raftdiag.TestFailure{Message: c.message}}, nil)
+		got := textIf(result.Agreed > 0, "service ")
+		if result.IsExplained() {
+			got += result.Deviations[0].Rule + " " + string(result.Deviations[0].Certainty)
+		}
+		if got += textIf(len(result.Violations) > 0, " UNSAFE"); result.Stall != nil && result.Stall.Point() != nil {
+			got += " " + result.Stall.Point().Name
+		}
+		if got = strings.Join(strings.Fields(got), " "); got != c.want {
+			t.Errorf("%s: %q, want %q", c.name, got, c.want)
+		}
+	}
+}

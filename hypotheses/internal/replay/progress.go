@@ -1,0 +1,188 @@
+package replay
+
+import (
+	"slices"
+	"time"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
+	"github.com/raftdiag/raftdiag/internal/testfail"
+)
+
+// stuckAcks is how often a follower must acknowledge one index, across terms, before its leaders are blamed.
+const stuckAcks = 10
+
+// A progress observes a replay, to learn what a failed test was waiting for and how far that got.
+type progress struct {
+	r           *replay
+	awaited     command
+	proposedAt  window[time.Duration] // by index
+	nodes       [mostNodes]nodeProgress
+	lacksHashes bool // some applied command is not identified
+}
+
+// A command is the last one that the test proposed, however often.
+type command struct {
+	hash      uint64
+	entry     entry // of its latest proposal
+	applied   application
+	stored    *deviation // a majority has acknowledged it, and no commit index has moved since it was proposed
+	hasCommit bool
+}
+
+type nodeProgress struct {
+	received, sent time.Duration
+	newest         time.Duration // when the newest command that it applied was proposed
+	lastWrite      string        // the function that last changed its state
+	lowered        line          // where it last lowered a nextIndex after a response
+	next           map[raftdiag.NodeID]index
+
+	// As a follower.
+	request line          // the last one that a leader sent to it
+	asked   time.Duration // when that was
+	pause   time.Duration // the longest between two requests of that leader
+	acks    deviation     // its latest acknowledgements of one index
+}
+
+func (p *progress) observe(n *node) {
+	r, e, own := p.r, &n.head, &p.nodes[n.number]
+	if !n.isUp {
+		return
+	}
+	switch e.Kind {
+	case raftdiag.Proposed:
+		if e.Trace.Hash != p.awaited.hash || e.Trace.Hash == 0 {
+			p.awaited = command{hash: e.Trace.Hash}
+		}
+		p.awaited.entry, *p.proposedAt.at(uint64(e.Index)) = entry{e.Index, n.term}, r.now
+	case raftdiag.Applied:
+		own.newest = max(own.newest, *p.proposedAt.at(uint64(e.Index)))
+		p.lacksHashes = p.lacksHashes || e.Trace.Hash == 0 && !e.Has(raftdiag.HasSnapshot)
+		if c := &p.awaited; c.hash != 0 && c.hash == e.Trace.Hash && c.applied.node == nil {
+			c.applied = application{n, e.Index, r.now}
+		}
+	case raftdiag.Sent:
+		if own.sent = r.now; isValid(e) && (e.Type == raftdiag.MsgApp || e.Type == raftdiag.MsgSnap) {
+			to := &p.nodes[r.node(e.To).number]
+			if to.pause = max(to.pause, r.now-to.asked); n.leads == nil || to.request.step < n.leads.at.step {
+				to.pause = 0
+			}
+			to.request, to.asked = r.line, r.now
+		}
+	case raftdiag.Received:
+		isAccept := e.Type == raftdiag.MsgAppResp && !e.Reject
+		if own.received = r.now; isAccept && isValid(e) && n.leads != nil {
+			p.acknowledge(n, r.node(e.From), e.Index)
+		}
+	case raftdiag.EntryCommitted:
+		p.awaited.hasCommit, p.awaited.stored = true, nil
+	case raftdiag.ProgressRow:
+		if own.next == nil {
+			own.next = map[raftdiag.NodeID]index{}
+		}
+		if e.Next < own.next[e.Peer] && n.handler == progressPart && e.Trace.Site != nil {
+			own.lowered = r.line
+		}
+		own.next[e.Peer] = e.Next
+	}
+	writes := []raftdiag.Kind{raftdiag.State, raftdiag.RoleChanged, raftdiag.LogRow, raftdiag.ProgressRow, raftdiag.EntryCommitted}
+	if e.Trace.Site != nil && slices.Contains(writes, e.Kind) {
+		own.lastWrite = e.Trace.Site.Function
+	}
+}
+
+func (p *progress) acknowledge(leader, peer *node, i index) {
+	r, c, d := p.r, &p.awaited, &p.nodes[peer.number].acks
+	if d.want.index != i+1 || leader.log.last <= i {
+		*d = deviation{rule: entriesWithheld, also: progressPart, peer: peer, want: entry{index: i + 1}, at: r.line, time: r.now}
+	}
+	d.node, d.term, d.count, d.until, d.because, d.site = leader, leader.term, d.count+1, r.now, r.line, p.nodes[peer.number].request
+	if c.hasCommit || c.stored != nil || c.entry.term != leader.term {
+		return
+	}
+	copies := r.nodesWhere(func(n *node) bool { return leader.leads.follower(n).matched >= c.entry.index }).with(leader)
+	if r.isMajority(leader, copies) {
+		c.stored = &deviation{rule: noCommit, also: progressPart, node: leader, term: leader.term, at: r.line, time: r.now,
+			want: c.entry, count: copies.size(), total: r.countVoters(leader)}
+	}
+}
+
+// laggards returns the reachable nodes that lack the awaited command, if another node has applied it.
+func (p *progress) laggards() nodeSet {
+	a := p.awaited.applied
+	return p.r.nodesWhere(func(n *node) bool {
+		return a.node != nil && p.nodes[n.number].received > a.time && !n.isDisconnected && n.highestApplied < a.index
+	})
+}
+
+// conclude records where the awaited command stopped, if the rules have not, and moves each back-off to where it is decided.
+func (p *progress) conclude() {
+	r := p.r
+	for _, d := range slices.Concat(r.found[noBackOff], r.found[slowBackOff]) {
+		if at := p.nodes[d.node.number].lowered; at.step > d.at.step {
+			d.site = at
+		}
+	}
+	if kind, _ := testfail.Classify(r.options.Failure); kind != testfail.NoAgreement {
+		return
+	}
+	for _, n := range generic.Filter(r.nodes, p.laggards().has) {
+		d := &p.nodes[n.number].acks
+		isStuck := d.count >= stuckAcks && d.want.index <= p.awaited.applied.index && r.now-d.until < r.patience()
+		if isStuck && len(r.found[entriesWithheld]) == 0 {
+			r.record(d)
+		}
+	}
+	if d := p.awaited.stored; d != nil && d.node.term == d.term && r.now-d.time > r.patience() && len(r.found[noCommit]) == 0 {
+		d.until, d.elapsed = r.now, r.now-d.time
+		r.record(d)
+	}
+}
+
+// isOvercome reports whether the cluster has shown that it makes progress in spite of d.
+func (p *progress) isOvercome(d *deviation) bool {
+	if d.rule == noHeartbeat && d.isCutOff {
+		return d.elapsed <= p.nodes[d.peer.number].pause
+	}
+	return !slices.ContainsFunc(p.r.nodes, func(n *node) bool { return p.nodes[n.number].newest <= d.until })
+}
+
+// explainWait returns those of the deviations in fit that kept the test waiting.
+func (p *progress) explainWait(kind testfail.Kind, all, fit []*deviation) failure {
+	r, laggards := p.r, p.laggards()
+	fit = slices.DeleteFunc(fit, p.isOvercome)
+	if kind != testfail.NoAgreement || laggards == 0 {
+		return r.explain(all, fit)
+	}
+	// If a laggard keeps responding to leaders that make progress, elections are not the obstacle.
+	isServed := slices.ContainsFunc(fit, func(d *deviation) bool { return d.rule == entriesWithheld && d.count >= stuckAcks })
+	fit = generic.Filter(fit, func(d *deviation) bool {
+		involves := func(n *node) bool { return n != nil && laggards.has(n) }
+		isInvolved := slices.ContainsFunc([]*node{d.node, d.peer, d.rival}, involves) || d.request != nil && involves(d.request.from)
+		return (isInvolved || d.elects.node != nil) && !(isServed && d.rule.Part == timerPart)
+	})
+	f := r.explain(all, fit)
+	if len(f.path) == 0 { // damage to a log lasts, however old it is
+		f.path = generic.Filter(fit, func(d *deviation) bool {
+			return d.rule.IsMust && !d.isIdle && laggards.has(d.node) && p.nodes[d.node.number].newest <= d.time
+		})
+	}
+	return f
+}
+
+// confirmsHolder reports whether a node fell silent after it changed its state, presumably with the lock held, in a function
+// on the stack of the suspected holder.
+func (p *progress) confirmsHolder(d *raftdiag.Deviation) bool {
+	inside := d.Callers
+	switch {
+	case d.Location == nil, d.Rule == testfail.DataRace.Name:
+		return false
+	case d.Rule == testfail.SendsLocked.Name, d.Rule == testfail.WaitsLocked.Name:
+		inside = append(slices.Clip(inside), *d.Location)
+	}
+	return slices.ContainsFunc(p.r.nodes, func(n *node) bool {
+		own := &p.nodes[n.number]
+		isSilent := n.isUp && p.r.now-own.sent > longestWait
+		return isSilent && slices.ContainsFunc(inside, func(l raftdiag.Location) bool { return l.Function == own.lastWrite })
+	})
+}

@@ -1,0 +1,110 @@
+package locktrace
+
+import (
+	"cmp"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io/fs"
+	"maps"
+	"os"
+	"path"
+	"path/filepath"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/goshim"
+	"github.com/raftdiag/raftdiag/internal/stacks"
+)
+
+// A snapshot is the latest dump of one package's watchdog.
+type snapshot struct {
+	process string
+	taken   int64 // in Unix nanoseconds
+	stacks  string
+	holds   []stacks.Hold
+}
+
+// Finish writes the record of the mutexes that were held when a test failed.
+func (t *Tracer) Finish(test *goshim.Test) {
+	var all []snapshot
+	names, _ := fs.Glob(os.DirFS(test.Dir), "locks-*-*") // the pattern is valid
+	for _, name := range names {
+		file := filepath.Join(test.Dir, name)
+		if test.Outcome != raftdiag.TestPassed && !strings.HasSuffix(name, ".new") {
+			text, err := os.ReadFile(file)
+			t.warn(err)
+			if s := t.readSnapshot(string(text), test.Returned); len(s.holds) > 0 {
+				s.process = strings.Split(name, "-")[1]
+				all = append(all, s)
+			}
+		}
+		_ = os.Remove(file) // the watchdog may just have renamed it
+	}
+	if len(all) == 0 {
+		return
+	} else if test.Overlaps {
+		t.warn(errors.New("tests ran in parallel (hint: go test -parallel=1)"))
+		return
+	}
+	newest := slices.MaxFunc(all, func(a, b snapshot) int { return cmp.Compare(a.taken, b.taken) })
+	var holds []stacks.Hold
+	for _, s := range all {
+		if s.process == newest.process {
+			holds = append(holds, s.holds...)
+		}
+	}
+	head, _ := json.Marshal(holds)          // numbers and strings always encode
+	for ; test != nil; test = test.Parent { // a subtest may use the cluster of its parent
+		t.warn(os.WriteFile(filepath.Join(test.Dir, stacks.RecordFile), fmt.Appendf(head, "\n%s", newest.stacks), 0o666))
+		if _, err := os.Stat(filepath.Join(test.Dir, goshim.TraceFile)); err == nil || test.Parent != nil && test.Parent.Name == "" {
+			break
+		}
+	}
+}
+
+// readSnapshot omits the holds that ended before the test returned, which is zero if it never did.
+func (t *Tracer) readSnapshot(text string, returned time.Time) (s snapshot) {
+	const teardown = 500 * time.Millisecond // its deferred calls may have released the holder
+	s.stacks, text, _ = strings.Cut(text, "\ntaken ")
+	_, _ = fmt.Sscan(text, &s.taken)
+	holds := map[int]stacks.Hold{}
+	for line := range strings.Lines(text) {
+		var number int
+		var h stacks.Hold
+		var at int64
+		if _, err := fmt.Sscanf(line, "held %d %d %d %q %d", &number, &h.Mutex, &h.Millis, &h.Lock.File, &h.Lock.Line); err == nil {
+			holds[number] = h
+		} else if _, err := fmt.Sscanf(line, "released %d %d", &number, &at); err == nil {
+			if returned.IsZero() || returned.Sub(time.Unix(0, at)) > teardown {
+				delete(holds, number)
+			}
+		}
+	}
+	for _, number := range slices.Sorted(maps.Keys(holds)) {
+		h := holds[number]
+		dir, ok := t.dirs[path.Dir(h.Lock.File)]
+		if !ok {
+			continue
+		}
+		source, err := os.ReadFile(filepath.Join(dir, path.Base(h.Lock.File)))
+		t.warn(err)
+		for _, section := range Sections(h.Lock.File, source) {
+			if section.Lock.Line == h.Lock.Line {
+				s.holds = append(s.holds, stacks.Hold{Mutex: h.Mutex, Millis: h.Millis, Section: section})
+			}
+		}
+	}
+	return s
+}
+
+func (t *Tracer) warn(err error) {
+	if text := fmt.Sprint("the holders of mutexes were not recorded: ", err); err != nil && !slices.Contains(t.warnings, text) {
+		t.warnings = append(t.warnings, text)
+	}
+}
+
+// Warnings returns why records are missing.
+func (t *Tracer) Warnings() []string { return t.warnings }

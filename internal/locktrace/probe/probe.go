@@ -1,0 +1,223 @@
+// Package probe is copied into each package of a traced program that uses a mutex. It compiles as Go 1.15, and its names
+// have a prefix so that they collide with none of the user's.
+//
+// The race detector must not see its synchronization, which would hide the program's races. The table of holds is therefore
+// used only between raftdiagHide and raftdiagShow, in go:norace functions, and never through a map, append or copy.
+// The watchdog avoids fmt, whose sync.Pool would order it after the program's goroutines.
+package probe
+
+import (
+	raftdiagOS "os"
+	raftdiagPath "path"
+	raftdiagRuntime "runtime"
+	raftdiagStrconv "strconv"
+	raftdiagSync "sync"
+	raftdiagTime "time"
+	raftdiagUnsafe "unsafe"
+)
+
+const raftdiagTickMillis = 250
+
+// A raftdiagMutex is the address of a Mutex or RWMutex.
+type raftdiagMutex byte
+
+// A raftdiagLocker is a mutex at one of its calls in the source.
+type raftdiagLocker struct {
+	File     string // without the directory; empty in a wrapper, whose caller is recorded instead
+	Line     int
+	Function int // the line on which it starts
+	Mutex    raftdiagSync.Locker
+}
+
+type raftdiagHold struct {
+	at     raftdiagLocker
+	mutex  *raftdiagMutex
+	number int
+}
+
+type raftdiagHoldTable struct {
+	list        [256]raftdiagHold // oldest first
+	size, count int
+}
+
+var (
+	raftdiagHoldsGuard raftdiagSync.Mutex
+	raftdiagHolds      raftdiagHoldTable
+)
+
+func raftdiagHide() { raftdiagRaceDisable(); raftdiagHoldsGuard.Lock() }
+func raftdiagShow() { raftdiagHoldsGuard.Unlock(); raftdiagRaceEnable() }
+
+func (l raftdiagLocker) address() *raftdiagMutex {
+	switch m := l.Mutex.(type) {
+	case *raftdiagSync.Mutex:
+		return (*raftdiagMutex)(raftdiagUnsafe.Pointer(m))
+	case *raftdiagSync.RWMutex:
+		return (*raftdiagMutex)(raftdiagUnsafe.Pointer(m))
+	}
+	return nil // the user's own type, whose methods have their probes
+}
+
+func (l raftdiagLocker) Lock()    { l.address().lock(l, false) }
+func (l raftdiagLocker) RLock()   { l.address().lock(l, true) }
+func (l raftdiagLocker) Unlock()  { l.address().remove(l); l.Mutex.Unlock() }
+func (l raftdiagLocker) RUnlock() { l.address().remove(l); l.Mutex.(*raftdiagSync.RWMutex).RUnlock() }
+
+type raftdiagCond struct{ *raftdiagSync.Cond }
+
+func (c raftdiagCond) Wait() {
+	l := raftdiagLocker{Mutex: c.L}
+	at := l.address().remove(l)
+	if c.Cond.Wait(); at.Mutex != nil {
+		l.address().add(at, false)
+	}
+}
+
+// lock has a frame of its own, so that a dump shows which mutex a goroutine waits for.
+//
+//go:noinline
+func (m *raftdiagMutex) lock(l raftdiagLocker, isShared bool) {
+	if l.File == "" {
+		_, l.File, l.Line, _ = raftdiagRuntime.Caller(3)
+	}
+	if isShared {
+		l.Mutex.(*raftdiagSync.RWMutex).RLock()
+	} else {
+		l.Mutex.Lock()
+	}
+	if m != nil {
+		m.add(l, isShared)
+	}
+}
+
+//go:norace
+func (m *raftdiagMutex) add(at raftdiagLocker, isShared bool) {
+	raftdiagHide()
+	t := &raftdiagHolds
+	for i := t.size - 1; i >= 0; i-- {
+		if isStale := t.list[i].mutex == m && !isShared; isStale || i == 0 && t.size == len(t.list) {
+			t.drop(i)
+		}
+	}
+	t.list[t.size] = raftdiagHold{at, m, t.count}
+	t.size, t.count = t.size+1, t.count+1
+	raftdiagShow()
+}
+
+// remove ends a hold and returns its site. Of several readers it takes the newest in the same function, or else the newest.
+//
+//go:norace
+func (m *raftdiagMutex) remove(by raftdiagLocker) (at raftdiagLocker) {
+	raftdiagHide()
+	t, found := &raftdiagHolds, -1
+	for i := 0; i < t.size; i++ {
+		if h := &t.list[i]; h.mutex == m && (found < 0 || at.Function != by.Function || h.at.Function == by.Function) {
+			found, at = i, h.at
+		}
+	}
+	if found >= 0 {
+		t.drop(found)
+	}
+	raftdiagShow()
+	return at
+}
+
+//go:norace
+func (t *raftdiagHoldTable) drop(i int) {
+	for t.size--; i < t.size; i++ {
+		t.list[i] = t.list[i+1]
+	}
+	t.list[i] = raftdiagHold{}
+}
+
+//go:norace
+func (t *raftdiagHoldTable) refresh() {
+	raftdiagHide()
+	for t.size = 0; t.size < raftdiagHolds.size; t.size++ {
+		t.list[t.size] = raftdiagHolds.list[t.size]
+	}
+	raftdiagShow()
+}
+
+// A raftdiagLockWatchdog writes the lasting holds and all stacks to the directory of the running test.
+type raftdiagLockWatchdog struct {
+	holds    raftdiagHoldTable
+	ticks    map[int]int // by the number of a hold
+	written  map[int]bool
+	file     string
+	isDue    bool
+	earliest raftdiagTime.Time // for the next dump
+}
+
+// A timer leaves no goroutine for leak checkers to find, and one that starts here is outside of any synctest bubble.
+func init() {
+	if raftdiagOS.Getenv("RAFTDIAG_TEST_DIR") != "" {
+		new(raftdiagLockWatchdog).tick()
+	}
+}
+
+func (w *raftdiagLockWatchdog) tick() {
+	defer raftdiagTime.AfterFunc(raftdiagTickMillis*raftdiagTime.Millisecond, w.tick)
+	w.holds.refresh()
+	ticks := map[int]int{}
+	for _, h := range w.holds.list[:w.holds.size] {
+		n := w.ticks[h.number] + 1
+		// Each doubling of its age is dumped: a test may give up within a second, and the first waiter may come much later.
+		ticks[h.number], w.isDue = n, w.isDue || n > 1 && n&(n-1) == 0
+	}
+	w.ticks = ticks
+	for number := range w.written {
+		if ticks[number] == 0 {
+			delete(w.written, number)
+			w.noteRelease(number)
+		}
+	}
+	if began := raftdiagTime.Now(); w.isDue && began.After(w.earliest) {
+		w.dump()
+		w.isDue, w.earliest = false, began.Add(20*raftdiagTime.Since(began)) // a dump pauses the program: allow 5 % of the time
+	}
+}
+
+func (*raftdiagLockWatchdog) now() string {
+	return raftdiagStrconv.FormatInt(raftdiagTime.Now().UnixNano(), 10)
+}
+
+// noteRelease and dump ignore write errors, because the directory of a test that has passed is deleted.
+func (w *raftdiagLockWatchdog) noteRelease(number int) {
+	if f, err := raftdiagOS.OpenFile(w.file, raftdiagOS.O_WRONLY|raftdiagOS.O_APPEND, 0); err == nil {
+		_, _ = f.WriteString("released " + raftdiagStrconv.Itoa(number) + " " + w.now() + "\n")
+		_ = f.Close()
+	}
+}
+
+func (w *raftdiagLockWatchdog) dump() {
+	dir := raftdiagOS.Getenv("RAFTDIAG_TEST_DIR")
+	if dir == "" {
+		return
+	}
+	var stacks []byte
+	for size := 1 << 20; len(stacks) == cap(stacks) && size <= 64<<20; size *= 4 {
+		stacks = make([]byte, size)
+		stacks = stacks[:raftdiagRuntime.Stack(stacks, true)]
+	}
+	w.holds.refresh() // a hold that is still there has lasted throughout the dump
+	itoa := raftdiagStrconv.Itoa
+	address := func(p raftdiagUnsafe.Pointer) string { return raftdiagStrconv.FormatUint(uint64(uintptr(p)), 10) }
+	_, self, _, _ := raftdiagRuntime.Caller(0)
+	text := string(stacks) + "\ntaken " + w.now() + "\n"
+	w.written = map[int]bool{}
+	for _, h := range w.holds.list[:w.holds.size] {
+		if raftdiagPath.Dir(h.at.File) == "." {
+			h.at.File = raftdiagPath.Join(raftdiagPath.Dir(self), h.at.File)
+		}
+		if ticks := w.ticks[h.number]; ticks > 1 {
+			w.written[h.number] = true
+			text += "held " + itoa(h.number) + " " + address(raftdiagUnsafe.Pointer(h.mutex)) + " " + itoa(ticks*raftdiagTickMillis) + " " +
+				raftdiagStrconv.Quote(h.at.File) + " " + itoa(h.at.Line) + "\n"
+		}
+	}
+	w.file = dir + "/locks-" + itoa(raftdiagOS.Getpid()) + "-" + address(raftdiagUnsafe.Pointer(w))
+	if raftdiagOS.WriteFile(w.file+".new", []byte(text), 0666) == nil {
+		_ = raftdiagOS.Rename(w.file+".new", w.file)
+	}
+}

@@ -1,0 +1,68 @@
+package testfail
+
+import (
+	"slices"
+
+	"github.com/raftdiag/raftdiag"
+)
+
+// A Rule is a requirement on concurrent code that stacks can show to be broken.
+type Rule struct{ Name, Title, NextStep string }
+
+// Part is the part of a Raft that these rules belong to.
+const Part = "lock"
+
+// The rules.
+var (
+	LocksTwice = Rule{"locks-twice", "do not lock a mutex that is already held",
+		"Unlock first, or remove the second lock: Go's mutexes are not reentrant."}
+	NotReleased = Rule{"lock-not-released", "unlock on every path",
+		"Unlock before every return, or defer the unlock."}
+	LockOrder = Rule{"lock-order", "lock mutexes in one order",
+		"Lock these mutexes in the same order everywhere, or unlock one before locking the next."}
+	SendsLocked = Rule{"sends-while-locked", "do not send on a channel while locked",
+		"Unlock before the send. To keep messages in order, send them from one goroutine."}
+	WaitsLocked = Rule{"waits-while-locked", "do not wait while locked",
+		"Unlock before an RPC, a sleep, a receive or a long loop, and check the state again after locking."}
+	BlocksTest = Rule{"blocks-the-test", "return to the caller without blocking",
+		"Move the blocking operation to a goroutine, or check that its other end is running."}
+	DataRace = Rule{"data-race", "synchronize access to shared memory",
+		"Hold the same mutex at both accesses, or copy the data while it is held."}
+
+	Rules = []Rule{LocksTwice, NotReleased, LockOrder, SendsLocked, WaitsLocked, BlocksTest, DataRace}
+)
+
+// IsFromStacks reports whether d is a hang, a data race or a panic that the stacks in a test's output show.
+func IsFromStacks(d raftdiag.Deviation) bool {
+	return len(d.Stacks) > 0 && d.Level == ""
+}
+
+// Deviations returns a copy of what the stacks of a failure show. f may be nil.
+func Deviations(f *raftdiag.TestFailure) []raftdiag.Deviation {
+	if f == nil || f.Context == nil {
+		return nil
+	}
+	return slices.Clone(f.Context.Deviations)
+}
+
+// Merge orders the deviations from stacks and from a trace. It may change both lists.
+//
+// A suspect, such as a held mutex that the test itself does not wait for, yields to the trace's explanation,
+// unless that is a symptom: something that a blocked node would fail to do.
+func Merge(stacks, traced []raftdiag.Deviation, isSymptom bool) []raftdiag.Deviation {
+	if len(stacks) == 0 {
+		return traced
+	}
+	d, isExplained := &stacks[0], len(traced) > 0 && traced[0].Explains
+	if d.IsSuspect && d.Certainty != raftdiag.Possible && (isSymptom || !isExplained) {
+		d.Explains, d.IsSuspect = true, false
+	}
+	isUnsafe := slices.ContainsFunc(traced, func(o raftdiag.Deviation) bool { return o.Unsafe })
+	if !d.Explains && (isExplained || isUnsafe) {
+		return slices.Concat(traced[:1], stacks, traced[1:])
+	}
+	for i := range traced {
+		traced[i].Explains = false
+	}
+	return slices.Concat(stacks, traced)
+}
