@@ -70,6 +70,11 @@ type Virtual struct {
 	Late    string        // the error for a timeout
 	Disk    time.Duration // duration of a disk write
 
+	StartGap  time.Duration // from the start of one node to that of the next
+	StopGap   time.Duration // the same for the graceful shutdown that follows the run
+	IdleAfter time.Duration // when clients pause, from the start of the last node
+	IdleFor   time.Duration // how long they pause
+
 	// Clock maps true time to a node's local time. Nil means no skew.
 	Clock func(node uint64, t time.Time) time.Time
 	// Pace returns a node's tick rate relative to Config.Tick. Nil means 1.

@@ -150,14 +150,10 @@ func (c *cluster) live(watch func(c *cluster, end func())) (out *Outcome, err er
 			info.first(&o.Faults[i], c)
 		}
 	}
-	for _, b := range c.hosts {
-		if b.absent {
-			continue
-		}
-		if err := c.boot(b); err != nil {
-			return nil, fmt.Errorf("cluster: boot node %d: %w", b.id, err)
-		}
+	if err := c.bootAll(); err != nil {
+		return nil, err
 	}
+	c.scheduleIdle()
 	for i := range o.Faults {
 		c.tasks.Go(c.clock, func() { c.inject(scripts, i, start, release[i]) })
 	}
@@ -185,6 +181,7 @@ func (c *cluster) live(watch func(c *cluster, end func())) (out *Outcome, err er
 			out.Missed = append(out.Missed, f)
 		}
 	}
+	c.stopInTurn(scripts, out)
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	return out, c.err

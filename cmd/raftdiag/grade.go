@@ -44,7 +44,8 @@ func newGrade() *cobra.Command {
 		Long: `grade runs the reference cluster on a virtual clock with known faults and with
 harmless look-alikes, damages the logs, diagnoses them, and compares each diagnosis
 with the ground truth. The seed varies the nodes, groups, timers, latencies, clocks,
-election settings and log format. The same seed always produces identical logs.
+election settings and log format. The same seed always produces identical logs. Seeds above 100 add reordered messages, staggered
+starts, idle periods and graceful shutdowns.
 
 A fault that has no impact, compared with the same run without it, is graded as
 healthy. Simple baselines are graded alongside raftdiag. Some cases, and the seeds

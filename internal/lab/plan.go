@@ -109,7 +109,7 @@ func Draw(c cluster.FaultInfo, seed uint64, set ...func(*cluster.Config)) (*Plan
 		v.Disk = min(times(conf.Latency, between(storage, 0.1, 8)), election/40)
 	}
 
-	at := times(election, between(rng, 4, 10))
+	at := times(election, between(rng, 4, 10)) + p.drawRoutine(election)
 	conf.Duration = at + times(election, between(rng, 8, 18))
 	for _, f := range set {
 		f(conf)
@@ -151,6 +151,7 @@ func (p *Plan) inject(at, election time.Duration) error {
 
 // FromBoot replaces the plan's fault by NAME:at=0s, which has the default parameters.
 func (p *Plan) FromBoot() {
+	p.Config.Virtual.StartGap = 0 // the fault is set up on all nodes before the first message
 	p.Config.Faults = []cluster.Fault{{Name: p.Case.Name, For: p.Case.For}}
 }
 
