@@ -20,14 +20,14 @@ func (t *Timeline) IsInFinalShutdown(f *Lane) bool {
 	if !ok || stop.Time() == raftdiag.NoStamp {
 		return false
 	}
-	stops := []raftdiag.Stamp{stop.Time()}
+	stops, ahead := []raftdiag.Stamp{stop.Time()}, t.clockOffsets(f)
 	for _, l := range t.Lanes {
-		if l != f && l.unansweredFor(f.Node) > time.Duration(len(t.Lanes)-1)*stopInterval {
+		if _, isComparable := ahead[l]; !isComparable && l.unansweredFor(f.Node) > time.Duration(len(t.Lanes)-1)*stopInterval {
 			return false // measured on one clock, so it also holds if the nodes' clocks differ
 		}
 		if later, ok := l.FinalStop(); ok {
-			stops = append(stops, max(later.Time(), stop.Time()))
-		} else if l.End().Time() > stop.Time() {
+			stops = append(stops, max(later.Time()-ahead[l], stop.Time()))
+		} else if l.End().Time()-ahead[l] > stop.Time() {
 			return false
 		}
 	}
@@ -38,6 +38,56 @@ func (t *Timeline) IsInFinalShutdown(f *Lane) bool {
 		}
 	}
 	return true
+}
+
+// ShutdownBegins returns the position in each lane at which the first node of a final shutdown stops.
+func (t *Timeline) ShutdownBegins() map[*Lane]int {
+	begins := map[*Lane]int{}
+	for _, f := range t.Lanes {
+		if !t.IsInFinalShutdown(f) {
+			continue
+		}
+		stop, _ := f.FinalStop()
+		ahead := t.clockOffsets(f)
+		for _, l := range t.Lanes {
+			i, ok := l.PlaceAt(stop.Time() + ahead[l])
+			if earlier, has := begins[l]; ok && (!has || i < earlier) {
+				begins[l] = i
+			}
+		}
+	}
+	return begins
+}
+
+// clockOffsets returns how far each lane's clock is provably ahead of from's. Followers are compared through their leader.
+func (t *Timeline) clockOffsets(from *Lane) map[*Lane]raftdiag.Stamp {
+	ahead := map[*Lane]raftdiag.Stamp{from: 0}
+	for queue := []*Lane{from}; len(queue) > 0; queue = queue[1:] {
+		a := queue[0]
+		for _, b := range t.Lanes {
+			if _, ok := ahead[b]; ok || !a.Heard(b.Node, raftdiag.MsgApp, raftdiag.MsgAppResp) {
+				continue
+			}
+			ahead[b], queue = ahead[a]+t.arrivesEarlyBy(b, a)-t.arrivesEarlyBy(a, b), append(queue, b)
+		}
+	}
+	return ahead
+}
+
+// arrivesEarlyBy returns how long before its send the latest append or response from a appears to arrive at b, or 0.
+func (t *Timeline) arrivesEarlyBy(a, b *Lane) (early raftdiag.Stamp) {
+	for _, mt := range [...]raftdiag.MessageType{raftdiag.MsgApp, raftdiag.MsgAppResp} {
+		p := t.Pair(Channel{a.Node, b.Node, mt})
+		for k, send := range slices.Backward(p.Sends) {
+			if p.isDelivered(k) {
+				if received := b.StampNear(int(p.Receives[p.ReceiveOf[k]])); received != raftdiag.NoStamp {
+					early = max(early, a.StampNear(int(send))-received)
+				}
+				break
+			}
+		}
+	}
+	return early
 }
 
 // unansweredFor returns how long the lane keeps sending requests to n after its last message from n.
@@ -63,7 +113,7 @@ func (t *Timeline) EndsBefore(n raftdiag.NodeID, v Vacancy, p Patience) bool {
 	}
 	campaigns := positionsIn(l.rounds[electionRound], max(v.From-1, l.lastReceiptFrom(n)), l.hi)
 	isLong := len(campaigns) > 1 && l.Outlasts(max(l.lo, l.lastReceiptFrom(n)), p.Clock) // an election timeout may be seconds
-	if len(campaigns) < p.Rounds && !isLong || f.End().Time() >= l.StampNear(int(campaigns[0])) {
+	if len(campaigns) < p.Rounds && !isLong || f.End().Time()-t.clockOffsets(l)[f] >= l.StampNear(int(campaigns[0])) {
 		return false
 	}
 	if _, leads := f.LeadsAtEnd(); leads && t.GoesOn(n, l.Node, p) {

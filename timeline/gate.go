@@ -233,7 +233,7 @@ func (v *voterView) collectMessages() {
 			p.Attempts = len(v.sends)
 		}
 		v.heard = v.ofTerm(v.l, positionsIn(v.l.Receives(Channel{n, v.leader, raftdiag.MsgAppResp}), v.lo, v.hi))
-		for _, i := range positionsIn(v.l.failures[n], v.lo, v.hi) {
+		for _, i := range positionsIn(v.l.failures[n], max(v.lo, v.l.StartupEnd(n, s.From)), v.hi) {
 			p.Failures = append(p.Failures, Proof{v.l, int(i)})
 		}
 		for _, i := range v.heard {

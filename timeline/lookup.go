@@ -45,6 +45,21 @@ func (l *Lane) NextBehind(peer raftdiag.NodeID, lo, hi int) (Proof, bool) {
 	return Proof{}, false
 }
 
+// StartupEnd returns the position of the first message from peer if that lies before position i and the peer refused
+// connections until then, and otherwise 0. Send errors before it only show that the peer started later.
+func (l *Lane) StartupEnd(peer raftdiag.NodeID, i int) int {
+	first := i
+	for c, positions := range l.receives.all() {
+		if c.From == peer && len(positions) > 0 {
+			first = min(first, int(positions[0]))
+		}
+	}
+	if last, ok := l.FailuresTo(peer, l.lo, first); ok && first < i && Refused(last.Event().Text) {
+		return first
+	}
+	return 0
+}
+
 // Failures returns the transport errors for peer in [lo, hi).
 func (l *Lane) Failures(peer raftdiag.NodeID, lo, hi int) []Proof {
 	return l.proofsBetween(l.failures[peer], lo, hi)

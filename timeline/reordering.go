@@ -3,6 +3,7 @@ package timeline
 import (
 	"slices"
 	"sort"
+	"time"
 
 	"github.com/raftdiag/raftdiag"
 )
@@ -45,22 +46,87 @@ func (ten *Tenure) waitsAt(match raftdiag.Index, lo, hi int, p Patience) bool {
 	case hi < ten.End:
 		return l.Passed(p, healedFactor, lo, hi) && !l.atOnce(lo, hi)
 	}
-	return p.Complete || l.Passed(p, 1, lo, hi) && !l.atOnce(lo, hi)
+	return p.Complete || l.Passed(p, 1, lo, hi) && !l.atOnce(lo, hi) && !ten.isSettling(lo, p)
 }
 
 // MayBeReordered reports whether the rejections from first to last, which are the end of responses, may belong to appends
 // that overtook each other. Such rejections come in one burst. Either an accept of that term already covers them, or the
 // log ends before the leader has had time to retry.
 func (l *Lane) MayBeReordered(responses []int32, first, last int, p Patience) bool {
-	beats := func(i, j int) int {
-		return max(countBetween(l.rounds[beatRound], i, j), countBetween(l.rounds[heardRound], i, j))
+	rejection := l.rec(last)
+	isAccepted := func(index raftdiag.Index) bool {
+		return slices.ContainsFunc(responses, func(i int32) bool {
+			r := l.rec(int(i))
+			return r.accepts(index) && r.mayHaveTerm(rejection.term())
+		})
 	}
-	if beats(l.lo, l.hi) == 0 || beats(first, last) >= p.Rounds {
+	if l.endsSoonAfter(first, p) && isAccepted(1) { // the logs have matched in this term
+		return true
+	}
+	if l.beats(l.lo, l.hi) == 0 || l.beats(first, last) >= p.Rounds {
 		return false
 	}
-	rejection := l.rec(last)
-	return beats(first, l.hi) < p.Rounds && !p.Complete || slices.ContainsFunc(responses, func(i int32) bool {
-		r := l.rec(int(i))
-		return r.accepts(rejection.index()) && r.mayHaveTerm(rejection.term())
-	})
+	return l.beats(first, l.hi) < p.Rounds && !p.Complete || isAccepted(rejection.index())
+}
+
+// settleBeats is how many heartbeats a link that reorders may go without progress: the longest usual election timeout. On a
+// busy machine, the rejections and retries of a correct program take ten or more.
+const settleBeats = 2 * electionBeats
+
+// settleTime limits that wait where heartbeats are slow, because clients time out whatever the reason.
+const settleTime = 2 * time.Second
+
+// isSettling reports whether the log ends too soon after position since to tell a stall from the retries that follow
+// reordered appends.
+func (ten *Tenure) isSettling(since int, p Patience) bool {
+	l := ten.Lane
+	if stop, ok := l.FinalStop(); ten.End < l.hi && (!ok || ten.End < stop.I) {
+		return false
+	}
+	return l.endsSoonAfter(since, p) && ten.showsReordering()
+}
+
+// endsSoonAfter reports whether a log with heartbeats and timestamps ends within settleBeats of position i.
+func (l *Lane) endsSoonAfter(i int, p Patience) bool {
+	if p.Complete || l.Prints(Out, raftdiag.MsgHeartbeat)+l.Prints(In, raftdiag.MsgHeartbeat) == 0 || l.beats(i, l.hi) >= settleBeats {
+		return false
+	}
+	wait := l.elapsed(i, l.hi)
+	return wait > 0 && wait < min(p.Clock, settleTime)
+}
+
+// beats counts the heartbeat rounds that the node sends or receives in (i, j).
+func (l *Lane) beats(i, j int) int {
+	return max(countBetween(l.rounds[beatRound], i, j), countBetween(l.rounds[heardRound], i, j))
+}
+
+// showsReordering reports whether a follower rejects an append that lies beyond the entries it has accepted in this tenure.
+// Its log matches the leader's, so an earlier append was overtaken or lost.
+func (ten *Tenure) showsReordering() bool {
+	l := ten.Lane
+	for c, positions := range l.receives.all() {
+		if c.Type != raftdiag.MsgAppResp {
+			continue
+		}
+		var match raftdiag.Index
+		for _, i := range positionsIn(positions, ten.Begin, ten.End) {
+			switch r := l.rec(int(i)); {
+			case r.isAccept():
+				match = max(match, r.index())
+			case r.isReject() && match > 0 && r.index() > match:
+				return true
+			}
+		}
+	}
+	return false
+}
+
+// matchedAt returns the position at which peer first acknowledges index, or the start of the tenure.
+func (ten *Tenure) matchedAt(peer raftdiag.NodeID, index raftdiag.Index) int {
+	for _, i := range positionsIn(ten.Lane.Receives(Channel{peer, ten.Leader, raftdiag.MsgAppResp}), ten.Begin, ten.End) {
+		if ten.Lane.rec(int(i)).accepts(index) {
+			return int(i)
+		}
+	}
+	return ten.Begin
 }

@@ -222,7 +222,7 @@ func (ten *Tenure) evaluateStall(p Patience, usual, from, to int, commit, last r
 	switch {
 	case open && p.Complete && ten.End == l.hi:
 		return s, true
-	case s.Rounds >= need && open && l.isBurst(from, to):
+	case s.Rounds >= need && open && (l.isBurst(from, to) || ten.isSettling(from, p)):
 	case open && countBetween(l.rounds[beatRound], from, to) < need && l.isStillCommitting(p, from, to):
 	case s.Rounds >= need:
 		return s, l.confirmsCommit(from, to, need, commit)
@@ -398,5 +398,5 @@ func (ten *Tenure) Behind(n raftdiag.NodeID, p Patience) (Stall, bool) {
 	}
 	s := Stall{Tenure: ten, Index: match + 1, Last: commit, From: from, To: ten.End, Open: true, Commit: match}
 	s.Rounds = l.Rounds(from, ten.End)
-	return s, l.Passed(p, 1, from, ten.End) && !l.isBurst(from, ten.End)
+	return s, l.Passed(p, 1, from, ten.End) && !l.isBurst(from, ten.End) && !ten.isSettling(max(from, ten.matchedAt(n, match)), p)
 }

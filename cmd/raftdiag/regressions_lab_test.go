@@ -18,6 +18,10 @@ func TestLabRegressions(t *testing.T) {
 		why  string
 	}{
 		{"burst", 14, "rejections that an accept overtook on the way took nothing back"},
+		{"skewed-clock", 102, "the nodes shut down in turn, and one clock is an hour ahead"},
+		{"dropped-before-send", 102, "send errors from a staggered start do not explain a later fault"},
+		{"undecodable", 103, "send errors from the shutdown do not explain an earlier fault"},
+		{"leader-isolated", 103, "voters that the old leader cannot reach are not down because they stop first"},
 		{"late-addresses", 1, "the transport said why nobody could win, and somebody won in the end"},
 		{"late-addresses", 2, "one node campaigned long, and the others had no leader either"},
 		{"slow-network", 1, "equal answers that came within one millisecond were all there"},

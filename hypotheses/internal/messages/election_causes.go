@@ -8,6 +8,7 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
 	"github.com/raftdiag/raftdiag/internal/causes"
 	"github.com/raftdiag/raftdiag/internal/errclass"
 	"github.com/raftdiag/raftdiag/internal/phrase"
@@ -42,6 +43,9 @@ func (in *input) emptyVoterCauses() (out []cause) {
 
 // vacancyCauses explains why no candidate wins.
 func (in *input) vacancyCauses(vacs []timeline.Vacancy, voters timeline.Voters) []cause {
+	if misrouted, ok := in.misroutedVoteCause(); ok {
+		return []cause{misrouted} // the other causes rely on who received what
+	}
 	out := append(in.emptyVoterCauses(), in.uncountedVoteCauses(vacs, voters)...)
 	for _, v := range in.duplicateIDs {
 		out = append(out, cause{name: v.Name, summary: v.Summary, evidence: v.Evidence})
@@ -286,4 +290,28 @@ func (in *input) countSplitTerms() int {
 		}
 	}
 	return n
+}
+
+// misroutedVoteCause looks for a vote that a node addresses to itself, which etcd's raft does but raft-rs never. In one stream
+// that is the only sign of a request that reached the wrong process, because a receipt is attributed to its addressee.
+func (in *input) misroutedVoteCause() (cause, bool) {
+	if len(in.t.Leaders()) > 0 || in.library() != raftdiag.RaftRs {
+		return cause{}, false
+	}
+	for _, l := range in.t.Lanes {
+		votes := l.Sends(timeline.Channel{From: l.Node, To: l.Node, Type: raftdiag.MsgVoteResp})
+		others := generic.Filter(in.t.Lanes, func(o *timeline.Lane) bool {
+			return o != l && o.End().Position().Source == l.End().Position().Source
+		})
+		if len(votes) == 0 || len(others) == 0 {
+			continue
+		}
+		name := "duplicate-id"
+		if slices.ContainsFunc(others, func(o *timeline.Lane) bool { return o.Shows(raftdiag.Sent) > 0 }) {
+			name = "wrong-peer-address" // the other processes have IDs of their own
+		}
+		return cause{name, []raftdiag.NodeID{l.Node}, fmt.Sprintf("a vote request from node %s to a peer is answered under its own ID", l.Node),
+			in.quote(l.Proof(int(votes[0])), "a vote from node %s to itself", l.Node)}, true
+	}
+	return cause{}, false
 }

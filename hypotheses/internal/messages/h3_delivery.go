@@ -43,7 +43,12 @@ func (c *stalledEntry) linkCauses(p *timeline.Place, from, to raftdiag.NodeID) [
 	if sender := t.Lane(from); sender != nil {
 		lo, hi := sender.Bounds()
 		if from == c.s.Tenure.Leader {
-			lo, hi = c.s.Tenure.Begin, c.s.To
+			lo, hi = max(c.s.Tenure.Begin, sender.StartupEnd(to, c.s.From)), c.s.To
+		} else {
+			lo = max(lo, sender.StartupEnd(to, hi))
+		}
+		if shutdown, ok := t.ShutdownBegins()[sender]; ok {
+			hi = max(lo, min(hi, shutdown)) // later errors are about peers that have stopped
 		}
 		seen := map[string]bool{}
 		for _, q := range sender.Failures(to, lo, hi) {

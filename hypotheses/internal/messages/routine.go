@@ -31,15 +31,10 @@ func (in *input) isStaggeredStart(vacs []timeline.Vacancy, voters timeline.Voter
 
 // dropFinalShutdown drops what begins once the shutdown of the whole cluster has begun, except for panics.
 func dropFinalShutdown(c *combiner) {
-	var stops []raftdiag.Stamp
-	for _, l := range c.t.Lanes {
-		if stop, _ := l.FinalStop(); c.t.IsInFinalShutdown(l) {
-			stops = append(stops, stop.Time())
-		}
-	}
-	if len(stops) == 0 {
+	if len(c.results) == 0 {
 		return
 	}
+	begins := c.t.ShutdownBegins()
 	c.results = slices.DeleteFunc(c.results, func(r *result) bool {
 		if !r.At.OK() || r.At.Event().Kind == raftdiag.Panicked {
 			return false
@@ -49,7 +44,7 @@ func dropFinalShutdown(c *combiner) {
 			return false // too long for a shutdown, whatever the other nodes' clocks say
 		}
 		// An entry that was in flight at the first stop is not stuck either.
-		begin, ok := l.PlaceAt(slices.Min(stops))
+		begin, ok := begins[l]
 		return ok && (r.At.I >= begin || r.Stall != nil && !l.Passed(c.in.pat, 1, r.At.I, begin) && l.Committed())
 	})
 }
