@@ -47,6 +47,9 @@ func judgeCalls(lives []*timeline.Timeline, o check.Options, calls *contract.Res
 	case calls.Gap != nil:
 		g.Verdict = raftdiag.Undecided
 		leaveUnchecked(&g, "the trace is cut")
+	case calls.IsLeaderless && g.Verdict == raftdiag.Healthy: // the entries of a bootstrap count as committed
+		g.Verdict = raftdiag.Undecided
+		leaveUnchecked(&g, "the trace ends before any node has a leader")
 	}
 	return g
 }

@@ -7,14 +7,15 @@ func callSchema() object {
 		{"pid", "integer: the process"},
 		{"instance", "integer from 1: the node value within the process; absent in alive and cut"},
 		{"op", "string: new, drop, tick, step, campaign, propose, propose_conf_change, read_index, transfer_leader, become_leader, " +
-			"apply_conf_change, has_ready, ready, advance, advance_append, advance_async, persisted, advance_apply, report_snapshot; " +
+			"apply_conf_change, has_ready, ready, advance, advance_append, advance_async, persisted, advance_apply, report_snapshot, " +
+			"report_unreachable, bootstrap; overdue for recorded stacks; " +
 			"borrow or take for an access to a Ready; alive for the pulse of a process; cut at the size limit. Of any other, only state is read"},
-		{"method", "string: the library's name for op, if it differs"},
+		{"method", "string: the library's name for op, if it differs; in overdue, what the tracer waits for"},
 		{"error", "string: the error that the call returned"},
 		{"panic", "string: the message with which it panicked"},
 		{"state", "[role, term, vote, lead, commit, applied, persisted, last index, unstable entries, queued messages] after the call"},
-		{"conf", "CONF after new, apply_conf_change, or a ready with a snapshot"},
-		{"library", "string, in new: such as raft-rs"},
+		{"conf", "CONF after new, bootstrap, apply_conf_change, or a step or ready with a snapshot"},
+		{"library", "string, in new: such as raft-rs or etcd-raft"},
 		{"program", "string, in new: the name of the executable"},
 		{"thread", "string, in new: the name of the calling thread"},
 		{"test", "string, in new: the test, if it is known"},
@@ -26,7 +27,7 @@ func callSchema() object {
 		{"panicking", "boolean, in drop: the thread is unwinding"},
 		{"polls", "integer, in has_ready and drop: the calls of has_ready so far, of which only some are written"},
 		{"message", "MESSAGE, in step"},
-		{"peer", "integer, in report_snapshot"},
+		{"peer", "integer, in report_snapshot, report_unreachable and transfer_leader"},
 		{"failed", "boolean, in report_snapshot"},
 		{"number", "integer from 1: the Ready that is returned, accessed, advanced or persisted"},
 		{"part", "string, in borrow and take: the key of the part that is accessed"},
@@ -39,6 +40,13 @@ func callSchema() object {
 		{"hard_state", "[term, vote, commit], in ready"},
 		{"snapshot", "SNAPSHOT, in ready"},
 		{"progress", "array of [peer, match, next, state, paused], in a leader's ready"},
+		{"async", "boolean, in new: Readys are not advanced, and persisted reports each write"},
+		{"late", "boolean, in ready: the program may have had it since the previous line of the instance"},
+		{"waited_ms", "integer, in overdue: for how long at least"},
+		{"goroutine", "integer, in overdue: the one that does the work, or 0"},
+		{"polling", "boolean, in overdue: it still asks for the next Ready"},
+		{"stacks", "string, in overdue: of all goroutines, as the Go runtime prints them"},
+		{"partial", "boolean, in overdue: stacks is cut"},
 		{"stored_for", "integer: the advanced Ready for which Storage was read before this call"},
 		{"stored_log", "[first index, last index, term at that Ready's last index or 0] in Storage"},
 		{"stored_hard_state", "[term, vote, commit] in Storage"},
@@ -48,7 +56,8 @@ func callSchema() object {
 	}
 	return object{{"description", "object, in call: one call into a Raft library, written when it returns. " +
 		"ENTRY is [index, term, type, hash of data, hash of context], where an empty payload has the hash 0. " +
-		"CONF is [voters, learners, outgoing voters], each sorted. SNAPSHOT is [index, term, CONF] or null. MESSAGE is " +
+		"CONF is [voters, learners, outgoing voters], each sorted. " +
+		"SNAPSHOT is [index, term, CONF], [index, term, CONF, size, hash of data] or null. MESSAGE is " +
 		"[type, from, to, term, log term, index, commit, commit term, reject, hint, hash of context, array of ENTRY, SNAPSHOT]"},
 		{"properties", props}}
 }

@@ -130,9 +130,9 @@ func explainable() []section {
 	for _, r := range hypotheses.Rules() {
 		rules.topics = append(rules.topics, topic{r.Name, r.Title, func(p *page) { p.rule(r, "a hand-written Raft") }})
 	}
-	contract := section{title: "The Ready contract of raft-rs"}
+	contract := section{title: "The Ready contract of raft-rs and etcd's raft"}
 	for _, r := range hypotheses.ContractRules() {
-		contract.topics = append(contract.topics, topic{r.Name, r.Title, func(p *page) { p.rule(r, "a program on raft-rs") }})
+		contract.topics = append(contract.topics, topic{r.Name, r.Title, func(p *page) { p.rule(r, "a program on a library") }})
 	}
 	logs := section{title: "Log formats"}
 	for _, f := range parser.Formats() {

@@ -95,6 +95,7 @@ type Call struct {
 	Goroutine int    // that does the work; 0 if unknown
 	Stacks    string // of all goroutines, unless IsPartial
 	IsPartial bool
+	IsPolling bool // the goroutine still asks for work
 
 	written       raftdiag.Stamp // after Time if it is late
 	isLate        bool           // the program got its result before the line was written

@@ -71,6 +71,8 @@ func (c *Call) decodeField(key, text string, t *tuples, boot *Boot) {
 		c.Goroutine = int(t.number())
 	case "stacks":
 		c.Stacks = text
+	case "polling":
+		c.IsPolling = t.flag()
 	case "partial":
 		c.IsPartial = t.flag()
 	case "polls":

@@ -60,7 +60,8 @@ func newCounter(t *testing.T, minor int) counter {
 	if minor < 7 {
 		goMod += "require github.com/gogo/protobuf v1.3.2\nrequire github.com/golang/protobuf v1.5.4\n"
 		pairs = append(pairs, "google.golang.org", "github.com/gogo", "*pb.Message", "pb.Message", "*pb.Entry", "pb.Entry", "(&cc)", "(cc)",
-			"Marshal(m)", "Marshal(&m)", "<- &copied", "<- copied", "GetTo()", "To", "GetType()", "Type", "GetResponses()", "Responses")
+			"Marshal(m)", "Marshal(&m)", "<- &copied", "<- copied", "GetTo()", "To", "GetType()", "Type",
+			"GetIndex()", "Index", "GetResponses()", "Responses")
 	}
 	for _, name := range []string{"node.go", "node_test.go"} {
 		text, err := os.ReadFile(filepath.Join("testdata/etcd", name))
@@ -131,7 +132,6 @@ func (c counter) expectBug(style, rule, code string) {
 		!strings.Contains(strings.Split(string(source), "\n")[d[0].Location.Line-1], code) {
 		c.Fatalf("%s %s: %s %+v", style, rule, r.Answer.Headline, d)
 	}
-	c.Log(r.Answer.Headline, d[0].Summary)
 }
 
 func TestEtcdVersions(t *testing.T) {

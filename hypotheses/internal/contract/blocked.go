@@ -51,14 +51,31 @@ func (n *node) checkOverdue() bool {
 		n.deviate(loopReturned, hint, ready).because(c)
 	case g == nil, len(g.Own()) == 0, g.IsTest() && !n.holdsReady(): // a test may drive the node only now and then
 		return false
-	case !b.isIdle(ready.Site, n.hasWork()):
-		n.deviateBlocked(loopBlocked, c, phrase.Duration(c.Waited), b.describe())
+	case !c.IsPolling && !b.isIdle(ready.Site, n.hasWork()):
+		level := faultIf(n.resumed == nil && c.Waited >= longSilence && b.isStuck(n), hint)
+		n.deviate(loopBlocked, level, c, phrase.Duration(c.Waited), b.describe()).blockage = b
 	case n.holdsReady() && n.resumed == nil:
 		n.deviate(notAdvanced, hint, ready, n.ready.Number).because(c)
 	default:
 		return false
 	}
 	return true
+}
+
+// isStuck rules out a slow loop, and one that a test has paused or abandoned: that waits on a channel, and spares a majority.
+func (b blockage) isStuck(n *node) bool {
+	g, stuck := b.worker, 0
+	if _, wantsMutex := g.Mutex(); strings.HasSuffix(g.Own()[0].File, "_test.go") {
+		return false
+	} else if wantsMutex {
+		return true
+	}
+	for _, p := range n.cluster.nodes {
+		if p.Next == nil && p.overdue != nil && p.resumed == nil && p.hasWork() {
+			stuck++
+		}
+	}
+	return (g.State == "select" || strings.HasPrefix(g.State, "chan ")) && 2*stuck >= len(n.conf.Voters)
 }
 
 // isIdle reports whether the worker waits for input at the top of its loop. The line of a select precedes those of its cases.

@@ -2,6 +2,7 @@ package contract
 
 import (
 	"cmp"
+	"slices"
 	"time"
 
 	"github.com/raftdiag/raftdiag"
@@ -35,6 +36,7 @@ type cluster struct {
 	leaders   calltrace.Recent[raftdiag.Term, election]
 	votes     calltrace.Recent[ballot, *sent]
 	removed   map[nodeID]raftdiag.Stamp
+	hadLeader bool
 	isStaged  bool // the program forged a message or a leader, as tests of a library do
 }
 
@@ -132,6 +134,7 @@ func (n *node) check(c *call) {
 
 // checkEnd applies the rules that need the whole run. After a gap, a call that is owed may be among the missing ones.
 func (g *cluster) checkEnd() {
+	g.IsLeaderless = !g.hadLeader && slices.ContainsFunc(g.nodes, func(n *node) bool { return n.bootstrap != nil })
 	for _, n := range g.nodes {
 		if n.last == nil {
 			continue

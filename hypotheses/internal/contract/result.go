@@ -36,6 +36,8 @@ func faultIf(isHarmful bool, otherwise level) level {
 // A Result is what the calls of one cluster show.
 type Result struct {
 	*calltrace.Cluster
+	IsLeaderless bool // it was bootstrapped, and no node ever knew a leader
+
 	found   []*deviation
 	byPlace map[place]*deviation
 }

@@ -158,3 +158,22 @@ func TestNoResponseNeedsAnAppend(t *testing.T) {
 		}
 	}
 }
+
+func TestBootstrapIsNoWrite(t *testing.T) {
+	r := judge(t, raftdiag.TestPassed, save(t, expand(`etcd: 1 new conf=[[],[],[]]; 1 bootstrap conf=[[1],[],[]] Term=1 Commit=1 Last=1
+		1 ready number=1 entries=[[1,1,1,5,0]] committed_entries=[[1,1,1,5,0]]; 1 advance number=1 Applied=1`)))
+	if r.Answer.State != raftdiag.Open {
+		t.Errorf("%s: %s", r.Answer.State, r.Answer.Headline)
+	}
+}
+
+func TestJoinFromSnapshotIsNoBootstrap(t *testing.T) {
+	for first, want := range map[int]bool{2: true, 8: false} {
+		r := judge(t, raftdiag.TestFailed, save(t, expand(fmt.Sprintf(`etcd: 1 new conf=[[],[],[]]; 1 bootstrap conf=[[1],[],[]] Term=1
+			1 tick Role="Leader" Term=2 Lead=1 Commit=7 Last=7; 1 apply_conf_change conf=[[1,2],[],[]]; 2 new first=%d; 1 propose Last=8;`, first)+
+			strings.Repeat("1 ready messages=[MsgHeartbeat(1,2,2,0)]; 1 advance; 2 tick; wait;", 20))))
+		if slices.ContainsFunc(r.Groups[0].Episodes, func(e raftdiag.Episode) bool { return strings.Contains(e.Summary, "bootstrapped") }) != want {
+			t.Errorf("first index %d: %s", first, r.Groups[0].Summary)
+		}
+	}
+}

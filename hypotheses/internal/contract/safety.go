@@ -56,6 +56,7 @@ func (n *node) checkAgreement(e calltrace.Entry, c *call) {
 
 func (n *node) checkElection(c *call) {
 	s, g := c.State, n.cluster
+	g.hadLeader = g.hadLeader || s != nil && s.Lead != 0
 	if s == nil || s.Role != raftdiag.Leader || n.state.Role == raftdiag.Leader && n.state.Term == s.Term {
 		return
 	}
@@ -69,7 +70,6 @@ func (n *node) checkElection(c *call) {
 }
 
 // checkVote takes a message of n that a peer has stepped. A vote that never left may be forgotten.
-// So may that of a candidate for itself, because it counts only once it is durable.
 func (n *node) checkVote(m *sent) {
 	if m.Type != raftdiag.MsgVoteResp {
 		return

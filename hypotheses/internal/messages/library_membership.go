@@ -35,6 +35,9 @@ func findBootstrap(l *timeline.Lane) (config timeline.Proof) {
 	if !ok || !l.BeginsWithBoot() || boot.Event().Term > 1 {
 		return config
 	}
+	if boot.Event().First > 2 {
+		return config // it joins from a snapshot of the cluster; one that only bootstraps has index 1
+	}
 	if l.Shows(raftdiag.Received) == 0 && l.Shows(raftdiag.Sent) > 0 && l.Tracer() == "" {
 		return config // it may have received its configuration without a line
 	}

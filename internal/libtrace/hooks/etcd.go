@@ -228,7 +228,8 @@ func (rn *RawNode) Ready() Ready {
 	defer t.leave(nil)
 	rd := rn.raftdiagReady()
 	t.call.op = ""
-	if len(rd.Messages)+len(rd.Entries)+len(rd.CommittedEntries)+len(rd.ReadStates) > 0 || !IsEmptyHardState(rd.HardState) || !IsEmptySnap(rd.Snapshot) {
+	items := len(rd.Messages) + len(rd.Entries) + len(rd.CommittedEntries) + len(rd.ReadStates)
+	if items > 0 || !IsEmptyHardState(rd.HardState) || !IsEmptySnap(rd.Snapshot) {
 		t.offer(&rd)
 		t.beginReady()
 		t.watch.claim()

@@ -2,11 +2,14 @@
 
 package hooks
 
+import "unsafe"
+
 // raftdiagCallers has the last caller of each method of a Node. The runtime's lock guards it.
 type raftdiagCallers [16]struct {
 	op    string
 	at    raftdiagSite
 	count int
+	stack uintptr
 }
 
 //go:norace
@@ -31,11 +34,17 @@ func (t *raftdiagTracer) noteCaller(op string) {
 	at := raftdiagCaller()
 	raftdiagLock()
 	c := &t.callers[t.callers.find(op)]
-	c.op, c.at, c.count = op, at, c.count+1
+	// The ID of a goroutine is slow to get, so it is read again only if the call is on another stack.
+	stack := uintptr(unsafe.Pointer(&at))
+	hasMoved := stack != c.stack
+	c.op, c.at, c.count, c.stack = op, at, c.count+1, stack
+	if op == "ready" {
+		t.watch.polled = t.watch.periods
+	}
 	// A program that asks for the channel only once may pass it to another goroutine.
 	isLoop := op == "ready" || op == "advance" && t.callers[t.callers.find("ready")].count == 1
 	raftdiagUnlock()
-	if isLoop {
+	if isLoop && hasMoved {
 		t.watch.claim()
 	}
 }

@@ -22,6 +22,7 @@ type raftdiagWatch struct {
 	method        string
 	goroutine     uint64
 	periods       int // that have begun since the work did; 0 without work
+	polled        int // the value of periods when the goroutine last asked for work
 }
 
 // The pulse is a timer, because tests look for leaked goroutines. It starts here to be outside any synctest bubble.
@@ -45,7 +46,7 @@ func (w *raftdiagWatch) end()   { w.set(0) }
 //go:norace
 func (w *raftdiagWatch) set(periods int) {
 	raftdiagLock()
-	w.periods = periods
+	w.periods, w.polled = periods, 0
 	raftdiagUnlock()
 }
 
@@ -116,6 +117,7 @@ func raftdiagDump(due *raftdiagWatch) {
 		if n := w.node; w.isDue() && !n.isStopped { // or the work has ended meanwhile
 			b := raftdiagJSON(nil).open().num("instance", n.instance).text("op", "overdue").text("method", w.method)
 			b = b.num("waited_ms", uint64(w.periods-2)*uint64(raftdiagPeriod/time.Millisecond)).num("goroutine", w.goroutine)
+			b = b.flag("polling", w.periods-w.polled <= raftdiagPatience/2)
 			n.file.dumped += size
 			n.file.writeCall(n.id, append(b, fields...))
 		}

@@ -23,19 +23,18 @@ var (
 type network [4]chan *pb.Message
 
 type node struct {
-	id         uint64
-	net        *network
-	storage    *raft.MemoryStorage
-	proposals  chan []byte
-	stop, done chan struct{}
-	count      atomic.Int64
-	conf       atomic.Value
-	change     func(pb.ConfChange) *pb.ConfState
+	id, applied uint64
+	net         *network
+	storage     *raft.MemoryStorage
+	proposals   chan []byte
+	stop, done  chan struct{}
+	count       atomic.Int64
+	conf        atomic.Value
+	change      func(pb.ConfChange) *pb.ConfState
 }
 
 func (n *node) start() {
 	n.stop, n.done = make(chan struct{}), make(chan struct{})
-	n.count.Store(0)
 	c := &raft.Config{ID: n.id, ElectionTick: 10, HeartbeatTick: 1, Storage: n.storage, MaxSizePerMsg: 4096, MaxInflightMsgs: 16,
 		Logger: &raft.DefaultLogger{Logger: log.New(io.Discard, "", 0)}}
 	c.AsyncStorageWrites = style == "async"
@@ -127,7 +126,8 @@ func (n *node) apply(e *pb.Entry) {
 		var cc pb.ConfChange
 		proto.Unmarshal(e.Data, &cc)
 		n.conf.Store(n.change(cc))
-	} else if len(e.Data) > 0 {
+	} else if len(e.Data) > 0 && e.GetIndex() > n.applied {
+		n.applied = e.GetIndex()
 		if n.count.Add(1); bug == "loop-blocked" {
 			n.proposals <- nil
 		}

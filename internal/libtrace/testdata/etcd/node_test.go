@@ -53,8 +53,11 @@ func TestCluster(t *testing.T) {
 	for i := 0; i < 5; i++ {
 		write(t, nodes[:2]...)
 	}
+	applied := uint64(nodes[0].count.Load()) + 3
+	for i := 0; i < 5 || uint64(nodes[1].count.Load()) < applied+5; i++ { // until both have advanced past it
+		write(t, nodes[:2]...)
+	}
 	for _, n := range nodes[:2] {
-		applied := uint64(n.count.Load()) + 3
 		n.storage.CreateSnapshot(applied, n.conf.Load().(*pb.ConfState), []byte("secret"))
 		n.storage.Compact(applied)
 	}
