@@ -27,7 +27,7 @@ var etcdVersions = map[int][2]string{
 
 // A counter is a module with the program of testdata/etcd.
 type counter struct {
-	*testing.T
+	testing.TB
 	dir string
 }
 
@@ -48,7 +48,7 @@ func (c counter) goTool(args ...string) string {
 	return out
 }
 
-func newCounter(t *testing.T, minor int) counter {
+func newCounter(t testing.TB, minor int) counter {
 	c, pairs := counter{t, t.TempDir()}, []string{"go.etcd.io/raft/v3", etcdVersions[minor][0]}
 	if minor < 4 {
 		pairs = append(pairs, "NewRawNode(c)", "NewRawNode(c, peers)", "_ = r.Bootstrap", "//")
@@ -185,5 +185,23 @@ func TestEtcdRaces(t *testing.T) {
 	}
 	if out, _ := c.run("TestRace", "", "race"); !regexp.MustCompile(`DATA RACE\n.*\n.*TestRace`).MatchString(out) {
 		t.Errorf("the program's race is hidden:\n%s", out)
+	}
+}
+
+// BenchmarkEtcdCPU is the worst case for tracing: the counter has no disk and no network, and does little but call the library.
+func BenchmarkEtcdCPU(b *testing.B) {
+	c, ms := newCounter(b, 6), map[string]float64{}
+	c.goTool("test", "-c", "-vet=off", "-o=plain.test")
+	c.build()
+	for b.Loop() {
+		for name, file := range map[string]string{"plain": "plain.test", "traced": "counter.test"} {
+			cmd := exec.CommandContext(b.Context(), filepath.Join(c.dir, file), "-test.run=TestCluster", "-test.count=5")
+			cmd.Env = append(os.Environ(), goshim.DirVariable+"="+b.TempDir())
+			c.check(cmd.Run())
+			ms[name] += 1000 * (cmd.ProcessState.UserTime() + cmd.ProcessState.SystemTime()).Seconds()
+		}
+	}
+	for name, total := range ms {
+		b.ReportMetric(total/float64(b.N), name+"-cpu-ms/op")
 	}
 }

@@ -45,6 +45,7 @@ func describeCall(line string) string {
 		}
 	}
 	add(" %v of", c["part"])
+	add(" overdue for %v ms", c["waited_ms"])
 	add(" #%v", c["number"])
 	m := c["message"]
 	add(" %v %v->%v term=%v index=%v", at(m, 0), at(m, 1), at(m, 2), at(m, 3), at(m, 5))

@@ -177,3 +177,11 @@ func TestJoinFromSnapshotIsNoBootstrap(t *testing.T) {
 		}
 	}
 }
+
+func TestBlockedQuorumIsDown(t *testing.T) {
+	r := judge(t, raftdiag.NoTest, save(t, expand(`etcd: 1 new conf=[[1],[],[]]; 1 ready number=1 Role="Leader" Term=1 Lead=1
+		1 overdue waited_ms=2000 goroutine=7 stacks="goroutine~7~[select]:\nkv.apply()\n\tkv.go:40\nkv.run()\n\tkv.go:9\n"`)))
+	if a := r.Answer; a.State != raftdiag.Down || len(a.Deviations[0].Callers) != 1 {
+		t.Errorf("%s: %+v", a.State, a.Deviations)
+	}
+}

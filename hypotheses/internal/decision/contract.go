@@ -31,7 +31,8 @@ func (dc *Decider) deriveFromContract(g *raftdiag.Group) (a raftdiag.Answer) {
 		if applied := findCommonApplied(g); applied > 0 { // the state machine is not traced
 			a.Detail = fmt.Sprintf("All nodes were given the committed entries up to index %d.", applied)
 		}
-	case g.TestRun.Outcome == raftdiag.TestPassed && len(g.Members.AbsentVoters()) > 0: // it stopped them, or never started them
+	case g.TestRun.Outcome == raftdiag.TestPassed && (len(g.Members.AbsentVoters()) > 0 || g.Verdict == raftdiag.Undecided):
+		// It stopped its nodes, or never let them run.
 		a = raftdiag.Answer{State: raftdiag.Open, Certainty: raftdiag.Proven, Headline: "The trace shows no safety violation."}
 	default:
 		a = dc.deriveFromFindings(g)
@@ -74,7 +75,9 @@ func (dc *Decider) ofBrokenCall(g *raftdiag.Group, d *raftdiag.Deviation) raftdi
 		}
 	} else {
 		hasPanicked := slices.ContainsFunc(g.Replay.Deviations, func(o raftdiag.Deviation) bool { return o.Explains && slices.Contains(o.Parts, "panic") })
-		isDown := a.State == raftdiag.Down || hasPanicked || g.TestRun.Outcome == raftdiag.TestFailed && !slices.ContainsFunc(g.Nodes, commitsAll)
+		isQuorumBlocked := d.Rule == "loop-blocked" && 2*len(d.Nodes) >= len(g.Nodes)
+		isDown := a.State == raftdiag.Down || hasPanicked || isQuorumBlocked ||
+			g.TestRun.Outcome == raftdiag.TestFailed && !slices.ContainsFunc(g.Nodes, commitsAll)
 		if a = (raftdiag.Answer{State: raftdiag.Impaired, Scope: raftdiag.NodeScope, Nodes: d.Nodes, Headline: d.Summary}); isDown {
 			a.State = raftdiag.Down
 		}
