@@ -18,3 +18,15 @@ func TestSymptomsOfInstrumentedGroup(t *testing.T) {
 		}
 	}
 }
+
+// A loss that the messages already report gets no episode from the symptoms once the node has caught up.
+func TestSymptomOfRepairedLoss(t *testing.T) {
+	for commit, want := range map[uint64]int{3: 1, 9: 0} {
+		g := raftdiag.Group{Verdict: raftdiag.Fault, Violations: []raftdiag.Violation{{Name: "log-lost"}},
+			Nodes: []raftdiag.NodeState{{Node: "1", Commit: new(uint64(9))}, {Node: "2", Commit: &commit}}}
+		e := raftdiag.Episode{Impact: raftdiag.NoImpact, Causes: []raftdiag.Cause{{Name: "log-lost", Nodes: []string{"2"}}}}
+		if addSymptoms(&g, &raftdiag.Group{Episodes: []raftdiag.Episode{e}}); len(g.Episodes) != want {
+			t.Errorf("commit %d of 9: %d episodes, want %d", commit, len(g.Episodes), want)
+		}
+	}
+}

@@ -338,5 +338,5 @@ func (l *Lane) WaitForFirstLeader() (time.Duration, bool) {
 		return 0, false
 	}
 	wait := l.elapsed(l.lo, int(slices.Min(contacts))+1)
-	return wait, wait > 0
+	return wait, wait >= 0 && l.StampNear(l.lo) != raftdiag.NoStamp // with whole seconds, the wait may be 0
 }

@@ -77,13 +77,24 @@ const settleBeats = 2 * electionBeats
 const settleTime = 2 * time.Second
 
 // isSettling reports whether the log ends too soon after position since to tell a stall from the retries that follow
-// reordered appends.
+// reordered appends, or from a short pause.
 func (ten *Tenure) isSettling(since int, p Patience) bool {
 	l := ten.Lane
 	if stop, ok := l.FinalStop(); ten.End < l.hi && (!ok || ten.End < stop.I) {
 		return false
 	}
-	return l.endsSoonAfter(since, p) && ten.showsReordering()
+	return l.endsSoonAfter(since, p) && (ten.showsReordering() || ten.mayBePause(since))
+}
+
+// shortPause is the shortest election timeout that the Raft paper suggests. A busy machine delays a process that long.
+const shortPause = 150 * time.Millisecond
+
+// mayBePause reports whether a leader that was committing has waited for less than shortPause since position i. Heartbeats
+// faster than minBeatInterval come from a simulator, whose timestamps do not measure the wait.
+func (ten *Tenure) mayBePause(i int) bool {
+	l := ten.Lane
+	wasCommitting := len(stepsBetween(l.commits, ten.Begin, i)) > 0
+	return wasCommitting && l.elapsed(i, l.hi) < shortPause && int64(l.heartbeatInterval()) >= minBeatInterval
 }
 
 // endsSoonAfter reports whether a log with heartbeats and timestamps ends within settleBeats of position i.
@@ -100,33 +111,15 @@ func (l *Lane) beats(i, j int) int {
 	return max(countBetween(l.rounds[beatRound], i, j), countBetween(l.rounds[heardRound], i, j))
 }
 
-// showsReordering reports whether a follower rejects an append that lies beyond the entries it has accepted in this tenure.
-// Its log matches the leader's, so an earlier append was overtaken or lost.
+// showsReordering reports whether a follower rejects an append after it has accepted one in this tenure. Its log matches the
+// leader's, so a message was overtaken or lost.
 func (ten *Tenure) showsReordering() bool {
 	l := ten.Lane
+	isReject := func(i int32) bool { return l.rec(int(i)).isReject() }
 	for c, positions := range l.receives.all() {
-		if c.Type != raftdiag.MsgAppResp {
-			continue
-		}
-		var match raftdiag.Index
-		for _, i := range positionsIn(positions, ten.Begin, ten.End) {
-			switch r := l.rec(int(i)); {
-			case r.isAccept():
-				match = max(match, r.index())
-			case r.isReject() && match > 0 && r.index() > match:
-				return true
-			}
+		if c.Type == raftdiag.MsgAppResp && slices.ContainsFunc(positionsIn(positions, ten.firstAccept(c.From, 1), ten.End), isReject) {
+			return true
 		}
 	}
 	return false
-}
-
-// matchedAt returns the position at which peer first acknowledges index, or the start of the tenure.
-func (ten *Tenure) matchedAt(peer raftdiag.NodeID, index raftdiag.Index) int {
-	for _, i := range positionsIn(ten.Lane.Receives(Channel{peer, ten.Leader, raftdiag.MsgAppResp}), ten.Begin, ten.End) {
-		if ten.Lane.rec(int(i)).accepts(index) {
-			return int(i)
-		}
-	}
-	return ten.Begin
 }

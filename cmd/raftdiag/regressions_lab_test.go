@@ -22,6 +22,7 @@ func TestLabRegressions(t *testing.T) {
 		{"dropped-before-send", 102, "send errors from a staggered start do not explain a later fault"},
 		{"undecodable", 103, "send errors from the shutdown do not explain an earlier fault"},
 		{"leader-isolated", 103, "voters that the old leader cannot reach are not down because they stop first"},
+		{"rejected-once", 103, "in a staggered start, the voter that completes the majority has a leader within the same second"},
 		{"late-addresses", 1, "the transport said why nobody could win, and somebody won in the end"},
 		{"late-addresses", 2, "one node campaigned long, and the others had no leader either"},
 		{"slow-network", 1, "equal answers that came within one millisecond were all there"},
@@ -82,6 +83,27 @@ func TestLabRegressions(t *testing.T) {
 				if m.Grade != lab.Right {
 					t.Errorf("%s: %s, %s (%s)", m.Plan, m.Grade, m.Why, run.why)
 				}
+			}
+		})
+	}
+}
+
+// Reordering, a staggered start, an idle period and a graceful shutdown raise no alarm, not even about one member.
+func TestRoutineRuns(t *testing.T) {
+	none, _ := lab.DamageByName("none")
+	for seed := uint64(lab.RoutineSeeds); seed < lab.RoutineSeeds+40; seed++ {
+		t.Run(fmt.Sprint(seed), func(t *testing.T) {
+			t.Parallel()
+			run, err := lab.Stage(t.Context(), "healthy", seed)
+			if err != nil {
+				t.Fatal(err)
+			}
+			got, err := diagnoseFiles(t.Context(), run.Logs(none), false, false)
+			if err != nil {
+				t.Fatal(err)
+			}
+			if a := got.Report.Answer; a.State == "down" || a.State == "impaired" || a.State == "unsafe" {
+				t.Errorf("%s: %s", a.State, got.Report.Summary)
 			}
 		})
 	}

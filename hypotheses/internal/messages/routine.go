@@ -43,8 +43,9 @@ func dropFinalShutdown(c *combiner) {
 		if l.Outlasts(r.At.I, c.in.pat.Clock) {
 			return false // too long for a shutdown, whatever the other nodes' clocks say
 		}
-		// An entry that was in flight at the first stop is not stuck either.
+		// An entry or a heartbeat that was in flight at the first stop is not stuck either.
 		begin, ok := begins[l]
-		return ok && (r.At.I >= begin || r.Stall != nil && !l.Passed(c.in.pat, 1, r.At.I, begin) && l.Committed())
+		isRequest := r.Stall != nil || r.At.Event().Kind == raftdiag.Sent
+		return ok && (r.At.I >= begin || isRequest && !l.Passed(c.in.pat, 1, r.At.I, begin) && l.Committed())
 	})
 }
