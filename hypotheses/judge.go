@@ -172,9 +172,9 @@ func Conclude(t *timeline.Timelines, groups []raftdiag.Group, o Options) *raftdi
 
 // doubtHealth withdraws a healthy verdict if the stacks of the failed test show a hang or a data race.
 func doubtHealth(g *raftdiag.Group) {
-	found := testfail.Merge(testfail.Deviations(g.TestRun.Failure), nil, false)
-	if isExplained := len(found) > 0 && found[0].Explains; isExplained && g.Verdict == raftdiag.Healthy && !g.TestRun.Failure.IsPanic {
-		g.Verdict, g.Summary = raftdiag.Undecided, "the program broke the rule "+found[0].Rule
+	found := testfail.Deviations(g.TestRun.Failure)
+	if mayExplain := len(found) > 0 && (found[0].Explains || found[0].IsSuspect); mayExplain && g.Verdict == raftdiag.Healthy && !g.TestRun.Failure.IsPanic {
+		g.Verdict, g.Summary = raftdiag.Undecided, "the stacks of the failed test point to "+found[0].Rule
 	}
 }
 

@@ -36,6 +36,8 @@ func TestStacksOfFailure(t *testing.T) {
 		{"send", timeout + waiter + sender + died, "sends-while-locked likely explains: deliver commit"},
 		{"send on another node", timeout + waiter + strings.ReplaceAll(sender, "0x1000", "0x2000") + died, "lock-not-released possible: Start"},
 		{"stopped node", timeout + old("semacquire", lock, "kv/raft.(*Raft).tick(0x1000)") + sender + died, "sends-while-locked possible: deliver commit"},
+		{"the test holds it", timeout + old("semacquire", lock, "kv/raft.(*Raft).tick(0x1000)") +
+			old("chan send", "kv/raft.(*Raft).wake(0x1000)", start, test, runner) + died, "sends-while-locked likely explains: wake Start TestA"},
 		{"nested lock", timeout + waiter + old("semacquire", lock, start, "kv/raft.(*Raft).tick(0x1000)") + died, "locks-twice possible: Start tick"},
 		{"a logger's mutex", timeout + old("semacquire", lock, "log.Print()", "kv/raft.(*Raft).tick(0x1000)") + sender + died, ""},
 		{"cut off", timeout + "\trunning tests:\n\t\tTestA (1s)\n\n" + waiter + sender + died, ""},

@@ -144,9 +144,10 @@ func (d *dump) explainMutex(m *mutex) *raftdiag.Deviation {
 		return nil
 	}
 	addWaiters(found, chain, holders)
-	found.Explains = d.isOfHang && m.blocksTest() && certainty != raftdiag.Possible
+	isHeldByTest := h.goroutine != nil && h.IsTest() && h.State != "sleep" // a test may pause a node by holding its mutex
+	found.Explains = d.isOfHang && (m.blocksTest() || isHeldByTest) && certainty != raftdiag.Possible
 	switch {
-	case certainty == raftdiag.Possible, !isDeadlock && !m.blocksCallers():
+	case certainty == raftdiag.Possible, !isDeadlock && !found.Explains && !m.blocksCallers():
 		found.Certainty = raftdiag.Possible
 	case certainty == raftdiag.Likely, !found.Explains:
 		found.Certainty = raftdiag.Likely

@@ -2,6 +2,7 @@ package decision
 
 import (
 	"cmp"
+	"path"
 	"slices"
 
 	"github.com/raftdiag/raftdiag"
@@ -18,7 +19,10 @@ func reportStacks(a *raftdiag.Answer, g *raftdiag.Group) {
 		if a.Unsafe || isPanic && (g.Replay.IsExplained() || a.FailurePoint != nil || a.Cause != nil) { // a panic is often the effect
 			found[0].Explains, found[0].IsSuspect = false, false
 		}
-		isBlockedCall := len(a.Deviations) > 0 && len(a.Deviations[0].Stacks)+len(a.Deviations[0].Callers) > 0
+		isBlockedCall := len(a.Deviations) > 0 && includesBlocked(&found[0], &a.Deviations[0])
+		if isBlockedCall && found[0].IsSuspect { // the mutex belongs to a running node
+			found[0].Certainty = raftdiag.Likely
+		}
 		a.Deviations = testfail.Merge(found, slices.Clone(a.Deviations), isBlockedCall)
 		for _, d := range found {
 			if d.Rule != "panic" { // the test's message has it
@@ -47,6 +51,15 @@ func reportStacks(a *raftdiag.Answer, g *raftdiag.Group) {
 	}
 	a.Also = slices.DeleteFunc(slices.Clone(a.Also), func(text string) bool { return text == answer.SayDeviation(d) })
 	a.Proof, a.Steps = d.Proof, []raftdiag.AnswerStep{{Says: d.NextStep}}
+}
+
+// includesBlocked reports whether held has a known lock site, and a goroutine at the line where a library's loop is blocked.
+func includesBlocked(held, blocked *raftdiag.Deviation) bool {
+	isKnown := held.Location != nil && len(held.Related) > 0 && held.Rule != testfail.DataRace.Name
+	at := blocked.Location
+	return isKnown && at != nil && slices.ContainsFunc(held.Stacks, func(s raftdiag.Stack) bool {
+		return len(s.Frames) > 0 && s.Frames[0].Line == at.Line && path.Base(s.Frames[0].File) == path.Base(at.File)
+	})
 }
 
 // stateOfDeviation returns the state for a deviation that explains a failure without an episode.

@@ -86,6 +86,11 @@ func (r *replay) record(d *deviation) *deviation {
 	if !r.covers(d.rule.needs|coversMessages) || r.isStateUnknown && d.violation != proven {
 		return nil
 	}
+	return r.keep(d)
+}
+
+// keep records a deviation that the trace is known to decide.
+func (r *replay) keep(d *deviation) *deviation {
 	if r.found == nil {
 		r.found, r.groups = map[*Rule][]*deviation{}, map[groupKey]*group{}
 	}

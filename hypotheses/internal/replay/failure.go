@@ -79,11 +79,11 @@ func (r *replay) explainFailure(all []*deviation, p *progress) (f failure) {
 	})
 	switch {
 	case isService:
-		f = r.explainService(all, fit)
+		f = r.explainService(fit)
 	case kind.IsStall():
-		f = p.explainWait(kind, all, fit)
+		f = p.explainWait(kind, fit)
 	default:
-		if f = r.explain(all, fit); kind == testfail.Unknown || kind == testfail.Panic || kind == testfail.OverBudget {
+		if f = r.explain(fit); kind == testfail.Unknown || kind == testfail.Panic || kind == testfail.OverBudget {
 			break
 		}
 		if f.stall == 0 && len(f.path) > 0 {
@@ -100,16 +100,16 @@ func (r *replay) explainFailure(all []*deviation, p *progress) (f failure) {
 }
 
 // explainService blames Raft only for what a service can observe: wrong deliveries, or none.
-func (r *replay) explainService(all, fit []*deviation) failure {
+func (r *replay) explainService(fit []*deviation) failure {
 	for _, d := range fit {
 		if slices.Contains(deliveryRules, d.rule) {
-			return failure{path: r.explainHarm(harm{index: d.got.index, shown: d}, fit)}
+			return r.explainHarm(harm{index: d.got.index, shown: d}, fit)
 		}
 	}
 	if kind, _ := testfail.Classify(r.options.Failure); kind == testfail.Service || r.isServing() {
 		return failure{}
 	}
-	return r.explain(all, fit)
+	return r.explain(fit)
 }
 
 // isServing reports whether the trace ends with a leader that has a majority and keeps up with its clients.

@@ -1,6 +1,7 @@
 package replay
 
 import (
+	"fmt"
 	"strings"
 	"testing"
 
@@ -18,6 +19,11 @@ func TestFailureSelectsCause(t *testing.T) {
 	)
 	hashed := strings.NewReplacer("apply 1 1", "1 applied index=1 hash=aa", "apply 2 1", "2 applied index=1 hash=aa",
 		"apply 3 1", "3 applied index=1 hash=aa").Replace(macros["running"])
+	acrossTerms := "running; log 1 2/1; 1 proposed index=2 term=1 hash=aa; replicate 1 2 1 1/1 2; commit 1 2/1; 1 applied index=2 hash=aa; " +
+		"heartbeat 1 2 1 2/1 2; commit 2 2/1; apply 2 2"
+	for term := 2; term < 14; term++ {
+		acrossTerms += fmt.Sprintf("; wait 50ms; elect 1 2 %d 2/1; heartbeat 1 2 %[1]d 2/1 2; save 3 %[1]d 0; heartbeat 1 3 %[1]d 1/1 1", term)
+	}
 	for _, c := range []struct{ name, script, message, want string }{
 		{"fits", early, "1 committed but no quorum", "commit-without-majority UNSAFE"},
 		{"unknown failure", early, "oops", "commit-without-majority likely UNSAFE"},
@@ -29,6 +35,13 @@ func TestFailureSelectsCause(t *testing.T) {
 		{"a stuck write keeps its hypothesis", stuck, notLinear, "no-commit-advance"},
 		{"final silence", "running; wait 250ms; 1 stop", noAgreement, "no-heartbeat likely"},
 		{"usual pause", "running; wait 300ms; " + beat + "; wait 250ms; 1 stop", noAgreement, ""},
+		{"harm that points to a handler", "running; apply 3 9; wait 200ms; propose 1 2/1; elect 2 3 2 1/1; propose 2 2/2; propose 2 3/2; " +
+			"append 2 1 2 1/1 2 1; save 1 2 0; log 1 3/2; accept 1 2 2 3; commit 2 3/2; 2 applied index=2 hash=aa; 1 applied index=2 hash=bb",
+			"commit index=2 a != b", "commands-differ UNSAFE"},
+		{"exclusive commit index", "1 boot term=0 vote=0 last=0 voters=1,2 tracer=overlay covers=term,vote,log,commit,messages; commit 1 1/0; " +
+			"boot 2 0 0 0/0; elect 1 2 1 0/0; 1 log last=1 log_term=1; propose 1 1/1; append 1 2 1 0/0 1 0; 2 log last=1 log_term=1; accept 2 1 1 1\n" +
+			"25 times: wait 100ms; heartbeat 1 2 1 1/1 0", noAgreement, "no-commit likely no-commit-advance"},
+		{"one acknowledgement across terms", acrossTerms, noAgreement, "entries-withheld likely no-broadcast"},
 		{"service", hashed, notLinear, "service"},
 		{"commands unknown", "running", notLinear, ""},
 		{"applied twice", hashed + "; 2 applied index=1 hash=aa", notLinear, ""},

@@ -135,7 +135,10 @@ func (p *progress) conclude() {
 	}
 	if d := p.awaited.stored; d != nil && d.node.term == d.term && r.now-d.time > r.patience() && len(r.found[noCommit]) == 0 {
 		d.until, d.elapsed = r.now, r.now-d.time
-		r.record(d)
+		// That commitIndex did not move holds under either meaning of it.
+		if r.record(d) == nil && r.follows(exclusiveCommit) && !r.isStateUnknown {
+			r.keep(d)
+		}
 	}
 }
 
@@ -148,11 +151,11 @@ func (p *progress) isOvercome(d *deviation) bool {
 }
 
 // explainWait returns those of the deviations in fit that kept the test waiting.
-func (p *progress) explainWait(kind testfail.Kind, all, fit []*deviation) failure {
+func (p *progress) explainWait(kind testfail.Kind, fit []*deviation) failure {
 	r, laggards := p.r, p.laggards()
 	fit = slices.DeleteFunc(fit, p.isOvercome)
 	if kind != testfail.NoAgreement || laggards == 0 {
-		return r.explain(all, fit)
+		return r.explain(fit)
 	}
 	// If a laggard keeps responding to leaders that make progress, elections are not the obstacle.
 	isServed := slices.ContainsFunc(fit, func(d *deviation) bool { return d.rule == entriesWithheld && d.count >= stuckAcks })
@@ -161,7 +164,7 @@ func (p *progress) explainWait(kind testfail.Kind, all, fit []*deviation) failur
 		isInvolved := slices.ContainsFunc([]*node{d.node, d.peer, d.rival}, involves) || d.request != nil && involves(d.request.from)
 		return (isInvolved || d.elects.node != nil) && !(isServed && d.rule.Part == timerPart)
 	})
-	f := r.explain(all, fit)
+	f := r.explain(fit)
 	if len(f.path) == 0 { // damage to a log lasts, however old it is
 		f.path = generic.Filter(fit, func(d *deviation) bool {
 			return d.rule.IsMust && !d.isIdle && laggards.has(d.node) && p.nodes[d.node.number].newest <= d.time

@@ -115,7 +115,7 @@ func (r *replay) listHarms(all []*deviation) []harm {
 }
 
 // explainHarm returns the deviations that damaged the index, or that elected a leader who lacked it.
-func (r *replay) explainHarm(h harm, all []*deviation) []*deviation {
+func (r *replay) explainHarm(h harm, all []*deviation) failure {
 	committed, wrong := r.firstCommit(h.index), map[candidacy]*leadership{}
 	for _, l := range r.leaderships {
 		isRival := h.shown != nil && h.shown.rule == twoLeaders && l.term == h.shown.got.term
@@ -132,13 +132,18 @@ func (r *replay) explainHarm(h harm, all []*deviation) []*deviation {
 	if len(path) == 0 {
 		path = generic.Filter(related, func(d *deviation) bool { return d.node == h.node })
 	}
-	if len(path) == 0 && h.shown != nil {
-		return generic.Filter(all, func(d *deviation) bool { return d.rule.IsMust && !d.isIdle })
+	// Unless the harm itself points to a handler, any broken safety rule is a better lead than where the harm showed.
+	if len(path) == 0 && h.shown != nil && !h.shown.site.OK() {
+		path = generic.Filter(all, func(d *deviation) bool { return d.rule.IsMust && !d.isIdle })
+		if len(path) > 0 && path[0] != h.shown {
+			return failure{path: path, certainty: raftdiag.Likely}
+		}
+		return failure{path: path}
 	}
-	if slices.Contains(all, h.shown) {
+	if h.shown != nil {
 		path = append(path, h.shown)
 	}
-	return path
+	return failure{path: path}
 }
 
 // listStalls returns what the cluster was failing to do since a time, the best description first.
@@ -179,10 +184,10 @@ func (r *replay) explainStall(all []*deviation, since time.Duration) failure {
 }
 
 // explain finds what is wrong at the end: damage that remains, or else a stall. Only those in fit can be its cause.
-func (r *replay) explain(all, fit []*deviation) failure {
-	for _, h := range r.listHarms(all) {
-		if path := r.explainHarm(h, fit); len(path) > 0 {
-			return failure{path: path}
+func (r *replay) explain(fit []*deviation) failure {
+	for _, h := range r.listHarms(fit) {
+		if f := r.explainHarm(h, fit); len(f.path) > 0 {
+			return f
 		}
 	}
 	return r.explainStall(fit, max(min(r.progressed, r.now-shortestWait), r.now-longestWait))

@@ -1,0 +1,23 @@
+package decision
+
+import (
+	"testing"
+
+	"github.com/raftdiag/raftdiag"
+)
+
+func TestHeldMutexExplainsBlockedLoop(t *testing.T) {
+	held := raftdiag.Deviation{Rule: "waits-while-locked", Summary: "Put waits.", IsSuspect: true, Certainty: raftdiag.Possible,
+		Location: &raftdiag.Location{}, Related: []raftdiag.RelatedLocation{{Label: "locked at"}},
+		Stacks: []raftdiag.Stack{{Frames: []raftdiag.Location{{File: "kv.go", Line: 41}}}}}
+	var g raftdiag.Group
+	g.TestRun.Failure = &raftdiag.TestFailure{Context: &raftdiag.FailureContext{Deviations: []raftdiag.Deviation{held}}}
+	for line, want := range map[int]string{41: held.Rule, 50: "loop-blocked"} {
+		a := raftdiag.Answer{State: raftdiag.Down, FailurePoint: new("no-response"), Deviations: []raftdiag.Deviation{
+			{Rule: "loop-blocked", Explains: true, Level: raftdiag.FaultLevel, Location: &raftdiag.Location{File: "/kv/kv.go", Line: line}}}}
+		reportStacks(&a, &g)
+		if d := a.Deviations; d[0].Rule != want || !d[0].Explains || a.FailurePoint == nil {
+			t.Errorf("with the loop at line %d: got %+v, want %s under the same hypothesis", line, a, want)
+		}
+	}
+}
