@@ -30,7 +30,7 @@ func (p *page) takeColumns() table {
 			continue
 		}
 		cells := splitAt(line)
-		if len(cells) < 2 || len(cells) > len(t.head) {
+		if len(cells) < 2 || len(cells) > len(t.head) || strings.HasSuffix(cells[0].text, ":") { // or the next output's "key:  value"
 			return t
 		}
 		p.next()

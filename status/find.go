@@ -28,7 +28,7 @@ var formats = []*format{
 	&boxOutput, &endpointSimple, &healthText, &clusterHealth, &endpointFields, &endpointError, &memberText,
 	&prometheusText, &varsLine, &curlError, &noAnswer,
 	&infoBlocks, &peerColumns, &noClusterLeader, &autopilotState, &vaultStatus, &gossipMembers,
-	&noMetaLeader, &clusterStatus, &rabbitStatus, &rabbitAlarms, &kafkaStatus, &kafkaReplication,
+	&noMetaLeader, &clusterStatus, &rabbitStatus, &rabbitAlarms, &kafkaStatus, &kafkaReplication, &kafkaTimeout,
 	&keeperLog, &keeperMonitor, &keeperIdle, &redisRaft, &dockerNodes, &dockerError, &kubectlPods, &kubectlPod,
 	&talosStatus, &rpkHealth, &microk8sStatus, &k8sStatus, &dataDirectory, &jsonOutput,
 }

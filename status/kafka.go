@@ -2,6 +2,7 @@ package status
 
 import (
 	"encoding/json"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -19,8 +20,14 @@ var kafkaStatus = format{
 	heads: []string{"ClusterId: ", "LeaderId: "},
 	read: func(p *page) []*answer {
 		values, lines := map[string]string{}, map[string]int{}
-		for _, x := range p.takePairs(":") {
-			values[x.key], lines[x.key] = x.value, x.line
+		for {
+			line, _ := p.peek()
+			key, value, ok := strings.Cut(line, ": ")
+			if !ok || strings.ContainsAny(key, " .") || lines[key] > 0 { // a date, a prompt, an exception or the next output
+				break
+			}
+			p.next()
+			values[key], lines[key] = strings.TrimSpace(value), p.lines
 		}
 		if values["LeaderEpoch"] == "" || values["HighWatermark"] == "" {
 			return nil
@@ -55,6 +62,7 @@ var kafkaStatus = format{
 				a.Peers, a.Complete = append(a.Peers, s), true
 			}
 		}
+		a.Peers = markReformatted(a.Peers)
 		return []*answer{a}
 	},
 	samples: []sample{{`ClusterId:              q7Zr0bXkT2mVd9sLw4PfAg
@@ -66,6 +74,46 @@ MaxFollowerLagTimeMs:   18210
 CurrentVoters:          [{"id": 1, "directoryId": "aV5t2RkQSx-0hWm8Yc3JdA", "endpoints": ["CONTROLLER://10.0.0.61:9093"]}, {"id": 2}]
 CurrentObservers:       []
 `, "4 status Role:Leader Term:31 Commit:91203 Status:kafka-metadata-quorum describe --status 2 Leader:2 Peer:1 Peer:2"}},
+}
+
+// markReformatted merges an observer into the voter that has its node ID. The two differ in their directory IDs: either the
+// node was formatted again, or the observer is left over from before the voter was replaced.
+func markReformatted(peers []raftdiag.Standing) (merged []raftdiag.Standing) {
+	for _, p := range peers {
+		i := slices.IndexFunc(merged, func(voter raftdiag.Standing) bool { return !voter.Learner && slices.Equal(voter.Words, p.Words) })
+		if i < 0 {
+			merged = append(merged, p)
+		} else if isMoreRecent(p.Contact, merged[i].Contact) {
+			merged[i].State = "Observer"
+		}
+	}
+	return merged
+}
+
+func isMoreRecent(a, b *raftdiag.Contact) bool {
+	if a == nil || b == nil {
+		return false
+	}
+	return !a.Never && (b.Never || a.Ago < b.Ago)
+}
+
+// kafkaTimeout is all that the command prints if it finds no leader, or has a wrong address.
+var kafkaTimeout = format{
+	name:  metadataQuorum + " --status",
+	heads: []string{"org.apache.kafka.common.errors.TimeoutException: "},
+	opens: func(line []byte) bool { return strings.Contains(string(line), "describeMetadataQuorum") },
+	read: func(p *page) []*answer {
+		line, _ := p.next()
+		a := p.newAnswer(1)
+		a.System = raftdiag.Kafka
+		_, a.Failed, _ = strings.Cut(line, ": ")
+		for trace, _ := p.peek(); strings.HasSuffix(trace, line) || strings.HasPrefix(trace, "\tat "); trace, _ = p.peek() {
+			p.next()
+		}
+		return []*answer{a}
+	},
+	samples: []sample{{"org.apache.kafka.common.errors.TimeoutException: Timed out waiting to send the call. Call: describeMetadataQuorum\n",
+		"1 status Status:kafka-metadata-quorum describe --status Failed:Timed out waiting to send the call. Call: describeMetadataQuorum"}},
 }
 
 // kafkaReplication is the leader's view of the replicas. Contact is relative to the leader's own timestamp in the output.
@@ -116,7 +164,7 @@ var kafkaReplication = format{
 		if now > 1e12 {
 			a.Time = raftdiag.Stamp(now * 1e6)
 		}
-		a.Complete = true
+		a.Peers, a.Complete = markReformatted(a.Peers), true
 		return []*answer{a}
 	},
 	samples: []sample{{"NodeId\tDirectoryId           \tLogEndOffset\tLag\tLastFetchTimestamp\tLastCaughtUpTimestamp\tStatus  \t\n" +

@@ -271,6 +271,7 @@ func causeOf(g *raftdiag.Group, e *raftdiag.Episode) string {
 func (s *Source) HeadlineOf(g *raftdiag.Group, e *raftdiag.Episode) string {
 	v := About(g, InvolvedNodes(e))
 	v.IsPast, v.Leader, v.Index = !e.IsOngoing(), deref(e.Leader), deref(e.Index)
+	isFromStatus := len(g.Nodes) > 0 && !slices.ContainsFunc(g.Nodes, func(n raftdiag.NodeState) bool { return n.Logged })
 	switch {
 	case e.Mistake != "":
 		return ToSentence(e.Summary)
@@ -286,7 +287,7 @@ func (s *Source) HeadlineOf(g *raftdiag.Group, e *raftdiag.Episode) string {
 		return Say("entry-stuck", v)
 	case len(e.Causes) > 0 && certaintyOf(g, e, &e.Causes[0]) == raftdiag.Proven:
 		return causeOf(g, e)
-	case e.Impact == raftdiag.NoImpact && g.IsInstrumented:
+	case e.Impact == raftdiag.NoImpact && (g.IsInstrumented || isFromStatus):
 		return ToSentence(e.Summary)
 	case e.Impact == raftdiag.NoImpact:
 		return Say("minor-trouble", v)

@@ -80,7 +80,7 @@ var precedence = []rule{
 	{check.Sealed, "a line states why members are sealed", hasProven("sealed"), blameNodes, true},
 	{check.Sealed, "a line proves another cause", hasProvenFault, mention, false},
 	{check.Sealed, "sealed members explain their absence", always, seal, true},
-	{check.NoLeaderStatus, "a later status output outranks an all-clear", isAllClear, replace, true},
+	{check.NoLeaderStatus, "a later status output outranks an all-clear, and outputs that decide nothing", isClearOrUndecided, replace, true},
 	{check.NeverJoined, "the missing voter has never started", missesClaimedNodes, explain, true},
 	{check.AllLed, "the logs end during a start that has since finished", isAtStart, finishStart, true},
 	{check.AllLed, "every voter has a leader after the incident", isAboutAbsence, recovery, true},
@@ -124,6 +124,8 @@ func isAtStart(p *pair) bool { return p.best.IsAtStart && p.best.Cause == nil }
 func isUnexplained(p *pair) bool {
 	return p.best.Basis == check.LogEnd && p.best.State == raftdiag.Open && p.best.Cause == nil
 }
+
+func isClearOrUndecided(p *pair) bool { return isAllClear(p) || isStatusUndecided(p) }
 
 // isUndecided reports whether the messages and states show neither a fault nor a commit.
 func isUndecided(p *pair) bool {

@@ -30,7 +30,7 @@ func (s *Outputs) JudgeEnd(g *raftdiag.Group, logs *check.Result, changedAt raft
 		results = append(results, r)
 	}
 	if logs == nil {
-		return results
+		return append(results, s.claimKafkaTimeout()...)
 	}
 	if leaderless := generic.Filter(recent, func(x finalState) bool { return x.LacksLeader != nil }); len(leaderless) > 0 {
 		results = append(results, claimNoLeader(g, leaderless))
@@ -55,6 +55,17 @@ func (s *Outputs) JudgeEnd(g *raftdiag.Group, logs *check.Result, changedAt raft
 			Because: "The other members cannot reach " + phrase.Nodes(nodes) + ", which " + verb + " to a status command."}))
 	}
 	return results
+}
+
+// claimKafkaTimeout answers for outputs of Kafka's command that have all timed out. Repeating it would show nothing more.
+func (s *Outputs) claimKafkaTimeout() []*check.Result {
+	if s.system != raftdiag.Kafka || slices.ContainsFunc(s.snapshots, func(l *snapshot) bool { return l.silent == nil }) {
+		return nil
+	}
+	return []*check.Result{check.NewClaim(check.NoLeaderStatus, raftdiag.Answer{State: raftdiag.Open,
+		Headline: "No leader responded to the command.", Proof: s.quote(s.snapshots[0].silent, ""),
+		Unknown: []string{"The output is the same whether the controllers have no quorum or the address is wrong."},
+		Steps:   []raftdiag.AnswerStep{{Says: "Check which controllers are running, and pass their logs to raftdiag."}}})}
 }
 
 func listNodes(list []finalState) (nodes []string, proof []raftdiag.Quote) {

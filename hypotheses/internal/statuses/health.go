@@ -8,6 +8,7 @@ import (
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/serverlogs/history"
 	"github.com/raftdiag/raftdiag/internal/phrase"
 )
@@ -101,6 +102,30 @@ func (s *Outputs) judgeSilent() (out []draft) {
 			r.causes = []cause{{"node-down", []*history.Member{m}, m.Name + " has no responding process", ev}}
 		}
 		out = append(out, r)
+	}
+	return append(out, s.judgeNotFetching()...)
+}
+
+// judgeNotFetching judges the voters that a Kafka leader no longer hears from. Only the leader responds to Kafka's command, so
+// no failed command shows them.
+func (s *Outputs) judgeNotFetching() (out []draft) {
+	i := generic.LastIndex(s.snapshots, func(l *snapshot) bool { return l.isLeader() && l.last.ok() })
+	if i < 0 || s.system != raftdiag.Kafka {
+		return nil
+	}
+	l := s.snapshots[i]
+	for _, m := range s.voters {
+		hasNeverFetched := l.peers[m] != nil && l.peers[m].Contact != nil && l.peers[m].Contact.Never
+		if !hasNeverFetched && !slices.Contains(s.findLost(l), m) {
+			continue
+		}
+		p, name, summary := l.peers[m], "unreachable", fmt.Sprintf("voter %s does not fetch from leader %s", m.Name, l.by.Name)
+		if p.State == "Observer" {
+			name, summary = "membership-mismatch", fmt.Sprintf("node %s is only an observer: its voter key has another directory ID", m.Name)
+		}
+		ev := s.cite(l.rows.Pos.Source, p.Line, summary)
+		out = append(out, draft{isHarmless: true, from: l, evidence: ev, summary: summary,
+			causes: []cause{{name, []*history.Member{m}, summary, ev}}})
 	}
 	return out
 }
