@@ -243,7 +243,8 @@ func TestRemediesHaveNeededSteps(t *testing.T) {
 		{"rke2", "dead-voters", stuck, `rke2-killall.sh.*cp -a`},
 		{"rke2", "log-corrupt", spare, `rke2-killall.sh.*mv \S+/db`},
 		{"talos", "dead-voters", stuck, `mv db db.snapshot.*snapshot status db.snapshot.*volumestatus ETCD.*reset`},
-		{"kafka", "no-leader", stuck, `^cat \S+/quorum-state`},
+		{"kafka", "no-leader", stuck, `start --no-block kafka.*describe --replication`},
+		{"kafka", "log-corrupt", remedies.Cluster{Quoted: "Quorum status from the file"}, `stop here.*mv \S+/quorum-state`},
 		{"rabbitmq", "dead-voters", stuck, `cp -a.*force_standalone_khepri_boot.*force_all_queues_shrink_member_to_current_member`},
 		{raftdiag.Etcd, "snapshot-loop", spare, `--snapshot-catchup-entries`},
 	} {

@@ -27,6 +27,9 @@ var programs = regexp.MustCompile(`(?:^|; |\| |&& |\$\()(?:do )?([a-z][\w.-]*)`)
 // redirections finds the output that a line sends to a file outside of the working folder.
 var redirections = regexp.MustCompile(`(>) ?/(?:[\w.-]+/)*([\w.-]+)`)
 
+// requiredVariables finds the variables that must not be empty. The stubs print nothing to set them from.
+var requiredVariables = regexp.MustCompile(`\$\{\w+:\?\}`)
+
 // runInShells runs the lines in an empty folder with each installed shell. Every program is a stub that records its
 // arguments; check receives one line per call.
 func runInShells(t *testing.T, lines []string, check func(shell string, calls []string)) {
@@ -37,6 +40,7 @@ func runInShells(t *testing.T, lines []string, check func(shell string, calls []
 	slices.Sort(lines)
 	script := strings.Join(slices.Compact(lines), "\n") + "\n"
 	script = redirections.ReplaceAllString(script, "$1 $2") // the shell itself would write these files
+	script = requiredVariables.ReplaceAllString(script, "DATA_DIR")
 	bin := t.TempDir()
 	stub := filepath.Join(bin, "pwned")
 	if err := os.WriteFile(stub, []byte("#!/bin/sh\nIFS='|'\nprintf '%s\\n' \"${0##*/}|$*\" >>\"$HOME/calls\"\n"), 0o700); err != nil {

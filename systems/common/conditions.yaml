@@ -646,6 +646,29 @@ messages-dropped:
   recurs: ""
   cause: buffer-full
   says: "{Node} drops messages to {peer} because the send buffer does not drain fast enough."
+wrong-port:
+  layer: identity
+  effect: impaired
+  rank: 70
+  needs: 3
+  every: 15
+  ends_process: true
+  until: [leader, started]
+  cause: bad-config
+  certainty: likely
+  says: "{Node} {dials|dial} a voter on a port that it does not listen on."
+  step:
+    says: Compare the port in the quoted line with that voter's listeners. Correct the setting, and restart {node}.
+wrong-name:
+  like: wrong-port
+  needs: 1
+  every: 0
+  ends_process: false
+  until: [started]
+  cause: dns-failure
+  says: "{Node} {dials|dial} a voter by a name that does not resolve. That voter listens under another name."
+  step:
+    says: Compare the host name in the quoted line with that voter's listeners, and correct the voter list.
 no-address:
   like: peer-unreachable
   rank: 38

@@ -31,6 +31,14 @@ cannot-dial:
   step:
     says: Read the exception after the quoted line, and resolve the name from {node}.
     run: ["getent hosts {host}"]
+# Kafka logs no successful connection, so failures with pauses between them are not a flapping link.
+cannot-connect:
+  like: peer-unreachable
+  recurs: ""
+# Followers fetch over their own connections, so a leader keeps its quorum while its requests time out.
+request-timed-out:
+  like: cannot-connect
+  costs_vote: false
 login-refused:
   like: peer-unreachable
   layer: identity
@@ -46,7 +54,9 @@ id-registered:
   like: cannot-join
   effect: impaired
   needs: 3
+  rank: 60
   every: 5
+  until: [joined]
   cause: duplicate-id
   certainty: possible
   says: The controller has the ID of {node} registered to another process. After a crash, this clears when the old session expires.
@@ -112,12 +122,44 @@ directory-id-changed:
   needs: 2
   every: 15
   ends_process: false
-  until: []
-  certainty: likely
+  until: [peer-removed, started]
+  certainty: proven
   says: "{Node} cannot vote because the voter set has a different directory ID or node ID for it. Its metadata directory may have been reformatted."
   step:
-    says: Compare directory.id and node.id in its meta.properties with the voter set.
+    says: Start any stopped controller, then compare the directory.id in meta.properties with the voter set.
+peer-directory-id-changed:
+  like: directory-id-changed
+  about: peer
+  rank: 81
+  says: "{Peer} cannot vote because the voter set has a different directory ID or node ID for it. Its metadata directory may have been reformatted."
+  costs_vote: true
+voters-differ:
+  like: directory-id-changed
+  says: "{Node} {counts itself as a voter|count themselves as voters}, but the leader does not. The voter lists differ."
+  step:
+    says: Compare controller.quorum.voters on all nodes with the leader's CurrentVoters. That setting cannot add voters to a quorum.
     run: ["kafka-metadata-quorum.sh --bootstrap-controller CONTROLLER:9093 describe --status"]
+# Kafka logs no successful connection, so catching up with the leader ends these two.
+cluster-ids-differ:
+  like: other-cluster
+  until: [ready]
+listener-handshake-fails:
+  like: handshake-fails
+  until: [ready]
+log-truncated:
+  like: log-corrupt
+  effect: impaired
+  ends_process: false
+  until: [ready]
+  says: "{Node} found a corrupt record in its metadata log, and truncated the log there."
+  step:
+    says: Let {node} fetch the rest from the leader. Check its disk, unless it had crashed during a write.
+committed-metadata-conflicts:
+  like: log-lost
+  certainty: likely
+  says: The leader lacks metadata that {node} {has|have} committed. This happens when a majority of the controllers start with empty directories.
+  step:
+    says: Stop all nodes, and back up the metadata directory of every controller and broker. Format none of them.
 metadata-not-applied:
   like: apply-fails
   every: 0
@@ -128,3 +170,6 @@ metadata-not-applied:
 quorum-state-unreadable:
   like: data-unusable
   says: "{Node} cannot read its quorum-state file, which holds its epoch and its vote."
+  certainty: proven
+  step:
+    says: Check that the other controllers have a leader. Leave the rest of the directory in place, since it may hold partitions.

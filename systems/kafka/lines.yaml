@@ -29,10 +29,15 @@ dialects:
       - text: 'Completed transition to FollowerState({text}'
         sign: role
         role: Follower
+        cases:
+          - {if: {message: '{}) from null'}, sign: noise}  # read from the quorum-state file
+          - {if: {message: '{}) from ProspectiveState({}leaderId=OptionalInt[{}'}, what: remembered leader}  # after a failed pre-vote
         hook: readKafkaState
         samples:
           - line: '[2024-05-06 10:11:12,123] INFO [RaftManager id=2] Completed transition to FollowerState(fetchTimeoutMs=2000, epoch=12, leader=1, leaderEndpoints=Endpoints(), voters=[1, 2, 3], highWatermark=Optional.empty) from Unattached(epoch=12) (org.apache.kafka.raft.QuorumState)'
             means: 'symptom Role:Follower Term:12 Symptom:role Self:2 Peer:1'
+          - {line: '[2025-10-20 12:00:00,250] INFO [RaftManager id=1] Completed transition to FollowerState(fetchTimeoutMs=2000, epoch=3, leader=2, voters=[1, 2, 3], highWatermark=Optional.empty) from null (org.apache.kafka.raft.QuorumState)', means: 'symptom Role:Follower Term:3 Symptom:noise Self:1 Peer:2'}
+          - {line: '[2025-10-20 12:00:00,250] INFO [RaftManager id=1] Completed transition to FollowerState(fetchTimeoutMs=2000, epoch=3, leader=2, voters=[1, 2, 3], highWatermark=Optional.empty) from ProspectiveState(epoch=3, leaderId=OptionalInt[2], votedKey=Optional.empty) (org.apache.kafka.raft.QuorumState)', means: 'symptom Role:Follower Term:3 Symptom:role Self:1 Peer:2 What:remembered leader'}
       - text: 'Completed transition to CandidateState({text}'
         sign: role
         role: Candidate
@@ -45,12 +50,14 @@ dialects:
         unverified: true
       - text: 'Completed transition to Unattached({text}'
         sign: leader_lost
+        cases: [{if: {message: ['{}) from null', '{} voters=[], {}']}, sign: noise}]  # a starting node has lost nothing
         hook: readKafkaState
         samples:
           - line: '[2024-05-06 10:11:12,123] INFO [RaftManager id=2] Completed transition to Unattached(epoch=13, votedKey=null, voters=[1, 2, 3], electionTimeoutMs=1200, highWatermark=Optional.empty) from FollowerState(epoch=12, leader=1) (org.apache.kafka.raft.QuorumState)'
             means: 'symptom Term:13 Symptom:leader_lost Self:2 Election:1.2s'
       - text: 'Completed transition to ResignedState({text}'
         sign: leader_lost
+        cases: [{if: {message: '{}) from null'}, sign: noise}]
         hook: readKafkaState
         samples:
           - line: '[2024-05-06 10:11:12,123] INFO [RaftManager id=1] Completed transition to ResignedState(localId=1, epoch=4, voters=[1, 2, 3], electionTimeoutMs=1123) from Leader(localId=1, epoch=4) (org.apache.kafka.raft.QuorumState)'
@@ -74,13 +81,51 @@ dialects:
         samples:
           - line: '[2024-05-06 10:11:12,123] INFO [RaftManager id=1] Attempting durable transition to 7 from 7 (org.apache.kafka.raft.KafkaRaftClient)'
             means: 'symptom Symptom:noise Self:1'
+      # Only the voter lists tell controllers from brokers, which log the same transitions.
+      - text: 'Attempting durable transition to FollowerState('
+        sign: membership
+        hook: readKafkaVoters
+        samples:
+          - {line: '[2025-10-20 12:00:00,250] INFO [RaftManager id=1] Attempting durable transition to FollowerState(fetchTimeoutMs=2000, epoch=3, leader=2, voters=[1, 2, 3], highWatermark=Optional.empty) from null (org.apache.kafka.raft.QuorumState)', means: 'symptom Symptom:membership Self:1 Members:1 2 3'}
+      - text: 'Starting voters are VoterSet('
+        sign: membership
+        hook: readKafkaVoters
+        samples:
+          - {line: '[2025-10-20 12:00:00,250] INFO [RaftManager id=1] Starting voters are VoterSet(voters={1=VoterNode(voterKey=ReplicaKey(id=1, directoryId=Optional.empty), listeners=Endpoints(endpoints={ListenerName(CONTROLLER)=m1/10.0.0.1:9093}), supportedKRaftVersion=SupportedVersionRange[min_version:0, max_version:1])}) (org.apache.kafka.raft.KafkaRaftClient)', means: 'symptom Symptom:membership Self:1 Members:1=m1:9093'}
+          - {line: '[2025-10-20 12:00:00,250] INFO [RaftManager id=1] Starting voters are VoterSet(voters={}) (org.apache.kafka.raft.KafkaRaftClient)', means: 'symptom Symptom:membership Self:1'}
+      - text: 'Latest set of voters is VoterSet('
+        sign: membership
+        raises: peer-removed  # errors about the previous set no longer apply
+        hook: readKafkaVoters
+        samples:
+          - {line: '[2025-10-20 12:00:00,250] INFO [RaftManager id=1] Latest set of voters is VoterSet(voters={1=VoterNode(voterKey=ReplicaKey(id=1, directoryId=ZHJpbGwtZGlyZWN0b3J5MQ), listeners=Endpoints(endpoints={ListenerName(CONTROLLER)=m1/<unresolved>:9093}), supportedKRaftVersion=SupportedVersionRange[min_version:0, max_version:1])}) at offset 2 (org.apache.kafka.raft.internals.KRaftControlRecordStateMachine)', means: 'symptom Symptom:membership Self:1 Members:1=m1:9093 Condition:peer-removed'}
+      - text: 'Starting SharedServer'
+        sign: started
+        what: metadata log
+        samples:
+          - {line: '[2025-10-20 12:00:00,250] INFO [SharedServer id=4] Starting SharedServer (kafka.server.SharedServer)', means: 'symptom Symptom:started Self:4 What:metadata log'}
+      # Kafka logs no successful connection. These two lines show that a node is back.
+      - text: 'Replayed RegisterControllerRecord {:word} ControllerRegistration(id={peer:int},'
+        sign: link_up
+        what: replayed record
+        samples:
+          - {line: '[2025-10-20 12:00:00,250] INFO [QuorumController id=1] Replayed RegisterControllerRecord containing ControllerRegistration(id=2, incarnationId=YQ, zkMigrationReady=false). (org.apache.kafka.controller.ClusterControlManager)', means: 'symptom Symptom:link_up Self:1 Peer:2 What:replayed record'}
+      - text: 'The request from broker {peer:int} to unfence has been granted'
+        sign: link_up
+        samples:
+          - {line: '[2025-10-20 12:00:00,250] INFO [QuorumController id=1] The request from broker 2 to unfence has been granted because it has caught up with the offset of its register broker record 9. (org.apache.kafka.controller.BrokerHeartbeatManager)', means: 'symptom Symptom:link_up Self:1 Peer:2'}
+      - text: 'Awaiting socket connections on {text}:{count:int}.'
+        sign: settings
+        what: listening port
+        samples:
+          - {line: '[2025-10-20 12:00:00,250] INFO Awaiting socket connections on m1:9093. (kafka.network.DataPlaneAcceptor)', means: 'symptom Count:9093 Text:"m1" Symptom:settings What:listening port'}
       - text: "initializeNewPublishers: the loader is still catching up because we still don't know the high water mark yet"
-        sign: request_failed
+        sign: noise
         raises: kafka/commit-unknown
         note: A node logs this ten times a second from startup until a leader reports the high watermark.
         samples:
           - line: "[2024-05-06 10:11:12,123] INFO [MetadataLoader id=1] initializeNewPublishers: the loader is still catching up because we still don't know the high water mark yet. (org.apache.kafka.image.loader.MetadataLoader)"
-            means: 'symptom Symptom:request_failed Self:1 Condition:kafka/commit-unknown'
+            means: 'symptom Symptom:noise Self:1 Condition:kafka/commit-unknown'
       - text: 'Vote request {text} with epoch {term:int} is granted'
         sign: vote_granted
         hook: readKafkaCandidate
@@ -112,15 +157,17 @@ dialects:
       - text: '[SocketServer listenerType=CONTROLLER{}] Failed authentication with {} (SSL handshake failed)'
         sign: peer_refused
         trouble: tls_other
+        raises: kafka/listener-handshake-fails
         samples:
           - line: '[2024-05-06 10:11:12,123] INFO [SocketServer listenerType=CONTROLLER, nodeId=1] Failed authentication with /10.0.0.2 (SSL handshake failed) (org.apache.kafka.common.network.Selector)'
-            means: 'symptom Symptom:peer_refused tls_other'
+            means: 'symptom Symptom:peer_refused tls_other Condition:kafka/listener-handshake-fails'
       - text: 'Encountered fatal fault: {err}'
         sign: died
         what: server
         samples:
           - line: '[2024-05-06 10:11:12,123] ERROR Encountered fatal fault: the metadata log cannot be read (org.apache.kafka.server.fault.ProcessTerminatingFaultHandler)'
             means: 'symptom Text:"the metadata log cannot be read" Symptom:died unclear What:server'
+      # Neither 3.9 nor 4.3 logs this. Format files that earlier releases printed refer to the rule.
       - text: Become prospective due to fetch timeout
         sign: campaign
         set: {type: MsgPreVote}
@@ -164,10 +211,16 @@ dialects:
             means: 'symptom Duration:3s Text:"Current fetched voters are [], and voters are [ReplicaKey(id=1, …), ReplicaKey(id=2, …)]" Symptom:quorum_lost Self:1'
       - text: 'High watermark set to '
         sign: noise
+        raises: leader  # an entry of the current epoch has committed
         source: raft/src/main/java/org/apache/kafka/raft/FollowerState.java 4.3.1
         samples:
           - line: '[2024-05-06 10:11:12,123] INFO [RaftManager id=1] High watermark set to 7 from 7 for epoch 7 (org.apache.kafka.raft.KafkaRaftClient)'
-            means: 'symptom Symptom:noise Self:1'
+            means: 'symptom Symptom:noise Self:1 Condition:leader'
+      - text: 'High watermark set to {} for the first time for epoch {term:int} based on indexOfHw'
+        sign: role
+        role: Leader
+        samples:
+          - {line: '[2025-10-20 12:00:00,250] INFO [RaftManager id=1] High watermark set to LogOffsetMetadata(offset=3, metadata=Optional.empty) for the first time for epoch 1 based on indexOfHw 0 and voters [] (org.apache.kafka.raft.LeaderState)', means: 'symptom Role:Leader Term:1 Symptom:role Self:1'}
       - text: 'Leader high watermark updated to '
         sign: noise
         source: raft/src/main/java/org/apache/kafka/raft/KafkaRaftClient.java 4.3.1
@@ -234,18 +287,32 @@ dialects:
           - line: '[2024-05-06 10:11:12,123] INFO [QuorumController id=2] In the new epoch 12, the leader is (none). (org.apache.kafka.controller.QuorumController)'
             means: 'symptom Term:12 Symptom:leader_lost Self:2'
       - text: 'Recorded new KRaft controller, from now on will use node {peer2:word} (id: {peer:int} '
-        sign: leader
+        sign: peer  # it repeats the last known leader after every failed request
         samples:
           - line: '[2024-05-06 10:11:12,123] INFO [broker-4-to-controller-heartbeat-channel-manager]: Recorded new KRaft controller, from now on will use node kafka-1:9093 (id: 1 rack: null isFenced: false) (kafka.server.NodeToControllerRequestThread)'
-            means: 'symptom Symptom:leader Peer:kafka-1:9093=1'
+            means: 'symptom Symptom:peer Peer:kafka-1:9093=1'
       - text: 'Recorded new controller, from now on will use node {peer2:word} (id: {peer:int} '
-        sign: leader
+        sign: peer
         unverified: true
-      - text: 'Unexpected error INCONSISTENT_CLUSTER_ID in {what:name} response: {}source{}={peer:int}'
+      - text: 'Unexpected error INCONSISTENT_CLUSTER_ID in {what:name} response: {}, source={peer2:word} (id: '
+        sign: peer_refuses
+        trouble: cluster_mismatch
+        raises: kafka/cluster-ids-differ
+        cases: [{if: {message: '{} (id: {peer:int} {}'}}]  # a bootstrap server has a negative ID
+        note: The two nodes were formatted with different cluster IDs.
+        samples:
+          - {line: '[2025-10-20 12:00:00,250] ERROR [RaftManager id=1] Unexpected error INCONSISTENT_CLUSTER_ID in VOTE response: InboundResponse(correlationId=7, data=VoteResponseData(errorCode=104, topics=[], nodeEndpoints=[]), source=m2:9093 (id: 2 rack: null isFenced: false)) (org.apache.kafka.raft.KafkaRaftClient)', means: 'symptom Symptom:peer_refuses cluster_mismatch Self:1 Peer:m2:9093=2 What:VOTE Condition:kafka/cluster-ids-differ'}
+          - {line: '[2025-10-20 12:00:00,250] ERROR [RaftManager id=1] Unexpected error INCONSISTENT_CLUSTER_ID in VOTE response: InboundResponse(correlationId=7, data=VoteResponseData(errorCode=104, topics=[], nodeEndpoints=[]), source=m2:9093 (id: -3 rack: null isFenced: false)) (org.apache.kafka.raft.KafkaRaftClient)', means: 'symptom Symptom:peer_refuses cluster_mismatch Self:1 Peer:m2:9093 What:VOTE Condition:kafka/cluster-ids-differ'}
+      - text: 'Unexpected error INCONSISTENT_CLUSTER_ID in {what:name} response: {}sourceId={peer:int}'
         sign: peer_refuses
         trouble: cluster_mismatch
         note: The two nodes were formatted with different cluster IDs.
         unverified: true
+      - text: 'Unexpected error VOTER_NOT_FOUND in UPDATE_RAFT_VOTER response'
+        sign: membership_refused
+        raises: kafka/voters-differ
+        samples:
+          - {line: '[2025-10-20 12:00:00,250] ERROR [RaftManager id=1] Unexpected error VOTER_NOT_FOUND in UPDATE_RAFT_VOTER response: InboundResponse(correlationId=3, data=UpdateRaftVoterResponseData(throttleTimeMs=0, errorCode=127), source=m2:9093 (id: 2 rack: null isFenced: false)) (org.apache.kafka.raft.KafkaRaftClient)', means: 'symptom Symptom:membership_refused Self:1 Condition:kafka/voters-differ'}
       - text: 'Unexpected error INCONSISTENT_CLUSTER_ID in {what:name} response'
         sign: peer_refuses
         trouble: cluster_mismatch
@@ -257,6 +324,7 @@ dialects:
         unverified: true
       - text: 'Connection to node {peer:int} ({text}) could not be established'
         sign: link_down
+        trouble: refused  # a timeout has a line of its own
         cases: *with-zookeeper
         way: out
         hook: readKafkaAddress
@@ -264,41 +332,51 @@ dialects:
         source: clients/src/main/java/org/apache/kafka/clients/NetworkClient.java 4.3.1
         samples:
           - line: '[2024-05-06 10:11:12,123] WARN [RaftManager id=1] Connection to node 2 (kafka-2/10.0.0.2:9093) could not be established. Node may not be available. (org.apache.kafka.clients.NetworkClient)'
-            means: 'symptom Symptom:link_down out Self:1 Peer:2=kafka-2:9093'
+            means: 'symptom Symptom:link_down refused out Self:1 Peer:2=kafka-2:9093'
       - text: 'Disconnecting from node {peer:int} due to socket connection setup timeout'
         sign: link_down
         cases: *with-zookeeper
         trouble: timed_out
         way: out
+        raises: kafka/cannot-connect
         source: clients/src/main/java/org/apache/kafka/clients/NetworkClient.java 4.3.1
         samples:
           - line: '[2024-05-06 10:11:12,123] INFO [RaftManager id=1] Disconnecting from node 7 due to socket connection setup timeout (org.apache.kafka.raft.KafkaRaftClient)'
-            means: 'symptom Symptom:link_down timed_out out Self:1 Peer:7'
+            means: 'symptom Symptom:link_down timed_out out Self:1 Peer:7 Condition:kafka/cannot-connect'
       - text: 'Disconnecting from node {peer:int} due to request timeout'
         sign: link_down
         cases: *with-zookeeper
         trouble: timed_out
         way: out
+        raises: kafka/request-timed-out
         source: clients/src/main/java/org/apache/kafka/clients/NetworkClient.java 4.3.1
         samples:
-          - {line: '[2025-10-20 12:00:00,250] INFO [RaftManager id=1] Disconnecting from node 2 due to request timeout. (org.apache.kafka.clients.NetworkClient)', means: 'symptom Symptom:link_down timed_out out Self:1 Peer:2'}
-      - text: 'Node {peer:int} disconnected'
+          - {line: '[2025-10-20 12:00:00,250] INFO [RaftManager id=1] Disconnecting from node 2 due to request timeout. (org.apache.kafka.clients.NetworkClient)', means: 'symptom Symptom:link_down timed_out out Self:1 Peer:2 Condition:kafka/request-timed-out'}
+      - text: 'Node {:int} disconnected'
+        sign: noise
+        note: A connection closed, as idle ones do. A failed connection or request has a line of its own.
+        samples:
+          - {line: '[2025-10-20 12:00:00,250] INFO [RaftManager id=1] Node 2 disconnected. (org.apache.kafka.clients.NetworkClient)', means: 'symptom Symptom:noise Self:1'}
+      - text: 'Cancelled in-flight {:word} request with correlation id {:int} due to node {peer:int} being disconnected'
         sign: link_down
         cases: *with-zookeeper
         trouble: closed
         way: out
-        note: A connection closed or could not be established. Idle connections also close this way.
-        unverified: true
+        hook: ignoreKafkaTimeout
+        samples:
+          - {line: '[2025-10-20 12:00:00,250] INFO [RaftManager id=1] Cancelled in-flight FETCH request with correlation id 7 due to node 2 being disconnected (elapsed time since creation: 20ms, elapsed time since send: 20ms, throttle time: 0ms, request timeout: 2000ms) (org.apache.kafka.clients.NetworkClient)', means: 'symptom Symptom:link_down closed out Self:1 Peer:2'}
+          - {line: '[2025-10-20 12:00:00,250] INFO [RaftManager id=1] Cancelled in-flight FETCH request with correlation id 7 due to node 2 being disconnected (elapsed time since creation: 2003ms, elapsed time since send: 2001ms, throttle time: 0ms, request timeout: 2000ms) (org.apache.kafka.clients.NetworkClient)', means: 'symptom Symptom:noise out Self:1 Peer:2'}
       # The connection fails before a packet is sent. The reason is in the next line, and is nearly always the name.
       - text: 'Error connecting to node {peer2:word} (id: {peer:int} '
         sign: link_down
         way: out
+        what: host name
         raises: kafka/cannot-dial
         cases: *with-zookeeper
         source: clients/src/main/java/org/apache/kafka/clients/NetworkClient.java 4.3.1
         samples:
           - line: '[2024-05-06 10:11:12,123] WARN [RaftManager id=1] Error connecting to node kafka-2:9093 (id: 2 rack: null) (org.apache.kafka.clients.NetworkClient)'
-            means: 'symptom Symptom:link_down out Self:1 Peer:kafka-2:9093=2 Condition:kafka/cannot-dial'
+            means: 'symptom Symptom:link_down out Self:1 Peer:kafka-2:9093=2 What:host name Condition:kafka/cannot-dial'
       - text: 'Connection to node {peer:int} ({}) failed authentication due to: {err}'
         sign: peer_refuses
         applies: {kafka: [RaftManager, '{}ToControllerChannelManager']}
@@ -315,13 +393,13 @@ dialects:
         cases:
           - {if: {text: INCONSISTENT_CLUSTER_ID}, sign: peer_refuses, trouble: cluster_mismatch}
           - {if: {text: UNSUPPORTED_VERSION}, sign: peer_refuses, trouble: version_mismatch}
-          - {if: {text: DUPLICATE_BROKER_REGISTRATION}, raises: kafka/id-registered}
+          - {if: {text: DUPLICATE_BROKER_REGISTRATION}, what: registration, raises: kafka/id-registered}
         source: server/src/main/java/org/apache/kafka/server/BrokerLifecycleManager.java 4.3.1
         samples:
           - line: '[2024-05-06 10:11:12,123] INFO [BrokerLifecycleManager id=4] Unable to register broker 4 because the controller returned error INCONSISTENT_CLUSTER_ID (kafka.server.BrokerLifecycleManager)'
             means: 'symptom Text:"INCONSISTENT_CLUSTER_ID" Symptom:peer_refuses cluster_mismatch Self:4'
           - line: '[2024-05-06 10:11:12,123] INFO [BrokerLifecycleManager id=4] Unable to register broker 4 because the controller returned error DUPLICATE_BROKER_REGISTRATION (kafka.server.BrokerLifecycleManager)'
-            means: 'symptom Text:"DUPLICATE_BROKER_REGISTRATION" Symptom:join_failed Self:4 Condition:kafka/id-registered'
+            means: 'symptom Text:"DUPLICATE_BROKER_REGISTRATION" Symptom:join_failed Self:4 What:registration Condition:kafka/id-registered'
       - text: 'Unable to register the broker because the RPC got timed out before it could be sent'
         sign: request_failed
         what: registration
@@ -472,22 +550,24 @@ dialects:
       - text: 'Connection to node {peer:int} ({text}) terminated during authentication'
         sign: link_down
         way: out
+        raises: kafka/cannot-connect
         trouble: closed
         hook: readKafkaAddress
         applies: *in-kafka
         note: The peer closed the connection during the TLS or SASL handshake. Compare the security protocol of the listener on both sides.
         source: clients/src/main/java/org/apache/kafka/clients/NetworkClient.java 4.3.1
         samples:
-          - {line: '[2025-10-20 12:00:00,250] WARN [RaftManager id=1] Connection to node 2 (kafka-2/10.0.0.2:9093) terminated during authentication. This may happen due to any of the following reasons: (1) Firewall blocking Kafka TLS traffic (eg it may only allow HTTPS traffic), (2) Transient network issue. (org.apache.kafka.clients.NetworkClient)', means: 'symptom Symptom:link_down closed out Self:1 Peer:2=kafka-2:9093'}
+          - {line: '[2025-10-20 12:00:00,250] WARN [RaftManager id=1] Connection to node 2 (kafka-2/10.0.0.2:9093) terminated during authentication. This may happen due to any of the following reasons: (1) Firewall blocking Kafka TLS traffic (eg it may only allow HTTPS traffic), (2) Transient network issue. (org.apache.kafka.clients.NetworkClient)', means: 'symptom Symptom:link_down closed out Self:1 Peer:2=kafka-2:9093 Condition:kafka/cannot-connect'}
       - text: 'Connection to node -{:int} ({text}) could not be established'
         sign: link_down
+        trouble: refused  # a timeout has a line of its own
         way: out
         applies: {kafka: RaftManager}
         hook: readKafkaAddress
         note: A negative ID represents an address from controller.quorum.bootstrap.servers.
         source: clients/src/main/java/org/apache/kafka/clients/NetworkClient.java 4.3.1
         samples:
-          - {line: '[2025-10-20 12:00:00,250] WARN [RaftManager id=1] Connection to node -2 (kafka-2/10.0.0.2:9093) could not be established. Node may not be available. (org.apache.kafka.clients.NetworkClient)', means: 'symptom Symptom:link_down out Self:1 Peer:kafka-2:9093'}
+          - {line: '[2025-10-20 12:00:00,250] WARN [RaftManager id=1] Connection to node -2 (kafka-2/10.0.0.2:9093) could not be established. Node may not be available. (org.apache.kafka.clients.NetworkClient)', means: 'symptom Symptom:link_down refused out Self:1 Peer:kafka-2:9093'}
       - text: 'Node -{:int} disconnected'
         sign: noise
         applies: {kafka: RaftManager}
@@ -1107,17 +1187,17 @@ dialects:
         samples:
           - {line: '[2025-10-20 12:00:00,250] INFO [MetadataLoader id=1] initializeNewPublishers: The loader is still catching up because we have loaded up to offset 7, but the high water mark is 121 (org.apache.kafka.image.loader.MetadataLoader)', means: 'symptom Symptom:noise Self:1'}
       - text: '{}: the loader is still catching up because we still don''t know the high water mark'
-        sign: request_failed
+        sign: noise
         raises: kafka/commit-unknown
         source: metadata/src/main/java/org/apache/kafka/image/loader/MetadataLoader.java 4.3.1
         samples:
-          - {line: '[2025-10-20 12:00:00,250] INFO [MetadataLoader id=1] handleLoadSnapshot(00000000000000000120-0000000007): the loader is still catching up because we still don''t know the high water mark yet. (org.apache.kafka.image.loader.MetadataLoader)', means: 'symptom Symptom:request_failed Self:1 Condition:kafka/commit-unknown'}
+          - {line: '[2025-10-20 12:00:00,250] INFO [MetadataLoader id=1] handleLoadSnapshot(00000000000000000120-0000000007): the loader is still catching up because we still don''t know the high water mark yet. (org.apache.kafka.image.loader.MetadataLoader)', means: 'symptom Symptom:noise Self:1 Condition:kafka/commit-unknown'}
       # The controller.
       - text: 'Unexpected error handling request'
         sign: noise
-        cases: [{if: {message: '{}apiKey=CONTROLLER_REGISTRATION{}'}}, {sign: unknown_error, quote: true}]
+        cases: [{if: {message: ['{}apiKey=CONTROLLER_REGISTRATION{}', '{}apiKey=BROKER_REGISTRATION{}', '{}apiKey=BROKER_HEARTBEAT{}']}}, {sign: unknown_error, quote: true}]
         applies: *in-kafka
-        note: A request failed with the exception below. Controller registration fails this way while no controller is active, and is retried.
+        note: A request failed with the exception below. Registrations and heartbeats fail this way when the leader changes, and are retried.
         source: core/src/main/scala/kafka/server/ControllerApis.scala 4.3.1
         samples:
           - {line: '[2025-10-20 12:00:00,250] ERROR Unexpected error handling request x with context x (kafka.server.ControllerApis)', means: 'symptom Text:"Unexpected error handling request x with context x" Symptom:unknown_error'}
@@ -1459,12 +1539,12 @@ dialects:
         samples:
           - {line: '[2025-10-20 12:00:00,250] ERROR [RaftManager id=1] The leader sent a snapshot id with a valid epoch 7 but with an invalid end offset 7 (org.apache.kafka.raft.KafkaRaftClient)', means: 'symptom Text:"The leader sent a snapshot id with a valid epoch 7 but with an invalid end offset 7" Symptom:unknown_error Self:1'}
       - text: 'Detected non-monotonic update of fetch offset from nodeId {}: {} ->'
-        sign: unknown_error
+        sign: noise
         quote: true
         note: A follower fetches from an earlier offset than before. This is expected once after its disk is replaced. If it repeats, two processes may share one node.id.
         source: raft/src/main/java/org/apache/kafka/raft/LeaderState.java 4.3.1
         samples:
-          - {line: '[2025-10-20 12:00:00,250] WARN [RaftManager id=1] Detected non-monotonic update of fetch offset from nodeId ReplicaKey(id=2, directoryId=<undefined>): 120 -> 7 (org.apache.kafka.raft.LeaderState)', means: 'symptom Text:"Detected non-monotonic update of fetch offset from nodeId ReplicaKey(id=2, directoryId=<undefined>): 120 -> 7" Symptom:unknown_error Self:1'}
+          - {line: '[2025-10-20 12:00:00,250] WARN [RaftManager id=1] Detected non-monotonic update of fetch offset from nodeId ReplicaKey(id=2, directoryId=<undefined>): 120 -> 7 (org.apache.kafka.raft.LeaderState)', means: 'symptom Text:"Detected non-monotonic update of fetch offset from nodeId ReplicaKey(id=2, directoryId=<undefined>): 120 -> 7" Symptom:noise Self:1'}
       - text: 'Epoch from quorum store file ({}) is {}, which is smaller than last written epoch {} in the log'
         sign: unknown_error
         quote: true
@@ -1617,13 +1697,14 @@ dialects:
         samples:
           - {line: '[2025-10-20 12:00:00,250] WARN [LogLoader partition=__cluster_metadata-0, dir=/srv/kafka] Found invalid offset during recovery. Deleting the corrupt segment and creating an empty one with starting offset 7 (org.apache.kafka.storage.internals.log.LogLoader)', means: 'symptom Symptom:recovered What:cut to what can be read'}
       - text: '[LogLoader partition=__cluster_metadata-0, {}] Corruption found in segment {}, truncating to offset'
-        sign: recovered
+        sign: entries_lost
+        raises: kafka/log-truncated
         what: cut to what can be read
         applies: *in-kafka
         note: After a crash, the end of the metadata log could not be read and is truncated. The node fetches it again if another voter has it.
         source: storage/src/main/java/org/apache/kafka/storage/internals/log/LogLoader.java 4.3.1
         samples:
-          - {line: '[2025-10-20 12:00:00,250] WARN [LogLoader partition=__cluster_metadata-0, dir=/srv/kafka] Corruption found in segment 7, truncating to offset 7 (org.apache.kafka.storage.internals.log.LogLoader)', means: 'symptom Symptom:recovered What:cut to what can be read'}
+          - {line: '[2025-10-20 12:00:00,250] WARN [LogLoader partition=__cluster_metadata-0, dir=/srv/kafka] Corruption found in segment 7, truncating to offset 7 (org.apache.kafka.storage.internals.log.LogLoader)', means: 'symptom Symptom:entries_lost What:cut to what can be read Condition:kafka/log-truncated'}
       - text: 'Found invalid messages in log segment {}__cluster_metadata-0{} at byte offset'
         sign: recovered
         what: cut to what can be read
@@ -1642,10 +1723,11 @@ dialects:
           - {line: '[2025-10-20 12:00:00,250] WARN [LogLoader partition=__cluster_metadata-0, dir=/srv/kafka] Deleting all segments because logEndOffset (7) is smaller than logStartOffset 7. This could happen if segment files were deleted from the file system. (org.apache.kafka.storage.internals.log.LogLoader)', means: 'symptom Text:"[LogLoader partition=__cluster_metadata-0, dir=/srv/kafka] Deleting all segments because logEndOffset (7) is smaller than logStartOffset 7. This could happen if segment files were deleted from the file system." Symptom:unknown_error'}
       - text: 'Completed transition to UnattachedState({text}'
         sign: leader_lost
+        cases: [{if: {message: ['{}) from null', '{} voters=[], {}']}, sign: noise}]  # a starting node has lost nothing
         hook: readKafkaState
         source: raft/src/main/java/org/apache/kafka/raft/QuorumState.java 4.3.1
         samples:
-          - {line: '[2025-10-20 12:00:00,250] INFO [RaftManager id=1] Completed transition to UnattachedState(epoch=13, leaderId=OptionalInt.empty, votedKey=Optional.empty, voters=[1, 2, 3], electionTimeoutMs=1200, highWatermark=Optional.empty) from null (org.apache.kafka.raft.QuorumState)', means: 'symptom Term:13 Symptom:leader_lost Self:1 Election:1.2s'}
+          - {line: '[2025-10-20 12:00:00,250] INFO [RaftManager id=1] Completed transition to UnattachedState(epoch=13, leaderId=OptionalInt.empty, votedKey=Optional.empty, voters=[1, 2, 3], electionTimeoutMs=1200, highWatermark=Optional.empty) from null (org.apache.kafka.raft.QuorumState)', means: 'symptom Term:13 Symptom:noise Self:1 Election:1.2s'}
       - text: 'Election was not granted, transitioning to prospective'
         sign: no_leader
         what: election
@@ -1659,19 +1741,29 @@ dialects:
         samples:
           - {line: '[2025-10-20 12:00:00,250] INFO [RaftManager id=1] Insufficient remaining votes to become candidate. Current epoch election state is EpochElection(voterStates={}). (org.apache.kafka.raft.KafkaRaftClient)', means: 'symptom Symptom:vote_denied Self:1'}
       - text: 'A replica {} sent a voter key ({}) in the VOTE request that doesn''t match the local key'
-        sign: peer_refused
-        trouble: peer_mismatch
+        sign: membership_refused
         raises: kafka/directory-id-changed
         source: raft/src/main/java/org/apache/kafka/raft/KafkaRaftClient.java 4.3.1
         samples:
-          - {line: '[2025-10-20 12:00:00,250] INFO [RaftManager id=1] A replica ReplicaKey(id=2, directoryId=YQ) sent a voter key (Optional[ReplicaKey(id=1, directoryId=Yg)]) in the VOTE request that doesn''t match the local key (OptionalInt[1], Yw); rejecting the vote (org.apache.kafka.raft.KafkaRaftClient)', means: 'symptom Symptom:peer_refused peer_mismatch Self:1 Condition:kafka/directory-id-changed'}
+          - {line: '[2025-10-20 12:00:00,250] INFO [RaftManager id=1] A replica ReplicaKey(id=2, directoryId=YQ) sent a voter key (Optional[ReplicaKey(id=1, directoryId=Yg)]) in the VOTE request that doesn''t match the local key (OptionalInt[1], Yw); rejecting the vote (org.apache.kafka.raft.KafkaRaftClient)', means: 'symptom Symptom:membership_refused Self:1 Condition:kafka/directory-id-changed'}
+      - text: 'Candidate sent a voter key ({}) in the VOTE request that doesn''t match the local key'
+        sign: membership_refused
+        raises: kafka/directory-id-changed
+        source: raft/src/main/java/org/apache/kafka/raft/KafkaRaftClient.java 3.9.1
+        samples:
+          - {line: '[2025-10-20 12:00:00,250] INFO [RaftManager id=1] Candidate sent a voter key (Optional[ReplicaKey(id=1, directoryId=Optional[Yg])]) in the VOTE request that doesn''t match the local key (OptionalInt[1], Yw); rejecting the vote (org.apache.kafka.raft.KafkaRaftClient)', means: 'symptom Symptom:membership_refused Self:1 Condition:kafka/directory-id-changed'}
+      - text: 'Voter key for VOTE or BEGIN_QUORUM_EPOCH request didn''t match the receiver''s replica key: {peer2:word} (id: {peer:int} '
+        sign: peer_refuses
+        what: voter key
+        raises: kafka/peer-directory-id-changed
+        samples:
+          - {line: '[2025-10-20 12:00:00,250] INFO [RaftManager id=1] Voter key for VOTE or BEGIN_QUORUM_EPOCH request didn''t match the receiver''s replica key: m2:9093 (id: 2 rack: null isFenced: false) (org.apache.kafka.raft.KafkaRaftClient)', means: 'symptom Symptom:peer_refuses Self:1 Peer:m2:9093=2 What:voter key Condition:kafka/peer-directory-id-changed'}
       - text: 'Leader sent a voter key ({}) in the BEGIN_QUORUM_EPOCH request that doesn''t match the local key'
-        sign: peer_refused
-        trouble: peer_mismatch
+        sign: membership_refused
         raises: kafka/directory-id-changed
         source: raft/src/main/java/org/apache/kafka/raft/KafkaRaftClient.java 4.3.1
         samples:
-          - {line: '[2025-10-20 12:00:00,250] INFO [RaftManager id=1] Leader sent a voter key (Optional[ReplicaKey(id=1, directoryId=Yg)]) in the BEGIN_QUORUM_EPOCH request that doesn''t match the local key (OptionalInt[1], Yw); returning INVALID_VOTER_KEY (org.apache.kafka.raft.KafkaRaftClient)', means: 'symptom Symptom:peer_refused peer_mismatch Self:1 Condition:kafka/directory-id-changed'}
+          - {line: '[2025-10-20 12:00:00,250] INFO [RaftManager id=1] Leader sent a voter key (Optional[ReplicaKey(id=1, directoryId=Yg)]) in the BEGIN_QUORUM_EPOCH request that doesn''t match the local key (OptionalInt[1], Yw); returning INVALID_VOTER_KEY (org.apache.kafka.raft.KafkaRaftClient)', means: 'symptom Symptom:membership_refused Self:1 Condition:kafka/directory-id-changed'}
       - text: 'Fully truncated the log at ({index:int}, {}) after downloading snapshot {} from leader {peer:int}'
         sign: snapshot_applied
         source: raft/src/main/java/org/apache/kafka/raft/KafkaRaftClient.java 4.3.1
@@ -1892,11 +1984,19 @@ dialects:
       - text: '{}Exception: Configured voter set: {} is different from the voter set read from the state file'
         sign: died
         what: members
+        note: Only releases before 3.8 make this check.
         raises: kafka/voters-changed
         quote: true
         samples:
           - line: 'java.lang.IllegalStateException: Configured voter set: [1, 2, 3] is different from the voter set read from the state file: [1]. Check if the quorum configuration is up to date'
             means: 'symptom Text:"java.lang.IllegalStateException: Configured voter set: [1, 2, 3] is different from the voter set read from the state file: [1]. Check if the quorum configuration is up to date" Symptom:died What:members Condition:kafka/voters-changed'
+      - text: '{}KafkaException: The leader requested truncation to offset {:int}, which is below the current high watermark'
+        sign: died
+        what: server
+        raises: kafka/committed-metadata-conflicts
+        quote: true
+        samples:
+          - {line: 'org.apache.kafka.common.KafkaException: The leader requested truncation to offset 3, which is below the current high watermark LogOffsetMetadata(offset=20, metadata=Optional.empty)', means: 'symptom Text:"org.apache.kafka.common.KafkaException: The leader requested truncation to offset 3, which is below the current high watermark LogOffsetMetadata(offset=20, metadata=Optional.empty)" Symptom:died What:server Condition:kafka/committed-metadata-conflicts'}
       - text: '{}No `meta.properties` found in {} (have you run'
         sign: died
         what: start

@@ -55,13 +55,51 @@ func readKafkaCandidate(l *line) bool {
 
 // readKafkaAddress spells host/10.0.0.2:9093 as host:9093.
 func readKafkaAddress(l *line) bool {
-	text := []byte(l.ev.Text)
+	l.fill("peer", trimKafkaAddress([]byte(l.ev.Text)))
+	l.ev.Set &^= raftdiag.HasText
+	return true
+}
+
+func trimKafkaAddress(text []byte) []byte {
 	if host, rest, ok := bytes.Cut(text, []byte("/")); ok && len(host) > 0 {
 		if colon := bytes.LastIndexByte(rest, ':'); colon >= 0 {
 			text = append(bytes.Clone(host), rest[colon:]...)
 		}
 	}
-	l.fill("peer", bytes.TrimLeft(text, "/"))
-	l.ev.Set &^= raftdiag.HasText
+	return bytes.TrimLeft(text, "/")
+}
+
+// ignoreKafkaTimeout makes noise of a request that was cancelled because it timed out: the peer did not close the connection.
+func ignoreKafkaTimeout(l *line) bool {
+	millisAfter := func(key string) uint64 {
+		_, rest, _ := bytes.Cut(l.Msg, []byte(key))
+		n, _ := ascii.ReadUint(rest)
+		return n
+	}
+	if millisAfter("since send: ") >= millisAfter("request timeout: ") {
+		l.ev.Symptom.Sign, l.ev.Symptom.Trouble = raftdiag.NoiseLine, raftdiag.NoTrouble
+	}
+	return true
+}
+
+// readKafkaVoters reads the IDs of a state's voters=[1, 2, 3], or the ID and first endpoint of each voter in a VoterSet.
+// It leaves out a list that was cut off, which would look like a smaller quorum.
+func readKafkaVoters(l *line) bool {
+	if _, list, ok := bytes.Cut(l.Msg, []byte(" voters=[")); ok {
+		if list, _, ok = bytes.Cut(list, []byte("]")); ok {
+			for id := range bytes.SplitSeq(list, []byte(", ")) {
+				l.member(false, id)
+			}
+		}
+		return true
+	}
+	if !bytes.Contains(l.Msg, []byte("])})")) {
+		return true
+	}
+	for _, voter := range bytes.Split(l.Msg, []byte("voterKey=ReplicaKey(id="))[1:] {
+		_, width := ascii.ReadUint(voter)
+		_, address, _ := bytes.Cut(voter, []byte(")="))
+		l.member(false, voter[:width], trimKafkaAddress(address[:max(bytes.IndexAny(address, ",}"), 0)]))
+	}
 	return true
 }

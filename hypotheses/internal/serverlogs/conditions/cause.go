@@ -97,9 +97,13 @@ func (v *view) blamePeers(a *raftdiag.Answer, c *condition) bool {
 
 // isOutvoted reports whether a majority of the voters is in another cluster than the node of a condition.
 func (v *view) isOutvoted(c *condition) bool {
+	among := v.open
+	if slices.Contains(v.past, c) {
+		among = v.past
+	}
 	voters, _ := v.Voters(v.group)
 	others := generic.Filter(voters, func(m *history.Member) bool {
-		return v.find(c.node, func(o *condition) bool { return o.name == c.name && o.peer == m }) != nil
+		return slices.ContainsFunc(among, func(o *condition) bool { return o.node == c.node && o.name == c.name && o.peer == m })
 	})
 	return c.is("other-cluster") && len(others) >= max(v.Quorum(v.group), 2)
 }

@@ -69,7 +69,7 @@ var Preferences = []Preference{
 	{"a line states the cause", false, func(c *contest) bool {
 		isLocalFault := c.root.isLocal() && c.root.Certainty == raftdiag.Proven && c.root.name != "exited"
 		hasSpecificError := c.root.isStated() || c.root.reason == c.reasons["name_unknown"]
-		return hasSpecificError || isLocalFault || c.root.is("votes-lost")
+		return hasSpecificError || isLocalFault || c.root.is("votes-lost") || c.root.is("wrong-port")
 	}},
 	{"a handshake or an address fails, and not the network", false, func(c *contest) bool {
 		return c.isNetwork && (c.root.reason == c.reasons["tls_other"] || c.root.is("address-changed"))

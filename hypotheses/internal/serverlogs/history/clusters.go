@@ -216,11 +216,17 @@ func splitDisjoint(logs []*timeline.Speaker) [][]*timeline.Speaker {
 		isConcurrent := slices.ContainsFunc(part, func(log *timeline.Speaker) bool {
 			return slices.ContainsFunc(logs, func(o *timeline.Speaker) bool { return !slices.Contains(part, o) && runAtSameTime(log, o) })
 		})
-		if len(part) < 2 || !slices.ContainsFunc(part, leads) || !isConcurrent {
+		if len(part) < 2 || !slices.ContainsFunc(part, leads) || !isConcurrent || isOneNode(part) {
 			return [][]*timeline.Speaker{logs}
 		}
 	}
 	return parts
+}
+
+// isOneNode reports whether the logs are those of one node that mentions no other, such as Kafka's server and controller logs.
+func isOneNode(logs []*timeline.Speaker) bool {
+	members, _ := IdentifyMembers(logs)
+	return len(members) == 1
 }
 
 // nameClusters names the clusters whose groups would be mistaken for those of another.

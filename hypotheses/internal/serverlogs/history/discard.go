@@ -32,10 +32,12 @@ func (e *Evidence) dropLossWithoutReason() {
 // are up. It also drops later failures while the node follows another member, since those concern a stale address in its
 // configuration.
 func (e *Evidence) dropEarlyJoins() {
-	joined := map[*Member]raftdiag.Stamp{}
+	joined, registered := map[*Member]raftdiag.Stamp{}, map[*Member]raftdiag.Stamp{}
 	for _, f := range e.Facts {
-		if f.ShowsLeader() || f.Sign == raftdiag.LinkUp && f.What() == raftdiag.Joined {
+		if f.ShowsLeader() {
 			joined[f.By] = max(joined[f.By], f.At)
+		} else if f.Sign == raftdiag.LinkUp && f.What() == raftdiag.Joined {
+			registered[f.By] = max(registered[f.By], f.At)
 		}
 	}
 	isMember := map[*Member]bool{}
@@ -43,8 +45,10 @@ func (e *Evidence) dropEarlyJoins() {
 		switch {
 		case f.Sign == raftdiag.StartedUp, f.View == Leaderless, f.ShowsLeader() && f.IsAboutPeer():
 			isMember[f.By] = f.ShowsLeader()
+		case f.Sign == raftdiag.JoinFailed && f.What() == "registration": // a Kafka broker follows the leader before it has joined
+			return f.End < registered[f.By]
 		}
-		return f.isRetryableJoin() && (f.End < joined[f.By] || isMember[f.By])
+		return f.isRetryableJoin() && (f.End < max(joined[f.By], registered[f.By]) || isMember[f.By])
 	})
 }
 

@@ -85,6 +85,10 @@ func GatherEvidence(logs []*timeline.Speaker, o check.Options) *Evidence {
 	e.dropEarlyJoins()
 	e.dropStaleProbes()
 	e.dropEarlyPublishes()
+	e.dropRememberedLeaders()
+	e.dropReplayedRecords()
+	e.markWrongPorts()
+	e.markWrongNames()
 	e.sortFacts()
 	e.markWitnesses()
 	return e

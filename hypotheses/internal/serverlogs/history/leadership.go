@@ -191,6 +191,10 @@ func (h *History) beginLeaderless(l *Leadership, f *Fact) {
 	}
 	leaderless := 0
 	for n := range l.OpenLeaderless {
+		isUnlisted := l.hasVoterList && !slices.Contains(l.voters, n)
+		if isUnlisted && !n.IsWitness && len(h.Campaigns[n.Index]) == 0 {
+			continue // an observer, such as a Kafka broker; a client reports what a voter told it
+		}
 		if f.At-l.LeaderlessUntil[n] <= h.Timeouts(Missed) { // a node that still has no leader would have logged so again
 			leaderless++
 		}
