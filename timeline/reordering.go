@@ -83,18 +83,18 @@ func (ten *Tenure) isSettling(since int, p Patience) bool {
 	if stop, ok := l.FinalStop(); ten.End < l.hi && (!ok || ten.End < stop.I) {
 		return false
 	}
-	return l.endsSoonAfter(since, p) && (ten.showsReordering() || ten.mayBePause(since))
+	hasCommitted := len(stepsBetween(l.commits, ten.Begin, ten.End)) > 0
+	return hasCommitted && l.endsSoonAfter(since, p) && (ten.showsReordering() || ten.mayBePause(since))
 }
 
 // shortPause is the shortest election timeout that the Raft paper suggests. A busy machine delays a process that long.
 const shortPause = 150 * time.Millisecond
 
-// mayBePause reports whether a leader that was committing has waited for less than shortPause since position i. Heartbeats
+// mayBePause reports whether the leader has waited for less than shortPause since position i. Heartbeats
 // faster than minBeatInterval come from a simulator, whose timestamps do not measure the wait.
 func (ten *Tenure) mayBePause(i int) bool {
 	l := ten.Lane
-	wasCommitting := len(stepsBetween(l.commits, ten.Begin, i)) > 0
-	return wasCommitting && l.elapsed(i, l.hi) < shortPause && int64(l.heartbeatInterval()) >= minBeatInterval
+	return l.elapsed(i, l.hi) < shortPause && int64(l.heartbeatInterval()) >= minBeatInterval
 }
 
 // endsSoonAfter reports whether a log with heartbeats and timestamps ends within settleBeats of position i.

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"testing"
 
+	"github.com/raftdiag/raftdiag/hypotheses"
 	"github.com/raftdiag/raftdiag/internal/lab"
 )
 
@@ -102,6 +103,7 @@ func TestRoutineRuns(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
+			hypotheses.Decide(got.Report)
 			if a := got.Report.Answer; a.State == "down" || a.State == "impaired" || a.State == "unsafe" {
 				t.Errorf("%s: %s", a.State, got.Report.Summary)
 			}
