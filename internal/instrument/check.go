@@ -92,9 +92,6 @@ func (r *run) check() {
 	for _, n := range r.nodes {
 		r.checkAssignments(n)
 	}
-	if r.isEncoded {
-		r.untrace("log", "AppendEntries carries encoded entries, which cannot be counted")
-	}
 	r.checkMeanings()
 	r.checkApplies()
 	// With a commit index that counts from the snapshot, each compaction lowers it.

@@ -136,6 +136,9 @@ func (r *run) convert(path string) error {
 			r.warn("the "+word+" rules were not checked", reason)
 		}
 	}
+	if r.program.hasEncodedEntries() {
+		r.warn("most rules on logs were not checked", "AppendEntries carries encoded entries, which cannot be counted")
+	}
 	return r.writeTrace(path)
 }
 

@@ -71,7 +71,7 @@ var correctVariants = []struct {
 		edits: withPoll(`"Raft.RequestVote", VoteArgs{1, rf.currentTerm+1, rf.me, last, term}`,
 			"type VoteArgs struct{", "type Round int\ntype VoteArgs struct{ Round Round;", "&VoteArgs{", "&VoteArgs{2, ",
 			"if rf.observe(args.Term) &&", "if args.Round == 1 { rf.answerPoll(args, reply) } else if rf.observe(args.Term) &&")},
-	{name: "encoded entries", shows: [3]string{"kind=untraced", "text", "log"}, warning: "encoded entries", edits: append(inRaft(
+	{name: "encoded entries", shows: [3]string{"entries=0", "kind", ""}, warning: "encoded entries", edits: append(inRaft(
 		"  []Entry\n", " []byte\n", "range args.Entries", "range unpack(args.Entries)", "append(args.Entries, ", "pack("),
 		newFile("raft/pack.go", `package raft
 import ("bytes"; "encoding/gob")

@@ -28,6 +28,8 @@ var paperForms = map[string]paperForm{
 	"entry":     {"committed entry", "index:index term:term"},
 	"applied":   {"applied", "index:index snapshot:snapshot hash:hash"},
 	"progress":  {"set", "peer:peer next:nextIndex match:matchIndex"},
+	"role":      {"set", "role:role term:currentTerm"},
+	"proposed":  {"accepted a command at", "index:index term:term hash:hash"},
 }
 
 // InPaperTerms describes an event line of a hand-written Raft in the words of the paper. For any other line it returns "".

@@ -169,6 +169,9 @@ func (r *replay) classifyLog(n *node, log termLog, part Part, q *request) *devia
 		d.damage.first, d.cause = min(fork, q.prev.index+1), q.sent.flaw
 	}
 	switch {
+	case isAccepted && r.follows(encodedEntries) && q.isBeyondLeader(log.tip()): // the other rules need the number of entries
+		d.want = q.sent.leader.log.tip()
+		return r.deviate(n, logBeyondLeader, d)
 	case isAccepted && q.wasAppendedAtEnd(log.tip()):
 		d.want = n.log.merged(q).tip()
 		return r.deviate(n, entriesDuplicated, d)
@@ -176,6 +179,11 @@ func (r *replay) classifyLog(n *node, log termLog, part Part, q *request) *devia
 		return r.deviate(n, entriesDropped, d)
 	}
 	return r.deviate(n, wrongLog, d)
+}
+
+// isBeyondLeader reports whether tip has the term of q, at an index that the leader of that term has not reached.
+func (q *request) isBeyondLeader(tip entry) bool {
+	return q.sent.leader != nil && tip.term == q.term && tip.index > q.sent.leader.log.last
 }
 
 // wasAppendedAtEnd reports whether all entries of q were put after a log that already had the first of them.

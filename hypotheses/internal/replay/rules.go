@@ -12,6 +12,7 @@ var Rules = []*Rule{
 	wrongPrevTerm, sentBeyondLog, wrongLeaderCommit, noHeartbeat, silentLeader, entriesWithheld, commitWithheld,
 	noResponse,
 	oldTermAccepted, wrongReplyTerm, mismatchAccepted, matchRejected, wrongLog, entriesDuplicated, entriesDropped, conflictKept,
+	logBeyondLeader,
 	needlessTruncation, committedTruncated, commitUnconfirmed, commitLowered, commitNotLearned,
 	noBackOff, slowBackOff,
 	commitWithoutMajority, commitUnacknowledged, oldTermCommitted, committedConflict, noCommit,
@@ -254,6 +255,11 @@ var (
 		says: "{Node} left a log that {got.ends}, where the correct log {want.ends}.",
 		Step: "Delete entries only from the first conflict on, append those that are missing, and keep the indexes intact when " +
 			"compacting"}
+	logBeyondLeader = &Rule{Name: "log-beyond-leader", Part: appendPart, IsMust: true,
+		stalls: stuckWrite,
+		Title:  "store each entry at the leader's index", Paper: "figure 2, AppendEntries",
+		says: "{Node} left a log that {got.ends}, although the log of its leader {want.ends}.",
+		Step: "Store the entries directly after prevLogIndex, and skip those that the log already has"}
 	entriesDuplicated = &Rule{Name: "entries-duplicated", Part: appendPart, IsMust: true, needs: coversLog,
 		stalls: stuckWrite,
 		Title:  "append only entries that are not in the log", Paper: "figure 2, AppendEntries",
