@@ -106,7 +106,8 @@ func (p *program) findMethods() {
 		mayStop := p.stop == nil && p.ends == nil && f.Name.IsExported()
 		switch name := f.Name.Name; {
 		case !p.isMethod(f):
-		case f.returnsIndex() && name == "Start", p.propose == nil && f.param(0) != nil && matches(`^(submit|propose)$`, name):
+		case f.returnsIndex() && (name == "Start" || p.propose == nil && strings.HasPrefix(name, "Start")),
+			p.propose == nil && f.param(0) != nil && matches(`^(submit|propose)$`, name):
 			p.propose = f
 		case name == "Kill", mayStop && matches(`^(stop|shutdown|close)$`, name):
 			p.stop = f
@@ -140,7 +141,7 @@ func (p *program) asRaft(t types.Type) (r raftStruct, score int) {
 	if s[probe.SlotRole] = set.take("role", isID, `role$`, `(state|status|identity)$`); s[probe.SlotRole] == nil {
 		s[probe.SlotRole] = set.take("role", isBool, `\b(is)?lead(er|ing)$`)
 	}
-	r.id = set.take("me", isID, `\bme$`, `\b(my|self|node|server|local)?id$`, `^(self|name|addr|address)$`)
+	r.id = set.take("me", isID, `\bme$`, `\b(my|self|node|server|local)?id$`, `^(self|name|addr|address)$`, `^(my|self)(idx|index)$`)
 	r.mutex = set.take("mu", isMutex, `^mu$`, ``)
 	r.hasOneMutex = r.mutex != nil && set.take("mu", isMutex, `^\w+$|log\.|state\.`) == nil
 	r.ends = set.take("peers", func(t types.Type) bool { return isEntries(t) && typeName(element(t)) == "ClientEnd" }, ``)

@@ -87,6 +87,9 @@ func (rf *Raft) number(index int) (n int) {
 	for _, e := range rf.log.Entries[:index+1] { if e.Command != nil { n++ } }
 	return n
 }`))},
+	{name: "other names", shows: [3]string{"kind=proposed node=0 index=1", "term", "1"}, edits: append(
+		inRaft("rf.me", "rf.myIndex", "\tme ", "\tmyIndex ", "me: me", "myIndex: me", "Start(", "StartCommand("),
+		[3]string{"raft/config.go", "Start(", "StartCommand("}, [3]string{"raft/raft_test.go", "Start(", "StartCommand("})},
 	{name: "role variables", shows: [3]string{"kind=role node=0 term=1", "role", "Candidate Leader"},
 		edits: inRaft(roleConstants, "var Follower, Candidate, Leader Role = 0, 1, 2")},
 	{name: "imported roles", shows: [3]string{"kind=role node=0 term=1", "role", "Candidate Leader"}, edits: append(inRaft(

@@ -49,6 +49,11 @@ func (r *replay) setTermAndVote(n *node, e *raftdiag.Event) {
 	} else if n.newerTerm.term == now.term {
 		handler = n.newerTerm.handler
 	}
+	// A node may time out while a request of the next term waits for the lock, and need not put itself into votedFor.
+	becomesCandidate := func(o raftdiag.Event) bool { return o.Role == raftdiag.Candidate && o.Term == now.term }
+	if handler != "" && now.term > n.term && r.tracesMemory() && n.soon(raftdiag.RoleChanged, becomesCandidate) {
+		handler = ""
+	}
 	isVoteCleared := before.vote != 0 && now.vote == 0
 	switch {
 	case now.term < before.term:
@@ -98,12 +103,26 @@ func (r *replay) respond(n, peer *node, m *message) *request {
 	if r.mayDisregard(n, q) && m.term < q.term {
 		return nil
 	}
+	r.checkCandidateAdopts(n, q)
 	r.raiseTerm(n, q.term, n.handler, q.at)
 	r.checkTermSaved(n)
 	if q.isRefused && q.term < max(n.term, m.term) {
 		return nil
 	}
 	return q
+}
+
+// checkCandidateAdopts reports a candidate that refuses a vote of a higher term and stays in its own. Its next campaign is then
+// for a term that is already taken. Other roles may know of a leader, and so may disregard the request.
+func (r *replay) checkCandidateAdopts(n *node, q *request) {
+	isCandidate := r.tracesMemory() && n.campaignsIn(n.shown.term) && r.election(n.shown.term).winner == nil
+	if !isCandidate || q.changesLog() || !q.isRefused || n.shown.term >= q.term {
+		return
+	}
+	if !n.soon(raftdiag.State, func(e raftdiag.Event) bool { return e.Term >= q.term }) { // another goroutine may step down
+		r.deviate(n, oldTermKept, deviation{also: votePart, request: q, got: entry{term: n.shown.term}, want: entry{term: q.term},
+			because: q.at, site: q.at})
+	}
 }
 
 func (r *replay) checkResponseTerm(n *node, q *request, m *message) {
