@@ -130,7 +130,8 @@ func (g *Goroutine) IsRunning() bool { return g.State == "running" || g.State ==
 
 // IsTest reports whether the goroutine runs a test function, and does not just wait for another test.
 func (g *Goroutine) IsTest() bool {
-	return g.Calls("testing.tRunner") && !slices.ContainsFunc([]string{"testing.(*M).Run", "testing.(*T).Run", "testing.(*T).Parallel"}, g.Calls)
+	return g.Calls("testing.tRunner") &&
+		!slices.ContainsFunc([]string{"testing.(*M).Run", "testing.(*T).Run", "testing.(*T).Parallel"}, g.Calls)
 }
 
 var lockCall = regexp.MustCompile(`^(internal/)?sync\.\(\*(RW)?Mutex\)\.(R?Lock|lockSlow)$`)

@@ -40,7 +40,8 @@ func TestParse(t *testing.T) {
 		for _, f := range g.Own() {
 			got += fmt.Sprintf(", %s %s:%d %x", ShortName(f.Name), f.File, f.Line, f.Receiver)
 		}
-		if want := "7 sync.Mutex.Lock 2 c010 true 5, Get C:/my kv/store.go:12 c008, serve /kv/store.go:30 0, serve /kv/store.go:31 0"; got != want {
+		want := "7 sync.Mutex.Lock 2 c010 true 5, Get C:/my kv/store.go:12 c008, serve /kv/store.go:30 0, serve /kv/store.go:31 0"
+		if got != want {
 			t.Errorf("got  %s\nwant %s", got, want)
 		}
 	}

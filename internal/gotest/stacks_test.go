@@ -20,7 +20,8 @@ func stack(head string, calls ...string) string {
 
 func TestStacksOfFailure(t *testing.T) {
 	const timeout, raced = "panic: test timed out after 2m0s\n\n", "    testing.go:1: race detected during execution of test\n"
-	const lock, start, test, runner = "sync.(*Mutex).lockSlow(0x1000)", "kv/raft.(*Raft).Start(0x1000)", "kv/raft.TestA()", "testing.tRunner()"
+	const lock, start = "sync.(*Mutex).lockSlow(0x1000)", "kv/raft.(*Raft).Start(0x1000)"
+	const test, runner = "kv/raft.TestA()", "testing.tRunner()"
 	old := func(state string, calls ...string) string {
 		return stack("goroutine 9 ["+state+", 1 minutes]:", calls...)
 	}
@@ -35,10 +36,12 @@ func TestStacksOfFailure(t *testing.T) {
 		{"a client may wait", timeout + old("select", "kv.(*Clerk).Get(0x1)", test, runner) + died, ""},
 		{"send", timeout + waiter + sender + died, "sends-while-locked likely explains: deliver commit"},
 		{"send on another node", timeout + waiter + strings.ReplaceAll(sender, "0x1000", "0x2000") + died, "lock-not-released possible: Start"},
-		{"stopped node", timeout + old("semacquire", lock, "kv/raft.(*Raft).tick(0x1000)") + sender + died, "sends-while-locked possible: deliver commit"},
+		{"stopped node", timeout + old("semacquire", lock, "kv/raft.(*Raft).tick(0x1000)") + sender + died,
+			"sends-while-locked possible: deliver commit"},
 		{"the test holds it", timeout + old("semacquire", lock, "kv/raft.(*Raft).tick(0x1000)") +
 			old("chan send", "kv/raft.(*Raft).wake(0x1000)", start, test, runner) + died, "sends-while-locked likely explains: wake Start TestA"},
-		{"nested lock", timeout + waiter + old("semacquire", lock, start, "kv/raft.(*Raft).tick(0x1000)") + died, "locks-twice possible: Start tick"},
+		{"nested lock", timeout + waiter + old("semacquire", lock, start, "kv/raft.(*Raft).tick(0x1000)") + died,
+			"locks-twice possible: Start tick"},
 		{"a logger's mutex", timeout + old("semacquire", lock, "log.Print()", "kv/raft.(*Raft).tick(0x1000)") + sender + died, ""},
 		{"cut off", timeout + "\trunning tests:\n\t\tTestA (1s)\n\n" + waiter + sender + died, ""},
 		{"race", race("kv.get()", "kv.put()") + raced + failed, "data-race explains: get put"},

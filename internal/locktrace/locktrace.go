@@ -63,7 +63,8 @@ func (t *Tracer) Rewrite(_ context.Context, c *goshim.Call, o *goshim.Overlay) e
 	if t.dirs == nil {
 		t.dirs = map[string]string{}
 	}
-	own := slices.DeleteFunc(slices.Clone(c.Packages), func(p *goshim.Package) bool { return !p.IsLocal() || p.Module != nil && !p.Module.Main })
+	own := slices.DeleteFunc(slices.Clone(c.Packages),
+		func(p *goshim.Package) bool { return !p.IsLocal() || p.Module != nil && !p.Module.Main })
 	for _, p := range own {
 		w.local[p.ImportPath], t.dirs[p.ImportPath], t.dirs[filepath.ToSlash(p.Dir)] = p, p.Dir, p.Dir
 	}
@@ -115,7 +116,8 @@ func (w *rewriter) rewritePackage(path, dir string, names []string, suffix strin
 	}
 	for _, name := range []string{"probe", "race", "norace"} {
 		text, _ := probeSource.ReadFile("probe/" + name + ".go") // it is embedded
-		w.Files[filepath.Join(dir, "raftdiag_locks_"+name+suffix)] = bytes.Replace(text, []byte("\npackage probe"), []byte("\npackage "+p.Name()), 1)
+		text = bytes.Replace(text, []byte("\npackage probe"), []byte("\npackage "+p.Name()), 1)
+		w.Files[filepath.Join(dir, "raftdiag_locks_"+name+suffix)] = text
 	}
 	return p
 }

@@ -122,8 +122,9 @@ func (f flow) walk(b *cfg.Block, i int, visit func(ast.Node) bool) {
 
 // addLines adds the lines on which a stack can show n.
 func (f flow) addLines(lines map[int]bool, n ast.Node) {
+	isClause := func(c ast.Stmt) bool { return c.(*ast.CommClause).Comm == n }
 	for _, b := range f.Blocks { // a select is not a node, but blocks on its own line
-		if s, ok := b.Stmt.(*ast.SelectStmt); ok && slices.ContainsFunc(s.Body.List, func(c ast.Stmt) bool { return c.(*ast.CommClause).Comm == n }) {
+		if s, ok := b.Stmt.(*ast.SelectStmt); ok && slices.ContainsFunc(s.Body.List, isClause) {
 			lines[f.line(s.Pos())] = true
 		}
 	}

@@ -2,6 +2,7 @@ package screen
 
 import (
 	"cmp"
+	"path/filepath"
 	"regexp"
 	"slices"
 	"strings"
@@ -26,7 +27,11 @@ func (b *builder) evidence() (title string, list []Evidence) {
 	title, list = "Evidence", []Evidence{}
 	for _, q := range a.Proof {
 		list = append(list, QuoteIn(b.group, q, dir))
-		if x := &list[len(list)-1]; x.Note == "" {
+		x := &list[len(list)-1]
+		if f := b.group.TestRun.Failure; f != nil && x.File == f.Shown.Source && strings.HasPrefix(dir, filepath.Dir(x.File)) {
+			x.File = filepath.Base(x.File) // run keeps a test's output one level above its trace
+		}
+		if x.Note == "" {
 			x.Note = b.nameID(x.Text)
 		}
 	}

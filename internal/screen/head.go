@@ -10,6 +10,7 @@ import (
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/answer"
 	"github.com/raftdiag/raftdiag/internal/phrase"
+	"github.com/raftdiag/raftdiag/internal/testfail"
 )
 
 // shortest is the least duration that is worth stating.
@@ -130,6 +131,8 @@ func (b *builder) describeGroup() string {
 		return ""
 	case g.TestRun.Outcome != raftdiag.NoTest && len(b.testRuns()) > 1:
 		return b.describeTestRuns()
+	case b.deviation != nil && testfail.IsFromStacks(*b.deviation) && !b.answer.Unsafe: // a stack names no group
+		return ""
 	case b.Unhealthy == 0 || b.answer.State == raftdiag.Fine:
 		return fmt.Sprintf("None of %s groups shows a fault.", phrase.Count(b.Groups))
 	case g.Alike > 1:
@@ -178,7 +181,8 @@ func (b *builder) describeTest() string {
 	if run.Name != "" && run.Package != "" {
 		text += ", in package " + run.Package
 	}
-	if f := run.Failure; f != nil && !(f.IsPanic && b.deviation != nil && b.deviation.Summary == b.answer.Headline && !b.isOfCalls()) { // a panic is in the headline
+	isOfDeviation := b.deviation != nil && b.deviation.Summary == b.answer.Headline && !b.isOfCalls()
+	if f := run.Failure; f != nil && !(f.IsPanic && isOfDeviation) { // a panic is in the headline
 		return text + ": " + f.Message
 	}
 	return text + "."

@@ -210,7 +210,8 @@ func describeCycle(cycle []*holder) *raftdiag.Deviation {
 
 func describeLeak(m *mutex, h *holder) *raftdiag.Deviation {
 	s, g := h.section, m.waiters[0]
-	d := newDeviation(testfail.NotReleased, g.Goroutine, "", fmt.Sprintf("A call of %s returned without unlocking %s.", s.Lock.Function, s.Name))
+	d := newDeviation(testfail.NotReleased, g.Goroutine, "",
+		fmt.Sprintf("A call of %s returned without unlocking %s.", s.Lock.Function, s.Name))
 	if d.Location, d.Callers, d.Stacks, d.Proof = new(s.Lock), nil, nil, nil; len(s.Exits) == 1 {
 		relate(d, "returns at", raftdiag.Location{File: s.Lock.File, Line: s.Exits[0], Function: s.Lock.Function})
 	}

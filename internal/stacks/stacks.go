@@ -106,7 +106,8 @@ func explainPanic(f *raftdiag.TestFailure, all []*godump.Goroutine) *raftdiag.De
 		return nil
 	}
 	rule := testfail.Rule{Name: "panic", NextStep: "Read the code at the top frame of the panic, and check what its callers pass to it."}
-	d := newDeviation(rule, all[0], "panicked", "The process panicked: "+strings.TrimSuffix(strings.TrimPrefix(f.Message, "panic: "), ".")+".")
+	d := newDeviation(rule, all[0], "panicked",
+		"The process panicked: "+strings.TrimSuffix(strings.TrimPrefix(f.Message, "panic: "), ".")+".")
 	d.Parts, d.Must, d.Explains, d.Proof = []string{"panic"}, true, true, []raftdiag.Quote{f.Shown}
 	return d
 }

@@ -13,7 +13,7 @@ var messages = []struct {
 
 	// The labs of MIT 6.824 and 6.5840.
 	{ApplyMismatch, regexp.MustCompile(`commit index=.* != |committed values .*match`)},
-	{ApplyOrder, regexp.MustCompile(`server (?P<node>\d+) apply out|snapshot ([Dd]ecode|doesn't)`)},
+	{ApplyOrder, regexp.MustCompile(`server (?P<node>\d+) apply out|snapshot ([Dd]ecode|doesn't)|nil snapshot`)},
 	{NoLeader, regexp.MustCompile(`leader, got none|term is \d+, but`)},
 	{ExtraLeader, regexp.MustCompile(`\(>1\) leaders|expected no leader`)},
 	{UnstableTerms, regexp.MustCompile(`disagree on term|term changed too|rejected Start`)},

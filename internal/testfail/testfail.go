@@ -53,3 +53,18 @@ func KindOf(message string) Kind {
 	kind, _ := Classify(&raftdiag.TestFailure{Message: message})
 	return kind
 }
+
+// NextStep says what to check if no deviation explains a failure of this kind. It is empty if the kind suggests nothing.
+func (k Kind) NextStep() string {
+	switch k {
+	case NoLeader, UnstableTerms, ExtraLeader:
+		return "Check the term and the role that a node reports to the test, and compare the election timeout with the test's wait."
+	case ApplyMismatch, ApplyOrder:
+		return "Check the fields of each applied message, and that a snapshot's data is saved, sent and restored with its index."
+	case WrongIndex:
+		return "Check the index that a proposal returns, and whether the log has entries that the test does not expect, such as no-ops."
+	case OverBudget:
+		return "Check the heartbeat interval, retries without a pause, entries that are sent again, and that snapshots trim the log."
+	}
+	return ""
+}

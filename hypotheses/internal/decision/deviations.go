@@ -10,6 +10,7 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
 	"github.com/raftdiag/raftdiag/internal/answer"
 	"github.com/raftdiag/raftdiag/internal/phrase"
+	"github.com/raftdiag/raftdiag/internal/testfail"
 )
 
 // mostOtherDeviations limits the secondary deviations that an answer mentions.
@@ -151,6 +152,9 @@ func ofUnexplainedFailure(g *raftdiag.Group) raftdiag.Answer {
 	if i := slices.IndexFunc(g.Notes, func(n raftdiag.Note) bool { return n.Name == answer.StalledAtEnd }); i >= 0 {
 		a.Also = []string{"At the end of the trace, " + g.Notes[i].Summary + "."}
 		step = "Check whether the test leaves a majority running and connected, and allows for a change of leader. Then check the transport."
+	}
+	if kind, _ := testfail.Classify(g.TestRun.Failure); a.Also == nil || !kind.IsStall() {
+		step = cmp.Or(kind.NextStep(), step)
 	}
 	if g.TestRun.Failure == nil && g.TestRun.Name == "" {
 		step += " A panic shows only in the test's output, so pass that too."

@@ -41,8 +41,9 @@ func reportStacks(a *raftdiag.Answer, g *raftdiag.Group) {
 		a.Because, a.Cause, a.CauseNodes, a.Rule = "Likely cause: "+answer.Uncapitalize(d.Summary, nil), nil, nil, ""
 		a.Certainty = raftdiag.Likely
 	case d.Explains:
-		*a = raftdiag.Answer{State: stateOfDeviation(d), Scope: raftdiag.NodeScope, Certainty: cmp.Or(d.Certainty, raftdiag.Proven), Group: a.Group,
-			Headline: d.Summary, Detail: sayCertainty(d), Also: a.Also, Deviations: a.Deviations, Harmless: a.Harmless, Members: a.Members}
+		*a = raftdiag.Answer{State: stateOfDeviation(d), Scope: raftdiag.NodeScope, Certainty: cmp.Or(d.Certainty, raftdiag.Proven),
+			Group: a.Group, Headline: d.Summary, Detail: sayCertainty(d),
+			Also: a.Also, Deviations: a.Deviations, Harmless: a.Harmless, Members: a.Members}
 	case d.IsSuspect && a.Cause == nil:
 		a.Because = "Possible cause: " + answer.Uncapitalize(d.Summary, nil)
 	default:

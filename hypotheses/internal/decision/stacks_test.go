@@ -4,6 +4,7 @@ import (
 	"testing"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/testfail"
 )
 
 func TestHeldMutexExplainsBlockedLoop(t *testing.T) {
@@ -19,5 +20,12 @@ func TestHeldMutexExplainsBlockedLoop(t *testing.T) {
 		if d := a.Deviations; d[0].Rule != want || !d[0].Explains || a.FailurePoint == nil {
 			t.Errorf("with the loop at line %d: got %+v, want %s under the same hypothesis", line, a, want)
 		}
+	}
+}
+
+func TestStepFitsUnexplainedFailure(t *testing.T) {
+	g := raftdiag.Group{TestRun: raftdiag.TestRun{Failure: &raftdiag.TestFailure{Message: "sent too many idle RPCs"}}}
+	if a := ofUnexplainedFailure(&g); a.Steps[0].Says != testfail.OverBudget.NextStep() {
+		t.Errorf("got the step %q", a.Steps[0].Says)
 	}
 }

@@ -39,7 +39,8 @@ func TestFailureSelectsCause(t *testing.T) {
 			"append 2 1 2 1/1 2 1; save 1 2 0; log 1 3/2; accept 1 2 2 3; commit 2 3/2; 2 applied index=2 hash=aa; 1 applied index=2 hash=bb",
 			"commit index=2 a != b", "commands-differ UNSAFE"},
 		{"exclusive commit index", "1 boot term=0 vote=0 last=0 voters=1,2 tracer=overlay covers=term,vote,log,commit,messages; commit 1 1/0; " +
-			"boot 2 0 0 0/0; elect 1 2 1 0/0; 1 log last=1 log_term=1; propose 1 1/1; append 1 2 1 0/0 1 0; 2 log last=1 log_term=1; accept 2 1 1 1\n" +
+			"boot 2 0 0 0/0; elect 1 2 1 0/0; 1 log last=1 log_term=1; propose 1 1/1; " +
+			"append 1 2 1 0/0 1 0; 2 log last=1 log_term=1; accept 2 1 1 1\n" +
 			"25 times: wait 100ms; heartbeat 1 2 1 1/1 0", noAgreement, "no-commit likely no-commit-advance"},
 		{"one acknowledgement across terms", acrossTerms, noAgreement, "entries-withheld likely no-broadcast"},
 		{"service", hashed, notLinear, "service"},
@@ -47,7 +48,8 @@ func TestFailureSelectsCause(t *testing.T) {
 		{"applied twice", hashed + "; 2 applied index=1 hash=aa", notLinear, ""},
 		{"commands differ", strings.TrimSuffix(hashed, "aa") + "bb", notLinear, "commands-differ likely UNSAFE"},
 	} {
-		result := Judge(buildScript(t, c.script), check.Options{Test: raftdiag.TestFailed, Failure: &raftdiag.TestFailure{Message: c.message}}, nil)
+		result := Judge(buildScript(t, c.script),
+			check.Options{Test: raftdiag.TestFailed, Failure: &raftdiag.TestFailure{Message: c.message}}, nil)
 		got := textIf(result.Agreed > 0, "service ")
 		if result.IsExplained() {
 			got += result.Deviations[0].Rule + " " + string(result.Deviations[0].Certainty)
