@@ -94,9 +94,10 @@ func hookNode(s *source) {
 		s.replace(name, `go n\.run\(`, "n.raftdiag = "+raft+".raftdiag.startNode(); $0")
 	}
 	ifTraced := func(code string) string { return " if t := n.raftdiag; t != nil { " + code + " };" }
-	for _, m := range [][2]string{{"Tick", "tick"}, {"Campaign", "campaign"}, {"Propose", "propose"}, {"Ready", "ready"}, {"Advance", "advance"},
-		{"ApplyConfChange", "apply_conf_change"}, {"ReadIndex", "read_index"}, {"TransferLeadership", "transfer_leader"},
-		{"ReportUnreachable", "report_unreachable"}, {"ReportSnapshot", "report_snapshot"}, {"Stop", "drop"}} {
+	for _, m := range [][2]string{{"Tick", "tick"}, {"Campaign", "campaign"}, {"Propose", "propose"}, {"Ready", "ready"},
+		{"Advance", "advance"}, {"ApplyConfChange", "apply_conf_change"}, {"ReadIndex", "read_index"},
+		{"TransferLeadership", "transfer_leader"}, {"ReportUnreachable", "report_unreachable"},
+		{"ReportSnapshot", "report_snapshot"}, {"Stop", "drop"}} {
 		s.prepend("node."+m[0], ifTraced(fmt.Sprintf("t.noteCaller(%q)", m[1])))
 	}
 	s.prepend("node.Step", ifTraced("t.noteCaller(t.opOf($2))"))

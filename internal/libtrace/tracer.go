@@ -92,6 +92,9 @@ func listRaw(t *goshim.Test) []string {
 
 // Finish joins the files of a test's processes. If an outer test has nodes, it gets them, because they may belong to its cluster.
 func (tr *Tracer) Finish(t *goshim.Test) {
+	if t.IsDiscarded {
+		return
+	}
 	for _, name := range listRaw(t) {
 		owner := t
 		for outer := t.Parent; outer != nil && outer.Name != ""; outer = outer.Parent {

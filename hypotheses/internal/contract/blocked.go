@@ -55,7 +55,8 @@ func (n *node) checkOverdue() bool {
 		level := faultIf(n.resumed == nil && c.Waited >= longSilence && b.isStuck(n), hint)
 		n.deviate(loopBlocked, level, c, phrase.Duration(c.Waited), b.describe()).blockage = b
 	case n.holdsReady() && n.resumed == nil:
-		n.deviate(notAdvanced, hint, ready, n.ready.Number).because(c)
+		isNeverCalled := n.counts[calltrace.Advance] == 0 && c.Waited >= longSilence // otherwise another goroutine may be slow with it
+		n.deviate(notAdvanced, faultIf(isNeverCalled, hint), ready, n.ready.Number).because(c)
 	default:
 		return false
 	}

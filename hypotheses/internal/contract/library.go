@@ -39,15 +39,18 @@ var libraries = map[raftdiag.System]*strings.Replacer{
 
 // etcdSteps has the step and the source of the rules for which other names are not enough.
 var etcdSteps = map[string][2]string{
-	noAdvance.Name:        {"Call Advance() once each Ready is stored, also on early returns and errors", "Node.Advance"},
-	noReady.Name:          {"Keep receiving from Node.Ready() in every role. With a RawNode, check HasReady() after every call", "Usage"},
-	noPersistNotice.Name:  {"Deliver all Responses of a MsgStorageAppend once it is durable, also those to this node", "Config.AsyncStorageWrites"},
+	noAdvance.Name: {"Call Advance() once each Ready is stored, also on early returns and errors", "Node.Advance"},
+	noReady.Name:   {"Keep receiving from Node.Ready() in every role. With a RawNode, check HasReady() after every call", "Usage"},
+	noPersistNotice.Name: {"Deliver all Responses of a MsgStorageAppend once it is durable, also those to this node",
+		"Config.AsyncStorageWrites"},
 	noAdvanceApply.Name:   {"Deliver the Responses of each MsgStorageApply once its entries are applied", "Config.AsyncStorageWrites"},
 	entriesNotStored.Name: {"Append Ready.Entries to Config.Storage first. If you do, check Storage.LastIndex and Storage.Term", "Usage"},
 	callRefused.Name:      {callRefused.step, "Node"},
-	noVoters.Name:         {"Unless the node joins a cluster, pass all voters to StartNode, or return them from Storage.InitialState", "Usage"},
-	confDiffers.Name: {"Pass the same peers in the same order to StartNode on all founding nodes, and start a joining node with RestartNode. " +
-		"Put the last result of ApplyConfChange() in each snapshot", "Usage"},
+	noVoters.Name: {"Unless the node joins a cluster, pass all voters to StartNode, or return them from Storage.InitialState",
+		"Usage"},
+	confDiffers.Name: {"Pass the same peers in the same order to StartNode on all founding nodes, " +
+		"and start a joining node with RestartNode. Put the last result of ApplyConfChange() in each snapshot", "Usage"},
 	separateGroups.Name: {"If these nodes are meant to form one cluster, pass all of them to StartNode", "Usage"},
-	badSnapshot.Name:    {"Create a snapshot with the current ConfState before compacting the log, and again after adding a member", "Storage.Snapshot"},
+	badSnapshot.Name: {"Create a snapshot with the current ConfState before compacting the log, and again after adding a member",
+		"Storage.Snapshot"},
 }

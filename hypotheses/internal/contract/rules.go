@@ -182,8 +182,9 @@ var (
 		source: "{RawNode.}{step}", isNear: true, isOfPeers: true,
 		says: "stepped a %s that changed in transit: %s",
 		step: "Check the transport's encoding and decoding: serialise the whole message instead of copying some fields"}
-	snapshotChanged = messageChanged.variant("{step}", "stepped snapshot %d with other data than node %v sent: %d bytes instead of %d").stalling()
-	neverStepped    = &Rule{Name: "never-stepped", Part: "send", Title: "pass each message to the recipient's node",
+	snapshotChanged = messageChanged.variant("{step}",
+		"stepped snapshot %d with other data than node %v sent: %d bytes instead of %d").stalling()
+	neverStepped = &Rule{Name: "never-stepped", Part: "send", Title: "pass each message to the recipient's node",
 		call: "{step}", source: "{doc.ready}", isNear: true, mayStall: true,
 		says: "took %d %s for node %v, which passed none to {step}()",
 		step: "Unless that link was cut on purpose, check the transport from here to {step}(): the address, a filter by type, " +

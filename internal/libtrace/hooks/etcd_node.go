@@ -2,7 +2,10 @@
 
 package hooks
 
-import "unsafe"
+import (
+	"runtime"
+	"unsafe"
+)
 
 // raftdiagCallers has the last caller of each method of a Node. The runtime's lock guards it.
 type raftdiagCallers [16]struct {
@@ -31,7 +34,8 @@ func (c *raftdiagCallers) get(op string) raftdiagSite {
 //
 //go:norace
 func (t *raftdiagTracer) noteCaller(op string) {
-	at := raftdiagCaller()
+	var at raftdiagSite
+	runtime.Callers(3, at[:2]) // each frame costs time, and only ProposeConfChange calls another method
 	raftdiagLock()
 	c := &t.callers[t.callers.find(op)]
 	// The ID of a goroutine is slow to get, so it is read again only if the call is on another stack.
