@@ -25,6 +25,14 @@ func ContractRules() (rules []Rule) {
 	return rules
 }
 
+// HashicorpRules lists the rules for a program on hashicorp/raft.
+func HashicorpRules() (rules []Rule) {
+	for _, r := range contract.HashicorpRules {
+		rules = append(rules, Rule{r.Name, r.Part, r.Title, r.NextStep(raftdiag.HashicorpRaft), r.IsMust, r.IsUnsafe})
+	}
+	return rules
+}
+
 // Rules lists the rules for a hand-written Raft, by part.
 func Rules() (rules []Rule) {
 	for _, r := range replay.Rules {

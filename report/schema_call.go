@@ -51,10 +51,22 @@ func callSchema() object {
 		{"stored_log", "[first index, last index, term at that Ready's last index or 0] in Storage"},
 		{"stored_hard_state", "[term, vote, commit] in Storage"},
 		{"stored_conf", "CONF in Storage"},
+		{"name", "string: the server ID of the node in new, or of the peer in change_member"},
+		{"address", "string: the address of the node in new, or of the peer in change_member and send_failed"},
+		{"servers", "array of {id, name, address}, in start, bootstrap and configuration"},
+		{"index", "integer: of the snapshot, configuration or entry; in commit and dispatch, the last one"},
+		{"command", "integer, in dispatch: the last index that was queued for the FSM"},
+		{"term", "integer, in term and installed"},
+		{"role", "string, in role"},
+		{"size", "integer: the bytes of the snapshot that is restored"},
+		{"anonymous", "boolean, in step: the request has lost its sender's ID"},
+		{"teardown", "boolean, in drop: the test had ended"},
 	} {
 		props = append(props, member{key.key, object{{"description", key.value}}})
 	}
 	return object{{"description", "object, in call: one call into a Raft library, written when it returns. " +
+		"hashicorp/raft adds the ops start, bootstrapped, change_member, configuration, role, term, commit, leaderless, send, " +
+		"send_failed, step_failed, installed, declare and dispatch, and enter and return for its calls of the program. " +
 		"ENTRY is [index, term, type, hash of data, hash of context], where an empty payload has the hash 0. " +
 		"CONF is [voters, learners, outgoing voters], each sorted. " +
 		"SNAPSHOT is [index, term, CONF], [index, term, CONF, size, hash of data] or null. MESSAGE is " +

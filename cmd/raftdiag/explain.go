@@ -134,11 +134,15 @@ func explainable() []section {
 	for _, r := range hypotheses.ContractRules() {
 		contract.topics = append(contract.topics, topic{r.Name, r.Title, func(p *page) { p.rule(r, "a program on a library") }})
 	}
+	hashicorp := section{title: "Rules for a program on hashicorp/raft"}
+	for _, r := range hypotheses.HashicorpRules() {
+		hashicorp.topics = append(hashicorp.topics, topic{r.Name, r.Title, func(p *page) { p.rule(r, "a program on hashicorp/raft") }})
+	}
 	logs := section{title: "Log formats"}
 	for _, f := range parser.Formats() {
 		logs.topics = append(logs.topics, topic{f.Name, firstSentence(f.Doc), func(p *page) { p.format(f) }})
 	}
-	return append(list, rules, contract, logs, section{"More", []topic{
+	return append(list, rules, contract, hashicorp, logs, section{"More", []topic{
 		{"commands", "read-only status commands for each system", (*page).commands},
 		{"gates", "the stages of a write, and the hypothesis for a failure at each", (*page).gates},
 		{"exit-codes", "what each exit code means", (*page).exitCodes},

@@ -90,6 +90,8 @@ type Call struct {
 	StoredHardState *HardState
 	StoredConf      *Conf
 
+	Details
+
 	// Of Overdue.
 	Waited    time.Duration
 	Goroutine int    // that does the work; 0 if unknown

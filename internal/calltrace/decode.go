@@ -22,7 +22,7 @@ func (c *Call) decode(raw string) bool {
 	if c.raw = raw; c.Op == New {
 		c.Boot = new(boot)
 	}
-	return !t.isMalformed && c.Op != "" && (c.Op != Step || c.Message != nil)
+	return !t.isMalformed && c.Op != "" && (!c.Op.hasMessage() || c.Message != nil)
 }
 
 func (c *Call) decodeField(key, text string, t *tuples, boot *Boot) {
@@ -116,6 +116,8 @@ func (c *Call) decodeField(key, text string, t *tuples, boot *Boot) {
 		c.StoredHardState = t.hardState()
 	case "stored_conf":
 		c.StoredConf = new(t.conf())
+	default:
+		c.Details.decodeField(key, text, t)
 	}
 }
 

@@ -64,6 +64,7 @@ type converter struct {
 	writes  []*Call // asynchronous Readys that are not yet stored
 	unsent  Recent[access, []Message]
 	event   raftdiag.Event
+	hashicorpState
 }
 
 type (
@@ -101,6 +102,10 @@ func (v *converter) emitMessage(kind raftdiag.Kind, m *Message) {
 
 func (v *converter) convert() {
 	c := v.call
+	if c.Instance.IsHashicorp() {
+		v.convertHashicorp()
+		return
+	}
 	v.convertWrites()
 	switch c.Op {
 	case New:

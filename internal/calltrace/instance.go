@@ -21,17 +21,18 @@ type Instance struct {
 	Previous, Next *Instance      // with its ID in its cluster; may be nil
 	TakesMessages  bool           // it moves messages out of a Ready, so where it only borrows them it may not send them
 
-	process        *process
-	core           *Cluster // its cluster by unambiguous messages alone
-	rank           int      // how many instances with its ID its test had created before
-	calls          int
-	ticks          int
-	hasReadys      bool
-	reportsApplied bool
-	peers          map[raftdiag.NodeID]bool
-	written        map[raftdiag.Term][2]raftdiag.Index // the first and the last entry of each term
-	created        Recent[uint64, bool]                // by Message.Key
-	senders        map[raftdiag.NodeID]*link
+	process            *process
+	core               *Cluster // its cluster by unambiguous messages alone
+	rank               int      // how many instances with its ID its test had created before
+	calls              int
+	ticks              int
+	teardown, lastWork raftdiag.Stamp
+	hasReadys          bool
+	reportsApplied     bool
+	peers              map[raftdiag.NodeID]bool
+	written            map[raftdiag.Term][2]raftdiag.Index // the first and the last entry of each term
+	created            Recent[uint64, bool]                // by Message.Key
+	senders            map[raftdiag.NodeID]*link
 }
 
 const (
@@ -78,6 +79,7 @@ func (s *census) add(c *Call) {
 	if n == nil {
 		n = s.newInstance(c)
 	}
+	n.noteHashicorp(c)
 	if n.calls++; c.Op == Drop {
 		n.End = c.Time
 		return

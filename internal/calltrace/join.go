@@ -22,6 +22,8 @@ type Cluster struct {
 	IsHeadless   bool // its first calls are missing
 	IsAmongTests bool // it belongs to a test, and the trace has others
 	Gap          *Gap // nil if its later calls are complete
+
+	Teardown raftdiag.Stamp // when its test, having ended, began to shut it down; 0 if unknown
 }
 
 // Join finds the clusters, by the strongest evidence first.
@@ -163,6 +165,7 @@ func (c *Cluster) fits(o *Cluster) bool {
 // complete derives the fields of a cluster from its instances.
 func (c *Cluster) complete() {
 	slices.SortStableFunc(c.Instances, func(a, b *Instance) int { return cmp.Compare(a.Start, b.Start) })
+	c.Teardown = c.findTeardown()
 	latest := map[raftdiag.NodeID]*Instance{}
 	for _, n := range c.Instances {
 		if old := latest[n.ID]; old != nil {

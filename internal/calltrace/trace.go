@@ -193,6 +193,7 @@ func (r *cursor) read(t *Trace) *Call {
 // merged yields the lines of all processes in the order of time.
 func (t *Trace) merged(yield func(*Call) bool) {
 	var open []*cursor
+	known := requesters{}
 	for waiting := t.processes; len(waiting)+len(open) > 0; {
 		var first *cursor
 		if len(open) > 0 {
@@ -202,7 +203,7 @@ func (t *Trace) merged(yield func(*Call) bool) {
 			p := waiting[0]
 			first = &cursor{process: p, rest: append(slices.Clip(p.chunks), chunk{data: p.tail})}
 			open, waiting = append(open, first), waiting[1:]
-		} else if !yield(first.call) {
+		} else if known.resolve(first.call); !yield(first.call) {
 			return
 		}
 		if !first.advance(t) {

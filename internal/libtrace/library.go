@@ -12,7 +12,7 @@ type library struct {
 	hook    func(*source)
 }
 
-var libraries = []*library{etcd}
+var libraries = []*library{etcd, hashicorp}
 
 func findLibrary(importPath string) *library {
 	if _, vendored, ok := strings.Cut(importPath, "/vendor/"); ok { // in GOPATH mode

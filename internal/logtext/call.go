@@ -59,6 +59,9 @@ func describeCall(line string) string {
 		add(" "+key+"=%[2]d (%[1]v)", at(at(c[key], 0), 0), len(list(c[key])))
 	}
 	add(" term=%v vote=%v", at(c["hard_state"], 0), at(c["hard_state"], 1))
+	for _, key := range []string{"role", "index", "size", "name", "address"} {
+		add(" "+key+"=%v", c[key])
+	}
 	add("; Storage ends at %v", at(c["stored_log"], 1))
 	add(": %v", c["error"])
 	add(": panic: %v", c["panic"])

@@ -38,6 +38,10 @@ type cluster struct {
 	removed   map[nodeID]raftdiag.Stamp
 	hadLeader bool
 	isStaged  bool // the program forged a message or a leader, as tests of a library do
+
+	// Of hashicorp/raft.
+	firstStored calltrace.Recent[calltrace.Entry, *call] // by index and term
+	changes     []memberChange
 }
 
 // A node is the model of one instance.
@@ -58,6 +62,8 @@ type node struct {
 	storageState
 	transportState
 	memberState
+	callbackState
+	serverState
 }
 
 // A moment is a call, with the progress of its node's loop until then.
@@ -93,6 +99,7 @@ func newCluster(c *calltrace.Cluster) *cluster {
 		forgotten: map[messageKind]bool{}, channels: map[channel]*usage{}, removed: map[nodeID]raftdiag.Stamp{}}
 	size := max(fewRemembered, mostRemembered/len(c.Siblings))
 	g.sent.Size, g.committed.Size, g.leaders.Size, g.votes.Size = size, size, size, size
+	g.firstStored.Size = size
 	for _, in := range c.Instances {
 		n := &node{Instance: in, cluster: g, counts: map[calltrace.Op]int{}, latest: map[calltrace.Op]*call{}}
 		n.sites, n.accessors, n.links = map[*raftdiag.Location]int{}, map[channel]*call{}, map[route]*link{}
@@ -103,6 +110,10 @@ func newCluster(c *calltrace.Cluster) *cluster {
 }
 
 func (n *node) check(c *call) {
+	if n.IsHashicorp() {
+		n.checkHashicorp(c)
+		return
+	}
 	n.checkReadBack(c)
 	switch c.Op {
 	case calltrace.New:
@@ -136,6 +147,9 @@ func (n *node) check(c *call) {
 func (g *cluster) checkEnd() {
 	g.IsLeaderless = !g.hadLeader && slices.ContainsFunc(g.nodes, func(n *node) bool { return n.bootstrap != nil })
 	for _, n := range g.nodes {
+		if n.IsHashicorp() {
+			n.checkHashicorpEnd()
+		}
 		if n.last == nil {
 			continue
 		}

@@ -21,6 +21,7 @@ var libraries = map[raftdiag.System]*strings.Replacer{
 		"{Config.applied}", "Config.applied", "{Config.id}", "Config.id",
 		"{doc.ready}", "Processing the Ready State", "{doc.tick}", "Ticking the Raft node", "{doc.create}", "Creating a Raft node",
 	),
+	raftdiag.HashicorpRaft: strings.NewReplacer("{new}", "NewRaft"),
 	raftdiag.EtcdRaft: strings.NewReplacer(
 		"{RawNode}", "Node", "{RawNode.}", "Node.", "{Ready.}", "Ready.", "{new}", "StartNode or RestartNode", "{bootstrap}", "Bootstrap",
 		"{tick}", "Tick", "{step}", "Step", "{step_own}", "Step", "{campaign}", "Campaign", "{has_ready}", "HasReady", "{ready}", "Ready",

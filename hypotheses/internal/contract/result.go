@@ -98,13 +98,15 @@ func (o *occurrence) because(calls ...*call) { o.proof = append(o.proof, calls..
 // only replaces the proof, where the call that gives the location proves nothing.
 func (o *occurrence) only(calls ...*call) { o.proof = calls }
 
+var rankedRules = slices.Concat(HashicorpRules, Rules)
+
 // rank orders faults first, then what can stop writes, then the rest; each by level, and causes before effects.
 func (o *occurrence) rank() int {
 	class := int(o.level)
 	if o.level != fault && !o.rule.mayStall {
 		class += len(levelNames)
 	}
-	return class*len(Rules) + slices.IndexFunc(Rules, func(r *Rule) bool { return r.Name == o.rule.Name })
+	return class*len(rankedRules) + slices.IndexFunc(rankedRules, func(r *Rule) bool { return r.Name == o.rule.Name })
 }
 
 // Report returns the deviations, best first, or nil if the library's contract is not known.

@@ -31,6 +31,8 @@ func (r *Rule) NextStep(library raftdiag.System) string {
 	step, source := r.step, r.source
 	if own, ok := etcdSteps[r.Name]; ok && library == raftdiag.EtcdRaft {
 		step, source = own[0], own[1]
+	} else if r.IsUnsafe && library == raftdiag.HashicorpRaft {
+		step, source = "Check that only one configuration is bootstrapped, and that a restarted node keeps its stores", "BootstrapCluster"
 	}
 	return libraries[library].Replace(fmt.Sprintf("%s (%s docs: %s).", step, library, source))
 }

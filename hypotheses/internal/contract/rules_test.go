@@ -21,7 +21,7 @@ var alternatives = regexp.MustCompile(`\{([^|]*)\|([^}]*)\}`)
 // In a passing test, only a safety violation may be more than a hint.
 func TestRules(t *testing.T) {
 	tested := map[string]bool{}
-	datadriven.RunTest(t, "testdata/rules", func(t *testing.T, d *datadriven.TestData) string {
+	check := func(t *testing.T, d *datadriven.TestData) string {
 		run := func(side string, outcome raftdiag.TestOutcome) (all []raftdiag.Deviation) {
 			for _, g := range judge(t, outcome, save(t, expand(alternatives.ReplaceAllString(d.Input, side)))).Groups {
 				all = append(all, g.Replay.Deviations...)
@@ -45,7 +45,14 @@ func TestRules(t *testing.T) {
 			}
 		}
 		return "not broken"
-	})
+	}
+	datadriven.RunTest(t, "testdata/rules", check)
+	datadriven.RunTest(t, "testdata/hashicorp", check)
+	for _, r := range contract.HashicorpRules {
+		if !tested[r.Name] {
+			t.Errorf("%s has no script", r.Name)
+		}
+	}
 	onlyInRust := []string{"call-inside-ready", "not-taken", "forced-leader"}
 	for _, r := range contract.Rules {
 		if step := r.NextStep(raftdiag.EtcdRaft); strings.ContainsAny(step, "{_") && !slices.Contains(onlyInRust, r.Name) {

@@ -31,6 +31,8 @@ func expand(script string) string {
 	library := "raft-rs"
 	if rest, ok := strings.CutPrefix(script, "etcd:"); ok {
 		library, script = "etcd-raft", rest
+	} else if rest, ok := strings.CutPrefix(script, "hashicorp;"); ok {
+		library, script = "hashicorp-raft", strings.NewReplacer("<", "{", ">", "}").Replace(rest)
 	}
 	now, seq, states, pids := time.Unix(1_700_000_000, 0).UTC(), map[string]int{}, map[string][]string{}, map[string]string{}
 	var write func(line int, name, op string, pairs ...string)

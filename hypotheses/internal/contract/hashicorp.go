@@ -1,0 +1,218 @@
+package contract
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/calltrace"
+	"github.com/raftdiag/raftdiag/internal/phrase"
+)
+
+const (
+	// lasting is how long a failure must persist to be a fault: two default election timeouts of hashicorp/raft.
+	lasting = 2 * time.Second
+	// repeated is how many errors in a row rule out a race with a shutdown or a change of leader.
+	repeated = 3
+)
+
+// callbackState follows the calls that hashicorp/raft makes into the program.
+type callbackState struct {
+	entered, blocked map[string]*call // by method
+	failing          map[string]*streak
+	start, taken     *call // taken is the last Persist that succeeded
+	hasStopped       bool
+}
+
+// A streak is failures without a success in between.
+type streak struct {
+	first, last *call
+	count       int
+}
+
+func extend[K comparable](streaks map[K]*streak, key K, c *call) {
+	s := cmp.Or(streaks[key], &streak{first: c})
+	streaks[key], s.last, s.count = s, c, s.count+1
+}
+
+func (s *streak) isLasting() bool {
+	return s.count >= repeated && time.Duration(s.last.Time-s.first.Time) >= lasting/2
+}
+
+// checkHashicorp is check for hashicorp/raft.
+func (n *node) checkHashicorp(c *call) {
+	switch {
+	case c.Op == calltrace.New:
+		n.entered, n.blocked, n.failing = map[string]*call{}, map[string]*call{}, map[string]*streak{}
+		n.unreached, n.state = map[nodeID]*streak{}, *cmp.Or(c.State, &n.state)
+	case c.Op == calltrace.Overdue:
+		if !c.IsInTeardown() || n.blocked[c.Method] != nil {
+			n.blocked[c.Method] = c
+		}
+	case c.IsInTeardown(): // it may release a blocked call, and close the stores
+	case c.Op == calltrace.Return:
+		if delete(n.blocked, c.Method); !n.hasStopped {
+			n.checkReturn(c)
+		}
+	case c.Op == calltrace.Enter:
+		n.entered[c.Method] = c
+		n.checkData(c)
+		for _, e := range c.Committed {
+			n.checkAgreement(calltrace.Entry{Index: e.Index, Term: e.Term}, n.atCreation(c))
+		}
+	case c.Op == calltrace.Send:
+		n.checkSent(c)
+	case c.Op == calltrace.Start:
+		n.start = c
+		n.checkKept(c)
+	case c.Op == calltrace.Drop:
+		n.hasStopped = true
+	case c.Op == calltrace.SetRole:
+		changed := n.atCreation(c)
+		changed.State = &calltrace.State{Role: c.Role, HardState: n.state.HardState}
+		n.checkElection(changed)
+		n.state.Role = c.Role
+	case c.Op == calltrace.SetTerm:
+		n.state.Term = c.Term
+	case c.Op == calltrace.SetCommit:
+		n.state.Commit = c.Index
+	}
+	if !c.IsInTeardown() {
+		n.checkServers(c)
+		n.latest[c.Op] = c
+	}
+}
+
+func (n *node) checkReturn(c *call) {
+	if c.Error != "" || c.HasFailed && c.Method == calltrace.GetLog {
+		extend(n.failing, c.Method, c)
+		return
+	}
+	switch delete(n.failing, c.Method); {
+	case c.Method == calltrace.Persist:
+		n.taken = c
+	case c.HasFailed && n.taken != nil && c.Method == calltrace.ListSnapshots:
+		n.deviate(snapshotNotKept, fault, c, n.taken.Index).because(n.taken)
+	case c.HasFailed && n.taken != nil:
+		n.deviate(snapshotNotKept, fault, n.taken, n.taken.Index).because(c)
+	case c.Method == calltrace.FSMRestore && c.Size == 0:
+		if i := slices.IndexFunc(n.cluster.nodes, func(o *node) bool { return o.taken != nil && o.taken.Index == c.Index }); i >= 0 {
+			writer := n.cluster.nodes[i]
+			writer.deviate(snapshotEmpty, hint, writer.taken, c.Index, n.ID).because(c)
+		}
+	}
+}
+
+// checkData compares the entries that are stored or applied with their first copy.
+func (n *node) checkData(c *call) {
+	first := &n.cluster.firstStored
+	for _, e := range slices.Concat(c.Entries, c.Committed) {
+		key := calltrace.Entry{Index: e.Index, Term: e.Term}
+		isProposal := n.state.Role == raftdiag.Leader && c.Method == calltrace.StoreLogs
+		if origin := first.Get(key); isProposal {
+			first.Put(key, c)
+		} else if origin != nil && !slices.Contains(origin.Entries, e) {
+			// A store may transform payloads on purpose, as for encryption.
+			n.deviate(dataChanged, hint, n.atCreation(c), e.Index, e.Term, origin.Instance.ID).because(origin)
+		}
+	}
+}
+
+// checkSent compares the entries that a leader sends, which it has read from its store, with those that it stored.
+func (n *node) checkSent(c *call) {
+	for _, e := range c.Message.Log {
+		origin := n.cluster.firstStored.Get(calltrace.Entry{Index: e.Index, Term: e.Term})
+		if origin != nil && origin.Instance == n.Instance && !slices.Contains(origin.Entries, e) {
+			rule := dataChanged.variant(calltrace.GetLog, "read other data from LogStore.GetLog than it had stored in entry %d")
+			n.deviate(rule, fault, cmp.Or(n.latest[calltrace.Declare], n.Creation), e.Index).only(origin, c)
+		}
+	}
+}
+
+// checkKept compares the state at a restart with that before it.
+func (n *node) checkKept(c *call) {
+	old := n.cluster.of[n.Previous]
+	if old == nil || c.HasFailed {
+		return
+	}
+	if last := max(n.state.Last, c.Index); last < old.state.Commit || n.state.Term < old.state.Term {
+		n.deviate(stateNotKept, hint, n.Creation, last, n.state.Term, old.state.Commit, old.state.Term).because(old.latest[calltrace.SetCommit])
+	}
+}
+
+// atCreation returns c with the location of NewRaft, which is where the program passes its stores and its transport.
+func (n *node) atCreation(c *call) *call {
+	located := *c
+	located.Site = n.Creation.Site
+	return &located
+}
+
+// judgedAfter returns for how long the node ran after c, not counting a teardown.
+func (n *node) judgedAfter(c *call) time.Duration {
+	return time.Duration(min(n.End, cmp.Or(n.cluster.Teardown, n.End)) - c.Time)
+}
+
+// checkHashicorpEnd reports what has not recovered by the end of the trace.
+func (n *node) checkHashicorpEnd() {
+	if n.Next != nil || n.cluster.Gap != nil {
+		return
+	}
+	for _, method := range slices.Sorted(maps.Keys(n.blocked)) {
+		n.reportBlocked(n.blocked[method])
+	}
+	for _, method := range slices.Sorted(maps.Keys(n.failing)) {
+		n.reportFailing(n.failing[method])
+	}
+	if n.start != nil && n.start.Error != "" && len(n.failing) == 0 {
+		n.deviate(startRefused, hint, n.start, n.start.Error) // a test may expect it
+	}
+	n.checkServersEnd()
+}
+
+func (n *node) reportBlocked(c *call) {
+	waited := phrase.Duration(c.Waited)
+	if c.Method == calltrace.NotifyCh {
+		n.deviate(notifyUnread, faultIf(c.Waited >= lasting, hint), n.atCreation(c), waited)
+		return
+	}
+	b, rule, what, how := readBlockage(c), callbackBlocked.variant(c.Method, callbackBlocked.says), c.Method, ""
+	entered := n.entered[c.Method]
+	if entered != nil && len(entered.Committed) == 1 {
+		what += fmt.Sprintf(" of entry %d", entered.Committed[0].Index)
+	}
+	if rule.cause = "state-machine-blocked"; c.Method == calltrace.StoreLogs {
+		rule.cause, rule.source, rule.Part = "loop-stalled", "LogStore", "persist"
+	}
+	isStuck := false
+	if w := b.worker; w != nil {
+		// Large snapshots and slow disks take their time.
+		isWorking := w.IsRunning() || slices.Contains([]string{"syscall", "IO wait", "sleep"}, w.State)
+		how, isStuck = ": it is "+b.describe(), !isWorking && c.Waited >= lasting
+	}
+	o := n.deviate(rule, faultIf(isStuck, hint), n.atCreation(c), what, waited, how)
+	o.blockage = b
+	o.because(entered)
+}
+
+func (n *node) reportFailing(s *streak) {
+	c, preventsStart := s.last, n.start == nil || n.start.HasFailed
+	l := faultIf(preventsStart || s.isLasting(), hint)
+	switch {
+	case c.Method == calltrace.GetLog: // its successes are not traced
+		if n.judgedAfter(c) < lasting || s.count >= repeated && n.judgedAfter(c) < time.Duration(c.Time-s.first.Time) {
+			n.deviate(entryUnreadable, l, c, c.Index, cmp.Or(c.Error, "it returned an entry with another index"))
+		}
+	case c.Method == calltrace.FSMRestore:
+		n.deviate(restoreFailed, fault, c, c.Index, c.Size, c.Error)
+	case c.Method == calltrace.FSMSnapshot: // an FSM also declines a snapshot with an error
+		n.deviate(snapshotNotWritten, hint, c, c.Method, c.Error)
+	case strings.Contains(c.Method, "Snapshot"):
+		n.deviate(snapshotNotWritten, l, c, c.Method, c.Error)
+	default:
+		n.deviate(storeFailed, l, c, c.Method, c.Error).because(s.first)
+	}
+}

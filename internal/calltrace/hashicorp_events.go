@@ -1,0 +1,198 @@
+package calltrace
+
+import (
+	"strings"
+
+	"github.com/raftdiag/raftdiag"
+)
+
+// hashicorpState is what a converter keeps to derive the events that package hashicorptrace would write.
+type hashicorpState struct {
+	hasStarted bool
+	members    *Call // not yet emitted
+	storing    []Entry
+	applying   raftdiag.Index
+	dispatch   Details // the last
+}
+
+func (v *converter) convertHashicorp() {
+	c, s := v.call, &v.state
+	switch {
+	case c.IsInTeardown():
+	case c.Op == New && c.State != nil:
+		*s = *c.State
+	case c.Op == Start:
+		v.convertStart()
+	case !v.hasStarted: // also after its drop
+	case c.Op.hasMessage():
+		v.convertRPC()
+	case c.Op == Enter:
+		v.convertEnter()
+	case c.Op == Return:
+		v.convertReturn()
+	default:
+		v.convertChange()
+	}
+	if m := v.members; m != nil && m.Conf != nil && !v.isMuted {
+		names := []string{c.Instance.Creation.Name}
+		for _, server := range m.Servers {
+			names = append(names, server.Name)
+		}
+		v.emit(raftdiag.ConfigChanged, raftdiag.HasConfig, event{Config: m.Conf.Config(), Trace: raftdiag.EventTrace{Names: &names}})
+		v.members = nil
+	}
+}
+
+func (v *converter) convertStart() {
+	c, s := v.call, &v.state
+	trace := raftdiag.EventTrace{Names: &[]string{c.Instance.Creation.Name}}
+	if c.HasFailed {
+		v.emit(raftdiag.Misconfigured, raftdiag.HasText, event{Text: strings.TrimSuffix("NewRaft failed: "+c.Error, ": "), Trace: trace})
+		return
+	}
+	v.hasStarted, v.members, s.Applied, trace.Tracer = true, c, c.Index, &raftdiag.Tracer{Name: "hashicorptrace"}
+	v.emit(raftdiag.Booted, raftdiag.HasTerm|raftdiag.HasLast|raftdiag.HasApplied,
+		event{Message: header{Term: s.Term}, Last: max(s.Last, c.Index), Applied: c.Index, Trace: trace})
+	if s.Role == raftdiag.Leader { // Config.StartAsLeader
+		v.emitRole(raftdiag.RoleChanged, s.Role)
+	}
+}
+
+func (v *converter) convertChange() {
+	c, s := v.call, &v.state
+	switch c.Op {
+	case Drop:
+		v.emit(raftdiag.Stopped, 0, event{})
+	case Configure:
+		v.members = c
+	case Bootstrapped:
+		v.emit(raftdiag.Appended, entryFields|raftdiag.HasCount, event{Message: header{Index: 1, Term: 1}, Count: 1})
+	case SetRole:
+		if c.Role == raftdiag.Candidate { // it is a candidate in the paper's sense once it has raised its term
+			v.emitRole(raftdiag.RoleChanged, raftdiag.PreCandidate)
+		} else if c.Role != s.Role {
+			v.emitRole(raftdiag.RoleChanged, c.Role)
+		}
+	case SetTerm:
+		if c.Term > s.Term {
+			s.Term = c.Term
+			v.emit(raftdiag.HardStateSaved, raftdiag.HasTerm, event{Message: header{Term: s.Term}})
+			if s.Role == raftdiag.PreCandidate || s.Role == raftdiag.Candidate {
+				v.emitRole(raftdiag.RoleChanged, raftdiag.Candidate)
+			}
+		}
+	case Leaderless:
+		v.emitRole(raftdiag.State, s.Role)
+	case SetCommit:
+		if c.Index > s.Commit {
+			s.Commit = c.Index
+			v.emit(raftdiag.Committed, raftdiag.HasCommit, event{Message: header{Commit: c.Index}})
+		}
+	case Dispatch:
+		v.dispatch = c.Details
+		v.emitApplied(s.Applied)
+	case Installed:
+		v.emit(raftdiag.SnapshotInstalled, entryFields, event{Message: header{Index: c.Index, Term: c.Term}})
+	}
+}
+
+func (v *converter) emitRole(kind raftdiag.Kind, role raftdiag.Role) {
+	e, set := event{Role: role, Message: header{Term: v.state.Term}}, raftdiag.HasRole|raftdiag.HasTerm|raftdiag.HasLead
+	if v.state.Role = role; role == raftdiag.Leader {
+		e.Lead = v.call.Instance.ID
+	} else if role == raftdiag.Follower && kind == raftdiag.RoleChanged {
+		set &^= raftdiag.HasLead
+	}
+	v.emit(kind, set, e)
+}
+
+func (v *converter) emitApplied(index raftdiag.Index) {
+	if index >= v.dispatch.Command {
+		index = max(index, v.dispatch.Index)
+	}
+	if index > v.state.Applied {
+		v.state.Applied = index
+		v.emit(raftdiag.Applied, raftdiag.HasIndex, event{Message: header{Index: index}})
+	}
+}
+
+var rpcKinds = map[Op]raftdiag.Kind{
+	Send: raftdiag.Sent, Step: raftdiag.Received, SendFailed: raftdiag.SendFailed, StepFailed: raftdiag.StepFailed,
+}
+
+func (v *converter) convertRPC() {
+	c := v.call
+	e, set := event{Message: c.Message.Message, Text: c.Error}, raftdiag.HasType|raftdiag.HasTerm
+	addIf := func(has bool, fields raftdiag.Field) {
+		if has {
+			set |= fields
+		}
+	}
+	addIf(e.From != 0, raftdiag.HasFrom)
+	addIf(e.To != 0, raftdiag.HasTo)
+	addIf(e.Text != "", raftdiag.HasText)
+	addIf(e.Type.IsResponse(), raftdiag.HasReject)
+	switch e.Type {
+	case raftdiag.MsgApp:
+		set |= raftdiag.HasLogTerm | raftdiag.HasIndex | raftdiag.HasEntries
+		addIf(e.Index > 0 || e.Entries > 0, raftdiag.HasCommit) // a heartbeat has none
+	case raftdiag.MsgAppResp:
+		if set |= raftdiag.HasIndex; !e.Reject {
+			e.Hint = 0
+		}
+		addIf(e.Reject, raftdiag.HasHint)
+	case raftdiag.MsgVote, raftdiag.MsgPreVote:
+		set |= raftdiag.HasLogTerm | raftdiag.HasIndex
+	case raftdiag.MsgSnap:
+		e.Snapshot, e.Index, e.LogTerm, set = e.Index, 0, 0, set|raftdiag.HasSnapshot
+	}
+	v.emit(rpcKinds[c.Op], set, e)
+}
+
+func (v *converter) convertEnter() {
+	switch c := v.call; c.Method {
+	case StoreLogs:
+		if v.storing = c.Entries; v.state.Role != raftdiag.Leader {
+			return
+		}
+		for _, e := range c.Entries { // a leader stores each proposal as soon as it accepts it
+			if e.Type == raftdiag.EntryNormal && e.Data != 0 {
+				v.emit(raftdiag.Proposing, 0, event{})
+			}
+			v.emit(raftdiag.Proposed, entryFields, event{Message: header{Index: e.Index, Term: e.Term}})
+		}
+	case FSMApply:
+		for _, e := range c.Committed {
+			v.applying = e.Index
+			v.emit(raftdiag.EntryCommitted, entryFields, event{Message: header{Index: e.Index, Term: e.Term}})
+		}
+	case FSMRestore:
+		v.emit(raftdiag.SnapshotRestoring, raftdiag.HasIndex, event{Message: header{Index: c.Index}})
+	}
+}
+
+func (v *converter) convertReturn() {
+	c := v.call
+	switch e := (event{Text: c.Error}); {
+	case c.Method == GetLog:
+	case c.Error != "" && c.Method == FSMRestore:
+		e.Index = c.Index
+		v.emit(raftdiag.ApplyFailed, raftdiag.HasIndex|raftdiag.HasText, e)
+	case c.Error != "" && strings.Contains(c.Method, "Snapshot"):
+		v.emit(raftdiag.SnapshotFailed, raftdiag.HasText, e)
+	case c.Error != "":
+		v.emit(raftdiag.StorageFailed, raftdiag.HasText, e)
+	case c.Method == StoreLogs && len(v.storing) > 0:
+		last := v.storing[len(v.storing)-1]
+		e.Index, e.Term, e.Count = last.Index, last.Term, uint64(len(v.storing))
+		v.emit(raftdiag.Appended, entryFields|raftdiag.HasCount, e)
+	case c.Method == FSMApply:
+		v.emitApplied(v.applying)
+	case c.Method == FSMRestore:
+		e.Index, e.Snapshot, v.state.Applied, v.dispatch = c.Index, c.Index, c.Index, Details{}
+		v.emit(raftdiag.Applied, raftdiag.HasIndex|raftdiag.HasSnapshot, e)
+	case c.Method == Persist:
+		e.Index = c.Index
+		v.emit(raftdiag.SnapshotCreated, raftdiag.HasIndex, e)
+	}
+}

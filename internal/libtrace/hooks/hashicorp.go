@@ -1,0 +1,237 @@
+//go:build ignore
+
+package hooks
+
+import (
+	"reflect"
+	"runtime"
+	"sort"
+)
+
+// A raftdiagTracer traces one Raft. The methods of a nil tracer write nothing.
+type raftdiagTracer struct {
+	node      *raftdiagNode
+	at        raftdiagSite // of NewRaft
+	identity  raftdiagJSON
+	watches   [len(raftdiagWatched)]*raftdiagWatch
+	isCreated bool
+	command   uint64 // the last one queued for the FSM; only the main loop uses it
+
+	// Guarded by raftdiagLock.
+	isShutDown bool
+	busy       int // watched calls
+}
+
+// NewRaft takes the place of the library's function.
+func NewRaft(conf *Config, fsm FSM, logs LogStore, stable StableStore, snaps SnapshotStore, trans Transport) (r *Raft, err error) {
+	var node *raftdiagNode
+	if conf != nil && !raftdiagIsInspected(conf) {
+		node = raftdiagStart(raftdiagID(conf.LocalID))
+	}
+	if node == nil {
+		return raftdiagNewRaft(nil, conf, fsm, logs, stable, snaps, trans)
+	}
+	t := &raftdiagTracer{node: node, at: raftdiagCaller()}
+	t.identity = t.identity.text("library", "hashicorp-raft").text("name", string(conf.LocalID))
+	for i, method := range raftdiagWatched {
+		t.watches[i] = node.watch(method)
+	}
+	defer func() {
+		if r != nil {
+			return
+		}
+		if !t.isCreated {
+			t.call(t.at, "new", t.identity)
+		}
+		t.call(t.at, "start", raftdiagJSON(nil).flag("failed", true).failure(err))
+		t.role(Shutdown)
+	}()
+	return raftdiagNewRaft(t, conf, fsm, logs, stable, snaps, trans)
+}
+
+// raftdiagID returns the node ID for a server ID. In a trace, 0 means none, so node 0 is raftdiag.NodeZero.
+func raftdiagID(id ServerID) uint64 {
+	if n, _ := raftdiagNumber(id); n != 0 {
+		return n
+	}
+	return 1<<64 - 1<<16
+}
+
+func (r *Raft) raftdiagCreated(t *raftdiagTracer) {
+	if t != nil {
+		r.raftdiag, t.isCreated = t, true
+		last, term := r.getLastLog()
+		b := t.identity.text("address", string(r.localAddr)).num("last", last).num("last_term", term)
+		b = b.key("state").raw(`["` + r.getState().String() + `",`).uint(r.getCurrentTerm()).raw(",0,0,0,0,0,").uint(last).raw(",0,0]")
+		t.call(t.at, "new", b)
+	}
+}
+
+// raftdiagStarted follows the restore of the snapshot and the configuration.
+func (r *Raft) raftdiagStarted() {
+	if t := r.raftdiag; t != nil {
+		index, _ := r.getLastSnapshot()
+		t.call(t.at, "start", raftdiagServers(r.configurations.latest).num("index", index))
+		t.call(t.locate(r.logs, "GetLog"), "declare", raftdiagJSON(nil).text("method", "LogStore.GetLog"))
+		if at, ok := raftdiagFindBootstrap(r.logs); r.getCurrentTerm() == 1 && r.getLastIndex() == 1 {
+			if !ok {
+				at = t.at
+			}
+			t.call(at, "bootstrap", raftdiagServers(r.configurations.latest))
+			t.note("bootstrapped", nil)
+		}
+	}
+}
+
+// raftdiagBootstraps has the latest calls of the function BootstrapCluster, which precede their nodes, by the address of the store.
+var raftdiagBootstraps [61]struct {
+	store uintptr
+	at    raftdiagSite
+}
+
+func raftdiagAddress(store LogStore) (address uintptr, slot int) {
+	if v := reflect.ValueOf(store); v.Kind() == reflect.Ptr {
+		address = v.Pointer()
+	}
+	return address, int(address % uintptr(len(raftdiagBootstraps)))
+}
+
+//go:norace
+func raftdiagNoteBootstrap(store LogStore, at raftdiagSite) {
+	address, i := raftdiagAddress(store)
+	raftdiagLock()
+	defer raftdiagUnlock()
+	raftdiagBootstraps[i].store, raftdiagBootstraps[i].at = address, at
+}
+
+//go:norace
+func raftdiagFindBootstrap(store LogStore) (raftdiagSite, bool) {
+	address, i := raftdiagAddress(store)
+	raftdiagLock()
+	defer raftdiagUnlock()
+	return raftdiagBootstraps[i].at, address != 0 && raftdiagBootstraps[i].store == address
+}
+
+// update counts watched calls and notes a shutdown. The watches outlast it while a call is open, since Shutdown waits for that call.
+//
+//go:norace
+func (t *raftdiagTracer) update(busy int, shutsDown bool) (wasShutDown bool) {
+	raftdiagLock()
+	wasShutDown = t.isShutDown
+	t.busy, t.isShutDown = t.busy+busy, wasShutDown || shutsDown
+	isOver := t.isShutDown && t.busy == 0
+	raftdiagUnlock()
+	if isOver {
+		t.node.stop()
+	}
+	return wasShutDown
+}
+
+func (t *raftdiagTracer) call(at raftdiagSite, op string, fields raftdiagJSON) {
+	if t != nil && !t.update(0, false) {
+		t.node.call(at, op, fields)
+	}
+}
+
+func (t *raftdiagTracer) note(op string, fields raftdiagJSON) { t.call(raftdiagSite{}, op, fields) }
+func (t *raftdiagTracer) number(op, key string, n uint64)     { t.note(op, raftdiagJSON(nil).num(key, n)) }
+
+func (t *raftdiagTracer) role(state RaftState) {
+	if state != Shutdown {
+		t.note("role", raftdiagJSON(nil).text("role", state.String()))
+	} else if t != nil {
+		t.call(raftdiagCaller(), "drop", raftdiagJSON(nil).text("method", "Shutdown").flag("teardown", raftdiagIsUnwinding()))
+		t.update(0, true)
+	}
+}
+
+// raftdiagIsUnwinding reports whether the caller was deferred until t.Fatal, or is a cleanup of a test.
+func raftdiagIsUnwinding() bool {
+	stack := make([]uintptr, 64)
+	for frames, more := runtime.CallersFrames(stack[:runtime.Callers(2, stack)]), true; more; {
+		var f runtime.Frame
+		if f, more = frames.Next(); f.Function == "runtime.Goexit" || f.Function == "testing.(*common).runCleanup" {
+			return true
+		}
+	}
+	return false
+}
+
+func (r *Raft) raftdiagConfigured() {
+	r.raftdiag.note("configuration", raftdiagServers(r.configurations.latest).num("index", r.configurations.latestIndex))
+}
+
+func raftdiagChange(c configurationChangeRequest) raftdiagJSON {
+	method := c.command.String()
+	if method == "AddStaging" {
+		method = "AddVoter"
+	}
+	b := raftdiagJSON(nil).text("method", method).num("peer", raftdiagID(c.serverID))
+	return b.text("name", string(c.serverID)).text("address", string(c.serverAddress))
+}
+
+func (t *raftdiagTracer) changeMember(at raftdiagSite, c configurationChangeRequest) {
+	t.call(at, "change_member", raftdiagChange(c))
+}
+
+func (t *raftdiagTracer) refuseChange(c configurationChangeRequest, err error) {
+	t.note("change_member", raftdiagChange(c).failure(err))
+}
+
+func raftdiagServers(c Configuration) (b raftdiagJSON) {
+	servers := c.Clone().Servers
+	sort.Slice(servers, func(i, j int) bool { return raftdiagID(servers[i].ID) < raftdiagID(servers[j].ID) })
+	b = b.key("conf").raw("[")
+	for _, isVoter := range []bool{true, false} {
+		b = b.raw("[")
+		for _, s := range servers {
+			if isVoter == (s.Suffrage == Voter) {
+				b = b.item().uint(raftdiagID(s.ID))
+			}
+		}
+		b = b.raw("],")
+	}
+	b = b.raw("[]]").key("servers").raw("[")
+	for _, s := range servers {
+		b = b.item().raw(`{"id":`).uint(raftdiagID(s.ID)).text("name", string(s.ID)).text("address", string(s.Address)).raw("}")
+	}
+	return b.raw("]")
+}
+
+// item separates the next item of a list.
+func (b raftdiagJSON) item() raftdiagJSON {
+	if b[len(b)-1] == '[' {
+		return b
+	}
+	return b.raw(",")
+}
+
+// logs adds a list of entries. A command has the type 0, a configuration 1, and any other entry no payload.
+func (b raftdiagJSON) logs(entries []*Log) raftdiagJSON {
+	b = b.raw("[")
+	for _, e := range entries {
+		kind := ",0,"
+		if e == nil { // from a faulty transport
+			continue
+		} else if e.Type == LogConfiguration {
+			kind = ",1,"
+		}
+		b = b.item().raw("[").uint(e.Index).raw(",").uint(e.Term).raw(kind).uint(raftdiagHash(e.Data)).raw(",0]")
+	}
+	return b.raw("]")
+}
+
+func (b raftdiagJSON) failure(err error) (with raftdiagJSON) {
+	if err == nil {
+		return b
+	}
+	defer func() {
+		if recover() != nil { // a nil pointer, as package fmt prints it
+			with = b.text("error", "<nil>")
+		}
+	}()
+	if text := err.Error(); text != "" {
+		return b.text("error", text)
+	}
+	return b.text("error", "an error without a text")
+}
