@@ -28,7 +28,7 @@ const step = 200 * time.Millisecond
 // A cluster is the processes of one run. Nodes 1 to 3 bootstrap it, and node 4 may join.
 type cluster struct {
 	binary, dir string
-	flags       []string
+	flags, env  []string
 	idle        bool // the client does not write
 	forwards    bool // followers pass proposals to the leader
 	nodes       map[int]*server
@@ -131,7 +131,7 @@ func (c *cluster) start(id int) {
 		args = append(args, "-join")
 	}
 	cmd := exec.Command(c.binary, append(args, c.flags...)...)
-	cmd.Dir, cmd.Env, cmd.Stdout, cmd.Stderr = c.dir, []string{"TZ=UTC"}, log, log
+	cmd.Dir, cmd.Env, cmd.Stdout, cmd.Stderr = c.dir, append([]string{"TZ=UTC"}, c.env...), log, log
 	if c.fail(cmd.Start()); c.err != nil {
 		return
 	}
