@@ -27,11 +27,10 @@ const host = "raft.go"
 //
 // Declarations are named as "NewRaft", "Raft", "Raft.Apply" or "Raft.field".
 type source struct {
-	importPath string
-	files      map[string]*file
-	decls      map[string]decl
-	imports    []string // of the host
-	err        error    // the first
+	files   map[string]*file
+	decls   map[string]decl
+	imports []string // of the host
+	err     error    // the first
 }
 
 type file struct {
@@ -61,7 +60,7 @@ func (s *source) parse(name, text string) *file {
 }
 
 func readSource(p *goshim.Package) *source {
-	s := &source{importPath: p.ImportPath, files: map[string]*file{}, decls: map[string]decl{}}
+	s := &source{files: map[string]*file{}, decls: map[string]decl{}}
 	for _, name := range p.GoFiles {
 		text, err := os.ReadFile(filepath.Join(p.Dir, name))
 		s.err = cmp.Or(s.err, err)

@@ -29,13 +29,6 @@ func readBlockage(overdue *call) blockage {
 	return b
 }
 
-// deviateBlocked reports overdue work at the line where it is blocked. That is a hint, because the work may only be slow.
-func (n *node) deviateBlocked(rule *Rule, overdue *call, args ...any) *occurrence {
-	o := n.deviate(rule, hint, overdue, args...)
-	o.blockage = readBlockage(overdue)
-	return o
-}
-
 // teardown is how long before the end of a node its loop may resume and still count as blocked: shutting down often unblocks it.
 const teardown = time.Second / 4
 

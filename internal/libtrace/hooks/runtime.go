@@ -143,15 +143,6 @@ func (n *raftdiagNode) call(at raftdiagSite, op string, fields raftdiagJSON) {
 	n.file.writeCall(n.id, b)
 }
 
-// writeLines writes whole lines of other events.
-//
-//go:norace
-func (n *raftdiagNode) writeLines(lines []byte) {
-	raftdiagLock()
-	defer raftdiagUnlock()
-	n.file.write(lines)
-}
-
 // writeCall completes a line. The lock must be held, so that times and numbers ascend.
 //
 //go:norace
