@@ -53,10 +53,12 @@ func TestRuns(w io.Writer, total int, runs []FailedRun, write func(io.Writer, *r
 		if d := first.deviation(); first.Timeout != nil && (d == nil || len(d.Stacks) == 0) {
 			below.writeTestTimeout(first.Timeout)
 		}
-		if own.Arguments = first.Arguments; first.deviation() != nil && first.Arguments != "" { // the screen would drop a long path
+		more := "raftdiag analyze --full " + first.Arguments
+		isLong := first.deviation() != nil || first.Report != nil && len("More: "+more) > p.width // the screen would drop the path
+		if own.Arguments = first.Arguments; isLong && first.Arguments != "" {
 			own.Arguments, own.Command = "", ""
 			below.blank()
-			below.line(styled(strong, "More: "), span{text: "raftdiag analyze --full " + first.Arguments, whole: true})
+			below.line(styled(strong, "More: "), span{text: more, whole: true})
 		}
 		if len(runs) == 1 { // the command has scrolled off, so only the prompt needs a row
 			own.Rows = min(screenRows, screenRows+1-below.terminalRows())

@@ -406,8 +406,11 @@ func (r *runner) write(code int) error {
 		fmt.Fprint(r.stderr, "\nraftdiag: the tests did not build; see the errors above\n")
 	case rep == nil && r.reported > 0:
 		fmt.Fprintf(r.stderr, "\nraftdiag: the diagnosis is in the output above, after %q\n", gotest.Reported)
+	case rep == nil && w != nil && w.err != nil: // the caller reports it
 	case rep == nil && allRunsPassed:
 		fmt.Fprintf(r.stderr, "\nraftdiag: the command failed after %s passed; no test failed\n", phrase.CountOf(w.total, "run"))
+	case rep == nil && r.goTrace != nil && !r.isRustCommand():
+		fmt.Fprint(r.stderr, "\nraftdiag: the command failed, and there is no trace to diagnose\n")
 	case rep == nil:
 		fmt.Fprint(r.stderr,
 			"\nraftdiag: the command failed, but no Raft log lines were recognised (hint: pass --logs FILES if the nodes log to files)\n")

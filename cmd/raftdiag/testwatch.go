@@ -89,6 +89,9 @@ func (w *testWatcher) ended(r *gotest.Run) {
 	switch {
 	case err != nil:
 		w.err = cmp.Or(w.err, fmt.Errorf("keep the output of %s: %w", r.Name, err))
+		if isFailed && w.echo != nil && r.Name != "" { // a full disk must not hide why it failed
+			_, _ = r.Save(w.echo, w.output.whole(), w.output.dropped)
+		}
 	case !isFailed:
 		w.checker.queue <- saved
 	default:

@@ -30,9 +30,10 @@ import (
 type Tracer struct {
 	IsLibrary func(importPath string) bool // reports whether another tracer covers a package
 
-	root     string
-	overlays []*Overlay
-	warnings []warning
+	root      string
+	overlays  []*Overlay
+	warnings  []warning
+	converted []string // passing tests
 }
 
 // An Overlay is the rewritten source of one Raft package.

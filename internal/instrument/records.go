@@ -74,8 +74,12 @@ func (t *Tracer) Finish(test *goshim.Test) {
 			booted = append(booted, o)
 		}
 	}
-	if len(booted) == 0 {
+	// A trace that nobody reads is converted only for its warnings, and once is enough for those.
+	name := test.Package + " " + test.Name
+	if len(booted) == 0 || test.IsDiscarded && slices.Contains(t.converted, name) {
 		return
+	} else if test.IsDiscarded {
+		t.converted = append(t.converted, name)
 	}
 	r := &run{Overlay: booted[0], names: map[int64]string{}, untraced: map[string]string{}}
 	data, err := os.ReadFile(path)
