@@ -133,7 +133,8 @@ through a pipe, so the command may turn off colour.`,
 		"fail a successful command whose logs have this `VERDICT`: "+strings.Join(runFailNames, ", "))
 	complete(cmd, "fail-on", runFailNames)
 	flags.BoolVar(&isTraced, "trace", false, "trace a Go or Rust program's Raft, without edits")
-	flags.BoolVar(&redacts, "redact", false, "redact the diagnosis, reports and evidence as analyze does, but not the command's output or kept logs")
+	flags.BoolVar(&redacts, "redact", false,
+		"redact the diagnosis, reports and evidence as analyze does, but not the command's output or kept logs")
 	flags.BoolVar(&r.full, "full", false, "print every finding, not just the first screen")
 	colorFlags(cmd, &r.color)
 	return cmd

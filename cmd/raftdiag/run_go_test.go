@@ -81,7 +81,8 @@ func BenchmarkGoTrace(b *testing.B) {
 				first, later = first+cold-plain, later+warm-plain
 				plainTests, tracedTests = plainTests+cost("")-plain, tracedTests+cost(trace)-warm
 			}
-			for unit, d := range map[string]time.Duration{"first-build": first, "later-build": later, "plain-tests": plainTests, "traced-tests": tracedTests} {
+			for unit, d := range map[string]time.Duration{"first-build": first, "later-build": later,
+				"plain-tests": plainTests, "traced-tests": tracedTests} {
 				b.ReportMetric(d.Seconds()/float64(b.N), "s/"+unit)
 			}
 		})

@@ -106,6 +106,7 @@ func (r *runner) suggestTrace(args []string) {
 	case rusttrace.IsCargo(args):
 		fmt.Fprintln(r.stderr, "raftdiag: to trace raft-rs or openraft without any edits, add --trace: raftdiag run --trace -- cargo test")
 	default:
-		fmt.Fprintln(r.stderr, "raftdiag: to trace a hand-written Raft, etcd's raft or hashicorp/raft without edits, add --trace: raftdiag run --trace -- go test")
+		fmt.Fprintln(r.stderr, "raftdiag: to trace a hand-written Raft, etcd's raft or hashicorp/raft without edits, add --trace: "+
+			"raftdiag run --trace -- go test")
 	}
 }

@@ -94,7 +94,9 @@ func (s *Session) announce(c *Call, b *build) {
 		}
 		s.Root = cmp.Or(s.Root, o.Root, c.Dir)
 		s.isTracing.Store(true)
-		s.printOnce(o.Summary...)
+		if !c.isAnticipated { // the command may never use that overlay
+			s.printOnce(o.Summary...)
+		}
 	}
 }
 

@@ -172,12 +172,17 @@ func (c *Call) Load(ctx context.Context) error {
 	} else if err := json.Unmarshal([]byte(out), &c.GoEnv); err != nil {
 		return fmt.Errorf("read the output of go env: %w", err)
 	}
+	goFlags := "GOFLAGS= " // an empty value would select that of go env -w
 	for word := range strings.FieldsSeq(c.GoEnv.GOFLAGS) {
 		name, value, _ := cutFlag(strings.Trim(word, `"'`))
 		if _, ok := c.flags[name]; !ok {
 			c.flags[name] = value
 		}
+		if !strings.HasPrefix(name, "cover") { // these break go list -export -test
+			goFlags += " " + word
+		}
 	}
+	c.Env = append(slices.Clip(c.Env), goFlags)
 	c.Covers = c.has("cover", "covermode", "coverpkg", "coverprofile")
 	out, err = c.list(ctx, c.Patterns, "-e", "-deps", "-json=Dir,ImportPath,Name,ForTest,Target,Standard,DepOnly,GoFiles,CgoFiles,"+
 		"TestGoFiles,XTestGoFiles,Imports,TestImports,XTestImports,Module,Error")

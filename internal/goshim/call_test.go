@@ -8,7 +8,8 @@ import (
 
 func TestArguments(t *testing.T) {
 	for _, c := range []struct{ version, args, selected, want string }{
-		{"go1.26", "test -run 2A -race -tags a,b ./raft -v", "[./raft] [-race -tags=a,b]", "test -overlay -count=1 -run 2A -race -tags a,b ./raft -v"},
+		{"go1.26", "test -run 2A -race -tags a,b ./raft -v", "[./raft] [-race -tags=a,b]",
+			"test -overlay -count=1 -run 2A -race -tags a,b ./raft -v"},
 		{"go1.26", "-C src test -count 5 . ./kv -args -race", "[. ./kv] []", "-C src test -overlay -count 5 . ./kv -args -race"},
 		{"go1.26", "test -debug -run Two -seed 3", "[] []", "test -overlay -count=1 -debug -run Two -seed 3"},
 		{"go1.23.4", "test -C src -vet all .", "[.] []", "test -C src -overlay -count=1 -vet all -vet=off ."},

@@ -52,7 +52,8 @@ func (j *journal) apply(event string, process int, at time.Time, dir, text strin
 		t.Package, t.Process, j.binaries[process] = text, process, t
 		j.notePackage(t)
 	case event == "began" && binary != nil:
-		j.begin(&Test{Name: text, Package: binary.Package, Process: process, Outcome: raftdiag.TestUnfinished, Began: at, Dir: dir, Binary: binary})
+		j.begin(&Test{Name: text, Package: binary.Package, Process: process, Outcome: raftdiag.TestUnfinished,
+			Began: at, Dir: dir, Binary: binary})
 	case t == nil:
 	case event == "paused":
 		t.IsPaused, t.Overlaps = true, false

@@ -198,7 +198,8 @@ func (s *Session) Warnings() (lines []string) {
 	case s.Root == "":
 		return []string{"the command ran untraced: no Raft implementation was found in the packages that it built"}
 	}
-	return []string{"no node wrote an event (hint: select a test that starts nodes; if they are separate programs, the command must build them)"}
+	return []string{"no node wrote an event " +
+		"(hint: select a test that starts nodes; if they are separate programs, the command must build them)"}
 }
 
 // Close removes the session's files, and the traced programs that the command has built. It returns their paths.

@@ -101,7 +101,7 @@ func (p *jsonPackage) output(at span, e event) (isLoose bool) {
 		case e.test != "":
 		case e.text == "PASS\n", e.text == "FAIL\n", strings.HasPrefix(e.text, "coverage: "): // the tests have ended
 			p.last = nil
-			return false
+			return strings.HasPrefix(e.text, "coverage: ") // the result line of a single directory lacks it
 		case match(pkgResult, "\t", text) != nil:
 			p.result = e.text
 			return false

@@ -49,7 +49,8 @@ func TestWrites(t *testing.T) {
 	nodes, storages, applied := make([]raft.Node, 3), make([]*raft.MemoryStorage, 3), make(chan bool, 1000)
 	for i := range nodes {
 		storages[i] = raft.NewMemoryStorage()
-		storages[i].ApplySnapshot(raftpb.Snapshot{Metadata: raftpb.SnapshotMetadata{ConfState: raftpb.ConfState{Voters: []uint64{1, 2, 3}}, Index: 1, Term: 1}})
+		members := raftpb.ConfState{Voters: []uint64{1, 2, 3}}
+		storages[i].ApplySnapshot(raftpb.Snapshot{Metadata: raftpb.SnapshotMetadata{ConfState: members, Index: 1, Term: 1}})
 		storages[i].SetHardState(raftpb.HardState{Term: 1, Commit: 1})
 		nodes[i] = raft.RestartNode(&raft.Config{ID: uint64(i + 1), ElectionTick: 10, HeartbeatTick: 1, Storage: storages[i],
 			MaxSizePerMsg: 1 << 20, MaxInflightMsgs: 64})
