@@ -115,6 +115,9 @@ func (l *Lane) beats(i, j int) int {
 // leader's, so a message was overtaken or lost.
 func (ten *Tenure) showsReordering() bool {
 	l := ten.Lane
+	if _, _, hasLostEntries := l.TakenBack(); hasLostEntries {
+		return false
+	}
 	isReject := func(i int32) bool { return l.rec(int(i)).isReject() }
 	for c, positions := range l.receives.all() {
 		if c.Type == raftdiag.MsgAppResp && slices.ContainsFunc(positionsIn(positions, ten.firstAccept(c.From, 1), ten.End), isReject) {
