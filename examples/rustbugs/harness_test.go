@@ -196,12 +196,16 @@ func expect(t *testing.T, cmd *exec.Cmd, output fmt.Stringer, patterns string) (
 	t.Helper()
 	_ = cmd.Wait() // the patterns check the exit code
 	text := fmt.Sprint(output, "exit ", cmd.ProcessState.ExitCode())
-	t.Log("\n" + text[max(0, len(text)-3000):])
+	screen := text[max(0, len(text)-3000):]
 	text = strings.Join(strings.Fields(text), " ")
 	for want := range strings.SplitSeq(patterns, "; ") {
 		if pattern, isAbsent := strings.CutPrefix(want, "!"); regexp.MustCompile(pattern).MatchString(text) == isAbsent {
 			err = errors.Join(err, fmt.Errorf("want %s", want))
 		}
 	}
-	return err
+	if err != nil {
+		return fmt.Errorf("%w in:\n%s", err, screen)
+	}
+	t.Log("\n" + screen)
+	return nil
 }

@@ -185,6 +185,9 @@ func (v *converter) emitStored(r *Call) {
 	if n := len(r.Entries); n > 0 && isStored(r.Entries[n-1].Index) {
 		e := r.Entries[n-1]
 		v.emit(raftdiag.Appended, entryFields|raftdiag.HasCount, event{Message: header{Index: e.Index, Term: e.Term}, Count: uint64(n)})
+	} else if n > 0 && c.Op != Persisted && c.State != nil && c.State.Unstable == 0 {
+		// The log now ends where Storage does. State.Last is recorded without reading Storage, and still counts the entries.
+		v.emit(raftdiag.LogRow, raftdiag.HasLast, event{Last: c.StoredLog.Last})
 	}
 	if h := r.HardState; h != nil && c.StoredHardState != nil && *c.StoredHardState == *h {
 		v.emit(raftdiag.HardStateSaved, hardFields, event{Message: header{Term: h.Term, Commit: h.Commit}, Vote: h.Vote})
