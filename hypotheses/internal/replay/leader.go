@@ -130,7 +130,7 @@ func (r *replay) isEstablishedLeader(n *node) bool {
 
 // propose is the second rule for leaders: append the client's command to the log.
 func (r *replay) propose(n *node, e *raftdiag.Event) {
-	if !e.Has(raftdiag.HasIndex) || e.Term == 0 && n.leads == nil { // a follower may forward commands
+	if !e.Has(raftdiag.HasIndex) || e.Term == 0 && n.leads == nil && !r.tracesMemory() { // a follower may forward commands
 		return
 	}
 	if n.leads == nil && !n.campaignsIn(e.Term) && r.countVoters(n) > 1 { // a misplaced trace call must not prove two leaders

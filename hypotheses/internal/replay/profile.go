@@ -63,29 +63,47 @@ type Profile struct {
 func ProfileOf(lives []*timeline.Timeline, o check.Options) Profile {
 	for _, t := range lives {
 		if obstacle := findObstacle(t, o); obstacle != "" {
-			return Profile{obstacle: obstacle, isTrace: slices.ContainsFunc(t.Lanes, func(l *timeline.Lane) bool { return l.Tracer() != "" })}
+			return blockedProfile(obstacle, t.Lanes)
 		}
 	}
 	p := Profile{coverage: ^coverage(0), isTrace: true}
-	for _, t := range splitRuns(lives, o.Test) {
+	runs := splitRuns(lives, o.Test)
+	for _, t := range runs {
+		if len(runs) > 1 && slices.ContainsFunc(t.lanes, func(l *timeline.Lane) bool { return l.Adrift }) {
+			return blockedProfile("it is unknown to which run of the cluster some lines belong", t.lanes)
+		}
+		if obstacle := findRunObstacle(t.lanes, o); obstacle != "" {
+			return blockedProfile(obstacle, t.lanes)
+		}
 		p.coverage, p.conventions = p.coverage&t.coverage, append(p.conventions, t.conventions...)
 	}
 	return p
 }
 
+func blockedProfile(obstacle string, lanes []*timeline.Lane) Profile {
+	return Profile{obstacle: obstacle, isTrace: slices.ContainsFunc(lanes, func(l *timeline.Lane) bool { return l.Tracer() != "" })}
+}
+
 // findObstacle returns the need of all rules that t does not meet, or "".
 func findObstacle(t *timeline.Timeline, o check.Options) string {
-	hasPanicked := o.Failure != nil && o.Failure.IsPanic // perhaps before a second node started
 	switch {
 	case OriginOf(t.Lanes) == Library:
 		return "the program uses a Raft library, whose handlers are not traced"
-	case len(t.Lanes) == 0, slices.ContainsFunc(t.Lanes, func(l *timeline.Lane) bool { return l.Adrift || !isExact(l, o) }):
+	case len(t.Lanes) == 0, slices.ContainsFunc(t.Lanes, func(l *timeline.Lane) bool { return !isExact(l, o) }):
 		return "some lines are not event lines of a known node"
 	case len(t.Nodes) >= mostNodes:
 		return fmt.Sprintf("the cluster has more than %d nodes", mostNodes-1)
-	case !isOneCluster(t.Lanes) && !hasPanicked:
+	}
+	return ""
+}
+
+// findRunObstacle is the same for a whole run. One life of it may have a single node, or one end of an RPC.
+func findRunObstacle(lanes []*timeline.Lane, o check.Options) string {
+	hasPanicked := o.Failure != nil && o.Failure.IsPanic // perhaps before a second node started
+	switch {
+	case !isOneCluster(lanes) && !hasPanicked:
 		return "the trace does not show several nodes of one cluster from their start"
-	case !tracesWholeCalls(t.Lanes):
+	case !tracesWholeCalls(lanes):
 		return "the trace does not show both ends of each RPC"
 	}
 	return ""
