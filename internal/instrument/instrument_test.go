@@ -150,7 +150,8 @@ func (tr trace) expectWellFormed(t *testing.T) {
 		if err := schema.Validate(line); err != nil {
 			t.Fatalf("%v: %v", line, err)
 		}
-		node, message := fmt.Sprintln(e["group"], e["node"]), fmt.Sprintln(e["group"], e["type"], e["from"], e["to"], e["request"], e["term"], e["index"])
+		node := fmt.Sprintln(e["group"], e["node"])
+		message := fmt.Sprintln(e["group"], e["type"], e["from"], e["to"], e["request"], e["term"], e["index"])
 		if e["kind"] == "boot" {
 			next[node] = 1
 		}
@@ -214,7 +215,8 @@ func TestLab(t *testing.T) {
 	if out.traces["TestDirectCall"] != nil {
 		t.Error("a trace was written although its messages are unexplained")
 	}
-	expectText(t, out.warnings, "commit rules were not checked in 1 test run: commitIndex changed without", "no trace was written in 1 test run")
+	expectText(t, out.warnings, "commit rules were not checked in 1 test run: commitIndex changed without",
+		"no trace was written in 1 test run")
 
 	at := regexp.MustCompile(`raft_test.go:\d+`).FindString(out.output)
 	expectText(t, sourceAt(filepath.Join(dir, "raft"), at), "log.Fatal")

@@ -190,7 +190,8 @@ func TestLabels(t *testing.T) {
 		"LastLogIndex": "lastLogIndex", "LastLogTerm": "lastLogTerm", "PrevLogIndex": "prevLogIndex", "PrevLogTerm": "prevLogTerm",
 		"LeaderCommit": "leaderCommit", "Success": "success", "Granted": "voteGranted", "Entries": "log", "Batch": "entries",
 	}
-	for name := range strings.FieldsSeq("currentTerm votedFor commitIndex lastApplied me role nextIndex matchIndex Follower Candidate Leader") {
+	for name := range strings.FieldsSeq("currentTerm votedFor commitIndex lastApplied me role nextIndex matchIndex " +
+		"Follower Candidate Leader") {
 		labelled[name] = name
 	}
 	run := func(dir string) outcome {

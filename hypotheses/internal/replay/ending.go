@@ -21,7 +21,8 @@ func (r *replay) ending() Ending {
 	}
 	others := r.nodesWhere(func(n *node) bool { return !isFaulted(n) })
 	return Ending{r.newestCommit, r.names(r.nodesWhere(isFaulted)),
-		slices.ContainsFunc(r.nodes, func(n *node) bool { return others.has(n) && r.isMajority(n, others) }), r.names(r.nodesWhere(r.isReplaceable))}
+		slices.ContainsFunc(r.nodes, func(n *node) bool { return others.has(n) && r.isMajority(n, others) }),
+		r.names(r.nodesWhere(r.isReplaceable))}
 }
 
 // isReplaceable reports whether n still leads, while a majority in later terms keeps exchanging requests and responses without it.

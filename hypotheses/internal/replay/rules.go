@@ -325,7 +325,8 @@ var (
 
 // The leader's commit rule.
 var (
-	commitWithoutMajority = &Rule{Name: "commit-without-majority", Part: commitPart, IsMust: true, IsUnsafe: true, needs: coversCommit | coversEntries,
+	commitWithoutMajority = &Rule{Name: "commit-without-majority", Part: commitPart, IsMust: true, IsUnsafe: true,
+		needs:     coversCommit | coversEntries,
 		violation: "minority-commit",
 		Title:     "commit only what a majority has", Paper: "figure 2, rules for leaders",
 		says:  "{Leader} committed entry {got.index} {copies}.",
