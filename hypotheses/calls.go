@@ -24,6 +24,7 @@ func judgeCalls(lives []*timeline.Timeline, o check.Options, calls *contract.Res
 	g := messages.Judge(lives, o, checks, func(g *raftdiag.Group) {
 		isStalled := o.Test != raftdiag.TestPassed && calls.Gap == nil &&
 			slices.ContainsFunc(g.Episodes, func(e raftdiag.Episode) bool { return e.IsOngoing() })
+		isStalled = isStalled || o.Test == raftdiag.NoTest && calls.HasSilentStall()
 		if g.Replay = calls.Report(o, o.Test == raftdiag.TestFailed || isStalled); g.Replay == nil {
 			return
 		}

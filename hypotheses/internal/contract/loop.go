@@ -187,6 +187,7 @@ func (n *node) checkActivity() {
 	switch w := n.waiting; {
 	case n.holdsReady() && n.skipped == nil && (n.livedAfter(n.ready.call) > longSilence || n.timeoutsSince(n.ready.moment) >= longOverdue):
 		n.deviate(readyHeld, hint, cmp.Or(n.ready.lastLook, n.ready.call), n.ready.Number, phrase.Duration(n.livedAfter(n.ready.call)))
+	case !n.HasAccessors() && n.counts[calltrace.Tick] == 0 && !n.hasWork(): // a loop in Go does not poll, so without ticks it is silent
 	case n.livedAfter(n.last) > longSilence:
 		n.deviate(loopStopped, hint, n.last, phrase.Duration(n.livedAfter(n.last)))
 	case w.call != nil && !n.holdsReady() && (n.timeoutsSince(w) >= overdue || n.livedAfter(w.call) > longSilence):

@@ -139,6 +139,13 @@ func (r *Result) Report(o check.Options, hasFailed bool) *raftdiag.Replay {
 	return out
 }
 
+// HasSilentStall reports whether a hint can stop writes without any stuck entry, so that H1 to H5 find nothing.
+func (r *Result) HasSilentStall() bool {
+	return r.Library == string(raftdiag.EtcdRaft) && slices.ContainsFunc(r.found, func(d *deviation) bool {
+		return slices.Contains([]*Rule{noVoters, confNotApplied, separateGroups, proposalsLost}, d.rule)
+	})
+}
+
 func (d *deviation) isUnsafe() bool { return d.rule.IsUnsafe && d.level == fault }
 
 func (d *deviation) report(library raftdiag.System, o check.Options) raftdiag.Deviation {

@@ -189,4 +189,5 @@ var (
 		says: "took %d %s for node %v, which passed none to {step}()",
 		step: "Unless that link was cut on purpose, check the transport from here to {step}(): the address, a filter by type, " +
 			"a size limit, an ignored error"}
+	proposalsLost = neverStepped.variant("{step}", "forwarded %d %s to node %v, which passed none to {step}()")
 )

@@ -258,7 +258,11 @@ func (n *node) checkDeliveries() {
 		}
 		worksForType := slices.ContainsFunc(n.cluster.nodes, func(p *node) bool { return p.delivers(func(o route) bool { return o.name == r.name }) })
 		if !worksForType || !n.delivers(func(o route) bool { return o.to == r.to }) {
-			n.deviate(neverStepped, hint, l.first.looks[l.part], l.count, r.name, r.to).because(l.first.call)
+			rule := neverStepped
+			if r.name == "MsgProp" && !worksForType {
+				rule = proposalsLost
+			}
+			n.deviate(rule, hint, l.first.looks[l.part], l.count, r.name, r.to).because(l.first.call)
 		}
 	}
 }

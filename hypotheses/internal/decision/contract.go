@@ -9,6 +9,7 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/verify"
 	"github.com/raftdiag/raftdiag/internal/answer"
+	"github.com/raftdiag/raftdiag/internal/causes"
 )
 
 // deriveFromContract makes the answer for a trace of the calls into a library.
@@ -35,7 +36,9 @@ func (dc *Decider) deriveFromContract(g *raftdiag.Group) (a raftdiag.Answer) {
 		// It stopped its nodes, or never let them run.
 		a = raftdiag.Answer{State: raftdiag.Open, Certainty: raftdiag.Proven, Headline: "The trace shows no safety violation."}
 	default:
-		a = dc.deriveFromFindings(g)
+		if a = dc.deriveFromFindings(g); r.Contract == string(raftdiag.EtcdRaft) {
+			limitToCalls(&a)
+		}
 	}
 	a.Deviations = r.Deviations
 	for _, d := range others[:min(len(others), mostOtherDeviations)] {
@@ -49,6 +52,19 @@ func (dc *Decider) deriveFromContract(g *raftdiag.Group) (a raftdiag.Answer) {
 		a.Unknown = append(a.Unknown, "The start of the trace is missing, so most rules of the Ready contract were not checked.")
 	}
 	return a
+}
+
+// limitToCalls keeps an answer within what the calls into etcd's raft show, which is nothing between a Ready and a peer's Step.
+func limitToCalls(a *raftdiag.Answer) {
+	switch {
+	case a.State == raftdiag.Fine:
+		a.Unknown = append(a.Unknown, "The trace does not show whether the program applies committed entries and answers its clients.")
+	case generic.Deref(a.FailurePoint) == "no-delivery" && !causes.Has(generic.Deref(a.Cause), causes.EndsProcess):
+		a.Cause, a.CauseNodes, a.Rule = nil, nil, ""
+		a.Because = "They are lost or delayed between Ready and Step, in the program or on the network."
+		a.Steps = []raftdiag.AnswerStep{{Says: "Check that the Ready loop sends all of Ready.Messages promptly, " +
+			"and that the receiver passes each to Step(). Then check the network."}}
+	}
 }
 
 // ofStall returns where writes stop at the end of the trace, without a cause. ok is false if that is not proven.
@@ -69,13 +85,15 @@ func (dc *Decider) ofStall(g *raftdiag.Group) (a raftdiag.Answer, ok bool) {
 
 func (dc *Decider) ofBrokenCall(g *raftdiag.Group, d *raftdiag.Deviation) raftdiag.Answer {
 	a, isStalled := dc.ofStall(g)
-	if isStalled && !d.Unsafe {
+	// A Node still accepts input while its loop stands still, so the stage at which a write waits is chance.
+	isLoopStuck := g.Replay.Contract == string(raftdiag.EtcdRaft) && (d.Rule == "loop-blocked" || d.Rule == "no-advance")
+	if isStalled && !isLoopStuck && !d.Unsafe {
 		if a.Because, a.Detail, a.Since = d.Summary, "", nil; d.Cause == nil { // the screen labels only the causes of the catalogue
 			a.Because = "Cause: " + answer.Uncapitalize(d.Summary, d.Nodes)
 		}
 	} else {
 		hasPanicked := slices.ContainsFunc(g.Replay.Deviations, func(o raftdiag.Deviation) bool { return o.Explains && slices.Contains(o.Parts, "panic") })
-		isQuorumBlocked := d.Rule == "loop-blocked" && 2*len(d.Nodes) >= len(g.Nodes)
+		isQuorumBlocked := isLoopStuck && 2*len(d.Nodes) >= len(g.Nodes)
 		isDown := a.State == raftdiag.Down || hasPanicked || isQuorumBlocked ||
 			g.TestRun.Outcome == raftdiag.TestFailed && !slices.ContainsFunc(g.Nodes, commitsAll)
 		if a = (raftdiag.Answer{State: raftdiag.Impaired, Scope: raftdiag.NodeScope, Nodes: d.Nodes, Headline: d.Summary}); isDown {
