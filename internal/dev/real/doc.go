@@ -21,6 +21,8 @@
 //	                          status-node1.txt  its status outputs during the fault
 //	                          truth.json        see [Truth]
 //
+// dqlite needs Debian's go-dqlite, and SOFAJRaft needs Maven and a JDK. They and Dragonboat run on loopback (libraries.go).
+//
 // A [Scenario] specifies a system, its settings and a fault. [record] starts a [Cluster] on a [Network], applies a [Load],
 // injects the fault, optionally heals it, and writes the [Truth]. There are three networks: plain loopback, a proxy in front
 // of each node (unprivileged), and a userspace router between network namespaces, which can drop single packets (needs

@@ -103,6 +103,10 @@ func (r *Run) endLoops() {
 // systemOf is the system that a scenario runs on.
 func systemOf(s *Scenario) (System, error) {
 	switch s.System {
+	case "dragonboat", "jraft":
+		return &counter{server: server{program: s.System}, version: s.Version}, nil
+	case "dqlite":
+		return &dqlite{server{program: "dqlite-demo"}}, nil
 	case "hraft":
 		return newHraft(s.Version), nil
 	case "nats":

@@ -16,7 +16,7 @@ import (
 	"time"
 )
 
-// A server is a system whose program is installed, not built here. Its nodes always run in
+// A server is a system whose program is installed, not built here. Except for the libraries, its nodes run in
 // namespaces: they use fixed ports, and have no route to anything but one another.
 type server struct {
 	program string
