@@ -10,6 +10,7 @@ var systemTable = []SystemInfo{
 	{System: "openshift", Title: "OpenShift", Runs: "etcd", ElectionTimeout: 0, IsLibrary: false},
 	{System: "talos", Title: "Talos Linux", Runs: "etcd", ElectionTimeout: 0, IsLibrary: false},
 	{System: "kubespray", Title: "etcd under Kubespray", Runs: "etcd", ElectionTimeout: 0, IsLibrary: false},
+	{System: "minikube", Title: "minikube", Runs: "etcd", ElectionTimeout: 0, IsLibrary: false},
 	{System: "swarm", Title: "Docker Swarm", Runs: "", ElectionTimeout: 10000000000, IsLibrary: false},
 	{System: "consul", Title: "Consul", Runs: "", ElectionTimeout: 5000000000, IsLibrary: false},
 	{System: "nomad", Title: "Nomad", Runs: "", ElectionTimeout: 1000000000, IsLibrary: false},
@@ -34,6 +35,8 @@ var systemTable = []SystemInfo{
 	{System: "raft-rs", Title: "a program on raft-rs", Runs: "", ElectionTimeout: 0, IsLibrary: true},
 	{System: "hashicorp-raft", Title: "a program on hashicorp/raft", Runs: "", ElectionTimeout: 1000000000, IsLibrary: true},
 	{System: "dragonboat", Title: "a program on Dragonboat", Runs: "", ElectionTimeout: 0, IsLibrary: true},
+	{System: "dqlite", Title: "dqlite", Runs: "", ElectionTimeout: 0, IsLibrary: false},
 	{System: "openraft", Title: "openraft", Runs: "", ElectionTimeout: 0, IsLibrary: true},
+	{System: "sofa-jraft", Title: "SOFAJRaft", Runs: "", ElectionTimeout: 0, IsLibrary: false},
 	{System: "weaviate", Title: "Weaviate", Runs: "", ElectionTimeout: 5000000000, IsLibrary: false},
 }

@@ -20,6 +20,7 @@ func (l *Logs) addPackAdvice(r *raftdiag.Report, quotes []*raftdiag.Quote, forma
 		return
 	}
 	a := *r.Answer
+	a.Proof = l.completeFatalRecords(a.Proof)
 	if len(a.Proof) > 0 && a.State != raftdiag.Fine {
 		if reading, ok := formats.ReadLine(a.Proof[0].Text); ok && reading.Rule != nil {
 			a.Means = reading.Rule.Note

@@ -42,7 +42,7 @@ func TestPackSamples(t *testing.T) {
 }
 
 func TestPacksAreGenerated(t *testing.T) {
-	files, err := packgen.Files()
+	files, err := packgen.Files("..")
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -104,6 +104,9 @@ func (a Advisor) addRemedies(g *raftdiag.Group, e *raftdiag.Episode) {
 		s := a.newScene(g, e.System, cause, addDamaged(g, cause, findConcerned(g, cause, nodes)))
 		c.AllDamaged, c.Quoted = s.isAllDamaged(), joinQuotes(evidence)
 		list := a.fillRemedies(s, c)
+		if e.FailurePoint == nil && !showsAbsentMajority(g) && (g.Answer == nil || !isStuck(g, s)) {
+			list = withoutQuorumLoss(list, cause)
+		}
 		if s.isGuessed {
 			list = slices.DeleteFunc(list, func(r raftdiag.Remedy) bool { return r.Destroys != "" })
 		}

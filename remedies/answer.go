@@ -31,6 +31,9 @@ func (a Advisor) addSteps(g *raftdiag.Group, system raftdiag.System) {
 	s := a.newScene(g, system, name, addDamaged(g, name, findConcerned(g, name, nodes)))
 	c := Cluster{System: system, Voters: countVoters(g), Stuck: isStuck(g, s), AllDamaged: s.isAllDamaged(), Quoted: joinQuotes(found.Proof)}
 	list := a.fillRemedies(s, c)
+	if !c.Stuck && !showsAbsentMajority(g) {
+		list = withoutQuorumLoss(list, name)
+	}
 	for i := range list {
 		list[i].Cause = *cmp.Or(found.Cause, found.FailurePoint, &name)
 		s.fillDataDir(&list[i], found.Proof)
@@ -65,6 +68,7 @@ func (a Advisor) addSteps(g *raftdiag.Group, system raftdiag.System) {
 	}
 	a.addCommand(q, g, system, []string{name, causes.Get(name).RemediesOf}, []string{"no-leader", "no-quorum"})
 	answer.AddAdvice(found, g, list, q)
+	fixBeforeStart(g, name, nodes)
 	if s.isGuessed || found.Certainty == raftdiag.Possible {
 		answer.DropLosses(found)
 	}

@@ -18,7 +18,7 @@ var changes = regexp.MustCompile(`\b(rm|mv|stop|start|restart|remove|kick|reset|
 func TestCommands(t *testing.T) {
 	for _, s := range append(raftdiag.Systems(), raftdiag.SystemInfo{}) {
 		list := remedies.Commands(s.System)
-		if len(list) == 0 && !s.System.IsLibrary() && s.System != raftdiag.Nacos {
+		if len(list) == 0 && !s.System.IsLibrary() && s.System != raftdiag.Nacos && s.System != "sofa-jraft" { // they ship no client
 			t.Errorf("%s has no command", s.System)
 		}
 		for _, c := range list {

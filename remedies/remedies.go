@@ -126,6 +126,7 @@ func (a Advisor) findRemedies(cause string, c Cluster) []systems.Remedy {
 			matchesCluster := c.hasSize(r.Cluster) && (!r.OfLeader || !c.isOfOtherNode)
 			fits := matchesError && matchesSystem && matchesCluster
 			if fits && isInherited {
+				r.Tried = nil // no drill has run it in this distribution
 				r.Steps, fits = inheritSteps(r.Steps, p.Client, lineage[0].ClientSetup)
 				fits = fits && (!losesData(r) || slices.Contains(lineage[0].Adopts, cause))
 			}

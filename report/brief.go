@@ -120,10 +120,16 @@ func newFitter(p *page, s *screen.Screen, o Options) *fitter {
 	}
 	f.offer(tableRank, f.add(tableSection, nil), func(p *page) { p.writeCentre(s) })
 	f.addEvidence(s)
-	for i, n := range s.Notes[:min(len(s.Notes), screenNotes)] {
+	i := 0 // the caveat for an untested system is always shown, and does not take the first note's rank
+	for _, n := range s.Notes[:min(len(s.Notes), screenNotes)] {
 		rank := min(rankFirstNote+i*rankNotes, rankNotes)
 		if n.IsWarning() || i == 0 && n.Kind == screen.OutputNote {
 			rank = rankWarning
+		}
+		if n.Kind == screen.UntestedNote {
+			rank = rankWarning
+		} else {
+			i++
 		}
 		f.offer(rank, f.add(noteSection, nil), func(p *page) { p.note(n) })
 	}

@@ -9,6 +9,7 @@ systems:
   - openshift
   - talos
   - kubespray
+  - minikube
   - swarm
   - consul
   - nomad
@@ -99,6 +100,8 @@ detection:
   - lxd
   - canonical-kubernetes
   - nacos
+  - dqlite
+  - sofa-jraft
   - clickhouse-keeper
   - raft-rs
   - tikv

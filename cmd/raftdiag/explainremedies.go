@@ -6,6 +6,7 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/lookup"
+	"github.com/raftdiag/raftdiag/internal/tested"
 )
 
 // remedies prints the recovery procedures for a cause: in full with --system, otherwise their titles for each system.
@@ -73,6 +74,6 @@ func (p *page) systems() {
 	p.text("", "Supported systems. To print the recovery procedures for one, run raftdiag explain CAUSE --system NAME.")
 	p.line("")
 	for _, s := range p.advice.Packs.Systems() {
-		p.hanging(fmt.Sprintf("  %-20s  ", s.System), strings.Repeat(" ", 24), s.Title)
+		p.hanging(fmt.Sprintf("  %-20s  ", s.System), strings.Repeat(" ", 24), s.Title+" ("+tested.Describe(s)+")")
 	}
 }

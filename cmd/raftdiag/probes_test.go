@@ -17,7 +17,7 @@ import (
 )
 
 // probesForPeople are the probes that show neither a Raft status nor metrics.
-var probesForPeople = []string{"ps -o pid,stat,wchan:20,etime,args -C PROGRAM"}
+var probesForPeople = []string{"ps -o pid,stat,wchan:20,etime,args -C PROGRAM", "timeout 5 dqlite -s HOST:PORT DATABASE .leader"}
 
 // Each probe runs in a shell as it is printed, with its loop and its grep, against programs that print samples.
 // So does each step of a remedy that scrapes metrics. raftdiag must read all of the result.

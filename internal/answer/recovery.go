@@ -26,6 +26,9 @@ func (s *Source) NameRecovery(a *raftdiag.Answer, g *raftdiag.Group) {
 	hasSpan := e != nil && e.Start != nil && e.End != nil
 	if hasSpan && e.Impact == raftdiag.Blocked && sentences["past/"+deref(e.FailurePoint)] != "" {
 		key, from, to = "past/"+*e.FailurePoint, phrase.ParseTime(e.Start), phrase.ParseTime(e.End)
+		if key == "past/no-leader" && isMostlyLed(g, from, to) { // the errors outlasted the outage
+			key = "past/incident"
+		}
 	}
 	v := phrase.Values{What: "at " + s.Clock(from)}
 	if a.IsStartUnknown && !to.IsZero() {
@@ -34,4 +37,19 @@ func (s *Source) NameRecovery(a *raftdiag.Answer, g *raftdiag.Group) {
 		v.What, v.Took = "from "+s.Clock(from), took
 	}
 	a.Headline = v.Fill(sentences[key])
+}
+
+// isMostlyLed reports whether the group had a leader for more than half of a period.
+func isMostlyLed(g *raftdiag.Group, from, to time.Time) bool {
+	var led time.Duration
+	for _, row := range g.Ledgers.Leadership {
+		begin, end := phrase.ParseTime(row.From), phrase.ParseTime(row.To)
+		if end.IsZero() {
+			end = to
+		}
+		if row.Leader != nil && !begin.IsZero() {
+			led += max(0, min(end.Sub(from), to.Sub(from))-max(begin.Sub(from), 0))
+		}
+	}
+	return 2*led > to.Sub(from)
 }

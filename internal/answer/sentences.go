@@ -91,6 +91,7 @@ var sentences = map[string]string{
 	"destroys":         "This destroys {what}.",
 	"not-when":         "Do not do this if {what}.",
 	"keep":             "Keep {what}.",
+	"fix-exit":         "Find and fix the reason for the fatal error of {who} before starting {it|them} again.",
 	"fix-crash":        "Fix the error in the quoted line before restarting {who}: {it has|they have} already failed after a restart.",
 	"backup":           "Back up the data directory of every member that is still available.",
 	"stop-writes":      "Stop writes to this group, and compare the nodes' logs before any restart.",

@@ -25,7 +25,11 @@ const (
 	NeedsBothEnds                     // one node's log can only suggest it
 	IsGeneric                         // it fits almost any outage, so it is no answer where the state is unknown
 	MayBeLatency                      // a slow disk or network produces its symptoms, so metrics outrank it
+	BlamesNetwork                     // it is inferred from timeouts, so a stated cause or a node that is down outranks it
 )
+
+// FromSymptoms are the traits of the causes that can be inferred without a line that states them.
+const FromSymptoms = IsInferred | IsGeneric | NodeIsDown | NeedsBothEnds
 
 // traitsByName has the traits as causes.yaml spells them.
 var traitsByName = map[string]Trait{
@@ -46,6 +50,7 @@ var traitsByName = map[string]Trait{
 	"is-of-leader":      IsOfLeader,
 	"needs-both-ends":   NeedsBothEnds,
 	"may-be-latency":    MayBeLatency,
+	"blames-network":    BlamesNetwork,
 	"is-generic":        IsGeneric,
 }
 

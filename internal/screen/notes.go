@@ -10,6 +10,7 @@ import (
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/answer"
 	"github.com/raftdiag/raftdiag/internal/phrase"
+	"github.com/raftdiag/raftdiag/internal/tested"
 )
 
 // A Note is a labelled remark.
@@ -36,6 +37,7 @@ const (
 	RoutineNote  NoteKind = "Routine"
 	HarmlessNote NoteKind = "Harmless"
 	CaveatNote   NoteKind = "Caveat"
+	UntestedNote NoteKind = "Untested"
 	InputNote    NoteKind = "Note"
 )
 
@@ -72,6 +74,7 @@ func (b *builder) notes(s *Screen) (notes, details []Note) {
 	for _, bug := range a.Bugs {
 		add(true, BugNote, describeBug(bug))
 	}
+	add(true, UntestedNote, b.describeUntested())
 	add(true, OutputNote, b.ownErrors()...)
 	others, otherKind := b.otherDeviations()
 	add(true, AlsoNote, slices.DeleteFunc(slices.Clone(a.Also), func(text string) bool { return slices.Contains(others, text) })...)
@@ -103,6 +106,23 @@ func (b *builder) notes(s *Screen) (notes, details []Note) {
 		add(i == 0, InputNote, text)
 	}
 	return notes, details
+}
+
+// describeUntested returns the caveat for the logs of a system that we have not run. Raft messages mean the same in any
+// program, so an unidentified one gets it only if the rules for some server's lines were used.
+func (b *builder) describeUntested() string {
+	system := b.report.System
+	isOfServer := func(in raftdiag.Input) bool {
+		family, _, _ := strings.Cut(in.Format, " in ")
+		return family == "Raft" || family == "NuRaft"
+	}
+	if b.episode != nil && b.episode.System != raftdiag.UnknownSystem {
+		system = b.episode.System
+	}
+	if system == raftdiag.UnknownSystem && (b.group.IsOfTest() || !slices.ContainsFunc(b.report.Inputs, isOfServer)) {
+		return ""
+	}
+	return tested.Caveat(system.Info())
 }
 
 // isAskedAbout reports whether harmless lines are probably why the user brought healthy logs: they are errors, or much of the input.

@@ -158,6 +158,7 @@ dialects:
         unverified: true
       - text: "node {self:word} is in state {text}, can't reset_peer"
         sign: membership_refused
+        cases: [{if: {message: '{} is in state ERROR,{}'}, raises: error-state}]
         unverified: true
       - text: 'node {self:word} reset_peer need wait current conf change'
         sign: membership_refused

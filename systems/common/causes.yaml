@@ -432,7 +432,7 @@
   under: [no-delivery]
   title: a network partition separates the nodes
   doc: Messages are lost in both directions.
-  traits: [looks-like-down, is-inferred, is-injectable, needs-both-ends, is-generic]
+  traits: [looks-like-down, is-inferred, is-injectable, needs-both-ends, is-generic, blames-network]
   says: A network partition [affects|affected] {node}.
   says_of_member: A network partition separates {node} from the other members.
   step: &partition-step
@@ -447,7 +447,7 @@
   under: [no-delivery]
   title: a one-way network partition separates the nodes
   doc: All messages in one direction are lost, while those in the other direction arrive.
-  traits: [looks-like-down, is-inferred, is-injectable, needs-both-ends, is-generic]
+  traits: [looks-like-down, is-inferred, is-injectable, needs-both-ends, is-generic, blames-network]
   says: A one-way network partition [affects|affected] {node}.
   says_of_member: Messages between {node} and the other members arrive in one direction only.
   step: *partition-step
@@ -458,7 +458,7 @@
   under: [no-delivery]
   title: some messages are lost
   doc: Some messages of a channel arrive and others, or those of one type, do not.
-  traits: [looks-like-down, is-injectable, needs-both-ends, is-generic]
+  traits: [looks-like-down, is-injectable, needs-both-ends, is-generic, blames-network]
   says: Some messages to or from {node} [are|were] lost while others [arrive|arrived].
   says_of_member: Some messages between {node} and the other members are lost.
   step: &packet-loss-step
@@ -473,7 +473,7 @@
   under: [no-delivery, no-leader]
   title: messages arrive late
   doc: Messages are delivered many rounds after they were sent.
-  traits: [is-inferred, is-injectable, needs-both-ends, is-generic, may-be-latency]
+  traits: [is-inferred, is-injectable, needs-both-ends, is-generic, may-be-latency, blames-network]
   says: Messages to or from {node} [arrive|arrived] late.
   says_of_member: Messages between {node} and the other members arrive late.
   step: *packet-loss-step
@@ -484,7 +484,7 @@
   under: [no-delivery]
   title: connections drop and reconnect repeatedly
   doc: Delivery stops and resumes several times.
-  traits: [is-inferred, is-injectable, is-generic]
+  traits: [is-inferred, is-injectable, is-generic, blames-network]
   says: Connections to or from {node} [drop and reconnect|dropped and reconnected] repeatedly.
   step: *packet-loss-step
   remedy: Check the link, proxy or load balancer between the nodes.

@@ -707,7 +707,7 @@ clocks-differ:
   every: 30
   cause: clock-skew
   certainty: proven
-  says: "The clocks of {node} and {peer} differ[[ by {took}]]. Raft does not depend on them, but leases and certificates do."
+  says: "The clocks of {node} and {peer} differ[[ by up to {took}]]. Raft does not depend on them, but leases and certificates do."
   step:
     says: Check time synchronisation on both nodes. If the clocks agree, the link between them is slow.
     run: [date -u, timedatectl]

@@ -31,6 +31,16 @@ dialects:
         sign: no_leader
         hook: trimPeerPunctuation
         unverified: true
+      - text: '{}attempt {:int}: server {:word} connected'
+        sign: noise
+        samples:
+          - line: '2026/12/29 00:54:12 127.0.0.1:32943: DEBUG: attempt 1: server 127.0.0.1:35173: connected'
+            means: 'symptom Symptom:noise'
+      - text: '{}attempt {:int}: server {:word} connect to reported leader'
+        sign: noise
+        samples:
+          - line: '2026/12/29 00:54:24 127.0.0.1:39055: DEBUG: attempt 1: server 127.0.0.1:43973: connect to reported leader 127.0.0.1:42231'
+            means: 'symptom Symptom:noise'
       - text: '{}attempt {count:int}: server {peer:word} {err}'
         sign: link_down
         way: out
@@ -464,6 +474,7 @@ dialects:
       - text: '{}raft_start(): {err}'
         sign: died
         what: storage
+        cases: [{if: {message: '{}which is behind last snapshot{}'}, trouble: corrupted}]
         samples:
           - line: 'Error: cannot start the database: raft_start(): io: load closed segment 0000000000000039-0000000000000048: found 9 entries (expected 10)'
             means: 'symptom Text:"io: load closed segment 0000000000000039-0000000000000048: found 9 entries (expected 10)" Symptom:died corrupted What:storage'

@@ -65,6 +65,7 @@ dialects:
         sign: link_down
         way: out
         what: append
+        cases: [{if: {message: '{}: I/O error'}, trouble: closed}]  # the write to its socket failed
         samples:
           - line: 'LIBDQLITE[pid6] 2024-05-06T10:11:12.912050507 tid6 DEBUG  sendAppendEntriesCb src/raft/replication.c:77 failed to send append entries to server 2: no connection to remote server available'
             means: 'symptom Text:"no connection to remote server available" Symptom:link_down unclear out Peer:2 What:append'
@@ -203,4 +204,131 @@ dialects:
         sign: noise
         samples:
           - line: 'LIBDQLITE[pid6] 2024-05-06T10:11:12.912050507 tid6 DEBUG  f   src/raft/replication.c:36 Apply indexed 1...3'
+            means: 'symptom Symptom:noise'
+      # libraft 0.15 prints no space after a colon, and roles as numbers.
+      - text: 'self:{self:int} from:{peer:int}@{peer2:word} leader_commit:{commit:int} n_entries:{}, term:{term:int}'
+        sign: leader
+        samples:
+          - line: 'LIBRAFT   1798505654738457629 src/recv_append_entries.c:36 self:7814522902737937527 from:3297041220608546238@127.0.0.1:35173 leader_commit:5 n_entries:3 prev_log_index:2 prev_log_term:1, term:1'
+            means: 'symptom Term:1 Commit:5 Symptom:leader Self:7814522902737937527 Peer:3297041220608546238=127.0.0.1:35173'
+      - text: 'self:{self:int} from:{peer:int}@{peer2:word} last_log_index:{last:int} rejected:{rejected:int} term:{term:int}'
+        sign: link_up
+        way: in
+        cases: *rejected
+        samples:
+          - line: 'LIBRAFT   1798505653864236080 src/recv_append_entries_result.c:24 self:3297041220608546238 from:3048626922354230573@127.0.0.1:35181 last_log_index:0 rejected:4 term:1'
+            means: 'symptom Term:1 Index:4 Last:0 Symptom:append_refused Self:3297041220608546238 Peer:3048626922354230573=127.0.0.1:35181'
+      - text: 'self:{self:int} from:{peer:int}@{peer2:word} term:{term:int} vote_granted:{granted:int} pre_vote:'
+        sign: vote_got
+        cases: [{if: {granted: '0'}, sign: vote_denied}]
+        samples:
+          - line: 'LIBRAFT   1798505707034196505 src/recv_request_vote_result.c:27 self:3297041220608546238 from:12287561199630426205@127.0.0.1:42231 term:3 vote_granted:1 pre_vote:2'
+            means: 'symptom Term:3 Symptom:vote_got Self:3297041220608546238 Peer:12287561199630426205=127.0.0.1:42231'
+      - text: 'self:{self:int} from:{peer:int}@{peer2:word} candidate_id:'
+        sign: noise
+        samples:
+          - line: 'LIBRAFT   1798505664846499785 src/recv_request_vote.c:32 self:3297041220608546238 from:12287561199630426205@127.0.0.1:42231 candidate_id:12287561199630426205 disrupt_leader:1 last_log_index:66 last_log_term:1 pre_vote:0 term:2'
+            means: 'symptom Symptom:noise Self:3297041220608546238 Peer:12287561199630426205=127.0.0.1:42231'
+      - text: 'self:{self:int} from:{peer:int}@{peer2:word} last_log_index:{:int} last_log_term:'
+        sign: noise
+        samples:
+          - line: 'LIBRAFT   1798505664844737314 src/recv_timeout_now.c:29 self:12287561199630426205 from:3297041220608546238@127.0.0.1:43973 last_log_index:66 last_log_term:1 term:1'
+            means: 'symptom Symptom:noise Self:12287561199630426205 Peer:3297041220608546238=127.0.0.1:43973'
+      - text: 'old_state:{:int} new_state:1'
+        sign: role
+        role: Follower
+        samples:
+          - line: 'LIBRAFT   1798505652796433821 src/convert.c:23 old_state:0 new_state:1'
+            means: 'symptom Role:Follower Symptom:role'
+      - text: 'old_state:{:int} new_state:2'
+        sign: role
+        role: Candidate
+        samples:
+          - line: 'LIBRAFT   1798505652796441295 src/convert.c:23 old_state:1 new_state:2'
+            means: 'symptom Role:Candidate Symptom:role'
+      - text: 'old_state:{:int} new_state:3'
+        sign: role
+        role: Leader
+        samples:
+          - line: 'LIBRAFT   1798505652796446835 src/convert.c:23 old_state:2 new_state:3'
+            means: 'symptom Role:Leader Symptom:role'
+      - text: 'old_state:{:int} new_state:0'
+        sign: stopping
+        samples:
+          - line: 'LIBRAFT   1798505664851920947 src/convert.c:23 old_state:1 new_state:0'
+            means: 'symptom Symptom:stopping'
+      - text: 'current_term:{term:int} voted_for:{} start_index:'
+        sign: started
+        samples:
+          - line: 'LIBRAFT   1798505652796404045 src/start.c:151 current_term:1 voted_for:0 start_index:1 n_entries:1'
+            means: 'symptom Term:1 Symptom:started'
+      - text: 'id:{peer:int} address:{peer2:word} role:1'
+        sign: peer
+        samples:
+          - line: 'LIBRAFT   1798505652796422740 src/configuration.c:348 id:3297041220608546238 address:127.0.0.1:35173 role:1'
+            means: 'symptom Symptom:peer Peer:3297041220608546238=127.0.0.1:35173'
+      - text: 'transfer to {peer:int}'
+        sign: transfer
+        samples:
+          - line: 'LIBRAFT   1798505664844660010 src/client.c:406 transfer to 12287561199630426205'
+            means: 'symptom Symptom:transfer Peer:12287561199630426205'
+      - text: 'start new election'
+        sign: campaign
+        samples:
+          - line: 'LIBRAFT   1798505709052482176 src/tick.c:72 start new election'
+            means: 'symptom Symptom:campaign'
+      - text: 'remote term {:int} is higher than {:int} -> bump local term'
+        sign: noise
+        samples:
+          - line: 'LIBRAFT   1798505654738472898 src/recv.c:127 remote term 1 is higher than 0 -> bump local term'
+            means: 'symptom Symptom:noise'
+      - text: 'self elect and convert to leader'
+        sign: noise
+        samples:
+          - line: 'LIBRAFT   1798505652796443208 src/convert.c:168 self elect and convert to leader'
+            means: 'symptom Symptom:noise'
+      - text: 'clear {:name} state'
+        sign: noise
+        samples:
+          - line: 'LIBRAFT   1798505652796439000 src/convert.c:38 clear follower state'
+            means: 'symptom Symptom:noise'
+      - text: 'no pre_vote: '
+        sign: noise
+        samples:
+          - line: 'LIBRAFT   1798505664847600556 src/recv_request_vote.c:92 no pre_vote: current_term:2 term:2'
+            means: 'symptom Symptom:noise'
+      - text: 'local server is not candidate'
+        sign: noise
+        samples:
+          - line: 'LIBRAFT   1798505707109946278 src/recv_request_vote_result.c:37 local server is not candidate -> ignore'
+            means: 'symptom Symptom:noise'
+      - text: 'vote was not granted'
+        sign: noise
+        samples:
+          - line: 'LIBRAFT   1798505717307424167 src/recv_request_vote_result.c:139 vote was not granted'
+            means: 'symptom Symptom:noise'
+      - text: 'votes quorum reached -> pre-vote'
+        sign: noise
+        samples:
+          - line: 'LIBRAFT   1798505717780421540 src/recv_request_vote_result.c:120 votes quorum reached -> pre-vote successful'
+            means: 'symptom Symptom:noise'
+      - text: 'raft_assign to id:'
+        sign: noise
+        samples:
+          - line: 'LIBRAFT   1798505653851650091 src/client.c:227 raft_assign to id:3048626922354230573 the role:1'
+            means: 'symptom Symptom:noise'
+      - text: 'connect attempt completed -> '
+        sign: noise
+        samples:
+          - line: 'LIBRAFT   1798505653857967982 src/uv_send.c:279 connect attempt completed -> status unknown error'
+            means: 'symptom Symptom:noise'
+      - text: 'queue full -> evict oldest message'
+        sign: noise
+        samples:
+          - line: 'LIBRAFT   1798505669054117628 src/uv_send.c:317 queue full -> evict oldest message'
+            means: 'symptom Symptom:noise'
+      - text: 'no connection available -> enqueue'
+        sign: noise
+        samples:
+          - line: 'LIBRAFT   1798505653851706256 src/uv_send.c:213 no connection available -> enqueue message'
             means: 'symptom Symptom:noise'

@@ -15,9 +15,10 @@ dialects:
     rules:
       - text: 'created, initial: {}, new: {}'
         sign: started
+        what: ends silently
         samples:
           - line: '2024-05-06 10:11:12.123456 I | raft: [00001:00002] created, initial: true, new: true'
-            means: 'symptom Symptom:started Self:00001:00002'
+            means: 'symptom Symptom:started Self:00001:00002 What:ends silently'
             group: '1'
       - text: 'nodehost address: {self}'
         sign: self
@@ -27,11 +28,12 @@ dialects:
       - text: 'NodeHost ID: {self}'
         sign: self
         unverified: true
-      - text: 'dragonboat version: {what}'
+      - text: 'dragonboat version: '
         sign: started
+        what: ends silently
         samples:
           - line: '2025-02-11 08:14:02.551209 I | dragonboat: dragonboat version: 4.0.0 (Dev)'
-            means: 'symptom Symptom:started What:4.0.0 (Dev)'
+            means: 'symptom Symptom:started What:ends silently'
       - text: 'added bootstrap ConfigChangeAddNode, {replica}, {peer:word}'
         sign: peer
         samples:
@@ -200,6 +202,7 @@ dialects:
             group: '1'
       - text: 'received {what:word} with higher term ({term:int}) from {replica:word}'
         sign: higher_term
+        cases: [{if: {message: '{}received Heartbeat with{}'}, sign: leader}]  # its sender leads
         samples:
           - line: '2024-05-06 10:11:12.133456 W | raft: [f:1,l:10,t:3,c:9,a:9] [00001:00002] t4 received Replicate with higher term (5) from n00001'
             means: 'symptom Term:5 LogTerm:3 Last:10 Commit:9 Applied:9 Symptom:higher_term Self:00001:00002 Peer:00001:00001 What:Replicate'

@@ -431,6 +431,13 @@ dialects:
         source: jraft-core/src/main/java/com/alipay/sofa/jraft/core/StateMachineAdapter.java v1.4.0
         samples:
           - {line: '2025-10-20 12:00:00,250 INFO onLeaderStop: status=Status[EIO<1014>: Fail to write].', means: 'symptom Symptom:noise'}
+      # The only line in which a follower identifies its leader.
+      - text: 'onStartFollowing: LeaderChangeContext [leaderId={peer}, term={term:int},'
+        sign: leader
+        what: unnamed group
+        samples:
+          - line: '2026-12-29 01:08:40,042 INFO onStartFollowing: LeaderChangeContext [leaderId=127.0.0.1:41783, term=1, status=Status[ENEWLEADER<10011>: Candidate receives message from new leader with the same term.]].'
+            means: 'symptom Term:1 Symptom:leader Peer:127.0.0.1:41783 What:unnamed group'
       - text: 'onStartFollowing: '
         sign: noise
         source: jraft-core/src/main/java/com/alipay/sofa/jraft/core/StateMachineAdapter.java v1.4.0
@@ -443,6 +450,7 @@ dialects:
           - {line: '2025-10-20 12:00:00,250 INFO onStopFollowing: x.', means: 'symptom Symptom:noise'}
       - text: 'onStopFollowing: LeaderChangeContext [leaderId={peer:word} term={term:int}, status=Status[ERAFTTIMEDOUT'
         sign: leader_lost
+        what: unnamed group
         unverified: true
 
       # Transfers.
@@ -557,11 +565,10 @@ dialects:
       # Connections.
       - text: 'Heartbeat to peer {peer:word} failure'
         sign: contact_lost
-        what: heartbeat
         source: jraft-core/src/main/java/com/alipay/sofa/jraft/core/Replicator.java v1.4.0
         samples:
           - line: '2025-02-11 08:14:02.551 [JRaft-RPC-Processor-2] WARN  Replicator:1242 - Heartbeat to peer 10.7.0.5:7848 failure, try to send a probe request, groupId=stock.'
-            means: 'symptom Symptom:contact_lost Peer:10.7.0.5:7848 What:heartbeat'
+            means: 'symptom Symptom:contact_lost Peer:10.7.0.5:7848'
       - text: 'Fail to connect peer {peer:word} to get leader for group {group:name}'
         sign: link_down
         way: out

@@ -55,7 +55,8 @@ func (dc *Decider) deriveFromFindings(g *raftdiag.Group) raftdiag.Answer {
 	if missing := answer.NodesWithoutLog(g); len(missing) > 0 && generic.Deref(e).Mistake != "wrong-member-id" {
 		key := "logs-missing"
 		wasPassed := slices.ContainsFunc(missing, func(n string) bool { return answer.FindUnreadLog(g, n) != "" })
-		if wasPassed || g.IsOfTest() { // a test's output covers every node
+		hasAnonymousLog := slices.ContainsFunc(dc.report.Inputs, func(in raftdiag.Input) bool { return in.Node == nil && in.Unknown > 0 })
+		if wasPassed || hasAnonymousLog || g.IsOfTest() { // a test's output covers every node
 			key = "unattributed"
 		}
 		a.Unknown = append(a.Unknown, answer.Say(key, answer.About(g, missing)))

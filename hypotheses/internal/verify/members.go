@@ -59,7 +59,8 @@ func checkMajorityDown(in *Input, c raftdiag.Claim) string {
 		failsToReachThem := slices.Contains(c.Nodes, l.About) && l.isFailedContact()
 		return failsToReachThem || slices.Contains(c.Nodes, l.By) || l.lacksLeader()
 	})
-	led := in.Events.last((*Line).namesLeader)
+	// After a failed pre-vote, a node may go back to following the leader that is down.
+	led := in.Events.last(func(l *Line) bool { return l.namesLeader() && !slices.Contains(c.Nodes, l.About) })
 	return unless(led == nil || missed == nil || !in.Events.follows(led, missed), "a later line names a leader")
 }
 

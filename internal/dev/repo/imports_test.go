@@ -21,6 +21,7 @@ var stacks = map[string]stack{
 		{"internal/abort", "internal/causes", "internal/logpath", "internal/logtext", "internal/moment", "internal/phrase",
 			"internal/godump", "internal/secrets", "internal/shell", "internal/shim", "internal/testfail",
 			"systems", "status", "diff", "raftlog", "examples"},
+		{"internal/tested"},
 		{"internal/calltrace", "internal/errclass", "internal/redact", "internal/reword", "internal/inpod", "internal/stacks", "cluster"},
 		// Input. The lab cannot import the parser or the judges that it grades.
 		{"internal/goshim"},

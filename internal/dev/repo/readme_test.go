@@ -13,6 +13,8 @@ import (
 	"testing"
 
 	"github.com/raftdiag/raftdiag/hypotheses"
+	"github.com/raftdiag/raftdiag/internal/tested"
+	"github.com/raftdiag/raftdiag/systems"
 )
 
 var update = flag.Bool("update", false, "regenerate the screens and tables in the README and docs/")
@@ -55,7 +57,7 @@ func TestREADME(t *testing.T) {
 		{"docs/CAUSES.md", "hypotheses", hypothesesTable},
 		{"docs/CAUSES.md", "causes", causesTable},
 		{"docs/CAUSES.md", "violations", violationsTable},
-		{"docs/LOGS.md", "systems", func() string { return systemsList(t) }},
+		{"docs/LOGS.md", "systems", systemsList},
 	} {
 		begin, end := "<!-- begin "+part.name+" -->\n", "<!-- end "+part.name+" -->"
 		before, rest, ok := strings.Cut(pages[part.file], begin)
@@ -149,18 +151,20 @@ func violationsTable() string {
 }
 
 // systemsList returns the names of the built-in systems as one paragraph.
-func systemsList(t *testing.T) string {
-	files, err := filepath.Glob("systems/*/system.yaml")
-	if err != nil {
-		t.Fatal(err)
-	}
-	var names []string
-	for _, file := range files {
-		if name := filepath.Base(filepath.Dir(file)); name != "common" {
-			names = append(names, name)
+func systemsList() string {
+	var run, distributions, others []string
+	for _, name := range systems.Names() {
+		switch versions := tested.Versions(name); {
+		case versions != "":
+			run = append(run, string(name)+" "+versions)
+		case tested.HasLogs(name.Info()):
+			distributions = append(distributions, string(name))
+		case name != systems.CommonPack:
+			others = append(others, string(name))
 		}
 	}
-	return strings.Join(names, ", ") + ".\n"
+	return "* **Tested:** " + strings.Join(run, "; ") + ".\n* **Logs tested as etcd's, commands untested:** " +
+		strings.Join(distributions, ", ") + ".\n* **Untested:** " + strings.Join(others, ", ") + ".\n"
 }
 
 var (

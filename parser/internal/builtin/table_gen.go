@@ -8,7 +8,7 @@ import (
 )
 
 // Table is all packs of package systems.
-var Table = systems.Table{Order: systems.Order{Systems: []raftdiag.System{"etcd", "kubeadm", "k3s", "rke2", "openshift", "talos", "kubespray", "swarm", "consul", "nomad", "vault", "nats", "ovn", "rabbitmq", "pd", "tikv", "cockroachdb", "nacos", "clickhouse-keeper", "kafka", "rqlite", "redpanda", "redisraft", "lxd", "microk8s", "canonical-kubernetes", "fabric", "etcd-raft", "raft-rs", "hashicorp-raft", "dragonboat"}, Dialects: []string{"etcd raft", "etcd", "etcd before 3.5", "clients of etcd", "hashicorp/raft", "Consul, Nomad, Vault, rqlite", "NATS", "raft-rs", "raft-rs before 0.6", "TiKV", "CockroachDB", "dragonboat", "RabbitMQ", "dqlite", "openraft", "Redpanda", "KRaft", "NuRaft", "Ratis", "SOFAJRaft", "ovsdb-server", "braft", "DLedger", "Atomix", "NebulaGraph", "programs around Raft", "starts that fail", "systemd and the kernel", "RedisRaft", "CCF", "Kudu"}, Detection: []string{"rke2", "k3s", "openshift", "talos", "kubespray", "kubeadm", "pd", "swarm", "fabric", "etcd-raft", "etcd", "consul", "nomad", "vault", "hashicorp-raft hraftd", "rqlite", "vault raft_storage", "hashicorp-raft", "consul :8300", "nomad :4647", "vault :8201", "rqlite :4002", "ovn", "redisraft", "microk8s", "lxd", "canonical-kubernetes", "nacos", "clickhouse-keeper", "raft-rs", "tikv", "cockroachdb"}}, Entries: []systems.Entry{
+var Table = systems.Table{Order: systems.Order{Systems: []raftdiag.System{"etcd", "kubeadm", "k3s", "rke2", "openshift", "talos", "kubespray", "minikube", "swarm", "consul", "nomad", "vault", "nats", "ovn", "rabbitmq", "pd", "tikv", "cockroachdb", "nacos", "clickhouse-keeper", "kafka", "rqlite", "redpanda", "redisraft", "lxd", "microk8s", "canonical-kubernetes", "fabric", "etcd-raft", "raft-rs", "hashicorp-raft", "dragonboat"}, Dialects: []string{"etcd raft", "etcd", "etcd before 3.5", "clients of etcd", "hashicorp/raft", "Consul, Nomad, Vault, rqlite", "NATS", "raft-rs", "raft-rs before 0.6", "TiKV", "CockroachDB", "dragonboat", "RabbitMQ", "dqlite", "openraft", "Redpanda", "KRaft", "NuRaft", "Ratis", "SOFAJRaft", "ovsdb-server", "braft", "DLedger", "Atomix", "NebulaGraph", "programs around Raft", "starts that fail", "systemd and the kernel", "RedisRaft", "CCF", "Kudu"}, Detection: []string{"rke2", "k3s", "openshift", "talos", "kubespray", "kubeadm", "pd", "swarm", "fabric", "etcd-raft", "etcd", "consul", "nomad", "vault", "hashicorp-raft hraftd", "rqlite", "vault raft_storage", "hashicorp-raft", "consul :8300", "nomad :4647", "vault :8201", "rqlite :4002", "ovn", "redisraft", "microk8s", "lxd", "canonical-kubernetes", "nacos", "dqlite", "sofa-jraft", "clickhouse-keeper", "raft-rs", "tikv", "cockroachdb"}}, Entries: []systems.Entry{
 	{Name: "atomix", Dialects: []systems.Dialect{
 		{Name: "Atomix", Doc: "Atomix's Raft in Zeebe (Camunda 8) and ONOS: roles, missed heartbeats, failed requests, quorum loss. A partition is a group.", Family: "Raft", Messages: true, Finish: "isOfAtomix", Rules: []systems.Rule{
 			{Text: "RaftServer{{{group:name}}{} - Transitioning to {role:word}", Effect: systems.Effect{Sign: "role"}},
@@ -102,7 +102,7 @@ var Table = systems.Table{Order: systems.Order{Systems: []raftdiag.System{"etcd"
 			{Text: "node {self:word} set_peer from {} to {conf}", Effect: systems.Effect{Sign: "membership", What: "forced"}},
 			{Text: "node {self:word} reset_peers to {conf} from empty", Effect: systems.Effect{Sign: "membership", What: "forced"}},
 			{Text: "node {self:word} set empty peers", Effect: systems.Effect{Sign: "membership", What: "forced"}},
-			{Text: "node {self:word} is in state {text}, can't reset_peer", Effect: systems.Effect{Sign: "membership_refused"}},
+			{Text: "node {self:word} is in state {text}, can't reset_peer", Effect: systems.Effect{Sign: "membership_refused"}, Cases: []systems.Case{{If: systems.Pairs[[]string]{{Key: "message", Value: []string{"{} is in state ERROR,{}"}}}, Effect: systems.Effect{Raises: "error-state"}}}},
 			{Text: "node {self:word} reset_peer need wait current conf change", Effect: systems.Effect{Sign: "membership_refused"}},
 			{Text: "Node {self:word} fail to catch up peer {peer:word} when trying to change peers", Effect: systems.Effect{Sign: "membership_refused", What: "catchup"}},
 			{Text: "node {self:word} reset ConfigurationCtx", Effect: systems.Effect{Sign: "noise"}},
@@ -543,6 +543,8 @@ var Table = systems.Table{Order: systems.Order{Systems: []raftdiag.System{"etcd"
 		{Name: "programs around Raft", Doc: "what Docker's SwarmKit, Dgraph, Qdrant, LXD, MicroK8s and ScyllaDB log around their Raft library: no known leader, unreachable peers, slow disks, membership.", Family: "Raft", Keys: systems.Pairs[string]{{Key: "error", Value: "err"}, {Key: "raft_id", Value: "self"}, {Key: "node.id", Value: "self"}}, Rules: []systems.Rule{
 			{Text: "{}attempt {count:int}: server {peer:word} no known leader", Effect: systems.Effect{Sign: "no_leader", Hook: "trimPeerPunctuation"}},
 			{Text: "{}attempt {count:int}: server {peer:word} reported leader server is not the leader", Effect: systems.Effect{Sign: "no_leader", Hook: "trimPeerPunctuation"}},
+			{Text: "{}attempt {:int}: server {:word} connected", Effect: systems.Effect{Sign: "noise"}},
+			{Text: "{}attempt {:int}: server {:word} connect to reported leader", Effect: systems.Effect{Sign: "noise"}},
 			{Text: "{}attempt {count:int}: server {peer:word} {err}", Effect: systems.Effect{Sign: "link_down", Way: "out", What: "dqlite", Hook: "trimPeerPunctuation"}},
 			{Text: "Failed connecting to global database (attempt {count:int}): {text}", Effect: systems.Effect{Sign: "no_leader", What: "database"}, Cases: []systems.Case{{If: systems.Pairs[[]string]{{Key: "level", Value: []string{"warn", "error"}}}, Effect: systems.Effect{Raises: "lxd/waits-for-leader"}}}},
 			{Text: "no known leader address={peer:word} attempt={count:int}", Effect: systems.Effect{Sign: "no_leader"}},
@@ -642,7 +644,7 @@ var Table = systems.Table{Order: systems.Order{Systems: []raftdiag.System{"etcd"
 		}},
 		{Name: "starts that fail", Doc: "the last line of Vault, dqlite, SwarmKit, RabbitMQ, Nacos, old TiKV and ovsdb-server when the Raft log cannot be used.", Family: "Raft", Rules: []systems.Rule{
 			{Text: "{}initializing storage of type raft: {err}", Effect: systems.Effect{Sign: "died", What: "storage"}},
-			{Text: "{}raft_start(): {err}", Effect: systems.Effect{Sign: "died", What: "storage"}},
+			{Text: "{}raft_start(): {err}", Effect: systems.Effect{Sign: "died", What: "storage"}, Cases: []systems.Case{{If: systems.Pairs[[]string]{{Key: "message", Value: []string{"{}which is behind last snapshot{}"}}}, Effect: systems.Effect{Trouble: "corrupted"}}}},
 			{Text: "{}can't initialize raft node: {err}", Effect: systems.Effect{Sign: "died", What: "storage"}},
 			{Text: "{}wal_checksum_validation_failure", Effect: systems.Effect{Sign: "died", Trouble: "corrupted", What: "wal"}},
 			{Text: "{}ra_log_segment_crc_check_failure", Effect: systems.Effect{Sign: "storage_broken", Trouble: "corrupted", What: "log"}},
@@ -1313,7 +1315,7 @@ var Table = systems.Table{Order: systems.Order{Systems: []raftdiag.System{"etcd"
 			{Line: "2025-02-11 08:14:02 ERROR main - Load file failed, this usually indicates fatal error, you should check it manually"},
 		}},
 	}},
-	{Name: "dqlite", Dialects: []systems.Dialect{
+	{Name: "dqlite", Detection: systems.Detection{Detect: []string{"LIBRAFT ", "LIBDQLITE"}}, Dialects: []systems.Dialect{
 		{Name: "dqlite", Doc: "the traces of dqlite (LIBDQLITE_TRACE) and of its Raft library: incoming requests and results, elections, conflicts, snapshots.", Family: "Raft", Applies: []systems.Pairs[[]string]{{{Key: "logger", Value: []string{"{}.c"}}}}, Rules: []systems.Rule{
 			{Text: "self: {self:int} from: {peer:int}@{peer2:word} leader_commit: {commit:int} n_entries: {} term: {term:int}", Effect: systems.Effect{Sign: "leader"}},
 			{Text: "self: {self:int} from: {peer:int}@{peer2:word} last_log_index: {last:int} rejected: {rejected:int}{} term: {term:int}", Effect: systems.Effect{Sign: "link_up", Way: "in"}, Cases: []systems.Case{{If: systems.Pairs[[]string]{{Key: "rejected", Value: []string{"0"}}}}, {If: systems.Pairs[[]string]{{Key: "rejected", Value: []string{"{index}"}}}, Clear: []string{"way"}, Effect: systems.Effect{Sign: "append_refused"}}}},
@@ -1322,7 +1324,7 @@ var Table = systems.Table{Order: systems.Order{Systems: []raftdiag.System{"etcd"
 			{Text: "self: {self:int} from: {peer:int}@{peer2:word} term: {term:int} vote_granted: {granted:int} pre_vote: {ahead:int}", Effect: systems.Effect{Sign: "vote_got"}, Cases: []systems.Case{{If: systems.Pairs[[]string]{{Key: "granted", Value: []string{"1"}}, {Key: "ahead", Value: []string{"1"}}}, Effect: systems.Effect{Set: systems.Pairs[string]{{Key: "type", Value: "MsgPreVote"}}}}, {If: systems.Pairs[[]string]{{Key: "granted", Value: []string{"1"}}}}, {If: systems.Pairs[[]string]{{Key: "ahead", Value: []string{"1"}}}, Effect: systems.Effect{Sign: "vote_denied", Set: systems.Pairs[string]{{Key: "type", Value: "MsgPreVote"}}}}, {Effect: systems.Effect{Sign: "vote_denied"}}}},
 			{Text: "self: {self:int} from: {peer:int}@{peer2:word} {}", Effect: systems.Effect{Sign: "noise"}},
 			{Text: "send {count:int} entries starting at {} to server {peer:int} (last index {last:int})", Effect: systems.Effect{Sign: "noise"}},
-			{Text: "failed to send append entries to server {peer:int}: {err}", Effect: systems.Effect{Sign: "link_down", Way: "out", What: "append"}},
+			{Text: "failed to send append entries to server {peer:int}: {err}", Effect: systems.Effect{Sign: "link_down", Way: "out", What: "append"}, Cases: []systems.Case{{If: systems.Pairs[[]string]{{Key: "message", Value: []string{"{}: I/O error"}}}, Effect: systems.Effect{Trouble: "closed"}}}},
 			{Text: "old_state: {} new_state: {role:word}", Effect: systems.Effect{Sign: "role"}},
 			{Text: "old_state: {} new_state: unavailable", Effect: systems.Effect{Sign: "storage_broken"}},
 			{Text: "beginning of term {term:int}", Effect: systems.Effect{Sign: "noise"}},
@@ -1350,6 +1352,30 @@ var Table = systems.Table{Order: systems.Order{Systems: []raftdiag.System{"etcd"
 			{Text: "I/O completed on follower: status {status:int}", Effect: systems.Effect{Sign: "noise"}, Cases: []systems.Case{{If: systems.Pairs[[]string]{{Key: "status", Value: []string{"0"}}}}, {If: systems.Pairs[[]string]{{Key: "status", Value: []string{"{text=status }"}}}, Effect: systems.Effect{Sign: "storage_broken", What: "append"}}}},
 			{Text: "new commit index {commit:int}", Effect: systems.Effect{Sign: "noise"}},
 			{Text: "Apply indexed {}", Effect: systems.Effect{Sign: "noise"}},
+			{Text: "self:{self:int} from:{peer:int}@{peer2:word} leader_commit:{commit:int} n_entries:{}, term:{term:int}", Effect: systems.Effect{Sign: "leader"}},
+			{Text: "self:{self:int} from:{peer:int}@{peer2:word} last_log_index:{last:int} rejected:{rejected:int} term:{term:int}", Effect: systems.Effect{Sign: "link_up", Way: "in"}, Cases: []systems.Case{{If: systems.Pairs[[]string]{{Key: "rejected", Value: []string{"0"}}}}, {If: systems.Pairs[[]string]{{Key: "rejected", Value: []string{"{index}"}}}, Clear: []string{"way"}, Effect: systems.Effect{Sign: "append_refused"}}}},
+			{Text: "self:{self:int} from:{peer:int}@{peer2:word} term:{term:int} vote_granted:{granted:int} pre_vote:", Effect: systems.Effect{Sign: "vote_got"}, Cases: []systems.Case{{If: systems.Pairs[[]string]{{Key: "granted", Value: []string{"0"}}}, Effect: systems.Effect{Sign: "vote_denied"}}}},
+			{Text: "self:{self:int} from:{peer:int}@{peer2:word} candidate_id:", Effect: systems.Effect{Sign: "noise"}},
+			{Text: "self:{self:int} from:{peer:int}@{peer2:word} last_log_index:{:int} last_log_term:", Effect: systems.Effect{Sign: "noise"}},
+			{Text: "old_state:{:int} new_state:1", Effect: systems.Effect{Sign: "role", Role: "Follower"}},
+			{Text: "old_state:{:int} new_state:2", Effect: systems.Effect{Sign: "role", Role: "Candidate"}},
+			{Text: "old_state:{:int} new_state:3", Effect: systems.Effect{Sign: "role", Role: "Leader"}},
+			{Text: "old_state:{:int} new_state:0", Effect: systems.Effect{Sign: "stopping"}},
+			{Text: "current_term:{term:int} voted_for:{} start_index:", Effect: systems.Effect{Sign: "started"}},
+			{Text: "id:{peer:int} address:{peer2:word} role:1", Effect: systems.Effect{Sign: "peer"}},
+			{Text: "transfer to {peer:int}", Effect: systems.Effect{Sign: "transfer"}},
+			{Text: "start new election", Effect: systems.Effect{Sign: "campaign"}},
+			{Text: "remote term {:int} is higher than {:int} -> bump local term", Effect: systems.Effect{Sign: "noise"}},
+			{Text: "self elect and convert to leader", Effect: systems.Effect{Sign: "noise"}},
+			{Text: "clear {:name} state", Effect: systems.Effect{Sign: "noise"}},
+			{Text: "no pre_vote: ", Effect: systems.Effect{Sign: "noise"}},
+			{Text: "local server is not candidate", Effect: systems.Effect{Sign: "noise"}},
+			{Text: "vote was not granted", Effect: systems.Effect{Sign: "noise"}},
+			{Text: "votes quorum reached -> pre-vote", Effect: systems.Effect{Sign: "noise"}},
+			{Text: "raft_assign to id:", Effect: systems.Effect{Sign: "noise"}},
+			{Text: "connect attempt completed -> ", Effect: systems.Effect{Sign: "noise"}},
+			{Text: "queue full -> evict oldest message", Effect: systems.Effect{Sign: "noise"}},
+			{Text: "no connection available -> enqueue", Effect: systems.Effect{Sign: "noise"}},
 		}, Samples: []systems.Sample{
 			{Line: "LIBDQLITE[pid6] 2024-05-06T10:11:12.912050507 tid6 DEBUG  recvAppendEntries   src/raft/recv_append_entries.c:36 self: 1 from: 2@10.0.0.2:9000 leader_commit: 41 n_entries: 1 prev_log_index: 42 prev_log_term: 3, term: 4"},
 			{Line: "LIBDQLITE[pid6] 2024-05-06T10:11:12.912050507 tid6 DEBUG  recvAppendEntriesResult src/raft/recv_append_entries_result.c:22 self: 1 from: 2@10.0.0.2:9000 last_log_index: 43 rejected: 0 term: 4"},
@@ -1371,10 +1397,10 @@ var Table = systems.Table{Order: systems.Order{Systems: []raftdiag.System{"etcd"
 	}},
 	{Name: "dragonboat", Detection: systems.Detection{AssumedFor: []string{"dragonboat"}}, Dialects: []systems.Dialect{
 		{Name: "dragonboat", Doc: "dragonboat 3 and 4: elections, quorum loss, dropped proposals, snapshots, membership and the transport. Every Raft line has last index, commit and applied.", Family: "dragonboat", Applies: []systems.Pairs[[]string]{{{Key: "line.self", Value: []string{"{}"}}}, {{Key: "logger", Value: []string{"raft", "rsm", "transport", "dragonboat", "nodehost", "logdb", "raftpb", "server", "registry", "tan"}}}}, Keys: systems.Pairs[string]{{Key: "term", Value: "term"}, {Key: "last", Value: "last"}, {Key: "logterm", Value: "logterm"}, {Key: "commit", Value: "commit"}, {Key: "applied", Value: "applied"}}, Hook: "nameDragonboatReplicas", Rules: []systems.Rule{
-			{Text: "created, initial: {}, new: {}", Effect: systems.Effect{Sign: "started"}},
+			{Text: "created, initial: {}, new: {}", Effect: systems.Effect{Sign: "started", What: "ends silently"}},
 			{Text: "nodehost address: {self}", Effect: systems.Effect{Sign: "self"}},
 			{Text: "NodeHost ID: {self}", Effect: systems.Effect{Sign: "self"}},
-			{Text: "dragonboat version: {what}", Effect: systems.Effect{Sign: "started"}},
+			{Text: "dragonboat version: ", Effect: systems.Effect{Sign: "started", What: "ends silently"}},
 			{Text: "added bootstrap ConfigChangeAddNode, {replica}, {peer:word}", Effect: systems.Effect{Sign: "peer"}},
 			{Text: "replaying raft logs", Effect: systems.Effect{Sign: "noise"}},
 			{Text: "logdb first entry {} size {} commit {commit:int} term {term:int}", Effect: systems.Effect{Sign: "recovered"}},
@@ -1405,7 +1431,7 @@ var Table = systems.Table{Order: systems.Order{Systems: []raftdiag.System{"etcd"
 			{Text: "rejected vote {replica:word} index{index:int} term{},logterm{logterm:int},", Effect: systems.Effect{Sign: "vote_refused"}},
 			{Text: "rejected preVote {replica:word} index {index:int} term {},logterm {logterm:int},", Effect: systems.Effect{Sign: "vote_refused", Set: systems.Pairs[string]{{Key: "type", Value: "MsgPreVote"}}}},
 			{Text: "dropped RequestVote at term {} from {replica:word}, leader available", Effect: systems.Effect{Sign: "vote_ignored"}},
-			{Text: "received {what:word} with higher term ({term:int}) from {replica:word}", Effect: systems.Effect{Sign: "higher_term"}},
+			{Text: "received {what:word} with higher term ({term:int}) from {replica:word}", Effect: systems.Effect{Sign: "higher_term"}, Cases: []systems.Case{{If: systems.Pairs[[]string]{{Key: "message", Value: []string{"{}received Heartbeat with{}"}}}, Effect: systems.Effect{Sign: "leader"}}}},
 			{Text: "become follower{} after receiving higher term from {replica:word}", Effect: systems.Effect{Sign: "higher_term"}},
 			{Text: "ignored {what:word} with lower term ({}) from {replica:word}", Effect: systems.Effect{Sign: "lower_term"}},
 			{Text: "dropped {what:word} from {replica:name}, term {}, term not matched", Effect: systems.Effect{Sign: "lower_term"}},
@@ -1527,7 +1553,7 @@ var Table = systems.Table{Order: systems.Order{Systems: []raftdiag.System{"etcd"
 			{Line: "2024-05-06 10:11:12.123456 W | raft: [f:1,l:10,t:3,c:9,a:9] [00001:00002] t4 received RequestVoteResp from n00003"},
 		}},
 	}},
-	{Name: "etcd", Detection: systems.Detection{Detect: []string{"etcdserver", "rafthttp", "etcd[", "zap_raft.go", "embed/etcd.go", "raft/raft.go:", " | raft: "}, Writes: []string{"etcd", "etcd raft"}, AssumedFor: []string{"etcd"}}, Dialects: []systems.Dialect{
+	{Name: "etcd", Detection: systems.Detection{Detect: []string{"etcdserver", "rafthttp", "etcd[", "etcd2[", "zap_raft.go", "embed/etcd.go", "raft/raft.go:", " | raft: "}, Writes: []string{"etcd", "etcd raft"}, AssumedFor: []string{"etcd"}}, Dialects: []systems.Dialect{
 		{Name: "etcd", Doc: "the etcd server's log: peer streams and probes, slow disks, applies and requests, membership, snapshots, quotas, certificates, startup and shutdown.", Family: "etcd", Applies: []systems.Pairs[[]string]{{{Key: "envelope", Value: []string{"JSON", "zap console", "TiKV log"}}}}, Keys: systems.Pairs[string]{{Key: "local-member-id", Value: "self"}, {Key: "remote-peer-id", Value: "peer"}, {Key: "peer-id", Value: "peer"}, {Key: "remote-member-id", Value: "peer"}, {Key: "error", Value: "err"}, {Key: "took", Value: "dur"}, {Key: "remote-peer-name", Value: "what"}, {Key: "stream-reader-type", Value: "what"}, {Key: "stream-writer-type", Value: "what"}}, Finish: "markFatalStorageAsDeath", Rules: []systems.Rule{
 			{Text: "starting etcd server", Effect: systems.Effect{Sign: "self"}, Keys: systems.Pairs[string]{{Key: "local-server-version", Value: "version"}}},
 			{Text: "starting an etcd server", Effect: systems.Effect{Sign: "started", Hook: "readEtcdStart"}, Keys: systems.Pairs[string]{{Key: "name", Value: "self"}, {Key: "data-dir", Value: "what"}, {Key: "initial-advertise-peer-urls", Value: "self2"}, {Key: "election-timeout", Value: "election"}, {Key: "heartbeat-interval", Value: "heartbeat"}, {Key: "etcd-version", Value: "version"}}, Cases: []systems.Case{{If: systems.Pairs[[]string]{{Key: "data-dir", Value: []string{"{}/db/etcd-tmp"}}}, Effect: systems.Effect{What: "private copy"}}}},
@@ -3472,6 +3498,7 @@ var Table = systems.Table{Order: systems.Order{Systems: []raftdiag.System{"etcd"
 		}},
 	}},
 	{Name: "microk8s", Detection: systems.Detection{Detect: []string{"microk8s"}, Writes: []string{"Raft"}}},
+	{Name: "minikube", Runs: "etcd", Detection: systems.Detection{Detect: []string{"/var/lib/minikube/"}}},
 	{Name: "nacos", Detection: systems.Detection{Detect: []string{"naming_", "nacos"}, Writes: []string{"Raft"}}},
 	{Name: "nats", Detection: systems.Detection{AssumedFor: []string{"NATS"}}, Dialects: []systems.Dialect{
 		{Name: "NATS", Doc: "nats-server with JetStream, at info and debug level: startup and shutdown, routes, the Raft groups of the metadata, streams and consumers, catch-up and storage. Roles and votes need debug level.", Family: "NATS", Applies: []systems.Pairs[[]string]{{{Key: "envelope", Value: []string{"NATS log"}}}}, Hook: "nameNATSServers", Rules: []systems.Rule{
@@ -5762,7 +5789,7 @@ var Table = systems.Table{Order: systems.Order{Systems: []raftdiag.System{"etcd"
 	}},
 	{Name: "rke2", Runs: "etcd", Detection: systems.Detection{Detect: []string{"rancher/rke2", "rke2[", "rke2-server"}}},
 	{Name: "rqlite", Detection: systems.Detection{Detect: []string{"[rqlited]", "[store] ", "rqlite", ":4002"}, Writes: []string{"hashicorp/raft"}}},
-	{Name: "sofa-jraft", Dialects: []systems.Dialect{
+	{Name: "sofa-jraft", Detection: systems.Detection{Detect: []string{"com.alipay.sofa.jraft.core.NodeImpl"}}, Dialects: []systems.Dialect{
 		{Name: "SOFAJRaft", Doc: "SOFAJRaft, with the related lines of Nacos and Seata: startup, elections, leaders, quorum loss, rejected appends, failed RPCs, storage, membership, snapshots. Node <group/address> identifies the group and the node.", Family: "Raft", Finish: "splitSofaNodes", Rules: []systems.Rule{
 			{Text: "Node <{self:word}> got error: {err}", Effect: systems.Effect{Sign: "storage_broken", Raises: "error-state"}, Cases: []systems.Case{{If: systems.Pairs[[]string]{{Key: "message", Value: []string{"{}ERROR_TYPE_STATE_MACHINE{}"}}}, Effect: systems.Effect{Sign: "apply_broken"}}, {If: systems.Pairs[[]string]{{Key: "message", Value: []string{"{}Corrupted entry at index{}"}}}, Effect: systems.Effect{Sign: "storage_broken", Trouble: "corrupted"}}, {If: systems.Pairs[[]string]{{Key: "message", Value: []string{"{}ERROR_TYPE_{}"}}}, Effect: systems.Effect{Sign: "storage_broken"}}}},
 			{Text: "Node {self:word} got error: {err}", Effect: systems.Effect{Sign: "storage_broken", Raises: "error-state"}, Cases: []systems.Case{{If: systems.Pairs[[]string]{{Key: "message", Value: []string{"{}ERROR_TYPE_STATE_MACHINE{}"}}}, Effect: systems.Effect{Sign: "apply_broken"}}, {If: systems.Pairs[[]string]{{Key: "message", Value: []string{"{}Corrupted entry at index{}"}}}, Effect: systems.Effect{Sign: "storage_broken", Trouble: "corrupted"}}, {If: systems.Pairs[[]string]{{Key: "message", Value: []string{"{}ERROR_TYPE_{}"}}}, Effect: systems.Effect{Sign: "storage_broken"}}}},
@@ -5833,9 +5860,10 @@ var Table = systems.Table{Order: systems.Order{Systems: []raftdiag.System{"etcd"
 			{Text: "Node <{self:word}> init ballot box's lastCommittedIndex={}", Effect: systems.Effect{Sign: "noise"}},
 			{Text: "onLeaderStart: term={term:int}", Effect: systems.Effect{Sign: "noise"}},
 			{Text: "onLeaderStop: status={}", Effect: systems.Effect{Sign: "noise"}},
+			{Text: "onStartFollowing: LeaderChangeContext [leaderId={peer}, term={term:int},", Effect: systems.Effect{Sign: "leader", What: "unnamed group"}},
 			{Text: "onStartFollowing: ", Effect: systems.Effect{Sign: "noise"}},
 			{Text: "onStopFollowing: ", Effect: systems.Effect{Sign: "noise"}},
-			{Text: "onStopFollowing: LeaderChangeContext [leaderId={peer:word} term={term:int}, status=Status[ERAFTTIMEDOUT", Effect: systems.Effect{Sign: "leader_lost"}},
+			{Text: "onStopFollowing: LeaderChangeContext [leaderId={peer:word} term={term:int}, status=Status[ERAFTTIMEDOUT", Effect: systems.Effect{Sign: "leader_lost", What: "unnamed group"}},
 			{Text: "Node <{self:word}> starts to transfer leadership to peer {peer:word}", Effect: systems.Effect{Sign: "transfer"}},
 			{Text: "Node <{self:word}> starts to transfer leadership to any peer", Effect: systems.Effect{Sign: "transfer"}},
 			{Text: "Node <{self:word}> received TimeoutNowRequest from {peer:word}, term={term:int}", Effect: systems.Effect{Sign: "transfer"}},
@@ -5855,7 +5883,7 @@ var Table = systems.Table{Order: systems.Order{Systems: []raftdiag.System{"etcd"
 			{Text: "Node <{self:word}> caughtUp failed, status={err}, peer={peer:word}", Effect: systems.Effect{Sign: "membership_refused", What: "catchup"}},
 			{Text: "Node <{self:word}> waitCaughtUp", Effect: systems.Effect{Sign: "noise"}, Note: "The leader could not wait for a new member. The next lines show whether the change failed."},
 			{Text: "Node <{self:word}> start the {}replicator failed, peer={peer:word}", Effect: systems.Effect{Sign: "link_down", Way: "out"}},
-			{Text: "Heartbeat to peer {peer:word} failure", Effect: systems.Effect{Sign: "contact_lost", What: "heartbeat"}},
+			{Text: "Heartbeat to peer {peer:word} failure", Effect: systems.Effect{Sign: "contact_lost"}},
 			{Text: "Fail to connect peer {peer:word} to get leader for group {group:name}", Effect: systems.Effect{Sign: "link_down", Way: "out", Hook: "trimGroupStop"}},
 			{Text: "Fail to connect {peer:word}, remoting exception: {err}", Effect: systems.Effect{Sign: "link_down", Way: "out"}},
 			{Text: "Disconnect from {peer:word}.", Effect: systems.Effect{Sign: "noise"}},

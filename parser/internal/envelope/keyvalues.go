@@ -51,6 +51,9 @@ func keyValues(s []byte, cut bool, fields []Field) ([]Field, bool) {
 		} else {
 			end := bareEnd(s)
 			value, s = s[:end], s[end:]
+			if len(s) == 0 { // a log viewer's export may add a column
+				value, _, _ = bytes.Cut(value, []byte("\t"))
+			}
 		}
 		if len(all) < maxFields && len(value) < 1<<14 {
 			all = append(all, Field{key, value})

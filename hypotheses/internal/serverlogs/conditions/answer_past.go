@@ -14,6 +14,9 @@ import (
 // an incident persists nonetheless, it also returns the first line of that incident.
 func (v *view) answerQuiet(hasLeader bool) (*raftdiag.Answer, *history.Fact) {
 	past, f := v.findLastIncident(hasLeader)
+	if failed := v.findFailedRun(); failed != nil && (f == nil || !f.HadOutage && !f.IsOngoing) && (past == nil || !past.isDown()) {
+		past, f = failed, nil // an outage matters more than later slowness
+	}
 	if past != nil || f != nil {
 		return v.answerPastIncident(past, f, hasLeader)
 	}
@@ -24,6 +27,25 @@ func (v *view) answerQuiet(hasLeader bool) (*raftdiag.Answer, *history.Fact) {
 		return a, nil
 	}
 	return v.answerFine(hasLeader, 0), nil
+}
+
+// findFailedRun returns the worst past condition that kept a process from working for a whole run, or nil.
+func (v *view) findFailedRun() *condition {
+	return findWorst(generic.Filter(v.past, func(c *condition) bool {
+		return c.isDown() && (v.IsInFailedRun(c.first) || v.IsInFailedRun(c.last))
+	}))
+}
+
+// findStopAfterRecovery returns the clean shutdown that ends the only log, if its last run had a leader until then.
+func (v *view) findStopAfterRecovery(since raftdiag.Stamp) *condition {
+	logged := v.listLogged()
+	if len(logged) != 1 || !v.hasStart(logged[0]) || v.IsLeaderlessAtEnd(v.group) {
+		return nil
+	}
+	if !v.KnowsLeaderSince(logged[0], max(since, v.lastStart(logged[0]).At)) {
+		return nil
+	}
+	return v.findStop(logged[0])
 }
 
 // findLastIncident returns the worst past condition and the finding. Each is nil unless it is worth reporting.
@@ -74,6 +96,7 @@ func (v *view) answerPastIncident(past *condition, f *Finding, hasLeader bool) (
 	if v.isNegligible(past, f, last, proof != nil && hasLeader) {
 		return v.answerFine(hasLeader, last), nil
 	}
+	stop := v.findStopAfterRecovery(last)
 	endsOwnCondition := past != nil && past.endedBy == proof && past.About == ""
 	switch {
 	case f != nil && f.IsOngoing && proof == nil:
@@ -93,6 +116,9 @@ func (v *view) answerPastIncident(past *condition, f *Finding, hasLeader bool) (
 	case hasLeader && (f == nil || v.areBack(f)):
 		v.setRecovered(a, proof)
 		a.Scope, a.Unknown = raftdiag.ClusterScope, []string{}
+	case stop != nil && (f == nil || v.areBack(f)):
+		v.setRecovered(a, proof)
+		a.Unknown, a.Also = []string{}, append(a.Also, v.valuesOf(stop).fill(v.States["stopped-later"]))
 	}
 	if a.State == raftdiag.Open && v.isLongAgo(last, history.LongQuiet) {
 		a.Unknown = []string{} // the open questions assume a cause that persists

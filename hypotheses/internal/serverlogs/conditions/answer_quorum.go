@@ -7,6 +7,7 @@ import (
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/serverlogs/history"
+	"github.com/raftdiag/raftdiag/internal/causes"
 )
 
 // answerVotersDown answers that too many voters are down for a quorum.
@@ -43,7 +44,7 @@ func (v *view) answerVotersDown(dead []*history.Member) *raftdiag.Answer {
 	v.setSince(a, since)
 	isProven := true
 	for _, m := range dead {
-		isProven = isProven && v.hasExited(m)
+		isProven = isProven && v.hasExited(m) && (v.isTested() || v.Table.LoggedExit(m))
 		if f := v.findEnd(m); f != nil {
 			v.addProof(a, f)
 		} else if len(missed) > 0 {
@@ -70,7 +71,11 @@ func (v *view) listDeadVoters() []*history.Member {
 		return nil
 	}
 	dead := slices.DeleteFunc(slices.Clone(v.finding.Dead), v.runsAtEnd)
-	if _, size := v.Voters(v.group); size-len(dead) >= v.Quorum(v.group) {
+	voters, size := v.Voters(v.group)
+	if len(dead) == 0 && causes.Has(v.finding.Cause, causes.BlamesNetwork) && size >= assumedVoters {
+		dead = generic.Filter(voters, v.hasFailed) // see order.go
+	}
+	if size-len(dead) >= v.Quorum(v.group) {
 		return nil
 	}
 	return dead

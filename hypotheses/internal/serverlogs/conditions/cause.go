@@ -15,6 +15,7 @@ import (
 // setCause gives an answer the cause, the sentences, the step and the proof of a condition.
 func (v *view) setCause(a *raftdiag.Answer, c *condition) {
 	v.setMeaning(a, c.findMeaning(), v.valuesOf(c))
+	v.source = c
 	if c.best.What() == raftdiag.Hint && causes.Has(generic.Deref(a.Cause), causes.RemedyMovesData) {
 		a.Certainty = raftdiag.Possible // the line was only parsed heuristically
 	}
@@ -33,6 +34,9 @@ func (v *view) setCause(a *raftdiag.Answer, c *condition) {
 		v.suspects = v.listAlike(c)
 		if others := v.suspects[1:]; len(others) > 0 && !c.isCollective() && strings.Contains(strings.ToLower(c.Says), "{node}") {
 			a.Because += " " + values{nodes: v.nameNodes(others)}.fill(v.States["same-elsewhere"])
+			if step := c.findMeaning().Step.Says; c.isStated() && strings.Contains(step, "{node}") {
+				a.Steps[0].Says, a.Steps[0].On = values{nodes: v.nameNodes(v.suspects)}.fill(step), nil
+			}
 		}
 	}
 	v.addProof(a, c.best)
@@ -43,7 +47,7 @@ func (v *view) setCause(a *raftdiag.Answer, c *condition) {
 
 // setMeaning gives an answer a cause with its sentence, its first step and what stays unknown.
 func (v *view) setMeaning(a *raftdiag.Answer, m systems.Meaning, x values) {
-	a.Cause, a.Because, a.Unknown = nil, x.fill(m.Says), []string{}
+	a.Cause, a.Because, a.Unknown, v.source = nil, x.fill(m.Says), []string{}, nil
 	if m.Cause != "" {
 		a.Cause, a.Certainty = &m.Cause, cmp.Or(m.Certainty, raftdiag.Likely)
 	}
@@ -69,7 +73,8 @@ func (v *view) listAlike(c *condition) []*history.Member {
 		return []*history.Member{c.node}
 	}
 	return append([]*history.Member{c.node}, v.listNodes(func(o *condition) bool {
-		return o.node != c.node && o.isSameFault(c) && o.counts()
+		hasSameError := c.isStated() && o.isLocal() && o.reason == c.reason
+		return o.node != c.node && (o.isSameFault(c) || hasSameError) && o.counts()
 	})...)
 }
 

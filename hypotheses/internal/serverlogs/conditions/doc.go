@@ -14,6 +14,7 @@
 //	answer_*.go  the answer for each way in which logs can end (sentences.yaml)
 //	cause.go     its cause and the nodes to blame; proof.go quotes the evidence
 //	prefer.go    when a cause from package patterns takes precedence
+//	order.go     what outranks a network fault
 //	result.go    the result that carries the answer
 //
 // explain.go applies the same tables to a single line. docs/FORMATS.md is their reference.

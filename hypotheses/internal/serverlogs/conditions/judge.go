@@ -38,6 +38,7 @@ type view struct {
 	isInconclusive bool           // a leader is known, but that does not show a healthy cluster
 	since          raftdiag.Stamp // when its incident began
 	preference     string         // the Preference that chose its cause
+	source         *condition     // the condition that gives its cause; nil if a pattern or the member table does
 	quoted         []*history.Fact
 	suspects       []*history.Member // the nodes that have its cause
 }
@@ -100,11 +101,13 @@ func (j *Judge) Judge(group string, finding *Finding) *End {
 	default:
 		a, end.First = v.answerQuiet(end.HasLeader)
 	}
+	v.outrankNetwork(a)
 	if end.IsPast = v.isPast; end.IsPast {
 		a.Because = ""
 	} else {
 		v.excuseRunningNodes(a)
 	}
+	v.limitUntested(a)
 	if skew != nil && len(a.Also) == 0 {
 		a.Also = append(a.Also, v.valuesOf(skew).fill(skew.Says))
 	}
@@ -168,7 +171,9 @@ func (v *view) hasLeader() bool {
 	if !v.HasKnownLeader(v.group) || v.IsLeaderlessAtEnd(v.group) || len(v.listDeadVoters()) > 0 {
 		return false
 	}
-	if v.hasLeaderRestarted() {
+	voters, size := v.Voters(v.group)
+	isMajorityDown := size >= assumedVoters && size-len(generic.Filter(voters, v.hasFailed)) < v.Quorum(v.group)
+	if v.hasLeaderRestarted() || isMajorityDown && !slices.ContainsFunc(v.Facts, (*history.Fact).IsForcedStart) {
 		return false
 	}
 	cannotLead := func(c *condition) bool {

@@ -162,7 +162,15 @@ func (v *view) isResolvedByPeerRestart(c *condition) bool {
 	if c.peer == nil || c.Every <= 0 || !v.IsAligned {
 		return false
 	}
-	return v.hasStart(c.peer) && v.lastStart(c.peer).At > c.last.End && v.isBack(c.peer)
+	if !v.hasStart(c.peer) {
+		return false
+	}
+	// A process refuses connections until it listens, and a follower may show that it is back only by voting.
+	start := v.lastStart(c.peer).At
+	wasStarting := c.best.Trouble == raftdiag.Refused && start > c.first.At && c.last.End-start < v.Timeouts(history.Quiet)
+	takesPart := func(f *history.Fact) bool { return f.ShowsLeader() || f.Sign == raftdiag.VoteGranted }
+	later := history.Between(v.FactsBy[c.peer.Index], max(start, c.last.End), history.Forever)
+	return start > c.last.End && v.isBack(c.peer) || wasStarting && v.runsAtEnd(c.peer) && slices.ContainsFunc(later, takesPart)
 }
 
 // isLeaderMissing reports whether c is a no-leader condition whose last line shows that directly.
@@ -180,7 +188,11 @@ func (v *view) isStillLeaderless(c *condition) bool {
 		return false
 	case !c.counts() && v.isLedAfter(c.last): // many followers never log their leader
 		logsLeaders := l.LastNamed != nil && l.LastNamed.Sign == raftdiag.LeaderKnown
-		return isComplaint && logsLeaders && c.loggedAfter() <= v.Timeouts(history.Around)
+		recent := history.Between(v.FactsBy[c.node.Index], c.last.At-v.Timeouts(history.Around), c.last.At)
+		votedForWinner := slices.ContainsFunc(recent, func(f *history.Fact) bool {
+			return f.Sign == raftdiag.VoteGranted && f.About == l.Leader
+		})
+		return isComplaint && logsLeaders && !votedForWinner && c.loggedAfter() <= v.Timeouts(history.Around)
 	case v.HasStamps && c.Every > 0 && c.loggedAfter() > v.Timeouts(history.LongQuiet):
 		return false // a node without a leader would have campaigned or complained again
 	}
@@ -220,7 +232,10 @@ func (v *view) holds(c *condition) bool {
 		return c.events >= max(c.Needs, history.Repeated)
 	case c.isLeaderMissing() && v.HasStamps && age > v.Timeouts(history.Missed):
 		return true // an election would have finished by now
-	case c.isLeaderMissing() && v.find(c.node, (*condition).isBeyondElection) != nil:
+	case c.isLeaderMissing() && v.find(c.node, func(o *condition) bool {
+		isFailover := o.reason == v.reasons["refused"] && len(o.parts) == 0 && v.HasStamps && age < v.Timeout // the old leader exited
+		return o.isBeyondElection() && !isFailover
+	}) != nil:
 		return true
 	case c.is("no-leader") && v.HasStamps && age < v.Timeout:
 		return false // an ordinary election takes as long

@@ -69,7 +69,7 @@ func (v *view) findRoot(c *condition, among []*condition) *condition {
 func (v *view) explains(cause, effect *condition) bool {
 	isExitMessage := effect.name == "exited" && cause.last == effect.last && cause.EndsProcess // one line raised both
 	switch {
-	case isExitMessage && cause.rank() >= effect.rank(), v.exhaustsStorage(cause, effect):
+	case isExitMessage && cause.rank() >= effect.rank(), v.givesStorageReason(cause, effect):
 		return true
 	case !v.mayExplain(cause, effect):
 		return false
@@ -126,10 +126,11 @@ func explainsLocally(cause, effect *condition) bool {
 	return cause.depth() < effect.depth() || cause.Effect == noEffect
 }
 
-// exhaustsStorage reports whether a process ran out of memory just before a storage error that states no reason.
-func (v *view) exhaustsStorage(cause, effect *condition) bool {
+// givesStorageReason reports whether a storage error without a reason comes just after its process ran out of memory, or
+// after one that has a reason.
+func (v *view) givesStorageReason(cause, effect *condition) bool {
 	isUnexplained := effect.is("storage-error") && effect.reason == nil
-	isOutOfMemory := cause.node == effect.node && cause.reason == v.reasons["out_of_memory"]
+	hasReason := cause.reason == v.reasons["out_of_memory"] || cause.reason != nil && cause.Layer == "storage"
 	isJustBefore := cause.first.At <= effect.first.At && effect.first.At-cause.last.End <= v.Timeouts(history.Quiet)
-	return isUnexplained && isOutOfMemory && isJustBefore
+	return isUnexplained && cause.node == effect.node && hasReason && isJustBefore
 }

@@ -36,8 +36,9 @@ func (v *view) valuesOf(c *condition) values {
 		isOpen := slices.Contains(v.open, c)
 		for _, o := range v.open {
 			isSibling := o != c && o.scope == c.scope && o.isSameFault(c)
-			if isOpen && isSibling && o.counts() == c.counts() {
-				parts = append(parts, o)
+			fitsSentence := o.counts() == c.counts() && (o.events == c.events || !strings.Contains(c.Says, "{count}"))
+			if isOpen && isSibling && fitsSentence {
+				parts, x.took = append(parts, o), max(x.took, o.took)
 			}
 		}
 	}

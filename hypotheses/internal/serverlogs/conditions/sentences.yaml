@@ -37,6 +37,7 @@ states:
   calm: No fault found in these logs.
   calm-since: No fault found in the last {took} of these logs.
   stopped-after-calm: "{Node} shut down cleanly. No fault found in the {took} before that."
+  stopped-later: "{Node} later shut down cleanly."
   stopped-calmly: "{Node} shut down cleanly. No fault found before that."
 
 unknown:

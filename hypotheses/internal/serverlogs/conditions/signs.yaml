@@ -12,6 +12,9 @@
 - {sign: died, what: [flags], raises: [bad-config, exited]}
 - {sign: died, what: [initial cluster, members], raises: [members-differ, exited]}
 - {sign: died, what: [disk], raises: [slow-disk, exited]}
+# A rule that accepts any error does not show that the data is damaged. Only the error can.
+- {sign: died, what: [wal, storage, database, snapshot, log, commit, block, recovery], trouble: [unclear, timed_out, file_missing],
+   raises: [storage-suspected, exited]}
 - {sign: died, what: [wal, storage, database, snapshot, log, commit, block, recovery], raises: [data-unusable, exited]}
 - {sign: died, what: [start, listener], raises: [start-failed, exited]}
 - {sign: died, when: names-storage, raises: [storage-suspected, exited]}
@@ -122,5 +125,6 @@
 - {sign: request_failed, raises: [requests-fail]}
 - {sign: unknown_error, what: [own request], raises: [requests-fail]}
 - {sign: unknown_error, what: [own send], trouble: [address_unknown], raises: [no-address]}
+- {sign: unknown_error, what: [own send], trouble: [no_leader], raises: [unknown-error]}
 - {sign: unknown_error, what: [own send], raises: [peer-unreachable]}
 - {sign: unknown_error, raises: [unknown-error]}

@@ -85,7 +85,9 @@ func withHints(h *history.History) []*history.Fact {
 func (j *Judge) apply(f *history.Fact) {
 	own := scope{f.By, f.Group}
 	if f.BeginsRun {
-		j.emit(own, startedSignal, f)
+		for group := range j.keys { // the whole process starts, whichever group logs that first
+			j.emit(scope{f.By, group}, startedSignal, f)
+		}
 	}
 	if f.ShowsLeader() {
 		j.emit(own, leaderSignal, f)

@@ -158,3 +158,33 @@ func (e *Evidence) dropStrayPlaintext() {
 		return isPlaintext && hasWitnesses && f.At > lastFailure+e.Timeouts(Quiet)
 	})
 }
+
+// unnamedGroup is the What of a line that is about one group of its process, and does not say which.
+const unnamedGroup = "unnamed group"
+
+// assignOnlyGroups gives such lines the only group of their process, and drops them if it has several.
+func (e *Evidence) assignOnlyGroups() {
+	if !slices.ContainsFunc(e.Facts, func(f *Fact) bool { return f.What() == unnamedGroup }) {
+		return
+	}
+	only := map[*Member]string{}
+	for _, f := range e.Facts {
+		switch group, isSeen := only[f.By]; {
+		case f.Group == "":
+		case !isSeen:
+			only[f.By] = f.Group
+		case group != f.Group:
+			only[f.By] = ""
+		}
+	}
+	for _, f := range e.Facts {
+		if f.What() == unnamedGroup {
+			line := *f.Sighting
+			line.Group, f.Sighting = only[f.By], &line
+		}
+	}
+	e.Facts = slices.DeleteFunc(e.Facts, func(f *Fact) bool {
+		_, hasGroups := only[f.By]
+		return f.What() == unnamedGroup && f.Group == "" && hasGroups
+	})
+}

@@ -77,6 +77,7 @@ func GatherEvidence(logs []*timeline.Speaker, o check.Options) *Evidence {
 	if !e.HasStamps {
 		shortenElections(e.Facts)
 	}
+	e.assignOnlyGroups()
 	e.dropLossWithoutReason()
 	e.dropAssumedWriteErrors()
 	e.dropRefusalsBeforeWin()

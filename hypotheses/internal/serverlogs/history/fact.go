@@ -152,6 +152,10 @@ func viewOf(f *Fact) View {
 		}
 	case raftdiag.VoteIgnored, raftdiag.SnapshotApplied, raftdiag.ApplyBehind:
 		return KnowsLeader // commits arrive
+	case raftdiag.AppendRefused:
+		if f.IsOwnRefusal() && f.Has(raftdiag.HasLast) && f.Last == 0 {
+			return KnowsLeader // a leader has begun to fill a new member's log
+		}
 	case raftdiag.HigherTermSeen:
 		if f.Type == raftdiag.MsgHeartbeat || f.Type == raftdiag.MsgApp {
 			return KnowsLeader

@@ -59,6 +59,7 @@ type History struct {
 
 	Runs            [][]*Fact          // by member: the first line of each run of its process
 	PlannedStops    [][]Span           // by member: from a clean shutdown until it is back and has a leader
+	failedRuns      [][]Span           // by member: see failedruns.go
 	FinalStop       []*Fact            // by member: the clean shutdown from which it did not recover
 	Additions       []*Fact            // the lines that add a member to the running cluster
 	Retirements     []*Span            // by member: the period for which it was deliberately removed, or nil
@@ -168,6 +169,7 @@ func buildHistory(e *Evidence) *History {
 	h.findLostLinks()
 	h.findLeaderships()
 	h.markLongOutages()
+	h.findFailedRuns()
 	h.applied = generic.Filter(h.Facts, h.isApplied)
 	return h
 }

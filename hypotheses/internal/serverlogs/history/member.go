@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
 	"github.com/raftdiag/raftdiag/internal/phrase"
 	"github.com/raftdiag/raftdiag/timeline"
 )
@@ -76,7 +77,7 @@ func (m *Member) HasLog() bool { return len(m.Lines) > 0 }
 func (m *Member) ChooseName() string {
 	best := ""
 	kind := WildcardAlias
-	for _, w := range m.Aliases {
+	for _, w := range m.listCurrentAliases() {
 		s := KindOf(w)
 		switch s { // for display, names rank above IDs
 		case NameAlias:
@@ -96,6 +97,32 @@ func (m *Member) ChooseName() string {
 		}
 	}
 	return best
+}
+
+// listCurrentAliases returns the member's aliases, without those that a later run has replaced in the same kind of line.
+func (m *Member) listCurrentAliases() []string {
+	type field struct {
+		sign raftdiag.Sign
+		kind AliasKind
+		at   int
+	}
+	last, usedInRun, isFormer, run := map[field]string{}, map[string]int{}, map[string]bool{}, 0
+	for _, s := range m.Lines {
+		if s.Symptom == nil {
+			continue
+		}
+		if s.Symptom.Sign == raftdiag.StartedUp {
+			run++
+		}
+		for i, w := range s.Symptom.Self {
+			k := field{s.Symptom.Sign, KindOf(w), i}
+			if old := last[k]; usedInRun[old] < run && m.HasAlias(w) {
+				isFormer[old] = true
+			}
+			last[k], usedInRun[w], isFormer[w] = w, run, false
+		}
+	}
+	return generic.Filter(m.Aliases, func(w string) bool { return !isFormer[w] })
 }
 
 // preferLogNames renames a member known only by a UUID after its log, if that has a plain, unused name like node2. It is

@@ -37,7 +37,10 @@ func (h *History) IsRoutine(f *Fact) bool {
 	if f.Sign == raftdiag.LinkDown && f.About == nil && f.HasTrouble(raftdiag.PortInUse, raftdiag.AddressNotLocal) {
 		return false // failing to listen is never part of a healthy start
 	}
-	if h.isInLongOutage(f) {
+	if h.isFirstAppend(f) || h.isWaitingForFirstAppend(f) {
+		return true
+	}
+	if h.isInLongOutage(f) || h.IsInFailedRun(f) {
 		return false
 	}
 	if h.IsBeforeFirstLink(f) {
@@ -146,4 +149,31 @@ func (h *History) beginsWhileDown(m *Member) bool {
 	start := h.Runs[m.Index][0]
 	facts := Between(h.FactsBy[m.Index], -Forever, start.At-h.Timeouts(Around))
 	return len(facts) == 0 && h.findMissedSince(m, start) < m.FirstLineAt()
+}
+
+// isFirstAppend reports whether a line shows a new member, whose log is empty, rejecting the leader's first append. Each
+// member that waited to be added excuses one such line, since the nodes of a test share a log.
+func (h *History) isFirstAppend(f *Fact) bool {
+	isOfEmptyLog := func(x *Fact) bool {
+		isEmpty := x.Has(raftdiag.HasLast) && x.Last == 0 || !x.IsOwnRefusal() && x.Index == 1
+		return x.Sign == raftdiag.AppendRefused && x.Way() == f.Way() && isEmpty
+	}
+	if !isOfEmptyLog(f) {
+		return false
+	}
+	unexcused := 0
+	for _, x := range Between(h.FactsBy[f.By.Index], f.At-h.Timeouts(Retried), f.At) {
+		if isOfEmptyLog(x) {
+			unexcused += x.Times
+		} else if x.Sign == raftdiag.CampaignBarred && x.What() == "no known peers" {
+			unexcused -= x.Times
+		}
+	}
+	return unexcused <= 0
+}
+
+// isWaitingForFirstAppend reports whether a node has no member list because the leader is about to add it.
+func (h *History) isWaitingForFirstAppend(f *Fact) bool {
+	return f.Sign == raftdiag.CampaignBarred && f.What() == "no known peers" &&
+		slices.ContainsFunc(Between(h.FactsBy[f.By.Index], f.End, f.End+h.Timeouts(Retried)), h.isFirstAppend)
 }

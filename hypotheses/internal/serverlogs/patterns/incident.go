@@ -196,7 +196,7 @@ func (c *Incident) isIsolated(m *history.Member, s *history.Span) bool {
 func (c *Incident) findSuspect(f *history.Fact) *history.Member {
 	concernsPeer := isLostContact(f) || history.IsPeerError[f.Sign] || history.IsRefusal[f.Sign]
 	switch {
-	case history.IsLink[f.Sign] && f.About == nil:
+	case (history.IsLink[f.Sign] || f.Sign == raftdiag.SnapshotSendFailed) && f.About == nil:
 		return nil
 	case !concernsPeer || !f.IsAboutPeer() || f.IsOwnRefusal():
 		return f.By

@@ -12,7 +12,9 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/serverlogs/history"
+	"github.com/raftdiag/raftdiag/internal/causes"
 	"github.com/raftdiag/raftdiag/internal/phrase"
+	"github.com/raftdiag/raftdiag/internal/tested"
 )
 
 // An Explanation is a cause with the affected nodes and the supporting lines.
@@ -222,6 +224,8 @@ func (c *Incident) DescribeCause(x *Explanation) raftdiag.Cause {
 	doc, _ := catalogue.Lookup(x.Cause.Name)
 	out := raftdiag.Cause{Name: x.Cause.Name, Nodes: []string{}, Evidence: []raftdiag.Quote{},
 		Remedy: doc.Remedy, Proven: x.IsProven && !x.isAlternative}
+	isInferred := causes.Has(out.Name, causes.FromSymptoms) && !slices.ContainsFunc(x.Lines, history.WithSign(raftdiag.Died))
+	out.Proven = out.Proven && (!isInferred || tested.HasLogs(c.Options.Packs.Info(c.Options.System)))
 	// A complete lack of connections fits a wrong address and a firewall alike.
 	out.Suggested = !slices.ContainsFunc(x.reasons, func(r reason) bool { return r.observation != neverJoins })
 	for _, m := range who {

@@ -18,7 +18,7 @@ func main() {
 }
 
 func run(root string) error {
-	files, err := packgen.Files()
+	files, err := packgen.Files(root)
 	if err != nil {
 		return err
 	}

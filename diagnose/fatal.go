@@ -1,0 +1,33 @@
+package diagnose
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/phrase"
+)
+
+// A fatal record often has several lines, and its first one gives no reason.
+var (
+	crashBanner = regexp.MustCompile(`(?i)fatal.*[#*=]{8}\s*$`)
+	operand     = regexp.MustCompile(`^\s*(left|right): `) // of Rust's assert_eq
+)
+
+// completeFatalRecords returns the quotes with the line after a crash handler's banner in place of the banner, and with the
+// operands and the message of a failed assertion.
+func (l *Logs) completeFatalRecords(quotes []raftdiag.Quote) []raftdiag.Quote {
+	quotes = slices.Clone(quotes)
+	for i := range quotes {
+		q := &quotes[i]
+		below := func(n int64) string { return l.Text(raftdiag.Position{Source: q.Source, Line: q.Line + n}) }
+		switch {
+		case crashBanner.MatchString(q.Text) && strings.Contains(strings.ToLower(below(1)), "fatal"):
+			q.Text, q.Line = below(1), q.Line+1
+		case strings.Contains(q.Text, "assertion") && operand.MatchString(below(1)) && operand.MatchString(below(2)):
+			q.Says = phrase.Shorten(strings.TrimSpace(below(1)) + " " + strings.TrimSpace(below(2)))
+		}
+	}
+	return quotes
+}

@@ -1,0 +1,49 @@
+package remedies
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/answer"
+	"github.com/raftdiag/raftdiag/internal/causes"
+)
+
+// A remedy is chosen by the name of a cause. This file checks what its steps assume against the rest of the evidence.
+
+// quorumPurpose removes the purpose with which the packs end the title of a start.
+var quorumPurpose = strings.NewReplacer(" to restore a quorum", "", " to restore a majority of the voters", "")
+
+// showsAbsentMajority reports whether the member table lacks a quorum. Without a list of the voters, a table of one or two
+// rows is probably incomplete.
+func showsAbsentMajority(g *raftdiag.Group) bool {
+	return g.Members.LacksQuorum() && (countVoters(g) > 0 || g.Members.CountVoters() > 2)
+}
+
+// withoutQuorumLoss adapts the remedies of a cause to logs that do not show a lost quorum: a start does not claim to
+// restore one, and no forced recovery is offered.
+func withoutQuorumLoss(list []raftdiag.Remedy, cause string) []raftdiag.Remedy {
+	for i := range list {
+		list[i].Title, list[i].Action = quorumPurpose.Replace(list[i].Title), quorumPurpose.Replace(list[i].Action)
+	}
+	assumesLoss := causes.Has(cause, causes.LacksQuorum|causes.NamesObservers)
+	return slices.DeleteFunc(list, func(r raftdiag.Remedy) bool { return assumesLoss && r.Destroys != "" })
+}
+
+// fixBeforeStart puts a step before the start of nodes whose own logs end in a fatal error. A crash loop has its own.
+func fixBeforeStart(g *raftdiag.Group, cause string, nodes []string) {
+	a := g.Answer
+	crashed := slices.DeleteFunc(slices.Clone(nodes), func(name string) bool {
+		m := g.Members.Find(name)
+		if m == nil || m.Evidence == nil || m.LastLine == nil {
+			return true
+		}
+		// In a stream that several nodes share, a peer's refused connection follows the node's last line.
+		isOwnLine := m.Evidence.Source == m.LastLine.Source && !m.Evidence.Time.After(m.LastLine.Time)
+		return m.Status != raftdiag.MemberDown || !isOwnLine
+	})
+	isCrashLoop := a.Claim != nil && a.Claim.Kind == raftdiag.ClaimCrashLoop
+	if len(crashed) > 0 && causes.Has(cause, causes.NodeIsDown) && !isCrashLoop {
+		a.Steps = slices.Insert(a.Steps, 0, raftdiag.AnswerStep{Says: answer.Say("fix-exit", answer.About(g, crashed))})
+	}
+}
