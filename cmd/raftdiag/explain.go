@@ -28,11 +28,11 @@ to do next. Pass the whole line or a part of it. With piped input or -, each
 distinct message is explained once.
 
 It also explains the names used in reports: states (DOWN), hypotheses (H3),
-causes, safety violations and log formats. Without arguments, it lists them.
+causes, safety violations, rules, mistakes and log formats. Without arguments, it lists them.
 Add --system to print the recovery procedures for a cause.
 
 Other topics:
-  logging            how to get more detail into the logs
+  logging            how to trace a program, or get more detail into its logs
   logging LANGUAGE   a logging helper for your own Raft implementation
   commands [SYSTEM]  read-only status commands that complement the logs
   limits             what logs without Raft messages can and cannot show
@@ -126,29 +126,22 @@ func explainable() []section {
 		}
 		list = append(list, s)
 	}
-	rules := section{title: "Rules for a hand-written Raft"}
-	for _, r := range hypotheses.Rules() {
-		rules.topics = append(rules.topics, topic{r.Name, r.Title, func(p *page) { p.rule(r, "a hand-written Raft") }})
-	}
-	contract := section{title: "The Ready contract of raft-rs and etcd's raft"}
-	for _, r := range hypotheses.ContractRules() {
-		contract.topics = append(contract.topics, topic{r.Name, r.Title, func(p *page) { p.rule(r, "a program on a library") }})
-	}
-	hashicorp := section{title: "Rules for a program on hashicorp/raft"}
-	for _, r := range hypotheses.HashicorpRules() {
-		hashicorp.topics = append(hashicorp.topics, topic{r.Name, r.Title, func(p *page) { p.rule(r, "a program on hashicorp/raft") }})
-	}
+	list = append(list,
+		ruleSection("a hand-written Raft", hypotheses.Rules()),
+		ruleSection("a program on raft-rs or etcd's raft", hypotheses.ContractRules()),
+		ruleSection("a program on hashicorp/raft", hypotheses.HashicorpRules()),
+		mistakeSection(), openraftSection())
 	logs := section{title: "Log formats"}
 	for _, f := range parser.Formats() {
 		logs.topics = append(logs.topics, topic{f.Name, firstSentence(f.Doc), func(p *page) { p.format(f) }})
 	}
-	return append(list, rules, contract, hashicorp, logs, section{"More", []topic{
+	return append(list, logs, section{"More", []topic{
 		{"commands", "read-only status commands for each system", (*page).commands},
 		{"gates", "the stages of a write, and the hypothesis for a failure at each", (*page).gates},
 		{"exit-codes", "what each exit code means", (*page).exitCodes},
 		{"format-files", "how to describe your own log format", (*page).formatFiles},
 		{"limits", "what logs without Raft messages can and cannot show", (*page).limits},
-		{"logging", "what to log so that a program can be diagnosed", (*page).logging},
+		{"logging", "how to trace a program, and what to log", (*page).logging},
 		{"restore", "how to recover when the only member, or every member, is damaged", (*page).restore},
 		{"systems", "the supported systems", (*page).systems},
 	}})
@@ -362,19 +355,6 @@ func (p *page) doc(d hypotheses.Doc) {
 	p.block("Causes", strings.Join(causes, ", "))
 }
 
-func (p *page) rule(r hypotheses.Rule, subject string) {
-	effect := "Raft needs it to make progress. A deviation can explain a failed test, and is a hint in a passing one."
-	switch {
-	case r.IsUnsafe:
-		effect = "It protects safety. A proven deviation makes the run UNSAFE, even if its test passes."
-	case r.IsMust:
-		effect = "It protects safety. A deviation can explain a failed test, and does not fail a passing one."
-	}
-	p.text("", r.Name+": "+r.Title)
-	p.block("Rule", "Traces of "+subject+" are checked against this rule, in the part "+r.Part+". "+effect)
-	p.block("Next step", r.NextStep)
-}
-
 // alike lists the causes that logs cannot distinguish from this one.
 func (p *page) alike(name string) {
 	for _, c := range hypotheses.Alikes() {
@@ -518,7 +498,7 @@ func (p *page) formatFiles() {
 }
 
 func (p *page) logging() {
-	p.WriteString(goGuide + "\n")
+	p.WriteString(traceGuide + "\n" + goGuide + "\n")
 	p.WriteString(strings.TrimSpace(raftlog.GoGuide))
 	p.WriteString("\n\n")
 	p.WriteString(strings.TrimSpace(raftlog.RustGuide))

@@ -8,6 +8,9 @@ import (
 	"github.com/raftdiag/raftdiag"
 )
 
+//go:embed logging/trace.md
+var traceGuide string
+
 //go:embed logging/go.md
 var goGuide string
 
@@ -40,11 +43,14 @@ func helperLanguages() []string {
 
 // lineFields are the fields of a line other than its time.
 var lineFields = []struct{ name, doc string }{
-	{"node", "ID of the node that logs the line. It is a number, and may be 0"},
+	{"node", "ID of the node that logs the line: a name or a number, which may be 0"},
 	{"kind", "the event, from the table below"},
 	{"term", "the node's current term. For a message, the term that it carries; for entry and appended, the entry's term"},
 	{"index", "log index, starting at 1. MsgApp: prevLogIndex. MsgAppResp: the last matching index, or the rejected prevLogIndex. " +
 		"MsgVote: lastLogIndex"},
+	{"log_term", "MsgApp: prevLogTerm. MsgVote and MsgPreVote: lastLogTerm"},
+	{"vote", `in boot and hardstate: votedFor. Write "0" for no vote, and omit the field for a vote for node 0`},
+	{"last", "in boot and appended: the last index of the log, or 0 if it is empty"},
 	{"text", "the error message, verbatim; otherwise empty"},
 	{"type", "message type: MsgApp and MsgAppResp (AppendEntries), MsgVote and MsgVoteResp (RequestVote), " +
 		"MsgPreVote and MsgPreVoteResp, MsgSnap (InstallSnapshot)"},
@@ -60,7 +66,8 @@ var lineKinds = []struct {
 	kind  raftdiag.Kind
 	where string
 }{
-	{raftdiag.Booted, "the node starts"},
+	{raftdiag.Booted, "the node starts; give the term, vote and last index that it has restored"},
+	{raftdiag.HardStateSaved, "the term or the vote is saved, before any message that depends on it"},
 	{raftdiag.Sent, "Raft creates a request or a response"},
 	{raftdiag.HandedOver, "the message is passed to the transport; needed only if it is queued first"},
 	{raftdiag.SendFailed, "the transport returns an error; put it in text"},
@@ -69,7 +76,7 @@ var lineKinds = []struct {
 	{raftdiag.Proposed, "the leader appends the command to its log; give the entry's index"},
 	{raftdiag.ProposalDropped, "the node rejects a client's command"},
 	{raftdiag.ProposalTimedOut, "a client's request times out"},
-	{raftdiag.Appended, "entries up to index are persisted"},
+	{raftdiag.Appended, "the log is saved, truncated or restored; give its last entry's index and term"},
 	{raftdiag.EntryCommitted, "this node's commit index passes index; one line per entry"},
 	{raftdiag.Applied, "the state machine has applied entries up to index"},
 	{raftdiag.Stopped, "the node shuts down"},
@@ -83,8 +90,10 @@ func (p *page) loggingIn(language string) error {
 	}
 	switch language {
 	case "go":
-		p.WriteString(goGuide)
+		p.WriteString(traceGuide + "\n" + goGuide)
 		return nil
+	case "rust":
+		p.line(traceGuide)
 	case "json":
 		p.eventFormat()
 		return nil

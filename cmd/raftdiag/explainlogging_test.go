@@ -37,7 +37,7 @@ var tries = map[string]try{
 	"C++":    {"main.cpp", "event.hpp", "#include \"event.hpp\"\nint main() {\n", "}\n", snake, "false", [][]string{{"c++", "-std=c++17", "-Wall", "-Wextra", "-Werror", "main.cpp"}, {"./a.out"}}},
 	"Python": {"main.py", "event.py", "from event import *\n", "", snake, "False", [][]string{{"python3", "main.py"}}},
 	// Stripping the types leaves JavaScript.
-	"TypeScript": {"main.mjs", "event.mjs", "import { raftFact, raftMessage } from './event.mjs';\n", "", camel, "false", [][]string{{"node", "main.mjs"}}},
+	"TypeScript": {"main.mjs", "event.mjs", "import { raftFact, raftMessage, raftState } from './event.mjs';\n", "", camel, "false", [][]string{{"node", "main.mjs"}}},
 }
 
 var typeOfTypeScript = regexp.MustCompile(`: (number|string|boolean|object)\b`)
@@ -47,12 +47,14 @@ var typeOfTypeScript = regexp.MustCompile(`: (number|string|boolean|object)\b`)
 func TestLoggingHelpers(t *testing.T) {
 	OnlyLong(t)
 	want := []string{
-		`{"node":"1","kind":"boot","term":3,"text":""}`,
-		`{"node":"1","kind":"sent","type":"MsgApp","from":"1","to":"2","term":3,"index":7,"entries":2,"commit":6,"reject":false}`,
-		`{"node":"2","kind":"received","type":"MsgApp","from":"1","to":"2","term":3,"index":7,"entries":2,"commit":0,"reject":false}`,
+		`{"node":"1","kind":"boot","term":3,"vote":"0","last":7}`,
+		`{"node":"3","kind":"hardstate","term":3,"last":7}`,
+		`{"node":"2","kind":"hardstate","term":3,"vote":"1","last":7}`,
+		`{"node":"1","kind":"sent","type":"MsgApp","from":"1","to":"2","term":3,"index":7,"log_term":1,"entries":2,"commit":6,"reject":false}`,
+		`{"node":"2","kind":"received","type":"MsgApp","from":"1","to":"2","term":3,"index":7,"log_term":1,"entries":2,"commit":0,"reject":false}`,
 		`{"node":"2","kind":"sent","type":"MsgAppResp","from":"2","to":"1","term":3,"index":9,"entries":0,"reject":false}`,
-		`{"node":"1","kind":"send_failed","type":"MsgApp","from":"1","to":"3","term":3,"index":7,"entries":2,"reject":false,"text":"dial 3: refused"}`,
-		`{"node":"2","kind":"appended","term":3,"index":9}`,
+		`{"node":"1","kind":"send_failed","type":"MsgApp","from":"1","to":"3","term":3,"index":7,"log_term":1,"entries":2,"reject":false,"text":"dial 3: refused"}`,
+		`{"node":"2","kind":"appended","term":3,"index":9,"last":9}`,
 		`{"node":"1","kind":"entry","term":3,"index":8}`,
 		`{"node":"1","kind":"applied","index":8}`,
 		`{"node":"3","kind":"panic","term":3,"text":"bad page"}`,
@@ -61,7 +63,7 @@ func TestLoggingHelpers(t *testing.T) {
 		t.Run(h.language, func(t *testing.T) {
 			try := tries[h.language]
 			code := h.code()
-			if n := strings.Count(code, "\n"); n > 42 {
+			if n := strings.Count(code, "\n"); n > 60 {
 				t.Errorf("the helper has %d lines", n)
 			}
 			if tool := try.commands[0][0]; !installed(tool) {
@@ -74,13 +76,15 @@ func TestLoggingHelpers(t *testing.T) {
 			if h.language == "Python" {
 				end = "\n"
 			}
-			message, fact := try.name("raftMessage"), try.name("raftFact")
+			message, fact, state := try.name("raftMessage"), try.name("raftFact"), try.name("raftState")
 			program := try.before + strings.Join([]string{
-				fact + `(1, "boot", 3, 0, "")`,
-				message + `(1, "sent", "MsgApp", 2, 3, 7, 2, 6, ` + try.no + `, "")`,
-				message + `(2, "received", "MsgApp", 1, 3, 7, 2, 0, ` + try.no + `, "")`,
-				message + `(2, "sent", "MsgAppResp", 1, 3, 9, 0, 0, ` + try.no + `, "")`,
-				message + `(1, "send_failed", "MsgApp", 3, 3, 7, 2, -1, ` + try.no + `, "dial 3: refused")`,
+				state + `(1, "boot", 3, -1, 7)`,
+				state + `(3, "hardstate", 3, 0, 7)`,
+				state + `(2, "hardstate", 3, 1, 7)`,
+				message + `(1, "sent", "MsgApp", 2, 3, 7, 1, 2, 6, ` + try.no + `, "")`,
+				message + `(2, "received", "MsgApp", 1, 3, 7, 1, 2, 0, ` + try.no + `, "")`,
+				message + `(2, "sent", "MsgAppResp", 1, 3, 9, 0, 0, 0, ` + try.no + `, "")`,
+				message + `(1, "send_failed", "MsgApp", 3, 3, 7, 1, 2, -1, ` + try.no + `, "dial 3: refused")`,
 				fact + `(2, "appended", 3, 9, "")`,
 				fact + `(1, "entry", 3, 8, "")`,
 				fact + `(1, "applied", 3, 8, "")`,

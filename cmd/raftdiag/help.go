@@ -57,7 +57,7 @@ var commonFlags = map[string][]string{
 	"grade":    {"faults", "seeds", "damage", "verbose"},
 	"kube":     {"namespace", "selector", "context", "dry-run", "minutes"},
 	"merge":    {"full", "output", "fail-on", "scan"},
-	"run":      {"logs", "output", "full"},
+	"run":      {"trace", "logs", "output", "full"},
 	"scan":     {"output", "parts", "under", "keep-lines"},
 	"timeline": {"index", "group", "columns", "since", "until"},
 	"watch":    {"until", "serve", "output"},

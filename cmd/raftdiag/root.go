@@ -18,15 +18,19 @@ func newRoot() *cobra.Command {
 	root := &cobra.Command{
 		Use:   "raftdiag INPUT...",
 		Short: "Diagnose a stuck Raft cluster from its logs",
-		Long: `raftdiag reads the logs of a stuck Raft cluster and reports what is wrong, the log
-lines that show it, and the next step. For programs that log their Raft messages (see
-"raftdiag explain logging"), it finds where replication stops. It also reads the stock
-logs of etcd, Consul, NATS, TiKV and others (see "raftdiag explain limits").
+		Long: `raftdiag finds out why a Raft cluster is stuck. For your own program in Go or Rust, put
+"raftdiag run --trace --" before the failing test. That needs no edits, and reports where
+writes stop, which rule was broken and the line of code (see "raftdiag explain logging").
+
+For a running cluster, pass the logs of all nodes. raftdiag reads the stock logs of etcd,
+Consul, NATS, TiKV and others, and reports what is wrong, the log lines that show it, and
+the next step (see "raftdiag explain limits").
 
 Without a command, raftdiag runs analyze. If an INPUT has the name of a command, write
 it as a path, such as ./data.`,
-		Example: `  raftdiag logs/
-  raftdiag run -- go test ./...
+		Example: `  raftdiag run --trace -- go test ./...
+  raftdiag run --trace -- cargo test
+  raftdiag logs/
   raftdiag demo no-response
   raftdiag analyze node1.log node2.log node3.log
   kubectl logs -n kube-system -l component=etcd --prefix --tail=-1 | raftdiag -

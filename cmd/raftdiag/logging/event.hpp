@@ -23,14 +23,23 @@ inline void raft_line(uint64_t node, const std::string& kind, uint64_t term, std
 
 // Logs a message; peer is the other node. Pass leaderCommit as commit for a MsgApp, and -1 otherwise or if unknown.
 inline void raft_message(uint64_t node, const std::string& kind, const std::string& type, uint64_t peer, uint64_t term, uint64_t index,
-                         uint64_t entries, int64_t commit, bool reject, const std::string& text) {
+                         uint64_t log_term, uint64_t entries, int64_t commit, bool reject, const std::string& text) {
     bool arrives = kind == "received" || kind == "step_failed";
     raft_line(node, kind, term, text, ",\"index\":" + std::to_string(index) + ",\"type\":\"" + type + "\",\"from\":\"" + std::to_string(arrives ? peer : node) +
         "\",\"to\":\"" + std::to_string(arrives ? node : peer) + "\",\"entries\":" + std::to_string(entries) +
+        (type == "MsgApp" || type == "MsgVote" || type == "MsgPreVote" ? ",\"log_term\":" + std::to_string(log_term) : "") +
         ",\"reject\":" + (reject ? "true" : "false") + (type == "MsgApp" && commit >= 0 ? ",\"commit\":" + std::to_string(commit) : ""));
 }
 
 // Logs a local event.
 inline void raft_fact(uint64_t node, const std::string& kind, uint64_t term, uint64_t index, const std::string& text) {
-    raft_line(node, kind, term, text, index > 0 ? ",\"index\":" + std::to_string(index) : "");
+    raft_line(node, kind, term, text, (index > 0 ? ",\"index\":" + std::to_string(index) : "") +
+        (kind == "appended" ? ",\"last\":" + std::to_string(index) : ""));
+}
+
+// Logs boot or hardstate. vote is votedFor, or -1 for none; last is the last log index.
+inline void raft_state(uint64_t node, const std::string& kind, uint64_t term, int64_t vote, uint64_t last) {
+    // The format writes 0 for no vote, and omits a vote for node 0.
+    raft_line(node, kind, term, "", ",\"last\":" + std::to_string(last) +
+        (vote == 0 ? "" : ",\"vote\":\"" + std::to_string(vote < 0 ? 0 : vote) + "\""));
 }

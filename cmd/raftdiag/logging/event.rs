@@ -3,13 +3,16 @@ use std::time::{SystemTime, UNIX_EPOCH};
 /// Logs a message; peer is the other node. Pass leaderCommit as commit for a MsgApp, and -1 otherwise or if unknown.
 #[allow(clippy::too_many_arguments)]
 pub fn raft_message(
-    node: u64, kind: &str, typ: &str, peer: u64, term: u64, index: u64, entries: u64, commit: i64, reject: bool,
-    text: &str,
+    node: u64, kind: &str, typ: &str, peer: u64, term: u64, index: u64, log_term: u64, entries: u64, commit: i64,
+    reject: bool, text: &str,
 ) {
     let arrives = kind == "received" || kind == "step_failed";
     let (from, to) = if arrives { (peer, node) } else { (node, peer) };
     let mut more =
         format!(r#","index":{index},"type":"{typ}","from":"{from}","to":"{to}","entries":{entries},"reject":{reject}"#);
+    if matches!(typ, "MsgApp" | "MsgVote" | "MsgPreVote") {
+        more += &format!(r#","log_term":{log_term}"#);
+    }
     if typ == "MsgApp" && commit >= 0 {
         more += &format!(r#","commit":{commit}"#);
     }
@@ -18,8 +21,18 @@ pub fn raft_message(
 
 /// Logs a local event.
 pub fn raft_fact(node: u64, kind: &str, term: u64, index: u64, text: &str) {
-    let more = if index > 0 { format!(r#","index":{index}"#) } else { String::new() };
+    let mut more = if index > 0 { format!(r#","index":{index}"#) } else { String::new() };
+    if kind == "appended" {
+        more += &format!(r#","last":{index}"#);
+    }
     raft_line(node, kind, term, text, &more);
+}
+
+/// Logs boot or hardstate. vote is votedFor, or -1 for none; last is the last log index.
+pub fn raft_state(node: u64, kind: &str, term: u64, vote: i64, last: u64) {
+    // The format writes 0 for no vote, and omits a vote for node 0.
+    let vote = if vote == 0 { String::new() } else { format!(r#","vote":"{}""#, vote.max(0)) };
+    raft_line(node, kind, term, "", &format!(r#","last":{last}{vote}"#));
 }
 
 fn raft_line(node: u64, kind: &str, term: u64, text: &str, more: &str) {

@@ -1,0 +1,67 @@
+package main
+
+import (
+	"maps"
+	"slices"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses"
+	"github.com/raftdiag/raftdiag/internal/phrase"
+	"github.com/raftdiag/raftdiag/internal/reword"
+	"github.com/raftdiag/raftdiag/systems"
+)
+
+func ruleSection(subject string, rules []hypotheses.Rule) section {
+	s := section{title: "Rules for " + subject}
+	for _, r := range rules {
+		s.topics = append(s.topics, topic{r.Name, r.Title, func(p *page) { p.rule(r, subject) }})
+	}
+	return s
+}
+
+func (p *page) rule(r hypotheses.Rule, subject string) {
+	effect := "Raft needs it to make progress. A deviation can explain a failed test, and is a hint in a passing one."
+	switch {
+	case r.IsUnsafe:
+		effect = "It protects safety. A proven deviation makes the run UNSAFE, even if its test passes."
+	case r.IsMust:
+		effect = "It protects safety. A deviation can explain a failed test, and does not fail a passing one."
+	}
+	p.text("", r.Name+": "+r.Title)
+	p.block("Rule", "Traces of "+subject+" are checked against this rule, in the part "+r.Part+". "+effect)
+	p.block("Next step", r.NextStep)
+}
+
+func mistakeSection() section {
+	s, titles := section{title: "Mistakes of a program on a Raft library"}, reword.MistakeTitles()
+	for _, name := range slices.Sorted(maps.Keys(titles)) {
+		s.topics = append(s.topics, topic{name, titles[name], func(p *page) {
+			p.hanging(name+" (mistake): ", "  ", titles[name])
+			step := reword.Advice(name, p.system)
+			p.block("Next step", step)
+			for _, library := range []raftdiag.System{raftdiag.EtcdRaft, raftdiag.HashicorpRaft} {
+				if own := reword.Advice(name, library); own != step && p.system == raftdiag.UnknownSystem {
+					p.block("With "+string(library), own)
+				}
+			}
+		}})
+	}
+	return s
+}
+
+// openraftSection lists the conditions of openraft's pack, which a report names in the field mistake.
+func openraftSection() section {
+	s := section{title: "Faults of a program on openraft"}
+	conditions, _ := systems.Set(nil).Find("openraft").Conditions()             // the tests validate built-in packs
+	fill := phrase.Values{Nodes: []string{"A", "B"}, Who: "nodes A and B"}.Fill // some faults need two nodes
+	for _, name := range slices.Sorted(maps.Keys(conditions)) {
+		if c := conditions[name]; name != c.Cause { // a cause has its own page, for all systems
+			s.topics = append(s.topics, topic{name, fill(c.Says), func(p *page) {
+				p.hanging(name+" (openraft): ", "  ", fill(c.Says))
+				p.block("Reported with the cause", c.Cause)
+				p.block("Next step", fill(c.Step.Says))
+			}})
+		}
+	}
+	return s
+}

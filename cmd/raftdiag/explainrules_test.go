@@ -1,0 +1,64 @@
+package main
+
+import (
+	"io/fs"
+	"os"
+	"regexp"
+	"strings"
+	"testing"
+)
+
+// The names come from the sources, so that a rule that is missing from its table fails too.
+func TestExplainKnowsEveryName(t *testing.T) {
+	tree := os.DirFS("../..")
+	read := func(file string) string {
+		text, err := fs.ReadFile(tree, file)
+		if err != nil {
+			t.Fatal(err)
+		}
+		return string(text)
+	}
+	reference := read("docs/REFERENCE.md") + read("docs/CAUSES.md")
+	placeholder := regexp.MustCompile(`(^|\s)\{[\w.|]+\}|%!|\[\[`)
+	const rule, mistake = `\bRule\{\s*(?:Name: +)?"NAME"`, `(?:newMistake\(|\b[mM]istake(?:, [\w.]+)* = )"NAME"[,\n]`
+	for _, source := range []struct{ files, pattern string }{
+		{"hypotheses/internal/*/*.go", rule},
+		{"internal/testfail/*.go", rule},
+		{"hypotheses/internal/*/*.go", mistake},
+		{"hypotheses/*.go", mistake},
+		{"internal/reword/advice.go", `(?m)^\t"NAME":`},
+		{"systems/openraft/conditions.yaml", `(?m)^NAME:`},
+		{"systems/common/causes.yaml", `(?m)^- name: NAME`},
+	} {
+		pattern, names := regexp.MustCompile(strings.Replace(source.pattern, "NAME", `([a-z0-9-]+)`, 1)), 0
+		files, _ := fs.Glob(tree, source.files) // a bad pattern finds no names
+		for _, file := range files {
+			if strings.HasSuffix(file, "_test.go") {
+				continue
+			}
+			for _, m := range pattern.FindAllStringSubmatch(read(file), -1) {
+				names++
+				name, p := m[1], page{width: 80}
+				if !p.explainName(name) || placeholder.MatchString(p.String()) {
+					t.Errorf("%s: explain %s is missing or has a placeholder:\n%s", file, name, p.String())
+				}
+				if !regexp.MustCompile("\\| `" + name + "` \\| \\w").MatchString(reference) {
+					t.Errorf("%s: the reference does not describe %s (hint: make picture)", file, name)
+				}
+			}
+		}
+		if names == 0 {
+			t.Errorf("nothing in %s matches %s", source.files, pattern)
+		}
+	}
+}
+
+func TestHelpLeadsWithTrace(t *testing.T) {
+	for _, command := range []string{"--help", "explain logging", "explain logging go", "explain logging rust"} {
+		var out strings.Builder
+		code := run(t.Context(), strings.Fields(command), nil, &out, &out)
+		if before, _, ok := strings.Cut(out.String(), "run --trace"); code != 0 || !ok || strings.Count(before, "\n") > 2 {
+			t.Errorf("%s exits with %d, want 0 and --trace in the first three lines:\n%s", command, code, &out)
+		}
+	}
+}
