@@ -10,8 +10,8 @@ import (
 )
 
 const (
-	maxPages     = 14
-	maxPageBytes = 130_000 // of all pages together
+	maxPages     = 16
+	maxPageBytes = 130_000 // of all pages together, without their generated tables
 )
 
 var (
@@ -20,6 +20,8 @@ var (
 	link      = regexp.MustCompile(`\]\(([^) ]+)\)|\b(?:src|srcset)="([^"]+)"`)
 	heading   = regexp.MustCompile(`(?m)^#+ (.*)$`)
 	notInSlug = regexp.MustCompile(`[^\pL\pN _-]`)
+	generated = regexp.MustCompile(`(?s)<!-- (?:begin \S+|drills) -->.*?<!-- (?:end \S+|/drills) -->`)
+	tableRow  = regexp.MustCompile(`(?m)^\|.*\n`)
 	// glossaryTerm matches the terms that CONTRIBUTING.md defines.
 	glossaryTerm = regexp.MustCompile(`(?i)\b(pack|dialect|envelope|sign|hole|voice|gate)s?\b`)
 )
@@ -67,11 +69,14 @@ func TestDocsAreShortAndIndexed(t *testing.T) {
 	_, index, _ := strings.Cut(readPage(t, "README.md"), "\n## Documentation\n")
 	size := 0
 	for _, page := range pages {
-		size += len(readPage(t, page))
+		size += len(generated.ReplaceAllStringFunc(readPage(t, page), func(part string) string {
+			return tableRow.ReplaceAllString(part, "")
+		}))
 		if !strings.Contains(index, "]("+filepath.ToSlash(page)+")") {
 			t.Errorf("the index in README.md lacks %s", page)
 		}
 	}
+	t.Logf("%d pages, %d bytes", len(pages), size)
 	if len(pages) > maxPages || size > maxPageBytes {
 		t.Errorf("docs/ has %d pages and %d bytes, want at most %d and %d", len(pages), size, maxPages, maxPageBytes)
 	}

@@ -51,12 +51,14 @@ func TestREADME(t *testing.T) {
 		make       func() string
 	}{
 		{"README.md", "picture-demo", func() string { return screen(t, bin, demoLogs, demoPicture) }},
-		{"README.md", "picture-trace", func() string { return traceScreen(t, bin) }},
+		{"README.md", "picture-trace", func() string { return traceScreen(t, bin, "") }},
+		{"docs/TUTORIAL.md", "picture-trace", func() string { return traceScreen(t, bin, " -o html=incident.html") }},
 		{"README.md", "picture-etcd", func() string { return screen(t, bin, etcdLogs, etcdPicture) }},
 		{"docs/REPORT.md", "picture", func() string { return screen(t, bin, pictureLogs, picture) }},
 		{"docs/CAUSES.md", "hypotheses", hypothesesTable},
-		{"docs/CAUSES.md", "causes", causesTable},
-		{"docs/CAUSES.md", "violations", violationsTable},
+		{"docs/REFERENCE.md", "causes", causesTable},
+		{"docs/REFERENCE.md", "violations", violationsTable},
+		{"docs/REFERENCE.md", "rules", func() string { return ruleTables(t, bin) }},
 		{"docs/LOGS.md", "systems", systemsList},
 	} {
 		begin, end := "<!-- begin "+part.name+" -->\n", "<!-- end "+part.name+" -->"
@@ -88,28 +90,43 @@ func screen(t *testing.T, bin, dir, command string) string {
 	return "```console\n$ " + command + "\n" + raftdiagRun(t, bin, dir, 1, strings.Fields(command)[1:]...) + "```\n"
 }
 
-// traceScreen returns the diagnosis of a lab solution whose leader counts itself twice, without the output of go test and
-// the paths of this run.
-func traceScreen(t *testing.T, bin string) string {
-	const command = "raftdiag run --trace -- go test -run Minority"
-	dir := t.TempDir()
-	source := filepath.Join(dir, "raft", "raft.go")
-	copyErr := os.CopyFS(dir, os.DirFS("internal/instrument/testdata/lab"))
-	text, readErr := os.ReadFile(source)
-	text = bytes.Replace(text, []byte("copies := 1"), []byte("copies := 2"), 1)
-	if err := errors.Join(copyErr, readErr, os.WriteFile(source, text, 0o666)); err != nil {
+// traceScreen returns the diagnosis of examples/miniraft, without the output of go test and the paths of this run.
+func traceScreen(t *testing.T, bin, flags string) string {
+	command, dir := "raftdiag run --trace"+flags+" -- go test", t.TempDir()
+	if err := os.CopyFS(dir, os.DirFS("examples/miniraft")); err != nil {
 		t.Fatal(err)
 	}
 	var stderr bytes.Buffer
 	cmd := exec.Command(bin, strings.Fields(command)[1:]...)
-	cmd.Dir, cmd.Stderr = filepath.Dir(source), &stderr
-	cmd.Env = append(cmd.Environ(), "COLUMNS=80", "LC_ALL=C.UTF-8", "RAFTDIAG_ARTIFACTS="+dir)
+	cmd.Dir, cmd.Stderr = dir, &stderr
+	cmd.Env = append(cmd.Environ(), "COLUMNS=100", "LC_ALL=C.UTF-8", "RAFTDIAG_ARTIFACTS="+dir)
 	err := cmd.Run()
-	diagnosis := regexp.MustCompile(`(?s)\n(UNSAFE .*?\n)\n?More:`).FindSubmatch(stderr.Bytes())
+	diagnosis := regexp.MustCompile(`(?s)\n(DOWN .*?\n)\n?More:`).FindSubmatch(stderr.Bytes())
 	if cmd.ProcessState.ExitCode() != 1 || diagnosis == nil {
 		t.Fatalf("%s: %v\n%s", command, err, &stderr)
 	}
 	return "```console\n$ " + command + "\n...\n" + string(diagnosis[1]) + "```\n"
+}
+
+// ruleTables returns the sections of explain's list between the violations and the log formats.
+func ruleTables(t *testing.T, bin string) string {
+	_, list, _ := strings.Cut(raftdiagRun(t, bin, ".", 0, "explain"), "\nSafety violations\n")
+	list, _, ok := strings.Cut(list, "\n\nLog formats\n")
+	if !ok {
+		t.Fatal("explain does not list the violations and then the log formats")
+	}
+	list = regexp.MustCompile(`\n {3,}`).ReplaceAllString(list, " ") // wrapped titles
+	var w strings.Builder
+	for _, section := range strings.Split(list, "\n\n")[1:] {
+		rows := strings.Split(section, "\n  ")
+		fmt.Fprintf(&w, "## %s\n\n| Name | Meaning |\n| --- | --- |\n", rows[0])
+		for _, row := range rows[1:] {
+			name, title, _ := strings.Cut(row, " ")
+			fmt.Fprintf(&w, "| `%s` | %s |\n", name, strings.TrimSpace(title))
+		}
+		w.WriteString("\n")
+	}
+	return w.String()
 }
 
 func hypothesesTable() string {

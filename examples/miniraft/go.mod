@@ -1,0 +1,3 @@
+module miniraft
+
+go 1.26
