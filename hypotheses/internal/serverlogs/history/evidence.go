@@ -90,6 +90,7 @@ func GatherEvidence(logs []*timeline.Speaker, o check.Options) *Evidence {
 	e.dropReplayedRecords()
 	e.markWrongPorts()
 	e.markWrongNames()
+	e.dropEarlySelfDials()
 	e.sortFacts()
 	e.markWitnesses()
 	return e

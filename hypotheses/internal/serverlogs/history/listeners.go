@@ -83,3 +83,18 @@ func (f *Fact) blameCaller(condition string) {
 	line.Symptom, symptom.Condition, symptom.What, symptom.Peer = &symptom, condition, "voter address", nil
 	f.Sighting, f.Sign, f.Trouble, f.About = &line, raftdiag.JoinFailed, raftdiag.NoTrouble, nil
 }
+
+// dropEarlySelfDials drops a node's refused connections to itself from before it listens. A starting Kafka node asks any
+// voter for the leader, and nothing would ever end that error.
+func (e *Evidence) dropEarlySelfDials() {
+	const lag = raftdiag.Stamp(time.Second) // another thread logs the refusal
+	listensAt := map[*Member]raftdiag.Stamp{}
+	for _, f := range e.Facts {
+		if f.What() == listeningPort {
+			listensAt[f.By] = max(listensAt[f.By], f.End+lag)
+		}
+	}
+	e.Facts = slices.DeleteFunc(e.Facts, func(f *Fact) bool {
+		return f.Trouble == raftdiag.Refused && f.About == f.By && f.End < listensAt[f.By]
+	})
+}
