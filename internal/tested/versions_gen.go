@@ -11,6 +11,7 @@ var versions = map[raftdiag.System][]string{
 	"etcd":           {"3.4.15", "3.5.35", "3.6.16"},
 	"etcd-raft":      {"3.6"},
 	"hashicorp-raft": {"1.7.3"},
+	"kafka":          {"3.9.1", "4.3.1"},
 	"kubeadm":        {"1.34 with etcd 3.6"},
 	"nats":           {"2.15.2"},
 	"nomad":          {"1.11.3"},

@@ -30,4 +30,5 @@
 //
 // A [Drill] also tests the repair (docs/DRILLS.md). A [Site] is a set of machines with a [product] installed, a [Stage]
 // breaks it and tracks acknowledged writes, and an [operator] follows raftdiag's steps until there is an [Outcome].
+// Kafka has no scenarios: each of its drills leaves recordings from before the fault, during it and after the repair.
 package main

@@ -87,10 +87,15 @@ func (d *Drill) run(ctx context.Context, raftdiag, dir string, rounds int) (*Out
 	}
 	s.form()
 	s.write(firstWrites, 1)
+	if d.Prepare == nil { // otherwise the fault may already be there
+		d.record(s, dir, Truth{Healthy: true, Writes: firstWrites})
+	}
+	truth := Truth{Start: now()}
 	s.do(func() error { d.Break(s); return s.err })
 	broken := time.Now()
-	s.tryWrites()
+	truth.Writes, truth.FailedWrites = len(s.remaining()), s.tryWrites()
 	s.wait(time.Until(broken.Add(s.product.notice)))
+	d.record(s, dir, truth)
 	if s.err != nil {
 		s.saveLogs(dir) // for debugging
 		return nil, fmt.Errorf("inject the outage: %w", s.err)
@@ -112,6 +117,7 @@ func (d *Drill) run(ctx context.Context, raftdiag, dir string, rounds int) (*Out
 		}
 		o.outputs = map[string]string{}
 		o.follow(&out.Last)
+		truth.End = now()
 		out.Problem = retry(ctx, 2*s.product.notice, func() (err error) {
 			if out.Lost, err = s.checkWrites(); err == nil && out.Lost > d.Doomed {
 				err = fmt.Errorf("%d acknowledged writes are missing", out.Lost)
@@ -124,6 +130,7 @@ func (d *Drill) run(ctx context.Context, raftdiag, dir string, rounds int) (*Out
 		if out.IsRepaired = out.Problem == nil; out.IsRepaired {
 			o.outputs = nil              // they predate the repair
 			s.wait(s.product.notice / 2) // let the servers log the recovery
+			d.record(s, dir, truth)
 		} else {
 			fmt.Fprintf(&transcript, "not repaired: %v\n", out.Problem)
 		}

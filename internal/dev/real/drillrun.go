@@ -48,10 +48,15 @@ func runDrills(ctx context.Context, args []string) error {
 	outcomes, failures := make([]*Outcome, len(list)), make([]error, len(list))
 	slots := make(chan struct{}, *jobs)
 	var wg sync.WaitGroup
+	var kafka sync.Mutex // the starting JVMs of one cluster cause elections in another
 	for i, d := range list {
 		slots <- struct{}{}
 		wg.Go(func() {
 			defer func() { <-slots }()
+			if strings.HasPrefix(d.Product, "kafka") {
+				kafka.Lock()
+				defer kafka.Unlock()
+			}
 			if outcomes[i], failures[i] = d.run(ctx, *raftdiag, filepath.Join(*dir, d.path()), *rounds); failures[i] != nil {
 				failures[i] = fmt.Errorf("%s: %w", d.path(), failures[i])
 				fmt.Printf("%-36s FAILED\n", d.path())

@@ -23,6 +23,7 @@ func drills() []*Drill {
 		onProduct("etcd-mixed", oldVersionJoins),
 		onProduct("etcd-3.5", survivorRestarted, newestRestarted, logDamaged, quotaByHistory, portTaken),
 		onProduct("etcd-debian", twoKilled, survivorRestarted, quotaByHistory),
+		kafkaDrills(), // last, since they run one at a time
 	)
 }
 

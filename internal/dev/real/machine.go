@@ -119,7 +119,9 @@ func (s *Site) addMachine() (*machine, error) {
 	if err := m.mountDisk(i == 0 && s.product.hasFuseDisk); err != nil {
 		return nil, fmt.Errorf("mount the disk of %s: %w", m.name, err)
 	}
-	if out, err := exec.Command("cp", "-a", "/etc/passwd", "/etc/group", "/etc/alternatives", "/etc/ld.so.cache", m.path("/etc")).CombinedOutput(); err != nil {
+	java, _ := filepath.Glob("/etc/java*") // the pattern is well formed
+	args := append([]string{"-a", "-t", m.path("/etc"), "/etc/passwd", "/etc/group", "/etc/alternatives", "/etc/ld.so.cache"}, java...)
+	if out, err := exec.Command("cp", args...).CombinedOutput(); err != nil {
 		return nil, fmt.Errorf("make /etc of %s: %w: %s", m.name, err, out)
 	}
 	if err := s.configure(m); err != nil {
@@ -175,7 +177,7 @@ func serviceUser() int {
 func (s *Site) configure(m *machine) error {
 	p := s.product
 	files := p.settings(s, m)
-	files["/etc/hosts"] = "127.0.0.1 localhost\n" + m.ip + " " + m.name + "\n"
+	files["/etc/hosts"] = "127.0.0.1 localhost\n" + m.ip + " " + m.name + "\n" + files["/etc/hosts"]
 	files["/etc/profile"] = "export XDG_CONFIG_HOME=$HOME/.config PATH=/mnt/bin:/usr/sbin:/usr/bin:/sbin:/bin\n" +
 		"for f in /mnt/profile /etc/profile.product; do [ ! -f $f ] || . $f; done\n"
 	files["/etc/systemd/system/"+p.unit+".service"] = fmt.Sprintf("[Service]\nUser=%d\nEnvironment=TMPDIR=/var/tmp\nEnvironmentFile=-/etc/default/%s\nExecStart=%s\nX-Ready=%s\n", serviceUser(), p.unit, p.command, p.ready)

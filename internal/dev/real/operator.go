@@ -49,7 +49,7 @@ var (
 	placeholder = regexp.MustCompile(`(?:^|[ =/,:'"\[])([A-Z]{2}[A-Z0-9_]*)(?:$|[ /,:.'"\]])`)
 	lossWarning = regexp.MustCompile(`destroys [^.]*\b(writes|messages|changes)\b`)
 	everyone    = regexp.MustCompile(`^(every|each) (member|server|voter|node)(,| \(|$)`)
-	changed     = regexp.MustCompile(`^each (member|server) whose .* changed$`)
+	changed     = regexp.MustCompile(`^each ((member|server) whose .* changed|node that you do not keep)$`)
 )
 
 // findPlaceholder returns a word that the reader of a command is to fill in, or "".
@@ -127,7 +127,7 @@ func (o *operator) inSession(command string) string {
 	if command == "vault operator unseal" {
 		return fmt.Sprintf("(sleep 2; echo %s; sleep 1) | script -qec '%s' /dev/null", o.product.unsealKey, command)
 	}
-	return "[ ! -f ~/session ] || . ~/session\ntrap 'declare -p | grep -E \"^declare -- [A-Z]+_(DIR|PATH)=\" >~/session' EXIT\n" + command
+	return "[ ! -f ~/session ] || . ~/session\ntrap 'declare -p | grep -E \"^declare -- [A-Z]+_(DIR|PATH|LIST|ID)=\" >~/session' EXIT\n" + command
 }
 
 func (o *operator) doChores(says string) {
@@ -159,11 +159,11 @@ func (o *operator) findTargets(on string) ([]*machine, bool) {
 // with nil for a name that none has.
 func (o *operator) findMachines(list string) (machines []*machine) {
 	for name := range strings.SplitSeq(strings.ReplaceAll(list, " and ", ", "), ", ") {
-		name = strings.TrimPrefix(name, "rabbit@")
+		name = strings.TrimPrefix(strings.TrimPrefix(name, "rabbit@"), "nodes ")
 		name, _, _ = strings.Cut(strings.TrimSuffix(strings.TrimPrefix(name, "node "), ".global"), ":")
 		var found *machine
 		for _, m := range o.machines {
-			if name == m.name || name == m.ip {
+			if name == m.name || "m"+name == m.name || name == m.ip {
 				found = m
 			}
 		}

@@ -15,8 +15,10 @@ import (
 // ports, and its default timers and log level. Each site has its own value.
 type product struct {
 	title    string // as listed under "tried" in remedies.yaml
+	version  string // set if its drills are also saved as recordings
 	unit     string
 	programs map[string]source
+	format   string // prepares the data directory before the first start; may be empty
 	command  string
 	ready    string // matches the line that signals readiness
 	port     int    // for clients
@@ -50,6 +52,10 @@ func newProduct(name string) *product {
 		return p
 	case "rabbitmq":
 		return newRabbitProduct()
+	case "kafka-3.9-static", "kafka-3.9-dynamic":
+		return newKafkaProduct("3.9.1", strings.HasSuffix(name, "dynamic"))
+	case "kafka-4.3-static", "kafka-4.3-dynamic":
+		return newKafkaProduct("4.3.1", strings.HasSuffix(name, "dynamic"))
 	case "vault":
 		return newVaultProduct()
 	case "consul":

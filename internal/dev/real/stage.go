@@ -55,6 +55,11 @@ func (s *Stage) wipe(numbers ...int) {
 	s.sh("find "+s.product.dataDir+" -mindepth 1 -delete", numbers...)
 }
 
+// format runs a command that prepares a machine's data directory, and hands the files to the service's user.
+func (s *Stage) format(command string, number int) {
+	s.sh(fmt.Sprintf("%s && chown -R %d %s", command, serviceUser(), s.product.dataDir), number)
+}
+
 // link sets what happens to the packets to and from these machines.
 func (s *Stage) link(p Policy, numbers ...int) {
 	for _, n := range numbers {
@@ -109,6 +114,11 @@ const formTime = 8 * time.Minute
 // form starts all servers, and waits until they are a cluster.
 func (s *Stage) form() {
 	for _, m := range s.machines {
+		if s.product.format != "" {
+			s.format(s.product.format, m.index+1)
+		}
+	}
+	for _, m := range s.machines {
 		s.start(m.index + 1)
 	}
 	s.do(func() error { return retry(s.ctx, formTime, func() error { return s.product.form(s.Site) }) })
@@ -155,11 +165,14 @@ func (s *Stage) damage(number int, pattern string, change func(file string) erro
 	})
 }
 
-// tryWrites attempts a write through every machine, as the clients of a broken cluster would.
-func (s *Stage) tryWrites() {
+// tryWrites attempts a write through every machine, as the clients of a broken cluster would, and counts the failures.
+func (s *Stage) tryWrites() (failed int) {
 	for _, m := range s.remaining() {
-		s.product.write(s.Site, m, "knock", 16) // it is expected to fail
+		if s.product.write(s.Site, m, "knock", 16) != nil {
+			failed++
+		}
 	}
+	return failed
 }
 
 // checkWrites returns the number of acknowledged writes missing from any machine that accepts writes, and an error unless

@@ -1,0 +1,26 @@
+<!-- Kafka's server and tools. The property kafka is the release, and the profile is its major version. -->
+<project>
+  <modelVersion>4.0.0</modelVersion>
+  <groupId>raftdiag</groupId>
+  <artifactId>kafka-drills</artifactId>
+  <version>0</version>
+  <dependencies>
+    <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka_2.13</artifactId><version>${kafka}</version></dependency>
+    <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-tools</artifactId><version>${kafka}</version></dependency>
+  </dependencies>
+  <profiles>
+    <profile>
+      <id>3</id>
+      <dependencies>
+        <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-reload4j</artifactId><version>1.7.36</version></dependency>
+      </dependencies>
+    </profile>
+    <profile>
+      <id>4</id>
+      <dependencies>
+        <dependency><groupId>org.apache.logging.log4j</groupId><artifactId>log4j-slf4j-impl</artifactId><version>2.25.4</version></dependency>
+        <dependency><groupId>org.apache.logging.log4j</groupId><artifactId>log4j-1.2-api</artifactId><version>2.25.4</version></dependency>
+      </dependencies>
+    </profile>
+  </profiles>
+</project>
