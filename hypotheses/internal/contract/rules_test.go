@@ -152,7 +152,8 @@ func TestLateReadyPrecedesItsEffects(t *testing.T) {
 
 func TestNoResponseNeedsAnAppend(t *testing.T) {
 	script := `2 new; 1 campaign Role="Leader" Term=1 Lead=1; 1 propose Last=1; 2 take part="messages"
-		1 ready number=1 entries=[[1,1,0,5,0]] messages=[MsgApp(1,2,1,0)]; 1 take number=1 part="messages"; 1 advance number=1
+		1 ready number=1 entries=[[1,1,0,5,0]] messages=[["MsgApp",1,2,1,0,0,0,0,false,0,0,[[1,1,0,5,0]],null]]
+		1 take number=1 part="messages"; 1 advance number=1
 		2 ready number=1 messages=[MsgHeartbeatResp(2,3,1,0)]; 2 take number=1 part="messages"; 2 advance number=1;`
 	for i := 2; i < 40; i++ {
 		script += fmt.Sprintf(`1 ready number=%d messages=[MsgHeartbeat(1,2,1,0)] progress=[[1,1,2,"Replicate",false],[2,0,1,"Probe",true]]
