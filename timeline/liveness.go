@@ -227,7 +227,8 @@ func (t *Timeline) CommitLag(ten *Tenure, f *Lane, p Patience) (lag CommitLag, o
 		lag.Messages = f.Count(raftdiag.Received, first, f.hi)
 		lag.Receipt, _ = f.Last(raftdiag.Received, f.hi)
 	}
-	if p.Whole {
+	// A Ready loop may step many messages at once, and shows its commit index only in the next Ready.
+	if awaitsReady := f.kinds[raftdiag.Ready] > 0 && f.Count(raftdiag.Ready, first, f.hi) == 0; p.Whole && !awaitsReady {
 		return lag, lag.Messages >= p.Rounds
 	}
 	return lag, lag.Messages >= healedFactor*p.Rounds && f.Passed(p, healedFactor, first, f.hi) && !f.atOnce(first, f.hi)
