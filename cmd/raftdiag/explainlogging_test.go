@@ -47,7 +47,7 @@ var typeOfTypeScript = regexp.MustCompile(`: (number|string|boolean|object)\b`)
 func TestLoggingHelpers(t *testing.T) {
 	OnlyLong(t)
 	want := []string{
-		`{"node":"1","kind":"boot","term":3,"vote":"0","last":7}`,
+		`{"node":"1","kind":"boot","term":3,"vote":"0","last":7,"text":""}`,
 		`{"node":"3","kind":"hardstate","term":3,"last":7}`,
 		`{"node":"2","kind":"hardstate","term":3,"vote":"1","last":7}`,
 		`{"node":"1","kind":"sent","type":"MsgApp","from":"1","to":"2","term":3,"index":7,"log_term":1,"entries":2,"commit":6,"reject":false}`,
