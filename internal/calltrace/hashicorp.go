@@ -126,8 +126,6 @@ func (n *Instance) noteHashicorp(c *Call) {
 	case c.Op == Send:
 		n.peers[c.Message.To] = true
 		n.created.Put(c.Message.Key, true)
-	case c.Op == Bootstrapped:
-		n.noteWritten(1, 1)
 	case c.isTeardown:
 		n.teardown = c.Time
 	case c.Op == Start, len(c.Entries) > 0 && c.Entries[len(c.Entries)-1].Data != 0:

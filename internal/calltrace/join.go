@@ -85,6 +85,9 @@ func (s *census) joinByMessages() {
 
 // joinByLog joins n to an instance that wrote the entry with which it starts. That covers a restart of all nodes.
 func (s *census) joinByLog(n *Instance) {
+	if n.IsHashicorp() && n.Last == 1 { // every bootstrap writes that entry
+		return
+	}
 	hasFailed := n.Creation != nil && n.Creation.State == nil // it shows no log
 	joinNearest(n, preferOwnProcess(n, filter(s.byID[n.ID], func(o *Instance) bool {
 		written, ok := o.written[n.LastTerm]

@@ -23,7 +23,13 @@ func describeCall(line string) string {
 	}
 	rest := ""
 	if keys := laterKey.FindAllStringIndex(line, -1); keys != nil && strings.HasSuffix(line, "…") { // drop the truncated value
-		line, rest = line[:keys[len(keys)-1][0]]+"}}", " …"
+		last := keys[len(keys)-1][0]
+		if header, _, ok := strings.Cut(line[last:], ",[["); ok && strings.HasPrefix(header, `,"message":`) { // only its entries
+			line = line[:last] + header + "]}}"
+		} else {
+			line = line[:last] + "}}"
+		}
+		rest = " …"
 	}
 	decoder := json.NewDecoder(strings.NewReader(line))
 	if decoder.UseNumber(); decoder.Decode(&e) != nil || e.Kind != "call" || e.Node == nil {
@@ -49,7 +55,8 @@ func describeCall(line string) string {
 	add(" #%v", c["number"])
 	m := c["message"]
 	add(" %v %v->%v term=%v index=%v", at(m, 0), at(m, 1), at(m, 2), at(m, 3), at(m, 5))
-	add(" last=%v term=%v vote=%v commit=%v applied=%v", c["last"], at(c["state"], 1), at(c["state"], 2), at(c["state"], 4), c["applied"])
+	add(" last=%v term=%v vote=%v commit=%v", c["last"], at(c["state"], 1), at(c["state"], 2), at(c["state"], 4))
+	add(" applied=%v", c["applied"])
 	add(" voters=%v", at(c["conf"], 0))
 	add(" snapshot=%v", at(c["snapshot"], 0))
 	for _, key := range []string{"entries", "committed_entries"} {

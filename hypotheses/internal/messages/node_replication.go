@@ -234,8 +234,12 @@ func (in *input) findIsolatedNode(n raftdiag.NodeID) []*result {
 			found = []cause{{"partition", []raftdiag.NodeID{n}, fmt.Sprintf("node %s campaigns alone while the others have a leader", n),
 				in.quote(l.Proof(v.From), "no leader from here on")}}
 		}
-		return one(in.newDegraded(l.Proof(v.From), found,
-			fmt.Sprintf("node %s was isolated and campaigned %s while the others had a leader", n, phrase.Times(v.Campaigns))))
+		r := in.newDegraded(l.Proof(v.From), found,
+			fmt.Sprintf("node %s was isolated and campaigned %s while the others had a leader", n, phrase.Times(v.Campaigns)))
+		if all := l.Vacancies(); !all[len(all)-1].Open && l.Commits(all[len(all)-1].To) > 0 {
+			r.To = momentAt(l.Proof(v.To))
+		}
+		return one(r)
 	}
 	return nil
 }
