@@ -33,7 +33,8 @@ type cluster struct {
 	forwards    bool // followers pass proposals to the leader
 	nodes       map[int]*server
 	requests    sync.WaitGroup
-	err         error // the first step of the scenario that failed
+	ended       time.Time // the scenario, before the servers are killed
+	err         error     // the first step of the scenario that failed
 
 	mu     sync.Mutex // guards the fields below, and the samples of each server
 	writes []write

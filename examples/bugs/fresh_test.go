@@ -20,7 +20,7 @@ import (
 
 // freshRuns are recorded on every change. $RUNS replaces them by other patterns, such as hooks/hashicorp-*.
 const freshRuns = `adapter/*-healthy adapter/etcd-lose-resp adapter/hashicorp-fsm-blocks adapter/own-match-not-updated
-	hooks/*-healthy-snapshot hooks/etcd-apply-blocks hooks/hashicorp-restore-fails`
+	hooks/*-healthy-snapshot hooks/etcd-lose-resp hooks/hashicorp-restore-fails`
 
 // TestFresh grades new recordings, so that the stored ones cannot hide a fault in a tracer. A server is traced by its own
 // calls of an adapter, or by the hooks of run --trace.
@@ -96,7 +96,7 @@ func gradeFresh(t *testing.T, r run, binary string, hasHooks bool) error {
 	}
 	input := filepath.Join(logs, "*.log.zst")
 	if hasHooks {
-		new(libtrace.Tracer).Finish(&goshim.Test{Dir: calls})
+		new(libtrace.Tracer).Finish(&goshim.Test{Dir: calls, Returned: c.ended})
 		input = filepath.Join(calls, goshim.TraceFile)
 	}
 	report, err := diagnose.Files(t.Context(), input)

@@ -9,6 +9,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"time"
 
 	"github.com/klauspost/compress/zstd"
 )
@@ -75,6 +76,7 @@ func execute(r run, c *cluster) (map[string][]byte, error) {
 	if r.scenario(c); c.err != nil {
 		return nil, c.err
 	}
+	c.ended = time.Now()
 	o, files := c.outcome(), map[string][]byte{}
 	for id := range c.nodes {
 		text, err := os.ReadFile(c.logPath(id))

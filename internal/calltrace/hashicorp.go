@@ -1,6 +1,8 @@
 package calltrace
 
 import (
+	"slices"
+
 	"github.com/tidwall/gjson"
 
 	"github.com/raftdiag/raftdiag"
@@ -130,6 +132,20 @@ func (n *Instance) noteHashicorp(c *Call) {
 		n.teardown = c.Time
 	case c.Op == Start, len(c.Entries) > 0 && c.Entries[len(c.Entries)-1].Data != 0:
 		n.lastWork = c.Time
+	}
+}
+
+// joinLoneServers joins concurrent processes of one program that each run a node without any peer. They were probably meant to
+// form a cluster, and each would look healthy alone.
+func (s *census) joinLoneServers() {
+	lone := filter(s.instances, func(n *Instance) bool {
+		hasPeer := slices.ContainsFunc(n.Cluster.Instances, func(o *Instance) bool { return o.ID != n.ID || len(o.peers) > 1 })
+		return n.IsHashicorp() && !hasPeer && n.process.hasOneID()
+	})
+	for i, n := range lone {
+		if k := slices.IndexFunc(lone[:i], func(o *Instance) bool { return o.ID != n.ID && o.Program == n.Program && o.Overlaps(n) }); k >= 0 {
+			joinNearest(n, lone[k:k+1])
+		}
 	}
 }
 

@@ -43,6 +43,7 @@ func (t *Trace) Join(testOf TestOf) {
 	for _, n := range s.instances {
 		s.joinByPeerIDs(n)
 	}
+	s.joinLoneServers()
 	for _, n := range s.instances {
 		if n.Cluster.Calls == 0 {
 			n.Cluster.complete()

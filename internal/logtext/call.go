@@ -8,6 +8,9 @@ import (
 	"strings"
 )
 
+// nodeZero is raftdiag.NodeZero, the number of node 0 in a trace of calls.
+const nodeZero = "18446744073709486080"
+
 var laterKey = regexp.MustCompile(`,"\w+":`)
 
 // describeCall summarises an event of kind call, whose tuples are unreadable: "node 1: ready #3 entries=4..6".
@@ -72,5 +75,5 @@ func describeCall(line string) string {
 	add("; Storage ends at %v", at(c["stored_log"], 1))
 	add(": %v", c["error"])
 	add(": panic: %v", c["panic"])
-	return Safe(text) + rest
+	return Safe(strings.ReplaceAll(text, nodeZero, "0")) + rest
 }

@@ -78,7 +78,9 @@ func (n *node) checkServersEnd() {
 	case tried != nil:
 		n.deviate(bootstrapRefused, hint, tried).because(n.Creation)
 	case waiting != nil:
-		n.deviate(notBootstrapped, hint, n.Creation).because(waiting)
+		hasCluster := slices.ContainsFunc(n.listOthers(), func(o *calltrace.Instance) bool { return len(o.Conf.Voters) > 0 })
+		isStuck := !hasCluster && n.judgedAfter(n.Creation) >= 2*lasting // a node may wait a while to be added
+		n.deviate(notBootstrapped, faultIf(isStuck, latent), n.Creation).because(waiting)
 	}
 	for _, c := range g.changes {
 		isMoot := c.Method != "RemoveServer" && slices.Contains(n.servers, calltrace.Server{ID: c.Peer, Name: c.Name, Address: c.Address})
@@ -99,7 +101,8 @@ func (n *node) checkBootstrap() {
 	}
 	for _, o := range n.cluster.nodes {
 		if b := o.founding; b != nil && b.Time < own.Time && !b.Conf.Equal(*own.Conf) {
-			n.deviate(bootstrapConflict, faultIf(n.hasLed && o.hasLed, hint), own, own.Conf.Voters, o.ID, b.Conf.Voters).because(b)
+			isSplit := n.hasLed && o.hasLed && n.IsProvenPeer(o.Instance)
+			n.deviate(bootstrapConflict, faultIf(isSplit, hint), own, own.Conf.Voters, o.ID, b.Conf.Voters).because(b)
 			return
 		}
 	}

@@ -217,3 +217,15 @@ func TestLostMessagesDoNotAccuseTheNetwork(t *testing.T) {
 		t.Errorf("%s %s", a.Headline, a.Because)
 	}
 }
+
+func TestServersWithoutPeersAreNotHealthy(t *testing.T) {
+	const leads = `%[1]d new pid=%[1]d conf=[[%[1]d],[],[]]; %[1]d start conf=[[%[1]d],[],[]]; %[1]d term term=2; %[1]d role role="Leader";`
+	for _, script := range []string{
+		fmt.Sprintf(leads, 1) + fmt.Sprintf(leads, 2) + "1 commit index=2; 2 commit index=2",
+		"1 new conf=[[],[],[]]; 1 start conf=[[],[],[]]; wait; wait; 1 leaderless",
+	} {
+		if a := judge(t, raftdiag.NoTest, save(t, expand("hashicorp;"+script))).Answer; a.State == raftdiag.Fine {
+			t.Errorf("%s: %s", script, a.Headline)
+		}
+	}
+}
