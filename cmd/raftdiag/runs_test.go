@@ -81,7 +81,8 @@ func TestOlderLogsHideNoOutage(t *testing.T) {
 					outages++
 					differs := whole.State != alone.State || !slices.Equal(whole.Nodes, alone.Nodes)
 					if whole.State == raftdiag.Fine || i == len(runs)-1 && differs {
-						t.Errorf("seed %d: run %d of %d alone: %s\nall runs: %s: %s", seed, i+1, len(runs), alone.Headline, whole.State, whole.Headline)
+						t.Errorf("seed %d: run %d of %d alone: %s\nall runs: %s: %s",
+							seed, i+1, len(runs), alone.Headline, whole.State, whole.Headline)
 					}
 				}
 			}

@@ -4,7 +4,7 @@ title: minikube
 runs: etcd
 # It is set up by kubeadm, but keeps its certificates and data elsewhere, so kubeadm's commands do not work.
 detect: [/var/lib/minikube/]
-adopts: [quota-exceeded]  # tested in a drill
+adopts: [quota-exceeded]  # etcd's documented maintenance; it drops old revisions and moves no files
 client_setup:
   run: alias etcdctl='crictl exec $(crictl ps --name etcd -q) etcdctl --cacert /var/lib/minikube/certs/etcd/ca.crt --cert /var/lib/minikube/certs/etcd/server.crt --key /var/lib/minikube/certs/etcd/server.key'
   does: "on a control-plane node: after minikube ssh, as root, alias etcdctl to run inside the container. This works while the API server is down"

@@ -11,7 +11,8 @@ func scenarios() []*Scenario {
 	var list []*Scenario
 	list = append(list, etcdScenarios("3.6.16")...)
 	list = append(list, hraftScenarios("1.7.3")...)
-	list = slices.Concat(list, libraryScenarios("dqlite", "1.11.1"), libraryScenarios("dragonboat", "3.3.8"), libraryScenarios("jraft", "1.4.0"))
+	list = slices.Concat(list, libraryScenarios("dqlite", "1.11.1"), libraryScenarios("dragonboat", "3.3.8"),
+		libraryScenarios("jraft", "1.4.0"))
 	list = append(list, natsScenarios("2.15.2")...)
 	for _, version := range []string{"3.5.35", "3.4.15", "3.7.3"} {
 		list = append(list, someOf(etcdScenarios("3.6.16"), version, "healthy-plain", "healthy-rolling-restart", "healthy-transfer", "follower-killed-healed",
