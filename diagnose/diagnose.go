@@ -21,8 +21,8 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses"
 	"github.com/raftdiag/raftdiag/internal/calltrace"
 	"github.com/raftdiag/raftdiag/internal/logpath"
+	"github.com/raftdiag/raftdiag/internal/nodenames"
 	"github.com/raftdiag/raftdiag/internal/phrase"
-	"github.com/raftdiag/raftdiag/internal/reword"
 	"github.com/raftdiag/raftdiag/parser"
 	"github.com/raftdiag/raftdiag/timeline"
 )
@@ -185,7 +185,7 @@ func (l *Logs) addInputs(r *raftdiag.Report) *raftdiag.Report {
 	nameWriters(r)
 	r.Notes = append(r.Notes, l.Notes...)
 	if names := l.Timelines.Names; len(names) > 0 {
-		reword.All(r, names.Replace)
+		nodenames.Restore(r, names)
 	}
 	if slices.ContainsFunc(l.Inputs, func(in raftdiag.Input) bool {
 		return in.Format == "events" && phrase.ParseTime(in.First).Year() == 1970

@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"github.com/raftdiag/raftdiag"
-	"github.com/raftdiag/raftdiag/internal/reword"
+	"github.com/raftdiag/raftdiag/internal/nodenames"
 )
 
 // nameNodes replaces hashed IDs by their names, and sorts the lists that were in the order of the hashes.
@@ -13,7 +13,7 @@ func nameNodes(g *raftdiag.Group, names raftdiag.NodeNames) {
 	if len(names) == 0 {
 		return
 	}
-	reword.All(g, names.Replace)
+	nodenames.Restore(g, names)
 	slices.Sort(g.Voters)
 	slices.SortFunc(g.Nodes, func(a, b raftdiag.NodeState) int { return cmp.Compare(a.Node, b.Node) })
 	slices.SortFunc(g.Members, func(a, b raftdiag.MemberState) int { return cmp.Compare(a.Name, b.Name) })

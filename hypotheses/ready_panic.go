@@ -6,7 +6,7 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
-	"github.com/raftdiag/raftdiag/internal/reword"
+	"github.com/raftdiag/raftdiag/internal/mistakes"
 )
 
 // unfinishedReady matches the assertions of RawNode::ready and Raft::become_leader that a new leader's earlier entries were
@@ -30,7 +30,7 @@ func explainReadyPanics(groups []raftdiag.Group, ends check.Endings) {
 			if c.Evidence == nil || !e.IsOngoing() {
 				continue
 			}
-			c.Remedy = reword.Advice(mistake, raftdiag.RaftRs)
+			c.Remedy = mistakes.Advice(mistake, raftdiag.RaftRs)
 			e.Mistake, e.Summary, e.Remedy, e.Causes = mistake, says, c.Remedy, check.PutFirst(e.Causes, []raftdiag.Cause{c})
 			if end := ends.FindLogEnd(g.Group); end != nil {
 				a := end.Claim

@@ -8,7 +8,6 @@ import (
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/answer"
 	"github.com/raftdiag/raftdiag/internal/causes"
-	"github.com/raftdiag/raftdiag/internal/reword"
 )
 
 // maxCauses is how many causes of an episode get remedies.
@@ -34,6 +33,8 @@ func (a Advisor) Advise(r *raftdiag.Report, system func(source string) raftdiag.
 		if whole == raftdiag.Etcd && r.System.Info().Runs == whole { // only a status output shows the distribution
 			whole = r.System
 		}
+		library := answer.LibraryOf(g, cmp.Or(whole, r.System))
+		chooseWords(g, library)
 		for k := range g.Episodes {
 			e := &g.Episodes[k]
 			e.System = cmp.Or(whole, a.systemOfEpisode(e, system), r.System)
@@ -46,13 +47,10 @@ func (a Advisor) Advise(r *raftdiag.Report, system func(source string) raftdiag.
 			a.adviseOperator(g, whole)
 		}
 		if g.IsInstrumented {
-			adviseAuthor(g)
+			adviseAuthor(g, library)
 		}
 		if g.Answer != nil {
 			a.addSteps(g, whole)
-		}
-		if reword.IsRust(whole) && !g.IsInstrumented {
-			reword.ForLibrary(g, whole)
 		}
 	}
 }
@@ -60,7 +58,7 @@ func (a Advisor) Advise(r *raftdiag.Report, system func(source string) raftdiag.
 // adviseEpisode adds the remedies of an episode, for an operator or for the program's author.
 func (a Advisor) adviseEpisode(g *raftdiag.Group, e *raftdiag.Episode) {
 	if g.IsInstrumented {
-		addCodeRemedies(e)
+		addCodeRemedies(e, answer.LibraryOf(g, e.System))
 		return
 	}
 	a.addRemedies(g, e)
@@ -74,7 +72,7 @@ func (a Advisor) adviseEpisode(g *raftdiag.Group, e *raftdiag.Episode) {
 }
 
 // addCodeRemedies gives each cause of an instrumented program's episode the step that points at the code.
-func addCodeRemedies(e *raftdiag.Episode) {
+func addCodeRemedies(e *raftdiag.Episode, library raftdiag.System) {
 	e.Remedies = []raftdiag.Remedy{}
 	point := e.MemberPoint
 	if e.FailurePoint != nil {
@@ -82,7 +80,7 @@ func addCodeRemedies(e *raftdiag.Episode) {
 	}
 	for i := range e.Causes[:min(len(e.Causes), maxCauses)] {
 		c := &e.Causes[i]
-		step := cmp.Or(answer.CodeStep(c.Name, point), c.Remedy)
+		step := cmp.Or(answer.CodeStep(c.Name, point, library), c.Remedy)
 		if i == 0 && e.Mistake != "" {
 			step = e.Remedy
 		}

@@ -40,7 +40,7 @@ func (a Advisor) addSteps(g *raftdiag.Group, system raftdiag.System) {
 	}
 	if a.isForAuthor(g, system) {
 		hasOwnRemedy := system.IsLibrary() && len(remediesOf(a.Packs.Find(system), name)) > 0
-		if dropServerSteps(list); addCodeStep(found, name) && !hasOwnRemedy {
+		if dropServerSteps(list); addCodeStep(found, name, answer.LibraryOf(g, system)) && !hasOwnRemedy {
 			list = nil
 		}
 	}

@@ -7,7 +7,7 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/answer"
-	"github.com/raftdiag/raftdiag/internal/reword"
+	"github.com/raftdiag/raftdiag/internal/causes"
 )
 
 // The author of a program needs to know which part of the code to read, not how to repair a server. This file has
@@ -33,14 +33,14 @@ func (a Advisor) isGuessed(g *raftdiag.Group) bool {
 
 // addCodeStep removes the server commands from an answer's steps, and puts the step for its cause before all but
 // a backup. It reports whether the cause has such a step.
-func addCodeStep(found *raftdiag.Answer, cause string) bool {
+func addCodeStep(found *raftdiag.Answer, cause string, library raftdiag.System) bool {
 	for i := range found.Steps {
 		s := &found.Steps[i]
 		if s.Run = slices.DeleteFunc(s.Run, serverCommand.MatchString); len(s.Run) == 0 {
 			s.On = nil
 		}
 	}
-	step := answer.CodeStep(cause, "")
+	step := answer.CodeStep(cause, "", library)
 	if cause == "" || step == "" {
 		return false
 	}
@@ -79,12 +79,48 @@ func askForMessages(system raftdiag.System) string {
 const askForEvents = "These debug prints were parsed heuristically. To see where a write stops, " +
 	"log each message and entry in raftdiag's event format (see raftdiag explain logging go)."
 
-// adviseAuthor points at the code for each impossible state, and puts all advice into the terms of the program's library.
-func adviseAuthor(g *raftdiag.Group) {
+// adviseAuthor points at the code for each impossible state.
+func adviseAuthor(g *raftdiag.Group, library raftdiag.System) {
 	for i := range g.Violations {
 		if v := &g.Violations[i]; v.Mistake == "" {
-			v.Remedy = cmp.Or(answer.CodeStep(v.Name, ""), v.Remedy)
+			v.Remedy = cmp.Or(answer.CodeStep(v.Name, "", library), v.Remedy)
 		}
 	}
-	reword.ForLibrary(g, g.Library)
+}
+
+// chooseWords gives a group's findings the catalogue's texts for its library, before any advice is composed from them.
+// The judges cannot: the library may show only in another judge's evidence. A text that a judge wrote itself stays.
+func chooseWords(g *raftdiag.Group, library raftdiag.System) {
+	if !causes.IsRust(library) && !causes.RunsOwnLoop(library) {
+		return
+	}
+	list := func(r *causes.Row) []string { return append([]string{r.Title, r.Remedy, r.Rule, r.Ask}, r.Needs...) }
+	choose := func(name string, fields ...*string) {
+		for _, field := range fields {
+			if i := slices.Index(list(causes.Get(name)), *field); i >= 0 && *field != "" {
+				*field = list(causes.For(name, library))[i]
+			}
+		}
+	}
+	chooseAsks := func(findings []raftdiag.Finding) {
+		for i, f := range findings {
+			choose(f.Name, &findings[i].Ask)
+			for k := range f.Missing {
+				choose(f.Name, &f.Missing[k])
+			}
+		}
+	}
+	chooseAsks(g.Hypotheses)
+	for i := range g.Violations {
+		v := &g.Violations[i]
+		choose(v.Name, &v.Title, &v.Remedy, &v.Rule)
+	}
+	for i := range g.Episodes {
+		e := &g.Episodes[i]
+		chooseAsks(e.Hypotheses)
+		for k := range e.Causes {
+			c := &e.Causes[k]
+			choose(c.Name, &c.Title, &c.Summary, &c.Remedy, &c.Rule, &e.Remedy)
+		}
+	}
 }

@@ -6,8 +6,8 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses"
+	"github.com/raftdiag/raftdiag/internal/mistakes"
 	"github.com/raftdiag/raftdiag/internal/phrase"
-	"github.com/raftdiag/raftdiag/internal/reword"
 	"github.com/raftdiag/raftdiag/systems"
 )
 
@@ -33,14 +33,14 @@ func (p *page) rule(r hypotheses.Rule, subject string) {
 }
 
 func mistakeSection() section {
-	s, titles := section{title: "Mistakes of a program on a Raft library"}, reword.MistakeTitles()
+	s, titles := section{title: "Mistakes of a program on a Raft library"}, mistakes.Titles()
 	for _, name := range slices.Sorted(maps.Keys(titles)) {
 		s.topics = append(s.topics, topic{name, titles[name], func(p *page) {
 			p.hanging(name+" (mistake): ", "  ", titles[name])
-			step := reword.Advice(name, p.system)
+			step := mistakes.Advice(name, p.system)
 			p.block("Next step", step)
 			for _, library := range []raftdiag.System{raftdiag.EtcdRaft, raftdiag.HashicorpRaft} {
-				if own := reword.Advice(name, library); own != step && p.system == raftdiag.UnknownSystem {
+				if own := mistakes.Advice(name, library); own != step && p.system == raftdiag.UnknownSystem {
 					p.block("With "+string(library), own)
 				}
 			}

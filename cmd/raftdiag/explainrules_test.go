@@ -26,7 +26,7 @@ func TestExplainKnowsEveryName(t *testing.T) {
 		{"internal/testfail/*.go", rule},
 		{"hypotheses/internal/*/*.go", mistake},
 		{"hypotheses/*.go", mistake},
-		{"internal/reword/advice.go", `(?m)^\t"NAME":`},
+		{"internal/mistakes/mistakes.go", `(?m)^\t"NAME":`},
 		{"systems/openraft/conditions.yaml", `(?m)^NAME:`},
 		{"systems/common/causes.yaml", `(?m)^- name: NAME`},
 	} {

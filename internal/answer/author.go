@@ -12,7 +12,17 @@ import (
 
 // CodeStep returns where an author should look for a cause, or for a failure point without one. It is
 // empty if the catalogue's remedy says that already. The failure point may be empty.
-func CodeStep(cause, point string) string { return causes.Get(cmp.Or(cause, point)).Under(point).Code }
+func CodeStep(cause, point string, library raftdiag.System) string {
+	return causes.For(cmp.Or(cause, point), library).Under(point).Code
+}
+
+// LibraryOf returns the library in whose words a group is described. system wrote its logs.
+func LibraryOf(g *raftdiag.Group, system raftdiag.System) raftdiag.System {
+	if g.Library == raftdiag.UnknownSystem && causes.IsRust(system) { // only an instrumented group names its library
+		return system
+	}
+	return g.Library
+}
 
 // IsForAuthor reports whether an episode was found in logs whose reader can change the code that wrote them.
 func IsForAuthor(g *raftdiag.Group, e *raftdiag.Episode, system raftdiag.System) bool {
@@ -26,10 +36,10 @@ func (s *Source) isForAuthor(g *raftdiag.Group, e *raftdiag.Episode) bool {
 
 // addAuthorsAdvice gives an answer the rule of the Raft paper that is broken, the step that
 // points at the code, and the failure points that are still possible.
-func addAuthorsAdvice(a *raftdiag.Answer, g *raftdiag.Group, e *raftdiag.Episode) {
+func addAuthorsAdvice(a *raftdiag.Answer, g *raftdiag.Group, e *raftdiag.Episode, library raftdiag.System) {
 	point, cause := deref(a.FailurePoint), deref(a.Cause)
-	a.Rule = causes.Get(point).Rule
-	step := CodeStep(cause, point)
+	a.Rule = causes.For(point, library).Rule
+	step := CodeStep(cause, point, library)
 	hasJudgesStep := e.Index == nil && e.Remedy != "" && e.MemberPoint == ""
 	switch {
 	case g.IsOfTest() && causes.Has(cause, causes.EndsProcess):
@@ -41,10 +51,10 @@ func addAuthorsAdvice(a *raftdiag.Answer, g *raftdiag.Group, e *raftdiag.Episode
 	}
 	if step != "" {
 		a.Steps = []raftdiag.AnswerStep{{Says: ToSentence(step),
-			Destroys: CodeStep(cause, point) == "" && causes.Has(cause, causes.RemedyMovesData)}}
+			Destroys: CodeStep(cause, point, library) == "" && causes.Has(cause, causes.RemedyMovesData)}}
 	}
-	if len(e.Causes) > 1 && e.Causes[0].Suggested && CodeStep(e.Causes[1].Name, point) != "" {
-		a.Steps = append(a.Steps, raftdiag.AnswerStep{Says: CodeStep(e.Causes[1].Name, point)})
+	if len(e.Causes) > 1 && e.Causes[0].Suggested && CodeStep(e.Causes[1].Name, point, library) != "" {
+		a.Steps = append(a.Steps, raftdiag.AnswerStep{Says: CodeStep(e.Causes[1].Name, point, library)})
 	}
 	if point == "" && e.ToDecide != nil && e.ToDecide.Logs != "" {
 		a.Steps = append(a.Steps, raftdiag.AnswerStep{Says: ToSentence(e.ToDecide.Logs)})

@@ -63,7 +63,7 @@ func (s *Source) OfEpisode(g *raftdiag.Group, e *raftdiag.Episode) raftdiag.Answ
 	if len(e.Causes) > 0 {
 		c := &e.Causes[0]
 		a.Cause, a.CauseNodes, a.Certainty = new(c.Name), c.Nodes, certaintyOf(g, e, c)
-		if because := causeOf(g, e); because != a.Headline {
+		if because := s.causeOf(g, e); because != a.Headline {
 			a.Because = because
 		}
 	}
@@ -88,7 +88,7 @@ func (s *Source) OfEpisode(g *raftdiag.Group, e *raftdiag.Episode) raftdiag.Answ
 		a.Unknown = []string{Say("commits-unknown", phrase.Values{})}
 	}
 	if LimitCause(&a, g); s.isForAuthor(g, e) {
-		addAuthorsAdvice(&a, g, e)
+		addAuthorsAdvice(&a, g, e, LibraryOf(g, s.report.System))
 	}
 	if e.Mistake != "" {
 		a.Because, a.Rule, a.Steps = "", "", []raftdiag.AnswerStep{{Says: e.Remedy}}
@@ -257,11 +257,11 @@ func certaintyOf(g *raftdiag.Group, e *raftdiag.Episode, c *raftdiag.Cause) raft
 }
 
 // causeOf returns the sentence for the first cause of an episode.
-func causeOf(g *raftdiag.Group, e *raftdiag.Episode) string {
+func (s *Source) causeOf(g *raftdiag.Group, e *raftdiag.Episode) string {
 	c := &e.Causes[0]
 	v := About(g, c.Nodes)
 	v.IsPast = !e.IsOngoing()
-	if text := causes.Get(c.Name).Under(deref(e.FailurePoint)).Says; text != "" {
+	if text := causes.For(c.Name, LibraryOf(g, s.report.System)).Under(deref(e.FailurePoint)).Says; text != "" {
 		return fill(text, v)
 	}
 	return SayCause(c.Name, c.Title, v)
@@ -286,7 +286,7 @@ func (s *Source) HeadlineOf(g *raftdiag.Group, e *raftdiag.Episode) string {
 	case e.Index != nil && e.Impact != raftdiag.NoImpact:
 		return Say("entry-stuck", v)
 	case len(e.Causes) > 0 && certaintyOf(g, e, &e.Causes[0]) == raftdiag.Proven:
-		return causeOf(g, e)
+		return s.causeOf(g, e)
 	case e.Impact == raftdiag.NoImpact && (g.IsInstrumented || isFromStatus):
 		return ToSentence(e.Summary)
 	case e.Impact == raftdiag.NoImpact:

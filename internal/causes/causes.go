@@ -26,6 +26,19 @@ type Row struct {
 
 	At          map[string]Wording `yaml:"at"`           // by failure point, where the wording differs
 	AsViolation *Violation         `yaml:"as_violation"` // for a cause that is also an impossible state
+
+	OwnLoop Variant `yaml:"own_loop"` // see RunsOwnLoop; for openraft it comes before Rust
+	Rust    Variant `yaml:"rust"`
+}
+
+// A Variant has the texts of a Row that differ for some libraries by more than the placeholders of [Fill].
+type Variant struct {
+	Says   string            `yaml:"says"`
+	Ask    string            `yaml:"ask"`
+	Remedy string            `yaml:"remedy"`
+	Code   string            `yaml:"code"`
+	Rule   string            `yaml:"rule"`
+	CodeAt map[string]string `yaml:"code_at"` // by failure point
 }
 
 // A Step is what to check first. It destroys nothing.

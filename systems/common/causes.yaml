@@ -1,5 +1,6 @@
 # Every failure point, cause and impossible state that a report can name, one row each. CONTRIBUTING.md explains the keys.
 # A name that reports have used is never changed. Run go generate ./systems after an edit.
+# Placeholders such as {Step} and {transport} are the terms of a library: see internal/causes/library.go.
 
 # Failure points, in the order in which a proposal passes them.
 
@@ -33,6 +34,8 @@
   traits: [names-observers]
   remedy: Check which nodes campaigned, which rejected the vote and why, and which could have won.
   rule: A candidate leads once a majority of the voters has voted for it in one term (Raft paper, section 5.2).
+  own_loop:
+    ask: log role, term and leader at every change, and vote messages both ways, on a majority of the voters
 
 - name: no-broadcast
   id: H1
@@ -53,6 +56,8 @@
   rule: >-
     A leader sends its new entries to every follower (Raft paper, section 5.3). With a library, the application must send every
     message of Ready.
+  own_loop:
+    rule: A leader sends its new entries to every follower (Raft paper, section 5.3).
 
 - name: no-delivery
   id: H3
@@ -67,8 +72,10 @@
     - the transport's errors (Failed to send message to peer ...)
   ask: log received messages on the receiver, and the transport's errors on the sender
   remedy: Fix the link in the direction that the report shows.
-  code: Check the transport between the sender's loop and the receiver's Step for a wrong address, a filter or an ignored error.
+  code: Check the transport between the sender's loop and the receiver's {Step} for a wrong address, a filter or an ignored error.
   rule: An entry commits only if appends and their responses pass between the leader and a majority (Raft paper, section 5.3).
+  own_loop:
+    code: &no-delivery-own-loop Check {transport} for a wrong address, a size limit, a timeout or an ignored error.
 
 - name: no-response
   id: H2
@@ -81,11 +88,13 @@
     - the follower's received messages
     - the follower's outgoing messages (persisted messages too)
     - the follower's last_index
-  ask: log the follower's outgoing messages, and its Ready loop
+  ask: log the follower's outgoing messages, and its {Ready loop}
   remedy: Check the path from the follower's receive handler to its outgoing transport.
   rule: >-
     A follower responds to every append, even one that it rejects (Raft paper, figure 2). With a library, the application must pass
-    it to Step and send every message of Ready.
+    it to {Step} and send every message of Ready.
+  own_loop:
+    rule: A follower responds to every append, even one that it rejects (Raft paper, figure 2).
 
 - name: no-quorum
   id: H4
@@ -98,7 +107,7 @@
   needs:
     - received MsgAppResp on the leader, with index and reject
     - Progress rows with matched
-    - the voters (ConfState, newRaft, switched to configuration)
+    - the voters ({ConfState}, newRaft, switched to configuration)
   ask: log the voters, and the index and reject of received MsgAppResp
   traits: [names-observers]
   remedy: Find out why each voter's match index is behind; the causes list what the logs show.
@@ -151,6 +160,8 @@
   code: &election-storm-code >-
     Check that the election timeout is randomised for each election and well above a round trip. In your own Raft, check that
     votedFor is cleared in a new term.
+  rust:
+    code: Check that the election timeout is randomised for each election and well above a round trip.
 
 - name: split-vote
   under: [no-leader]
@@ -162,6 +173,8 @@
     says: Check that all voters are running, and that their election timeouts are randomised.
   remedy: Randomise the election timeout over a range well above the round trip; use an odd number of voters.
   code: *election-storm-code
+  rust:
+    code: Check that the election timeout is randomised for each election and well above a round trip.
 
 - name: disruptive-node
   under: [no-leader, no-response]
@@ -172,7 +185,7 @@
   step:
     says: Find out why {node} {receives|receive} no heartbeats from the leader.
     run: ["nc -vz {host} {port}"]
-  remedy: Enable PreVote and CheckQuorum. Fix that node's network or disk before it rejoins.
+  remedy: Enable {PreVote} and {CheckQuorum}. Fix that node's network or disk before it rejoins.
   code: &disruptive-node-code >-
     Check that the election timeout is at least ten times a round trip plus a log write, and that every heartbeat resets the
     election timer.
@@ -202,8 +215,10 @@
   says: Forwarded proposals [do|did] not reach the leader.
   remedy: Check the link from that follower to the leader; Raft does not resend MsgProp, so the client must.
   code: >-
-    Check that the follower's MsgProp is passed to the transport, and to Step on the leader. Raft does not resend it, so clients
+    Check that the follower's MsgProp is passed to the transport, and to {Step} on the leader. Raft does not resend it, so clients
     must retry.
+  own_loop:
+    code: *no-delivery-own-loop
 
 - name: forwarding-disabled
   under: [proposal-dropped]
@@ -211,6 +226,10 @@
   doc: A follower drops proposals although it knows the leader.
   says: "{Node} [{does|do}|did] not forward proposals to the leader."
   remedy: Propose on the leader, or set DisableProposalForwarding to false.
+  own_loop:
+    remedy: Propose on the leader, or set DisableProposalForwarding to false.
+  rust:
+    remedy: Propose on the leader.
 
 - name: transfer-in-progress
   under: [proposal-dropped]
@@ -224,7 +243,7 @@
   title: the limit of uncommitted entries is reached
   doc: Proposals are dropped because the limit of uncommitted entries is reached.
   says: "{Node} [{has|have}|had] reached the limit of uncommitted entries."
-  remedy: Fix what keeps entries from committing first. Then raise MaxUncommittedEntriesSize if it is too small.
+  remedy: Fix what keeps entries from committing first. Then raise {MaxUncommittedEntriesSize} if it is too small.
 
 - name: duplicate-id
   under: [no-leader]
@@ -255,6 +274,9 @@
   code: >-
     Check the bootstrap and restart code: a new cluster needs an initial configuration with voters, and a restarted node must load
     it again.
+  own_loop:
+    remedy: &empty-voters-own-loop >-
+      Check that one node calls {bootstrap} with itself as a voter, and that {log} keeps the configuration across restarts.
 
 - name: one-node-groups
   under: [no-leader]
@@ -281,6 +303,14 @@
       code: >-
         Check that Tick is called at a fixed interval, and Advance after every Ready. In your own Raft, check that the election
         timer is started, and that a leader keeps sending heartbeats.
+  own_loop:
+    remedy: *empty-voters-own-loop
+    code_at:
+      no-leader: *empty-voters-own-loop
+  rust:
+    remedy: Check that tick() is called at a fixed interval for as long as the node runs.
+    code_at:
+      no-leader: Check that tick() is called at a fixed interval, and advance() after every Ready.
 
 - name: votes-not-counted
   under: [no-leader]
@@ -324,7 +354,9 @@
   doc: The follower's Progress is in Probe and paused, although no append is outstanding.
   traits: [is-of-leader]
   says: The leader [has|had] paused its Progress of {node}.
-  remedy: Check that MsgAppResp and MsgHeartbeatResp are passed to Step, and that ReportUnreachable is not called repeatedly.
+  remedy: Check that MsgAppResp and MsgHeartbeatResp are passed to {Step}, and that {ReportUnreachable} is not called repeatedly.
+  own_loop:
+    remedy: &progress-paused-own-loop Check that {transport} returns each response or error unchanged.
 
 - name: inflight-full
   under: [no-broadcast]
@@ -332,7 +364,7 @@
   doc: The follower's Progress is in Replicate and paused, although its appends were acknowledged.
   traits: [is-of-leader]
   says: The leader's window of in-flight appends to {node} [is|was] full.
-  remedy: Find out why responses do not free the window, then raise MaxInflightMsgs.
+  remedy: Find out why responses do not free the window, then raise {MaxInflightMsgs}.
 
 - name: not-a-voter
   under: [no-broadcast]
@@ -343,7 +375,10 @@
   says: "{Node} [{is|are}|{was|were}] missing from the member list."
   says_of_member: "{Node} {is not in its|are not in their} own member list, and cannot campaign."
   remedy: Add the node by a configuration change; compare ConfState on all nodes.
-  code: Check that the node is added by a membership change, and that every node applies that change when it commits (ApplyConfChange).
+  code: Check that the node is added by a membership change, and that every node applies that change when it commits ({ApplyConfChange}).
+  own_loop:
+    remedy: &not-a-voter-own-loop Add the node with {add} on the leader, under its {id}, and check the result.
+    code: *not-a-voter-own-loop
 
 - name: snapshot-pending
   under: [no-broadcast]
@@ -351,7 +386,9 @@
   doc: The Progress row is in Snapshot, and the pending snapshot is never reported as finished or failed.
   traits: [is-of-leader]
   says: The leader [waits|waited] for the report on a snapshot to {node}.
-  remedy: Call ReportSnapshot when the transfer ends, whether or not it succeeded.
+  remedy: Call {ReportSnapshot} when the transfer ends, whether or not it succeeded.
+  own_loop:
+    remedy: *progress-paused-own-loop
 
 - name: ready-not-drained
   under: [no-broadcast]
@@ -362,6 +399,15 @@
   at:
     apply-stalled:
       code: Call Advance once for every Ready, after its entries are stored; in raft-rs also advance_apply().
+  own_loop:
+    remedy: &ready-not-drained-own-loop Take a stack dump of that node, and look for a blocked call of {log}, {apply} or {notify}.
+    code_at:
+      apply-stalled: *ready-not-drained-own-loop
+  rust:
+    remedy: >-
+      Process every Ready completely: entries, messages (including persisted messages), committed entries, then advance().
+    code_at:
+      apply-stalled: Call advance() once for every Ready, after its entries are stored, and then advance_apply().
 
 - name: dropped-before-send
   under: [no-broadcast]
@@ -369,13 +415,21 @@
   doc: Raft advanced next past the entry, or lists the MsgApp, but the message never reaches the transport.
   traits: [is-of-leader]
   says: Appends for {node} [are|were] created but never sent.
-  remedy: Check the code between Ready.Messages and the transport for a filter, an ignored error or a channel that drops messages.
+  remedy: Check the code between {Ready.Messages} and the transport for a filter, an ignored error or a channel that drops messages.
   at:
     no-leader:
       says: Vote requests of {node} [are|were] created but never sent.
       code: &dropped-before-send-no-leader-code >-
         Check that the loop passes every message to the transport, votes too: all of Ready.Messages, and in raft-rs also
         take_persisted_messages().
+  own_loop:
+    remedy: *no-delivery-own-loop
+    code_at:
+      no-leader: *no-delivery-own-loop
+  rust:
+    code_at:
+      no-leader: >-
+        Check that the loop passes every message to the transport, votes too: take_messages() and take_persisted_messages().
 
 - name: leader-stalled
   under: [no-broadcast, no-commit-advance]
@@ -384,6 +438,8 @@
   traits: [may-be-latency]
   says: The leader's Raft loop [is|was] stuck.
   remedy: Take a stack dump of the leader; look for a blocked append, a lock, or an apply in the Ready loop.
+  own_loop:
+    remedy: *ready-not-drained-own-loop
 
 # H3: the transport.
 
@@ -467,7 +523,9 @@
       disks and CPU.
     run: ["ping -c 100 -i 0.2 {host}"]
   remedy: Check whether the loss depends on message type or size (limits, filters, MTU) or is random (the link).
-  code: Check the transport between the sender's loop and the receiver's Step for a filter by type, a size limit or an ignored error.
+  code: Check the transport between the sender's loop and the receiver's {Step} for a filter by type, a size limit or an ignored error.
+  own_loop:
+    code: *no-delivery-own-loop
 
 - name: slow-network
   under: [no-delivery, no-leader]
@@ -534,7 +592,7 @@
   doc: Messages reach the transport and are never written to the network.
   traits: [is-inferred, is-injectable]
   says: The sender's transport [is|was] stuck.
-  remedy: Check the sender's transport goroutine or task for a held lock, a full channel or a dead stream.
+  remedy: Check the sender's transport {goroutine} or task for a held lock, a full channel or a dead stream.
 
 # H2: the follower does not respond.
 
@@ -543,7 +601,7 @@
   title: the follower is in a different term
   doc: The follower's term is above the leader's, and it does not respond or responds with the higher term.
   says: "{Node} [{is|are}|{was|were}] in a different term than the leader."
-  remedy: Enable PreVote and CheckQuorum, so that a stale leader steps down. Find what raised the follower's term.
+  remedy: Enable {PreVote} and {CheckQuorum}, so that a stale leader steps down. Find what raised the follower's term.
 
 - name: log-mismatch
   under: [no-response]
@@ -551,7 +609,11 @@
   doc: The follower receives appends whose previous entry it does not have, and sends no rejection.
   traits: [is-inferred]
   says: "{Node} [{lacks|lack}|lacked] the entry before the append, and [{sends|send}|sent] no rejection."
-  remedy: "Reject an append that does not match: check the error path of Step."
+  remedy: "Reject an append that does not match: check the error path of {Step}."
+  own_loop:
+    remedy: &log-mismatch-own-loop >-
+      Check that {transport} passes every request to the library and returns its response. Then take a stack dump of that node,
+      and look for a blocked call of {log} or {restore}.
 
 - name: wrong-state
   under: [no-response]
@@ -574,19 +636,38 @@
     no-leader:
       says: The votes of {node} [are|were] created but never sent.
       code: *dropped-before-send-no-leader-code
+  own_loop:
+    remedy: *log-mismatch-own-loop
+    code: *log-mismatch-own-loop
+    code_at:
+      no-leader: *no-delivery-own-loop
+  rust:
+    code: >-
+      Check that the follower's loop passes every message to the transport: take_messages() and take_persisted_messages().
+    code_at:
+      no-leader: >-
+        Check that the loop passes every message to the transport, votes too: take_messages() and take_persisted_messages().
 
 - name: step-error
   under: [no-response]
   title: the message is not passed to Raft, or Raft rejects it
   doc: The follower logs the received message but its Raft state does not change, or Step returns an error.
-  says: On {node}, received messages [do|did] not reach Raft, or Step [fails|failed].
-  remedy: Log and handle the error of Step; look for filters between the transport and Step.
+  says: On {node}, received messages [do|did] not reach Raft, or {Step} [fails|failed].
+  remedy: Log and handle the error of {Step}; look for filters between the transport and {Step}.
   at:
     no-leader:
       says: "{Node} [{receives|receive}|received] vote requests and [{does|do}|did] not respond."
       code: >-
         Check that the transport passes every received message to Step. In your own Raft, check that the RequestVote handler
         returns, and holds no lock across a call.
+  own_loop:
+    remedy: *log-mismatch-own-loop
+    says: On {node}, received messages [do|did] not reach Raft, or it [is|was] blocked.
+    code_at:
+      no-leader: *log-mismatch-own-loop
+  rust:
+    code_at:
+      no-leader: Check that the transport passes every received message to step().
 
 - name: loop-stalled
   under: [no-response]
@@ -595,6 +676,8 @@
   traits: [is-inferred]
   says: The Raft loop of {node} [is|was] stuck.
   remedy: Take a stack dump of that node; look for a blocked append, a lock, or an apply in the Ready loop.
+  own_loop:
+    remedy: *ready-not-drained-own-loop
 
 # H4: no quorum.
 
@@ -631,7 +714,9 @@
   doc: The response arrives, and the follower's Progress is unchanged or missing.
   traits: [is-inferred, is-of-leader]
   says: The leader [does|did] not process the responses of {node}.
-  remedy: Check that MsgAppResp reaches Step with the correct `from`, and that the node is in the configuration.
+  remedy: Check that MsgAppResp reaches {Step} with the correct `from`, and that the node is in the configuration.
+  own_loop:
+    remedy: *progress-paused-own-loop
 
 - name: dead-voters
   under: [no-quorum, no-leader]
@@ -682,18 +767,25 @@
   at:
     apply-stalled:
       says: New entries on {node} [are|were] never counted as persisted, so Raft [hands|handed] out no committed entry.
-      code: &store-before-advance Append the entries of each Ready to the Storage that Raft reads, and only then call Advance.
+      code: &store-before-advance Append the entries of each Ready to the Storage that Raft reads, and only then call {Advance}.
   as_violation:
     title: the leader's own match stays behind its log
     doc: The leader's own Progress stays behind what it has persisted.
     remedy: Report the append as persisted (on_persist, or Advance after the append).
+  own_loop:
+    remedy: &leader-unmatched-own-loop >-
+      Check that {log} and {snapshots} sync each write before they return, and that a restarted node opens the same files.
+    code_at:
+      apply-stalled: *leader-unmatched-own-loop
+  rust:
+    remedy: Append Ready's entries to storage before advance(), and report them persisted (on_persist_ready()).
 
 - name: log-regressed
   under: [no-commit-advance]
   title: the leader's own log is shorter than what its followers acknowledged
   doc: The leader's last_index fell, or stays below a follower's match.
   says: The leader's log lost entries during its own term.
-  remedy: "The leader's storage loses entries: append them before Advance, and look for an in-memory log that is rebuilt for each Ready."
+  remedy: "The leader's storage loses entries: append them before {Advance}, and look for an in-memory log that is rebuilt for each Ready."
   rule: "Raft section 5.3; figure 3, Leader Append-Only. With a library: check your storage."
   at:
     apply-stalled:
@@ -702,13 +794,19 @@
     title: the leader's log is shorter than it was, or than its followers acknowledged
     doc: A leader's last index decreases within its own term, or stays below a follower's match index.
     remedy: "The leader's storage loses entries: append Ready's entries before Advance."
+  own_loop:
+    remedy: *leader-unmatched-own-loop
+    code_at:
+      apply-stalled: *leader-unmatched-own-loop
 
 - name: hardstate-unpersisted
   under: [no-commit-advance]
-  title: the HardState is never persisted
+  title: the {HardState} is never persisted
   doc: Ready contains a HardState with the commit index, and the commit index later goes back.
   says: The commit index [is|was] not persisted.
-  remedy: Save HardState before Advance, with every Ready that has one.
+  remedy: Save HardState before {Advance}, with every Ready that has one.
+  own_loop:
+    remedy: &hardstate-unpersisted-own-loop Check that {stable} is durable, and that a restarted node opens the same files.
 
 # The state machine.
 
@@ -827,6 +925,10 @@
     remedy: >-
       Back up its data directory first. If the other voters have a leader, follow the system's procedure for replacing a
       member.
+  own_loop:
+    rule: >-
+      Raft section 5.3; figure 2, State (the log is persistent) and AppendEntries RPC, step 3 (truncate only at a conflict). With
+      a library: {log} must be durable.
 
 - name: log-corrupt
   title: a node's log cannot be read
@@ -1052,6 +1154,11 @@
   says: Two nodes led in the same term.
   remedy: "Stop writes. Nodes voted twice or share an ID: compare the HardState and voters of all nodes before you restart any."
   rule: "Raft section 5.2; figure 3, Election Safety. With a library: check your storage of HardState, and your node IDs."
+  own_loop:
+    remedy: >-
+      Check that every node has its own {id}, that only one configuration is passed to {bootstrap}, and that {stable} is durable.
+    rule: >-
+      Raft section 5.2; figure 3, Election Safety. With a library: check {stable}, and your node IDs.
 
 - name: committed-conflict
   class: violation
@@ -1079,6 +1186,11 @@
   rule: >-
     Raft section 5.2; figure 2, State (votedFor is persistent) and RequestVote RPC, step 2. With a library: your Ready loop must
     store HardState before it sends.
+  own_loop:
+    remedy: *hardstate-unpersisted-own-loop
+    rule: >-
+      Raft section 5.2; figure 2, State (votedFor is persistent) and RequestVote RPC, step 2. With a library: {stable} must be
+      durable.
 
 - name: stale-log-vote
   class: violation
@@ -1101,6 +1213,9 @@
     Persist votedFor before responding to RequestVote, and load it at startup. Otherwise the node can vote twice in one term.
   rule: >-
     Raft section 5.2; figure 2, State (votedFor is persistent). With a library: your Ready loop must store HardState before it sends.
+  own_loop:
+    rule: >-
+      Raft section 5.2; figure 2, State (votedFor is persistent). With a library: {stable} must be durable.
 
 - name: committed-truncated
   class: violation
@@ -1151,6 +1266,10 @@
   says: The term of {node} decreased.
   remedy: HardState was lost. Stop the node before it votes twice.
   rule: "Raft section 5.1; figure 2, State (currentTerm is persistent and only rises). With a library: check your storage of HardState."
+  own_loop:
+    remedy: *hardstate-unpersisted-own-loop
+    rule: >-
+      Raft section 5.1; figure 2, State (currentTerm is persistent and only rises). With a library: check {stable}.
 
 - name: commit-regressed
   class: violation
@@ -1161,6 +1280,11 @@
   rule: >-
     Raft section 5.3; figure 2, AppendEntries RPC, step 5 (leaderCommit counts only if it is higher, in heartbeats too). With a
     library: check your storage of HardState.
+  own_loop:
+    remedy: *leader-unmatched-own-loop
+    rule: >-
+      Raft section 5.3; figure 2, AppendEntries RPC, step 5 (leaderCommit counts only if it is higher, in heartbeats too). With a
+      library: check {stable}.
 
 - name: progress-broken
   class: violation
@@ -1171,6 +1295,8 @@
     Check what lowers the next index, such as a stale rejection, or code that modifies a library's Progress from outside. It must be
     at least match + 1.
   rule: Raft section 5.3; figure 2, State (nextIndex and matchIndex). A library keeps both itself.
+  own_loop:
+    remedy: *progress-paused-own-loop
 
 - name: applied-ahead
   class: violation
@@ -1194,6 +1320,8 @@
   rule: >-
     Raft section 5.3; figure 2, Rules for Servers, All Servers. With a library: your Ready loop must apply each committed entry
     once, in order.
+  own_loop:
+    rule: Raft section 5.3; figure 2, Rules for Servers, All Servers.
 
 # Notes.
 

@@ -812,13 +812,13 @@ no-campaign:
   certainty: likely
   says: "No voter has campaigned since it started, and no line identifies a leader."
   step:
-    says: If the program ran for longer than its election timeout, check that it calls Tick at a fixed interval on every node.
+    says: If the program ran for longer than its election timeout, check that it calls {Tick} at a fixed interval on every node.
 no-voters-listed:
   like: no-campaign
   cause: empty-voters
   says: "No line lists a voter, and no node has campaigned since it started."
   step:
-    says: If the voters are configured, check that the program calls Tick at a fixed interval on every node.
+    says: If the voters are configured, check that the program calls {Tick} at a fixed interval on every node.
 votes-lost:
   layer: link
   effect: none
@@ -827,7 +827,7 @@ votes-lost:
   certainty: possible
   says: "All voters are running, connected and campaigning, but none of them receives a vote request."
   step:
-    says: Check that every message of Ready is passed to the transport, and that the receiver passes it to Step.
+    says: Check that every message of Ready is passed to the transport, and that the receiver passes it to {Step}.
 leader-is-new:
   like: election-runs
   rank: 12

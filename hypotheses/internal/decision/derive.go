@@ -7,7 +7,6 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
 	"github.com/raftdiag/raftdiag/internal/answer"
 	"github.com/raftdiag/raftdiag/internal/phrase"
-	"github.com/raftdiag/raftdiag/internal/reword"
 )
 
 // derive makes a group's answer from its other fields.
@@ -61,11 +60,6 @@ func (dc *Decider) deriveFromFindings(g *raftdiag.Group) raftdiag.Answer {
 		}
 		a.Unknown = append(a.Unknown, answer.Say(key, answer.About(g, missing)))
 	}
-	library := g.Library
-	if library == raftdiag.UnknownSystem && reword.IsRust(dc.report.System) { // only an instrumented group names its library
-		library = dc.report.System
-	}
-	reword.ForLibrary(&a, library)
 	return a
 }
 

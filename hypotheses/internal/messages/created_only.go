@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"github.com/raftdiag/raftdiag"
-	"github.com/raftdiag/raftdiag/internal/reword"
+	"github.com/raftdiag/raftdiag/internal/mistakes"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -57,5 +57,5 @@ func (in *input) suggestUnsentVotes(r *result) {
 	}
 	r.Mistake, r.Says = "votes-not-received", "no leader: every voter creates vote requests, and none receives one"
 	r.Causes = append(mergeCauses([]cause{{"dropped-before-send", in.t.Nodes, r.Says, r.Causes[0].Evidence}}), r.Causes...)
-	r.Causes[0].Suggested, r.Remedy = true, reword.Advice(r.Mistake, raftdiag.RaftRs)
+	r.Causes[0].Suggested, r.Remedy = true, mistakes.Advice(r.Mistake, raftdiag.RaftRs)
 }

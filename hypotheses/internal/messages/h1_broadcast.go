@@ -100,7 +100,7 @@ func (in *input) findFrozenLoops() (results []*result) {
 		leader := f.Tenure.Leader
 		name, what := "leader-stalled", "logs nothing"
 		detail := fmt.Sprintf("node %s's Raft loop is stalled: its log continues with %d proposals and %d incoming messages, "+
-			"but no Ready, state or outgoing message", leader, f.Waiting, f.Received)
+			"but no %s or outgoing message", leader, f.Waiting, f.Received, in.word("Ready, state", "state"))
 		if f.States > 1 {
 			name, what = "ready-not-drained", "processes no Ready"
 			detail = fmt.Sprintf("node %s logs %d times that a Ready is available, but none is consumed and no message is sent", leader, f.States)
@@ -151,13 +151,12 @@ func (in *input) judgeUnsent(u *timeline.Unsent) *result {
 	}
 	r := in.newResult(check.Down, u.First, ten.Term, summary)
 	r.Leader, r.IsStuck, r.Assumes = new(ten.Leader.String()), !u.Next.OK(), u.Assumes
+	step := in.word("every MsgApp in {Ready.Messages} reaches the transport. If Ready contains none",
+		"every MsgApp reaches the transport. If there is none") + ", log the leader's Progress rows to see why Raft withholds them"
 	if point == catalogue.ProposalDropped {
-		r.Remedy = fmt.Sprintf("On node %s, check that each proposal is passed to Propose or Step, and log the error that they return.",
-			ten.Leader)
-	} else {
-		r.Remedy = fmt.Sprintf("On node %s, check that every MsgApp in Ready.Messages reaches the transport. "+
-			"If Ready contains none, log the leader's Progress rows to see why Raft withholds them.", ten.Leader)
+		step = "each proposal is passed to " + in.word("{Propose} or {Step}, and log the error that they return", "the library, and log its error")
 	}
+	r.Remedy = fmt.Sprintf("On node %s, check that %s.", ten.Leader, step)
 	if _, hi := lane.Bounds(); u.Next.OK() {
 		r.To = momentAt(u.Next)
 	} else if ten.End < hi {

@@ -6,7 +6,8 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/replay"
-	"github.com/raftdiag/raftdiag/internal/reword"
+	"github.com/raftdiag/raftdiag/internal/causes"
+	"github.com/raftdiag/raftdiag/internal/mistakes"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -25,13 +26,22 @@ func (in *input) library() raftdiag.System {
 	return raftdiag.UnknownSystem
 }
 
+// word fills in the library's terms. ownLoop, if given, replaces text for a library without a Ready loop.
+func (in *input) word(text string, ownLoop ...string) string {
+	library := in.library()
+	if len(ownLoop) > 0 && causes.RunsOwnLoop(library) {
+		text = ownLoop[0]
+	}
+	return causes.Fill(text, library)
+}
+
 // isLibraryTrace reports whether all logs are traces of a program that may use a Raft library.
 func (in *input) isLibraryTrace() bool {
 	isPartial := func(l *timeline.Lane) bool { return l.Adrift || logsSelectively(l, &in.o) }
 	return replay.OriginOf(in.t.Lanes) != replay.HandWritten && !slices.ContainsFunc(in.t.Lanes, isPartial) && in.isInstrumented()
 }
 
-// newMistake returns the result for a mistake that blocks no write. name is a row of reword.Advice.
+// newMistake returns the result for a mistake that blocks no write. name is a row of mistakes.Advice.
 func (in *input) newMistake(name, causeName string, nodes []raftdiag.NodeID, at timeline.Proof, proof []raftdiag.Quote,
 	says string, args ...any) *result {
 	says = fmt.Sprintf(says, args...)
@@ -40,7 +50,7 @@ func (in *input) newMistake(name, causeName string, nodes []raftdiag.NodeID, at 
 		library = raftdiag.EtcdRaft
 	}
 	r := in.newDegraded(at, []cause{{causeName, nodes, says, proof}}, says)
-	r.Mistake, r.Remedy = name, reword.Advice(name, library)
+	r.Mistake, r.Remedy = name, mistakes.Advice(name, library)
 	r.Causes[0].Remedy = r.Remedy
 	return r
 }

@@ -160,7 +160,7 @@ func (x transfer) checkStored() *result {
 	}
 	if !crash.OK() && endsLoop(accepted) && !accepted.Next(raftdiag.Received, nil).OK() {
 		r := x.fail("restored", "snapshot-failed", timeline.Answered, accepted, crash,
-			"the Ready loop of node %s stops at snapshot %d", l.Node, index)
+			"the %s of node %s stops at snapshot %d", x.word("{Ready loop}"), l.Node, index)
 		r.Assumes = "its log is complete"
 		return r
 	}

@@ -8,8 +8,8 @@ import (
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
 	"github.com/raftdiag/raftdiag/internal/errclass"
+	"github.com/raftdiag/raftdiag/internal/mistakes"
 	"github.com/raftdiag/raftdiag/internal/phrase"
-	"github.com/raftdiag/raftdiag/internal/reword"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -96,7 +96,7 @@ func (in *input) nameElectionMistake(r *result, v timeline.Vacancy) {
 		in.suggestUnsentVotes(r)
 		return
 	}
-	r.Remedy = reword.Advice(r.Mistake, in.library())
+	r.Remedy = mistakes.Advice(r.Mistake, in.library())
 }
 
 const senderPanics = "the thread that panics is the one that sends"

@@ -120,7 +120,7 @@ func (in *input) findLostHardState(l *timeline.Lane) []*result {
 		return nil
 	}
 	found := cause{"hardstate-unpersisted", []raftdiag.NodeID{l.Node},
-		fmt.Sprintf("node %s restarts with its log up to %d, but in term %d instead of %d: its HardState was not persisted",
+		fmt.Sprintf(in.word("node %s restarts with its log up to %d, but in term %d instead of %d: its {HardState} was not persisted"),
 			l.Node, last, now, was),
 		check.AddQuotes(in.quote(vote, "it voted or responded in term %d", was), in.quote(row, "after a restart its term is %d", now)...)}
 	return one(in.newDegraded(row, []cause{found}, fmt.Sprintf("node %s lost its term and vote in a restart, but kept its log", l.Node)))

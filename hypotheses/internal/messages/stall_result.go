@@ -332,7 +332,7 @@ func (c *stalledEntry) ask(r gateRuling) string {
 		}
 	}
 	if len(missing) == 0 {
-		return "log the voters (ConfState) and the leader's Progress rows; see raftdiag explain logging"
+		return c.in.word("log the voters ({ConfState}) and the leader's Progress rows; see raftdiag explain logging")
 	}
 	return "add " + strings.Join(missing[:min(len(missing), 3)], ", or ")
 }

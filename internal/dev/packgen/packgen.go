@@ -41,7 +41,7 @@ func Files(root string) (map[string][]byte, error) {
 }
 
 func causesFile(rows []causes.Row) []byte {
-	b := bytes.NewBufferString(header + "package causes\n\n// Rows are the rows of causes.yaml, in its order. Callers must not change them.\nvar Rows = []Row")
+	b := bytes.NewBufferString(header + "package causes\n\n// templates are the rows of causes.yaml, with their placeholders.\nvar templates = []Row")
 	writeValue(b, reflect.ValueOf(rows), 0)
 	b.WriteString("\n")
 	return b.Bytes()

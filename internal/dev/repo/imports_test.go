@@ -22,7 +22,8 @@ var stacks = map[string]stack{
 			"internal/godump", "internal/secrets", "internal/shell", "internal/shim", "internal/testfail",
 			"systems", "status", "diff", "raftlog", "examples"},
 		{"internal/tested"},
-		{"internal/calltrace", "internal/errclass", "internal/redact", "internal/reword", "internal/inpod", "internal/stacks", "cluster"},
+		{"internal/calltrace", "internal/errclass", "internal/redact", "internal/mistakes", "internal/nodenames",
+			"internal/inpod", "internal/stacks", "cluster"},
 		// Input. The lab cannot import the parser or the judges that it grades.
 		{"internal/goshim"},
 		{"parser", "timeline", "internal/answer", "internal/collect", "internal/datadir", "internal/gotest", "internal/instrument",

@@ -60,7 +60,7 @@ func (v *view) setMeaning(a *raftdiag.Answer, m systems.Meaning, x values) {
 	} else if step.Says == "" {
 		step = v.Step
 	}
-	a.Steps = []raftdiag.AnswerStep{{Says: x.fill(step.Says), Run: x.fillCommands(step.Run)}}
+	a.Steps = []raftdiag.AnswerStep{{Says: x.fill(causes.Fill(step.Says, v.Options.System)), Run: x.fillCommands(step.Run)}}
 	isOneNamedNode := len(x.nodes) == 1 && x.nodes[0] != thisNode
 	if isOneNamedNode && len(a.Steps[0].Run) > 0 && !x.isFromPeers {
 		a.Steps[0].On = &x.nodes[0]

@@ -8,6 +8,7 @@ import (
 	"github.com/raftdiag/raftdiag"
 	released "github.com/raftdiag/raftdiag/hypotheses/internal/conditions"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/serverlogs/history"
+	"github.com/raftdiag/raftdiag/internal/causes"
 	"github.com/raftdiag/raftdiag/systems"
 	"github.com/raftdiag/raftdiag/timeline"
 )
@@ -45,7 +46,8 @@ func ExplainEvent(e *raftdiag.Event, packs systems.Set) released.Explanation {
 	if slices.Contains(row.Raises, "exited") {
 		effect = stopped
 	}
-	found := released.Explanation{Means: x.fill(m.Says), Step: x.fill(m.Step.Says), Run: x.fillCommands(m.Step.Run), Cause: m.Cause,
+	found := released.Explanation{Means: x.fill(m.Says), Step: x.fill(causes.Fill(m.Step.Says, raftdiag.UnknownSystem)),
+		Run: x.fillCommands(m.Step.Run), Cause: m.Cause,
 		IsStated: c.isStated()}
 	found.IsProven = c.counts() && m.Certainty == raftdiag.Proven && effect != noEffect
 	if row.Raises[0] != unknownError {

@@ -118,7 +118,7 @@ func TestSentences(t *testing.T) {
 		m := all[name]
 		fmt.Fprintln(&b, strings.TrimSpace(fmt.Sprint(name, ": ", m.Cause, " ", m.Certainty)))
 		say(m.Says)
-		say(m.Step.Says)
+		say(causes.Fill(m.Step.Says, ""))
 		for _, command := range one.fillCommands(m.Step.Run) {
 			fmt.Fprintln(&b, "       ", command)
 		}

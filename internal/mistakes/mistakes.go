@@ -1,8 +1,12 @@
-package reword
+// Package mistakes has the advice for the mistakes that programs on a Raft library make.
+package mistakes
 
-import "github.com/raftdiag/raftdiag"
+import (
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/causes"
+)
 
-// mistakes has the title and next step of each mistake: on etcd's raft if it differs, and otherwise with the placeholders of terms.
+// mistakes has the title and next step of each mistake: on etcd's raft if it differs, and otherwise with the placeholders of causes.Fill.
 var mistakes = map[string]struct{ title, etcd, other string }{
 	"snapshot-not-taken": {"a snapshot is needed, and none is taken or kept",
 		"Call CreateSnapshot before Compact, compact no further than its index, and return that snapshot from Storage.Snapshot.",
@@ -108,11 +112,11 @@ func Advice(mistake string, library raftdiag.System) string {
 	if library == raftdiag.EtcdRaft && mistakes[mistake].etcd != "" {
 		return mistakes[mistake].etcd
 	}
-	return fill(mistakes[mistake].other, library)
+	return causes.Fill(mistakes[mistake].other, library)
 }
 
-// MistakeTitles returns what each mistake means, by name.
-func MistakeTitles() map[string]string {
+// Titles returns what each mistake means, by name.
+func Titles() map[string]string {
 	titles := map[string]string{}
 	for name, m := range mistakes {
 		titles[name] = m.title

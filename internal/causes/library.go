@@ -1,0 +1,122 @@
+package causes
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+	"strings"
+
+	"github.com/raftdiag/raftdiag"
+)
+
+const openraft raftdiag.System = "openraft"
+
+// IsRust reports whether a system is one of the Rust libraries.
+func IsRust(system raftdiag.System) bool { return system == raftdiag.RaftRs || system == openraft }
+
+// RunsOwnLoop reports whether a library sends, stores and ticks by itself, so that its users have no Ready loop to check.
+func RunsOwnLoop(library raftdiag.System) bool {
+	return library == raftdiag.HashicorpRaft || library == raftdiag.Dragonboat || library == openraft
+}
+
+// etcdTerms are the placeholders that are spelled as in etcd's raft. An empty column keeps that spelling.
+var etcdTerms = []struct{ placeholder, raftRs, ownLoop string }{
+	{"{Step}", "step()", "Raft"},
+	{"{Propose}", "propose()", ""},
+	{"{Tick}", "tick()", ""},
+	{"{Advance}", "advance()", ""},
+	{"{Ready loop}", "", "Raft loop"},
+	{"{Ready.Messages}", "Ready::messages()", ""},
+	{"{HardState}", "", "term and vote"},
+	{"{ConfState}", "", "the configuration"},
+	{"{PreVote}", "pre_vote", ""},
+	{"{CheckQuorum}", "check_quorum", ""},
+	{"{ApplyConfChange}", "apply_conf_change()", ""},
+	{"{ReportSnapshot}", "report_snapshot()", ""},
+	{"{ReportUnreachable}", "report_unreachable()", ""},
+	{"{MaxInflightMsgs}", "max_inflight_msgs", ""},
+	{"{MaxUncommittedEntriesSize}", "max_uncommitted_size", ""},
+	{"{goroutine}", "thread", ""},
+}
+
+// parts are the placeholders for what a program supplies to, or calls in, a library that runs its own loop.
+var parts = []struct{ placeholder, hashicorp, dragonboat, openraft, other string }{
+	{"{transport}", "the Transport", "the transport", "RaftNetwork", "the transport"},
+	{"{log}", "the LogStore", "the LogDB", "RaftLogStorage", "the log's storage"},
+	{"{stable}", "the StableStore", "NodeHostDir", "RaftLogStorage::save_vote", "the storage of term and vote"},
+	{"{snapshots}", "the SnapshotStore", "the snapshot directory", "RaftStateMachine", "the snapshot storage"},
+	{"{apply}", "FSM.Apply", "Update", "RaftStateMachine::apply", "the state machine"},
+	{"{snapshot}", "FSM.Snapshot and FSMSnapshot.Persist", "SaveSnapshot", "RaftSnapshotBuilder::build_snapshot", "the code that writes snapshots"},
+	{"{restore}", "FSM.Restore", "RecoverFromSnapshot", "RaftStateMachine::install_snapshot", "the code that restores snapshots"},
+	{"{bootstrap}", "BootstrapCluster", "StartReplica with initial members", "Raft::initialize", "the bootstrap function"},
+	{"{add}", "AddVoter", "SyncRequestAddReplica", "add_learner and change_membership", "the call that adds a voter"},
+	{"{id}", "Config.LocalID", "ReplicaID", "NodeId", "ID"},
+	{"{notify}", "the send to Config.NotifyCh", "the RaftEventListener", "the task that watches Raft::metrics", "the leadership callback"},
+}
+
+// Fill fills in the placeholders for the terms of a library, which may be unknown. It leaves those of phrase.Values.
+func Fill(text string, library raftdiag.System) string {
+	if !strings.Contains(text, "{") {
+		return text
+	}
+	for _, t := range etcdTerms {
+		term := strings.Trim(t.placeholder, "{}")
+		if library == raftdiag.RaftRs {
+			term = cmp.Or(t.raftRs, term)
+		} else if RunsOwnLoop(library) {
+			term = cmp.Or(t.ownLoop, term)
+		}
+		text = strings.ReplaceAll(text, t.placeholder, term)
+	}
+	for _, t := range parts {
+		term := t.other
+		switch library {
+		case raftdiag.HashicorpRaft:
+			term = t.hashicorp
+		case raftdiag.Dragonboat:
+			term = t.dragonboat
+		case openraft:
+			term = t.openraft
+		}
+		text = strings.ReplaceAll(text, t.placeholder, term)
+	}
+	return text
+}
+
+// For is [Get] in the words of a library.
+func For(name string, library raftdiag.System) *Row {
+	if i := slices.IndexFunc(templates, func(r Row) bool { return r.Name == name }); i >= 0 {
+		return new(templates[i].wordFor(library))
+	}
+	return &Row{}
+}
+
+// Rows are the rows of causes.yaml in its order, worded for an unknown library. Callers must not change them.
+var Rows = func() []Row {
+	rows := make([]Row, len(templates))
+	for i, r := range templates {
+		rows[i] = r.wordFor(raftdiag.UnknownSystem)
+	}
+	return rows
+}()
+
+func (r Row) wordFor(library raftdiag.System) Row {
+	var own, rust Variant
+	if RunsOwnLoop(library) {
+		own = r.OwnLoop
+	}
+	if IsRust(library) {
+		rust = r.Rust
+	}
+	pick := func(texts ...string) string { return Fill(cmp.Or(texts...), library) }
+	r.Title, r.Says, r.Ask = pick(r.Title), pick(own.Says, rust.Says, r.Says), pick(own.Ask, rust.Ask, r.Ask)
+	r.Remedy, r.Code = pick(own.Remedy, rust.Remedy, r.Remedy), pick(own.Code, rust.Code, r.Code)
+	r.Rule, r.Needs, r.At = pick(own.Rule, rust.Rule, r.Rule), slices.Clone(r.Needs), maps.Clone(r.At)
+	for i, need := range r.Needs {
+		r.Needs[i] = pick(need)
+	}
+	for point, w := range r.At {
+		r.At[point] = Wording{Says: pick(w.Says), Code: pick(own.CodeAt[point], rust.CodeAt[point], w.Code)}
+	}
+	return r
+}

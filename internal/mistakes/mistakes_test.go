@@ -1,0 +1,19 @@
+package mistakes
+
+import (
+	"regexp"
+	"strings"
+	"testing"
+
+	"github.com/raftdiag/raftdiag"
+)
+
+func TestNoTermsOfAnotherLibrary(t *testing.T) {
+	foreign := regexp.MustCompile(`\b(Step|HardState|Ready|ConfState|ApplyConfChange|Tick)\b|\{`)
+	for name := range mistakes {
+		// Only a Ready loop can make the mistakes that are named after it.
+		if text := Advice(name, raftdiag.HashicorpRaft); foreign.MatchString(text) && !strings.Contains(name, "ready-") {
+			t.Errorf("%s: %s", name, text)
+		}
+	}
+}
