@@ -239,7 +239,7 @@ func (l *Lane) timeResolution() int64 {
 
 func (l *Lane) countTick() int64 {
 	g := resolutionFinder{tick: int64(time.Second)}
-	if whole := l.lo == 0 && l.hi == l.col.n; whole && l.col.tick != 0 {
+	if l.lo == 0 && l.hi == l.col.n && l.col.tick != 0 {
 		g.tick = l.col.tick
 	} else {
 		for i := l.lo; i < l.hi && g.tick > 1; i += 1 + l.Len()/manyBounds {

@@ -234,7 +234,7 @@ func (l *Lane) Grain(i int) time.Duration {
 			continue
 		}
 		d := time.Duration(t - last)
-		if advances := last != 0 && d > 0; advances && (least == 0 || d < least) {
+		if last != 0 && d > 0 && (least == 0 || d < least) {
 			least = d
 		}
 		last = t

@@ -147,7 +147,7 @@ func (t *Timeline) newTenureProgress(ten *Tenure, later []laterTenure) *tenurePr
 		c.first = min(c.first, commit+1)
 	}
 	r := l.rec(ten.Begin)
-	if startsWithAppend := r.kind == raftdiag.Sent && r.mtype == raftdiag.MsgApp; startsWithAppend && ten.Begin > l.lo && c.own > 0 {
+	if r.kind == raftdiag.Sent && r.mtype == raftdiag.MsgApp && ten.Begin > l.lo && c.own > 0 {
 		c.first = min(c.first, max(c.own, r.index()+1)) // the append that shows the leadership carries its first entries
 	}
 	c.last, c.commitEnd = c.lasts[len(c.lasts)-1].Value, c.commits[len(c.commits)-1].Value
@@ -191,7 +191,7 @@ func (c *tenureProgress) tracePeer(n raftdiag.NodeID) peerProgress {
 			if n := len(steps); n > 0 && r.index() <= steps[n-1].Value {
 				continue
 			}
-			if isAck := r.mayHaveTerm(term) && r.isAccept(); isAck && (r.kind != raftdiag.Sent || c.t.isHandedOver(l, int(i))) {
+			if r.mayHaveTerm(term) && r.isAccept() && (r.kind != raftdiag.Sent || c.t.isHandedOver(l, int(i))) {
 				steps = appendIfHigher(steps, i, r.index())
 			}
 		}

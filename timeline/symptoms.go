@@ -158,7 +158,7 @@ func (s *processSet) add(f *sourceFeed, e *raftdiag.Event) {
 		proc.condense()
 		clear(proc.names)
 	}
-	if hasOnlyNames := isNoise && y.Condition == "" && len(y.Members) == 0; hasOnlyNames && e.Node == 0 {
+	if isNoise && y.Condition == "" && len(y.Members) == 0 && e.Node == 0 {
 		key := nameKey{e.Group, strings.Join(y.Self, "\x00"), strings.Join(y.Peer, "\x00")}
 		if key == (nameKey{}) && known || proc.names[key] {
 			return

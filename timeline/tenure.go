@@ -128,7 +128,7 @@ func (t *Timeline) OwnTerm(ten *Tenure) raftdiag.Index {
 			if !r.has(raftdiag.HasTerm|raftdiag.HasIndex) || r.term() != ten.Term {
 				continue
 			}
-			if hasOneEntry := r.has(raftdiag.HasEntries) && uint32(r.d) == 1; first && elected && hasOneEntry {
+			if first && elected && r.has(raftdiag.HasEntries) && uint32(r.d) == 1 {
 				found(r.index() + 1)
 			}
 			first = false

@@ -414,7 +414,7 @@ func (w *walker) forgetPreVotes() {
 // Those come at network speed, one for each reordered append.
 func (w *walker) noteResend(i int, r *record, c *channelScan) {
 	now := resend{r.b, uint64(uint32(r.d))}
-	if isResend := c.known && c.newest == now && now.entries > 0; isResend && !c.refused {
+	if c.known && c.newest == now && now.entries > 0 && !c.refused {
 		w.noteRound(resentRound, i)
 	}
 	c.newest, c.known, c.refused = now, true, false

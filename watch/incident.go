@@ -173,7 +173,7 @@ func (x *Incident) isSameInOtherGroup(o *Incident) bool {
 
 // isOneFault reports whether two episodes have one cause at the same nodes and time.
 func (x *Incident) isOneFault(o *Incident) bool {
-	if sharesCause := x.Cause != "" && x.Cause == o.Cause; !sharesCause || x.State || o.State {
+	if x.Cause == "" || x.Cause != o.Cause || x.State || o.State {
 		return false
 	}
 	isOpenInSameGroup := o.Open && slices.Equal(x.Groups, o.Groups)

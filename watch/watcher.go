@@ -116,7 +116,7 @@ func Run(ctx context.Context, o Options, show func(Update) bool) Update {
 				w.silence.noteArrival(now)
 			}
 			came, piped = false, 0
-			if mayDiagnose := !busy && isCaughtUp && now.After(w.next); mayDiagnose && w.dirty {
+			if !busy && isCaughtUp && now.After(w.next) && w.dirty {
 				busy, w.dirty = true, false
 				held := w.files.snapshot()
 				go func() {

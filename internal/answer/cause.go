@@ -11,7 +11,7 @@ import (
 // and an answer that does not know the state offers no generic cause.
 func LimitCause(a *raftdiag.Answer, g *raftdiag.Group) {
 	cause := deref(a.Cause)
-	if isOngoing := IsFailing(a) && a.Until == nil; isOngoing && causes.Has(cause, causes.NodeIsDown) && mayStillRun(g, CauseNodes(a)) {
+	if IsFailing(a) && a.Until == nil && causes.Has(cause, causes.NodeIsDown) && mayStillRun(g, CauseNodes(a)) {
 		if !causes.Has(cause, causes.LacksQuorum) {
 			a.Certainty = raftdiag.Possible
 		}

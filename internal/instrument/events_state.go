@@ -189,7 +189,7 @@ func (w *stateWriter) addProgress(e *record, later []*record) {
 	now[isMatch] = max(e.values[2]+w.requestShift[probe.TypeAppend], 0)
 	// If commitIndex has its own way of counting, so may these.
 	countsAlike := w.covers("commit") && !w.hasExclusiveCommit && !w.isEncoded
-	if isPeer := peer != w.node.id && w.names[peer] != ""; isPeer && now != w.progress[key] && countsAlike {
+	if peer != w.node.id && w.names[peer] != "" && now != w.progress[key] && countsAlike {
 		w.progress[key] = now
 		isOtherHalf := func(o *record) bool { return o.what == e.what && o.values[0] == peer && o.values[1] != isMatch }
 		if now[0] <= now[1] && slices.ContainsFunc(later[:min(len(later), 20)], isOtherHalf) {

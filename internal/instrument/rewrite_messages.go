@@ -187,7 +187,7 @@ func (w *rewriter) destination(call *ast.CallExpr) string {
 // traceCall replaces send(a, b) with raftdiagSend1(node, peer, send, a, b), which also works after go and defer.
 func (w *rewriter) traceCall(f *function, call *ast.CallExpr) {
 	s, ok := w.typeOf(call.Fun).Underlying().(*types.Signature)
-	if isPlain := ok && !s.Variadic() && len(call.Args) >= 2; !isPlain || !w.isRPC(f, call, s) {
+	if !ok || s.Variadic() || len(call.Args) < 2 || !w.isRPC(f, call, s) {
 		return
 	}
 	to, owner := w.destination(call), cmp.Or(w.nodeIn(f), "nil")

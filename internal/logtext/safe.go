@@ -75,7 +75,7 @@ func escape(s string) int {
 		kind, n = s[1], 2
 	case s[0] == 0x1B:
 		return 1
-	case s[0] == 0xC2 && len(s) > 1 && s[1]&0xE0 == 0x80:
+	case s[0] == 0xC2 && len(s) > 1 && s[1] >= 0x80 && s[1] <= 0x9F:
 		kind, n = s[1]-0x40, 2 // a C1 control (U+0080 to U+009F) in UTF-8
 	default:
 		return 0

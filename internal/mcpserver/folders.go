@@ -115,7 +115,7 @@ func (list folders) find(paths []string) ([]parser.Held, error) {
 	for _, p := range paths {
 		isFound := f.addMatches(p, "")
 		label, file, _ := strings.Cut(p, "=")
-		if isLabelled := label != "" && file != "" && !strings.ContainsAny(label, `/\`); isLabelled && !isFound {
+		if label != "" && file != "" && !strings.ContainsAny(label, `/\`) && !isFound {
 			isFound = f.addMatches(file, label)
 		}
 		if f.err != nil {

@@ -232,7 +232,7 @@ func (r *Redactor) rename(kind, w string) string {
 		return p
 	}
 	digits, letters, hex := classes(w)
-	if isMixedHex := hex && digits > 0 && letters > 0; isMixedHex && len(w) >= 4 {
+	if hex && digits > 0 && letters > 0 && len(w) >= 4 {
 		return r.hex(w)
 	}
 	if base, name, ok := strings.Cut(w, "-"); ok && (base == "S" || base == "C") { // a group of NATS: S-R3F-7PLt22RT

@@ -49,7 +49,7 @@ func (dc *Decider) choose(g *raftdiag.Group, claims []check.Claim) (best check.C
 // hidesBlockedWrites reports whether an answer is about single nodes, while the leader rejects all writes for another reason.
 func hidesBlockedWrites(a *raftdiag.Answer, g *raftdiag.Group) bool {
 	e := answer.MainEpisode(g)
-	if isStuck := e != nil && e.IsOngoing() && e.Index != nil; isStuck && a.State == raftdiag.Impaired && a.Cause == nil {
+	if e != nil && e.IsOngoing() && e.Index != nil && a.State == raftdiag.Impaired && a.Cause == nil {
 		return answer.OngoingStateOf(g, e) == raftdiag.Down // failing requests are the effect of the stall that a status output shows
 	}
 	isRejecting := e != nil && e.IsOngoing() && generic.Deref(e.FailurePoint) == "proposal-dropped"

@@ -110,7 +110,7 @@ func (c *cluster) report(g *raftdiag.Group, faults []fault) *check.Result {
 	point := c.addImpact(&a, faults)
 	for _, e := range g.Episodes { // messages show more exactly where writes stop
 		i := slices.IndexFunc(catalogue.Points, func(h *catalogue.Hypothesis) bool { return h.Name == generic.Deref(e.FailurePoint) })
-		if isStall := i >= 0 && e.IsOngoing() && e.Index != nil; isStall && a.State == raftdiag.Down {
+		if i >= 0 && e.IsOngoing() && e.Index != nil && a.State == raftdiag.Down {
 			point = catalogue.Points[i]
 		}
 	}

@@ -93,7 +93,7 @@ func (r *replay) checkRefusal(n *node, q *request) {
 	})
 	isStranger := n.config != nil && !r.isVoter(n, q.from)
 	isAboutToCampaign := n.raised.term == q.term && n.raised.handler == ""
-	if isExcused := mayHaveVoted || mayBeStale || isStranger; isExcused || isAboutToCampaign || r.election(q.term).winner != nil {
+	if mayHaveVoted || mayBeStale || isStranger || isAboutToCampaign || r.election(q.term).winner != nil {
 		return
 	}
 	keptOldVote := n.shown.term == q.term && n.shown.vote != 0 && n.shown.vote != q.from.id

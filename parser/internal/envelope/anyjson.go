@@ -48,7 +48,7 @@ func (p *Reader) readGuessedJSON(text string, r *Record) bool {
 		case v.Type == gjson.String:
 			p.guessJSONPart(&x, key, []byte(v.String()))
 		}
-		if isScalar := !v.IsObject() && !v.IsArray(); isScalar && len(r.Fields) < maxFields && len(v.Raw) < 1<<12 {
+		if !v.IsObject() && !v.IsArray() && len(r.Fields) < maxFields && len(v.Raw) < 1<<12 {
 			r.Fields = append(r.Fields, Field{[]byte(strings.TrimLeft(key, "_")), bytes.Clone(textOf(&v))})
 		}
 	}

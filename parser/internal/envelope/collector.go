@@ -69,7 +69,7 @@ func readSyslog(p *Reader, r *Record) bool {
 	pri := -1
 	if s[0] == '<' {
 		n, w := ascii.ReadUint(s[1:])
-		if isPriority := w > 0 && w <= 3 && n <= 191; !isPriority || len(s) < w+10 || s[1+w] != '>' {
+		if w <= 0 || w > 3 || n > 191 || len(s) < w+10 || s[1+w] != '>' {
 			return false
 		}
 		pri, s = int(n), s[w+2:]

@@ -47,7 +47,7 @@ func (p *Reader) ReadBracketedPrefix(s []byte, writer *string, logged bool) int 
 			return 0
 		}
 	}
-	if needsWriter := !logged && *writer == ""; needsWriter && (ascii.HasPrefix(name, "pod/") || isNodeAndNumber(name)) {
+	if !logged && *writer == "" && (ascii.HasPrefix(name, "pod/") || isNodeAndNumber(name)) {
 		*writer = p.names.String(name)
 	}
 	return end + 1

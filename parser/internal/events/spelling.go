@@ -124,7 +124,7 @@ func (p *Reader) plainValue(key string, v *gjson.Result) (value json.RawMessage,
 			return raw, true
 		}
 		f, ok := p.Clock.Find([]byte(text), 0)
-		if isWholeText := ok && f.From == 0 && f.To == len(text); !isWholeText || f.Guess != stamp.Exact {
+		if !ok || f.From != 0 || f.To != len(text) || f.Guess != stamp.Exact {
 			return nil, false
 		}
 		return json.RawMessage(strconv.Quote(f.Time.String())), true

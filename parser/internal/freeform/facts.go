@@ -177,7 +177,7 @@ func (l *Line) readState(m messageName, hasMessage bool, e *raftdiag.Event, row 
 		}
 	}
 	r, hasRole := l.findNewRole()
-	if isOwnRole := hasRole && (l.self != 0 || l.isShortRoleLine()); isOwnRole && !hasMessage {
+	if hasRole && (l.self != 0 || l.isShortRoleLine()) && !hasMessage {
 		state()
 		e.Role, e.Set = r, e.Set|raftdiag.HasRole
 		return true
@@ -403,7 +403,7 @@ func (l *Line) readStateMessage(e *raftdiag.Event) bool {
 	v := &l.values
 	role, ok := parseRole(v[roleKey].word)
 	from, to, _ := l.findEnds()
-	if carriesState := ok && v[roleKey].isNested && v[termKey].isNested; !carriesState || from == 0 || to != 0 {
+	if !ok || !v[roleKey].isNested || !v[termKey].isNested || from == 0 || to != 0 {
 		return false
 	}
 	e.Kind, e.Set = raftdiag.Received, raftdiag.HasType

@@ -154,7 +154,7 @@ func (l *Line) groupNameAt(i int) []byte {
 // or microseconds: "012345 VOTE S2 ...".
 func (l *Line) Counter() (uint64, bool) {
 	t := l.Tokens
-	if startsWithNumber := l.isInteger(0) && l.kind(1) == 'w'; startsWithNumber && t[0].num < 1<<40 && t[0].End-t[0].Start > 2 {
+	if l.isInteger(0) && l.kind(1) == 'w' && t[0].num < 1<<40 && t[0].End-t[0].Start > 2 {
 		return t[0].num, true
 	}
 	return 0, false

@@ -17,7 +17,7 @@ func (p *Reader) groupName(s []byte) (name string, rest []byte, ok bool) {
 		}
 	}
 	name, rest, ok = p.anyGroupName(s)
-	if isWholeName := n > 0 && ok && name == string(s[:n]); isWholeName && len(rest) == len(pastName(s, n)) {
+	if n > 0 && ok && name == string(s[:n]) && len(rest) == len(pastName(s, n)) {
 		*p.groups.slot(words) = knownGroup{words, name}
 	}
 	return name, rest, ok

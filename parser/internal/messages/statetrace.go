@@ -36,7 +36,7 @@ func (p *Reader) readStateTrace(rec *envelope.Record, it *item.Item) item.Outcom
 	name, state := v.Get("name").String(), v.Get("state")
 	self, ok := decimalID(v.Get("nid"))
 	role, known := raftdiag.RoleByName(v.Get("role").String())
-	if hasNodeAndRole := ok && self != 0 && known; !hasNodeAndRole || name == "" || !state.Get("term").Exists() {
+	if !ok || self == 0 || !known || name == "" || !state.Get("term").Exists() {
 		return item.NotRaft
 	}
 	e := &it.Event

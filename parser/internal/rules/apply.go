@@ -59,7 +59,7 @@ func (r *Rule) apply(l *line) bool {
 		}
 		r.applyReason(l)
 	}
-	if isBareExit := s.Sign == raftdiag.Died && s.What == "" && len(s.Self) == 0; isBareExit && r.isFromRaftNode(l) {
+	if s.Sign == raftdiag.Died && s.What == "" && len(s.Self) == 0 && r.isFromRaftNode(l) {
 		s.What = item.LastLine
 	}
 	return r.of.finish == nil || r.of.finish(l)

@@ -217,7 +217,7 @@ func readEtcdClockDrift(l *line) bool {
 // readEtcdClusterIDs puts the two mismatched cluster IDs into the text.
 func readEtcdClusterIDs(l *line) bool {
 	theirs, ours := l.Record.Get("remote-peer-cluster-id"), l.Record.Get("local-member-cluster-id")
-	if differ := len(theirs) > 0 && len(ours) > 0 && !bytes.Equal(theirs, ours); differ && len(l.Record.Get("error")) == 0 {
+	if len(theirs) > 0 && len(ours) > 0 && !bytes.Equal(theirs, ours) && len(l.Record.Get("error")) == 0 {
 		l.fill("text", slices.Concat([]byte("its cluster is "), theirs, []byte(", ours is "), ours))
 	}
 	return true

@@ -191,7 +191,7 @@ func endsInBrackets(msg []byte) bool {
 // produce the same event, and none may need the rest of the line.
 func (x *ruleIndex) fitTruncated(p *Reader, rec *envelope.Record, e *raftdiag.Event) *Rule {
 	msg, marked := truncated(rec.Msg)
-	if isKnownCut := marked || p.IsCutInText; !isKnownCut && (rec.Level < raftdiag.Warn || !endsInBrackets(msg)) {
+	if !marked && !p.IsCutInText && (rec.Level < raftdiag.Warn || !endsInBrackets(msg)) {
 		return nil
 	}
 	var found *Rule

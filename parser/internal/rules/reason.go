@@ -44,7 +44,7 @@ func (r *Rule) findFault(l *line) (raftdiag.Trouble, []byte) {
 	}
 	for i, text := range [...][]byte{l.get("error"), l.get("err"), rest} {
 		t, isField := scan.Trouble(text), i < 2
-		if isFault := scan.IsSpecific(t) && errclass.For(t).IsFault(); isFault && (isField || t != errclass.Trouble(r.Text)) {
+		if scan.IsSpecific(t) && errclass.For(t).IsFault() && (isField || t != errclass.Trouble(r.Text)) {
 			return t, text
 		}
 	}

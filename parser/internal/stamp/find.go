@@ -424,7 +424,7 @@ func orderDateParts(parts []datePart) (date, bool) {
 		return d, fits(0, d.month, d.day)
 	case 3:
 		a, b, c := numbers[0], numbers[1], numbers[2]
-		if hasSeparators := a.next == b.next && a.next != ' ' && a.next != ':'; !hasSeparators || b.digits > 2 {
+		if a.next != b.next || a.next == ' ' || a.next == ':' || b.digits > 2 {
 			return d, false
 		}
 		orders := [...]date{{year: full(a), month: b.n, day: c.n}, {year: full(c), month: a.n, day: b.n, slashed: a.next == '/'},

@@ -40,7 +40,7 @@ func (v *view) answerFine(hasLeader bool, since raftdiag.Stamp) *raftdiag.Answer
 	}
 	v.addHarmless(a)
 	// A clean shutdown, and lines that are known to be harmless, are an answer however short the excerpt is.
-	if isBare := !hasLeader && a.Cause == nil && len(a.Harmless) == 0; isBare && a.State == raftdiag.Fine && v.IsTooShort() {
+	if !hasLeader && a.Cause == nil && len(a.Harmless) == 0 && a.State == raftdiag.Fine && v.IsTooShort() {
 		return v.answerInconclusive("too-short", v.listLogged())
 	}
 	return a

@@ -153,7 +153,7 @@ func (c *condition) hasLapsed(h *history.History, at raftdiag.Stamp) bool {
 
 // isEndedBy reports whether a signal clears the condition. A signal about a different peer does not.
 func (c *condition) isEndedBy(signal, peerName string) bool {
-	if isOtherPeer := c.peerName != "" && peerName != "" && c.peerName != peerName; isOtherPeer && isPeerSignal(signal) {
+	if c.peerName != "" && peerName != "" && c.peerName != peerName && isPeerSignal(signal) {
 		return false
 	}
 	return slices.Contains(c.Until, signal) || slices.Contains(c.until, signal)

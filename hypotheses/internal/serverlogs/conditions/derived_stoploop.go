@@ -214,7 +214,7 @@ func withWriter(f *history.Fact, m *history.Member) *history.Fact {
 // askWhoStopped adds the system's step for a stop loop to a fault-free answer, if the member's last run was short.
 func (v *view) askWhoStopped(a *raftdiag.Answer, m *history.Member) {
 	row := v.findOwnRow(unexplainedStops)
-	if hasStep := row != nil && row.Step.Says != ""; hasStep && v.HasStamps && len(v.listShortRuns(m)) > 0 {
+	if row != nil && row.Step.Says != "" && v.HasStamps && len(v.listShortRuns(m)) > 0 {
 		x := values{nodes: v.nameNodes([]*history.Member{m})}
 		says := v.States["stopped-early"] + " " + row.Step.Says
 		a.Steps = []raftdiag.AnswerStep{{Says: x.fill(says), Run: x.fillCommands(row.Step.Run)}}

@@ -210,7 +210,7 @@ func (v *view) isPeerStillDown(c *condition) bool {
 // isOneBurst reports whether a condition is a single short burst of delays, with none shortly before it.
 // A delay is already over when it is logged.
 func (v *view) isOneBurst(c *condition) bool {
-	if isOwnDelay := c.took > 0 && c.Effect == impaired && c.About == ""; !isOwnDelay || c.Every <= 0 {
+	if c.took <= 0 || c.Effect != impaired || c.About != "" || c.Every <= 0 {
 		return false
 	}
 	before := v.counted[c.key]

@@ -119,7 +119,7 @@ func (e *Evidence) addFacts(log *timeline.Speaker, authors map[*timeline.Sightin
 			f.End, now = f.At, f.At
 		}
 		isNoise := f.Sign == raftdiag.NoSign || f.Sign == raftdiag.NoiseLine && s.Symptom.Condition == ""
-		if isFromMember := f.By != nil && !isSupervision(s); isNoise || !isFromMember || !isRelevant(f) {
+		if isNoise || f.By == nil || isSupervision(s) || !isRelevant(f) {
 			continue
 		}
 		if y := s.Symptom; y != nil {

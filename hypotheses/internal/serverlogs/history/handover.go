@@ -18,7 +18,7 @@ func (l *Leadership) isBeforeLastChange(f *Fact) bool {
 		return false
 	}
 	// A pre-vote is for the term after the one that it prints.
-	if isForLaterTerm := f.Term > c.Term || f.Term == c.Term && f.Role == raftdiag.PreCandidate; c.Term == 0 || isForLaterTerm {
+	if c.Term == 0 || f.Term > c.Term || f.Term == c.Term && f.Role == raftdiag.PreCandidate {
 		return false
 	}
 	isWinnersCampaign := c.New == f.By && f.HasSign(raftdiag.CampaignBegun, raftdiag.RoleTaken, raftdiag.VoteAsked)

@@ -313,7 +313,7 @@ func (h *History) addChange(l *Leadership, f *Fact, leader *Member) {
 			c.IsRapid = last.Old != nil || c.IsRapid && !c.IsPlanned
 		}
 	}
-	if hasCause := c.IsPlanned || c.IsUnplanned; !hasCause && c.IsSuccession() && !c.Old.HasLog() {
+	if !c.IsPlanned && !c.IsUnplanned && c.IsSuccession() && !c.Old.HasLog() {
 		campaigns := Between(h.Campaigns[leader.Index], f.At-h.Timeouts(Around), f.At)
 		hasCampaigned := f.By == leader && slices.ContainsFunc(campaigns, func(f *Fact) bool { return f.Group == l.Group })
 		c.IsUnexplained = hasCampaigned && len(Between(h.FactsAbout[c.Old.Index], f.At, Forever)) == 0

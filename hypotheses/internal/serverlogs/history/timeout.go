@@ -93,7 +93,7 @@ func (e *Evidence) measureTimeout() {
 			delete(justStarted, f.By) // its first campaign was logged just before this line
 		case f.Sign == raftdiag.CampaignBegun:
 			old, ok := last[k]
-			if isSameElection := ok && (!e.HasStamps || f.At-old <= longestWait); isSameElection && f.At > old {
+			if ok && (!e.HasStamps || f.At-old <= longestWait) && f.At > old {
 				switch {
 				case f.Duration > 0 && f.At-old > Missed*raftdiag.Stamp(f.Duration): // it heard a leader in between
 					early = append(early, raftdiag.Stamp(f.Duration))

@@ -169,7 +169,7 @@ func seeRunning(c *Incident, m *history.Member) []*history.Fact {
 // yet its log shows no campaign.
 func seeFrozen(c *Incident, m *history.Member) []*history.Fact {
 	showsCampaigns := slices.ContainsFunc(c.Campaigns, func(l []*history.Fact) bool { return len(l) > 0 })
-	if hasLog := m != nil && m.HasLog(); !hasLog || !c.IsAligned || !showsCampaigns {
+	if m == nil || !m.HasLog() || !c.IsAligned || !showsCampaigns {
 		return nil
 	}
 	quietFrom := func(from, to raftdiag.Stamp) bool {
