@@ -21,7 +21,7 @@ func (r *replay) respondToAppend(n, leader *node, m *message) {
 		r.resetTimer(n, q)
 	}
 	if flaw := q.sent.flaw; flaw != nil && q.isRefused == n.log.holds(q.source().at(q.prev.index)) {
-		flaw.isIdle = false // the wrong previous entry decided this response
+		flaw.misledPeer = true
 	}
 	switch {
 	case q.kind == raftdiag.MsgSnap:
@@ -45,7 +45,7 @@ func (r *replay) offerSnapshot(n *node, q *request) {
 		return
 	}
 	if d := r.owe(n, noInstall, nil, r.patience()); d != nil {
-		d.request, d.want, d.isIdle = q, entry{index: q.end}, n.log.holds(q.source().at(q.end))
+		d.request, d.want, d.seemsHarmless = q, entry{index: q.end}, n.log.holds(q.source().at(q.end))
 	}
 }
 
@@ -65,7 +65,7 @@ func (r *replay) acceptAppend(n *node, q *request) {
 		r.setLog(n, q.source().upTo(q.prev.index), nil)
 	default:
 		r.deviate(n, mismatchAccepted, deviation{request: q, got: q.prev, want: n.log.tip(), because: n.logAt,
-			damage: span{q.source().fork(n.log), q.end}, isIdle: n.log.holds(q.source().at(q.prev.index))})
+			damage: span{q.source().fork(n.log), q.end}, seemsHarmless: n.log.holds(q.source().at(q.prev.index))})
 	}
 	if !q.isStored && !slices.ContainsFunc(q.logs, func(l termLog) bool { return l.hasAll(q) }) {
 		if r.tracesMemory() && r.covers(coversLog) && n.unexplained == nil {
@@ -210,7 +210,7 @@ func (r *replay) setLog(n *node, log termLog, by *deviation) {
 		n.replaced, n.replacedAt = span{n.log.fork(log), n.log.last}, r.line
 	}
 	if cut := n.truncation; cut != nil && cut != by && log.holds(cut.want) {
-		cut.isIdle = true // the entries are back
+		cut.wasUndone = true
 	}
 	if n.log = log; n.leads != nil && log.last > n.leads.log.last && log.tip().term == n.term {
 		n.leads.log = log

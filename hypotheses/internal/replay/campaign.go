@@ -136,7 +136,7 @@ func (r *replay) requestVote(n, peer *node, m *message) {
 	if m.log = n.log; n.log.endsAt(m.prev) || n.campaign.log.endsAt(m.prev) {
 		return
 	}
-	d := deviation{also: partIf(len(n.snapshots) > 0, snapshotPart), got: m.prev, want: n.log.tip(), because: n.logAt, isIdle: true}
+	d := deviation{also: partIf(len(n.snapshots) > 0, snapshotPart), got: m.prev, want: n.log.tip(), because: n.logAt, seemsHarmless: true}
 	if !m.prev.isBehind(n.log.tip()) {
 		d.elects = candidacy{m.term, n}
 	}

@@ -95,7 +95,7 @@ func (r *replay) setCommit(n *node, e entry) {
 	switch {
 	case e.index < n.commit:
 		part := cmp.Or(partIf(n.wasOffered(e.index), snapshotPart), partIf(n.leads != nil, commitPart))
-		r.deviate(n, commitLowered, deviation{part: part, got: e, want: entry{index: n.commit}, because: n.commitAt, isIdle: true})
+		r.deviate(n, commitLowered, deviation{part: part, got: e, want: entry{index: n.commit}, because: n.commitAt, seemsHarmless: true})
 	case isKnown:
 	case n.leads != nil && !isHandling:
 		r.checkLeaderCommit(n, fresh)

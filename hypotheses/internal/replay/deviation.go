@@ -47,7 +47,6 @@ type deviation struct {
 
 	// Inputs of the ranking.
 	violation certainty
-	isIdle    bool        // it has changed no outcome
 	isCutOff  bool        // the node stopped before the patience ran out
 	damage    span        // the entries that it put at risk
 	elects    candidacy   // the election that it helped to win
@@ -56,6 +55,12 @@ type deviation struct {
 	call      *message    // that the leader may be waiting for
 	busy      int         // the rounds of a streak in which something was waiting
 	group     *group      // nil until it is recorded
+
+	// Inputs of replay.isIdle.
+	seemsHarmless bool // as judged when it happened; fixed once it is recorded
+	misledPeer    bool // its wrong field decided a peer's response
+	wasUndone     bool // the entries that it removed are back
+	isStreak      bool
 }
 
 // A group is the occurrences of one rule at one location.
@@ -165,7 +170,7 @@ func (r *replay) abandonObligations(n *node) {
 	}
 	for _, d := range n.streaks {
 		if d.group == nil && d.count >= r.rounds {
-			d.isCutOff, d.isIdle = true, d.busy < r.rounds
+			d.isCutOff = true
 			r.record(d)
 		}
 	}
@@ -182,14 +187,14 @@ func (r *replay) recordUnmet(n *node, d deviation) {
 		return
 	}
 	d.until, d.elapsed = r.now, r.now-d.time
-	d.isIdle = d.isIdle || d.call != nil && !d.call.isDelivered // the test may have cut that peer off
+	d.seemsHarmless = d.seemsHarmless || d.call != nil && !d.call.isDelivered // the test may have cut that peer off
 	if d.rule == noCommit {
 		if l := n.link(r.node(d.at.Event().From)); l.next > 0 && l.match < d.want.index { // the acknowledgement was not recorded
 			d.also, d.site = progressPart, d.at
 		}
 	}
 	if apply := n.owed(noApply, nil); apply != nil && d.rule == noHeartbeat && apply.at.step > d.at.step {
-		d.isIdle = true // it has been silent since a commit, so it blocks while it applies
+		d.seemsHarmless = true // it has been silent since a commit, so it blocks while it applies
 	}
 	r.record(&d)
 }
@@ -209,14 +214,14 @@ func (r *replay) repeat(n *node, rule *Rule, round deviation) {
 	i := slices.IndexFunc(n.streaks, func(d *deviation) bool { return d.rule == rule && d.peer == round.peer })
 	if i < 0 {
 		first := round
-		first.rule, first.node, first.term, first.at, first.time = rule, n, n.term, r.line, r.now
+		first.rule, first.node, first.term, first.at, first.time, first.isStreak = rule, n, n.term, r.line, r.now, true
 		i, n.streaks = len(n.streaks), append(n.streaks, &first)
 	}
 	d := n.streaks[i]
-	if d.count++; !round.isIdle {
+	if d.count++; !round.seemsHarmless {
 		d.busy++
 	}
-	d.until, d.elapsed, d.because, d.isIdle = r.now, r.now-d.time, r.line, d.busy < r.rounds
+	d.until, d.elapsed, d.because = r.now, r.now-d.time, r.line
 	if d.group == nil && d.count >= r.rounds && d.elapsed > r.patience() {
 		r.record(d)
 	}

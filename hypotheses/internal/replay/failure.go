@@ -90,7 +90,7 @@ func (r *replay) explainFailure(all []*deviation, p *progress) (f failure) {
 			return f
 		}
 		if f.stall = 0; len(f.path) == 0 { // the test saw damage, and checks for it within seconds
-			f.path = generic.Filter(fit, func(d *deviation) bool { return d.rule.IsMust && !d.isIdle && r.now-d.until < shortestWait })
+			f.path = generic.Filter(fit, func(d *deviation) bool { return d.rule.IsMust && !r.isIdle(d) && r.now-d.until < shortestWait })
 		}
 	}
 	if f.certainty = raftdiag.Likely; kind == testfail.OverBudget {
@@ -144,7 +144,7 @@ func (r *replay) findAgreed(all []*deviation, p *progress) (agreed index) {
 // findStuckWrite returns a deviation that blocks writes at the end of the trace, whatever the test observed, or nil.
 func (r *replay) findStuckWrite(all []*deviation) *deviation {
 	i := slices.IndexFunc(all, func(d *deviation) bool {
-		isOverdue := !d.isCutOff && !d.isIdle && d.elapsed > r.patience() && r.now-d.until < minTimeout
+		isOverdue := !d.isCutOff && !r.isIdle(d) && d.elapsed > r.patience() && r.now-d.until < minTimeout
 		return isOverdue && d.rule.point != nil && d.rule.stalls&stuckWrite != 0
 	})
 	if l := r.lastLeadership(); i < 0 || l == nil || l.proposed <= l.node.applied || r.isServing() {

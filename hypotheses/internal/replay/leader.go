@@ -51,7 +51,7 @@ func (r *replay) lead(n *node, t term, action Part) *leadership {
 	if t < n.term {
 		if n.raised.handler != "" && r.now-n.raised.time > minTimeout { // until then, the request may predate the new term
 			r.deviate(n, oldTermKept, deviation{also: n.raised.handler, got: entry{term: t}, want: entry{term: n.term},
-				because: n.raised.at, site: n.raised.at, isIdle: n.shown.term > t})
+				because: n.raised.at, site: n.raised.at, seemsHarmless: n.shown.term > t})
 		}
 		return nil
 	}
@@ -193,7 +193,7 @@ func (r *replay) replicate(n, peer *node, m *message) {
 		d.got, d.want = entry{index: m.end}, n.log.tip()
 		m.flaw = r.deviate(n, sentBeyondLog, d)
 	case !m.log.holds(m.prev):
-		d.got, d.want, d.isIdle = m.prev, m.log.at(m.prev.index), true
+		d.got, d.want, d.seemsHarmless = m.prev, m.log.at(m.prev.index), true
 		m.flaw = r.deviate(n, wrongPrevTerm, d)
 	case m.commit > max(n.commit, r.highestCommit(), n.restored) && !r.mayBeCommitted(n, m.commit):
 		r.deviate(n, wrongLeaderCommit, deviation{also: commitPart, got: entry{index: m.commit}, want: entry{index: n.commit},
@@ -249,7 +249,7 @@ func (r *replay) checkBackOff(n, peer *node, q *request) {
 		d.also = sendPart
 	}
 	// A heartbeat may probe the last index for as long as nothing new is proposed.
-	d.isIdle = q.entries() == 0 && q.end >= q.source().last && q.prev.term != n.term
+	d.seemsHarmless = q.entries() == 0 && q.end >= q.source().last && q.prev.term != n.term
 	r.repeat(n, noBackOff, d)
 }
 

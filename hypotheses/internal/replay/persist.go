@@ -71,14 +71,14 @@ func (r *replay) unappended(n *node) *deviation {
 	return n.unsavedLog
 }
 
-// An unsaved change is harmless (isIdle) until a restart loses it.
+// An unsaved change is harmless until a restart loses it.
 
 func (r *replay) checkTermSaved(n *node) {
 	if n.saved.term >= n.term || n.unsavedTerm != nil || !r.covers(coversSaves) {
 		return
 	}
 	if !n.soon(raftdiag.HardStateSaved, func(e raftdiag.Event) bool { return e.Term >= n.term }) {
-		n.unsavedTerm = r.deviate(n, termNotSaved, deviation{also: n.handler, because: n.saved.at, site: r.assignment(n.shown.at), isIdle: true})
+		n.unsavedTerm = r.deviate(n, termNotSaved, deviation{also: n.handler, because: n.saved.at, site: r.assignment(n.shown.at), seemsHarmless: true})
 	}
 }
 
@@ -88,7 +88,7 @@ func (r *replay) checkVoteSaved(n *node, handler Part) {
 		return
 	}
 	if !n.soon(raftdiag.HardStateSaved, func(e raftdiag.Event) bool { return hasVote(r.readTermAndVote(&e)) }) {
-		n.unsavedVote = r.deviate(n, voteNotSaved, deviation{also: handler, because: n.saved.at, site: r.assignment(n.shown.at), isIdle: true})
+		n.unsavedVote = r.deviate(n, voteNotSaved, deviation{also: handler, because: n.saved.at, site: r.assignment(n.shown.at), seemsHarmless: true})
 	}
 }
 
@@ -98,7 +98,7 @@ func (r *replay) checkLogSaved(n *node, handler Part) {
 	}
 	if !n.soon(raftdiag.Appended, func(e raftdiag.Event) bool { return e.Last >= n.log.last }) {
 		n.unsavedLog = r.deviate(n, logNotSaved, deviation{also: handler, got: n.log.tip(), because: n.logAt, site: r.assignment(n.logAt),
-			damage: span{n.applied + 1, n.log.last}, isIdle: true})
+			damage: span{n.applied + 1, n.log.last}, seemsHarmless: true})
 	}
 }
 
@@ -190,7 +190,7 @@ func (r *replay) checkTermRestored(n *node, e *raftdiag.Event, before flaws) {
 	case v.candidate != nil && state.vote == 0:
 		isHeld := v.clearedBy == "" && (v.candidate != n || v.isOwnShown)
 		n.forgotten = r.deviate(n, voteForgotten, deviation{rival: v.candidate, because: v.at, cause: before.unsavedVote,
-			violation: proven.onlyIf(v.isDelivered && isHeld), isIdle: !isHeld})
+			violation: proven.onlyIf(v.isDelivered && isHeld), seemsHarmless: !isHeld})
 	}
 }
 

@@ -167,7 +167,7 @@ func (p *progress) explainWait(kind testfail.Kind, fit []*deviation) failure {
 	f := r.explain(fit)
 	if len(f.path) == 0 { // damage to a log lasts, however old it is
 		f.path = generic.Filter(fit, func(d *deviation) bool {
-			return d.rule.IsMust && !d.isIdle && laggards.has(d.node) && p.nodes[d.node.number].newest <= d.time
+			return d.rule.IsMust && !p.r.isIdle(d) && laggards.has(d.node) && p.nodes[d.node.number].newest <= d.time
 		})
 	}
 	return f

@@ -39,22 +39,27 @@ type harm struct {
 	node  *node      // that applied the index last; may be nil
 }
 
-// listDeviations returns all deviations in the order of the trace, and marks those that have healed as idle.
+// listDeviations returns all deviations in the order of the trace.
 func (r *replay) listDeviations() (all []*deviation) {
 	for _, rule := range Rules {
 		all = append(all, r.found[rule]...)
 	}
 	all = slices.DeleteFunc(all, func(d *deviation) bool { return d.isCutOff && r.now-d.until > minTimeout }) // a stopped node owes nothing
-	for _, d := range all {
-		switch l := d.leader; {
-		case l != nil:
-			d.isIdle = r.isMajority(d.node, r.acknowledgers(l, max(d.damage.last, l.firstOwnIndex())))
-		case d.rule == voteRefused || d.rule == noVoteRequest:
-			d.isIdle = r.election(d.term).winner != nil
-		}
-	}
 	slices.SortStableFunc(all, func(a, b *deviation) int { return cmp.Or(cmp.Compare(a.onset(), b.onset()), a.at.step-b.at.step) })
 	return all
+}
+
+// isIdle reports whether d has changed no outcome by the end of the trace.
+func (r *replay) isIdle(d *deviation) bool {
+	switch {
+	case d.leader != nil: // an early commit does no harm once a majority has acknowledged it, and an entry of the leader's term
+		return r.isMajority(d.node, r.acknowledgers(d.leader, max(d.damage.last, d.leader.firstOwnIndex())))
+	case d.rule == voteRefused || d.rule == noVoteRequest:
+		return r.election(d.term).winner != nil
+	case d.isStreak:
+		return d.busy < r.rounds
+	}
+	return d.wasUndone || d.seemsHarmless && !d.misledPeer
 }
 
 // onset is when a deviation began. A node that keeps hearing of elections may wait for them, so its silence counts once it is overdue.
@@ -91,7 +96,7 @@ func (r *replay) listHarms(all []*deviation) []harm {
 		case applyUncommitted, applyAgain, applyGap, applyOutOfOrder, snapshotBackwards, wrongSnapshot:
 			remains = r.now-d.time < minTimeout // a test checks each applied entry at once
 		case commitWithoutMajority, commitUnacknowledged:
-			remains = !d.isIdle && !r.isMajority(d.node, r.holders(d.got))
+			remains = !r.isIdle(d) && !r.isMajority(d.node, r.holders(d.got))
 		case twoLeaders:
 			if d.got.term >= final.term {
 				rivalries = append(rivalries, harm{shown: d})
@@ -128,13 +133,13 @@ func (r *replay) explainHarm(h harm, all []*deviation) failure {
 		l := wrong[d.elects]
 		return d.damage.contains(h.index) || l != nil && d.time >= l.bootedAt
 	})
-	path := generic.Filter(related, func(d *deviation) bool { return !d.isIdle && (len(wrong) > 0 || d.rule != oldTermCommitted) })
+	path := generic.Filter(related, func(d *deviation) bool { return !r.isIdle(d) && (len(wrong) > 0 || d.rule != oldTermCommitted) })
 	if len(path) == 0 {
 		path = generic.Filter(related, func(d *deviation) bool { return d.node == h.node })
 	}
 	// Unless the harm itself points to a handler, any broken safety rule is a better lead than where the harm showed.
 	if len(path) == 0 && h.shown != nil && !h.shown.site.OK() {
-		path = generic.Filter(all, func(d *deviation) bool { return d.rule.IsMust && !d.isIdle })
+		path = generic.Filter(all, func(d *deviation) bool { return d.rule.IsMust && !r.isIdle(d) })
 		if len(path) > 0 && path[0] != h.shown {
 			return failure{path: path, certainty: raftdiag.Likely}
 		}
@@ -163,7 +168,7 @@ func (r *replay) listStalls(since time.Duration) []stall {
 
 // explainStall returns the stall at the end of the trace, with the deviations of that period that can cause it.
 func (r *replay) explainStall(all []*deviation, since time.Duration) failure {
-	recent := generic.Filter(all, func(d *deviation) bool { return d.until >= since && !d.isIdle })
+	recent := generic.Filter(all, func(d *deviation) bool { return d.until >= since && !r.isIdle(d) })
 	count, latest := map[*Rule]int{}, map[*Rule]time.Duration{}
 	for _, d := range recent {
 		count[d.rule], latest[d.rule] = count[d.rule]+1, max(latest[d.rule], d.until)
@@ -209,10 +214,25 @@ func (r *replay) rank(all []*deviation, f failure) (best []ranked) {
 	for _, d := range f.path {
 		onPath[d] = true
 	}
+	mayStall := func(d *deviation) bool {
+		return d.rule.stalls != 0 && (r.now-d.until < shortestWait || d.rule.IsMust && !r.isIdle(d))
+	}
 	tier := func(d *deviation) int {
-		isRecent := r.now-d.until < shortestWait || d.rule.IsMust && !d.isIdle
-		isCurrent := isRecent && d.rule.stalls != 0
-		return slices.Index([]bool{onPath[d], r.isUnsafe(d), r.isViolation(d), isCurrent && !d.isIdle, isCurrent, !d.isIdle, true}, true)
+		switch {
+		case onPath[d]:
+			return 0
+		case r.isUnsafe(d):
+			return 1
+		case r.isViolation(d):
+			return 2
+		case mayStall(d) && !r.isIdle(d):
+			return 3
+		case mayStall(d):
+			return 4
+		case !r.isIdle(d):
+			return 5
+		}
+		return 6
 	}
 	all = generic.Filter(all, func(d *deviation) bool { return onPath[d] || r.isViolation(d) || r.isHint(d) })
 	slices.SortStableFunc(all, func(a, b *deviation) int { return tier(a) - tier(b) })
@@ -251,7 +271,7 @@ func (r *replay) isHint(d *deviation) bool {
 		return true
 	}
 	isRepeated := d.group.count >= r.rounds || d.busy >= r.rounds // a busy machine can make any node late once
-	return isRepeated && !d.isIdle && !d.isCutOff
+	return isRepeated && !r.isIdle(d) && !d.isCutOff
 }
 
 // isViolation reports whether the trace proves that d is a violation.

@@ -132,7 +132,7 @@ func (r *replay) checkResponseTerm(n *node, q *request, m *message) {
 		n.oldTerm = r.deviate(n, oldTermKept, d)
 		m.flaw = n.oldTerm
 	} else {
-		d.part, d.isIdle = n.handler, q.term >= n.term
+		d.part, d.seemsHarmless = n.handler, q.term >= n.term
 		m.flaw = r.deviate(n, wrongReplyTerm, d)
 	}
 }

@@ -39,7 +39,7 @@ func (r *replay) respondToVote(n, candidate *node, m *message) {
 	}
 	isStale := q.prev.isBehind(n.log.tip())
 	if flaw := q.sent.flaw; flaw != nil && isStale == m.isRejection && isStale != q.source().tip().isBehind(n.log.tip()) {
-		flaw.isIdle = false // the wrong last entry decided this vote
+		flaw.misledPeer = true
 	}
 	if m.isRejection {
 		r.checkRefusal(n, q)
@@ -81,8 +81,8 @@ func (r *replay) checkUpToDate(n *node, q *request) {
 		return
 	}
 	r.deviate(n, staleLogVote, deviation{request: q, got: q.prev, want: n.log.tip(), because: n.logAt, elects: candidacy{q.term, q.from},
-		isIdle:    q.sent.flaw != nil && !q.source().tip().isBehind(n.log.tip()),
-		violation: provenIfComplete.onlyIf(r.unappended(n) == nil && n.unexplained == nil)})
+		seemsHarmless: q.sent.flaw != nil && !q.source().tip().isBehind(n.log.tip()),
+		violation:     provenIfComplete.onlyIf(r.unappended(n) == nil && n.unexplained == nil)})
 }
 
 func (r *replay) checkRefusal(n *node, q *request) {
