@@ -48,7 +48,7 @@ const (
 func (r *run) calibrate() {
 	r.empty, r.compactedFrom = *r.nodes[0].boot.state, len(r.records)
 	r.commitShift = probe.Flag(r.empty[probe.SlotCommit] == -1)
-	if r.program.ends == nil { // the course's tests require commands to count from 1
+	if !r.program.isCourseLab() { // the course's tests require commands to count from 1
 		r.applyShift = r.commitShift
 	}
 	r.isEncoded = r.program.hasEncodedEntries()
@@ -57,7 +57,7 @@ func (r *run) calibrate() {
 		if e.node == nil {
 			continue
 		}
-		if r.program.ends == nil && !hasDummy && e.what == probe.Offered && isCommand(e.values) {
+		if !r.program.isCourseLab() && !hasDummy && e.what == probe.Offered && isCommand(e.values) {
 			r.applyShift |= probe.Flag(e.values[probe.DeliveryIndex] == 0) // commitIndex may count the committed entries
 		}
 		if e.what == probe.Compacted || r.hasCompacted(e.state) {
@@ -159,8 +159,8 @@ func (r *run) witnesses() (all []witness) {
 		case e.what == probe.Called && v[probe.HeaderType] == probe.TypeAppend && v[probe.HeaderEntries] > 0:
 			all = append(all, witness{e, bySentAppend, r.requestIndex(v) + v[probe.HeaderEntries], 0})
 		case c == nil || c.last == nil:
-		case e.what == probe.Proposed && len(v) == 3 && v[2] == 1:
-			all = append(all, witness{c.last, byProposal, v[0] + r.applyShift, v[1]})
+		case e.isAccepted():
+			all = append(all, witness{c.last, byProposal, e.index() + r.applyShift, e.proposedTerm()})
 		case e.what == probe.Answered && changed(c.first.state, c.last.state)&logMask != 0:
 			if h := c.sent.values; h[probe.HeaderEntries] > 0 && v[probe.ResponseOK] == 1 {
 				all = append(all, witness{c.last, byAcceptedAppend, r.requestIndex(h) + h[probe.HeaderEntries], 0})

@@ -55,7 +55,7 @@ func (r *run) checkMessages() error {
 	if first.state[probe.SlotTerm] < 0 || first.state[probe.SlotLength] > 1 {
 		return errors.New("the first node does not start with an empty log and a term of at least -1")
 	}
-	for id := range first.values[probe.Slots+1] {
+	for id := range first.peerCount() {
 		r.names[id] = strconv.FormatInt(id, 10)
 	}
 	reached, areIDs := map[int64]int64{}, true // by what the caller knows of its peer, such as an address
@@ -81,7 +81,7 @@ func (r *run) checkMessages() error {
 		}
 		if c.sent.state[probe.SlotCommit] <= first.state[probe.SlotCommit] {
 			founders[c.to], founders[c.sent.node.id] = true, true
-		} else if !founders[c.to] && r.program.ends == nil {
+		} else if !founders[c.to] && !r.program.isCourseLab() {
 			return errors.New("a node joins the cluster, and membership changes are not traced (hint: use rafttrace)")
 		}
 	}

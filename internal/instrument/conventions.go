@@ -82,9 +82,9 @@ func (r *run) hidesNoOps() bool {
 				hasProposals = true
 			case e.what == probe.Offered && isCommand(e.values):
 				applied = max(applied, e.values[probe.DeliveryIndex]+r.applyShift)
-			case e.what == probe.Proposed && len(e.values) == 3 && e.values[2] == 1 && c != nil && c.last != nil:
+			case e.isAccepted() && c != nil && c.last != nil:
 				last, _ := r.lastEntry(c.last)
-				returnsLess = returnsLess || e.values[0]+r.applyShift < last
+				returnsLess = returnsLess || e.index()+r.applyShift < last
 			}
 		}
 	}

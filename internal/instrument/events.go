@@ -58,7 +58,7 @@ func (r *run) addBoot(n *incarnation) {
 	if r.covers("log") {
 		fields += fmt.Sprintf(`,"last":%d`, last) + optional("snapshot", r.restoredSnapshot(n, last))
 	}
-	if r.program.ends != nil {
+	if r.program.isCourseLab() {
 		fields += `,"config":{"voters":` + toJSON(slices.Sorted(maps.Values(r.names))) + "}"
 	}
 	if id := n.stringID(); id != "" && id != r.names[n.id] {

@@ -24,7 +24,7 @@ func (r *run) span(c *call) (from, to *record) {
 }
 
 func (c *call) hasReturned() bool {
-	return c.returned != nil && c.returned.values[probe.ResponseSlots+1] == 1
+	return c.returned != nil && c.returned.hasSucceeded()
 }
 func (c *call) isAccepted() bool {
 	return c.left != nil && c.hasReturned() && c.left.values[probe.ResponseOK] == 1
@@ -90,7 +90,7 @@ func (r *run) addRequests() {
 	for _, c := range r.calls {
 		at, n := c.sent, c.sent.node
 		if b := c.built; b != nil && c.sent.values[probe.HeaderType] != probe.TypeVote {
-			key := [2]int64{b.values[0], c.to}
+			key := [2]int64{b.builtTag(), c.to}
 			if !used[key] && at.time-b.time < maxSchedulingDelay && b.position > n.boot.position {
 				at, used[key] = b, true
 			}
@@ -135,17 +135,18 @@ func hashField(hash int64) string {
 
 func (r *run) addProposals(n *incarnation) {
 	for i, e := range n.records {
-		c, v := e.call, e.values
+		c := e.call
 		if c == nil || c.sent != nil || !r.covers("propose") {
 			continue
 		}
-		if e.what == probe.Proposed && len(v) == 3 {
+		if e.hasResults() {
 			at := cmp.Or(c.last, e)
 			if !r.program.worksAlone[c.entered.site] {
 				at = e
 			}
-			if at.emit(n, e.site, "proposing", ""); v[2] == 1 {
-				at.emit(n, e.site, "proposed", `,"term":%d,"index":%d%s`, max(v[1], 0), max(v[0]+r.applyShift, 0), hashField(c.entered.values[0]))
+			if at.emit(n, e.site, "proposing", ""); e.isAccepted() {
+				at.emit(n, e.site, "proposed", `,"term":%d,"index":%d%s`,
+					max(e.proposedTerm(), 0), max(e.index()+r.applyShift, 0), hashField(c.entered.hash()))
 			} else {
 				at.emit(n, e.site, "proposal_dropped", `,"term":%d,"text":"not leader"`, max(at.state[probe.SlotTerm], 0))
 			}
@@ -179,8 +180,8 @@ func (r *run) addApplies(n *incarnation) {
 			apply(e)
 		case e.what == probe.Delivered && !n.hasReceiver && offers[e.goroutine] != nil:
 			apply(offers[e.goroutine])
-		case e.what == probe.Declined && snapshots[e.values[0]] != nil:
-			at := snapshots[e.values[0]]
+		case e.what == probe.Declined && snapshots[e.index()] != nil:
+			at := snapshots[e.index()]
 			at.events = slices.DeleteFunc(at.events, func(v event) bool { return v.kind == "applied" })
 		case e.what == probe.Assigned && e.state[probe.SlotApplied] != n.records[i-1].state[probe.SlotApplied]:
 			r.addAppliedField(e, n.records[i-1].state[probe.SlotApplied]+r.commitShift)

@@ -23,7 +23,7 @@ func (r *run) termAndVote(s *probe.State) string {
 // section returns the assignments and saves from records[0] to the end of its critical section. Without the lock, that is
 // those that follow it directly.
 func section(records []*record) (steps []*record) {
-	isHeld := records[0].what == probe.Assigned && records[0].values[probe.Slots] == 1
+	isHeld := records[0].what == probe.Assigned && records[0].holdsLock()
 	for _, e := range records {
 		switch {
 		case e.what == probe.Unlocked, e.what == probe.Locked, e.time-records[0].time > maxSchedulingDelay && !isHeld:
@@ -132,7 +132,7 @@ func (w *stateWriter) addVote(steps []*record, mask int) {
 }
 
 func (w *stateWriter) addSave(e *record, hasLog bool) {
-	mask := e.values[probe.Slots]
+	mask := e.savedMask()
 	before := w.termAndVote(&w.saved)
 	for slot := range w.saved {
 		if mask>>slot&1 != 0 {
@@ -154,7 +154,7 @@ func (w *stateWriter) addCommitIn(steps []*record, isLogSettled bool) {
 	switch e := steps[0]; {
 	case e.state[probe.SlotCommit] > steps[len(steps)-1].state[probe.SlotCommit]:
 	case isLogSettled:
-		w.addCommit(e, e.values[probe.Slots+1:])
+		w.addCommit(e, e.logTail())
 	default:
 		w.addCommit(e, nil)
 	}
@@ -183,15 +183,15 @@ func (w *stateWriter) addCommit(e *record, tail []int64) {
 
 // addProgress omits the moment between the assignments to matchIndex and nextIndex, at which they contradict each other.
 func (w *stateWriter) addProgress(e *record, later []*record) {
-	peer, isMatch := e.values[0], e.values[1]&1
+	peer, isMatch := e.peer(), e.matchFlag()
 	key := [2]int64{e.state[probe.SlotTerm], peer} // a new leader may replace the whole slices
 	now := w.progress[key]
-	now[isMatch] = max(e.values[2]+w.requestShift[probe.TypeAppend], 0)
+	now[isMatch] = max(e.progress()+w.requestShift[probe.TypeAppend], 0)
 	// If commitIndex has its own way of counting, so may these.
 	countsAlike := w.covers("commit") && !w.hasExclusiveCommit && !w.isEncoded
 	if peer != w.node.id && w.names[peer] != "" && now != w.progress[key] && countsAlike {
 		w.progress[key] = now
-		isOtherHalf := func(o *record) bool { return o.what == e.what && o.values[0] == peer && o.values[1] != isMatch }
+		isOtherHalf := func(o *record) bool { return o.what == e.what && o.peer() == peer && o.matchFlag() != isMatch }
 		if now[0] <= now[1] && slices.ContainsFunc(later[:min(len(later), 20)], isOtherHalf) {
 			return
 		}

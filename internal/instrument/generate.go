@@ -228,7 +228,7 @@ func (w *rewriter) findValue(f field, isWanted func(types.Object) bool) string {
 
 func (w *rewriter) generateIdentity() {
 	ends, id := "([]*int{})", w.id.value()
-	if w.ends != nil {
+	if w.isCourseLab() {
 		ends = w.ends.value()
 	}
 	if isString(w.id.last().Type()) {

@@ -40,9 +40,9 @@ func (e *record) target() groupKey { return groupKey{e.values[1], e.values[2]} }
 // decides first. A node that runs in a child process has only its ID in common with the call.
 func findStart(starts []*record, boot *record) (found *record) {
 	for _, s := range slices.Backward(starts) {
-		if s.values[0] != boot.values[probe.Slots] {
+		if s.targetID() != boot.bootID() {
 			continue
-		} else if s.goroutine == boot.goroutine && s.values[3] == boot.incarnation>>32 {
+		} else if s.goroutine == boot.goroutine && s.process() == boot.incarnation>>32 {
 			return s
 		}
 		found = cmp.Or(found, s)
@@ -133,7 +133,7 @@ func groupByMessages(records []*record) map[int64]groupKey {
 			}
 		}
 	}
-	routeOf := func(e *record) [2]int64 { return [2]int64{keys[e.incarnation].harness, e.values[probe.HeaderSlots+1]} }
+	routeOf := func(e *record) [2]int64 { return [2]int64{keys[e.incarnation].harness, e.destination()} }
 	isReached, isConnected := map[[2]int64]bool{}, map[groupKey]bool{}
 	for _, e := range delivered {
 		isReached[routeOf(e)], isConnected[keys[e.incarnation]] = true, true

@@ -52,6 +52,9 @@ func paramsOf(f *ast.FuncType, typ string) (names []string) {
 	return names
 }
 
+// traceFault records the faults that the test makes, so that they are not blamed on the program:
+//
+//	disconnect(i int) {  =>  disconnect(i int) { raftdiagInject(raftdiagDisconnected, i, cfg, group);
 func (h *harness) traceFault(file *ast.File, f *ast.FuncDecl) {
 	receiver := f.Recv.List[0]
 	if !matches(`^\*(config|servergrp)$`, types.ExprString(receiver.Type)) {

@@ -46,6 +46,10 @@ type raftStruct struct {
 	hasCommandIndex            bool // commands are numbered separately from entries
 }
 
+// isCourseLab reports whether this is a solution of MIT's Raft lab, whose peers are labrpc.ClientEnds. The lab fixes the
+// transport, the node IDs and the numbering of commands, which other programs choose freely.
+func (r *raftStruct) isCourseLab() bool { return r.ends != nil }
+
 type request struct {
 	kind      int
 	header    [probe.HeaderSlots]field
@@ -103,7 +107,7 @@ var errNoHandler = errors.New("no RPC handler has the form RequestVote(args, *re
 // findMethods finds the methods that take commands and stop the node.
 func (p *program) findMethods() {
 	for _, f := range p.functions {
-		mayStop := p.stop == nil && p.ends == nil && f.Name.IsExported()
+		mayStop := p.stop == nil && !p.isCourseLab() && f.Name.IsExported()
 		switch name := f.Name.Name; {
 		case !p.isMethod(f):
 		case f.returnsIndex() && (name == "Start" || p.propose == nil && strings.HasPrefix(name, "Start")),

@@ -211,7 +211,7 @@ func (r *run) linkNodes() error {
 	for _, e := range r.records {
 		switch e.node = byNumber[e.incarnation]; {
 		case e == boots[e.incarnation]:
-			n := &incarnation{id: e.values[probe.Slots], boot: e}
+			n := &incarnation{id: e.bootID(), boot: e}
 			tracesStops := r.harness.hasFaults || r.program.stop != nil
 			if old := byID[n.id]; old != nil && old.stop == nil && tracesStops {
 				return errors.New("two running nodes have the same ID (hint: name each Raft group with rafttrace.Group)")
@@ -220,7 +220,7 @@ func (r *run) linkNodes() error {
 			}
 			e.node, byNumber[e.incarnation], byID[n.id], r.nodes, r.names[n.id] = n, n, n, append(r.nodes, n), r.nameOf(n)
 		case e.isFault():
-			e.node = byID[e.values[0]]
+			e.node = byID[e.targetID()]
 		case e.node != nil && byID[e.node.id] != e.node && e.what != probe.Called: // some harnesses deliver the requests of a replaced node
 			e.node = nil
 		}
@@ -250,7 +250,7 @@ func (r *run) nameOf(n *incarnation) string {
 // stringID returns the node's own ID, if that is a string.
 func (n *incarnation) stringID() string {
 	var text []byte
-	for _, b := range n.boot.values[probe.Slots+2:] {
+	for _, b := range n.boot.idText() {
 		text = append(text, byte(b))
 	}
 	return string(text)
@@ -286,18 +286,18 @@ func (r *run) linkCalls() error {
 		goroutine := [2]int64{e.incarnation, e.goroutine}
 		switch c := running[goroutine]; {
 		case e.what == probe.Built:
-			built[e.values[0]] = e
+			built[e.builtTag()] = e
 		case e.what == probe.Returned:
-			if c = byTag[e.values[probe.ResponseSlots]]; c != nil {
+			if c = byTag[e.returnedTag()]; c != nil {
 				c.returned = e
 			}
 		case e.node == nil:
 		case e.what == probe.Called && e.values[probe.HeaderType] == 0:
-			if r.program.ends != nil { // another transport may also carry the requests of clients
+			if r.program.isCourseLab() { // another transport may also carry the requests of clients
 				return errors.New("the RPC at " + r.where(e) + " is not RequestVote, AppendEntries or InstallSnapshot")
 			}
 		case e.what == probe.Called:
-			c = &call{built: built[e.values[probe.HeaderSlots]], sent: e, number: len(byTag) + 1, to: e.values[probe.HeaderSlots+1]}
+			c = &call{built: built[e.sentBuiltTag()], sent: e, number: len(byTag) + 1, to: e.destination()}
 			byTag[e.values[probe.HeaderTag]], r.calls = c, append(r.calls, c)
 		case e.what == probe.Entered:
 			if c = byTag[e.values[probe.HeaderTag]]; c == nil {
@@ -312,7 +312,7 @@ func (r *run) linkCalls() error {
 		case c == nil:
 		case e.what == probe.Answered || e.what == probe.Proposed:
 			c.left, e.call = e, c
-			if e.what == probe.Answered && e.values[probe.ResponseSlots] == 1 {
+			if e.what == probe.Answered && e.returnsError() {
 				c.fail()
 			}
 			delete(running, goroutine)

@@ -15,6 +15,13 @@ import (
 )
 
 // traceEntry traces the methods that peers, the service and the test call.
+// A handler such as
+//
+//	func (rf *Raft) RequestVote(args *Args, reply *Reply) {
+//
+// gets, on the same line,
+//
+//	raftdiagCall := raftdiagHandle(site, rf, args, reply); defer raftdiagCall.Respond(nil);
 func (w *rewriter) traceEntry(f *function) {
 	site, node := w.siteOf(f.Pos()), w.nodeIn(f)
 	switch name := f.Name.Name; {
@@ -74,6 +81,9 @@ func (w *rewriter) resultPointers(f *function) string {
 	return "&" + strings.Join(w.names(results), ", &")
 }
 
+// traceReturns records which return a handler takes, since the deferred probe cannot see that:
+//
+//	return  =>  raftdiagCall.Exit = site; return
 func (w *rewriter) traceReturns(f *function) {
 	w.worksAlone[w.siteOf(f.Pos())] = w.hasOneMutex && !w.reaches(f.Body, func(n ast.Node) bool {
 		return isReceive(n) && typeName(w.typeOf(n.(ast.Expr))) != "Time" || calls("Wait")(n)
@@ -94,6 +104,9 @@ func (w *rewriter) traceReturns(f *function) {
 const tagField = "Raftdiag int64 `json:\",omitempty\" xml:\",omitempty\" yaml:\",omitempty\"`"
 
 // tagRequests adds the tag to the request types and their literals, including those in tests.
+//
+//	type Args struct{ Term int }  =>  type Args struct{ Term int; Raftdiag int64 }
+//	Args{Term: t}                 =>  Args{Term: t, Raftdiag: raftdiagBuild(site)}
 func (w *rewriter) tagRequests() {
 	for spec := range inspector.All[*ast.TypeSpec](w.syntax.Inspector()) {
 		if s, ok := spec.Type.(*ast.StructType); ok && w.requests[w.typeOf(spec.Name)] != nil && len(s.Fields.List) > 0 {
@@ -121,6 +134,9 @@ func (w *rewriter) tagRequests() {
 }
 
 // traceMessageField traces an assignment to a field of a request, or to the success of a reply.
+//
+//	args.Term = t         =>  args.Term = t; args.Raftdiag = raftdiagBuild(site)
+//	reply.Success = true  =>  reply.Success = true; raftdiagDecide(site, reply)
 func (w *rewriter) traceMessageField(f *function, c inspector.Cursor, target ast.Expr) {
 	message, site := operand(target), w.siteOf(target.Pos())
 	if message == nil || !isListed(c) || !w.isPure(message) {
@@ -143,7 +159,7 @@ func (w *rewriter) traceMessageField(f *function, c inspector.Cursor, target ast
 // isRPC reports whether a call hands a request and a reply to the transport.
 func (w *rewriter) isRPC(f *function, call *ast.CallExpr, s *types.Signature) bool {
 	name, receiver := called(call)
-	if w.ends != nil {
+	if w.isCourseLab() {
 		return name == "Call" && typeName(w.typeOf(receiver)) == "ClientEnd"
 	}
 	n, results := len(call.Args), s.Results()
@@ -155,6 +171,7 @@ func (w *rewriter) isRPC(f *function, call *ast.CallExpr, s *types.Signature) bo
 		return true
 	}
 	callee := w.callee(call)
+	// A method such as sendRequestVote has the same signature. Tracing it too would record each RPC twice.
 	isWrapper := callee != nil && w.handlers[callee] == nil && w.isMethod(callee)
 	hasRequest, hasReply := w.requests[deref(args)] != nil || types.IsInterface(args), w.replies[deref(reply)] != nil && isPointer(reply)
 	return hasRequest && hasReply && !isWrapper
@@ -165,7 +182,7 @@ func (w *rewriter) isRPC(f *function, call *ast.CallExpr, s *types.Signature) bo
 func (w *rewriter) destination(call *ast.CallExpr) string {
 	_, receiver := called(call)
 	var choices []ast.Expr
-	if w.ends == nil {
+	if !w.isCourseLab() {
 		for _, arg := range call.Args[:len(call.Args)-2] {
 			isMethodName := w.TypesInfo.Types[arg].Value != nil || matches(`meth|rpc`, types.ExprString(arg))
 			if isID(w.typeOf(arg)) && !isMethodName && !w.selects(arg, w.id) {
@@ -191,7 +208,7 @@ func (w *rewriter) traceCall(f *function, call *ast.CallExpr) {
 		return
 	}
 	to, owner := w.destination(call), cmp.Or(w.nodeIn(f), "nil")
-	if w.ends != nil {
+	if w.isCourseLab() {
 		owner = to
 	}
 	w.senders++
@@ -224,6 +241,9 @@ func (w *rewriter) isApplyChannel(t types.Type) bool {
 }
 
 // traceApply traces both ends of the apply channel. The sender has the location, but only the receiver knows the order.
+//
+//	ch <- m              =>  ch <- raftdiagApply(raftdiagOffered, site, ch, m); raftdiagDeliver(raftdiagDelivered, ...)
+//	for m := range ch {  =>  for m := range ch { raftdiagApply(raftdiagTaken, 0, ch, m);
 func (w *rewriter) traceApply(c inspector.Cursor) {
 	isTraceable := func(ch ast.Expr) bool { return w.isApplyChannel(w.typeOf(ch)) && w.isPure(ch) }
 	if s, ok := c.Node().(*ast.RangeStmt); ok && s.Key != nil && isTraceable(s.X) {

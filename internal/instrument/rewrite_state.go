@@ -194,6 +194,13 @@ func (w *rewriter) isSetter(f *function) bool {
 	return true
 }
 
+// traceWrite records the state after a statement that may change it:
+//
+//	rf.currentTerm++         =>  rf.currentTerm++; raftdiagAfterWrite(site, rf, mask)
+//	return rf.term.Add(1)    =>  defer raftdiagAfterWrite(site, rf, mask); return rf.term.Add(1)
+//	rf.nextIndex[peer] = i   =>  rf.nextIndex[peer] = i; raftdiagNote(raftdiagProgressed, site, rf, ...)
+//
+// A negative site asks for the line of the caller.
 func (w *rewriter) traceWrite(f *function, c inspector.Cursor, target ast.Expr) {
 	site, mask, owner := w.siteOf(target.Pos()), w.maskOf(target), w.ownerOf(target)
 	if index, ok := target.(*ast.IndexExpr); ok && owner != "" && isListed(c) {
@@ -241,6 +248,12 @@ func (w *rewriter) traceWrite(f *function, c inspector.Cursor, target ast.Expr) 
 	}
 }
 
+// traceLock marks the critical sections of the node's main mutex. Each probe runs while the lock is held:
+//
+//	rf.mu.Lock()          =>  rf.mu.Lock(); raftdiagAfterLock(rf)
+//	rf.mu.Unlock()        =>  raftdiagBeforeUnlock(site, rf); rf.mu.Unlock()
+//	defer rf.mu.Unlock()  =>  defer rf.mu.Unlock(); defer raftdiagBeforeUnlock(site, rf)
+//	rf.cond.Wait()        =>  raftdiagBeforeUnlock(site, rf); rf.cond.Wait(); raftdiagAfterLock(rf)
 func (w *rewriter) traceLock(c inspector.Cursor, call *ast.CallExpr) {
 	name, lock := called(call)
 	if lock == nil || w.mutex == nil || !isListed(c.Parent()) {
@@ -269,11 +282,14 @@ func (w *rewriter) traceLock(c inspector.Cursor, call *ast.CallExpr) {
 }
 
 // traceSave traces a call of the course's Persister.
+//
+//	rf.persister.Save(data, nil)  =>  rf.persister.Save(raftdiagSaving(site, rf, mask, data), nil)
 func (w *rewriter) traceSave(f *function, call *ast.CallExpr) {
 	if w.persister == nil || len(call.Args) == 0 || !calls("Save", "SaveRaftState", "SaveStateAndSnapshot")(call) {
 		return
 	}
 	_, persister := called(call)
+	// A program may save a snapshot with the state that is already stored, which saves nothing from memory.
 	if typeName(w.typeOf(persister)) != "Persister" || !w.isPure(persister) || calls("ReadRaftState")(call.Args[0]) {
 		return
 	}
@@ -295,6 +311,8 @@ func (w *rewriter) traceSave(f *function, call *ast.CallExpr) {
 }
 
 // traceSaveMethod traces a method that saves to the program's own storage. It is taken to save the fields that it reads.
+//
+//	func (rf *Raft) persist() {  =>  func (rf *Raft) persist() { defer raftdiagSaving(-site, rf, mask, nil);
 func (w *rewriter) traceSaveMethod(f *function) {
 	if w.persister != nil || !w.isMethod(f) || !matches(`^(persist|save)`, f.Name.Name) {
 		return
@@ -326,6 +344,9 @@ func (w *rewriter) creates(e ast.Expr) bool {
 }
 
 // traceBoot traces a constructor after its last statement that initializes the state.
+//
+//	rf.readPersist(data)  =>  rf.readPersist(data); raftdiagBoot(site, applyCh, rf)
+//	return &Raft{}        =>  return raftdiagBoot(site, applyCh, &Raft{}).(*Raft)
 func (w *rewriter) traceBoot(f *function) {
 	if !w.returnsRaft(f) {
 		return
