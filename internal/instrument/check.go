@@ -52,6 +52,7 @@ func (r *run) covers(word string) bool {
 // checkMessages finds the destination of each request. Every rule needs the messages, so a doubt about them is an error.
 func (r *run) checkMessages() error {
 	first := r.nodes[0].boot
+	// An empty log may hold one dummy entry. Terms that start at -1 have been shifted by now.
 	if first.state[probe.SlotTerm] < 0 || first.state[probe.SlotLength] > 1 {
 		return errors.New("the first node does not start with an empty log and a term of at least -1")
 	}
@@ -79,6 +80,8 @@ func (r *run) checkMessages() error {
 		case !areIDs || r.names[c.to] == "":
 			return errors.New("the destination of the RPC at " + r.where(c.sent) + " is unknown")
 		}
+		// A peer that is first called after a commit may have been added, and majorities would then be miscounted. The lab's
+		// membership is fixed.
 		if c.sent.state[probe.SlotCommit] <= first.state[probe.SlotCommit] {
 			founders[c.to], founders[c.sent.node.id] = true, true
 		} else if !founders[c.to] && !r.program.isCourseLab() {
@@ -133,6 +136,7 @@ func (r *run) checkMeanings() {
 	for _, c := range r.calls {
 		h, s, id := c.sent.values, c.sent.state, c.sent.node.id
 		key := [4]int64{id, h[probe.HeaderType], h[probe.HeaderTerm], h[probe.HeaderCommit]}
+		// A pre-vote may carry the next term, and its sender has not voted for itself.
 		if seen[key] || h[probe.HeaderIsPreVote] == 1 {
 			continue
 		}
@@ -145,6 +149,7 @@ func (r *run) checkMeanings() {
 			count(probe.SlotVote, vote == id)
 		}
 		if h[probe.HeaderCommit] > 0 {
+			// commitIndex may rise between building a request and sending it.
 			count(probe.SlotCommit, s[probe.SlotCommit] >= h[probe.HeaderCommit])
 		}
 	}

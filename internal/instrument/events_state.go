@@ -11,6 +11,7 @@ import (
 // termAndVote follows the event format, which has "0" for no vote and omits a vote for node 0.
 func (r *run) termAndVote(s *probe.State) string {
 	term, vote := fmt.Sprintf(`,"term":%d`, max(s[probe.SlotTerm], 0)), r.names[s[probe.SlotVote]]
+	// Nobody votes in term 0, so a votedFor that still has its zero value is no vote for node 0.
 	if s[probe.SlotTerm] == 0 {
 		vote = ""
 	}
@@ -116,6 +117,7 @@ func (w *stateWriter) addVote(steps []*record, mask int) {
 	const both = termMask | voteMask
 	e, state := steps[0], steps[0].state
 	if i := slices.IndexFunc(steps, func(o *record) bool { return changed(state, o.state)&both != 0 }); i > 0 {
+		// Programs assign the two in either order. The state in between would show a vote in the wrong term.
 		switch next := changed(state, steps[i].state) & both; {
 		case mask&both == voteMask && next == termMask:
 			return

@@ -149,6 +149,7 @@ func hasProvenFault(p *pair) bool {
 }
 
 func hasCauseBesideDamage(p *pair) bool {
+	// Damaged data is why a log is corrupt, and can be why a node is down, so these causes do not compete with it.
 	isCompatible := p.cause() == "log-corrupt" || p.cause() == "node-down"
 	isEstablished := p.best.Certainty == raftdiag.Proven || causes.Has(p.cause(), causes.LacksQuorum)
 	return isFailing(p) && !isCompatible && isEstablished
@@ -173,6 +174,7 @@ func missesClaimedNodes(p *pair) bool {
 }
 
 func blamesOnlyClaimedNodes(p *pair) bool {
+	// A node that its peers cannot reach may still run. A response refutes that guess, but not a logged exit.
 	isPresumedDown := causes.Has(p.cause(), causes.NodeIsDown) && p.best.Certainty != raftdiag.Proven
 	isGuess := isFailing(p) && isAboutAbsence(p) && isPresumedDown
 	return isGuess && slices.Equal(answer.CauseNodes(&p.best.Answer), p.claim.CauseNodes)

@@ -21,6 +21,7 @@ func isSlowdown(p *pair) bool {
 		return false
 	}
 	if answer.IsProven(a) {
+		// Metrics may cover only some members, and must not clear one that the logs prove slow.
 		isOmitted := func(n string) bool { return !slices.Contains(c.CauseNodes, n) }
 		return answer.IsProven(c) && *c.Cause == *a.Cause && !slices.ContainsFunc(answer.CauseNodes(a), isOmitted)
 	}

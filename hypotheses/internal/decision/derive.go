@@ -45,12 +45,14 @@ func (dc *Decider) deriveFromFindings(g *raftdiag.Group) raftdiag.Answer {
 			addAlso(&a, "Hint: "+n.Summary+". Check that heartbeats reset the election timer.")
 		}
 	}
+	// A guessed cause or a heuristically parsed line may be wrong, and must not lead to a step that loses data.
 	isExact := func(q raftdiag.Quote) bool { return !dc.IsHeuristic(q.Source) }
 	if a.Certainty == raftdiag.Possible || len(a.Proof) > 0 && !slices.ContainsFunc(a.Proof, isExact) {
 		answer.DropLosses(&a)
 	}
 	answer.GuardUnjustifiedLosses(&a, g)
 	dc.addOtherEpisodes(&a, g, e)
+	// A member that was added under a wrong ID does not exist, so it has no log to ask for.
 	if missing := answer.NodesWithoutLog(g); len(missing) > 0 && generic.Deref(e).Mistake != "wrong-member-id" {
 		key := "logs-missing"
 		wasPassed := slices.ContainsFunc(missing, func(n string) bool { return answer.FindUnreadLog(g, n) != "" })
@@ -79,6 +81,7 @@ func (dc *Decider) deriveFine(g *raftdiag.Group) raftdiag.Answer {
 	if l := answer.LastLeader(g); l != nil {
 		a.Detail = answer.Say("last-leader", answer.About(g, []string{*l.Leader}))
 	}
+	// The test failed, so finding nothing in its logs is no all-clear.
 	if g.Test != "" {
 		a.State, a.Headline, a.Detail = raftdiag.Open, answer.Say("test-open", phrase.Values{}), a.Headline
 	} else if key == "fine" && answer.LastLeader(g) == nil && dc.IsAllHeuristic() { // no line is a sign of health

@@ -73,6 +73,7 @@ func (dc *Decider) ofDeviation(g *raftdiag.Group, d *raftdiag.Deviation) raftdia
 	}
 	a.Cause, a.CauseNodes, a.Certainty, a.Proof = d.Cause, d.Nodes, raftdiag.Proven, d.Proof
 	isAssumed := a.Episode != nil && g.Episodes[*a.Episode].Assumes != ""
+	// A missing line can make a correct program look wrong. On such a trace, only lines that are present make a deviation unsafe.
 	if isAssumed || g.Replay.IsIncomplete && !d.Unsafe {
 		a.Certainty = raftdiag.Likely
 	}
@@ -153,6 +154,7 @@ func ofUnexplainedFailure(g *raftdiag.Group) raftdiag.Answer {
 		a.Also = []string{"At the end of the trace, " + g.Notes[i].Summary + "."}
 		step = "Check whether the test leaves a majority running and connected, and allows for a change of leader. Then check the transport."
 	}
+	// Tests cut links on purpose, so a stall at the end is the lead only if the test failed by waiting.
 	if kind, _ := testfail.Classify(g.TestRun.Failure); a.Also == nil || !kind.IsStall() {
 		step = cmp.Or(kind.NextStep(), step)
 	}

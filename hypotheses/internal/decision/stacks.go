@@ -65,6 +65,7 @@ func includesBlocked(held, blocked *raftdiag.Deviation) bool {
 
 // stateOfDeviation returns the state for a deviation that explains a failure without an episode.
 func stateOfDeviation(d *raftdiag.Deviation) raftdiag.AnswerState {
+	// The race detector fails a test whose cluster still commits.
 	if d.Rule == testfail.DataRace.Name {
 		return raftdiag.Impaired
 	}

@@ -47,6 +47,7 @@ func withdraw(a *raftdiag.Answer, g *raftdiag.Group, f *verify.Failure) {
 	case raftdiag.ClaimDestructive:
 		a.Steps = answer.GuardLosses(a.Steps)
 	case raftdiag.ClaimDown:
+		// To its peers, a node behind a partition looks the same as one that is down.
 		if generic.Deref(a.Cause) == "dead-voters" { // the headline counts them as down
 			a.Headline, a.Claim = answer.Say("plain/no-quorum", phrase.Values{}), nil
 		}

@@ -35,12 +35,14 @@ func (r *replay) respondToAppend(n, leader *node, m *message) {
 	case n.unexplained == nil && q.entries() > 0 && !q.isRefused:
 		r.checkLogSaved(n, appendPart)
 	case !slices.ContainsFunc(n.inbox, (*request).changesLog):
+		// While another handler runs, the log may be between that handler's steps.
 		r.checkResultingLog(n, n.handler, q)
 	}
 }
 
 // offerSnapshot obliges n to install a snapshot. It may do so later, from its apply loop.
 func (r *replay) offerSnapshot(n *node, q *request) {
+	// A snapshot that the state machine has already passed may be ignored.
 	if n.confirmed = max(n.confirmed, q.end); q.end <= max(n.applied, n.restored) || !r.shows(raftdiag.Applied) {
 		return
 	}
@@ -50,6 +52,8 @@ func (r *replay) offerSnapshot(n *node, q *request) {
 }
 
 func (r *replay) rejectAppend(n *node, q *request) {
+	// A follower may reject an append below its snapshot. It may compact up to its commit index at any time, and after a restart
+	// the trace need not show how far it had.
 	hasUnknownSnapshot := n.starts > 1 && n.commit == 0
 	mayBeCompacted := hasUnknownSnapshot || q.prev.index < max(n.commit, n.newestSnapshot(), n.restored)
 	mayMismatch := q.prev.term == unknownTerm || slices.ContainsFunc(q.logs, func(l termLog) bool { return l.at(q.prev.index) != q.prev })
@@ -76,6 +80,7 @@ func (r *replay) acceptAppend(n *node, q *request) {
 	n.confirmed = max(n.confirmed, q.confirms())
 	tracesCommits := r.shows(raftdiag.EntryCommitted) || r.shows(raftdiag.Applied)
 	want := q.confirms()
+	// A follower cannot learn more than its leader had committed when it sent the request.
 	if !q.hasCommit {
 		want = min(want, q.sent.ownCommit)
 	}
@@ -109,6 +114,7 @@ func (r *replay) explainLog(n *node, tip entry) {
 	snapshot, isOffered := n.snapshotAt(tip.index)
 	isFollowing := slices.ContainsFunc(n.inbox, func(q *request) bool { return q.changesLog() && q.term >= n.term })
 	isOwnEntry := tip.index > n.log.last && mayEqual(tip.term, n.term) && !isFollowing
+	// Saves may lag behind the log, so a save of a prefix is no truncation.
 	savesMore := !r.tracesMemory() && tip.index > n.shownLog.last
 	isLateSave := (savesMore || r.unappended(n) != nil) && n.log.holds(tip)
 	switch {

@@ -17,6 +17,7 @@ type application struct {
 // awaitApply is the first rule for all servers: if commitIndex > lastApplied, apply the next entry.
 func (r *replay) awaitApply(n *node) {
 	next := max(n.applied, n.restored) + 1
+	// A restarted node may set commitIndex to its snapshot, whose entries it never applies.
 	if n.commit < next || n.mayHaveRestored() && n.confirmed == 0 {
 		return
 	}
@@ -81,6 +82,7 @@ func (r *replay) isUnknownSnapshot(n *node, i index) bool {
 // checkCommitted judges an apply beyond the node's traced commit index. A commit may be traced late or not at all.
 func (r *replay) checkCommitted(n *node, i index) {
 	_, hi := n.lanes[0].Bounds()
+	// A hand-placed call may trace the commit at the end of a handler, which a process that dies does not reach.
 	diesAsLeader := n.leads != nil && n.pos+1 == hi
 	mayBeUntraced := !r.shows(raftdiag.EntryCommitted) || len(n.inbox) > 0 || diesAsLeader
 	isJustified := i <= max(r.highestCommit(), n.confirmed, n.inherited)
@@ -111,10 +113,12 @@ func (r *replay) applyBackwards(n *node, i index, mayBeSnapshot bool) {
 
 func (r *replay) checkNoGap(n *node, e *raftdiag.Event) {
 	skipped := r.findCommand(n, span{max(n.applied, n.restored) + 1, e.Index - 1})
+	// Entries without a command need not be applied, and a snapshot stands for all entries up to its index.
 	followsUntracedSnapshot := n.wasOffered(e.Index-1) && !r.tracesMemory()
 	if skipped == 0 || n.mayHaveRestored() || followsUntracedSnapshot {
 		return
 	}
+	// Without hashes, one line may stand for several entries.
 	isSingle := e.Trace.Hash != 0
 	if mayBeBatch := e.Count > 1 || !r.appliesSingly && e.Index == n.commit; mayBeBatch && !isSingle {
 		return

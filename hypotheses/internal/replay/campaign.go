@@ -45,6 +45,7 @@ func (r *replay) resetTimer(n *node, q *request) {
 	n.heard = q
 	r.settle(n, noCampaign, nil)
 	if n.leads == nil && r.isVoter(n, n) {
+		// r.timeout is one sample of a randomised timeout, so a legal wait may be much longer.
 		r.owe(n, noCampaign, nil, max(2*minPatience, 3*r.timeout)).also = partIf(n.campaign != nil, campaignPart)
 	}
 }
@@ -80,6 +81,7 @@ func (r *replay) checkTimeout(n *node) {
 	case r.isEstablishedLeader(n):
 		r.deviate(n, leaderCampaigns, deviation{also: stepDownPart, because: n.leads.at})
 	case q != nil && r.now-q.time < minTimeout:
+		// No timeout that the paper suggests is this short, so the request did not reset the timer.
 		r.deviate(n, needlessElection, deviation{also: handlerOf(q.kind), request: q, site: q.at, elapsed: r.now - q.time})
 	case q != nil && isSilentSince(q, n):
 		r.deviate(q.from, silentLeader, deviation{also: timerPart, peer: n, at: q.sent.at, because: r.line, elapsed: r.now - q.time,
@@ -111,6 +113,7 @@ func (r *replay) wereSplit(t term) bool {
 		return false
 	}
 	for past := t - term(r.rounds); past < t; past++ {
+		// Split votes are legal. Only candidates that keep starting within 10 ms suggest timeouts that are not randomised.
 		if e := r.election(past); e.candidates < 2 || e.last-e.first >= slack/5 || e.winner != nil {
 			return false
 		}
@@ -133,6 +136,7 @@ func (r *replay) requestVote(n, peer *node, m *message) {
 	r.checkVoteSaved(n, campaignPart)
 	r.settle(n, noVoteRequest, peer)
 	n.voteIn(m.term).isRequested = true
+	// A request may be built once, when the campaign starts, and be sent or resent later.
 	if m.log = n.log; n.log.endsAt(m.prev) || n.campaign.log.endsAt(m.prev) {
 		return
 	}
@@ -163,6 +167,7 @@ func (r *replay) countVote(n, voter *node, h header, m *message) {
 	if m.request == nil && !m.isRejection {
 		r.creditVote(voter, n, n.term)
 	}
+	// A candidate must ignore a vote of an earlier term, and owes nothing once its term has a leader.
 	if q == nil || !n.campaignsIn(n.term) || r.election(n.term).winner != nil {
 		return
 	}

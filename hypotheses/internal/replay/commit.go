@@ -63,6 +63,7 @@ func (r *replay) acknowledgers(l *leadership, i index) nodeSet {
 // holders returns the nodes that may have an entry, acknowledged or not.
 func (r *replay) holders(e entry) nodeSet {
 	return r.nodesWhere(func(n *node) bool {
+		// A running handler may have stored the entry already, and an untraced node may have anything.
 		isStoring := slices.ContainsFunc(n.inbox, func(q *request) bool { return q.changesLog() && q.end >= e.index && n.log.holds(q.prev) })
 		return !n.isTraced || n.log.holds(e) || isStoring
 	})
@@ -97,6 +98,7 @@ func (r *replay) setCommit(n *node, e entry) {
 		part := cmp.Or(partIf(n.wasOffered(e.index), snapshotPart), partIf(n.leads != nil, commitPart))
 		r.deviate(n, commitLowered, deviation{part: part, got: e, want: entry{index: n.commit}, because: n.commitAt, seemsHarmless: true})
 	case isKnown:
+		// Any node may commit what is already committed, as it does again after a restart.
 	case n.leads != nil && !isHandling:
 		r.checkLeaderCommit(n, fresh)
 	case n.campaign != nil && r.countVoters(n) == 1: // the only voter leads without sending a message
@@ -149,6 +151,7 @@ func (r *replay) checkLeaderCommit(n *node, fresh span) {
 				d.because = f.storedAt
 			}
 		}
+		// The leader could not know that a majority had the entry, but it may have had it, so this proves no violation.
 		if r.mayBeMajority(n, copies) {
 			d.count = acknowledged.size()
 			r.deviate(n, commitUnacknowledged, d)
@@ -215,6 +218,7 @@ func (r *replay) checkCommittedKept(n *node, log termLog, by *deviation) {
 	lost := n.log.at(n.log.fork(log))
 	c := r.firstCommit(lost.index)
 	isCommitted := c != nil && c.term == lost.term && c.term != unknownTerm
+	// The model's log also has entries that were only acknowledged. A node cannot remove what it never stored.
 	wasStored := n.shownLog.holds(lost) || !r.tracesLogChanges()
 	if !isCommitted || !wasStored || n.term < c.during { // the leader of an earlier term may still overwrite it (figure 8)
 		return

@@ -93,6 +93,7 @@ func (r *replay) explainFailure(all []*deviation, p *progress) (f failure) {
 			f.path = generic.Filter(fit, func(d *deviation) bool { return d.rule.IsMust && !r.isIdle(d) && r.now-d.until < shortestWait })
 		}
 	}
+	// The trace proves the deviation, but not that the test failed because of it.
 	if f.certainty = raftdiag.Likely; kind == testfail.OverBudget {
 		f.certainty = raftdiag.Possible
 	}

@@ -59,6 +59,7 @@ func (r *replay) lead(n *node, t term, action Part) *leadership {
 		r.becomeLeader(n, t, action)
 	}
 	n.leads.log = n.log
+	// A request that was built before the higher term arrived may still leave.
 	r.checkNewerTerm(n, t, minTimeout)
 	for _, peer := range r.nodes {
 		if peer != n && r.isVoter(n, peer) {
@@ -160,6 +161,7 @@ func (r *replay) propose(n *node, e *raftdiag.Event) {
 }
 
 func (r *replay) refuseCommand(n *node, e *raftdiag.Event) {
+	// A running handler may have made it a follower before any line shows that.
 	mayStepDown := len(n.inbox) > 0 || e.Term > n.term
 	if !mayStepDown && r.isEstablishedLeader(n) && r.now > n.leads.since {
 		r.deviate(n, commandRefused, deviation{also: stepDownPart, because: n.leads.at})
@@ -201,6 +203,7 @@ func (r *replay) replicate(n, peer *node, m *message) {
 	}
 }
 
+// mayBeCommitted allows a leaderCommit whose commit predates the trace, or is traced late or not at all.
 func (r *replay) mayBeCommitted(n *node, i index) bool {
 	return i <= n.inherited || r.mayBeMajority(n, r.acknowledgers(n.leads, i)) || n.soon(raftdiag.EntryCommitted, nil)
 }
@@ -212,6 +215,7 @@ func (r *replay) trackProgress(n, peer *node, h header, m *message) {
 		return
 	}
 	f := l.follower(peer)
+	// An acknowledgement without a known request still counts, or a legal commit would seem to lack its majority.
 	isUnpaired := m.request == nil || !m.request.sent.at.OK()
 	if isInDoubt := isUnpaired || q != nil && q.isGuessed; isInDoubt && !m.isRejection {
 		f.store(h.end, r.line)
@@ -239,6 +243,7 @@ func (r *replay) checkBackOff(n, peer *node, q *request) {
 	f := n.leads.follower(peer)
 	n.endStreak(entriesWithheld, peer)
 	d := deviation{also: appendPart, peer: peer, request: q, got: q.prev}
+	// Backing off by one entry at a time is legal (section 5.3). It matters only if it outlasts the patience.
 	if q.prev.index < f.rejected {
 		f.rejected = q.prev.index
 		n.endStreak(noBackOff, peer)
@@ -255,6 +260,7 @@ func (r *replay) checkBackOff(n, peer *node, q *request) {
 
 func (r *replay) checkCatchUp(n, peer *node, q *request) {
 	f := n.leads.follower(peer)
+	// A heartbeat to a follower that has the whole log has nothing to carry.
 	advances := q.end > f.matched || q.end >= q.source().last
 	if advances {
 		f.rejected = mostIndex

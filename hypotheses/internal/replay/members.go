@@ -54,6 +54,7 @@ func (r *replay) mayBeMajority(n *node, s nodeSet) bool {
 	if 2*s.size() > r.countVoters(n) || n.isChangingMembers() && suffices(n.former) {
 		return true
 	}
+	// The line that shows a change of members may come after n has begun to use it.
 	knowsSmaller := func(peer *node) bool { return peer.changedAt > n.changedAt && suffices(peer.config) }
 	return slices.ContainsFunc(r.nodes, knowsSmaller) || n.soon(raftdiag.ConfigChanged, nil)
 }

@@ -173,6 +173,7 @@ func (r *replay) receive(n *node, e *raftdiag.Event) {
 	m := peer.link(n).find(h)
 	if m == nil {
 		m = &message{header: h}
+		// A rejection adds no vote and no copy, so a handler's untraced early return misleads no safety rule.
 		r.isIncomplete = r.isIncomplete || !h.isRejection
 		// Only the leader's own lines show the terms of the entries that it sends.
 		r.isStateUnknown = r.isStateUnknown || !peer.isTraced && (h.entries() > 0 || h.kind == raftdiag.MsgSnap)

@@ -77,6 +77,7 @@ func (r *replay) checkTermSaved(n *node) {
 	if n.saved.term >= n.term || n.unsavedTerm != nil || !r.covers(coversSaves) {
 		return
 	}
+	// The line of a save may follow that of the response, as it does when a handler defers the save.
 	if !n.soon(raftdiag.HardStateSaved, func(e raftdiag.Event) bool { return e.Term >= n.term }) {
 		n.unsavedTerm = r.deviate(n, termNotSaved, deviation{also: n.handler, because: n.saved.at, site: r.assignment(n.shown.at), seemsHarmless: true})
 	}
@@ -166,6 +167,7 @@ func (r *replay) checkLogRestored(n *node, log termLog, before flaws) {
 		return
 	}
 	acknowledged := n.promisedEntry
+	// A crash may lose entries whose acknowledgement no leader has received.
 	isBroken := n.log.holds(acknowledged.entry) && !log.holds(acknowledged.entry)
 	d := deviation{got: log.tip(), want: n.log.tip(), because: n.logAt, cause: before.unsavedLog,
 		damage: span{n.log.fork(log), max(n.log.last, log.last) + 1}}
@@ -188,6 +190,7 @@ func (r *replay) checkTermRestored(n *node, e *raftdiag.Event, before flaws) {
 		}
 		n.forgotten = r.deviate(n, termForgotten, d)
 	case v.candidate != nil && state.vote == 0:
+		// A crash may lose a vote that no candidate received, and cannot lose one that was not in votedFor.
 		isHeld := v.clearedBy == "" && (v.candidate != n || v.isOwnShown)
 		n.forgotten = r.deviate(n, voteForgotten, deviation{rival: v.candidate, because: v.at, cause: before.unsavedVote,
 			violation: proven.onlyIf(v.isDelivered && isHeld), seemsHarmless: !isHeld})

@@ -144,6 +144,7 @@ func (p *progress) conclude() {
 
 // isOvercome reports whether the cluster has shown that it makes progress in spite of d.
 func (p *progress) isOvercome(d *deviation) bool {
+	// A final silence that is no longer than this leader's earlier pauses may be its heartbeat interval.
 	if d.rule == noHeartbeat && d.isCutOff {
 		return d.elapsed <= p.nodes[d.peer.number].pause
 	}

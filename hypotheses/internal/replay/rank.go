@@ -133,6 +133,7 @@ func (r *replay) explainHarm(h harm, all []*deviation) failure {
 		l := wrong[d.elects]
 		return d.damage.contains(h.index) || l != nil && d.time >= l.bootedAt
 	})
+	// Committing an entry of an old term does harm only if a later leader lacks it (figure 8).
 	path := generic.Filter(related, func(d *deviation) bool { return !r.isIdle(d) && (len(wrong) > 0 || d.rule != oldTermCommitted) })
 	if len(path) == 0 {
 		path = generic.Filter(related, func(d *deviation) bool { return d.node == h.node })
@@ -178,6 +179,7 @@ func (r *replay) explainStall(all []*deviation, since time.Duration) failure {
 		return hasCeased || d.rule.isRacy && count[d.rule] == 1
 	})
 	stalls := r.listStalls(since)
+	// An obligation that was not yet due when its node stopped might still have been met, so it is the last resort.
 	for _, isCutOff := range []bool{false, true} {
 		for _, s := range stalls {
 			if path := generic.Filter(recent, func(d *deviation) bool { return d.rule.stalls&s != 0 && d.isCutOff == isCutOff }); len(path) > 0 {

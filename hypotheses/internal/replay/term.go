@@ -91,6 +91,7 @@ func (r *replay) respond(n, peer *node, m *message) *request {
 	if m.term < q.ownTerm {                                                      // reply.Term may be set before the request's term is adopted
 		r.checkResponseTerm(n, q, m)
 	}
+	// Only the term on arrival counts: the handler may have finished before a later term came.
 	if q.term < q.ownTerm && !q.isRefused && !q.isGuessed {
 		d := deviation{part: n.handler, request: q, want: entry{term: q.ownTerm}, because: n.raised.at, cause: n.forgot(q.term)}
 		if q.changesLog() {
@@ -191,6 +192,7 @@ func (r *replay) changeRole(n *node, e *raftdiag.Event) {
 // checkStepDown reports a leader that becomes a follower although it has just heard from a majority, and knows of no higher term.
 func (r *replay) checkStepDown(n *node, e *raftdiag.Event) {
 	seesHigherTerm := e.Term > n.term || slices.ContainsFunc(n.inbox, func(q *request) bool { return q.term > n.term })
+	// A leader may step down after an election timeout without a quorum, and when it is being stopped.
 	hasQuorum := r.isEstablishedLeader(n) && r.now-n.leads.until < minTimeout
 	if hasQuorum && !seesHigherTerm && !n.soon(raftdiag.Stopped, nil) {
 		r.deviate(n, needlessStepDown, deviation{also: n.handler, site: n.receivedAt, because: n.leads.at})

@@ -30,6 +30,8 @@ func (n *node) voteIn(t term) *vote {
 // respondToVote is the RequestVote handler of figure 2. A vote belongs to the term of the request.
 func (r *replay) respondToVote(n, candidate *node, m *message) {
 	q := r.respond(n, candidate, m)
+	// A grant whose request is unknown proves nothing against the voter. It still counts, or its candidate would seem to lead
+	// without a majority.
 	if q == nil || q.isGuessed {
 		if !m.isRejection {
 			r.creditVote(n, candidate, candidate.term)
@@ -69,6 +71,7 @@ func (r *replay) checkOneVote(n *node, q *request) {
 		return
 	}
 	isOwn := v.candidate == n
+	// The model assumes that a candidate votes for itself. That is proof only if a line shows the vote and the campaign began.
 	wasCast := !isOwn || v.isOwnShown && v.isRequested
 	r.deviate(n, doubleVote, deviation{also: cmp.Or(v.clearedBy, partIf(isOwn, campaignPart)), request: q, rival: v.candidate,
 		because: v.at, site: v.clearedAt, elects: candidacy{q.term, q.from}, cause: n.forgot(q.term),
@@ -77,6 +80,7 @@ func (r *replay) checkOneVote(n *node, q *request) {
 
 func (r *replay) checkUpToDate(n *node, q *request) {
 	isRepeat := n.voteIn(q.term).candidate == q.from // its log may have grown since the first grant
+	// The handler ran at some moment between receipt and response, so any log of that period justifies the vote.
 	if isRepeat || slices.ContainsFunc(q.logs, func(l termLog) bool { return !q.prev.isBehind(l.tip()) }) {
 		return
 	}
@@ -85,14 +89,20 @@ func (r *replay) checkUpToDate(n *node, q *request) {
 		violation:     provenIfComplete.onlyIf(r.unappended(n) == nil && n.unexplained == nil)})
 }
 
+// checkRefusal reports a refused vote for which the paper gives no reason.
 func (r *replay) checkRefusal(n *node, q *request) {
 	voted := n.voteIn(q.term).candidate
+	// A concurrent handler may have given the vote away, or raised the term, and not have responded yet.
 	mayHaveVoted := voted != nil && voted != q.from || slices.ContainsFunc(n.inbox, func(o *request) bool { return o.term >= q.term })
+	// A candidate whose log is behind must be refused (section 5.4.1). Without both last terms, that cannot be excluded.
 	mayBeStale := n.inherited == mostIndex || slices.ContainsFunc(q.logs, func(l termLog) bool {
 		return max(l.tip().term, q.prev.term) == unknownTerm || q.prev.isBehind(l.tip())
 	})
+	// A node may refuse a candidate outside its configuration, such as a removed server (section 6).
 	isStranger := n.config != nil && !r.isVoter(n, q.from)
+	// No message brought this term, so the node has timed out and keeps its vote for itself.
 	isAboutToCampaign := n.raised.term == q.term && n.raised.handler == ""
+	// Once the term has a leader, a refusal decides nothing, and many programs put that leader into votedFor.
 	if mayHaveVoted || mayBeStale || isStranger || isAboutToCampaign || r.election(q.term).winner != nil {
 		return
 	}

@@ -99,6 +99,7 @@ func raftdiagStart(id uint64) *raftdiagNode {
 			return nil
 		}
 		f = &raftdiagFile{next: raftdiagFiles, dir: dir, path: path, fd: uintptr(fd), room: mib << 20}
+		// The clock of testing/synctest starts in 2000.
 		f.isSimulated = time.Now().UTC().Year() == 2000
 		raftdiagFiles = f
 	}

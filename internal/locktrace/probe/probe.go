@@ -95,6 +95,7 @@ func (m *raftdiagMutex) add(at raftdiagLocker, isShared bool) {
 	raftdiagHide()
 	t := &raftdiagHolds
 	for i := t.size - 1; i >= 0; i-- {
+		// An exclusive lock proves that earlier holds of this mutex have ended, even if their unlock was not traced.
 		if isStale := t.list[i].mutex == m && !isShared; isStale || i == 0 && t.size == len(t.list) {
 			t.drop(i)
 		}
@@ -196,6 +197,7 @@ func (w *raftdiagLockWatchdog) dump() {
 		return
 	}
 	var stacks []byte
+	// runtime.Stack truncates silently, so a full buffer may be incomplete.
 	for size := 1 << 20; len(stacks) == cap(stacks) && size <= 64<<20; size *= 4 {
 		stacks = make([]byte, size)
 		stacks = stacks[:raftdiagRuntime.Stack(stacks, true)]
