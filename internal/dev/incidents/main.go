@@ -96,7 +96,7 @@ func one(ctx context.Context, dir string, c cluster.FaultInfo, seed uint64) erro
 	if err != nil {
 		return err
 	}
-	if run.Impact == lab.NoImpact && c.Verdict != raftdiag.Degraded && c.Verdict != raftdiag.Healthy {
+	if run.Impact == lab.NoImpact && c.Verdict == raftdiag.Fault { // a safety violation need not affect any client
 		return fmt.Errorf("with seed %d the fault has no impact (hint: -seed)", seed)
 	}
 	if err := os.RemoveAll(dir); err != nil {
