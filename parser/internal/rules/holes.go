@@ -228,7 +228,7 @@ func roleWord(w []byte) string {
 		return "Follower"
 	case "candidate", "statecandidate":
 		return "Candidate"
-	case "precandidate", "statepre_candidate", "pre-candidate", "statelprecandidate":
+	case "precandidate", "statepre_candidate", "pre-candidate", "stateprecandidate":
 		return "PreCandidate"
 	}
 	return ""
