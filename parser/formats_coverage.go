@@ -33,7 +33,8 @@ type Coverage struct {
 	// LastError is the number of the last line, if nothing was read and that line reports a failure.
 	LastError int64 `json:",omitempty"`
 
-	routine int64 // missed lines that are below warning level, continuation lines or banners
+	// Routine counts the missed lines that are below warning level, continuation lines or banners.
+	Routine int64 `json:",omitempty"`
 }
 
 // A Share is how many lines one format read.
@@ -163,7 +164,7 @@ func (c *coverageCounter) line(p *reader, line []byte) {
 	}
 	c.c.Missed++
 	if isRoutine(line, rec) {
-		c.c.routine++
+		c.c.Routine++
 	}
 	c.buf = appendShape(c.buf[:0], rec.Msg)
 	s := c.shapes[string(c.buf)]

@@ -32,7 +32,7 @@ func (c *Coverage) countDoubtful(system raftdiag.System) int64 {
 	if system == raftdiag.UnknownSystem {
 		return c.Missed
 	}
-	return c.Missed - c.routine
+	return c.Missed - c.Routine
 }
 
 // FailedStart returns the number of a source's last line, if that reports a failure and the source has no line

@@ -235,6 +235,8 @@ func (l *scanSet) merge(ctx context.Context, partials []*Partial, o MergeOptions
 	if err := l.replay(ctx, store, []int{signsFile}, nil, o.Workers, nil); err != nil {
 		return nil, err
 	}
+	store.Discard(l.result.IsLeftOut)
+	store.DiscardSpeakers(l.result.IsBystander)
 	t := store.Signs(l.result.Node)
 	var groups []raftdiag.Group
 	for _, part := range slices.Sorted(maps.Keys(by)) {

@@ -118,6 +118,25 @@ func TestDivided(t *testing.T) {
 	}
 }
 
+// Neither another container's errors nor a server's unrecognised info lines are evidence, however the work is divided.
+func TestDividedIgnoresTheSameLines(t *testing.T) {
+	const line = `{"level":"%s","ts":"2026-01-02T03:04:05.000Z","caller":"etcdserver/server.go:1","msg":"%s"}` + "\n"
+	server := fmt.Sprintf(line, "info", "starting etcd server") + fmt.Sprintf(line, "info", "a1 became leader at term 2")
+	client := "2026-01-02T03:04:06Z ERROR rpc error: code = Unavailable desc = etcdserver: no leader\n"
+	for _, text := range []string{
+		server + strings.Repeat(fmt.Sprintf(line, "info", "raft quorum bookkeeping is tidy"), 30),
+		strings.ReplaceAll(server, "{", "[pod/etcd-0/etcd] {") + strings.Repeat("[pod/shop-0/shop] "+client, 5),
+	} {
+		logs := []string{filepath.Join(t.TempDir(), "all.log")}
+		if err := os.WriteFile(logs[0], []byte(text), 0o666); err != nil {
+			t.Fatal(err)
+		}
+		if got, want := inJSON(t, divided(t, logs, rand.New(rand.NewPCG(1, 1)))), inJSON(t, whole(t, logs)); got != want {
+			t.Error(difference(got, want))
+		}
+	}
+}
+
 // The nodes of a cluster are in different files, and one ID is in two clusters or in one.
 func TestDividedCalls(t *testing.T) {
 	const message = `["MsgApp",1,2,1,0,0,0,0,false,0,0,[],null]`
