@@ -671,8 +671,7 @@ func catalogue() []FaultInfo {
 				for _, b := range s.hosts("on") {
 					s.onHeal(b.hooks.taken.add(func(g string, rd *raft.Ready) {
 						for m := range outgoing(rd) {
-							acksPeer := m.Type == raftpb.MsgAppResp && m.To != b.raft && !m.Reject
-							if g == s.group && acksPeer && m.Index > old {
+							if g == s.group && m.Type == raftpb.MsgAppResp && m.To != b.raft && !m.Reject && m.Index > old {
 								m.Index = old
 							}
 						}

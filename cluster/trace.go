@@ -108,8 +108,7 @@ func (t *truth) state(at time.Time, r ReplicaState) {
 	if i, ok := t.last[key]; ok {
 		was := t.states[i]
 		sameLeadership := was.Role == r.Role && was.Term == r.Term && was.Lead == r.Lead
-		sameIndexes := was.Commit == r.Commit && was.Last == r.Last && was.Applied == r.Applied
-		if sameLeadership && sameIndexes {
+		if sameLeadership && was.Commit == r.Commit && was.Last == r.Last && was.Applied == r.Applied {
 			return
 		}
 	} else if t.last == nil {

@@ -183,8 +183,7 @@ func (s *shape) head() []byte {
 
 // parseCount reads a slot that is a whole number.
 func parseCount(value []byte) (int64, bool) {
-	hasDigitsAtEnds := len(value) > 0 && isDigit(value[0]) && isDigit(value[len(value)-1])
-	if !hasDigitsAtEnds || bytes.ContainsAny(value, ".:-abcdef") {
+	if len(value) == 0 || !isDigit(value[0]) || !isDigit(value[len(value)-1]) || bytes.ContainsAny(value, ".:-abcdef") {
 		return 0, false
 	}
 	n, err := strconv.ParseInt(string(value), 10, 64)

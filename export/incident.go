@@ -140,8 +140,7 @@ func (d *excerpt) addNodeNotes(i int) {
 		case at(r.From) < d.from && at(r.To) >= d.from:
 			d.note(d.from, i, text+", since "+d.clock(at(r.From)))
 		}
-		endsInIncident := within(r.To) && r.To < d.Model.End
-		if r.Role == "leader" && endsInIncident && !d.ends(n, r.To) {
+		if r.Role == "leader" && within(r.To) && r.To < d.Model.End && !d.ends(n, r.To) {
 			d.note(at(r.To), i, "loses leadership")
 		}
 	}

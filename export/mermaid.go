@@ -145,8 +145,7 @@ func label(s string) string {
 				b.WriteByte(':')
 				continue
 			}
-			isPlain := unicode.IsLetter(r) || unicode.IsDigit(r) || strings.ContainsRune(".,()/'_-", r)
-			if r < unicode.MaxASCII && !isPlain {
+			if r < unicode.MaxASCII && !unicode.IsLetter(r) && !unicode.IsDigit(r) && !strings.ContainsRune(".,()/'_-", r) {
 				fmt.Fprintf(&b, "#%d;", r)
 				continue
 			}

@@ -183,8 +183,7 @@ func compareWithMessages(g *raftdiag.Group, at *raftdiag.Where) (isDuring, isAft
 	replication := []string{raftdiag.MsgApp.String(), raftdiag.MsgAppResp.String(), raftdiag.MsgHeartbeat.String(),
 		raftdiag.MsgHeartbeatResp.String()}
 	for _, p := range g.Ledgers.Pairs {
-		isSameFile := at != nil && p.Last != nil && p.Last.Source == at.Source
-		if isSameFile && slices.Contains(replication, p.Type) {
+		if at != nil && p.Last != nil && p.Last.Source == at.Source && slices.Contains(replication, p.Type) {
 			if p.Last.Line > at.Line {
 				return true, false
 			}

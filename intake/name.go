@@ -69,8 +69,7 @@ func Run(path string) (stem string, n int, ok bool) {
 	i := strings.LastIndexAny(path, `/\`) + 1
 	dir, base := path[:i], path[i:]
 	before, isLog := strings.CutSuffix(base, ".log")
-	isNumbered := isLog && isDigits(before) && len(before) < 7
-	if isNumbered && Writer(path) != "" {
+	if isLog && isDigits(before) && len(before) < 7 && Writer(path) != "" {
 		return dir + "#.log", parseDigits(before), true
 	}
 	if rest, found := strings.CutPrefix(base, "previous."); found {

@@ -375,8 +375,7 @@ func (t *table) namedCells(r row) []cell {
 		out = append(out, cell{name: name, value: v})
 	}
 	for i, v := range values {
-		isNamedObject := i < len(t.names) && t.names[i] != "" && strings.HasPrefix(v, "{")
-		if !isNamedObject || len(v) >= 1<<14 {
+		if i >= len(t.names) || t.names[i] == "" || !strings.HasPrefix(v, "{") || len(v) >= 1<<14 {
 			continue
 		}
 		if rankColumnName(messageRole, t.names[i]) == 0 && gjson.Valid(v) {

@@ -388,8 +388,7 @@ func (r *resolver) resolveDirection(w *writer, sc *describerState, it *item.Item
 		}
 		e.Kind = raftdiag.HandedOver
 	}
-	isSenderUnknown := sc.section == item.MessagesSection && sc.node == 0
-	if isSenderUnknown && e.Kind == raftdiag.Sent && e.Type.IsNetwork() {
+	if sc.section == item.MessagesSection && sc.node == 0 && e.Kind == raftdiag.Sent && e.Type.IsNetwork() {
 		sc.node = e.From
 	}
 	r.emitPart(w, sc, it)

@@ -197,8 +197,7 @@ func (r *resolver) resolveFreeform(w *writer, it *item.Item) {
 	if it.Row&freeform.UncertainNode != 0 && writerNumber(e.Writer).ok {
 		r.clearNode(e) // the prefix identifies the node more reliably
 	}
-	isOwnProgress := e.Kind == raftdiag.ProgressRow && e.Peer == e.Node
-	if isOwnProgress && o.leader != 0 && !e.Has(raftdiag.HasMatch) {
+	if e.Kind == raftdiag.ProgressRow && e.Peer == e.Node && o.leader != 0 && !e.Has(raftdiag.HasMatch) {
 		e.Node = o.leader // "S4 not accepted, nextIndex[4]: 3" is the leader's line about S4
 	}
 	if e.Node != 0 {
@@ -399,8 +398,7 @@ func (n *freeformNode) completeResponse(e *raftdiag.Event) {
 		if !e.Has(raftdiag.HasTo) && request.From != 0 {
 			e.To, e.Set = request.From, e.Set|raftdiag.HasTo|raftdiag.InferredTo
 		}
-		answersOnlyAppend := t == raftdiag.MsgApp && len(list) == 1
-		if answersOnlyAppend && !e.Has(raftdiag.HasIndex) && e.Has(raftdiag.HasReject) {
+		if t == raftdiag.MsgApp && len(list) == 1 && !e.Has(raftdiag.HasIndex) && e.Has(raftdiag.HasReject) {
 			if e.Index = request.Index; !e.Reject {
 				e.Index = request.LastIndex()
 			}

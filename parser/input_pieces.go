@@ -186,8 +186,7 @@ func markPieces(chain []*piece) {
 	_, container := logpath.Container(first.src.name, "")
 	isNodeFolder := n.ok && n.n < 100 || slices.ContainsFunc(chain, func(x *piece) bool { return x.namesFolder })
 	hasOneWriter := slices.ContainsFunc(slices.Collect(maps.Keys(first.selves)), func(w string) bool { return last.selves[w] })
-	isNamed := isNodeFolder || container != "" || first.src.label != ""
-	if !isNamed && !hasOneWriter {
+	if !isNodeFolder && container == "" && first.src.label == "" && !hasOneWriter {
 		return
 	}
 	for i, x := range chain {

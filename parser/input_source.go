@@ -406,8 +406,7 @@ func streams(all []*source) []*stream {
 		}
 		r := rotationOf(s.name)
 		// raft.1 and raft.2 are two nodes unless there is a raft or a .log.
-		isNumbered := r.rotated && r.date == ""
-		if isNumbered && !bare[r.stem] && !strings.Contains(filepath.Base(r.stem), ".") {
+		if r.rotated && r.date == "" && !bare[r.stem] && !strings.Contains(filepath.Base(r.stem), ".") {
 			return s.name
 		}
 		return s.label + "\x00" + r.stem

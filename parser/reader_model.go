@@ -310,6 +310,5 @@ func (m *model) predicts(line []byte, r parsed) bool {
 	for i := range m.items {
 		m.copyItem(&items[i], i, at, zone)
 	}
-	hasSameOutcome := m.verdict == r.verdict && m.hit == r.hit && m.yearless == r.yearless
-	return hasSameOutcome && reflect.DeepEqual(items, r.items)
+	return m.verdict == r.verdict && m.hit == r.hit && m.yearless == r.yearless && reflect.DeepEqual(items, r.items)
 }

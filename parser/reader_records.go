@@ -102,8 +102,7 @@ func (p *reader) readOpened(rec *envelope.Record, it *item.Item) item.Outcome {
 	}
 	dated := rec.Time != raftdiag.NoStamp || p.envelopes.FindRecordStamp(rec)
 	wouldBeDropped := p.skipsFreeform && dated && rec.Level < raftdiag.Error
-	needsHeuristics := !rec.IsNested && !rec.IsKnownSystem() && !wouldBeDropped && !rec.IsOfRustLibrary()
-	if needsHeuristics && p.guess.ReadFreeform(rec, it) {
+	if !rec.IsNested && !rec.IsKnownSystem() && !wouldBeDropped && !rec.IsOfRustLibrary() && p.guess.ReadFreeform(rec, it) {
 		return item.Raft
 	}
 	if !dated {

@@ -65,8 +65,7 @@ func (a Advisor) adviseEpisode(g *raftdiag.Group, e *raftdiag.Episode) {
 	if a.isForAuthor(g, e.System) {
 		dropServerSteps(e.Remedies)
 	}
-	isUnexplained := e.FailurePoint == nil && len(e.Causes) == 0
-	if isUnexplained && g.IsOfTest() && a.isGuessed(g) {
+	if e.FailurePoint == nil && len(e.Causes) == 0 && g.IsOfTest() && a.isGuessed(g) {
 		e.Remedy = askForEvents
 	}
 }
@@ -197,8 +196,7 @@ func absentVoters(g *raftdiag.Group, present []string) []string {
 		return nil
 	}
 	for _, n := range g.Nodes {
-		isUnseen := !n.Logged && n.Commit == nil
-		if isUnseen && slices.Contains(g.Voters, n.Node) && !slices.Contains(present, n.Node) {
+		if !n.Logged && n.Commit == nil && slices.Contains(g.Voters, n.Node) && !slices.Contains(present, n.Node) {
 			out = append(out, n.Node)
 		}
 	}

@@ -16,8 +16,7 @@ func isDamage(cause string) bool {
 
 // addDamaged returns the nodes that have such a cause, and those whose data is damaged in another way.
 func addDamaged(g *raftdiag.Group, cause string, nodes []string) []string {
-	hasDataTable := g.Answer != nil && g.Answer.Data != nil
-	if !isDamage(cause) || !hasDataTable || len(nodes) == 0 {
+	if !isDamage(cause) || g.Answer == nil || g.Answer.Data == nil || len(nodes) == 0 {
 		return nodes
 	}
 	for _, n := range g.Answer.Data.Nodes {

@@ -66,8 +66,7 @@ func isHarmless(r *raftdiag.Report, a *raftdiag.Alarm) bool {
 	case raftdiag.Passing:
 		return hasStopped(a) && !isDuringEpisode(r, a, true)
 	}
-	isRareAndBrief := a.Busiest <= fewInMinute && a.Longest <= shortWait
-	return isRareAndBrief && hasStopped(a) && !isDuringEpisode(r, a, false)
+	return a.Busiest <= fewInMinute && a.Longest <= shortWait && hasStopped(a) && !isDuringEpisode(r, a, false)
 }
 
 // hasStopped reports whether the input continues without such lines for much longer than their longest gap.

@@ -224,8 +224,7 @@ func isSafeArgument(word string) bool {
 
 // isSafeDir reports whether a path from a log is absolute, below the root, and a safe argument.
 func isSafeDir(dir string) bool {
-	isBelowRoot := strings.HasPrefix(dir, "/") && strings.Trim(dir, "/.") != "" && !strings.Contains(dir, "..")
-	return isBelowRoot && isSafeArgument(dir)
+	return strings.HasPrefix(dir, "/") && strings.Trim(dir, "/.") != "" && !strings.Contains(dir, "..") && isSafeArgument(dir)
 }
 
 // fillGroup puts the name of a Raft group into a command, if the probe defines how.

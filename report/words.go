@@ -167,8 +167,7 @@ func formatTime(t string) string {
 
 // formatEndTime formats to, without its date if from has the same one.
 func formatEndTime(from, to string) string {
-	isSameDay := len(from) > 11 && len(to) > 11 && from[:11] == to[:11]
-	if isSameDay && formatTime(to) != to {
+	if len(from) > 11 && len(to) > 11 && from[:11] == to[:11] && formatTime(to) != to {
 		return to[11:]
 	}
 	return formatTime(to)

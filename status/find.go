@@ -185,8 +185,7 @@ func (a *answer) toEvent(h *heading, only bool) raftdiag.Event {
 			}
 		}
 	}
-	isFromTarget := only && h.target != "" && s.Format != endpointStatus
-	if isFromTarget && !slices.Contains(s.Self, h.target) {
+	if only && h.target != "" && s.Format != endpointStatus && !slices.Contains(s.Self, h.target) {
 		s.Self = append(s.Self, h.target)
 	}
 	return e

@@ -96,8 +96,7 @@ var kubectlPod = format{
 			line, ok := p.peek()
 			m := podPart.FindStringSubmatch(strings.TrimRight(line, " "))
 			isNextPod := p.lines > 0 && strings.HasPrefix(line, "Name:   ")
-			isEnd := strings.HasPrefix(line, "Events:") || strings.HasPrefix(line, "```") || prompt.MatchString(line)
-			if !ok || isNextPod || isEnd {
+			if !ok || isNextPod || strings.HasPrefix(line, "Events:") || strings.HasPrefix(line, "```") || prompt.MatchString(line) {
 				break
 			}
 			p.next()

@@ -142,8 +142,7 @@ func (t *Timeline) reachesLaterTerm(refusal Proof, n raftdiag.NodeID) bool {
 	}
 	for _, l := range t.Lanes {
 		for c, positions := range l.receives.all() {
-			isFromPeer := c.From == n && l.Node != n && c.Type.IsNetwork()
-			if !isFromPeer || len(positions) == 0 {
+			if c.From != n || l.Node == n || !c.Type.IsNetwork() || len(positions) == 0 {
 				continue
 			}
 			if term, ok := (Proof{l, int(positions[len(positions)-1])}).Term(); ok && term > role.Term {

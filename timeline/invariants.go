@@ -44,13 +44,11 @@ func (l *Lane) BrokenRows() []Proof {
 			inc, committed = k, false
 		}
 		last, commit, app := r.a, r.b, r.c
-		appliesUncommitted := committed && r.has(raftdiag.HasApplied|raftdiag.HasCommit) && app > commit
-		if appliesUncommitted && !applied {
+		if committed && r.has(raftdiag.HasApplied|raftdiag.HasCommit) && app > commit && !applied {
 			applied = true
 			out = append(out, Proof{l, i})
 		}
-		lacksCommitted := r.has(raftdiag.HasLast|raftdiag.HasCommit|raftdiag.HasUnstable) && commit > last && app <= commit
-		if lacksCommitted && !lost {
+		if r.has(raftdiag.HasLast|raftdiag.HasCommit|raftdiag.HasUnstable) && commit > last && app <= commit && !lost {
 			lost = true
 			out = append(out, Proof{l, i})
 		}

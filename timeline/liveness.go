@@ -151,8 +151,7 @@ func (t *Timeline) Hang(l *Lane, p Patience) (Hang, bool) {
 	}
 	for _, k := range [...]raftdiag.Kind{raftdiag.Proposing, raftdiag.ProposalTimedOut, raftdiag.Received} {
 		later, ok := l.Last(k, l.hi)
-		keptRunning := ok && later.I > at && l.Count(raftdiag.Stopped, at, later.I) == 0
-		if keptRunning && l.Overdue(p, at, later.I) {
+		if ok && later.I > at && l.Count(raftdiag.Stopped, at, later.I) == 0 && l.Overdue(p, at, later.I) {
 			return Hang{Proof{l, at}, later}, true
 		}
 	}

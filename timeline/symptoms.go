@@ -187,8 +187,7 @@ func (proc *Speaker) hasLine(e *raftdiag.Event) bool {
 		if s.Until < e.Time && !late {
 			break
 		}
-		looksSame := s.Until == e.Time && s.Text == e.Text && s.Duration == e.Duration
-		if looksSame && s.Symptom != nil && s.repeats(e, false) {
+		if s.Until == e.Time && s.Text == e.Text && s.Duration == e.Duration && s.Symptom != nil && s.repeats(e, false) {
 			return true
 		}
 	}

@@ -183,8 +183,7 @@ func (s *messageSequence) sortCausally(lanes []*Lane) {
 			}
 			e := ends[n][next[n]]
 			m := &s.messages[e.message]
-			hasOwnSend := m.sent >= 0 && m.verdict.fate != duplicated
-			if e.receive && hasOwnSend && !sent[e.message] {
+			if e.receive && m.sent >= 0 && m.verdict.fate != duplicated && !sent[e.message] {
 				if waiting < 0 || now[n] < now[waiting] {
 					waiting = n
 				}

@@ -268,8 +268,7 @@ func (w *walker) visitSend(i int, r *record, c *channelScan) {
 	own := c.From == w.l.Node && r.has(raftdiag.HasTerm) && term > 0
 	switch r.mtype {
 	case raftdiag.MsgApp, raftdiag.MsgHeartbeat, raftdiag.MsgSnap:
-		followsAnother := w.role.Role == raftdiag.Follower && w.role.Lead != 0 && w.role.Lead != w.l.Node
-		if own && w.role.Term == term && followsAnother {
+		if own && w.role.Term == term && w.role.Role == raftdiag.Follower && w.role.Lead != 0 && w.role.Lead != w.l.Node {
 			return // the message belongs to another group, whose header line was lost
 		}
 		// A queued message of an older term may be logged after its sender stepped down.

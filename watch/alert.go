@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/phrase"
 	"github.com/raftdiag/raftdiag/internal/screen"
 )
 
@@ -27,7 +28,7 @@ func (a *Alert) isChangeFrom(earlier *Alert) bool {
 		return true
 	}
 	now, before := a.Answer, earlier.Answer
-	if a.State == raftdiag.Recovered && before.Until != nil && parseReportTime(now.Until).Sub(parseReportTime(before.Until)) > settleEnd {
+	if a.State == raftdiag.Recovered && before.Until != nil && phrase.ParseTime(now.Until).Sub(phrase.ParseTime(before.Until)) > settleEnd {
 		return true // another incident began and ended in between
 	}
 	isSameSubject := now.Scope == before.Scope && now.Group == before.Group && slices.Equal(now.Nodes, before.Nodes)

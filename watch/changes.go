@@ -163,7 +163,6 @@ func (l *incidentTracker) hasPending() bool {
 		if e.past {
 			return false
 		}
-		isNewOrWithdrawn := e.announced == nil || e.Verdict == ""
-		return isNewOrWithdrawn || e.announced.Open != e.Open || e.hasNewCause()
+		return e.announced == nil || e.Verdict == "" || e.announced.Open != e.Open || e.hasNewCause()
 	})
 }

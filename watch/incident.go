@@ -7,6 +7,7 @@ import (
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/answer"
 	"github.com/raftdiag/raftdiag/internal/causes"
+	"github.com/raftdiag/raftdiag/internal/phrase"
 	"github.com/raftdiag/raftdiag/internal/screen"
 )
 
@@ -105,8 +106,8 @@ func isSubset(some, all []string) bool {
 
 // incidentOfEpisode converts an episode to an incident, worded as in its answer a.
 func incidentOfEpisode(e *raftdiag.Episode, a raftdiag.Answer) Incident {
-	x := Incident{Verdict: e.Verdict(), What: screen.Summary(&a), Do: answer.FirstCommand(&a), Start: parseReportTime(e.Start),
-		End: parseReportTime(e.End), Open: e.Ongoing}
+	x := Incident{Verdict: e.Verdict(), What: screen.Summary(&a), Do: answer.FirstCommand(&a), Start: phrase.ParseTime(e.Start),
+		End: phrase.ParseTime(e.End), Open: e.Ongoing}
 	if e.StartAt != nil {
 		x.Proof = *e.StartAt
 	}
@@ -121,7 +122,7 @@ func incidentOfViolation(v *raftdiag.Violation, a raftdiag.Answer) Incident {
 	if len(v.Evidence) > 0 {
 		q := &v.Evidence[0]
 		x.setEvidence(q)
-		x.Start = parseReportTime(&q.Time)
+		x.Start = phrase.ParseTime(&q.Time)
 		x.End = x.Start
 	}
 	return x
@@ -164,8 +165,7 @@ func (x *Incident) lacksEvidence() bool { return x.Start.IsZero() && x.Proof.Sou
 
 // isSameInOtherGroup reports whether two incidents are the same problem in different groups.
 func (x *Incident) isSameInOtherGroup(o *Incident) bool {
-	isSameStatus := x.Verdict == o.Verdict && x.Open == o.Open && x.State == o.State
-	if !isSameStatus || x.Cause != o.Cause || len(x.Nodes) != len(o.Nodes) {
+	if x.Verdict != o.Verdict || x.Open != o.Open || x.State != o.State || x.Cause != o.Cause || len(x.Nodes) != len(o.Nodes) {
 		return false
 	}
 	return x.What == o.What || x.Cause != "" && isSubset(x.Nodes, o.Nodes)
@@ -202,16 +202,4 @@ func (x *Incident) isSameAs(o *Incident) bool {
 	shared := slices.ContainsFunc(x.Groups, func(g string) bool { return slices.Contains(o.Groups, g) })
 	isSameKind := x.State == o.State && (!x.State || x.Cause == o.Cause)
 	return shared && isSameKind && x.overlaps(o)
-}
-
-// parseReportTime parses a timestamp of a report. It returns the zero time if there is none.
-func parseReportTime(t *string) time.Time {
-	if t == nil {
-		return time.Time{}
-	}
-	at, err := time.Parse(time.RFC3339Nano, *t)
-	if err != nil {
-		return time.Time{}
-	}
-	return at
 }

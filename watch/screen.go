@@ -36,8 +36,7 @@ const (
 // terminal is dumb, or the process is in the background.
 func OpenScreen(out io.Writer, color bool, notes ...string) *Screen {
 	tty, ok := out.(*os.File)
-	isCapable := ok && term.IsTerminal(int(tty.Fd())) && os.Getenv("TERM") != "dumb"
-	if !isCapable || !isForeground(tty) {
+	if !ok || !term.IsTerminal(int(tty.Fd())) || os.Getenv("TERM") == "dumb" || !isForeground(tty) {
 		return nil
 	}
 	s := &Screen{tty: tty, color: color, notes: notes, done: make(chan struct{}), quit: make(chan struct{})}

@@ -400,7 +400,7 @@ func lastLines(r *raftdiag.Report) map[string]time.Time {
 	out := map[string]time.Time{}
 	for _, in := range r.Inputs {
 		if in.Node != nil {
-			if t := parseReportTime(in.Last); t.After(out[*in.Node]) {
+			if t := phrase.ParseTime(in.Last); t.After(out[*in.Node]) {
 				out[*in.Node] = t
 			}
 		}
@@ -412,7 +412,7 @@ func lastLines(r *raftdiag.Report) map[string]time.Time {
 func newestLineTime(r *raftdiag.Report) time.Time {
 	var last time.Time
 	for _, in := range r.Inputs {
-		if t := parseReportTime(in.Last); t.After(last) {
+		if t := phrase.ParseTime(in.Last); t.After(last) {
 			last = t
 		}
 	}
@@ -423,7 +423,7 @@ func newestLineTime(r *raftdiag.Report) time.Time {
 func oldestLineTime(r *raftdiag.Report) time.Time {
 	var first time.Time
 	for _, in := range r.Inputs {
-		if t := parseReportTime(in.First); !t.IsZero() && (first.IsZero() || t.Before(first)) {
+		if t := phrase.ParseTime(in.First); !t.IsZero() && (first.IsZero() || t.Before(first)) {
 			first = t
 		}
 	}

@@ -27,8 +27,7 @@ type clusterStarts struct {
 }
 
 func (c *clusterStarts) observe(e *raftdiag.Event) {
-	hasEmptyState := e.Set.Has(raftdiag.HasTerm) && e.Term == 0 && e.Last == 0
-	if e.Kind != raftdiag.Booted || !hasEmptyState {
+	if e.Kind != raftdiag.Booted || !e.Set.Has(raftdiag.HasTerm) || e.Term != 0 || e.Last != 0 {
 		return
 	}
 	node := e.Writer

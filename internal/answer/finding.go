@@ -221,8 +221,7 @@ func (s *Source) listAbsent(g *raftdiag.Group, e *raftdiag.Episode) []string {
 func nodesBehind(g *raftdiag.Group, e *raftdiag.Episode) []string {
 	var out []string
 	for _, n := range g.Nodes {
-		lags := n.Logged && n.Commit != nil && *n.Commit < deref(e.Index)
-		if !e.IsOngoing() && lags && slices.Contains(g.Voters, n.Node) {
+		if !e.IsOngoing() && n.Logged && n.Commit != nil && *n.Commit < deref(e.Index) && slices.Contains(g.Voters, n.Node) {
 			out = append(out, n.Node)
 		}
 	}
@@ -369,8 +368,7 @@ func (s *Source) detailOf(g *raftdiag.Group, e *raftdiag.Episode) string {
 		return Say("entry-late", v)
 	}
 	for _, n := range g.Nodes {
-		hasUncommitted := n.Commit != nil && deref(n.Last) > *n.Commit
-		if n.Node == deref(e.Leader) && e.IsOngoing() && hasUncommitted {
+		if n.Node == deref(e.Leader) && e.IsOngoing() && n.Commit != nil && deref(n.Last) > *n.Commit {
 			v = phrase.Values{Index: *n.Commit, Count: int64(*n.Last - *n.Commit)}
 			if start := phrase.ParseTime(e.Start); !start.IsZero() && !g.IsOfTest() { // the other inputs may be of other runs
 				v.Took = cmp.Or(s.lastLine[n.Node], s.to).Sub(start).Truncate(time.Millisecond)

@@ -19,8 +19,7 @@ var firstGates = map[string]string{"proposal-dropped": "forwarded", "no-leader":
 // IsConsequence reports whether a hypothesis holds only as a result of e's failure point. Its verdict is ruled_out although
 // no line refutes it.
 func IsConsequence(e *raftdiag.Episode, f *raftdiag.Finding) bool {
-	stopsWrites := e != nil && e.FailurePoint != nil && e.Impact != raftdiag.NoImpact
-	if !stopsWrites || f.Verdict != raftdiag.RuledOut {
+	if e == nil || e.FailurePoint == nil || e.Impact == raftdiag.NoImpact || f.Verdict != raftdiag.RuledOut {
 		return false
 	}
 	if f.IsConsequence {

@@ -20,8 +20,7 @@ func proofOf(g *raftdiag.Group, e *raftdiag.Episode) []raftdiag.Quote {
 		if f.Status == "passed" || len(f.Evidence) == 0 {
 			continue
 		}
-		isQuotedByCause := len(list) > 0 && list[0].Position() == f.Evidence[0].Position()
-		if isQuotedByCause && len(f.Evidence) > 2 && f.Status != "down" {
+		if len(list) > 0 && list[0].Position() == f.Evidence[0].Position() && len(f.Evidence) > 2 && f.Status != "down" {
 			// The cause quotes the entry's whole path; its last lines show where the entry stops.
 			list = append(withoutGateNotes(f.Evidence[len(f.Evidence)-2:]), list...)
 		}

@@ -95,8 +95,7 @@ func (j *journal) notePackage(t *Test) {
 
 func (j *journal) markOverlaps(t *Test) {
 	for _, o := range j.open {
-		isRunning := o.Binary == t.Binary && !o.IsPaused && o.Returned.IsZero()
-		if isRunning && o != t && !o.contains(t) {
+		if o.Binary == t.Binary && !o.IsPaused && o.Returned.IsZero() && o != t && !o.contains(t) {
 			o.Overlaps, t.Overlaps = true, true
 		}
 	}

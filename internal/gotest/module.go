@@ -118,7 +118,6 @@ func isInFunction(text []byte, l *raftdiag.Location) bool {
 	lineOf := func(p token.Pos) int { return files.PositionFor(p, false).Line }
 	return err == nil && slices.ContainsFunc(file.Decls, func(d ast.Decl) bool {
 		f, ok := d.(*ast.FuncDecl)
-		contains := lineOf(d.Pos()) <= l.Line && l.Line <= lineOf(d.End()-1)
-		return ok && contains && f.Name.Name == godump.ShortName(l.Function)
+		return ok && lineOf(d.Pos()) <= l.Line && l.Line <= lineOf(d.End()-1) && f.Name.Name == godump.ShortName(l.Function)
 	})
 }

@@ -189,8 +189,7 @@ func (t *tracker) print(at span, text []byte, named *Run) *Run {
 	isPanic := isPanic(text)
 	t.hasPanicked = t.hasPanicked || isPanic
 	t.isInterrupted = t.isInterrupted || bytes.HasPrefix(text, []byte("signal: interrupt"))
-	isIdleAfterPass := len(t.active) == 0 && t.last != nil && t.last.Outcome == raftdiag.TestPassed
-	if isPanic && isIdleAfterPass {
+	if isPanic && len(t.active) == 0 && t.last != nil && t.last.Outcome == raftdiag.TestPassed {
 		t.last = nil
 	}
 	r := named

@@ -306,8 +306,7 @@ func (p *program) constantOf(f field, pattern string) string {
 	}
 	for _, name := range p.Types.Scope().Names() {
 		c, ok := p.Types.Scope().Lookup(name).(*types.Const)
-		hasFieldType := ok && typeName(c.Type()) != "" && types.Identical(c.Type(), f.last().Type())
-		if hasFieldType && matches(pattern, name) {
+		if ok && typeName(c.Type()) != "" && types.Identical(c.Type(), f.last().Type()) && matches(pattern, name) {
 			return c.Val().ExactString()
 		}
 	}

@@ -267,8 +267,7 @@ func (r *Run) clocks(m *Mark, report *raftdiag.Report) {
 		for _, c := range g.Ledgers.Clocks {
 			from, ok1 := r.id(c.From)
 			to, ok2 := r.id(c.To)
-			isSingleInterval := c.Low != nil && c.High != nil && c.Steps <= 0
-			if !isSingleInterval || !ok1 || !ok2 {
+			if c.Low == nil || c.High == nil || c.Steps > 0 || !ok1 || !ok2 {
 				continue
 			}
 			ahead := clock(to, at).Sub(clock(from, at)).Nanoseconds()

@@ -144,8 +144,7 @@ func (p *Procedure) Lines() []string {
 
 // IsLike reports whether two procedures are the same advice, perhaps with other nodes or another condition filled in.
 func (p *Procedure) IsLike(o Procedure) bool {
-	hasSameWarning := p.NotWhen != "" && p.NotWhen == o.NotWhen
-	hasSameRisks := p.IsDestructive && o.IsDestructive && hasSameWarning
+	hasSameRisks := p.IsDestructive && o.IsDestructive && p.NotWhen != "" && p.NotWhen == o.NotWhen
 	isSameRepair := hasSameRisks && p.Source == o.Source && p.Origin == o.Origin
 	mine := p.listCommands()
 	hasSameCommands := len(mine) > 0 && slices.Equal(mine, o.listCommands())
@@ -202,8 +201,7 @@ func (b *builder) chooseCheck(all []Procedure) *Procedure {
 		}
 	}
 	isCheck := func(p Procedure) bool {
-		isRepair := len(p.Steps) > 0 || p.IsDestructive || p.Title == remedy
-		return !isRepair && !p.isConditional
+		return len(p.Steps) == 0 && !p.IsDestructive && p.Title != remedy && !p.isConditional
 	}
 	if i := slices.IndexFunc(all, isCheck); i >= 0 {
 		return &all[i]

@@ -123,7 +123,7 @@ func (n *node) compareVoters(p *node) {
 	isSettled := func(o *node) bool { return o.state.Commit == o.state.Applied && o.unapplied == 0 }
 	isJoining := len(n.conf.Voters) == 0 && n.state.Applied == 0
 	isSmaller := cmp.Or(len(n.conf.Voters)-len(p.conf.Voters), slices.Compare(n.conf.Voters, p.conf.Voters)) < 0
-	if isSettled(n) && isSettled(p) && isSmaller && !isJoining {
+	if areSettled := isSettled(n) && isSettled(p); areSettled && isSmaller && !isJoining {
 		level := latent
 		if n.state.Applied == 0 {
 			level = hint

@@ -144,8 +144,7 @@ func hasProven(name string) func(*pair) bool {
 }
 
 func hasProvenFault(p *pair) bool {
-	isProvenInLogs := p.best.Basis == check.LogEnd && answer.IsProven(&p.best.Answer)
-	return isProvenInLogs && isFailing(p) && !isAboutAbsence(p)
+	return p.best.Basis == check.LogEnd && answer.IsProven(&p.best.Answer) && isFailing(p) && !isAboutAbsence(p)
 }
 
 func hasCauseBesideDamage(p *pair) bool {

@@ -27,8 +27,7 @@ func isSlowdown(p *pair) bool {
 	}
 	isLed := slices.ContainsFunc(p.group.Members, func(m raftdiag.MemberState) bool { return generic.Deref(m.Role) == "leader" })
 	isGuess := a.Cause == nil || a.Certainty == raftdiag.Possible
-	isOpenInLogs := p.best.Basis == check.LogEnd && a.State == raftdiag.Open
-	isVague := isOpenInLogs && a.FailurePoint == nil && isGuess
+	isVague := p.best.Basis == check.LogEnd && a.State == raftdiag.Open && a.FailurePoint == nil && isGuess
 	isOnlyEvidence := isVague && isLed && answer.IsProven(c)
 	return answer.IsUnexplainedDelay(a) || causes.Has(p.cause(), causes.MayBeLatency) || isOnlyEvidence
 }
@@ -52,8 +51,7 @@ func hasNoFinding(p *pair) bool {
 func isStatusUndecided(p *pair) bool {
 	hasLogs := slices.ContainsFunc(p.group.Nodes, func(n raftdiag.NodeState) bool { return n.Logged })
 	hasFault := slices.ContainsFunc(p.group.Episodes, func(e raftdiag.Episode) bool { return e.FailurePoint != nil || e.Index != nil })
-	isOpen := p.best.Basis == check.Episodes && p.best.State == raftdiag.Open && p.best.Cause == nil
-	return isOpen && !hasLogs && !hasFault
+	return p.best.Basis == check.Episodes && p.best.State == raftdiag.Open && p.best.Cause == nil && !hasLogs && !hasFault
 }
 
 func isExplainedByLatency(p *pair) bool {

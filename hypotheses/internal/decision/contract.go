@@ -93,7 +93,7 @@ func (dc *Decider) ofBrokenCall(g *raftdiag.Group, d *raftdiag.Deviation) raftdi
 		}
 	} else {
 		hasPanicked := slices.ContainsFunc(g.Replay.Deviations, func(o raftdiag.Deviation) bool { return o.Explains && slices.Contains(o.Parts, "panic") })
-		isQuorumBlocked := isLoopStuck && 2*len(d.Nodes) >= len(g.Nodes) // the other half is no majority
+		isQuorumBlocked := isLoopStuck && 2*len(d.Nodes) >= len(g.Nodes)
 		isDown := a.State == raftdiag.Down || hasPanicked || isQuorumBlocked ||
 			g.TestRun.Outcome == raftdiag.TestFailed && !slices.ContainsFunc(g.Nodes, commitsAll)
 		if a = (raftdiag.Answer{State: raftdiag.Impaired, Scope: raftdiag.NodeScope, Nodes: d.Nodes, Headline: d.Summary}); isDown {

@@ -63,8 +63,7 @@ func (l *Logs) findExit(m *history.Member) (status raftdiag.MemberStatus, exit *
 			status, exit = "", nil
 		}
 	}
-	isExitTimed := exit != nil && h.HasStamps && !h.IsUndatedTail(exit)
-	if isExitTimed && m.LastLineAt()-exit.End > h.Timeouts(history.Retried) {
+	if exit != nil && h.HasStamps && !h.IsUndatedTail(exit) && m.LastLineAt()-exit.End > h.Timeouts(history.Retried) {
 		return "", nil // the process kept logging
 	}
 	return status, exit

@@ -96,8 +96,7 @@ func extendStallToLaterTerms(c *combiner) {
 // unlessLeaderlessAlready drops a leaderless period if an earlier check has found an ongoing one with the cause no-tick.
 func unlessLeaderlessAlready(c *combiner, _ *result) bool {
 	return !slices.ContainsFunc(c.earlier, func(o *result) bool {
-		lacksTicks := len(o.Causes) > 0 && o.Causes[len(o.Causes)-1].Name == "no-tick"
-		return o.Point() == catalogue.NoLeader && o.IsOngoing() && lacksTicks
+		return o.Point() == catalogue.NoLeader && o.IsOngoing() && len(o.Causes) > 0 && o.Causes[len(o.Causes)-1].Name == "no-tick"
 	})
 }
 
@@ -137,8 +136,7 @@ func unlessStallExplainsTimeouts(c *combiner, r *result) bool {
 // joinAlike merges an ongoing result into another ongoing result of the same step that has the same first cause.
 func joinAlike(c *combiner, r *result) bool {
 	for i, o := range c.results {
-		areBothOngoing := o.IsOngoing() && r.IsOngoing()
-		if slices.Contains(c.earlier, o) || !areBothOngoing || o.Causes[0].Name != r.Causes[0].Name {
+		if slices.Contains(c.earlier, o) || !o.IsOngoing() || !r.IsOngoing() || o.Causes[0].Name != r.Causes[0].Name {
 			continue
 		}
 		if o.Point() == nil && r.Point() != nil {

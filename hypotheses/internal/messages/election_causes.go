@@ -230,8 +230,7 @@ func (in *input) silenceCauses(vacs []timeline.Vacancy, voters timeline.Voters, 
 	areOnlyGhostsSilent := !slices.ContainsFunc(voters.All(), func(n raftdiag.NodeID) bool {
 		return !slices.Contains(ghosts, n) && !slices.Contains(gone, n) && slices.ContainsFunc(vacs, func(v timeline.Vacancy) bool {
 			t, ok := silent[v.Lane.Node]
-			wasAsked := ok && n != v.Lane.Node && slices.Contains(t.Asked, n)
-			return wasAsked && !hasResponded(&t, n)
+			return ok && n != v.Lane.Node && slices.Contains(t.Asked, n) && !hasResponded(&t, n)
 		})
 	})
 	mayBlameGhosts := len(out) == 0 && len(ghosts) > 0 && !in.hasCommittedWith(voters, ghosts)

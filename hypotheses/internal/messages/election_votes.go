@@ -137,8 +137,7 @@ func (in *input) uncountedVoteCauses(vacs []timeline.Vacancy, voters timeline.Vo
 		for _, p := range v.Lane.All(raftdiag.Received, v.From, v.To) {
 			e := p.Event()
 			role, _ := v.Lane.RoleAt(p.I)
-			isGrant := e.Type == raftdiag.MsgVoteResp && !e.Reject
-			if !isGrant || role.Role != raftdiag.Candidate || role.Term != e.Term {
+			if e.Type != raftdiag.MsgVoteResp || e.Reject || role.Role != raftdiag.Candidate || role.Term != e.Term {
 				continue
 			}
 			if grants[e.Term] == nil {

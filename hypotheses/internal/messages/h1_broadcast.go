@@ -154,7 +154,8 @@ func (in *input) judgeUnsent(u *timeline.Unsent) *result {
 	step := in.word("every MsgApp in {Ready.Messages} reaches the transport. If Ready contains none",
 		"every MsgApp reaches the transport. If there is none") + ", log the leader's Progress rows to see why Raft withholds them"
 	if point == catalogue.ProposalDropped {
-		step = "each proposal is passed to " + in.word("{Propose} or {Step}, and log the error that they return", "the library, and log its error")
+		step = "each proposal is passed to " +
+			in.word("{Propose} or {Step}, and log the error that they return", "the library, and log its error")
 	}
 	r.Remedy = fmt.Sprintf("On node %s, check that %s.", ten.Leader, step)
 	if _, hi := lane.Bounds(); u.Next.OK() {

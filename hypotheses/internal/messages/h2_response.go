@@ -138,8 +138,7 @@ func (c *stalledEntry) hasLogGap(p *timeline.Place) bool {
 	beyond := func(at timeline.Proof) bool {
 		e := at.Event()
 		last, ok := p.Lane.LastAt(at.I)
-		hasPrevIndex := e.Type == raftdiag.MsgApp && e.Has(raftdiag.HasIndex)
-		return ok && hasPrevIndex && e.Index > last
+		return ok && e.Type == raftdiag.MsgApp && e.Has(raftdiag.HasIndex) && e.Index > last
 	}
 	if beyond(p.Receipt) {
 		return true

@@ -200,8 +200,7 @@ func isReplicatedUnaddressed(ten *timeline.Tenure, l *timeline.Lane) bool {
 	lo, _ := l.Bounds()
 	received := l.Proof(lo).Next(raftdiag.Received, func(e raftdiag.Event) bool { return e.Type == raftdiag.MsgApp && e.Term == ten.Term })
 	isAddressed := slices.ContainsFunc(ten.Lane.Channels(timeline.Out), func(c timeline.Channel) bool { return c.To == l.Node })
-	isInTenure := received.OK() && received.Time() < ten.Lane.End().Time()
-	return isInTenure && !isAddressed && !findConfigWith(l, l.Node).OK()
+	return received.OK() && received.Time() < ten.Lane.End().Time() && !isAddressed && !findConfigWith(l, l.Node).OK()
 }
 
 // findWrongAddress looks for a new member that has started, and to which every send fails.

@@ -22,8 +22,7 @@ var overdueWork = map[replay.Work]struct {
 // requireCleanEnd prevents a healthy verdict for a library's trace that ends with pending work and no progress. A test that
 // passed is exempt, since it stopped on purpose.
 func requireCleanEnd(c *combiner) {
-	isLast := c.followsWrites && c.t.Life == c.t.Lives-1
-	if !isLast || c.in.test == raftdiag.TestPassed || !c.in.isLibraryTrace() {
+	if !c.followsWrites || c.t.Life != c.t.Lives-1 || c.in.test == raftdiag.TestPassed || !c.in.isLibraryTrace() {
 		return
 	}
 	isVague := func(r *result) bool {

@@ -124,8 +124,7 @@ func (in *input) findIgnoredNode(n raftdiag.NodeID) []*result {
 	if f == nil || len(tenures) == 0 {
 		return nil
 	}
-	runsThroughout := f.BeginsWithBoot() && f.Shows(raftdiag.Stopped) == 0 && len(f.Incarnations) <= 1
-	if !runsThroughout || f.EverLed() {
+	if !f.BeginsWithBoot() || f.Shows(raftdiag.Stopped) != 0 || len(f.Incarnations) > 1 || f.EverLed() {
 		return nil
 	}
 	if !f.IsRaftlog() && f.Committed() && f.Shows(raftdiag.Sent) == 0 { // it takes part without logging its messages

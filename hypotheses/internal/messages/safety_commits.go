@@ -190,8 +190,7 @@ func (in *input) quoteCommitted(truncation timeline.Proof, index raftdiag.Index)
 		return nil
 	}
 	for _, ten := range in.t.Tenures() {
-		isAckedLeader := ten.Term == term && ten.Leader == ack.Event().To
-		if !isAckedLeader || ten.Lane == nil || ten.Lane.Adrift {
+		if ten.Term != term || ten.Leader != ack.Event().To || ten.Lane == nil || ten.Lane.Adrift {
 			continue
 		}
 		if commit := ten.Lane.CommitBetween(incarnationAt(ten.Lane.Proof(ten.Begin)).Begin, ten.End, index); commit.OK() {

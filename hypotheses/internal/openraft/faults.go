@@ -143,8 +143,7 @@ func (c *cluster) findBootstrapFaults() (faults []fault) {
 		}
 	}
 	for _, n := range c.nodes {
-		isEmpty := c.voters == nil && c.leader == "" && n.Metrics.Symptom != nil
-		if isEmpty && n.Seen.Length() > stagger {
+		if c.voters == nil && c.leader == "" && n.Metrics.Symptom != nil && n.Seen.Length() > stagger {
 			f := c.newFault("uninitialized", n.ID, &n.Metrics)
 			f.since = n.Seen.First.Time
 			faults = append(faults, f)

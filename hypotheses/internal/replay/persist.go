@@ -79,7 +79,8 @@ func (r *replay) checkTermSaved(n *node) {
 	}
 	// The line of a save may follow that of the response, as it does when a handler defers the save.
 	if !n.soon(raftdiag.HardStateSaved, func(e raftdiag.Event) bool { return e.Term >= n.term }) {
-		n.unsavedTerm = r.deviate(n, termNotSaved, deviation{also: n.handler, because: n.saved.at, site: r.assignment(n.shown.at), seemsHarmless: true})
+		n.unsavedTerm = r.deviate(n, termNotSaved, deviation{also: n.handler, because: n.saved.at, site: r.assignment(n.shown.at),
+			seemsHarmless: true})
 	}
 }
 
@@ -89,7 +90,8 @@ func (r *replay) checkVoteSaved(n *node, handler Part) {
 		return
 	}
 	if !n.soon(raftdiag.HardStateSaved, func(e raftdiag.Event) bool { return hasVote(r.readTermAndVote(&e)) }) {
-		n.unsavedVote = r.deviate(n, voteNotSaved, deviation{also: handler, because: n.saved.at, site: r.assignment(n.shown.at), seemsHarmless: true})
+		n.unsavedVote = r.deviate(n, voteNotSaved, deviation{also: handler, because: n.saved.at, site: r.assignment(n.shown.at),
+			seemsHarmless: true})
 	}
 }
 

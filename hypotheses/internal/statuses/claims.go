@@ -46,8 +46,7 @@ func (s *Outputs) JudgeEnd(g *raftdiag.Group, logs *check.Result, changedAt raft
 	}
 	blamed := answer.CauseNodes(&logs.Claim.Answer)
 	if running := generic.Filter(all, func(x finalState) bool {
-		isDuringIncident := x.At != raftdiag.NoStamp && since <= x.At && x.At <= changedAt
-		return x.Responds && isDuringIncident && slices.Contains(blamed, x.Node)
+		return x.Responds && x.At != raftdiag.NoStamp && since <= x.At && x.At <= changedAt && slices.Contains(blamed, x.Node)
 	}); len(running) > 0 {
 		nodes, proof := listNodes(running)
 		verb := phrase.Plural(len(nodes), "responds", "respond")

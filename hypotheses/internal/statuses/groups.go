@@ -18,8 +18,7 @@ func SortByGroup(outputs []*raftdiag.Event) map[string][]*raftdiag.Event {
 	for _, e := range outputs {
 		names := []string{e.Group}
 		y := e.Status
-		isUngroupedFailure := e.Group == "" && y.Failed != ""
-		if isUngroupedFailure && len(y.Self) > 0 && len(hosts[hostIn(y.Self[0])]) > 0 {
+		if e.Group == "" && y.Failed != "" && len(y.Self) > 0 && len(hosts[hostIn(y.Self[0])]) > 0 {
 			names = generic.SortedKeys(hosts[hostIn(y.Self[0])])
 		}
 		for _, name := range names {

@@ -43,8 +43,7 @@ func (s *Outputs) findIdleLeader() *snapshot {
 		if !hasMatches && s.isHeldByMajority(l) {
 			return l
 		}
-		isReplicated := hasMatches && t.quorum == l.commit.n
-		if isReplicated && 2*len(s.findLost(l)) < len(s.voters) && l.waiting.n == 0 {
+		if hasMatches && t.quorum == l.commit.n && 2*len(s.findLost(l)) < len(s.voters) && l.waiting.n == 0 {
 			return l
 		}
 		return nil

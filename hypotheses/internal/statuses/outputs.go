@@ -102,8 +102,7 @@ func (l *snapshot) addOutput(s *Outputs, e *raftdiag.Event) {
 		l.leader = s.findMember(y.Leader)
 	}
 	if len(y.Peers) > 0 && (l.peers == nil || slices.ContainsFunc(y.Peers, func(p raftdiag.Standing) bool {
-		showsProgress := p.Match != nil || p.Last != nil
-		return showsProgress || p.Contact != nil || p.Received != nil
+		return p.Match != nil || p.Last != nil || p.Contact != nil || p.Received != nil
 	})) {
 		was := l.peers
 		l.peers, l.rows = map[*history.Member]*raftdiag.Standing{}, e
@@ -336,8 +335,7 @@ func (s *Outputs) findVoters() {
 
 // lagsBehindLeader reports whether e comes from a member that may not have the leader's configuration yet.
 func lagsBehindLeader(e, leader *raftdiag.Event) bool {
-	isBehind := e.Has(raftdiag.HasCommit) && e.Commit < leader.Commit
-	return isBehind && leader.Role == raftdiag.Leader && e.Term <= leader.Term
+	return e.Has(raftdiag.HasCommit) && e.Commit < leader.Commit && leader.Role == raftdiag.Leader && e.Term <= leader.Term
 }
 
 // marksLearners reports whether a format distinguishes learners from voters.

@@ -78,8 +78,7 @@ func findLastChange(h *history.History) (at raftdiag.Stamp) {
 		return raftdiag.NoStamp
 	}
 	for _, f := range h.Facts {
-		isStartOrStop := f.BeginsRun || f.Sign == raftdiag.ShuttingDown
-		if history.IsError[f.Sign] || isStartOrStop || knowsLeader(f) {
+		if history.IsError[f.Sign] || f.BeginsRun || f.Sign == raftdiag.ShuttingDown || knowsLeader(f) {
 			at = max(at, f.End)
 		}
 	}

@@ -21,8 +21,7 @@ func (s *replicaSet) recommend(hasLeader bool) *raftdiag.Data {
 func (s *replicaSet) choose(hasLeader bool) ([]*node, string) {
 	if hasLeader && s.h != nil && s.h.Groups[s.group] != nil {
 		if leaders := s.filter(func(n *node) bool {
-			isLeader := n.member != nil && n.member == s.h.Groups[s.group].Leader
-			return isLeader && !n.IsOut && n.Damage == ""
+			return n.member != nil && n.member == s.h.Groups[s.group].Leader && !n.IsOut && n.Damage == ""
 		}); len(leaders) == 1 {
 			return leaders, fmt.Sprintf("%s is the leader, so it has every committed entry.", subject(leaders...))
 		}

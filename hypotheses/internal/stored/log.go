@@ -203,8 +203,7 @@ func (r *logReader) noteEmptyStart(f *history.Fact) {
 // hasKnownLeaderBetween reports whether m knows a leader between the line after and the sequence number until.
 func (s *replicaSet) hasKnownLeaderBetween(m *history.Member, after *history.Fact, until int) bool {
 	return slices.ContainsFunc(history.Between(s.h.FactsBy[m.Index], after.At, history.Forever), func(f *history.Fact) bool {
-		isBetween := after.Seq < f.Seq && f.Seq < until
-		return isBetween && f.Group == s.group && knowsLeader(f)
+		return after.Seq < f.Seq && f.Seq < until && f.Group == s.group && knowsLeader(f)
 	})
 }
 
@@ -247,6 +246,5 @@ func isStartWithIndex(f *history.Fact) bool {
 
 // isUnconfigured reports whether a node starts without an entry that lists members.
 func isUnconfigured(f *history.Fact) bool {
-	listsNoMembers := f.Symptom != nil && len(f.Symptom.Members) == 0
-	return isStartWithIndex(f) && f.Index == 0 && listsNoMembers
+	return isStartWithIndex(f) && f.Index == 0 && f.Symptom != nil && len(f.Symptom.Members) == 0
 }

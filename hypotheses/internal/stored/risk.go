@@ -89,8 +89,7 @@ func (s *replicaSet) isLeftBehind(o, forced *node) bool {
 		return false
 	}
 	if o.member == nil || !o.member.HasLog() {
-		haveDirectories := o.stored != nil && forced.stored != nil
-		return haveDirectories && lists(o.stored, forced.stored) && !lists(forced.stored, o.stored)
+		return o.stored != nil && forced.stored != nil && lists(o.stored, forced.stored) && !lists(forced.stored, o.stored)
 	}
 	at := forced.force.line.At
 	followsForced := slices.ContainsFunc(history.Between(s.h.FactsBy[o.member.Index], at, history.Forever), func(f *history.Fact) bool {

@@ -36,8 +36,7 @@ func checkFailurePoint(in *Input, _ raftdiag.Claim) string {
 func checkStuckEntry(in *Input, point string) string {
 	e := in.findEpisode()
 	isBlocked := e != nil && e.IsOngoing() && e.Impact == raftdiag.Blocked
-	hasStuckEntry := isBlocked && e.Index != nil && e.FailurePoint != nil
-	if !hasStuckEntry || point == "apply-stalled" {
+	if !isBlocked || e.Index == nil || e.FailurePoint == nil || point == "apply-stalled" {
 		return ""
 	}
 	if len(in.Group.Violations) > 0 {
@@ -47,8 +46,7 @@ func checkStuckEntry(in *Input, point string) string {
 		return "the entry has not waited long enough to count as stuck"
 	}
 	if slices.ContainsFunc(in.Group.Nodes, func(n raftdiag.NodeState) bool {
-		isLeader := e.Leader != nil && n.Node == *e.Leader
-		return isLeader && n.Commit != nil && *n.Commit >= *e.Index
+		return e.Leader != nil && n.Node == *e.Leader && n.Commit != nil && *n.Commit >= *e.Index
 	}) {
 		return "the leader's commit index covers the entry"
 	}

@@ -97,8 +97,7 @@ func (c *entrySpan) finish(e *raftdiag.Event) {
 	if c.set.Has(raftdiag.HasFirst) && !e.Has(raftdiag.HasIndex) && c.first > 0 {
 		e.Index, e.Set = c.first-1, e.Set|raftdiag.HasIndex
 	}
-	hasBounds := c.set.Has(raftdiag.HasLast) && e.Has(raftdiag.HasIndex) && c.last >= e.Index
-	if hasBounds && !e.Has(raftdiag.HasEntries) {
+	if c.set.Has(raftdiag.HasLast) && e.Has(raftdiag.HasIndex) && c.last >= e.Index && !e.Has(raftdiag.HasEntries) {
 		e.Entries, e.Set = uint64(c.last-e.Index), e.Set|raftdiag.HasEntries
 	}
 }

@@ -56,8 +56,7 @@ func (l *line) readUnreachable(text []byte) bool {
 	addr, err := dialed(text)
 	s := l.ev.Symptom
 	s.Peer, s.Trouble = nil, scan.Trouble(err)
-	wasClosed := s.Trouble == raftdiag.Cancelled || s.Trouble == raftdiag.Closed
-	return len(addr) > 0 && l.fill("peer", addr) && !wasClosed
+	return len(addr) > 0 && l.fill("peer", addr) && s.Trouble != raftdiag.Cancelled && s.Trouble != raftdiag.Closed
 }
 
 // readEtcdStart reads the advertised peer addresses and the initial cluster from etcd's startup line. After a restart the

@@ -110,8 +110,7 @@ func (v *view) findUnexcusedError() (last *condition) {
 		if c.last.Sign == raftdiag.UnknownError && v.HasOutlived(c.node, c.last.End) {
 			continue
 		}
-		isError := c.last.Symptom != nil && c.last.Symptom.Level >= raftdiag.Error
-		if !isError || c.mayBeHarmless() || c.endedBy != nil {
+		if c.last.Symptom == nil || c.last.Symptom.Level < raftdiag.Error || c.mayBeHarmless() || c.endedBy != nil {
 			continue
 		}
 		isLater := last == nil || c.last.End > last.last.End

@@ -208,8 +208,7 @@ func (v *view) areBack(f *Finding) bool {
 func (v *view) findRecovery(past *condition, first *history.Fact, last raftdiag.Stamp) *history.Fact {
 	var proof *history.Fact
 	for _, c := range v.past {
-		overlaps := c.endedBy != nil && c.endedBy.At >= first.At && c.first.At <= last
-		if !overlaps || c.Effect == noEffect {
+		if c.endedBy == nil || c.endedBy.At < first.At || c.first.At > last || c.Effect == noEffect {
 			continue
 		}
 		if proof == nil || c.endedBy.At > proof.At {

@@ -15,8 +15,7 @@ func (v *view) isSuspected(c *condition) bool {
 	if c.Effect == noEffect || c.isGuessed || c.isRecurrence {
 		return false
 	}
-	isInPastIncident := v.finding != nil && !v.finding.IsOngoing && c.last.End <= v.finding.To
-	isOver := isInPastIncident && c.Layer == "link"
+	isOver := v.finding != nil && !v.finding.IsOngoing && c.last.End <= v.finding.To && c.Layer == "link"
 	isExcused := c.mayBeHarmless() && c.last.At < v.ShutdownAt
 	return !isOver && !isExcused && !v.holds(c)
 }

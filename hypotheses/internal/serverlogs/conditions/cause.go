@@ -61,8 +61,7 @@ func (v *view) setMeaning(a *raftdiag.Answer, m systems.Meaning, x values) {
 		step = v.Step
 	}
 	a.Steps = []raftdiag.AnswerStep{{Says: x.fill(causes.Fill(step.Says, v.Options.System)), Run: x.fillCommands(step.Run)}}
-	isOneNamedNode := len(x.nodes) == 1 && x.nodes[0] != thisNode
-	if isOneNamedNode && len(a.Steps[0].Run) > 0 && !x.isFromPeers {
+	if len(x.nodes) == 1 && x.nodes[0] != thisNode && len(a.Steps[0].Run) > 0 && !x.isFromPeers {
 		a.Steps[0].On = &x.nodes[0]
 	}
 }
@@ -145,8 +144,7 @@ func (v *view) addSecondFault(a *raftdiag.Answer, worst, root *condition) {
 		if !isIndependent || c.Effect == stopped || c.isGuessed {
 			return false
 		}
-		missesOtherPeer := c.CostsVote && c.peerName != "" && c.peerName != worst.peerName
-		if missesOtherPeer && c.node == root.node && !rootNamesPeers {
+		if c.CostsVote && c.peerName != "" && c.peerName != worst.peerName && c.node == root.node && !rootNamesPeers {
 			return true
 		}
 		isProven := c.Certainty == raftdiag.Proven && c.Effect != noEffect && v.holds(c)

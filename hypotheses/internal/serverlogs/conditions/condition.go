@@ -111,8 +111,7 @@ func (c *condition) prefers(f *history.Fact, r *reason) bool {
 	if c.reason != nil {
 		return r != nil && r.Rank >= c.reason.Rank
 	}
-	losesText := f.Text == "" && c.best != nil && c.best.Text != ""
-	return r != nil || !losesText
+	return r != nil || f.Text != "" || c.best == nil || c.best.Text == ""
 }
 
 // isRefusalOutdated reports whether a peer that refused a connection has started again before a later line.

@@ -122,8 +122,7 @@ func (v *view) refineRemovals() {
 		k := generic.LastIndex(facts, func(f *history.Fact) bool {
 			return f.Sign == raftdiag.StartedUp && f.Has(raftdiag.HasTerm|raftdiag.HasLast)
 		})
-		startedEmpty := k >= 0 && facts[k].Term == 0 && facts[k].Last == 0
-		if startedEmpty && !v.KnowsLeaderSince(c.node, facts[k].At) {
+		if k >= 0 && facts[k].Term == 0 && facts[k].Last == 0 && !v.KnowsLeaderSince(c.node, facts[k].At) {
 			refined := *c
 			refined.name = "starts-as-removed"
 			refined.NodeCondition, v.open[i] = v.packs.Condition(refined.name), &refined
@@ -148,8 +147,7 @@ func (v *view) addUnlistedAddresses() {
 				own = parseAddresses(f.Symptom.Self)
 			}
 		}
-		listsOnlyIPs := list != nil && len(listed) == len(list.Symptom.Members)
-		if listsOnlyIPs && len(own) == 1 && !slices.Contains(listed, own[0]) {
+		if list != nil && len(listed) == len(list.Symptom.Members) && len(own) == 1 && !slices.Contains(listed, own[0]) {
 			v.open = append(v.open, v.derive("address-not-listed", c.node, list))
 		}
 	}

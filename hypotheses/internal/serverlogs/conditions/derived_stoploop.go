@@ -121,8 +121,7 @@ func (v *view) findReplacements(m *history.Member, lines []*history.Fact) *condi
 	}
 	start := v.lastStart(m).At
 	c := v.findReason(m, lines, start-oneStop)
-	isLooping := c != nil && c.events >= history.Repeated && v.End-start <= 2*c.longestGap
-	if !isLooping || c.is("probe-fails") {
+	if c == nil || c.events < history.Repeated || v.End-start > 2*c.longestGap || c.is("probe-fails") {
 		return nil
 	}
 	c.isProven = true

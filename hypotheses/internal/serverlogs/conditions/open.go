@@ -66,8 +66,7 @@ func (v *view) isSuperseded(c *condition) bool {
 func (v *view) isRemovalSuperseded(c *condition) bool {
 	isOwnRemoval := c.Cause == "member-removed" && c.About == ""
 	return isOwnRemoval && v.isRestarted(c) && slices.ContainsFunc(v.Judge.open[c.scope], func(o *condition) bool {
-		isFinalCrash := o.EndsProcess && o.last.Sign == raftdiag.Died && !v.isRestarted(o)
-		return isFinalCrash && o.Cause != c.Cause
+		return o.EndsProcess && o.last.Sign == raftdiag.Died && !v.isRestarted(o) && o.Cause != c.Cause
 	})
 }
 
@@ -81,8 +80,7 @@ func (v *view) hasRejoined(c *condition) bool {
 
 // isAboutFormerMember reports whether a condition is about a peer that its node has dropped from the members at a later start.
 func (v *view) isAboutFormerMember(c *condition) bool {
-	isPeerLink := c.peer != nil && c.Layer == "link"
-	return isPeerLink && v.isRestarted(c) && v.isDropped(c.peer)
+	return c.peer != nil && c.Layer == "link" && v.isRestarted(c) && v.isDropped(c.peer)
 }
 
 // isForcedRecoveryDone reports whether a forced new cluster was a recovery from an outage, and has a leader. A forced start that
@@ -153,8 +151,7 @@ func (v *view) isDuringLeaderChange(f *history.Fact) bool {
 
 // isResolvedByRestart reports whether a node that exited has restarted and rejoined. That does not resolve identity faults.
 func (v *view) isResolvedByRestart(c *condition) bool {
-	isResolvable := c.isExit() && c.Layer != "identity"
-	return isResolvable && v.isRestarted(c) && v.isBack(c.node)
+	return c.isExit() && c.Layer != "identity" && v.isRestarted(c) && v.isBack(c.node)
 }
 
 // isResolvedByPeerRestart reports whether the peer of a periodic condition has since restarted and rejoined.

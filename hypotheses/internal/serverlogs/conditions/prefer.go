@@ -35,8 +35,7 @@ var Preferences = []Preference{
 		return c.pattern.Cause == "node-restart" && persists && !c.root.isExit()
 	}},
 	{"the nodes that were down run again", false, func(c *contest) bool {
-		bothPersist := c.pattern.IsOngoing && c.isOpen
-		return c.pattern.Cause == "node-down" && bothPersist && c.haveStartedAgain(c.pattern.Nodes)
+		return c.pattern.Cause == "node-down" && c.pattern.IsOngoing && c.isOpen && c.haveStartedAgain(c.pattern.Nodes)
 	}},
 	{"the node's own lines say more than that it is down", false, func(c *contest) bool {
 		isOwn := slices.ContainsFunc(c.listAlike(c.root), func(m *history.Member) bool { return slices.Contains(c.pattern.Nodes, m) })

@@ -77,8 +77,7 @@ func (v *view) canCommitDespite(counted, suspected []*condition) bool {
 // crashed.
 func (v *view) lacksLeader() bool {
 	voters, size := v.Voters(v.group)
-	isSingleNode := size == 1 && len(voters) == 1 && len(v.Members) == 1
-	if isSingleNode && v.HasVoterList(v.group) && v.FindDeath(voters[0]) != nil {
+	if size == 1 && len(voters) == 1 && len(v.Members) == 1 && v.HasVoterList(v.group) && v.FindDeath(voters[0]) != nil {
 		return true
 	}
 	_, isStale := v.LeaderlessAtEnd(v.group)
@@ -86,8 +85,7 @@ func (v *view) lacksLeader() bool {
 		if c.is("lost-majority") {
 			return true
 		}
-		isLeaderless := c.Effect == leaderless && v.holds(c)
-		return isLeaderless && !v.isRefusedByPeers(c) && !v.followsRestart(c)
+		return c.Effect == leaderless && v.holds(c) && !v.isRefusedByPeers(c) && !v.followsRestart(c)
 	})
 }
 

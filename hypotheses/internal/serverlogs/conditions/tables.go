@@ -35,8 +35,7 @@ var tests = map[string]func(*history.History, *history.Fact) bool{
 		return f.Has(raftdiag.HasLast) && f.Trouble != raftdiag.Corrupted && needsLaterEntry
 	},
 	"lacks-hard-state": func(_ *history.History, f *history.Fact) bool {
-		isHardStateEmpty := f.Term == 0 && f.Commit == 0
-		return f.Has(raftdiag.HasTerm|raftdiag.HasCommit|raftdiag.HasLast) && isHardStateEmpty && f.Last > 0
+		return f.Has(raftdiag.HasTerm|raftdiag.HasCommit|raftdiag.HasLast) && f.Term == 0 && f.Commit == 0 && f.Last > 0
 	},
 	"loses-connection": func(_ *history.History, f *history.Fact) bool { return f.IsConnectionLoss() },
 	"outlasts-election": func(h *history.History, f *history.Fact) bool {

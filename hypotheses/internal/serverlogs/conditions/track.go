@@ -126,8 +126,7 @@ func (j *Judge) isExpected(f *history.Fact) bool {
 func (j *Judge) staysLeaderless(f *history.Fact) bool {
 	isLeaderless := f.View == history.Leaderless || f.What() == "not part of stable configuration"
 	l := j.Groups[f.Group]
-	endsLeaderless := l != nil && l.OpenLeaderless[f.By] != nil
-	return isLeaderless && endsLeaderless && !j.KnowsLeaderSince(f.By, f.At)
+	return isLeaderless && l != nil && l.OpenLeaderless[f.By] != nil && !j.KnowsLeaderSince(f.By, f.At)
 }
 
 // findRow returns the first row for the line's sign that fits. A condition or signal that the line's rule names takes
@@ -137,8 +136,7 @@ func (j *Judge) findRow(f *history.Fact) *signRow {
 	if i := slices.IndexFunc(j.signs[f.Sign], func(r *signRow) bool { return r.fits(j.History, f) }); i >= 0 {
 		row = j.signs[f.Sign][i]
 	}
-	raisesKnown := row != nil && len(row.Raises) > 0 && row.Raises[0] != unknownError
-	if raisesKnown && f.What() == raftdiag.Hint {
+	if row != nil && len(row.Raises) > 0 && row.Raises[0] != unknownError && f.What() == raftdiag.Hint {
 		return &signRow{Raises: []string{row.Raises[0], unknownError}}
 	}
 	if f.Condition() == "" {

@@ -17,8 +17,7 @@ func (e *Evidence) dropLossWithoutReason() {
 	kept := e.Facts[:0]
 	for i, f := range e.Facts {
 		addsReason := func(x *Fact) bool {
-			isSameLink := x.By == f.By && x.About == f.About && x.What() == f.What()
-			return isSameLink && x.Sign == f.Sign && x.Trouble != raftdiag.NoTrouble
+			return x.By == f.By && x.About == f.About && x.What() == f.What() && x.Sign == f.Sign && x.Trouble != raftdiag.NoTrouble
 		}
 		lacksReason := f.Sign == raftdiag.ContactLost && f.Trouble == raftdiag.NoTrouble && f.Times <= 1
 		if !lacksReason || !slices.ContainsFunc(e.Facts[i+1:min(i+within, len(e.Facts))], addsReason) {

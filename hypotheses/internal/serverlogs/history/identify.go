@@ -55,8 +55,7 @@ func (r *resolver) tryJoin(a, b string) {
 	ownerA, ownerB := r.owner[rootA], r.owner[rootB]
 	if ownerA != 0 && ownerB != 0 {
 		if logA, logB := r.logs[ownerA-1], r.logs[ownerB-1]; runAtSameTime(logA, logB) && !isCopy(logA, logB) {
-			areTimed := len(logA.Spans) > 0 && len(logB.Spans) > 0
-			if !areTimed || a[0] != 0 || KindOf(b) != IDAlias {
+			if len(logA.Spans) == 0 || len(logB.Spans) == 0 || a[0] != 0 || KindOf(b) != IDAlias {
 				return
 			}
 			if areTwoProcesses(logA, logB) {
@@ -229,8 +228,7 @@ func listOwnVotes(log *timeline.Speaker) []string {
 func isOwnGossipJoin(seen []timeline.Sighting) bool {
 	const within = 6 // lines
 	joins := func(y *raftdiag.Symptom) bool {
-		isGossipUp := y != nil && y.Sign == raftdiag.LinkUp && y.What == "gossip"
-		return isGossipUp && len(y.Peer) > 0
+		return y != nil && y.Sign == raftdiag.LinkUp && y.What == "gossip" && len(y.Peer) > 0
 	}
 	last := &seen[len(seen)-1]
 	if !joins(last.Symptom) {

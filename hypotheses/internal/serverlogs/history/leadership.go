@@ -191,8 +191,7 @@ func (h *History) beginLeaderless(l *Leadership, f *Fact) {
 	}
 	leaderless := 0
 	for n := range l.OpenLeaderless {
-		isUnlisted := l.hasVoterList && !slices.Contains(l.voters, n)
-		if isUnlisted && !n.IsWitness && len(h.Campaigns[n.Index]) == 0 {
+		if l.hasVoterList && !slices.Contains(l.voters, n) && !n.IsWitness && len(h.Campaigns[n.Index]) == 0 {
 			continue // an observer, such as a Kafka broker; a client reports what a voter told it
 		}
 		if f.At-l.LeaderlessUntil[n] <= h.Timeouts(Missed) { // a node that still has no leader would have logged so again
@@ -251,8 +250,7 @@ func (h *History) noteImpliedLeader(l *Leadership, f *Fact) {
 	}
 	before, wait := l.lastCampaign, raftdiag.Stamp(f.Duration)
 	l.lastCampaign = f
-	canMeasure := before != nil && wait != 0 && h.HasStamps
-	if !canMeasure || l.HasKnownLeader {
+	if before == nil || wait == 0 || !h.HasStamps || l.HasKnownLeader {
 		return
 	}
 	isComparable := f.Term > before.Term && !h.StartsAgain(f.By, before.At)

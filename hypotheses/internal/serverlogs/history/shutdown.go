@@ -82,8 +82,7 @@ func (h *History) IsBeforeStop(f *Fact) bool {
 func (h *History) IsPartOfStop(f *Fact) bool {
 	stop := h.FinalStop[f.By.Index]
 	if stop == nil || f == stop || h.StartsAgain(f.By, stop.At) {
-		actsAsMember := f.BeginsRun || f.ShowsLeader() || f.Sign == raftdiag.IDConflict
-		return !actsAsMember && h.IsRetired(f.By, f.At)
+		return !f.BeginsRun && !f.ShowsLeader() && f.Sign != raftdiag.IDConflict && h.IsRetired(f.By, f.At)
 	}
 	followsOwnStop := f.At >= stop.At && (f.Seq > stop.Seq || f.What() == raftdiag.Hint)
 	if isCrash := f.Sign == raftdiag.Died && f.Trouble != raftdiag.UnclearTrouble; followsOwnStop && !isCrash {

@@ -17,8 +17,7 @@ var ownErrors = NewSet([]raftdiag.Sign{raftdiag.NoiseLine, raftdiag.UnknownError
 
 // isSupervision reports whether a line is a supervisor's report about a member.
 func isSupervision(s *timeline.Sighting) bool {
-	isSupervisor := s.Symptom != nil && s.Symptom.What == "supervisor"
-	return isSupervisor && s.Symptom.Condition != "" && len(s.Symptom.Peer) > 0
+	return s.Symptom != nil && s.Symptom.What == "supervisor" && s.Symptom.Condition != "" && len(s.Symptom.Peer) > 0
 }
 
 // takeSupervision collects the lines of supervisors in e.Supervision, and returns the logs that hold anything else. If there

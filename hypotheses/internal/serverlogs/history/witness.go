@@ -116,8 +116,7 @@ func (r *resolver) joinHostLogs() map[int]bool {
 			if host.Writer != "" && log.Writer != "" {
 				isOnHost = host.Writer == log.Writer
 			}
-			isCandidate := isOnHost && !r.isShared[k] && len(log.Spans) > 0
-			if isCandidate && !isHostLog(log) && !isClient(log) {
+			if isOnHost && !r.isShared[k] && len(log.Spans) > 0 && !isHostLog(log) && !isClient(log) {
 				found[r.Find(logAlias(k))] = true
 			}
 		}

@@ -78,8 +78,7 @@ func Explain(h *history.History, table *members.Logs) []*ExplainedIncident {
 			c.isTentative, c.frozen, c.observed = true, nil, map[observationKey][]*history.Fact{}
 			t.Causes, t.isUnexplained = generic.Filter(c.explain(), isRootCause), true
 		}
-		isWeaklyExplained := len(t.Causes) > 0 && !isCorroborated(t.Causes)
-		if isWeaklyExplained && c.lastsToEnd() && !c.HasLeaderSince(c.From) {
+		if len(t.Causes) > 0 && !isCorroborated(t.Causes) && c.lastsToEnd() && !c.HasLeaderSince(c.From) {
 			t.isUnexplained = true
 		}
 		for _, x := range t.Causes {

@@ -98,8 +98,7 @@ func (c *Incident) isLeaderFoundSoon(f *history.Fact) bool {
 func seeFailedRequests(c *Incident, m *history.Member) []*history.Fact {
 	list := c.OwnLines(m, history.WithSign(raftdiag.NoLeaderKnown, raftdiag.RequestFailed))
 	isSingleNotice := history.CountLines(list) == 1 && list[0].Sign == raftdiag.NoLeaderKnown
-	isStarting := m != nil && len(c.Runs[m.Index]) > 0 && len(c.KnewLeaderAt[m.Index])+len(c.Campaigns[m.Index]) == 0
-	if isSingleNotice && isStarting {
+	if isSingleNotice && m != nil && len(c.Runs[m.Index]) > 0 && len(c.KnewLeaderAt[m.Index])+len(c.Campaigns[m.Index]) == 0 {
 		return nil
 	}
 	return list

@@ -80,8 +80,7 @@ func seeRoutingToSender(c *Incident, m *history.Member) []*history.Fact {
 		return nil
 	}
 	return generic.Filter(c.Errors, func(f *history.Fact) bool {
-		rejectsItself := history.IsRefusal[f.Sign] && f.Trouble == raftdiag.PeerMismatch && f.About == f.By
-		return rejectsItself && misses[f.By]
+		return history.IsRefusal[f.Sign] && f.Trouble == raftdiag.PeerMismatch && f.About == f.By && misses[f.By]
 	})
 }
 
