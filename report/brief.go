@@ -72,6 +72,7 @@ const (
 	rankSecondEvidence
 	rankNotes
 	rankRest
+	rankUnabridged
 )
 
 // The sections of the screen.
@@ -102,9 +103,12 @@ func newFitter(p *page, s *screen.Screen, o Options) *fitter {
 	headline := f.add(headSection, func(p *page) { p.headline(s, 2) })
 	f.offer(rankHeadline, headline, func(p *page) { p.headline(s, 5) })
 	for i, line := range s.Lines {
-		x := f.add(headSection, nil)
-		f.offer(min(rankCause+i*rankLines, rankLines), x, func(p *page) { p.subline(s, line, 3) })
-		f.offer(rankFirstNote, x, func(p *page) { p.subline(s, line, 0) })
+		x, short := f.add(headSection, nil), s.Abridge(line)
+		f.offer(min(rankCause+i*rankLines, rankLines), x, func(p *page) { p.subline(s, short, 3) })
+		f.offer(rankFirstNote, x, func(p *page) { p.subline(s, short, 0) })
+		if short != line {
+			f.offer(rankUnabridged, x, func(p *page) { p.subline(s, line, 0) })
+		}
 	}
 	if s.Code != nil {
 		code := f.add(codeSection, nil)

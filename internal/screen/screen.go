@@ -45,6 +45,8 @@ type Screen struct {
 	// These belong to the full report only.
 	Details    []Note      `json:"details"`
 	Procedures []Procedure `json:"procedures"` // all of them, with the next step
+
+	testRun raftdiag.TestRun // see Abridge
 }
 
 // A Label is the first word of a screen.
@@ -106,7 +108,7 @@ func Of(source *answer.Source, r *raftdiag.Report, a *raftdiag.Answer, g *raftdi
 	if len(a.Deviations) > 0 {
 		b.deviation = answer.MainDeviation(g)
 	}
-	s := &Screen{Label: LabelOf(a), IsOfDeviation: b.deviation != nil, Code: b.code(), More: []string{}}
+	s := &Screen{Label: LabelOf(a), IsOfDeviation: b.deviation != nil, Code: b.code(), More: []string{}, testRun: g.TestRun}
 	d := cmp.Or(b.deviation, b.suspect())
 	s.IsOfCall = d != nil && (b.isOfCalls() || len(d.Stacks) > 0)
 	s.Hypotheses, s.Members = b.centre()
