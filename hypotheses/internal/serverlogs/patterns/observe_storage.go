@@ -22,7 +22,10 @@ var (
 
 func seeLostData(c *Incident, m *history.Member) []*history.Fact {
 	return slices.Concat(
-		c.OwnLines(m, history.WithSign(raftdiag.EntriesLost)),
+		c.OwnLines(m, func(f *history.Fact) bool {
+			isTruncation := f.What() == "cut to what can be read" // it may remove only a torn write, which was never acknowledged
+			return f.Sign == raftdiag.EntriesLost && !isTruncation
+		}),
 		c.OwnLines(m, func(f *history.Fact) bool {
 			hasEmptyLog := f.Has(raftdiag.HasIndex|raftdiag.HasTerm) && f.Index == 0
 			return f.Sign == raftdiag.CampaignBegun && hasEmptyLog && f.Term > history.Repeated && hadEntries(c, f)
