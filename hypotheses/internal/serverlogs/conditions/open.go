@@ -29,7 +29,7 @@ func (v *view) isOpen(c *condition) bool {
 		return false
 	case c.isLeaderMissing():
 		return v.isStillLeaderless(c)
-	case v.isResolvedByRestart(c), v.isResolvedByPeerRestart(c):
+	case v.isResolvedByRestart(c), v.isResolvedByPeerRestart(c), v.isResolvedByRepair(c):
 		return false
 	case c.Every == 0 && c.isDown() && v.isRestarted(c):
 		// Many followers log no sign of health, so surviving for a while has to suffice.
@@ -168,6 +168,32 @@ func (v *view) isResolvedByPeerRestart(c *condition) bool {
 	takesPart := func(f *history.Fact) bool { return f.ShowsLeader() || f.Sign == raftdiag.VoteGranted }
 	later := history.Between(v.FactsBy[c.peer.Index], max(start, c.last.End), history.Forever)
 	return start > c.last.End && v.isBack(c.peer) || wasStarting && v.runsAtEnd(c.peer) && slices.ContainsFunc(later, takesPart)
+}
+
+// isResolvedByRepair reports whether repeated losses of the leader, or a few unexplained errors of a link, all fall within a
+// voter's fault that has been repaired.
+func (v *view) isResolvedByRepair(c *condition) bool {
+	isSymptom := c.isRecurrence && c.Layer == "election" || c.Layer == "link" && !c.isStated() && !c.counts()
+	return isSymptom && v.findRepairedFault(c.first.At, c.last.End) != nil
+}
+
+// findRepairedFault returns a stated fault that kept a voter from talking to its peers for all of a period, if the voter was
+// then restarted and has rejoined without the fault. Otherwise it returns nil.
+func (v *view) findRepairedFault(from, to raftdiag.Stamp) *condition {
+	if !v.IsAligned || v.IsLeaderlessAtEnd(v.group) {
+		return nil
+	}
+	voters, _ := v.Voters(v.group)
+	slack := v.Timeouts(history.Missed) // the fault is logged only when a peer connects
+	for _, k := range slices.Concat(v.keys[""], v.keys[v.group]) {
+		c := v.newest[k]
+		isOfVoter := c.Layer == "identity" && c.counts() && slices.Contains(voters, c.node)
+		coversPeriod := c.first.At <= from+slack && c.last.End >= to-slack
+		if isOfVoter && coversPeriod && c.endedBy != nil && v.isRestarted(c) && v.lastStart(c.node).At > to && v.isBack(c.node) {
+			return c
+		}
+	}
+	return nil
 }
 
 // isLeaderMissing reports whether c is a no-leader condition whose last line shows that directly.

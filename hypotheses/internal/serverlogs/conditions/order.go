@@ -26,6 +26,11 @@ func (v *view) outrankNetwork(a *raftdiag.Answer) {
 		isConcurrent := !v.isPast || c.last.End >= v.since && v.finding != nil && c.first.At <= v.finding.To
 		return isConcurrent && c.statesExclusion() && (slices.Contains(v.suspects, c.node) || slices.Contains(v.suspects, c.peer))
 	})
+	if f := v.finding; v.isPast && f != nil && len(stated) == 0 {
+		if c := v.findRepairedFault(f.First.At, f.To); c != nil {
+			stated = append(stated, c)
+		}
+	}
 	proof, steps := a.Proof, a.Steps
 	switch {
 	case len(stated) > 0:
