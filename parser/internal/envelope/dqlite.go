@@ -42,3 +42,17 @@ func readDqlite(p *Reader, r *Record) bool {
 	r.Level, r.Logger, r.Msg = level, s[from:i+2], s[end+1:]
 	return true
 }
+
+// readServerID strips the ID that servers on dqlite's Raft library print before a failed call, and makes it the writer. Before
+// any other text, such a number is taken for a line number.
+//
+//	2: raft_start(): ...
+func readServerID(p *Reader, r *Record) {
+	if len(r.Msg) < 2 || r.Msg[1] != ':' || !ascii.HasLayout(r.Msg, "0: raft_") {
+		return
+	}
+	if call := r.Msg[len("0: "):]; ascii.HasPrefix(call[ascii.WordLen(call, len(call)):], "(): ") {
+		r.setWriter(p.names.String(r.Msg[:1]))
+		r.Msg = call
+	}
+}

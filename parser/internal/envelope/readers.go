@@ -153,6 +153,7 @@ var innermost = [Count]bool{TiKV: true, CockroachDB: true, Klog: true, Log4j: tr
 // Open strips all envelopes from r.
 func (p *Reader) Open(r *Record) {
 	isIndented := ascii.HasPrefix(r.Msg, " ")
+	readServerID(p, r)
 	for depth := 0; depth < 8 && p.OpenOne(r); depth++ {
 	}
 	r.Level = cmp.Or(r.Level, r.Priority)
