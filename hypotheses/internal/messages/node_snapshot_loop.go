@@ -23,6 +23,10 @@ func (in *input) findSnapshotLoops() (results []*result) {
 					results = append(results, repeated...)
 					continue
 				}
+				if in.catchesUp(ten, c.To, sent) {
+					results = append(results, repeated...)
+					continue
+				}
 				first, last := sent[0], sent[len(sent)-1]
 				r := in.newDegraded(first,
 					[]cause{{"snapshot-loop", []raftdiag.NodeID{c.To},
@@ -35,6 +39,29 @@ func (in *input) findSnapshotLoops() (results []*result) {
 		}
 	}
 	return results
+}
+
+// catchesUp reports whether a follower acknowledges the last of the snapshots, and few of the others were futile. A snapshot is
+// futile if the follower accepts it and then gets no further without the next. One that was sent while it was down is not.
+func (in *input) catchesUp(ten *timeline.Tenure, follower raftdiag.NodeID, sent []timeline.Proof) bool {
+	var accepted []raftdiag.Index
+	for _, p := range ten.Lane.All(raftdiag.Received, sent[0].I, ten.End) {
+		if e := p.Event(); e.Type == raftdiag.MsgAppResp && e.From == follower && !e.Reject {
+			accepted = append(accepted, e.Index)
+		}
+	}
+	slices.Sort(accepted)
+	accepted = slices.Compact(accepted)
+	if len(accepted) == 0 || accepted[len(accepted)-1] < sent[len(sent)-1].Event().Snapshot {
+		return false
+	}
+	futile := 0
+	for k, next := range sent[1:] {
+		if i, ok := slices.BinarySearch(accepted, sent[k].Event().Snapshot); ok && accepted[i+1] >= next.Event().Snapshot {
+			futile++
+		}
+	}
+	return futile < in.pat.Rounds
 }
 
 // countAccepts counts the follower's accepts between two positions, or returns 0 if the leader sends it an append there.
