@@ -270,9 +270,9 @@ func (in *input) findUnappendedProposals() []*result {
 	}
 	first := slices.MinFunc(forwards, func(a, b timeline.Proof) int { return a.I - b.I })
 	before, isKnown := l.LastAt(first.I)
-	after, _ := l.LastAt(ten.End)
+	after, isEndKnown := l.LastAt(ten.End) // unknown if a restart ends the tenure
 	missing := len(forwards) - l.Count(raftdiag.StepFailed, first.I, ten.End) - int(after-before)
-	if !isKnown || missing < max(in.pat.Rounds, len(forwards)/4) {
+	if !isKnown || !isEndKnown || after < before || missing < max(in.pat.Rounds, len(forwards)/4) {
 		return nil
 	}
 	summary := fmt.Sprintf("leader %s receives %d forwarded proposals, but its log grows by only %d entries",
