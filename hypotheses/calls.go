@@ -28,6 +28,11 @@ func judgeCalls(lives []*timeline.Timeline, o check.Options, calls *contract.Res
 		if g.Replay = calls.Report(o, o.Test == raftdiag.TestFailed || isStalled); g.Replay == nil {
 			return
 		}
+		if calls.Library == string(raftdiag.EtcdRaft) {
+			for i := range g.Episodes {
+				leaveTransportOpen(&g.Episodes[i])
+			}
+		}
 		// The calls of one node prove this one, so it does not rest on a guessed cluster.
 		own := generic.Filter(g.Violations, func(v raftdiag.Violation) bool { return v.Name == "log-regressed" })
 		g.IsInstrumented, g.Violations = true, append(listViolations(g.Replay), own...)
@@ -51,6 +56,9 @@ func judgeCalls(lives []*timeline.Timeline, o check.Options, calls *contract.Res
 	case calls.IsLeaderless && g.Verdict == raftdiag.Healthy: // the entries of a bootstrap count as committed
 		g.Verdict = raftdiag.Undecided
 		leaveUnchecked(&g, "the trace ends before any node has a leader")
+	case o.Test == raftdiag.NoTest && calls.HasSilentStall() && g.Verdict == raftdiag.Healthy:
+		g.Verdict = raftdiag.Undecided
+		leaveUnchecked(&g, "the program may have broken the rule "+g.Replay.Deviations[0].Rule)
 	}
 	return g
 }

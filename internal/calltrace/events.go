@@ -203,7 +203,9 @@ func (v *converter) convertState(s *State) {
 		v.emit(raftdiag.ConfigChanged, raftdiag.HasConfig, event{Config: v.conf.Config()})
 		v.conf = nil
 	}
-	if c.Op == Ready || s.Role != v.state.Role || s.Term != v.state.Term {
+	// A Node without voters has no Ready, and would keep its role from before the restart.
+	isIdleRestart := c.Op == New && c.Instance.Previous != nil && !c.Instance.HasAccessors()
+	if c.Op == Ready || isIdleRestart || s.Role != v.state.Role || s.Term != v.state.Term {
 		v.emit(raftdiag.State, hardFields|raftdiag.HasRole|raftdiag.HasLead|raftdiag.HasApplied|raftdiag.HasLast,
 			event{Message: header{Term: s.Term, Commit: s.Commit}, Vote: s.Vote, Role: s.Role, Lead: s.Lead, Applied: applied, Last: s.Last})
 	}

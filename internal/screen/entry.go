@@ -60,10 +60,17 @@ func (x *entry) weigh(st stage, point string) (Mark, string) {
 		return NotLogged, "undecided: " + x.name + " stops here for " + here.names() + " only"
 	case len(passed) == 0:
 		return NotLogged, x.describeMissing()
+	case !isRuledOut && point == "no-delivery" && hidesTransport(x.group):
+		return NotLogged, "undecided: the messages are in a Ready, but sending is not traced"
 	case !isRuledOut && point == "", st.id == "H3" && passed.lostMostAppends():
 		return NotLogged, "undecided: " + x.describeSuccess(st, passed)
 	}
 	return Passed, x.describeSuccess(st, passed)
+}
+
+// hidesTransport reports whether g is from a trace that shows a message only in a Ready and in a peer's Step.
+func hidesTransport(g *raftdiag.Group) bool {
+	return g.Replay != nil && g.Replay.Contract == string(raftdiag.EtcdRaft)
 }
 
 // stopGate is the gate at which the entry is known to stop, or the last one.
@@ -222,13 +229,17 @@ func (x *entry) describeFailure(st stage, stopped, down followers) string {
 }
 
 func (x *entry) describeLoss(receiver string, received, sent count, messageType string) string {
+	verb := " received"
+	if hidesTransport(x.group) {
+		verb = " stepped"
+	}
 	switch {
 	case !received.isKnown:
-		return fmt.Sprintf("%s received no %s for %s", receiver, messageType, x.name)
+		return fmt.Sprintf("%s no %s for %s", receiver+verb, messageType, x.name)
 	case received.total > 0:
-		return fmt.Sprintf("%s received %s, none for %s", receiver, received.outOf(sent, messageType), x.name)
+		return fmt.Sprintf("%s %s, none for %s", receiver+verb, received.outOf(sent, messageType), x.name)
 	}
-	return receiver + " received " + received.outOf(sent, messageType)
+	return receiver + verb + " " + received.outOf(sent, messageType)
 }
 
 type followers []raftdiag.Place

@@ -237,6 +237,8 @@ func (b *builder) describeOtherStage(e *raftdiag.Episode, st stage) string {
 		for _, request := range []string{"MsgVote", "MsgPreVote"} {
 			if n := sumPairs(g, request); n.Lost > 0 {
 				return fmt.Sprintf("%s of %s %s not delivered, %s", phrase.Count(n.Lost), phrase.Count(n.Sent), request, leaders)
+			} else if n.Sent > 0 && hidesTransport(g) {
+				return fmt.Sprintf("%s %s created, %s", phrase.Count(n.Sent), request, leaders)
 			} else if n.Sent > 0 {
 				return fmt.Sprintf("%s %s sent, %s", phrase.Count(n.Sent), request, leaders)
 			}

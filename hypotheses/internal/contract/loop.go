@@ -200,8 +200,12 @@ func (n *node) checkActivity() {
 		hasCampaigned := slices.ContainsFunc(n.cluster.nodes, func(p *node) bool {
 			return p.hasStarted() && (p.state.Term > p.Creation.State.Term || p.state.Role != raftdiag.Follower)
 		})
+		inLoop := n.busiest
+		if !n.HasAccessors() { // a loop in Go does not poll, so its most frequent call may be anywhere
+			inLoop = cmp.Or(n.latest[calltrace.Ready], inLoop)
+		}
 		// A loop that spins makes many turns before its first tick is due.
-		n.deviate(noTick, faultIf(isBusy && !hasCampaigned && lived > time.Second, hint), n.busiest)
+		n.deviate(noTick, faultIf(isBusy && !hasCampaigned && lived > time.Second, hint), inLoop)
 	}
 }
 

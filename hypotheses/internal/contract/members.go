@@ -94,10 +94,10 @@ func (n *node) checkMembersEnd() {
 		return
 	}
 	g := n.cluster
-	hasVoters := slices.ContainsFunc(g.nodes, func(p *node) bool { return len(p.conf.Voters) > 0 })
+	hasVoters := slices.ContainsFunc(g.nodes, func(p *node) bool { return p.Next == nil && len(p.conf.Voters) > 0 })
 	if !hasVoters && (n.timeoutsSince(moment{}) >= 2 || n.counts[calltrace.Campaign] > 0) {
 		rule := noVoters
-		if slices.ContainsFunc(g.Siblings, func(o *calltrace.Cluster) bool { return len(o.Instances[0].Conf.Voters) > 0 }) {
+		if slices.ContainsFunc(g.Siblings, func(o *calltrace.Cluster) bool { return o != n.Cluster && len(o.Instances[0].Conf.Voters) > 0 }) {
 			rule = rule.inPast() // it waits to join
 		}
 		n.deviate(rule, hint, n.Creation)

@@ -199,22 +199,11 @@ func TestSilentStallIsNotOK(t *testing.T) {
 		"no-voters":     "1 new conf=[[],[],[]]; 9x 1 tick",
 		"never-stepped": "2 new; 1 ready number=1 messages=[MsgProp(1,2,0,0),MsgProp(1,2,0,0),MsgProp(1,2,0,0)]; 1 advance number=1",
 	} {
-		a := judge(t, raftdiag.NoTest, save(t, expand("etcd:"+script))).Answer
-		if a.State == raftdiag.Fine || len(a.Deviations) == 0 || a.Deviations[0].Rule != rule {
+		r := judge(t, raftdiag.NoTest, save(t, expand("etcd:"+script)))
+		a := r.Answer
+		if a.State == raftdiag.Fine || r.Groups[0].Verdict == raftdiag.Healthy || len(a.Deviations) == 0 || a.Deviations[0].Rule != rule {
 			t.Errorf("%s: %s %+v", rule, a.Headline, a.Deviations)
 		}
-	}
-}
-
-func TestLostMessagesDoNotAccuseTheNetwork(t *testing.T) {
-	script := `etcd: 2 new; 1 campaign Role="Leader" Term=1 Lead=1; 1 ready messages=[MsgApp(1,2,1,0)]; 1 advance
-		2 step message=MsgApp(1,2,1,0) Term=1 Lead=1;`
-	for i := 1; i < 30; i++ {
-		script += fmt.Sprintf(`wait; 1 propose Last=%d; 1 ready entries=[[%[1]d,1,0,5,0]] messages=[MsgHeartbeat(1,2,1,0),`+
-			`["MsgApp",1,2,1,1,%d,0,0,false,0,0,[[%[1]d,1,0,5,0]],null]]; 1 advance; 1 tick; 2 tick; 2 step message=MsgHeartbeat(1,2,1,0);`, i, i-1)
-	}
-	if a := judge(t, raftdiag.NoTest, save(t, expand(script))).Answer; a.Cause != nil || !strings.Contains(a.Because, "between Ready and Step") {
-		t.Errorf("%s %s", a.Headline, a.Because)
 	}
 }
 

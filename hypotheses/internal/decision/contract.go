@@ -6,10 +6,10 @@ import (
 	"slices"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/verify"
 	"github.com/raftdiag/raftdiag/internal/answer"
-	"github.com/raftdiag/raftdiag/internal/causes"
 )
 
 // deriveFromContract makes the answer for a trace of the calls into a library.
@@ -36,9 +36,10 @@ func (dc *Decider) deriveFromContract(g *raftdiag.Group) (a raftdiag.Answer) {
 		// It stopped its nodes, or never let them run.
 		a = raftdiag.Answer{State: raftdiag.Open, Certainty: raftdiag.Proven, Headline: "The trace shows no safety violation."}
 	default:
-		if a = dc.deriveFromFindings(g); r.Contract == string(raftdiag.EtcdRaft) {
-			limitToCalls(&a)
-		}
+		a = dc.deriveFromFindings(g)
+	}
+	if r.Contract == string(raftdiag.EtcdRaft) && !r.IsExplained() {
+		limitToCalls(&a, g)
 	}
 	a.Deviations = r.Deviations
 	for _, d := range others[:min(len(others), mostOtherDeviations)] {
@@ -55,15 +56,20 @@ func (dc *Decider) deriveFromContract(g *raftdiag.Group) (a raftdiag.Answer) {
 }
 
 // limitToCalls keeps an answer within what the calls into etcd's raft show, which is nothing between a Ready and a peer's Step.
-func limitToCalls(a *raftdiag.Answer) {
+func limitToCalls(a *raftdiag.Answer, g *raftdiag.Group) {
+	e := answer.MainEpisode(g)
 	switch {
 	case a.State == raftdiag.Fine:
-		a.Unknown = append(a.Unknown, "The trace does not show whether the program applies committed entries and answers its clients.")
-	case generic.Deref(a.FailurePoint) == "no-delivery" && !causes.Has(generic.Deref(a.Cause), causes.EndsProcess):
-		a.Cause, a.CauseNodes, a.Rule = nil, nil, ""
-		a.Because = "They are lost or delayed between Ready and Step, in the program or on the network."
-		a.Steps = []raftdiag.AnswerStep{{Says: "Check that the Ready loop sends all of Ready.Messages promptly, " +
-			"and that the receiver passes each to Step(). Then check the network."}}
+		if a.Headline = "No fault found in the calls into Raft."; answer.SeesCommits(g) {
+			a.Headline = "Raft commits entries."
+		}
+		a.Headline += " Whether the program applies entries and answers clients is not traced."
+	case a.State != raftdiag.Open && e != nil && e.Remedy == check.FollowMessages:
+		a.Unknown = append(a.Unknown, "The transport is not traced, so a message that is not sent or not stepped looks lost.")
+		if d := g.Replay.Deviations; len(d) == 0 || !d[0].IsSuspect {
+			a.Because = "Messages were lost or delayed between Ready and Step, in the program or on the network."
+			a.Steps = []raftdiag.AnswerStep{{Says: e.Remedy}}
+		}
 	}
 }
 
@@ -94,7 +100,8 @@ func (dc *Decider) ofBrokenCall(g *raftdiag.Group, d *raftdiag.Deviation) raftdi
 	} else {
 		hasPanicked := slices.ContainsFunc(g.Replay.Deviations, func(o raftdiag.Deviation) bool { return o.Explains && slices.Contains(o.Parts, "panic") })
 		isQuorumBlocked := isLoopStuck && 2*len(d.Nodes) >= len(g.Nodes)
-		isDown := a.State == raftdiag.Down || hasPanicked || isQuorumBlocked ||
+		lacksVoters := slices.ContainsFunc(g.Replay.Deviations, func(o raftdiag.Deviation) bool { return o.IsSuspect && o.Rule == "no-voters" })
+		isDown := a.State == raftdiag.Down || hasPanicked || isQuorumBlocked || lacksVoters ||
 			g.TestRun.Outcome == raftdiag.TestFailed && !slices.ContainsFunc(g.Nodes, commitsAll)
 		if a = (raftdiag.Answer{State: raftdiag.Impaired, Scope: raftdiag.NodeScope, Nodes: d.Nodes, Headline: d.Summary}); isDown {
 			a.State = raftdiag.Down
