@@ -12,7 +12,12 @@ const go = (args, env) => execFileSync(process.env.GO ?? "go", args, { cwd: join
 
 const wasm = join(out, "raftdiag.wasm");
 // Inlining makes the download larger, and pays only in the packages that parse and store each line.
-const withoutInlining = ["hypotheses/...", "internal/...", "picture", "remedies", "report", "status"].map(path => `-gcflags=./${path}=-l`);
+const coldPackages = [
+  ...["hypotheses/...", "internal/...", "diagnose", "picture", "remedies", "report", "status", "systems"].map(path => `./${path}`),
+  "github.com/charmbracelet/...", "github.com/muesli/...", "github.com/lucasb-eyer/...", "go.yaml.in/...",
+  "archive/...", "encoding/json", "encoding/xml", "image/...", "math/big", "net/...", "os/...", "regexp/syntax", "text/...",
+];
+const withoutInlining = coldPackages.map(pattern => `-gcflags=${pattern}=-l`);
 go(["build", "-trimpath", "-ldflags=-s -w", ...withoutInlining, "-o", wasm, "./internal/dev/site/wasm"], { GOOS: "js", GOARCH: "wasm" });
 go(["run", "./internal/dev/site", "-url", process.env.SITE_URL ?? "", wasm, out]);
 rmSync(wasm);
