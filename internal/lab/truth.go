@@ -170,8 +170,9 @@ func (r *Run) leaderless() time.Duration {
 		total  time.Duration
 	}
 	groups := map[string]*group{}
+	started := r.Truth.Start.Add(time.Duration(r.Config.Nodes-1) * r.Config.Virtual.StartGap) // a staggered start is no outage
 	for _, name := range r.Config.Names {
-		groups[name] = &group{leads: map[uint64]bool{}, since: r.Truth.Start}
+		groups[name] = &group{leads: map[uint64]bool{}, since: started}
 	}
 	var worst time.Duration
 	for _, m := range r.Truth.States {
