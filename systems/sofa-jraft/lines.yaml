@@ -431,6 +431,12 @@ dialects:
         source: jraft-core/src/main/java/com/alipay/sofa/jraft/core/StateMachineAdapter.java v1.4.0
         samples:
           - {line: '2025-10-20 12:00:00,250 INFO onLeaderStop: status=Status[EIO<1014>: Fail to write].', means: 'symptom Symptom:noise'}
+      - text: 'Sofa-Middleware-Log SLF4J Warn : No log util is usable'
+        sign: noise
+        note: The RPC library writes to the application's log instead of its own.
+        samples:
+          - line: '2026-12-29 01:31:29,157 [main] WARN com.alipay.sofa.common.log - Sofa-Middleware-Log SLF4J Warn : No log util is usable, Default app logger will be used.'
+            means: 'symptom Symptom:noise'
       # The only line in which a follower identifies its leader.
       - text: 'onStartFollowing: LeaderChangeContext [leaderId={peer}, term={term:int},'
         sign: leader

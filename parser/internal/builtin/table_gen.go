@@ -5860,6 +5860,7 @@ var Table = systems.Table{Order: systems.Order{Systems: []raftdiag.System{"etcd"
 			{Text: "Node <{self:word}> init ballot box's lastCommittedIndex={}", Effect: systems.Effect{Sign: "noise"}},
 			{Text: "onLeaderStart: term={term:int}", Effect: systems.Effect{Sign: "noise"}},
 			{Text: "onLeaderStop: status={}", Effect: systems.Effect{Sign: "noise"}},
+			{Text: "Sofa-Middleware-Log SLF4J Warn : No log util is usable", Effect: systems.Effect{Sign: "noise"}, Note: "The RPC library writes to the application's log instead of its own."},
 			{Text: "onStartFollowing: LeaderChangeContext [leaderId={peer}, term={term:int},", Effect: systems.Effect{Sign: "leader", What: "unnamed group"}},
 			{Text: "onStartFollowing: ", Effect: systems.Effect{Sign: "noise"}},
 			{Text: "onStopFollowing: ", Effect: systems.Effect{Sign: "noise"}},
