@@ -16,6 +16,7 @@ const coldPackages = [
   ...["hypotheses/...", "internal/...", "diagnose", "picture", "remedies", "report", "status", "systems"].map(path => `./${path}`),
   "github.com/charmbracelet/...", "github.com/muesli/...", "github.com/lucasb-eyer/...", "go.yaml.in/...",
   "archive/...", "encoding/json", "encoding/xml", "image/...", "math/big", "net/...", "os/...", "regexp/syntax", "text/...",
+  "crypto/...", "fmt", "reflect", "syscall/...", "compress/bzip2", "github.com/ulikunitz/...", "golang.org/x/...", "github.com/rivo/...",
 ];
 const withoutInlining = coldPackages.map(pattern => `-gcflags=${pattern}=-l`);
 go(["build", "-trimpath", "-ldflags=-s -w", ...withoutInlining, "-o", wasm, "./internal/dev/site/wasm"], { GOOS: "js", GOARCH: "wasm" });
