@@ -7,10 +7,10 @@ import "os"
 // keyboardPath is empty: single keys are not read here.
 const keyboardPath = ""
 
-func foreground(*os.File) bool { return true }
+func isForeground(*os.File) bool { return true }
 
-func mute(*os.File) (reset func()) { return func() {} }
+func disableEcho(*os.File) (reset func()) { return func() {} }
 
-func stops() (<-chan os.Signal, func()) { return nil, func() {} }
+func notifySuspend() (<-chan os.Signal, func()) { return nil, func() {} }
 
-func halt() {}
+func suspendProcess() {}
