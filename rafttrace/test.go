@@ -64,6 +64,7 @@ func Test(t TB) io.Writer {
 	var timer *time.Timer
 	if end, ok := deadline(t); ok {
 		left := time.Until(end)
+		// The analysis needs time before the process ends, but a short -timeout must leave most of its time to the test.
 		timer = time.AfterFunc(left-min(left/5, beforeTimeout), r.timeout)
 	}
 	cancel, err := printAtExit("rafttrace: the process exited during "+t.Name()+". "+r.kept("failed"), r.path())
@@ -121,6 +122,7 @@ func (r *run) create() error {
 		return err
 	}
 	name := unsafeInFileName.ReplaceAllString(r.t.Name(), "_")
+	// A file name has at most 255 bytes, and the name of a subtest may be longer.
 	if r.dir, err = os.MkdirTemp(base, "raftdiag-"+name[:min(len(name), 100)]+"-*"); err != nil {
 		return err
 	}

@@ -58,7 +58,7 @@ func (c *Call) decodeField(key, text string, t *tuples, boot *Boot) {
 	case "last_term":
 		boot.LastTerm = t.term()
 	case "election_tick":
-		boot.ElectionTick = int(min(t.number(), 1<<24))
+		boot.ElectionTick = int(min(t.number(), 1<<24)) // so that multiples of it fit an int
 	case "message":
 		c.Message = new(t.message())
 	case "async":

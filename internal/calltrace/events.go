@@ -111,6 +111,7 @@ func (v *converter) convert() {
 	case New:
 		v.convertCreation()
 	case Drop:
+		// Nodes that are dropped together are a shutdown of the test, and the drop of a replaced one follows its successor's boot.
 		if isReplaced := c.Time > c.Instance.End; c.IsOutlived && !isReplaced && !c.IsPanicking {
 			v.emit(raftdiag.Stopped, 0, event{})
 		}
@@ -121,6 +122,7 @@ func (v *converter) convert() {
 			}
 		}
 	case Propose, ProposeConfChange:
+		// Only a leader appends a proposal. A follower forwards it, so its index is unknown.
 		if s := c.State; c.Error == "" && s != nil && s.Role == raftdiag.Leader {
 			v.emit(raftdiag.Proposed, entryFields, event{Message: header{Index: s.Last, Term: s.Term}})
 		} else if v.emit(raftdiag.Proposing, 0, event{}); c.Error != "" {

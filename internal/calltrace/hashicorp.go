@@ -152,7 +152,7 @@ func (s *census) joinLoneServers() {
 // findTeardown returns the first shutdown by a test that has ended, or 0. If nodes start or store commands well after one,
 // only a subtest had ended.
 func (c *Cluster) findTeardown() (first raftdiag.Stamp) {
-	const inFlight = 100e6 // nanoseconds
+	const inFlight = 100e6 // nanoseconds for which the other nodes may still store commands that were under way
 	var lastWork raftdiag.Stamp
 	for _, n := range c.Instances {
 		lastWork = max(lastWork, n.lastWork)

@@ -101,6 +101,7 @@ func (s *census) joinByLog(n *Instance) {
 func (s *census) joinByPeerIDs(n *Instance) {
 	for _, id := range slices.Sorted(maps.Keys(n.peers)) {
 		candidates := filter(s.byID[id], func(o *Instance) bool {
+			// A process with several IDs runs a whole cluster, as a test does. Only single servers have their peers elsewhere.
 			isNear := o.process == n.process || o.process.hasOneID() && n.process.hasOneID()
 			return isNear && o.Overlaps(n) && !o.isOfOtherTest(n)
 		})
@@ -158,7 +159,8 @@ func distance[T ~int | ~int64](a, b T) T { return max(a-b, b-a) }
 func (c *Cluster) fits(o *Cluster) bool {
 	for _, a := range c.Instances {
 		for _, b := range o.Instances {
-			if isTwin := a.ID == b.ID && !a.precedes(b) && !b.precedes(a); isTwin || a.isOfOtherTest(b) {
+			isTwin := a.ID == b.ID && !a.precedes(b) && !b.precedes(a)
+			if isTwin || a.isOfOtherTest(b) {
 				return false
 			}
 		}

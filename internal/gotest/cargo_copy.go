@@ -27,7 +27,7 @@ func (r *Run) copyRust(w io.Writer, output io.ReaderAt) (before int64, err error
 	before = r.spans[0].line - 1
 	c := copier{out: bufio.NewWriter(w), written: before}
 	r.eachLine(output, func(line int64, text string) {
-		if isOwn := own.first.Line <= line && line <= own.last; !isOwn && !isOfHarness(text) {
+		if (line < own.first.Line || line > own.last) && !isOfHarness(text) {
 			c.skipTo(line)
 			_, _ = c.out.WriteString(text + "\n")
 			c.written++
@@ -54,7 +54,8 @@ func (s *saver) saveRust(r *Run, parts []part, output io.ReaderAt, kept int64) {
 		})
 	}
 	r.isIndented = false
-	if word := map[raftdiag.TestOutcome]string{raftdiag.TestPassed: "ok", raftdiag.TestFailed: "FAILED"}[r.Outcome]; word != "" && r.Name != "" {
+	word := map[raftdiag.TestOutcome]string{raftdiag.TestPassed: "ok", raftdiag.TestFailed: "FAILED"}[r.Outcome]
+	if word != "" && r.Name != "" {
 		s.frame("%s", word)
 	}
 }

@@ -67,7 +67,7 @@ func (b *libtestReader) line(at span, text string) {
 	case strings.HasPrefix(text, "error: test failed"):
 		b.hasFailed, b.message = true, rustText{}
 	case cargoExit.MatchString(text):
-		b.exit, b.hasFailed = at, !strings.Contains(text, "SIGINT")
+		b.exit, b.hasFailed = at, !strings.Contains(text, "SIGINT") // the user's interrupt is no failure
 	case totals != nil:
 		b.passed, _ = strconv.Atoi(totals[1])
 		b.hasTotals, b.section, b.message = true, nil, rustText{}
@@ -222,6 +222,7 @@ func (b *libtestReader) assignLoose() {
 		case p.thread != "" && b.byName[p.thread] != nil:
 			b.byName[p.thread].add(p.span)
 		case b.serial > 0, p.isError && errorsInTurn[p.turn] == 1 && next.Outcome == raftdiag.TestFailed:
+			// Serial tests print before their own result, and a test prints its Err just before it fails.
 			next.add(p.span)
 		case isTestThread(p.thread), p.isError: // of a test that is not known, and no node's log
 		default:

@@ -50,6 +50,7 @@ func (r *Run) ExplainFailure(output io.ReaderAt, source string, p stacks.Program
 		o.eachLine(output, func(line int64, text string) {
 			f.read(raftdiag.Quote{Source: source, Line: line, Text: text})
 		})
+		// A panic ends the whole binary, so it outranks the messages of other subtests.
 		if failure := f.explain(r.Package, p); found == nil || failure != nil && failure.IsPanic {
 			found = failure
 		}
@@ -140,7 +141,7 @@ func (f *failureReader) read(q raftdiag.Quote) {
 func (f *failureReader) readLogged(q raftdiag.Quote) {
 	indent := len(q.Text) - len(strings.TrimLeft(q.Text, " "))
 	m := testMessage.FindStringSubmatch(q.Text)
-	if isContinued := f.indent > 0 && indent > f.indent; isContinued && (m == nil || f.isOurs) {
+	if f.indent > 0 && indent > f.indent && (m == nil || f.isOurs) { // it continues the latest message
 		// testify begins with a stack: "Error Trace:", then "Error:".
 		text, isError := strings.CutPrefix(strings.TrimSpace(q.Text), "Error:")
 		if last := len(f.messages) - 1; f.isOpen && (isError || f.messages[last].text == "") {

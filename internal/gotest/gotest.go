@@ -4,7 +4,7 @@
 //
 // splitter.go cuts the output into lines, plain.go and json.go read the two formats, and
 // tracker.go assigns lines to runs. copy.go and save.go write the lines of one run.
-// failure.go and stack.go read why it failed, timeout.go reads the goroutine dump of a
+// failure.go reads why it failed, timeout.go reads the goroutine dump of a
 // timeout, and module.go quotes the source under test. The files cargo*.go cover Rust.
 package gotest
 

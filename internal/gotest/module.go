@@ -60,7 +60,8 @@ func (m Module) Relative(file string) string {
 	return file
 }
 
-// Quote returns a copy of l with its source line and those around it, or else l. A trace may name any path, and may come from another program.
+// Quote returns a copy of l with its source line and those around it, or else l.
+// A trace may name any path, and may come from another program.
 // The line must therefore be in a Go file of the module, inside the function that l names, and the file must not have
 // changed since the time traced.
 func (m Module) Quote(l *raftdiag.Location, traced time.Time) *raftdiag.Location {

@@ -15,6 +15,7 @@ var ciPrefix = regexp.MustCompile(`^\x{FEFF}?(?:` +
 
 // trimCIPrefix returns a line as go test printed it.
 func trimCIPrefix(line []byte) []byte {
+	// This runs on every line, and most have no prefix, so the regular expression comes last.
 	head := line[:min(len(line), 256)]
 	if !bytes.Contains(head, []byte("Z ")) && !bytes.Contains(head, []byte("Z] ")) {
 		return line

@@ -189,6 +189,7 @@ func (t *tracker) print(at span, text []byte, named *Run) *Run {
 	isPanic := isPanic(text)
 	t.hasPanicked = t.hasPanicked || isPanic
 	t.isInterrupted = t.isInterrupted || bytes.HasPrefix(text, []byte("signal: interrupt"))
+	// A test that has passed did not fail by a later panic, as in TestMain or a leaked goroutine.
 	if isPanic && len(t.active) == 0 && t.last != nil && t.last.Outcome == raftdiag.TestPassed {
 		t.last = nil
 	}
@@ -253,11 +254,13 @@ func (t *tracker) printer() (*Run, origin) {
 
 // finish returns the runs. If the binary has failed, so have the tests that were running.
 func (t *tracker) finish(pkg string, outcome raftdiag.TestOutcome) []*Run {
+	// go test also prints FAIL after the user's interrupt.
 	if t.isInterrupted {
 		outcome = raftdiag.TestUnfinished
 	} else if t.hasExited {
 		outcome = raftdiag.TestFailed
 	}
+	// A timeout lists the tests that were running, and only those have failed.
 	if (outcome == raftdiag.TestFailed || t.hasPanicked) && !t.hasTimedOut {
 		for _, r := range t.active {
 			r.Outcome = raftdiag.TestFailed

@@ -104,7 +104,7 @@ func (r *run) countTermsFromZero() {
 		case probe.Returned, probe.Answered:
 			slots = []int{probe.ResponseTerm}
 		case probe.Proposed:
-			slots = []int{1}
+			slots = []int{proposedTermSlot}
 		}
 		for _, slot := range slots {
 			if slot < len(e.values) {
@@ -140,7 +140,7 @@ func (r *run) lastEntry(e *record) (index, term int64) {
 		index = length + offset + l.constant
 	}
 	// The term of a dummy entry need not be kept up to date.
-	if isSnapshotOnly := length == 0 || length == 1 && index == offset+r.commitShift; isSnapshotOnly {
+	if length == 0 || length == 1 && index == offset+r.commitShift {
 		term = max(term, s[probe.SlotSnapshotTerm])
 	}
 	if index <= 0 {
@@ -178,6 +178,7 @@ func (r *run) chooseLayout() {
 	compactions := r.compactions()
 	for offset := probe.SlotOffset; offset < probe.Slots; offset++ {
 		usual := -r.empty[probe.SlotLength] - r.empty[offset]
+		// The offset may name the last compacted entry or the first one kept, and a dummy entry may or may not remain.
 		for _, r.layout = range []layout{{true, offset, 0}, {false, offset, usual}, {false, offset, 0}, {false, offset, -1}, {false, offset, 1}} {
 			if r.layout.usesIndex && r.program.state[probe.SlotLastIndex] == nil {
 				continue
@@ -203,6 +204,7 @@ func (r *run) chooseLayout() {
 func (r *run) checkLayout(witnesses []witness, compactions [][2]*record) {
 	tallies := map[bool]map[int]tally{false: {}, true: {}}
 	for _, w := range witnesses {
+		// A vote request for a log of at most one entry says little about how entries are counted.
 		if byKind := tallies[w.at.position >= r.compactedFrom]; w.index > 1 || w.kind != byVoteRequest {
 			byKind[w.kind] = byKind[w.kind].with(r.confirms(w))
 		}
@@ -213,6 +215,7 @@ func (r *run) checkLayout(witnesses []witness, compactions [][2]*record) {
 	for isCompacted, byKind := range tallies {
 		var agreeing, disagreeing int
 		for kind, t := range byKind {
+			// A few witnesses may differ, because the log can change between building a request and sending it.
 			if t.agreed*10 >= t.total*9 {
 				agreeing++
 			} else if kind != bySentAppend { // an append need not reach the end of the log

@@ -53,6 +53,7 @@ func (r *run) findPreVotes() {
 		}
 	}
 	var loose []int64
+	// A handler may lose a race with a later term, so the majority of a variant's grants decides.
 	for variant, t := range recorded {
 		if t.agreed*2 < t.total {
 			loose = append(loose, variant)

@@ -91,6 +91,7 @@ func (r *run) addRequests() {
 		at, n := c.sent, c.sent.node
 		if b := c.built; b != nil && c.sent.values[probe.HeaderType] != probe.TypeVote {
 			key := [2]int64{b.builtTag(), c.to}
+			// A request that is reused for a retry, or sent long after it was built, is a send of that later moment.
 			if !used[key] && at.time-b.time < maxSchedulingDelay && b.position > n.boot.position {
 				at, used[key] = b, true
 			}
@@ -193,6 +194,7 @@ func (r *run) addApplies(n *incarnation) {
 func (r *run) addAppliedField(e *record, before int64) {
 	index := max(e.state[probe.SlotApplied]+r.commitShift, 0)
 	isInstalling := e.call != nil && e.call.sent != nil && e.call.sent.values[probe.HeaderType] == probe.TypeSnapshot
+	// A jump by more entries than the log holds can only come from a snapshot.
 	if isInstalling || index-before > e.state[probe.SlotLength] {
 		e.emit(e.node, e.site, "applied", `,"index":%d,"snapshot":%[1]d`, index)
 		return

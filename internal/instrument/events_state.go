@@ -106,7 +106,8 @@ func (w *stateWriter) addSection(steps []*record) {
 
 func (w *stateWriter) addLog(e, final *record) {
 	index, term := w.lastEntry(final)
-	if isSame := index == w.log[0] && (term == w.log[1] || term == 0); !isSame && w.covers("log") {
+	isSame := index == w.log[0] && (term == w.log[1] || term == 0) // a compaction may take the last term with it
+	if !isSame && w.covers("log") {
 		w.log = [2]int64{index, term}
 		e.emit(w.node, e.site, "log", `,"last":%d%s`, index, optional("log_term", term))
 	}
@@ -145,7 +146,8 @@ func (w *stateWriter) addSave(e *record, hasLog bool) {
 		e.emit(w.node, e.site, "hardstate", "%s", vote)
 	}
 	index, term := w.lastEntry(e)
-	if isSame := index == w.savedLog[0] && (term == w.savedLog[1] || term == 0); !isSame && hasLog && mask&logMask != 0 {
+	isSame := index == w.savedLog[0] && (term == w.savedLog[1] || term == 0)
+	if !isSame && hasLog && mask&logMask != 0 {
 		w.savedLog = [2]int64{index, term}
 		e.emit(w.node, e.site, "appended", `%s,"index":%d,"last":%[2]d`, optional("term", term), index)
 	}
@@ -194,6 +196,7 @@ func (w *stateWriter) addProgress(e *record, later []*record) {
 	if peer != w.node.id && w.names[peer] != "" && now != w.progress[key] && countsAlike {
 		w.progress[key] = now
 		isOtherHalf := func(o *record) bool { return o.what == e.what && o.peer() == peer && o.matchFlag() != isMatch }
+		// The two assignments are adjacent in the source, so only a few records of other goroutines can lie between them.
 		if now[0] <= now[1] && slices.ContainsFunc(later[:min(len(later), 20)], isOtherHalf) {
 			return
 		}

@@ -57,10 +57,12 @@ func (p *program) fieldsOf(root types.Type) *fieldSet {
 		for i := 0; ok && i < s.NumFields(); i++ {
 			v := s.Field(i)
 			isVisible := v.Exported() || v.Pkg() == p.Types
+			// A pointer back to the node, or a stored request, has fields with the same names that are not this state.
 			if !isVisible || deref(v.Type()) == deref(root) || p.requests[deref(v.Type())] != nil {
 				continue
 			}
 			f := append(slices.Clone(prefix), v)
+			// The limit on depth ends recursive types. The Persister holds the saved copy of the state.
 			if set.fields = append(set.fields, f); len(f) < 3 && typeName(v.Type()) != "Persister" {
 				add(v.Type(), f)
 			}

@@ -33,16 +33,13 @@ func (e *record) isFault() bool {
 	return e.what == probe.Connected || e.what == probe.Disconnected || e.what == probe.Crashed
 }
 
-// target returns the group in a record of [probe.Inject].
-func (e *record) target() groupKey { return groupKey{e.values[1], e.values[2]} }
-
 // findStart returns the harness's call that led to a boot, or nil. Groups may start concurrently, so the same goroutine
 // decides first. A node that runs in a child process has only its ID in common with the call.
 func findStart(starts []*record, boot *record) (found *record) {
 	for _, s := range slices.Backward(starts) {
 		if s.targetID() != boot.bootID() {
 			continue
-		} else if s.goroutine == boot.goroutine && s.process() == boot.incarnation>>32 {
+		} else if s.goroutine == boot.goroutine && s.process() == boot.incarnation>>32 { // an incarnation starts with its process ID
 			return s
 		}
 		found = cmp.Or(found, s)

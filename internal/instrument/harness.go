@@ -32,6 +32,7 @@ func (h *harness) rewrite(file *ast.File) {
 			}
 		case *ast.CallExpr:
 			if usesLabRPC && types.ExprString(n.Fun) == "exec.Command" && len(n.Args) > 0 {
+				// exec.Command(path)  =>  exec.Command(raftdiagProgram(path))
 				h.startsProcesses = true
 				h.insert(n.Args[0].Pos(), "raftdiagProgram(")
 				h.insert(n.Args[0].End(), ")")

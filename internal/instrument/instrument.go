@@ -157,7 +157,7 @@ func (t *Tracer) write(c *goshim.Call, found []*Overlay, out *goshim.Overlay) (e
 	}
 	t.overlays = append(t.overlays, found...)
 	for _, o := range found {
-		if isForIt := len(found) == 1 || o.program.isCourseLab(); isForIt && h.hasFaults {
+		if h.hasFaults && (len(found) == 1 || o.program.isCourseLab()) { // among several Rafts, the course's harness runs only the lab's
 			for _, same := range t.overlays { // an earlier call may have built its server, without the harness
 				same.harness.hasFaults = same.harness.hasFaults || same.program.Dir == o.program.Dir
 			}

@@ -91,6 +91,7 @@ func (p *program) findRaft() error {
 		return fmt.Errorf("RPC fields were not recognised (hint: mark %s)", strings.Join(p.missed, ", "))
 	}
 	for _, f := range candidates {
+		// A server type may forward each RPC to the node's own handler. Tracing both would record it twice.
 		isProxy := !p.isMethod(f) && slices.ContainsFunc(candidates, p.isMethod)
 		if !isProxy && p.nodeIn(f) != "" {
 			p.handlers[f] = p.requests[deref(f.param(0).Type())]
@@ -168,7 +169,7 @@ func (p *program) asRaft(t types.Type) (r raftStruct, score int) {
 	}
 	for _, f := range append(slices.Clone(s[:probe.SlotLength+1]), r.id, r.ends, r.mutex) {
 		if f != nil {
-			score += 10 - len(f)
+			score += 10 - len(f) // a wrapper has the same fields, one level deeper
 		}
 	}
 	if r.id != nil { // a struct that holds only the state is part of the one with the ID

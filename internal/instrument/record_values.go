@@ -33,13 +33,16 @@ func (e *record) returnsError() bool  { return e.values[probe.ResponseSlots] == 
 
 // Starting and the faults.
 
-func (e *record) targetID() int64 { return e.values[0] }
-func (e *record) process() int64  { return e.values[3] }
+func (e *record) targetID() int64  { return e.values[0] }
+func (e *record) target() groupKey { return groupKey{e.values[1], e.values[2]} }
+func (e *record) process() int64   { return e.values[3] }
 
 // Proposing, Proposed and Declined.
 
+const proposedTermSlot = 1
+
 func (e *record) hash() int64         { return e.values[0] }
 func (e *record) index() int64        { return e.values[0] }
-func (e *record) proposedTerm() int64 { return e.values[1] }
+func (e *record) proposedTerm() int64 { return e.values[proposedTermSlot] }
 func (e *record) hasResults() bool    { return e.what == probe.Proposed && len(e.values) == 3 }
 func (e *record) isAccepted() bool    { return e.hasResults() && e.values[2] == 1 }

@@ -239,6 +239,7 @@ func (r *run) startsNewCluster(boot *record) bool {
 
 // nameOf returns a node's ID in the trace. That must be a number, so any other string is hashed, and the boot event has its text.
 func (r *run) nameOf(n *incarnation) string {
+	// Up to 18 digits always fit in 64 bits. A leading zero would not survive as a number.
 	if id := n.stringID(); matches(`^(0|[1-9]\d{0,17})$`, id) {
 		return id
 	} else if id != "" {

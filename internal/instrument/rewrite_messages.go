@@ -50,7 +50,9 @@ func (w *rewriter) traceEntry(f *function) {
 	}
 }
 
-// names returns the names of parameters or results, and gives one to each that has none.
+// names returns the names of parameters or results, and gives one to each that has none:
+//
+//	(_ *Args, reply *Reply)  =>  (raftdiag123 *Args, reply *Reply)
 func (w *rewriter) names(list *ast.FieldList) (names []string) {
 	for _, f := range list.List {
 		if len(f.Names) == 0 {
@@ -69,6 +71,9 @@ func (w *rewriter) names(list *ast.FieldList) (names []string) {
 	return names
 }
 
+// resultPointers names the results of f, so that a deferred probe can read them:
+//
+//	) error {  =>  ) (raftdiag123 error) {
 func (w *rewriter) resultPointers(f *function) string {
 	results := f.Type.Results
 	if results.NumFields() == 0 {
@@ -150,7 +155,8 @@ func (w *rewriter) traceMessageField(f *function, c inspector.Cursor, target ast
 	if r := w.replies[t]; r != nil && w.selects(target, r.response[probe.ResponseOK]) {
 		// After a default of false, the return shows which check rejected the request.
 		a, ok := c.Node().(*ast.AssignStmt)
-		if isDefault := ok && c.Parent().Node() == f.Body && types.ExprString(a.Rhs[len(a.Rhs)-1]) == "false"; !isDefault {
+		isDefault := ok && c.Parent().Node() == f.Body && types.ExprString(a.Rhs[len(a.Rhs)-1]) == "false"
+		if !isDefault {
 			w.after(c.Node(), "raftdiagDecide(%d, %s)", site, w.pointerTo(message))
 		}
 	}

@@ -97,7 +97,7 @@ func (w *rewriter) targets(n ast.Node) (targets []ast.Expr) {
 		switch {
 		case name == "copy" && len(n.Args) == 2:
 			return n.Args[:1]
-		case name == "Load" || name == "Encode" || w.TypesInfo.Types[n.Fun].IsType():
+		case name == "Load" || name == "Encode" || w.TypesInfo.Types[n.Fun].IsType(): // these only read their operands
 			return nil
 		case receiver != nil && w.mayChangeReceiver(n, w.typeOf(receiver)):
 			return []ast.Expr{receiver}
@@ -184,11 +184,13 @@ func (w *rewriter) isSetter(f *function) bool {
 		return false
 	}
 	for v := range f.signature.Params().Variables() {
+		// A function that takes a message or saved bytes makes its own decision from them.
 		if t := deref(v.Type()); w.requests[t] != nil || w.replies[t] != nil || element(t).String() == "byte" {
 			return false
 		}
 	}
 	for range f.cursor.Preorder((*ast.ForStmt)(nil), (*ast.RangeStmt)(nil), (*ast.FuncLit)(nil), (*ast.IfStmt)(nil)) {
+		// A setter may have one short guard, such as against a lower value. More control flow is a decision.
 		return len(f.Body.List) <= 2 && w.siteOf(f.End())-w.siteOf(f.Pos()) <= 6
 	}
 	return true
@@ -262,7 +264,7 @@ func (w *rewriter) traceLock(c inspector.Cursor, call *ast.CallExpr) {
 	isEmbedded := w.mutex.last().Embedded() && deref(w.typeOf(lock)) == w.raft && w.callee(call) == nil
 	isCond := w.conds[w.fieldAt(lock)] || w.conds[w.fieldAt(operand(lock))]
 	owner, statement := w.ownerOf(call.Fun), c.Parent().Node()
-	if isMain := isEmbedded || isCond || w.selects(lock, w.mutex); !isMain || owner == "" {
+	if owner == "" || !isEmbedded && !isCond && !w.selects(lock, w.mutex) {
 		return
 	}
 	check := fmt.Sprintf("raftdiagBeforeUnlock(%d, %s)", w.siteOf(call.Pos()), owner)

@@ -61,6 +61,7 @@ func (w *rewriter) nominateBuilder(c inspector.Cursor, q *request) {
 		return
 	}
 	w.nominate("campaign", c)
+	// The limit ends the search in a program whose functions call each other.
 	for queue, i := []inspector.Cursor{c}, 0; i < min(len(queue), 20); i++ {
 		f = w.functionAt(queue[i])
 		w.nominate("campaign", queue[i], i < 2 && w.mentionsReply(f))

@@ -48,6 +48,14 @@ func injectEtcd(s *source) {
 	}
 }
 
+// hookRawNode traces each method on its caller's goroutine. The error gets a name, so that the deferred call can read it:
+//
+//	func (rn *RawNode) Campaign() error {
+//
+// becomes, on one line,
+//
+//	func (rn *RawNode) Campaign() (raftdiagError error) {
+//		if t := rn.raft.raftdiag; t.isRaw() { t.begin("campaign"); t.call.at = raftdiagCaller(); defer t.leave(&raftdiagError) };
 func hookRawNode(s *source) {
 	hook := func(method, begin string, canFail bool) {
 		result := "nil"
@@ -74,7 +82,7 @@ func hookRawNode(s *source) {
 	}
 	if s.has("RawNode.Bootstrap") {
 		hook("Bootstrap", `begin("bootstrap")`, true)
-	} else {
+	} else { // before v3.4, the constructors append the first members themselves
 		s.replace("NewRawNode", `return rn, nil`, "r.raftdiag.bootstrapped(); $0")
 		s.replace("StartNode", `n := newNode`, "r.raftdiag.bootstrapped(); $0")
 	}
@@ -82,6 +90,12 @@ func hookRawNode(s *source) {
 }
 
 // hookNode traces a Node on its own goroutine, which has the state. Its methods only note their callers.
+// Each hook runs only if the node has a tracer t:
+//
+//	func (n *node) Tick() {  =>  func (n *node) Tick() { t.noteCaller("tick");
+//	for {                    =>  for { t.end();
+//	select {                 =>  if readyc != nil { t.offer(&rd) }; select {
+//	case <-n.tickc:          =>  case <-n.tickc: t.beginTick();
 func hookNode(s *source) {
 	s.addField("node", "raftdiag *raftdiagTracer")
 	raft := "r"

@@ -14,6 +14,12 @@ var hashicorp = &library{
 
 // hookHashicorp redirects the library's calls of the transport, the stores and the FSM. Unlike the adapter's wrappers, that
 // keeps their types and needs no goroutine.
+//
+//	func NewRaft(conf, ...)    =>  func raftdiagNewRaft(tracer, conf, ...)
+//	r.logs.StoreLogs(logs)     =>  r.raftdiagStoreLogs(logs)
+//	r.trans.RequestVote(...)   =>  r.raftdiagRequestVote(...)
+//	rpc.Respond(resp, err)     =>  r.raftdiag.respond(rpc, resp, err)
+//	r.setCommitIndex(i)        =>  r.raftdiag.number("commit", "index", i); r.setCommitIndex(i)
 func hookHashicorp(s *source) {
 	s.addField("Raft", "raftdiag *raftdiagTracer")
 	s.replace("NewRaft", `^func NewRaft\(`, "func raftdiagNewRaft(tracer *raftdiagTracer, ")
@@ -72,7 +78,7 @@ func hookHashicorpVersion(s *source) {
 	}
 	if s.has("RequestPreVoteRequest") {
 		s.replaceInMethods("Raft", `(\w+\.RequestPreVote)\(`, "r.raftdiagRequestPreVote(${1}, ")
-	} else {
+	} else { // the hooks name these types, and must compile without them
 		s.injectText("package raft\ntype RequestPreVoteRequest RequestVoteRequest\ntype RequestPreVoteResponse RequestVoteResponse")
 	}
 	sender, isInspected := "nil, false", "false"

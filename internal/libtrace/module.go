@@ -69,13 +69,15 @@ func copyModule(m *goshim.Module, cache string) (string, error) {
 	if err := cmp.Or(os.CopyFS(partial, os.DirFS(m.Dir)), os.WriteFile(filepath.Join(partial, "go.mod"), goMod, 0o666)); err != nil {
 		return "", err
 	}
-	if err := os.Rename(partial, dir); err != nil && !exists() {
+	if err := os.Rename(partial, dir); err != nil && !exists() { // another build may have been first
 		return "", err
 	}
 	return dir, nil
 }
 
-// addReplace points go.mod or go.work at the copy of m. It replaces only the selected version, which keeps the module graph.
+// addReplace points go.mod or go.work at the copy of m. It replaces only the selected version, which keeps the module graph:
+//
+//	replace go.etcd.io/raft/v3 v3.6.0 => DIR
 func addReplace(o *goshim.Overlay, path string, isWork bool, m *goshim.Module, dir string) (err error) {
 	text := o.Files[path]
 	if text == nil {

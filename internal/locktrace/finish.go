@@ -33,6 +33,7 @@ func (t *Tracer) Finish(test *goshim.Test) {
 	names, _ := fs.Glob(os.DirFS(test.Dir), "locks-*-*") // the pattern is valid
 	for _, name := range names {
 		file := filepath.Join(test.Dir, name)
+		// A file that ends in .new is still being written.
 		if test.Outcome != raftdiag.TestPassed && !strings.HasSuffix(name, ".new") {
 			text, err := os.ReadFile(file)
 			t.warn(err)
@@ -45,13 +46,14 @@ func (t *Tracer) Finish(test *goshim.Test) {
 	}
 	if len(all) == 0 {
 		return
-	} else if test.Overlaps {
+	} else if test.Overlaps { // the watchdog sees the whole process, so a hold may be another test's
 		t.warn(errors.New("tests ran in parallel (hint: go test -parallel=1)"))
 		return
 	}
 	newest := slices.MaxFunc(all, func(a, b snapshot) int { return cmp.Compare(a.taken, b.taken) })
 	var holds []stacks.Hold
 	for _, s := range all {
+		// Addresses mean nothing in another process, and the record has the stacks of only one.
 		if s.process == newest.process {
 			holds = append(holds, s.holds...)
 		}

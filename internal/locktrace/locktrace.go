@@ -54,7 +54,7 @@ type rewriter struct {
 
 // Rewrite adds the probes to all of the user's packages.
 func (t *Tracer) Rewrite(_ context.Context, c *goshim.Call, o *goshim.Overlay) error {
-	if !c.IsTraced || c.Covers {
+	if !c.IsTraced || c.Covers { // go cannot measure the coverage of rewritten source
 		return nil
 	}
 	w := &rewriter{o, token.NewFileSet(), map[string]*goshim.Package{}, map[string]*types.Package{}}
@@ -122,7 +122,11 @@ func (w *rewriter) rewritePackage(path, dir string, names []string, suffix strin
 	return p
 }
 
-// rewriteMethod wraps the receiver of a method of package sync, which also works for a deferred call and a method value.
+// rewriteMethod wraps the receiver of a method of package sync, which also works for a deferred call and a method value:
+//
+//	rf.mu.Lock()    =>  (raftdiagLocker{"raft.go", line, start, &rf.mu}).Lock()
+//	rf.Lock()       =>  (raftdiagLocker{"raft.go", line, start, &rf.Mutex}).Lock()
+//	rf.cond.Wait()  =>  (raftdiagCond{rf.cond}).Wait()
 func (w *rewriter) rewriteMethod(p *types.Package, decl ast.Decl, e *ast.SelectorExpr, s *types.Selection) {
 	if s.Kind() != types.MethodVal || s.Obj().Pkg() != w.checked["sync"] {
 		return
@@ -133,13 +137,14 @@ func (w *rewriter) rewriteMethod(p *types.Package, decl ast.Decl, e *ast.Selecto
 			typ = pointer.Elem()
 		}
 		field := typ.Underlying().(*types.Struct).Field(i)
-		if !field.Exported() && field.Pkg() != p {
+		if !field.Exported() && field.Pkg() != p { // this package cannot name the embedded mutex
 			return
 		}
 		typ, embedded = field.Type(), embedded+"."+field.Name()
 	}
 	from, to := w.fset.PositionFor(e.X.Pos(), false), w.fset.PositionFor(e.X.End(), false)
 	file := filepath.Base(from.Filename)
+	// Every hold would have the line of a wrapper such as rf.lock(), so the probe looks up its caller.
 	if f, ok := decl.(*ast.FuncDecl); ok && f.Recv != nil && lockName.MatchString(f.Name.Name) && !unlocks(f) {
 		file = ""
 	}

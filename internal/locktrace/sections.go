@@ -66,6 +66,7 @@ func isCallOn(mutex string, name *regexp.Regexp, n ast.Node) bool {
 }
 
 func findSections(fset *token.FileSet, body *ast.BlockStmt, at raftdiag.Location) (all []stacks.Section) {
+	// A path that panics does not return with the mutex held.
 	f := flow{fset, cfg.New(body, func(call *ast.CallExpr) bool { return types.ExprString(call.Fun) != "panic" })}
 	for _, b := range f.Blocks {
 		for i, n := range b.Nodes {
@@ -130,7 +131,7 @@ func (f flow) addLines(lines map[int]bool, n ast.Node) {
 	}
 	ast.Inspect(n, func(n ast.Node) bool {
 		switch n := n.(type) {
-		case nil, *ast.FuncLit, *ast.GoStmt:
+		case nil, *ast.FuncLit, *ast.GoStmt: // their bodies run later, or on another goroutine
 			return false
 		case *ast.CallExpr:
 			lines[f.line(n.Lparen)] = true

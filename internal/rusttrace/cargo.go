@@ -46,7 +46,7 @@ func runCargo(args []string) error {
 		name, value, _ := strings.Cut(setting, "=")
 		os.Setenv(name, value)
 	}
-	os.Unsetenv("CARGO_MANIFEST_DIR")
+	os.Unsetenv("CARGO_MANIFEST_DIR") // see isBuildSeparate
 	return shim.Become(slices.Concat([]string{cargo}, args)...)
 }
 
@@ -59,6 +59,7 @@ func isBuildSeparate() bool {
 // realCargo returns the first cargo in PATH that is not a shim, or "".
 func realCargo() string {
 	for _, dir := range filepath.SplitList(os.Getenv("PATH")) {
+		// A directory that also has the wrapper belongs to a session, perhaps an outer one. Its cargo would call itself.
 		if _, err := os.Stat(shim.Path(dir, wrapperName)); err == nil || !filepath.IsAbs(dir) {
 			continue
 		}
@@ -83,7 +84,7 @@ func parseCargo(args []string) cargoCommand {
 	c := cargoCommand{args: args}
 	for i := 0; i < len(args) && (c.subcommand == "" || c.subcommand == "nextest"); i++ {
 		switch arg := args[i]; {
-		case slices.Contains([]string{"--config", "--color", "--manifest-path", "-Z", "-C"}, arg):
+		case slices.Contains([]string{"--config", "--color", "--manifest-path", "-Z", "-C"}, arg): // their values are no subcommands
 			i++
 		case !strings.HasPrefix(arg, "-") && !strings.HasPrefix(arg, "+"):
 			c.subcommand, c.configAt = strings.TrimSpace(c.subcommand+" "+arg), i+1
@@ -109,7 +110,7 @@ func (c cargoCommand) query(args ...string) ([]byte, error) {
 		}
 	}
 	cmd := exec.Command(cmp.Or(realCargo(), os.Getenv("CARGO")), args...)
-	cmd.Env = append(os.Environ(), "RUSTC_WRAPPER=")
+	cmd.Env = append(os.Environ(), "RUSTC_WRAPPER=") // the wrapper makes queries itself, and would recurse
 	return cmd.Output()
 }
 
@@ -145,6 +146,7 @@ func lockedLibraries(lock string) (names []string) {
 		needs := func(crate string) bool {
 			return strings.Contains(rest, `"`+crate+`"`) || strings.Contains(rest, `"`+crate+" ")
 		}
+		// raft-rs depends on getset and slog, and openraft on anyerror and validit.
 		isFork := needs("getset") && (needs("slog") || strings.Contains(name, "raft")) || needs("anyerror") && needs("validit")
 		if name == "raft" || name == "openraft" || isFork {
 			names = append(names, name)
@@ -156,9 +158,11 @@ func lockedLibraries(lock string) (names []string) {
 // wrapperEnv returns the settings that put the wrapper of the session in dir before the one that cargo would use.
 func wrapperEnv(dir string) []string {
 	next, isSet := os.LookupEnv("RUSTC_WRAPPER")
+	// The wrapper must not call itself when one cargo runs under another.
 	if shim.Name(next) == wrapperName {
 		next, isSet = os.LookupEnv(nextWrapperVariable)
 	}
+	// An empty RUSTC_WRAPPER turns a configured wrapper off, so only an unset one falls back.
 	if !isSet {
 		next = cmp.Or(os.Getenv("CARGO_BUILD_RUSTC_WRAPPER"), configuredWrapper())
 	}
@@ -183,7 +187,7 @@ func configuredWrapper() string {
 		case m == nil:
 		case filepath.IsAbs(m[1]) || !strings.ContainsAny(m[1], `/\`):
 			return m[1]
-		default:
+		default: // cargo resolves it against the parent of .cargo
 			return filepath.Join(filepath.Dir(dir), m[1])
 		}
 	}

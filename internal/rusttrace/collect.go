@@ -55,6 +55,7 @@ func (t *Tests) of(pid, instance int, thread string) string {
 		return thread
 	}
 	name := t.byKey[fmt.Sprint(pid, "-", instance)]
+	// A binary that died has not listed its running tests, so only the form of a thread's name is left.
 	if _, isIncomplete := t.byKey[""]; isIncomplete && name == "" {
 		return calltrace.TestOfThread(pid, instance, thread)
 	}
@@ -90,6 +91,7 @@ func (s *Session) Collect(dir string, tests *Tests, keepAs func(Owner) (Owner, b
 			}
 			if paths[owner] == "" {
 				name := unsafeInName.ReplaceAllString(cmp.Or(owner.Test, "command"), "_")
+				// A file name has at most 255 bytes. The number keeps shortened names apart.
 				paths[owner] = filepath.Join(dir, fmt.Sprintf("raftdiag-%.100s-%d", name, len(parts)+1), base)
 				parts = append(parts, Part{owner, paths[owner]})
 			}

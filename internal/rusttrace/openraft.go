@@ -6,8 +6,16 @@ import (
 	"strings"
 )
 
-// hookOpenraft redirects the library's use of the crate tracing to hooks/openraft.rs.
+// hookOpenraft redirects the library's use of the crate tracing to hooks/openraft.rs:
+//
+//	tracing::debug!("x")            =>  crate::raftdiag::log_at!(DEBUG, "x")
+//	tracing::debug_span!("x")       =>  crate::raftdiag::span_at!(DEBUG, "x")
+//	tracing::enabled!(Level::DEBUG) =>  true
+//	C::spawn(task)                  =>  crate::raftdiag::spawn!(C::spawn, task)
+//	write!(f, "normal:{}", data)    =>  crate::raftdiag::payload(f, format_args!("normal:{}", data))
+//	use tracing::Span;              =>  use crate::raftdiag::Span;
 func hookOpenraft(s source) error {
+	// That span carries the node's ID, without which the lines of one process cannot be told apart.
 	if !strings.Contains(s["raft/mod.rs"], `"RaftCore"`) {
 		return errors.New("raft/mod.rs has no span RaftCore (hint: tracing needs openraft 0.9 or later)")
 	}

@@ -41,6 +41,7 @@ func splitLog(path, end string, tests *Tests, dirOf func(program, test string) s
 	lines := bufio.NewScanner(in)
 	for lines.Buffer(nil, math.MaxInt); lines.Scan(); {
 		owner, text, _ := strings.Cut(lines.Text(), " ")
+		// Timestamps have a fixed width, so they compare as text. Headers and continued lines have none.
 		if stamp, _, _ := strings.Cut(text, " "); len(stamp) == len(end) && strings.HasSuffix(stamp, "Z") && stamp >= end {
 			break
 		}

@@ -125,7 +125,9 @@ func (h hook) insert(text, method string) (string, error) {
 	return text[:at[0]] + "#[track_caller] " + signature + body + text[at[2]:], nil
 }
 
-// access returns the statement that records the use of an accessor.
+// access returns the statement that records the use of an accessor:
+//
+//	pub fn take_messages(&mut self) -> R {  =>  ... -> R { let _scope = self.raftdiag.access("take", "messages");
 func access(lightReady, method string) string {
 	op := "borrow"
 	part, isTaken := strings.CutPrefix(method, "take_")
@@ -136,7 +138,19 @@ func access(lightReady, method string) string {
 }
 
 // around puts the body in a closure. That catches early returns, and keeps #[track_caller] from moving the library's own
-// panics to the program's line.
+// panics to the program's line. Without adding a line,
+//
+//	pub fn tick(&mut self) -> bool { BODY }
+//
+// becomes
+//
+//	#[track_caller] pub fn tick(&mut self) -> bool {
+//		let mut scope = self.raft.raftdiag.call("tick", "tick");
+//		if let Some(call) = &mut scope.call { BEFORE }
+//		let mut out = scope.run(|| -> bool { BODY });
+//		if let Some(call) = &mut scope.call { AFTER }
+//		out
+//	}
 func (h hook) around(method, signature, body string) string {
 	names := []string{"$raft", "self.raft"}
 	if h.owner == "Raft" {
@@ -149,7 +163,8 @@ func (h hook) around(method, signature, body string) string {
 	_, returns, _ := strings.Cut(signature, "->")
 	returns, _, _ = strings.Cut(returns, "\n") // a where clause may follow
 	returns = cmp.Or(strings.Trim(returns, " \r{"), "()")
-	scope, after := fmt.Sprintf("$raft.raftdiag.call(%q, %q)", cmp.Or(traceNames[method], method), method), h.after+`call.put("state", &$raft);`
+	scope := fmt.Sprintf("$raft.raftdiag.call(%q, %q)", cmp.Or(traceNames[method], method), method)
+	after := h.after + `call.put("state", &$raft);`
 	switch method {
 	case "new":
 		scope, after = "crate::raftdiag::Scope::creation($1)", h.after

@@ -28,6 +28,7 @@ func runRustc(args []string, stderr io.Writer) error {
 		plain = slices.Concat([]string{next}, args)
 	}
 	root := slices.IndexFunc(args, func(arg string) bool { return libraryAt(arg) != nil })
+	// The library's own unit tests are not a program on it, and cargo check builds nothing that runs.
 	if root < 0 || slices.Contains(args, "--test") || !strings.Contains(option(args, "--emit"), "link") {
 		return shim.Become(plain...)
 	}
@@ -37,6 +38,7 @@ func runRustc(args []string, stderr io.Writer) error {
 		_, err := stderr.Write(messages)
 		return err
 	}
+	// A version that the hooks do not fit must still build.
 	rustc := exec.Command(plain[0], plain[1:]...)
 	rustc.Stderr = stderr
 	if err := rustc.Run(); err != nil {
@@ -58,7 +60,8 @@ func compileHooked(args []string, root int, stem string) (messages []byte, err e
 		return nil, err
 	}
 	args[root] = filepath.Join(hooked, "lib.rs")
-	args = append(args, "--remap-path-prefix", hooked+"="+original)
+	args = append(args, "--remap-path-prefix", hooked+"="+original) // panics name the real source
+	// A library may deny warnings, and cargo caps lints only for packages that are not local.
 	if option(args, "--cap-lints") == "" {
 		args = append(args, "--cap-lints", "allow")
 	}

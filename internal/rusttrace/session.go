@@ -168,7 +168,7 @@ func cutLine(path string) string {
 		return ""
 	}
 	defer f.Close()
-	tail := make([]byte, 256)
+	tail := make([]byte, 256)                    // longer than either kind of cut line
 	_, _ = f.Seek(-int64(len(tail)), io.SeekEnd) // a shorter file is read from its start
 	n, _ := f.Read(tail)
 	text := strings.TrimSpace(string(tail[:n]))

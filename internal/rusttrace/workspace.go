@@ -90,6 +90,7 @@ func fileContains(path, text string) bool {
 	}
 	defer f.Close()
 	block := make([]byte, 1<<20)
+	// The blocks overlap, because the text may span two of them.
 	for offset := int64(0); ; offset += int64(len(block) - len(text)) {
 		n, err := f.ReadAt(block, offset)
 		if isFound := bytes.Contains(block[:n], []byte(text)); isFound || err != nil {

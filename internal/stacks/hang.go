@@ -71,6 +71,7 @@ func locksDirectly(g *godump.Goroutine) bool {
 
 func (m *mutex) blocksTest() bool { return slices.ContainsFunc(m.waiters, (*goroutine).IsTest) }
 
+// isOld reports whether a goroutine has waited for at least a minute. A dump shows no shorter time.
 func (m *mutex) isOld() bool {
 	return slices.ContainsFunc(m.waiters, func(g *goroutine) bool { return g.Minutes > 0 })
 }
@@ -88,6 +89,7 @@ func (d *dump) explain() (guess *raftdiag.Deviation) {
 	blocked := d.explainBlockedTest()
 	for _, m := range d.mutexes[:min(len(d.mutexes), mostMutexes)] {
 		found := d.explainMutex(m)
+		// A held mutex outranks the test's own blocked call only if it is what keeps the test waiting.
 		if found != nil && found.Certainty != raftdiag.Possible && (blocked == nil || found.Explains) {
 			return found
 		}
@@ -100,12 +102,14 @@ func (d *dump) explain() (guess *raftdiag.Deviation) {
 func (d *dump) explainBlockedTest() *raftdiag.Deviation {
 	for _, g := range d.all {
 		i := slices.IndexFunc(g.frames, func(f godump.Frame) bool { return testfail.NonBlocking.MatchString(f.Name) })
+		// A sleep or a system call ends by itself, so it counts only after a minute.
 		isBlocked := g.awaits == nil && !g.IsRunning() && (g.Minutes > 0 || g.State != "sleep" && g.State != "syscall")
 		if !d.isOfHang || !g.IsTest() || !isBlocked || i < 0 {
 			continue
 		}
 		found := newDeviation(testfail.BlocksTest, g.Goroutine, "the test",
 			fmt.Sprintf("The test hangs in its call of %s, where %s %s.", g.frames[i].Location().Function, g.top().Function, g.describeWait()))
+		// Without a time, the dump may have caught a short wait.
 		if found.Explains = true; g.Minutes == 0 {
 			found.Certainty = raftdiag.Likely
 		}
@@ -127,6 +131,7 @@ func (d *dump) explainMutex(m *mutex) *raftdiag.Deviation {
 		if chain, holders, next = append(chain, next), append(holders, h), nil; h.goroutine != nil {
 			next = h.awaits
 		}
+		// A chain is as certain as its least certain holder.
 		if certainty == raftdiag.Proven || h.certainty == raftdiag.Possible {
 			certainty = h.certainty
 		}
@@ -139,6 +144,7 @@ func (d *dump) explainMutex(m *mutex) *raftdiag.Deviation {
 	case h.goroutine == nil:
 		found = describeLeak(last, h)
 	case isLasting || h.millis == 0 && !h.IsRunning() && (h.isSending() || len(last.waiters) > 1):
+		// If the hold was not timed, a blocked send or a queue of waiters is the only sign that it lasts.
 		found = describeBlocked(last, h)
 	default: // ordinary contention
 		return nil
@@ -169,6 +175,7 @@ func addWaiters(d *raftdiag.Deviation, mutexes []*mutex, holders []*holder) {
 
 // explainUnknownHolder has no location, because a waiter is not at fault.
 func explainUnknownHolder(m *mutex) *raftdiag.Deviation {
+	// Any dump may catch a goroutine that is about to get its mutex.
 	if !m.isOld() && !m.blocksTest() {
 		return nil
 	}
@@ -212,6 +219,7 @@ func describeLeak(m *mutex, h *holder) *raftdiag.Deviation {
 	s, g := h.section, m.waiters[0]
 	d := newDeviation(testfail.NotReleased, g.Goroutine, "",
 		fmt.Sprintf("A call of %s returned without unlocking %s.", s.Lock.Function, s.Name))
+	// With several such returns, the stacks do not show which one was taken.
 	if d.Location, d.Callers, d.Stacks, d.Proof = new(s.Lock), nil, nil, nil; len(s.Exits) == 1 {
 		relate(d, "returns at", raftdiag.Location{File: s.Lock.File, Line: s.Exits[0], Function: s.Lock.Function})
 	}
@@ -237,6 +245,7 @@ var readerName = regexp.MustCompile(`(?i)appl[yi]|reader|consum|\)\.(CondInstall
 func (m *mutex) findReader() *goroutine {
 	for _, g := range m.waiters {
 		own := g.Own()
+		// The reader belongs to the service or the test, so its outermost function is not a method of the node.
 		if own[len(own)-1].Type() != m.owner && slices.ContainsFunc(own, func(f godump.Frame) bool { return readerName.MatchString(f.Name) }) {
 			return g
 		}

@@ -66,7 +66,7 @@ func (d *dump) findHolder(m *mutex) *holder {
 		switch h, score := d.guess(m, g); {
 		case score > highest:
 			best, highest = h, score
-		case score == highest && best != nil && !isSameLine(g.top(), best.top()):
+		case score == highest && best != nil && !isSameLine(g.top(), best.top()): // nodes that wait at the same line give the same answer
 			best.certainty = raftdiag.Possible
 		}
 	}
@@ -85,10 +85,11 @@ func (d *dump) findRecorded(m *mutex, h Hold) *holder {
 	switch {
 	case len(inside) == 0 && len(h.Exits) == 0: // the dump was cut, or the mutex has been released since
 		return nil
-	case len(inside) == 0:
+	case len(inside) == 0: // it is recorded as held, and no goroutine is in its section
 		found.certainty = raftdiag.Proven
 		return found
 	}
+	// Each node may have a goroutine in this section. One in Cond.Wait has released its mutex, which outweighs the receiver.
 	found.goroutine = slices.MaxFunc(inside, func(a, b *goroutine) int {
 		return 4*prefer(!a.isInCond(), !b.isInCond()) + 2*(m.match(a)-m.match(b)) + prefer(!a.IsRunning(), !b.IsRunning())
 	})
@@ -112,11 +113,12 @@ func (d *dump) guess(m *mutex, g *goroutine) (h *holder, score int) {
 	}
 	h = &holder{goroutine: g, certainty: raftdiag.Possible}
 	section, hasSource := d.findSection(m, inside)
+	// A goroutine that has run since the waiters blocked is not what has held them up.
 	isMoving := g.IsRunning() || g.State == "sleep" || g.Minutes == 0 && m.isOld()
 	switch {
 	case section != nil:
 		h.section, h.certainty, score = section, raftdiag.Likely, inSection
-	case hasSource, isMoving:
+	case hasSource, isMoving: // the source shows that g is outside every section
 		return nil, 0
 	case g.isSending():
 		score = sends

@@ -33,6 +33,7 @@ func Explain(f *raftdiag.TestFailure, kind testfail.Kind, output *godump.Reader,
 		d = newDump(p.Record.Goroutines, p, false).explain()
 	}
 	if d != nil {
+		// A held mutex can make a test wait, but cannot give it a wrong result.
 		d.IsSuspect = !d.Explains && (kind.IsStall() || kind == testfail.Unknown)
 		found = append(found, *d)
 	}
@@ -41,7 +42,7 @@ func Explain(f *raftdiag.TestFailure, kind testfail.Kind, output *godump.Reader,
 	case kind == testfail.Race:
 		race.Explains = true
 		found = slices.Insert(found, 0, *race)
-	default:
+	default: // a race can cause any failure, and many cause none
 		race.IsSuspect, race.Certainty = true, raftdiag.Possible
 		found = append(found, *race)
 	}
@@ -102,6 +103,7 @@ func relate(d *raftdiag.Deviation, label string, at raftdiag.Location) {
 }
 
 func explainPanic(f *raftdiag.TestFailure, all []*godump.Goroutine) *raftdiag.Deviation {
+	// The runtime prints the goroutine that panicked first.
 	if len(all) == 0 || len(all[0].Own()) == 0 {
 		return nil
 	}

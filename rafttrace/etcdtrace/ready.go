@@ -69,6 +69,7 @@ func (t *tracer) took(rd *raft.Ready, status *raft.Status) {
 	if hard != (hardState{}) {
 		hard.addTo(b)
 	}
+	// Status is read after the Ready. Progress from a later term would not fit its state.
 	if num(ref[raftpb.HardState](&status.HardState).Term) == t.hard.term {
 		progress(b, status)
 	}
@@ -99,6 +100,7 @@ func (t *tracer) update(rd *raft.Ready, hard hardState, snapshot position) {
 		t.snapshot, t.last, t.unstable = snapshot, snapshot.index, 0
 	}
 	if end := lastEntry(rd.Entries); end.index > 0 {
+		// New entries may replace stored ones, which then count as unstable again.
 		stable := min(t.last-t.unstable, entryAt(rd.Entries, 0).index-1)
 		t.unstableEnd, t.last, t.unstable = end, end.index, end.index-stable
 	}

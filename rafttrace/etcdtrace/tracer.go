@@ -38,6 +38,7 @@ func (t *tracer) isPeer(id uint64) bool {
 // step traces m and the error of call, which passes m to Raft.
 func (t *tracer) step(m *raftpb.Message, call func() error) error {
 	h := header(m)
+	// A message for another node is traced even without a peer as its sender, because it shows wrong routing.
 	isRemote := t.isPeer(h.From) || h.To != t.id && t.isPeer(h.To)
 	switch {
 	case isRemote && !t.reportsArrivals.Load():

@@ -86,6 +86,7 @@ func (t *tracer) boot(logs raft.LogStore, stable raft.StableStore, snaps raft.Sn
 	if len(snapshots) > 0 {
 		t.applied = snapshots[0].Index
 	}
+	// The FSM never reports entries that bypass it, so those at the end of the restored log would look unapplied.
 	for e, i := new(raft.Log), last; i > t.applied && logs.GetLog(i, e) == nil && e.Type != raft.LogCommand; i-- {
 		t.noteStored(e)
 	}

@@ -165,7 +165,7 @@ func (n *node) checkUnread() {
 		// The last batches may be cut off by a shutdown, or still be queued for another thread.
 		hasMovedOn := n.counts[calltrace.Ready] > b.readys+1 || n.timeoutsSince(b.moment) > 0
 		isGone := b.advanced != nil && b.advanced.Panic == ""
-		if b.isLight() {
+		if b.isLight() { // it is never advanced, so only later calls show that the loop is done with it
 			isGone = hasMovedOn && (n.cluster.Gap == nil || n.lastLight > b.Number)
 		}
 		for _, p := range owedParts {
@@ -185,13 +185,16 @@ func (n *node) reportUnread(b *batch, p calltrace.Part) {
 		if b.looks[p] != nil && !n.TakesMessages {
 			return // it may send copies, which the transport loses
 		}
+		// Messages for a peer that is not running are lost in any case.
 		hasPeer := slices.ContainsFunc(messages, func(m message) bool { return g.find(m.To, b.Time) != nil })
 		// Skipping some messages is how a test cuts a link.
 		level, what = faultIf(hasPeer && !u.isTaken && !u.isStepped, hint), messages[0].Name
 	case p == calltrace.CommittedEntries:
+		// A new leader's empty entry changes no state machine, so dropping it does no harm yet.
 		i := slices.IndexFunc(b.Committed, func(e calltrace.Entry) bool { return e.Data != 0 || e.Type != 0 })
 		level, what = faultIf(i >= 0, latent), fmt.Sprint("committed entry ", b.Committed[max(i, 0)].Index)
-		if mayBeQueued := ch.isLight && u.isRead && n.lastLight < b.Number; mayBeQueued || !g.readsCommitted() {
+		mayBeQueued := ch.isLight && u.isRead && n.lastLight < b.Number // for a thread that has not reached it
+		if mayBeQueued || !g.readsCommitted() {
 			level = hint
 		}
 		if b.looks[p] != nil { // it may apply them in place

@@ -35,12 +35,13 @@ const teardown = time.Second / 4
 // checkOverdue reports whether the stacks show why the loop has stopped.
 func (n *node) checkOverdue() bool {
 	c := n.overdue
+	// A loop that has resumed and kept running was only slow.
 	if c == nil || c.Goroutine == 0 || n.resumed != nil && n.livedAfter(n.resumed) > teardown {
 		return false
 	}
 	b, ready := readBlockage(c), cmp.Or(n.latest[calltrace.Ready], n.Creation)
 	switch g := b.worker; {
-	case g == nil && !c.IsPartial && n.resumed == nil:
+	case g == nil && !c.IsPartial && n.resumed == nil: // a partial dump may just lack the goroutine
 		n.deviate(loopReturned, hint, ready).because(c)
 	case g == nil, len(g.Own()) == 0, g.IsTest() && !n.holdsReady(): // a test may drive the node only now and then
 		return false
@@ -108,6 +109,7 @@ func (b blockage) addTo(d *raftdiag.Deviation) {
 	d.Stacks = []raftdiag.Stack{b.worker.Stack("is overdue")}
 	sharesReceiver := func(f godump.Frame) bool {
 		return f.Type() != "" && slices.ContainsFunc(own, func(o godump.Frame) bool {
+			// A dump does not always show the receiver.
 			return o.Type() == f.Type() && (o.Receiver == f.Receiver || min(o.Receiver, f.Receiver) == 0)
 		})
 	}

@@ -132,7 +132,7 @@ func (n *node) check(c *call) {
 	n.checkOrder(c)
 	n.checkMembers(c)
 	n.checkElection(c)
-	if isBatch := c.Op == calltrace.Ready || c.Op == calltrace.Advance || c.Op == calltrace.AdvanceAppend; isBatch && c.Panic == "" {
+	if (c.Op == calltrace.Ready || c.Op == calltrace.Advance || c.Op == calltrace.AdvanceAppend) && c.Panic == "" {
 		n.addBatch(c)
 	}
 	if c.Panic != "" && n.panic == nil {

@@ -14,7 +14,7 @@ import (
 )
 
 const (
-	// lasting is how long a failure must persist to be a fault: two default election timeouts of hashicorp/raft.
+	// lasting is how long a wait must persist to be a fault: two default election timeouts of hashicorp/raft. Repeated errors need one.
 	lasting = 2 * time.Second
 	// repeated is how many errors in a row rule out a race with a shutdown or a change of leader.
 	repeated = 3
@@ -50,11 +50,13 @@ func (n *node) checkHashicorp(c *call) {
 		n.entered, n.blocked, n.failing = map[string]*call{}, map[string]*call{}, map[string]*streak{}
 		n.unreached, n.state = map[nodeID]*streak{}, *cmp.Or(c.State, &n.state)
 	case c.Op == calltrace.Overdue:
+		// A cleanup may block a call, so only one that was blocked before it counts.
 		if !c.IsInTeardown() || n.blocked[c.Method] != nil {
 			n.blocked[c.Method] = c
 		}
 	case c.IsInTeardown(): // it may release a blocked call, and close the stores
 	case c.Op == calltrace.Return:
+		// The program may close its stores after Shutdown, and calls that were running then fail.
 		if delete(n.blocked, c.Method); !n.hasStopped {
 			n.checkReturn(c)
 		}
@@ -100,6 +102,7 @@ func (n *node) checkReturn(c *call) {
 	case c.HasFailed && n.taken != nil:
 		n.deviate(snapshotNotKept, fault, n.taken, n.taken.Index).because(c)
 	case c.Method == calltrace.FSMRestore && c.Size == 0:
+		// An FSM may keep its state elsewhere, so an empty snapshot is a hint.
 		if i := slices.IndexFunc(n.cluster.nodes, func(o *node) bool { return o.taken != nil && o.taken.Index == c.Index }); i >= 0 {
 			writer := n.cluster.nodes[i]
 			writer.deviate(snapshotEmpty, hint, writer.taken, c.Index, n.ID).because(c)
@@ -140,6 +143,7 @@ func (n *node) checkKept(c *call) {
 		return
 	}
 	if last := max(n.state.Last, c.Index); last < old.state.Commit || n.state.Term < old.state.Term {
+		// A test or an operator may wipe a node on purpose, so this is a hint.
 		n.deviate(stateNotKept, hint, n.Creation, last, n.state.Term, old.state.Commit, old.state.Term).because(old.latest[calltrace.SetCommit])
 	}
 }
@@ -158,6 +162,7 @@ func (n *node) judgedAfter(c *call) time.Duration {
 
 // checkHashicorpEnd reports what has not recovered by the end of the trace.
 func (n *node) checkHashicorpEnd() {
+	// A restart ends the failures of an instance, and a gap may hide its recovery.
 	if n.Next != nil || n.cluster.Gap != nil {
 		return
 	}
@@ -203,6 +208,7 @@ func (n *node) reportFailing(s *streak) {
 	l := faultIf(preventsStart || s.isLasting(), hint)
 	switch {
 	case c.Method == calltrace.GetLog: // its successes are not traced
+		// The library backs off between retries, so a silence that is shorter than the failures so far is no recovery.
 		if n.judgedAfter(c) < lasting || s.count >= repeated && n.judgedAfter(c) < time.Duration(c.Time-s.first.Time) {
 			n.deviate(entryUnreadable, l, c, c.Index, cmp.Or(c.Error, "it returned an entry with another index"))
 		}

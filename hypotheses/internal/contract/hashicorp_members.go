@@ -74,7 +74,7 @@ func (n *node) checkServersEnd() {
 	n.checkBootstrap()
 	isListed := slices.ContainsFunc(g.nodes, func(o *node) bool { return o.lists(n.ID) })
 	switch tried, waiting := n.latest[calltrace.Bootstrap], n.latest[calltrace.Leaderless]; {
-	case len(n.servers) > 0 || isListed || n.latest[calltrace.Step] != nil:
+	case len(n.servers) > 0 || isListed || n.latest[calltrace.Step] != nil: // it has joined, or a leader is adding it
 	case tried != nil:
 		n.deviate(bootstrapRefused, hint, tried).because(n.Creation)
 	case waiting != nil:
@@ -83,6 +83,7 @@ func (n *node) checkServersEnd() {
 		n.deviate(notBootstrapped, faultIf(isStuck, latent), n.Creation).because(waiting)
 	}
 	for _, c := range g.changes {
+		// Another call has added the same member, so the refusal did no harm.
 		isMoot := c.Method != "RemoveServer" && slices.Contains(n.servers, calltrace.Server{ID: c.Peer, Name: c.Name, Address: c.Address})
 		if c.Instance == n.Instance && c.refusal != "" && !isMoot {
 			n.deviate(changeRefused, hint, c.call, c.Method, c.Name, c.refusal)

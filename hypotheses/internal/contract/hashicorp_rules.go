@@ -61,8 +61,8 @@ var (
 
 // Members.
 var (
-	bootstrapConflict = &Rule{Name: "bootstrap-conflict", Part: "membership", Title: "bootstrap a cluster with one configuration", IsMust: true,
-		call: "BootstrapCluster", source: "BootstrapCluster", cause: "membership-mismatch", isOfPeers: true, mayStall: true,
+	bootstrapConflict = &Rule{Name: "bootstrap-conflict", Part: "membership", Title: "bootstrap a cluster with one configuration",
+		IsMust: true, call: "BootstrapCluster", source: "BootstrapCluster", cause: "membership-mismatch", isOfPeers: true, mayStall: true,
 		says: "bootstrapped with the voters %v, and node %v with %v",
 		step: "Bootstrap one node and add the others with AddVoter, or pass all the same servers. A node that joins must not bootstrap"}
 	bootstrapRefused = &Rule{Name: "bootstrap-refused", Part: "membership", Title: "bootstrap with empty stores and a valid configuration",

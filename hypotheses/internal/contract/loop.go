@@ -43,6 +43,7 @@ func (n *node) holdsReady() bool { return n.ready != nil && n.ready.advanced == 
 func (n *node) hasWork() bool { return n.holdsReady() || n.waiting.call != nil }
 
 func (n *node) checkOrder(c *call) {
+	// Another goroutine may tick while the loop is blocked, so a tick is progress only if no work waits.
 	if c.Op == calltrace.Ready || c.Op == calltrace.Advance || c.Op == calltrace.Tick && !n.hasWork() {
 		n.resumed = cmp.Or(n.resumed, c)
 	}
@@ -87,6 +88,7 @@ func (n *node) checkOrder(c *call) {
 func (n *node) checkAdvance(c *call) {
 	if n.holdsReady() && n.ready.Number == c.Number {
 		if n.noteAdvanced(c); n.intruder != nil {
+			// raft-rs forbids the call, but it has done harm only if advancing panics.
 			n.deviate(callInsideReady, faultIf(c.Panic != "", latent), n.intruder, method(n.intruder)).because(n.ready.call, c)
 		}
 	}
@@ -112,6 +114,7 @@ func (n *node) notePersisted(number uint64) {
 // checkTickGap also requires real time to pass, because a simulation ticks one node many times in a row.
 func (n *node) checkTickGap(rule *Rule, until raftdiag.Stamp) {
 	tick, missed := n.latest[calltrace.Tick], n.cluster.clock-n.clock
+	// Timers drift. A gap counts once it spans the longest randomised election timeout, which is twice ElectionTick.
 	if tick != nil && missed >= 2*n.ElectionTick && time.Duration(until-tick.Time) > time.Second/2 {
 		n.deviate(rule, hint, tick, phrase.Duration(time.Duration(until-tick.Time)), missed)
 	}
@@ -147,6 +150,7 @@ func (n *node) checkPanic(c *call) {
 func (n *node) checkAdvances() {
 	if b := n.skipped; b != nil {
 		hasAdvanced := slices.ContainsFunc(advances, func(op calltrace.Op) bool { return n.counts[op] > 0 })
+		// A program that advances its other Readys may go on working after it skips one.
 		n.deviate(noAdvance, faultIf(n.panic != nil || !hasAdvanced, latent), n.locate(b, ""), b.Number).because(b.call)
 	}
 }
@@ -168,12 +172,14 @@ func (n *node) checkLoopEnd() {
 	}
 	if len(n.unpersisted) > 0 {
 		m, isNeverCalled := n.unpersisted[0], n.persisted == 0
+		// A disk may be slow, so a late notice is a fault only if the program has never given one.
 		if isOverdue := n.timeoutsSince(m) >= overdue; isOverdue || isNeverCalled && n.panic != nil {
 			n.deviate(noPersistNotice, faultIf(isNeverCalled && isOverdue, hint), m.call, m.Number)
 		}
 	}
 	reportsApplied := n.counts[calltrace.Advance]+n.counts[calltrace.AdvanceApply] > 0 || n.state.Applied > n.Creation.State.Applied
 	if b := n.firstCommit; b != nil && !reportsApplied && n.timeoutsSince(b.moment) >= overdue {
+		// The library needs the applied index to finish a membership change. Other writes commit without it.
 		isNeeded := n.hasChanges || n.counts[calltrace.ProposeConfChange] > 0
 		n.deviate(noAdvanceApply, faultIf(isNeeded, latent), cmp.Or(b.advanced, b.call), n.state.Applied)
 	}
@@ -197,6 +203,7 @@ func (n *node) checkActivity() {
 	}
 	isBusy, lived := n.polls+uint64(n.counts[calltrace.Ready]) >= manyTurns, n.livedAfter(n.Creation)
 	if n.counts[calltrace.Tick] == 0 && (isBusy || lived > longSilence) {
+		// A test may elect its leader with campaign() and never tick.
 		hasCampaigned := slices.ContainsFunc(n.cluster.nodes, func(p *node) bool {
 			return p.hasStarted() && (p.state.Term > p.Creation.State.Term || p.state.Role != raftdiag.Follower)
 		})

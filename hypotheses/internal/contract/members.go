@@ -51,6 +51,7 @@ func (n *node) checkMembers(c *call) {
 			n.bootstrap = c
 		}
 	case calltrace.BecomeLeader:
+		// A sole voter would win any election, and a test of a single node has no rival.
 		if len(n.conf.Voters) > 1 && len(n.cluster.nodes) > 1 {
 			n.cluster.isStaged = true
 			n.deviate(forcedLeader, hint, c, len(n.conf.Voters))
@@ -95,6 +96,7 @@ func (n *node) checkMembersEnd() {
 	}
 	g := n.cluster
 	hasVoters := slices.ContainsFunc(g.nodes, func(p *node) bool { return p.Next == nil && len(p.conf.Voters) > 0 })
+	// A node that joins starts without voters. After two timeouts, any voter among the others would have campaigned.
 	if !hasVoters && (n.timeoutsSince(moment{}) >= 2 || n.counts[calltrace.Campaign] > 0) {
 		rule := noVoters
 		if slices.ContainsFunc(g.Siblings, func(o *calltrace.Cluster) bool { return o != n.Cluster && len(o.Instances[0].Conf.Voters) > 0 }) {
@@ -120,10 +122,11 @@ func (n *node) checkMembersEnd() {
 
 // compareVoters reports n if it has fewer voters than p, at the same applied index.
 func (n *node) compareVoters(p *node) {
+	// Nodes apply a change at different times, and one that joins learns the voters from its leader.
 	isSettled := func(o *node) bool { return o.state.Commit == o.state.Applied && o.unapplied == 0 }
 	isJoining := len(n.conf.Voters) == 0 && n.state.Applied == 0
 	isSmaller := cmp.Or(len(n.conf.Voters)-len(p.conf.Voters), slices.Compare(n.conf.Voters, p.conf.Voters)) < 0
-	if areSettled := isSettled(n) && isSettled(p); areSettled && isSmaller && !isJoining {
+	if isSettled(n) && isSettled(p) && isSmaller && !isJoining {
 		level := latent
 		if n.state.Applied == 0 {
 			level = hint
@@ -152,6 +155,7 @@ func (n *node) checkVoters() {
 		}
 	}
 	for _, id := range missing {
+		// A voter whose messages arrive exists, in a process that is not traced.
 		if !slices.ContainsFunc(n.cluster.nodes, func(p *node) bool { return p.heard[id] > 0 }) {
 			n.deviate(voterMissing, hint, cmp.Or(n.confChange, n.Creation), id, twins)
 		}

@@ -67,9 +67,11 @@ type occurrence struct {
 // deviate records that n broke a rule. at gives the location, and args fill in the rule's sentence.
 func (n *node) deviate(rule *Rule, l level, at *call, args ...any) *occurrence {
 	g, o := n.cluster, occurrence{rule: rule, level: l, node: n.ID, at: at, args: args, proof: []*call{at}}
+	// Without the start of the trace, the call that seems to be missing may have come before it.
 	if g.IsHeadless && !rule.isDirect {
 		return &o
 	}
+	// The instances may be of different clusters, which need not agree.
 	if g.IsGuessed && rule.isOfPeers && at.Panic == "" {
 		o.level = hint
 	}
@@ -123,6 +125,7 @@ func (r *Result) Report(o check.Options, hasFailed bool) *raftdiag.Replay {
 	}
 	isSafe := !slices.ContainsFunc(r.found, (*deviation).isUnsafe)
 	isExcused := isSafe && o.Test == raftdiag.TestPassed
+	// The trace does not say which of its tests failed, and this one may break the rule on purpose.
 	mayHavePassed := isSafe && o.Test == raftdiag.NoTest && r.IsAmongTests
 	for _, d := range slices.SortedStableFunc(slices.Values(r.found), func(a, b *deviation) int { return a.rank() - b.rank() }) {
 		if d.level == hint && !hasFailed || len(out.Deviations) >= mostListed && !d.isUnsafe() {

@@ -36,7 +36,7 @@ func (n *node) checkAgreement(e calltrace.Entry, c *call) {
 		g.committed.Put(e.Index, commitment{e, c})
 		return
 	}
-	if haveData := e.Data != 0 && first.Data != 0; e.Term == first.Term && (!haveData || e.Data == first.Data) { // a witness stores none
+	if e.Term == first.Term && (e.Data == first.Data || e.Data == 0 || first.Data == 0) { // a witness stores no data
 		return
 	}
 	// Founders that list the same peers in another order have different first entries, with the same effect.
@@ -61,6 +61,7 @@ func (n *node) checkElection(c *call) {
 		return
 	}
 	first := g.leaders.Get(s.Term)
+	// Leaders without a common voter lead different groups, each of which may use the term.
 	isShared := func(id nodeID) bool { return slices.Contains(n.conf.Voters, id) }
 	if first.call == nil {
 		g.leaders.Put(s.Term, election{c, n.conf.Voters})
@@ -75,6 +76,7 @@ func (n *node) checkVote(m *sent) {
 		return
 	}
 	g, key := n.cluster, ballot{n.ID, m.Term}
+	// A node that was removed and added again starts empty, and is a new voter.
 	if first := g.votes.Get(key); first == nil || g.removed[n.ID] > first.batch.Time {
 		g.votes.Put(key, m)
 	} else if first.To != m.To {

@@ -46,7 +46,9 @@ func (n *node) checkReadBack(c *call) {
 		n.checkStoredLog(b, at, c)
 	}
 	if want, got := b.HardState, c.StoredHardState; want != nil && got != nil {
+		// The commit index may be stored late or never: it is volatile state (figure 2).
 		differs := func(o calltrace.HardState) bool { return o.Term != want.Term || o.Vote != want.Vote }
+		// After an asynchronous advance, another thread may still be writing the HardState that the loop has read.
 		mayBeWriting := at.Op == calltrace.AdvanceAsync && b.looks[calltrace.HardStatePart] != nil
 		if !differs(*got) {
 			n.unsaved = nil
@@ -65,6 +67,7 @@ func (n *node) checkStoredLog(b *batch, at, read *call) {
 	} else {
 		end = entryID{s.Index, s.Term}
 	}
+	// The program may compact at once, and Storage then need not know the term of the entry.
 	isCompacted := got.First > end.index+1 || got.First > end.index && len(b.Entries) > 0
 	if got.Last >= end.index && (isCompacted || got.Term == end.term) {
 		if got.Last > end.index {
@@ -117,6 +120,7 @@ func (n *node) checkRange(b *batch, first index, entries []calltrace.Entry) {
 			return
 		case was.Index != 0 && was != e:
 			field := differingField(was, e)
+			// The context is for the program's own use, so a Storage may drop it without harm to Raft.
 			n.deviate(entryChanged, faultIf(field != "context", latent), b.call, e.Index, field)
 		}
 	}
@@ -152,6 +156,7 @@ func (n *node) checkStart(c *call) {
 	case n.Applied > old.given && isOwnLog && n.cluster.readsCommitted():
 		n.deviate(appliedAtRestart, fault, c, n.Applied, old.given)
 	case n.Applied == 0 && c.State.Applied < replayed:
+		// A state machine in memory needs all entries again, so this is a hint.
 		n.deviate(appliedAgain, hint, c, replayed)
 	}
 }
@@ -170,6 +175,7 @@ func (n *node) checkRestart() {
 	isLive := func(read *call) bool {
 		return read.StoredHardState != nil && *read.StoredHardState != n.Creation.State.HardState
 	}
+	// A node that lost its whole log was wiped or has no durable Storage. checkPromises covers that.
 	keptLog := start != nil && (start.Boot.Last > 0 || n.state.Last == 0)
 	if keptLog && !n.HasAccessors() {
 		n.checkInitialState(start)
@@ -201,6 +207,7 @@ func (n *node) checkInitialState(start *call) {
 		n.deviate(hardStateNotStored, fault, b.advanced, b.HardState.Term, b.HardState.Vote, got.Term, got.Vote).because(b.call, start)
 	}
 	next := n.cluster.of[n.Next]
+	// The membership may differ if the log restores it, if a change was pending, or if the state is from a newer snapshot.
 	isReplayed := start.State.Applied < n.confIndex || next.counts[calltrace.ApplyConfChange] > 0
 	if start.Conf == nil || start.Conf.Equal(n.conf) || isReplayed || n.confIndex == 0 || n.unapplied > 0 || start.State.Applied > n.given {
 		return

@@ -97,7 +97,7 @@ func (n *node) link(m *message) *link {
 // neededPart returns the writes that must be durable before m leaves, if its Ready has them.
 func (m *sent) neededPart() calltrace.Part {
 	switch {
-	case m.part != calltrace.PersistedMessages || m.Reject:
+	case m.part != calltrace.PersistedMessages || m.Reject: // a rejection promises nothing
 	case m.Type == raftdiag.MsgAppResp && len(m.batch.Entries) > 0 && m.Index >= m.batch.Entries[0].Index:
 		return calltrace.Entries
 	case (m.Type == raftdiag.MsgVote || m.Type == raftdiag.MsgVoteResp) && m.batch.HardState != nil:
@@ -123,7 +123,7 @@ func (n *node) noteHandedOver(b *batch, part calltrace.Part) {
 func (n *node) checkStep(c *call) {
 	g, m := n.cluster, c.Message
 	original := g.sent.Get(m.Key)
-	if isLocal := m.Term == 0 && (m.From == 0 || m.From == n.ID); isLocal && original == nil {
+	if original == nil && m.Term == 0 && (m.From == 0 || m.From == n.ID) { // a program may step a local message of its own making
 		return
 	}
 	if m.To != 0 && m.To != n.ID {
@@ -140,7 +140,7 @@ func (n *node) checkStep(c *call) {
 		if a, b := original.Metadata, m.Metadata; a != nil && b != nil && a.Data != b.Data && min(a.Size, b.Size) > 0 {
 			n.deviate(snapshotChanged, hint, c, a.Index, m.From, b.Size, a.Size).because(original.batch.call)
 		}
-	} else if !g.forgotten[messageKind{m.Type, m.Reject}] {
+	} else if !g.forgotten[messageKind{m.Type, m.Reject}] { // or the original may just have been evicted
 		n.findOriginal(c)
 	}
 }
@@ -217,6 +217,7 @@ func compare(a, b *message) (changes []string, worst level) {
 			note(true, l, fmt.Sprintf("%s %v became %v", name, was, is))
 		}
 	}
+	// A field is a fault where the receiver needs it for replication, and latent where Raft works without it.
 	field("type", fault, a.Name, b.Name)
 	field("from", faultIf(a.Type.IsNetwork(), hint), a.From, b.From)
 	field("to", latent, a.To, b.To)
@@ -246,6 +247,7 @@ func compare(a, b *message) (changes []string, worst level) {
 
 func (n *node) checkDeliveries() {
 	for _, x := range n.changed {
+		// If the original arrived too, the other message was not a changed copy of it.
 		if changes, level := compare(x.original.message, x.step.Message); x.original.step == nil && changes != nil {
 			n.deviate(messageChanged, level, x.step, x.original.Name, strings.Join(changes, ", ")).because(x.original.batch.call)
 		}
@@ -253,10 +255,13 @@ func (n *node) checkDeliveries() {
 	byRoute := func(a, b route) int { return cmp.Or(cmp.Compare(a.to, b.to), cmp.Compare(a.name, b.name)) }
 	for _, r := range slices.SortedFunc(maps.Keys(n.links), byRoute) {
 		l := n.links[r]
+		// Raft tolerates lost messages, and the last few may be in flight when the trace ends.
 		if l.hasArrived || l.count < manyLost {
 			continue
 		}
-		worksForType := slices.ContainsFunc(n.cluster.nodes, func(p *node) bool { return p.delivers(func(o route) bool { return o.name == r.name }) })
+		isOfType := func(o route) bool { return o.name == r.name }
+		worksForType := slices.ContainsFunc(n.cluster.nodes, func(p *node) bool { return p.delivers(isOfType) })
+		// If both the type and the link work otherwise, neither a filter nor an address is wrong.
 		if !worksForType || !n.delivers(func(o route) bool { return o.to == r.to }) {
 			rule := neverStepped
 			if r.name == "MsgProp" && !worksForType {

@@ -103,7 +103,7 @@ func (dc *Decider) findWorst(answerOf func(*raftdiag.Group) *raftdiag.Answer) (*
 	var group *raftdiag.Group
 	for i := range r.Groups {
 		g := &r.Groups[i]
-		if group != nil && g.Short() {
+		if group != nil && g.Short() { // it is healthy, and so cannot be the worst
 			continue
 		}
 		if a := answerOf(g); group == nil || isWorse(a, g, &worst, group) {

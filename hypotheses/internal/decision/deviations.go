@@ -53,6 +53,7 @@ func (dc *Decider) ofDeviation(g *raftdiag.Group, d *raftdiag.Deviation) raftdia
 		a.State = stateOfDeviation(d)
 	case e == nil || !e.IsOngoing():
 	case !d.Explains:
+		// The stall and the deviation are separate findings, and the state is that of the worse.
 		if a.Also = []string{dc.HeadlineOf(g, e)}; dc.StateOf(g, e) == raftdiag.Down {
 			a.State = raftdiag.Down
 		}

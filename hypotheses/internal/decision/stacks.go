@@ -58,6 +58,7 @@ func reportStacks(a *raftdiag.Answer, g *raftdiag.Group) {
 func includesBlocked(held, blocked *raftdiag.Deviation) bool {
 	isKnown := held.Location != nil && len(held.Related) > 0 && held.Rule != testfail.DataRace.Name
 	at := blocked.Location
+	// A dump and a trace may give different directories for one file.
 	return isKnown && at != nil && slices.ContainsFunc(held.Stacks, func(s raftdiag.Stack) bool {
 		return len(s.Frames) > 0 && s.Frames[0].Line == at.Line && path.Base(s.Frames[0].File) == path.Base(at.File)
 	})

@@ -15,6 +15,7 @@ import (
 // excuseStoppedNodes keeps a node that stops from being the answer for a failed test: tests
 // stop nodes on purpose, and all of them when they end.
 func excuseStoppedNodes(a *raftdiag.Answer, g *raftdiag.Group) {
+	// A stuck write is a fault even if the test stopped the node.
 	if g.Test == "" || a.FailurePoint != nil || !causes.Has(generic.Deref(a.Cause), causes.EndsProcess) {
 		return
 	}

@@ -20,6 +20,7 @@ func (r *replay) respondToAppend(n, leader *node, m *message) {
 		r.settle(n, winUnused, nil)
 		r.resetTimer(n, q)
 	}
+	// The sender's wrong prevLogTerm did harm only if the true one would have had the opposite response.
 	if flaw := q.sent.flaw; flaw != nil && q.isRefused == n.log.holds(q.source().at(q.prev.index)) {
 		flaw.misledPeer = true
 	}
@@ -64,7 +65,7 @@ func (r *replay) rejectAppend(n *node, q *request) {
 
 func (r *replay) acceptAppend(n *node, q *request) {
 	switch {
-	case slices.ContainsFunc(q.logs, func(l termLog) bool { return l.holds(q.prev) }):
+	case slices.ContainsFunc(q.logs, func(l termLog) bool { return l.holds(q.prev) }): // the handler may have run against any of these
 	case q.prev.index <= n.newestSnapshot(): // it installed the snapshot without tracing that
 		r.setLog(n, q.source().upTo(q.prev.index), nil)
 	default:
@@ -77,6 +78,7 @@ func (r *replay) acceptAppend(n *node, q *request) {
 		}
 		r.setLog(n, n.log.merged(q), nil)
 	}
+	// Only an accepted request shows that the log matches the leader's, and only up to its last entry (figure 2).
 	n.confirmed = max(n.confirmed, q.confirms())
 	tracesCommits := r.shows(raftdiag.EntryCommitted) || r.shows(raftdiag.Applied)
 	want := q.confirms()
@@ -120,6 +122,7 @@ func (r *replay) explainLog(n *node, tip entry) {
 	switch {
 	case isOffered && !n.log.holds(tip) && snapshot.holds(tip):
 		r.setLog(n, snapshot, nil)
+	// A leader may append before any line shows that it has won. Without a campaign, only a single entry is taken for its own.
 	case isOwnEntry && (n.campaignsIn(n.term) || tip.index == n.log.last+1):
 		r.setLog(n, n.log.extended(entry{tip.index, n.term}), nil)
 	case slices.ContainsFunc(n.inbox, (*request).changesLog):
@@ -163,8 +166,10 @@ func (r *replay) checkResultingLog(n *node, part Part, q *request) {
 func (r *replay) classifyLog(n *node, log termLog, part Part, q *request) *deviation {
 	fork := n.log.fork(log)
 	d := deviation{part: part, also: n.handler, at: n.logAt, request: q, got: log.tip(), want: n.log.tip(), damage: span{fork, n.log.last}}
+	// A log that ends before the accepted entries has failed to append them, which is another mistake than a truncation.
 	isAccepted, isPrefix := q != nil && !q.isRefused, fork > log.last
-	if lacksSent := isAccepted && fork <= q.end; isPrefix && !lacksSent {
+	lacksSent := isAccepted && fork <= q.end
+	if isPrefix && !lacksSent {
 		if q != nil && !mayEqual(q.source().at(fork).term, n.log.at(fork).term) {
 			return nil // conflicting entries may be deleted before their replacements arrive
 		}

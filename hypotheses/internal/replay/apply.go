@@ -47,6 +47,7 @@ func (r *replay) findCommand(n *node, s span) index {
 func (r *replay) apply(n *node, e *raftdiag.Event) {
 	i := max(e.Index, e.Snapshot)
 	isSnapshot := e.Has(raftdiag.HasSnapshot) || e.Kind == raftdiag.SnapshotInstalled
+	// A program may trace a snapshot like an entry, and may deliver one that ends at the index it has already applied.
 	mayBeSnapshot := isSnapshot || e.Trace.Hash == 0 && n.wasOffered(i)
 	if i > n.commit {
 		r.checkCommitted(n, i)
@@ -75,6 +76,7 @@ func (r *replay) apply(n *node, e *raftdiag.Event) {
 	r.awaitApply(n)
 }
 
+// isUnknownSnapshot allows a restarted node to apply its own snapshot, which no leader has offered.
 func (r *replay) isUnknownSnapshot(n *node, i index) bool {
 	return len(n.snapshots) > 0 && !n.wasOffered(i) && !n.mayHaveRestored()
 }
@@ -87,7 +89,7 @@ func (r *replay) checkCommitted(n *node, i index) {
 	mayBeUntraced := !r.shows(raftdiag.EntryCommitted) || len(n.inbox) > 0 || diesAsLeader
 	isJustified := i <= max(r.highestCommit(), n.confirmed, n.inherited)
 	isTracedLate := func(e raftdiag.Event) bool { return e.Index >= i }
-	if isImplied := mayBeUntraced && !r.tracesMemory(); isJustified || isImplied || n.soon(raftdiag.EntryCommitted, isTracedLate) {
+	if isJustified || mayBeUntraced && !r.tracesMemory() || n.soon(raftdiag.EntryCommitted, isTracedLate) {
 		r.setCommit(n, entry{i, unknownTerm})
 		return
 	}
@@ -120,7 +122,8 @@ func (r *replay) checkNoGap(n *node, e *raftdiag.Event) {
 	}
 	// Without hashes, one line may stand for several entries.
 	isSingle := e.Trace.Hash != 0
-	if mayBeBatch := e.Count > 1 || !r.appliesSingly && e.Index == n.commit; mayBeBatch && !isSingle {
+	mayBeBatch := e.Count > 1 || !r.appliesSingly && e.Index == n.commit
+	if mayBeBatch && !isSingle {
 		return
 	}
 	// Only a tracer that declares its coverage and numbers its lines shows that none is missing.

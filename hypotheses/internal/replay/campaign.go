@@ -70,6 +70,7 @@ func (r *replay) startCampaign(n *node, t term) {
 	r.resetTimer(n, nil)
 	for _, peer := range r.nodes {
 		if peer != n && r.isVoter(n, peer) {
+			// Requests go out in parallel (section 5.2). One that takes a whole election timeout may come too late to count.
 			r.owe(n, noVoteRequest, peer, minTimeout)
 		}
 	}
@@ -87,6 +88,7 @@ func (r *replay) checkTimeout(n *node) {
 		r.deviate(q.from, silentLeader, deviation{also: timerPart, peer: n, at: q.sent.at, because: r.line, elapsed: r.now - q.time,
 			rival: r.findUnresponsive(q.from)})
 	case n.campaign != nil && r.now-n.campaign.time < minTimeout/2:
+		// Half of the shortest suggested timeout allows for a program that has chosen shorter ones.
 		r.deviate(n, hastyCampaign, deviation{also: campaignPart, because: n.campaign.at, elapsed: r.now - n.campaign.time})
 	}
 }
@@ -127,6 +129,7 @@ func (r *replay) requestVote(n, peer *node, m *message) {
 		return
 	}
 	if !n.campaignsIn(m.term) {
+		// Every election increments the term, so there is none in term 0 or in a term that the node has adopted.
 		if m.term == 0 || m.term == n.term && r.followsInTerm(n) {
 			r.deviate(n, noNewTerm, deviation{because: n.raised.at, elects: candidacy{m.term, n}, cause: n.forgot(m.term)})
 			return
@@ -141,6 +144,7 @@ func (r *replay) requestVote(n, peer *node, m *message) {
 		return
 	}
 	d := deviation{also: partIf(len(n.snapshots) > 0, snapshotPart), got: m.prev, want: n.log.tip(), because: n.logAt, seemsHarmless: true}
+	// A candidate that understates its log can only lose votes, so that elects no wrong leader.
 	if !m.prev.isBehind(n.log.tip()) {
 		d.elects = candidacy{m.term, n}
 	}
@@ -164,6 +168,7 @@ func (r *replay) countVote(n, voter *node, h header, m *message) {
 	if h.isRejection {
 		return
 	}
+	// The voter's side is not traced. The grant still counts, or a legal leader would seem to lack its majority.
 	if m.request == nil && !m.isRejection {
 		r.creditVote(voter, n, n.term)
 	}
@@ -174,6 +179,7 @@ func (r *replay) countVote(n, voter *node, h header, m *message) {
 	if n.campaign.received = n.campaign.received.with(voter); !r.isMajority(n, n.campaign.received) {
 		return
 	}
+	// A candidate may count its votes in a loop that polls, and need not lead at once.
 	if d := r.owe(n, winUnused, nil, max(minTimeout, r.timeout/2)); d != nil {
 		d.also, d.because = cmp.Or(partIf(m.flaw != nil, votePart), sendPart), n.campaign.at
 		d.count, d.total = n.campaign.received.size(), r.countVoters(n)

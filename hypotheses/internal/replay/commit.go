@@ -71,6 +71,7 @@ func (r *replay) holders(e entry) nodeSet {
 
 // awaitCommit obliges a leader to commit index i if a majority has it and it is from the current term.
 func (r *replay) awaitCommit(n *node, i index, response *message) {
+	// A leader must not commit an entry of an earlier term by counting its copies (section 5.4.2).
 	if i <= n.commit || n.log.at(i).term != n.term {
 		return
 	}
@@ -88,6 +89,7 @@ func (r *replay) awaitCommit(n *node, i index, response *message) {
 // setCommit handles a line that shows commitIndex, with the term of that entry if it is known.
 func (r *replay) setCommit(n *node, e entry) {
 	log, confirmed, isHandling := n.afterPendingRequests()
+	// A node may commit an offered snapshot before any line shows it in the log.
 	if snapshot, ok := n.snapshotAt(e.index); ok && !log.holds(snapshot.tip()) {
 		log = snapshot
 	}

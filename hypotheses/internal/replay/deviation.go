@@ -110,6 +110,7 @@ func (r *replay) keep(d *deviation) *deviation {
 	d.group.count, d.group.nodes = d.group.count+1, d.group.nodes.with(d.node)
 	list := r.found[d.rule]
 	if len(list) >= mostKept {
+		// The first occurrences show the origin, and the latest the failure. A proven violation between them must survive too.
 		dropped := list[mostKept/4 : mostKept/2]
 		surest := slices.MaxFunc(dropped, func(a, b *deviation) int { return cmp.Compare(a.violation, b.violation) })
 		list = slices.Replace(list, mostKept/4, mostKept/2, surest)
@@ -164,6 +165,7 @@ func (r *replay) settleAll(n *node, rules ...*Rule) {
 // have been open for a while are kept as weak candidates.
 func (r *replay) abandonObligations(n *node) {
 	for _, d := range n.obligations {
+		// A follower may wait for its whole election timeout, so a campaign that is not yet due suggests nothing.
 		if d.isCutOff = r.now <= d.due; !d.isCutOff || r.now-d.time > minTimeout && d.rule != noCampaign {
 			r.recordUnmet(n, d)
 		}
@@ -222,6 +224,7 @@ func (r *replay) repeat(n *node, rule *Rule, round deviation) {
 		d.busy++
 	}
 	d.until, d.elapsed, d.because = r.now, r.now-d.time, r.line
+	// Rounds alone would blame a burst of requests that were all sent before the first response came.
 	if d.group == nil && d.count >= r.rounds && d.elapsed > r.patience() {
 		r.record(d)
 	}

@@ -66,11 +66,13 @@ func FindUnfinished(t *timeline.Timeline, p timeline.Patience) *Unfinished {
 	}
 	if all, claims := t.Tenures(), t.Leaders(); len(all) > 0 && len(claims) > 0 {
 		ten := all[len(all)-1]
+		// A leader that was shut down has not been deposed, so the work that it left still counts.
 		isLasting := ten.Ended == "log end" || ten.Ended == "stop"
 		if isLasting && ten.Term == claims[len(claims)-1].Term {
 			x.leader, x.tenure = x.nodes[slices.Index(t.Lanes, ten.Lane)], ten
 		}
 	}
+	// Causes come before their effects: a client times out because of any of the others.
 	return cmp.Or(x.findIdleLeader(), x.findUnapplied(), x.findUncommitted(), x.findVacancy(), x.findProposal(), x.findStraggler(),
 		x.findUnappliedChange(), x.findTimeouts())
 }
@@ -97,6 +99,7 @@ func (x *ending) waits(w Work, n *node, i index, since ...timeline.Proof) *Unfin
 		return nil
 	}
 	u := &Unfinished{Work: w, Nodes: []raftdiag.NodeID{n.id}, Index: i, Since: from, Until: from.Lane.End()}
+	// Every trace of a busy cluster ends with writes in flight, and a slow program may always take long over them.
 	if u.age() < leastWait || u.age() < 10*x.usualLatency() {
 		return nil
 	}
@@ -111,6 +114,7 @@ func (x *ending) usualLatency() (usual time.Duration) {
 		var took []time.Duration
 		for i := done; i > 0 && i+recentWrites > done; i-- {
 			from, to := l.Reaches(l.LastAt, i), cmp.Or(l.Reaches(l.AppliedAt, i), l.Reaches(l.CommitAt, i))
+			// An entry that was restored at boot has no time of its append.
 			if from.OK() && to.OK() && from.Event().Kind != raftdiag.Booted {
 				took = append(took, time.Duration(to.Time()-from.Time()))
 			}
@@ -133,6 +137,7 @@ func (x *ending) findIdleLeader() *Unfinished {
 	for _, k := range [...]raftdiag.Kind{raftdiag.Proposed, raftdiag.Appended, raftdiag.Ready, raftdiag.Sent} {
 		work += l.Count(k, won.I, x.tenure.End)
 	}
+	// A log that never shows an append proves nothing by lacking one. A tracer records them all.
 	if work > 0 || l.Shows(raftdiag.Appended) == 0 && l.Tracer() == "" {
 		return nil
 	}
@@ -166,7 +171,7 @@ func (x *ending) findUnapplied() (oldest *Unfinished) {
 		}
 		from := l.Proof(l.Reaches(l.CommitAt, n.applied+1).I - 1)
 		p := from.Next(raftdiag.EntryCommitted, func(e raftdiag.Event) bool { return e.Index > n.applied && x.isCommand(e) })
-		if !p.OK() || p.Next(raftdiag.SnapshotInstalled, nil).OK() {
+		if !p.OK() || p.Next(raftdiag.SnapshotInstalled, nil).OK() { // a snapshot replaces the entries before it
 			continue
 		}
 		i := p.Event().Index
@@ -179,6 +184,7 @@ func (x *ending) findUnapplied() (oldest *Unfinished) {
 		return nil
 	}
 	oldest.Nodes = due[oldest.Index]
+	// A logger may drop one node's line. It is unlikely to drop the same line on several, and a tracer drops none.
 	mayBeLostLine := len(oldest.Nodes) == 1 && oldest.Since.Lane.Tracer() == ""
 	oldest.IsOverdue = oldest.IsOverdue && !mayBeLostLine
 	return oldest.say("entry %d is committed, but %s %s not applied it", oldest.Index, phrase.NodeIDs(oldest.Nodes),
@@ -203,6 +209,7 @@ func (x *ending) findUncommitted() *Unfinished {
 		return nil
 	}
 	l, own := x.tenure.Lane, x.OwnTerm(x.tenure)
+	// Entries of earlier terms may stay uncommitted until the leader has one of its own (section 5.4.2).
 	if own == 0 || own > n.log.last {
 		return nil
 	}
@@ -232,6 +239,7 @@ func (x *ending) findVacancy() *Unfinished {
 			u.Nodes = append(u.Nodes, n.id)
 		}
 	}
+	// A minority that is cut off may campaign for ever, while the others have a leader.
 	if u == nil || x.leader != nil && 2*len(u.Nodes) < len(x.nodes) {
 		return nil
 	}
@@ -260,6 +268,7 @@ func (x *ending) findProposal() *Unfinished {
 			continue // this log does not show what became of it
 		}
 		waiting := l.All(raftdiag.Proposing, n.commitAt.I, l.End().I+1)
+		// A rejection does not name its proposal. Pairing it with the oldest leaves the shortest wait.
 		if dropped := l.Count(raftdiag.ProposalDropped, n.commitAt.I, l.End().I+1); dropped < len(waiting) {
 			if u := x.waits(Proposal, n, 0, waiting[dropped]); u != nil {
 				return u.say("a proposal on node %s has been neither committed nor rejected", n.id)
@@ -278,6 +287,7 @@ func (x *ending) findStraggler() *Unfinished {
 		l := x.tenure.Lane
 		match, _ := x.tenure.Match(n.id)
 		since, isResponding := check.RespondsSince(x.tenure, n.id, x.patience)
+		// A member that is cut off may lag. One that has acknowledged the entries has them, and only its log ends early.
 		if !isResponding || match >= x.leader.commit {
 			continue
 		}
@@ -314,11 +324,13 @@ func (x *ending) findTimeouts() *Unfinished {
 	}
 	l, end := x.tenure.Lane, x.tenure.End
 	last, ok := l.Last(raftdiag.ProposalTimedOut, end)
+	// Proposals that follow the timeout may have succeeded.
 	if !ok || l.Count(raftdiag.Proposing, last.I, end) > 1 || l.Shows(raftdiag.Replied) > 0 {
 		return nil
 	}
 	u := &Unfinished{Work: Reply, Nodes: []raftdiag.NodeID{l.Node}, Since: last, Until: l.End(),
 		Says: fmt.Sprintf("the logs end while clients of leader %s time out", l.Node)}
+	// A client may time out during an election, and an old timeout says nothing about the end.
 	if last.I < x.tenure.Begin || u.age() > minPatience {
 		return nil
 	}
@@ -333,6 +345,7 @@ func FindLostCommits(before, after *timeline.Timeline) (commit raftdiag.Index, c
 	}
 	for _, l := range before.Lanes {
 		n, again := finalState(l), after.Lane(l.Node)
+		// A cluster without proposals has committed only the library's own entries, so no client has lost a write.
 		if again == nil || !again.BeginsWithBoot() || l.Shows(raftdiag.Proposing) == 0 {
 			continue
 		}

@@ -73,6 +73,7 @@ func (r *replay) explainFailure(all []*deviation, p *progress) (f failure) {
 	kind, named := testfail.Classify(r.options.Failure)
 	isService := r.testsService(kind)
 	fit := generic.Filter(all, func(d *deviation) bool {
+		// If the test's message names a node, a mistake between other nodes is not what it saw.
 		isElsewhere := named != "" && d.node.name() != named && (d.peer == nil || d.peer.name() != named)
 		mayBeReader := isService && d.rule == noApply // a service that does not read its channel looks the same
 		return causesOf[kind].has(d) && !isElsewhere && !mayBeReader
@@ -125,6 +126,7 @@ func (r *replay) isServing() bool {
 func (r *replay) findAgreed(all []*deviation, p *progress) (agreed index) {
 	kind, _ := testfail.Classify(r.options.Failure)
 	isDoubt := func(d *deviation) bool {
+		// A service that has failed its own check may stop reading, so a missing apply then raises no doubt about Raft.
 		isStuck := (d.rule == noResponse || d.rule == noApply && kind != testfail.Service) && !d.isCutOff && r.now-d.until < minTimeout
 		isVisible := slices.Contains(deliveryRules, d.rule) || slices.Contains([]*Rule{applyAgain, applyUncommitted, wrongIndex}, d.rule)
 		return isStuck || isVisible || r.isViolation(d)
@@ -174,6 +176,7 @@ func (result *Result) addStacks(r *replay, p *progress) {
 	if d.Certainty == raftdiag.Possible && p.confirmsHolder(d) {
 		d.Certainty = raftdiag.Likely
 	}
+	// A held mutex stops a node from acting, so a missing action is its effect and not a second mistake.
 	isSymptom := slices.ContainsFunc(result.Deviations, func(o raftdiag.Deviation) bool { return o.Explains && o.Rule == noResponse.Name }) ||
 		result.IsExplained() && slices.ContainsFunc(Rules, func(o *Rule) bool { return o.Name == result.Deviations[0].Rule && o.isOmission })
 	if result.Deviations = testfail.Merge(found, result.Deviations, isSymptom); testfail.IsFromStacks(result.Deviations[0]) {

@@ -45,6 +45,7 @@ func (r *replay) describeStall(x ranked, d *raftdiag.Deviation, w *watcher) *che
 	for _, h := range catalogue.Points {
 		incident.Finding(h).IsConsequence = true
 	}
+	// The first two points are no leader and a dropped proposal. Only a later one rules them out.
 	if leader, followers := r.findParties(x.deviation, w); leader != nil && slices.Index(catalogue.Points, point) > 1 {
 		incident.Leader = new(leader.name())
 		incident.RuleOut(catalogue.NoLeader, leader.phrase()+" was elected")
@@ -124,6 +125,7 @@ func (r *replay) weighEarlierStages(incident *check.Result, point *catalogue.Hyp
 	}
 	who, committed := cmp.Or(textIf(set == 0, "followers"), phrase.Nodes(r.names(set))), r.highestCommit()
 	weigh(catalogue.NoBroadcast, sent > 0, "leader %s sent %s to %s", leader.name(), phrase.CountOf(sent, "request"), who)
+	// Tests drop some messages on purpose, so a stage works if more than half get through.
 	weigh(catalogue.NoResponse, 2*responses > received, "%s sent %s", who, phrase.CountOf(responses, "response"))
 	weigh(catalogue.NoDelivery, 2*received > sent && (responses == 0 || 2*returned > received), "%s%s arrived",
 		phrase.CountOf(received, "request"), textIf(responses > 0, " and "+phrase.CountOf(returned, "response")))

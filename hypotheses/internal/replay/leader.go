@@ -86,6 +86,7 @@ func (r *replay) becomeLeader(n *node, t term, action Part) {
 		r.election(t).winner, r.leaderships = l, appendRecent(r.leaderships, l, mostLeaderships)
 	}
 	r.raiseTerm(n, t, campaignPart, r.line)
+	// Winning ends these duties without blame, however late: a majority suffices, and a leader has no election timer.
 	n.obligations = slices.DeleteFunc(n.obligations, func(d deviation) bool {
 		return d.rule == noCampaign || d.rule == noVoteRequest || d.rule == winUnused
 	})
@@ -163,6 +164,7 @@ func (r *replay) propose(n *node, e *raftdiag.Event) {
 func (r *replay) refuseCommand(n *node, e *raftdiag.Event) {
 	// A running handler may have made it a follower before any line shows that.
 	mayStepDown := len(n.inbox) > 0 || e.Term > n.term
+	// A command may be refused at the very moment of the election, before the role is set.
 	if !mayStepDown && r.isEstablishedLeader(n) && r.now > n.leads.since {
 		r.deviate(n, commandRefused, deviation{also: stepDownPart, because: n.leads.at})
 	}
@@ -184,6 +186,7 @@ func (r *replay) replicate(n, peer *node, m *message) {
 	switch {
 	case m.end <= n.log.last:
 	case !r.tracesLogChanges():
+		// Without lines about the log, the request is the only sign of its new entries.
 		r.setLog(n, n.log.upTo(m.end), nil)
 		m.log = n.log
 	case n.soon(r.logKind(), func(e raftdiag.Event) bool { return e.Last >= m.end }): // a leader may send while it saves
@@ -277,6 +280,7 @@ func (r *replay) checkCatchUp(n, peer *node, q *request) {
 	} else {
 		n.endStreak(entriesWithheld, peer)
 	}
+	// A follower can be told to commit only as far as its log is known to match (figure 2).
 	if max(peer.commit, q.confirms()) < min(q.sent.ownCommit, f.matched) {
 		r.repeat(n, commitWithheld, deviation{peer: peer, request: q, site: q.sent.at, want: entry{index: q.sent.ownCommit}})
 	} else {

@@ -61,6 +61,7 @@ func (r *replay) mayBeMajority(n *node, s nodeSet) bool {
 
 // isMajority reports whether some nodes are certainly a majority for n. Obligations use it.
 func (r *replay) isMajority(n *node, s nodeSet) bool {
+	// Without a configuration any traced node may vote, so all of them count.
 	if n.config == nil {
 		return 2*s.size() > len(r.nodes)
 	}
@@ -71,5 +72,6 @@ func (r *replay) isMajority(n *node, s nodeSet) bool {
 	if n.former != nil && n.isChangingMembers() && !winsAmong(n.former.Voters) {
 		return false
 	}
+	// Joint consensus needs separate majorities of the old and the new voters (section 6).
 	return winsAmong(n.config.Voters) && winsAmong(n.config.VotersOutgoing)
 }

@@ -234,6 +234,7 @@ func (r *replay) takeRequest(n, peer *node, m *message) (best *request) {
 		r.isIncomplete = r.isIncomplete || !m.isRejection && !isRepeat
 		return nil
 	}
+	// The sender has moved on to a later term, so the response may be to a newer request whose receipt is missing.
 	maySupersede := peer.term > best.term && r.now-best.time > slack
 	best.isGuessed = min(best.id, m.id) == 0 && (isAmbiguous || maySupersede)
 	// Some returns of a handler may not be traced, so much older requests are dropped.
@@ -248,6 +249,7 @@ func misfit(q *request, m *message) (score int) {
 	if m.isRejection && q.kind == raftdiag.MsgApp {
 		echoed = q.prev.index
 	}
+	// The index weighs more than the term, which a handler may copy into its reply before it adopts the request's.
 	if q.changesLog() && m.end != echoed {
 		score += 2
 	}

@@ -145,6 +145,7 @@ func (r *replay) tick(n *node) {
 			r.start = e.Time
 		}
 		at := time.Duration(e.Time + n.skew - r.start)
+		// A message cannot arrive before it was sent, so the receiver's clock is behind by at least the difference.
 		if n.awaits.OK() && at < r.now {
 			n.skew += raftdiag.Stamp(r.now - at)
 		}

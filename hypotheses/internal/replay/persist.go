@@ -28,6 +28,7 @@ func (n *node) promise(m *message) {
 		n.voteIn(m.term).isDelivered = true
 	}
 	q := m.request
+	// A refusal promises nothing, and a guessed pairing must not prove a broken promise.
 	if q == nil || q.isRefused || q.isGuessed {
 		return
 	}
@@ -37,6 +38,7 @@ func (n *node) promise(m *message) {
 	switch {
 	case q.kind == raftdiag.MsgVote:
 		n.voteIn(q.term).isDelivered = true
+	// A later leader may replace an acknowledged entry (section 5.3), which ends the promise of it.
 	case q.kind == raftdiag.MsgApp && (q.end > n.promisedEntry.index || !n.log.holds(n.promisedEntry.entry)):
 		n.promisedEntry = promise{q.source().at(q.end), m.at}
 	}
@@ -85,6 +87,7 @@ func (r *replay) checkTermSaved(n *node) {
 }
 
 func (r *replay) checkVoteSaved(n *node, handler Part) {
+	// A node that has saved a later term can never vote in this one again.
 	hasVote := func(s termAndVote) bool { return s.term > n.term || s.term == n.term && s.vote != 0 }
 	if hasVote(n.saved.termAndVote) || n.unsavedVote != nil || !r.covers(coversSaves) {
 		return
@@ -130,6 +133,7 @@ func (r *replay) boot(n *node, e *raftdiag.Event) {
 		r.checkLogRestored(n, log, before)
 		r.checkTermRestored(n, e, before)
 	} else if n.inherited = log.last; !e.Has(raftdiag.HasLast) && state.term > 0 {
+		// It has run before and does not say where its log ends, so any index may be committed.
 		n.inherited = mostIndex
 	}
 	n.term, n.log, n.shownLog, n.logAt, n.saved = state.term, log, log, r.line, savedState{state, log.tip()}

@@ -93,6 +93,7 @@ func (p *progress) observe(n *node) {
 
 func (p *progress) acknowledge(leader, peer *node, i index) {
 	r, c, d := p.r, &p.awaited, &p.nodes[peer.number].acks
+	// A follower that has the leader's whole log rightly acknowledges the same index again.
 	if d.want.index != i+1 || leader.log.last <= i {
 		*d = deviation{rule: entriesWithheld, also: progressPart, peer: peer, want: entry{index: i + 1}, at: r.line, time: r.now}
 	}
@@ -148,6 +149,7 @@ func (p *progress) isOvercome(d *deviation) bool {
 	if d.rule == noHeartbeat && d.isCutOff {
 		return d.elapsed <= p.nodes[d.peer.number].pause
 	}
+	// Once every node has applied a command that was proposed after d, the test cannot still be waiting because of d.
 	return !slices.ContainsFunc(p.r.nodes, func(n *node) bool { return p.nodes[n.number].newest <= d.until })
 }
 

@@ -54,9 +54,9 @@ func (r *replay) isIdle(d *deviation) bool {
 	switch {
 	case d.leader != nil: // an early commit does no harm once a majority has acknowledged it, and an entry of the leader's term
 		return r.isMajority(d.node, r.acknowledgers(d.leader, max(d.damage.last, d.leader.firstOwnIndex())))
-	case d.rule == voteRefused || d.rule == noVoteRequest:
+	case d.rule == voteRefused || d.rule == noVoteRequest: // an election that was won did not need this vote
 		return r.election(d.term).winner != nil
-	case d.isStreak:
+	case d.isStreak: // heartbeats may repeat for as long as nothing waits
 		return d.busy < r.rounds
 	}
 	return d.wasUndone || d.seemsHarmless && !d.misledPeer
@@ -155,13 +155,14 @@ func (r *replay) explainHarm(h harm, all []*deviation) failure {
 // listStalls returns what the cluster was failing to do since a time, the best description first.
 func (r *replay) listStalls(since time.Duration) []stall {
 	recent := generic.Filter(r.leaderships, func(l *leadership) bool { return l.until >= since })
+	// Among several recent leaders, one is stable only if it has outlasted an election timeout by a margin.
 	isStable := func(l *leadership) bool {
 		return r.now-l.until < r.patience() && (len(recent) == 1 || l.until-l.since > r.patience()*3/2)
 	}
 	switch {
 	case slices.ContainsFunc(recent, isStable):
 		return []stall{stuckWrite, unstableLeaders, noLeader}
-	case len(recent) >= 3:
+	case len(recent) >= 3: // a single change of leader is the normal result of a fault
 		return []stall{unstableLeaders, stuckWrite, noLeader}
 	}
 	return []stall{noLeader, unstableLeaders, stuckWrite}
@@ -197,6 +198,7 @@ func (r *replay) explain(fit []*deviation) failure {
 			return f
 		}
 	}
+	// The test has waited since the last apply, but for no less and no more than tests usually do.
 	return r.explainStall(fit, max(min(r.progressed, r.now-shortestWait), r.now-longestWait))
 }
 

@@ -118,6 +118,7 @@ func (r *replay) findViolation(x ranked) *deviation {
 
 func (result *Result) addViolation(r *replay, d *deviation) {
 	nodes := nodeSet(0).with(d.node)
+	// The rival of these two rules is the candidate that got the vote, which did nothing wrong.
 	if d.rival != nil && d.rule != doubleVote && d.rule != voteForgotten {
 		nodes = nodes.with(d.rival)
 	}

@@ -43,7 +43,7 @@ func (r *replay) watch(d *deviation) *watcher {
 func (w *watcher) observe(n *node) {
 	e, step := &n.head, w.r.line.step
 	isDuring := w.r.now >= w.d.time-slack && w.r.now <= w.d.until
-	if isAfterDamage := w.d.rule.IsMust && step > w.d.at.step; isDuring || isAfterDamage {
+	if isDuring || w.d.rule.IsMust && step > w.d.at.step { // damage outlasts the step that does it
 		w.count(e)
 	}
 	var m *message

@@ -128,6 +128,7 @@ func (r *replay) checkCandidateAdopts(n *node, q *request) {
 
 func (r *replay) checkResponseTerm(n *node, q *request, m *message) {
 	d := deviation{request: q, got: entry{term: m.term}, want: entry{term: q.ownTerm}, because: n.raised.at}
+	// A response with the node's own term is truthful. The mistake is then in the handler that did not adopt the higher one.
 	if m.term > 0 && m.term == n.shown.term {
 		d.also, d.site = n.raised.handler, n.raised.at
 		n.oldTerm = r.deviate(n, oldTermKept, d)
@@ -152,6 +153,7 @@ func (r *replay) receiveResponse(n *node, h header, m *message, handler Part) *r
 	if n.handler = handler; h.term > max(n.term, n.newerTerm.term) {
 		n.newerTerm = termChange{h.term, handler, r.line, r.now}
 	}
+	// A response to a request of an earlier term must be dropped, so it creates no obligation.
 	if q := m.request; q != nil && h.term <= q.term && q.term == n.term {
 		return q
 	}

@@ -129,6 +129,7 @@ func newTrace(lanes []*timeline.Lane) *trace {
 		if boot.Trace.Tracer != nil {
 			t.tracer = *boot.Trace.Tracer
 		}
+		// A trace that begins after the boot lacks the earlier entries and votes.
 		t.dropUnless(boot.Kind == raftdiag.Booted, coversLog|coversElections)
 		t.dropUnless(boot.Has(raftdiag.HasLast), coversLog)
 		hasClock = hasClock || lastEvent(l).Time != start
@@ -147,6 +148,7 @@ func newTrace(lanes []*timeline.Lane) *trace {
 	}
 	t.dropUnless(hasClock, coversClock)
 	t.dropUnless(count(lanes, timeline.Out, raftdiag.MsgVote) > 0, coversElections)
+	// A program may keep its state only in memory, or not trace its saves.
 	t.dropUnless(t.shows(raftdiag.HardStateSaved), coversSaves)
 	for name, bit := range coverageNames {
 		isDeclared := t.tracer.Covers == nil || slices.Contains(t.tracer.Covers, name)

@@ -111,7 +111,8 @@ func recordCall(site int, owner, to interface{}, h Header) int64 {
 	serial++
 	h[HeaderTag] = -serial
 	for n := nodes; n != nil; n = n.older {
-		if isSender := n.has(owner) || owner == nil && n.id == h[HeaderFrom]; !isSender {
+		isSender := n.has(owner) || owner == nil && n.id == h[HeaderFrom]
+		if !isSender {
 			continue
 		}
 		if peer := n.raft.raftdiagPeer(to); peer >= 0 {

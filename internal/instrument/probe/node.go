@@ -85,7 +85,8 @@ func (n *node) read() (s State) {
 	return s
 }
 
-// tail returns the last terms of the log, run-length encoded from its end.
+// tail returns the last terms of the log, run-length encoded from its end. It runs at each commit and must fit the buffer of
+// emit, so it is bounded; an older entry is traced without its term.
 //
 //go:norace
 func (n *node) tail(length int) (runs []int64) {

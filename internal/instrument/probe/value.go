@@ -25,7 +25,7 @@ func Number(x interface{}) int64 {
 }
 
 // Hash returns a hash of a command that is the same before and after a transfer by gob: pointers are followed,
-// unexported fields are ignored, and all empty values give 0.
+// unexported fields are ignored, and all empty values give 0. The limit on depth ends cyclic values.
 func Hash(command interface{}) int64 { return hashValue(reflect.ValueOf(command), 12) }
 
 func hashValue(v reflect.Value, depth int) (sum int64) {

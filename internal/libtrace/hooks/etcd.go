@@ -118,9 +118,11 @@ func (t *raftdiagTracer) readLog(index uint64) (first, last, term uint64, ok boo
 	if err == nil {
 		last, err = storage.LastIndex()
 	}
+	// Storage.Term is defined only from FirstIndex-1 to LastIndex, and some implementations panic outside that range.
 	if err == nil && index > 0 && first <= index+1 && index <= last {
 		term, err = storage.Term(index)
 	}
+	// ErrUnavailable says that the entry is missing. Any other error, such as a concurrent compaction, proves nothing.
 	return first, last, term, err == nil || err == ErrUnavailable
 }
 
@@ -142,6 +144,7 @@ func (t *raftdiagTracer) beginReport(op string, peer uint64, hasFailed bool) {
 
 // opOf returns the operation that a message stands for. A Node passes most calls to its goroutine as messages.
 func (t *raftdiagTracer) opOf(m *pb.Message) string {
+	// A proposal or a read that a follower has forwarded has a recipient, and is a step like any other.
 	isOwn, entries := m.GetTo() == None, m.GetEntries()
 	switch name := raftdiagTypeOf(m); {
 	case name == "MsgStorageAppendResp":
@@ -162,7 +165,7 @@ func (t *raftdiagTracer) opOf(m *pb.Message) string {
 		return "propose_conf_change"
 	case name == "MsgProp" && isOwn:
 		return "propose"
-	case m.GetFrom() == t.id && m.GetTo() == t.id:
+	case m.GetFrom() == t.id && m.GetTo() == t.id: // a node acknowledges its own writes and votes, without the transport
 		return "step_own"
 	}
 	return "step"
@@ -180,7 +183,7 @@ func (t *raftdiagTracer) beginStep(m *pb.Message) {
 		for i, w := range t.writes {
 			if *w.response == [3]uint64{m.GetTerm(), m.GetIndex(), m.GetLogTerm()} {
 				t.noteStored(w)
-				t.writes = t.writes[i+1:]
+				t.writes = t.writes[i+1:] // the program must store writes in order, so earlier ones are done
 				break
 			}
 		}
@@ -198,6 +201,7 @@ func (t *raftdiagTracer) beginReady() {
 	if t.taken.response != nil {
 		t.writes = append(t.writes, t.taken)
 	}
+	// A Node's loop must keep ticking. A RawNode may be left alone once its Ready is advanced.
 	if t.isHeld || t.isNode {
 		t.watch.begin()
 	}

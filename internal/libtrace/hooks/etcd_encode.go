@@ -26,7 +26,7 @@ func (t *raftdiagTracer) offer(rd *Ready) {
 					w.response = &[3]uint64{response.GetTerm(), response.GetIndex(), response.GetLogTerm()}
 				}
 			}
-		case "MsgAppResp", "MsgVoteResp", "MsgPreVoteResp":
+		case "MsgAppResp", "MsgVoteResp", "MsgPreVoteResp": // these must wait until the Ready is durable
 			persisted = persisted.comma().message(m)
 		default:
 			b = b.comma().message(m)

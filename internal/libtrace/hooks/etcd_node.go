@@ -7,7 +7,8 @@ import (
 	"unsafe"
 )
 
-// raftdiagCallers has the last caller of each method of a Node. The runtime's lock guards it.
+// raftdiagCallers has the last caller of each method of a Node. The runtime's lock guards it, so it cannot be a map.
+// It needs a slot for each operation that hookNode or opOf names.
 type raftdiagCallers [16]struct {
 	op    string
 	at    raftdiagSite

@@ -73,6 +73,7 @@ func (r *Raft) raftdiagStarted() {
 		index, _ := r.getLastSnapshot()
 		t.call(t.at, "start", raftdiagServers(r.configurations.latest).num("index", index))
 		t.call(t.locate(r.logs, "GetLog"), "declare", raftdiagJSON(nil).text("method", "LogStore.GetLog"))
+		// The function BootstrapCluster runs before NewRaft, and leaves exactly entry 1 of term 1.
 		if at, ok := raftdiagFindBootstrap(r.logs); r.getCurrentTerm() == 1 && r.getLastIndex() == 1 {
 			if !ok {
 				at = t.at
@@ -84,6 +85,7 @@ func (r *Raft) raftdiagStarted() {
 }
 
 // raftdiagBootstraps has the latest calls of the function BootstrapCluster, which precede their nodes, by the address of the store.
+// Its size is prime because addresses are aligned. A collision loses only the location of a call.
 var raftdiagBootstraps [61]struct {
 	store uintptr
 	at    raftdiagSite
@@ -163,7 +165,7 @@ func (r *Raft) raftdiagConfigured() {
 
 func raftdiagChange(c configurationChangeRequest) raftdiagJSON {
 	method := c.command.String()
-	if method == "AddStaging" {
+	if method == "AddStaging" { // older versions' name for what AddVoter requests
 		method = "AddVoter"
 	}
 	b := raftdiagJSON(nil).text("method", method).num("peer", raftdiagID(c.serverID))

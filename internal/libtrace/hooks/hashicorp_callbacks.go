@@ -21,7 +21,9 @@ const (
 	raftdiagNotifying
 )
 
-var raftdiagWatched = [...]string{"FSM.Apply", "FSM.Snapshot", "FSMSnapshot.Persist", "FSM.Restore", "LogStore.StoreLogs", "Config.NotifyCh"}
+var raftdiagWatched = [...]string{
+	"FSM.Apply", "FSM.Snapshot", "FSMSnapshot.Persist", "FSM.Restore", "LogStore.StoreLogs", "Config.NotifyCh",
+}
 
 func (t *raftdiagTracer) claim(work int) {
 	if t != nil {
@@ -45,7 +47,7 @@ func (t *raftdiagTracer) run(work int, receiver interface{}, fields raftdiagJSON
 	err := call()
 	t.watches[work].end()
 	var at raftdiagSite
-	if err != nil || !isFrequent {
+	if err != nil || !isFrequent { // locate uses reflection, which is too slow for every entry
 		at = t.locate(receiver, method)
 	}
 	if isFrequent {
@@ -65,6 +67,7 @@ func (t *raftdiagTracer) result(receiver interface{}, method string, fields raft
 
 // locate returns the declaration of a method. For one of the library or of a dependency, it returns the call of NewRaft.
 func (t *raftdiagTracer) locate(receiver interface{}, method string) raftdiagSite {
+	// Through a pointer, a method with a value receiver is a generated wrapper without a source file.
 	for typ := reflect.TypeOf(receiver); typ != nil; typ = typ.Elem() {
 		if m, ok := typ.MethodByName(method[strings.IndexByte(method, '.')+1:]); ok {
 			at := raftdiagSite{m.Func.Pointer() + 1} // like a return address
@@ -124,7 +127,7 @@ func (r *Raft) raftdiagApplyBatch(apply func([]*Log) []interface{}, entries []*L
 
 func (r *Raft) raftdiagSnapshot() (s FSMSnapshot, err error) {
 	_ = r.raftdiag.run(raftdiagSnapshotting, r.fsm, nil, func() error {
-		if s, err = r.fsm.Snapshot(); err == ErrNothingNewToSnapshot {
+		if s, err = r.fsm.Snapshot(); err == ErrNothingNewToSnapshot { // an FSM may decline
 			return nil
 		}
 		return err
@@ -151,7 +154,8 @@ func (f raftdiagRestorer) Restore(data io.ReadCloser) error {
 	return f.t.run(raftdiagRestoring, f.FSM, fields, func() error { return f.FSM.Restore(data) })
 }
 
-func (r *Raft) raftdiagCreate(v SnapshotVersion, index, term uint64, c Configuration, cIndex uint64, trans Transport) (SnapshotSink, error) {
+func (r *Raft) raftdiagCreate(v SnapshotVersion, index, term uint64, c Configuration, cIndex uint64,
+	trans Transport) (SnapshotSink, error) {
 	sink, err := r.snapshots.Create(v, index, term, c, cIndex, trans)
 	return sink, r.raftdiag.result(r.snapshots, "SnapshotStore.Create", raftdiagIndex(index), err)
 }
@@ -161,7 +165,7 @@ func (r *Raft) raftdiagClose(sink SnapshotSink) error {
 	err, isMissing := sink.Close(), false
 	if own, ok := sink.(*FileSnapshotSink); ok && err == nil {
 		_, statErr := os.Stat(filepath.Join(own.store.path, own.ID()))
-		_, storeErr := os.Stat(own.store.path)
+		_, storeErr := os.Stat(own.store.path) // a test's cleanup may have removed the whole store
 		isMissing = os.IsNotExist(statErr) && storeErr == nil
 	}
 	return r.raftdiag.result(sink, "SnapshotSink.Close", raftdiagJSON(nil).flag("failed", isMissing), err)

@@ -75,6 +75,7 @@ func raftdiagLabel(key string) (value string) {
 //
 //go:norace
 func raftdiagStart(id uint64) *raftdiagNode {
+	// Parallel tests share the environment, so the label comes first. A child process has only the variable.
 	dir := raftdiagLabel(raftdiagDirLabel)
 	if dir == "" {
 		dir = raftdiagEnv(raftdiagDirVariable)
@@ -90,6 +91,7 @@ func raftdiagStart(id uint64) *raftdiagNode {
 		f = f.next
 	}
 	if f == nil {
+		// A goroutine may start a node after its test has ended, and nothing would collect that file.
 		if dir == "" || raftdiagExists(dir+"/"+raftdiagFinished) {
 			return nil
 		}
@@ -169,7 +171,7 @@ func (f *raftdiagFile) write(p []byte) {
 	*(*uintptr)(unsafe.Pointer(&fd)) = f.fd
 	if !f.isEnded {
 		n, _ := syscall.Write(fd, p)
-		f.room, f.isEnded = f.room-int64(n), n != len(p)
+		f.room, f.isEnded = f.room-int64(n), n != len(p) // a trace may end early, but must have no gap
 	}
 }
 

@@ -77,6 +77,7 @@ func raftdiagPulse() {
 			*link = f.next
 			continue
 		}
+		// The pulse runs on the real clock, whose times would not fit a simulated trace.
 		if link = &f.next; f.running == 0 || f.isSimulated || f.isEnded {
 			continue
 		}
@@ -117,6 +118,7 @@ func raftdiagDump(due *raftdiagWatch) {
 		if n := w.node; w.isDue() && !n.isStopped { // or the work has ended meanwhile
 			b := raftdiagJSON(nil).open().num("instance", n.instance).text("op", "overdue").text("method", w.method)
 			b = b.num("waited_ms", uint64(w.periods-2)*uint64(raftdiagPeriod/time.Millisecond)).num("goroutine", w.goroutine)
+			// A loop that has just asked for the Ready channel is turning, wherever the dump happens to find it.
 			b = b.flag("polling", w.periods-w.polled <= raftdiagPatience/2)
 			n.file.dumped += size
 			n.file.writeCall(n.id, append(b, fields...))

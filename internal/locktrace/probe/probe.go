@@ -65,6 +65,7 @@ func (l raftdiagLocker) RUnlock() { l.address().remove(l); l.Mutex.(*raftdiagSyn
 
 type raftdiagCond struct{ *raftdiagSync.Cond }
 
+// Wait ends the hold for as long as it waits, because the mutex is then free.
 func (c raftdiagCond) Wait() {
 	l := raftdiagLocker{Mutex: c.L}
 	at := l.address().remove(l)
@@ -96,7 +97,8 @@ func (m *raftdiagMutex) add(at raftdiagLocker, isShared bool) {
 	t := &raftdiagHolds
 	for i := t.size - 1; i >= 0; i-- {
 		// An exclusive lock proves that earlier holds of this mutex have ended, even if their unlock was not traced.
-		if isStale := t.list[i].mutex == m && !isShared; isStale || i == 0 && t.size == len(t.list) {
+		isStale := t.list[i].mutex == m && !isShared
+		if isStale || i == 0 && t.size == len(t.list) { // a full table cannot grow without append, so the oldest goes
 			t.drop(i)
 		}
 	}
@@ -212,6 +214,7 @@ func (w *raftdiagLockWatchdog) dump() {
 		if raftdiagPath.Dir(h.at.File) == "." {
 			h.at.File = raftdiagPath.Join(raftdiagPath.Dir(self), h.at.File)
 		}
+		// A hold that only one tick has seen may have lasted for an instant.
 		if ticks := w.ticks[h.number]; ticks > 1 {
 			w.written[h.number] = true
 			text += "held " + itoa(h.number) + " " + address(raftdiagUnsafe.Pointer(h.mutex)) + " " + itoa(ticks*raftdiagTickMillis) + " " +

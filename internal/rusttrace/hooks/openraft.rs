@@ -149,6 +149,7 @@ impl Span {
 
     pub fn child(self, real: ::tracing::Span, level: Level, name: &str, fields: Fields<'_>) -> Span {
         let mut scope = self.scope;
+        // Events at TRACE are not recorded, so neither are spans at that level.
         if level <= Level::DEBUG {
             scope.spans = match render(fields).trim_start() {
                 "" => format!("{}{name}:", scope.spans).into(),

@@ -142,6 +142,7 @@ impl Node {
         let due = self.0.as_ref().filter(|instance| {
             let (count, recorded) = &mut *lock(&instance.polls);
             let time = now();
+            // The system clock may step back, which must not stop the recording.
             let is_due = time < *recorded || time - *recorded >= POLL_INTERVAL;
             *count += 1;
             if is_due {
@@ -406,6 +407,7 @@ impl Call {
     fn stored(&mut self, store: &impl Storage, wanted: ReadBack) {
         if wanted.index > 0 {
             if let (Ok(first), Ok(last)) = (store.first_index(), store.last_index()) {
+                // Storage::term is defined only from first_index - 1 to last_index.
                 let is_in_range = first <= wanted.index + 1 && wanted.index <= last;
                 let term = is_in_range.then(|| store.term(wanted.index).unwrap_or(0));
                 self.put("stored_log", &[first, last, term.unwrap_or(0)][..]);

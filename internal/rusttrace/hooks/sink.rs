@@ -111,6 +111,7 @@ impl Origin {
         thread_local!(static IS_ANNOUNCED: Cell<bool> = const { Cell::new(false) });
         let path = env::current_exe().unwrap_or_default();
         let program = path.file_stem().unwrap_or_default().to_string_lossy();
+        // Cargo ends the name of a test binary with a hash. No other program's output may change.
         let is_test = program
             .rsplit_once('-')
             .is_some_and(|(_, hash)| hash.len() == 16 && hash.bytes().all(|b| b.is_ascii_hexdigit()));

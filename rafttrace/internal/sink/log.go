@@ -51,7 +51,7 @@ func open(w io.Writer, node uint64, name string, isHidden bool) *Log {
 	switch out := w.(type) {
 	case *File:
 		out.adopt(l)
-	case *os.File:
+	case *os.File: // it has a lock of its own
 	default:
 		if w == io.Discard {
 			return nil
