@@ -185,7 +185,7 @@ func (l *Logs) addInputs(r *raftdiag.Report) *raftdiag.Report {
 	nameWriters(r)
 	r.Notes = append(r.Notes, l.Notes...)
 	if names := l.Timelines.Names; len(names) > 0 {
-		nodenames.Restore(r, names)
+		nodenames.Restorer(names).Report(r)
 	}
 	if slices.ContainsFunc(l.Inputs, func(in raftdiag.Input) bool {
 		return in.Format == "events" && phrase.ParseTime(in.First).Year() == 1970

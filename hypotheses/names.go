@@ -13,7 +13,7 @@ func nameNodes(g *raftdiag.Group, names raftdiag.NodeNames) {
 	if len(names) == 0 {
 		return
 	}
-	nodenames.Restore(g, names)
+	nodenames.Restorer(names).Group(g)
 	slices.Sort(g.Voters)
 	slices.SortFunc(g.Nodes, func(a, b raftdiag.NodeState) int { return cmp.Compare(a.Node, b.Node) })
 	slices.SortFunc(g.Members, func(a, b raftdiag.MemberState) int { return cmp.Compare(a.Name, b.Name) })

@@ -1,38 +1,191 @@
 // Package nodenames restores the names of nodes in a report. The judges know a named node only by the hash of its name.
+//
+// It changes the fields that name nodes and the sentences that may mention them, but no file name, quoted line or source code.
 package nodenames
 
 import (
-	"reflect"
+	"slices"
 
 	"github.com/raftdiag/raftdiag"
 )
 
-// Restore replaces the hashes in every string that the pointer p leads to, except file names and quoted lines.
-func Restore(p any, names raftdiag.NodeNames) { walk(reflect.ValueOf(p), names) }
+// A Restorer replaces hashes by the names that it holds.
+type Restorer raftdiag.NodeNames
 
-func walk(v reflect.Value, names raftdiag.NodeNames) {
-	switch v.Kind() {
-	case reflect.String:
-		if text := names.Replace(v.String()); text != v.String() { // other groups may be reading it
-			v.SetString(text)
+// Report restores the names in r and in its groups.
+func (n Restorer) Report(r *raftdiag.Report) {
+	n.texts(&r.Summary, &r.Headline)
+	n.lists(&r.Notes)
+	n.answer(r.Answer)
+	each(r.Groups, n.Group)
+	each(r.Harmless, n.harmless)
+	each(r.Inputs, func(in *raftdiag.Input) { n.texts(in.Node) })
+	each(r.HealthyGroups, func(g *raftdiag.HealthyGroup) { n.texts(&g.Summary) })
+}
+
+// Group restores the names in g.
+func (n Restorer) Group(g *raftdiag.Group) {
+	n.texts(&g.Summary, &g.Headline)
+	n.lists(&g.Voters)
+	n.answer(g.Answer)
+	n.question(g.ToDecide)
+	n.ledgers(&g.Ledgers)
+	n.replay(g.Replay)
+	each(g.Hypotheses, n.finding)
+	each(g.Episodes, n.episode)
+	each(g.Members, n.member)
+	each(g.Lanes, func(l *raftdiag.Lane) {
+		n.texts(&l.Node)
+		each(l.Troubles, func(c *raftdiag.Complaint) {
+			n.texts(&c.Says)
+			n.lists(&c.Peers)
+		})
+	})
+	each(g.Messages, func(m *raftdiag.MessageRow) { n.texts(&m.From, &m.To) })
+	each(g.Nodes, func(s *raftdiag.NodeState) {
+		n.texts(&s.Node, &s.Summary)
+		n.lists(&s.Also, &s.OwnWords)
+	})
+	each(g.Violations, func(v *raftdiag.Violation) {
+		n.texts(&v.Summary, &v.Remedy, &v.Title)
+		n.lists(&v.Nodes)
+		each(v.Evidence, n.quote)
+	})
+	each(g.Notes, func(note *raftdiag.Note) {
+		n.texts(&note.Summary)
+		each(note.Evidence, n.quote)
+	})
+	each(g.History, func(h *raftdiag.HistoryRow) {
+		n.texts(&h.Says)
+		each(h.Nodes, func(c *raftdiag.NodeCount) { n.texts(&c.Node) })
+	})
+}
+
+func (n Restorer) answer(a *raftdiag.Answer) {
+	if a == nil {
+		return
+	}
+	n.texts(&a.Headline, &a.Because, &a.Detail)
+	n.lists(&a.Nodes, &a.CauseNodes, &a.Also, &a.Unknown)
+	n.claim(a.Claim)
+	each(a.Withdrawn, n.claim)
+	each(a.Proof, n.quote)
+	each(a.Harmless, n.harmless)
+	each(a.Deviations, n.deviation)
+	each(a.Members, n.member)
+	each(a.Bugs, func(b *raftdiag.KnownBug) { n.quote(&b.Shown) })
+	each(a.Steps, func(s *raftdiag.AnswerStep) {
+		n.texts(&s.Says, s.On, s.When)
+		n.lists(&s.Run)
+		if h := s.Heading; h != nil {
+			n.texts(&h.Title, &h.Destroys, &h.NotWhen, &h.Keep)
 		}
-	case reflect.Pointer:
-		walk(v.Elem(), names)
-	case reflect.Slice:
-		if v.Type().Elem().Kind() == reflect.String && v.Len() > 0 { // it may be the catalogue's own list
-			v.Set(reflect.AppendSlice(reflect.Zero(v.Type()), v))
+	})
+	if d := a.Data; d != nil {
+		n.texts(&d.Says)
+		n.lists(&d.Keep)
+		each(d.Nodes, func(d *raftdiag.NodeData) { n.texts(&d.Node) })
+	}
+	if a.UnknownError != nil {
+		n.quote(&a.UnknownError.Last)
+	}
+}
+
+func (n Restorer) episode(e *raftdiag.Episode) {
+	n.texts(e.Leader, &e.Summary, &e.Headline, &e.Remedy, &e.Assumes)
+	n.question(e.ToDecide)
+	each(e.Hypotheses, n.finding)
+	each(e.Causes, func(c *raftdiag.Cause) {
+		n.texts(&c.Summary, &c.Remedy, &c.Title)
+		n.lists(&c.Nodes)
+		each(c.Evidence, n.quote)
+	})
+	each(e.Followers, func(p *raftdiag.Place) {
+		n.texts(&p.Node, &p.Summary)
+		each(p.Evidence, n.quote)
+	})
+	each(e.Remedies, func(r *raftdiag.Remedy) {
+		n.texts(&r.Title, &r.Destroys, &r.NotWhen, &r.Keep, &r.If, &r.When)
+		each(r.Steps, func(s *raftdiag.RemedyStep) { n.texts(&s.Run, &s.Does, &s.Destroys, &s.On, &s.Place) })
+	})
+}
+
+func (n Restorer) ledgers(l *raftdiag.Ledgers) {
+	each(l.Pairs, func(p *raftdiag.PairRow) { n.texts(&p.From, &p.To) })
+	each(l.Clocks, func(c *raftdiag.ClockRow) { n.texts(&c.From, &c.To) })
+	each(l.Leadership, func(t *raftdiag.TermRow) {
+		n.texts(t.Leader, &t.Ended)
+		n.lists(&t.Candidates, &t.Grants, &t.Refusals)
+	})
+	each(l.Membership, func(m *raftdiag.MemberRow) {
+		n.texts(&m.Node)
+		n.lists(&m.Voters)
+	})
+}
+
+func (n Restorer) replay(r *raftdiag.Replay) {
+	if r == nil {
+		return
+	}
+	each(r.Deviations, n.deviation)
+	each(r.Errors, n.quote)
+	if r.Scene != nil {
+		each(r.Scene.Nodes, func(s *raftdiag.SceneNode) { n.texts(&s.Node) })
+		each(r.Scene.Steps, func(s *raftdiag.SceneStep) { n.texts(&s.From, &s.To) })
+	}
+}
+
+func (n Restorer) deviation(d *raftdiag.Deviation) {
+	n.texts(&d.Node, &d.Summary, &d.Earlier, &d.NextStep)
+	n.lists(&d.Nodes)
+	each(d.Proof, n.quote)
+}
+
+func (n Restorer) finding(f *raftdiag.Finding) {
+	n.texts(&f.Summary, &f.Ask)
+	n.lists(&f.Missing)
+	each(f.Evidence, n.quote)
+}
+
+func (n Restorer) question(q *raftdiag.Question) {
+	if q != nil {
+		n.texts(&q.Logs, &q.Run, &q.Shows, &q.On, &q.Takes, &q.Heed, &q.Collect)
+	}
+}
+
+func (n Restorer) claim(c *raftdiag.Claim) {
+	if c != nil {
+		n.texts(&c.Reason)
+		n.lists(&c.Nodes)
+	}
+}
+
+func (n Restorer) quote(q *raftdiag.Quote)        { n.texts(&q.Node, &q.Says) }
+func (n Restorer) harmless(h *raftdiag.Harmless)  { n.quote(&h.First) }
+func (n Restorer) member(m *raftdiag.MemberState) { n.texts(&m.Name) }
+
+func (n Restorer) texts(texts ...*string) {
+	for _, p := range texts {
+		if p == nil {
+			continue
 		}
-		for i := range v.Len() {
-			walk(v.Index(i), names)
+		if text := raftdiag.NodeNames(n).Replace(*p); text != *p { // other groups may be reading it
+			*p = text
 		}
-	case reflect.Struct:
-		for i := range v.NumField() {
-			f := v.Type().Field(i)
-			isFile := f.Name == "Source" || f.Name == "Sources"
-			isQuoted := v.Type() == reflect.TypeFor[raftdiag.Quote]() && f.Name == "Text"
-			if f.IsExported() && !isFile && !isQuoted {
-				walk(v.Field(i), names)
-			}
+	}
+}
+
+func (n Restorer) lists(lists ...*[]string) {
+	for _, list := range lists {
+		if len(*list) > 0 {
+			*list = slices.Clone(*list) // it may be the catalogue's own
+			each(*list, func(text *string) { n.texts(text) })
 		}
+	}
+}
+
+func each[T any](list []T, visit func(*T)) {
+	for i := range list {
+		visit(&list[i])
 	}
 }

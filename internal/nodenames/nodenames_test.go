@@ -1,15 +1,59 @@
 package nodenames
 
 import (
+	"reflect"
+	"regexp"
+	"strings"
 	"testing"
 
 	"github.com/raftdiag/raftdiag"
 )
 
-func TestQuotedLinesStay(t *testing.T) {
-	id := raftdiag.HashName("east").String()
-	q := raftdiag.Quote{Source: id, Text: id, Says: id}
-	if Restore(&q, raftdiag.NodeNames{id: "east"}); q != (raftdiag.Quote{Source: id, Text: id, Says: "east"}) {
-		t.Errorf("got %+v", q)
+// unchanged matches the fields that hold constants, times, or text that is not raftdiag's own.
+var unchanged = regexp.MustCompile(`\b(` + strings.Join(strings.Fields(`
+	Sources? Group Rule Cause FailurePoint Mistake Gate Role Kind Type Versions Action
+	(Location|RelatedLocation|Stack|WithoutRaft|KnownBug|Harmless|ErrorLine|Life|RoleTime|Span|DayCount|Suspect)\.\w+
+	Group\.TestRun\b.* Group.Test Report.Schema Answer.(Since|Until|Means) Quote.(Text|Time) Heading.Origin
+	Input.(Format|First|Last|LastLine|Error) Deviation.(Parts|Call) NodeData.(ClusterID|Damage) MemberState.Joint
+	NodeState.(DataDir|PeerScheme|UnreadLog) Finding.ID (Finding|Violation|Cause|Note).Name Episode.(Start|End|MemberPoint)
+	Place.(Status|Passed) Remedy.Tried Question.Decides TermRow.(From|To) MemberRow.From ClockRow.Grade Replay.(Untraced|Contract)
+	Complaint.(From|To|Until) SceneNode.Injected SceneStep.Label HistoryRow.(First|Last) MessageRow.(Sent|Received)`), "|") + `)$`)
+
+// visitStrings gives each pointer and slice below v one value, and visits the plain strings.
+func visitStrings(v reflect.Value, path string, visit func(string, reflect.Value)) {
+	switch t := v.Type(); {
+	case t == reflect.TypeFor[string]():
+		visit(path, v)
+	case t.Kind() == reflect.Pointer:
+		if v.IsNil() {
+			v.Set(reflect.New(t.Elem()))
+		}
+		visitStrings(v.Elem(), path, visit)
+	case t.Kind() == reflect.Slice:
+		if v.IsNil() {
+			v.Set(reflect.MakeSlice(t, 1, 1))
+		}
+		visitStrings(v.Index(0), path, visit)
+	case t.Kind() == reflect.Struct:
+		for f, value := range v.Fields() {
+			if f.IsExported() {
+				visitStrings(value, path+" "+t.Name()+"."+f.Name, visit)
+			}
+		}
 	}
+}
+
+func TestEveryFieldIsRestoredOrListed(t *testing.T) {
+	r, id := &raftdiag.Report{}, raftdiag.HashName("east").String()
+	visitStrings(reflect.ValueOf(r), "", func(_ string, v reflect.Value) { v.SetString("node " + id) })
+	Restorer{id: "east"}.Report(r)
+	visitStrings(reflect.ValueOf(r), "", func(path string, v reflect.Value) {
+		want := "node east"
+		if unchanged.MatchString(path) {
+			want = "node " + id
+		}
+		if v.String() != want {
+			t.Errorf("%s is %q, want %q (hint: restore a new field, or list it in unchanged)", path, v, want)
+		}
+	})
 }
