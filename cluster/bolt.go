@@ -1,6 +1,7 @@
 package cluster
 
 import (
+	"cmp"
 	"encoding/binary"
 	"errors"
 	"fmt"
@@ -67,7 +68,7 @@ func (d *boltDisk) openGroup(group string, conf raftpb.ConfState) (groupDisk, er
 			return err
 		}
 		k := bootstrapState(conf)
-		return firstError(put(b, keySnapshot, &k.snap), put(b, keyConfState, &k.conf),
+		return cmp.Or(put(b, keySnapshot, &k.snap), put(b, keyConfState, &k.conf),
 			put(b, keyHardState, &k.hard), b.Put(keyApplied, bigEndian(k.applied)))
 	})
 }
@@ -75,7 +76,8 @@ func (d *boltDisk) openGroup(group string, conf raftpb.ConfState) (groupDisk, er
 func (s boltGroup) load() (k persisted, err error) {
 	err = s.db.View(func(tx *bbolt.Tx) error {
 		b := tx.Bucket(s.group)
-		if err := firstError(k.snap.Unmarshal(b.Get(keySnapshot)), k.hard.Unmarshal(b.Get(keyHardState)), k.conf.Unmarshal(b.Get(keyConfState))); err != nil {
+		if err := cmp.Or(k.snap.Unmarshal(b.Get(keySnapshot)), k.hard.Unmarshal(b.Get(keyHardState)),
+			k.conf.Unmarshal(b.Get(keyConfState))); err != nil {
 			return err
 		}
 		c := b.Bucket(keyEntries).Cursor()
@@ -98,7 +100,7 @@ func (s boltGroup) save(rd raft.Ready) error {
 		b := tx.Bucket(s.group)
 		if !raft.IsEmptySnap(rd.Snapshot) {
 			m := rd.Snapshot.Metadata
-			if err := firstError(put(b, keySnapshot, &rd.Snapshot), put(b, keyConfState, &m.ConfState), cut(b.Bucket(keyEntries), 0),
+			if err := cmp.Or(put(b, keySnapshot, &rd.Snapshot), put(b, keyConfState, &m.ConfState), cut(b.Bucket(keyEntries), 0),
 				b.Put(keyApplied, bigEndian(m.Index)), b.Put(keyState, rd.Snapshot.Data)); err != nil {
 				return err
 			}
@@ -128,7 +130,7 @@ func (s boltGroup) saveConf(cs raftpb.ConfState) error {
 func (s boltGroup) apply(index uint64, state []byte) error {
 	return s.db.Update(func(tx *bbolt.Tx) error {
 		b := tx.Bucket(s.group)
-		return firstError(b.Put(keyApplied, bigEndian(index)), b.Put(keyState, state))
+		return cmp.Or(b.Put(keyApplied, bigEndian(index)), b.Put(keyState, state))
 	})
 }
 
@@ -178,12 +180,12 @@ func (f boltDisks) empty(id uint64) error {
 		return tx.ForEach(func(_ []byte, b *bbolt.Bucket) error {
 			var hs raftpb.HardState
 			var conf raftpb.ConfState
-			if err := firstError(hs.Unmarshal(b.Get(keyHardState)), conf.Unmarshal(b.Get(keyConfState))); err != nil {
+			if err := cmp.Or(hs.Unmarshal(b.Get(keyHardState)), conf.Unmarshal(b.Get(keyConfState))); err != nil {
 				return err
 			}
 			k := bootstrapState(conf)
 			hs.Commit = k.hard.Commit
-			return firstError(cut(b.Bucket(keyEntries), 0), put(b, keyHardState, &hs), put(b, keySnapshot, &k.snap),
+			return cmp.Or(cut(b.Bucket(keyEntries), 0), put(b, keyHardState, &hs), put(b, keySnapshot, &k.snap),
 				b.Put(keyApplied, bigEndian(k.applied)), b.Delete(keyState))
 		})
 	}), d.close())

@@ -96,8 +96,7 @@ func (w *observer) look() bool {
 	if w.injected == nil {
 		w.made = len(t.proposals)
 	}
-	s := t.injected[0]
-	w.injected = &s
+	w.injected = new(t.injected[0])
 	return true
 }
 

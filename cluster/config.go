@@ -1,6 +1,7 @@
 package cluster
 
 import (
+	"cmp"
 	"fmt"
 	"io"
 	"slices"
@@ -132,28 +133,14 @@ func (o *options) tickOf(id uint64) time.Duration {
 
 func (c Config) options() (*options, error) {
 	set := func(d *time.Duration, to time.Duration) {
-		if *d == 0 {
-			*d = to
-		}
+		*d = cmp.Or(*d, to)
 	}
-	if c.Nodes == 0 {
-		c.Nodes = 3
-	}
-	if c.Groups == 0 {
-		c.Groups = 1
-	}
-	if c.Rate == 0 {
-		c.Rate = 10
-	}
-	if c.Size == 0 {
-		c.Size = 64
-	}
-	if c.Heartbeat == 0 {
-		c.Heartbeat = 2
-	}
-	if c.Election == 0 {
-		c.Election = 10
-	}
+	c.Nodes = cmp.Or(c.Nodes, 3)
+	c.Groups = cmp.Or(c.Groups, 1)
+	c.Rate = cmp.Or(c.Rate, 10)
+	c.Size = cmp.Or(c.Size, 64)
+	c.Heartbeat = cmp.Or(c.Heartbeat, 2)
+	c.Election = cmp.Or(c.Election, 10)
 	set(&c.Tick, 50*time.Millisecond)
 	set(&c.Latency, 2*time.Millisecond)
 	set(&c.Timeout, time.Second)

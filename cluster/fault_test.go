@@ -1,6 +1,7 @@
 package cluster
 
 import (
+	"cmp"
 	"fmt"
 	"reflect"
 	"slices"
@@ -33,10 +34,7 @@ func TestCatalogue(t *testing.T) {
 	datadriven.RunTest(t, "testdata/catalogue", func(t *testing.T, d *datadriven.TestData) string {
 		var b strings.Builder
 		for _, i := range Faults() {
-			h := i.Hypothesis
-			if h == "" {
-				h = "-"
-			}
+			h := cmp.Or(i.Hypothesis, "-")
 			fmt.Fprintf(&b, "%s %s: %s %s (%s)", i.Name, i.DefaultSchedule(), i.Verdict, h, strings.Join(i.Causes, ", "))
 			for _, p := range i.Params {
 				fmt.Fprintf(&b, " %s=%s", p.Name, p.Default)

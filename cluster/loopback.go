@@ -1,6 +1,7 @@
 package cluster
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"net"
@@ -95,10 +96,7 @@ type grpcListener struct {
 
 // serve opens the node's port. It reuses the previous port unless another process has taken it.
 func (l *loopback) serve(id uint64, take frameHandler) (listener, error) {
-	addr := l.address(id)
-	if addr == "" {
-		addr = "127.0.0.1:0"
-	}
+	addr := cmp.Or(l.address(id), "127.0.0.1:0")
 	lis, err := net.Listen("tcp", addr)
 	for try := 0; err != nil && try < 20; try++ {
 		time.Sleep(5 * time.Millisecond)

@@ -2,6 +2,7 @@ package cluster
 
 import (
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 	"sync"
@@ -145,7 +146,7 @@ func (o *Outcome) String() string {
 		for _, r := range n.Replicas {
 			fmt.Fprintf(&b, "  %s %s term %d lead %d commit %d last %d applied %d voters %v\n",
 				r.Group, strings.TrimPrefix(r.Role.String(), "State"), r.Term, r.Lead, r.Commit, r.Last, r.Applied, r.Voters)
-			for _, id := range sortedKeys(r.Progress) {
+			for _, id := range slices.Sorted(maps.Keys(r.Progress)) {
 				p := r.Progress[id]
 				fmt.Fprintf(&b, "    peer %d match %d next %d %s", id, p.Match, p.Next, strings.TrimPrefix(p.State, "State"))
 				if p.Paused {
@@ -159,15 +160,6 @@ func (o *Outcome) String() string {
 		}
 	}
 	return b.String()
-}
-
-func sortedKeys[V any](m map[uint64]V) []uint64 {
-	keys := make([]uint64, 0, len(m))
-	for k := range m {
-		keys = append(keys, k)
-	}
-	slices.Sort(keys)
-	return keys
 }
 
 // truth collects an Outcome while the cluster runs.

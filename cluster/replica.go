@@ -5,6 +5,8 @@ import (
 	"errors"
 	"fmt"
 	"log/slog"
+	"maps"
+	"slices"
 	"sync"
 	"time"
 
@@ -460,7 +462,7 @@ func (r *replica) publishState() {
 	v := ReplicaState{
 		Group: r.group, Role: st.RaftState, Term: st.Term, Lead: st.Lead,
 		Commit: st.Commit, Last: last, Applied: r.sm.index(),
-		Voters: sortedKeys(st.Config.Voters.IDs()), Progress: map[uint64]PeerState{},
+		Voters: slices.Sorted(maps.Keys(st.Config.Voters.IDs())), Progress: map[uint64]PeerState{},
 	}
 	for id, p := range st.Progress {
 		v.Progress[id] = PeerState{Match: p.Match, Next: p.Next, State: p.State.String(), Paused: p.IsPaused(), Pending: p.PendingSnapshot}

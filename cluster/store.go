@@ -1,6 +1,7 @@
 package cluster
 
 import (
+	"cmp"
 	"fmt"
 	"sync"
 
@@ -84,7 +85,7 @@ func (s *store) reload() (applied uint64, state []byte, err error) {
 		return 0, nil, err
 	}
 	mem := raft.NewMemoryStorage()
-	if err := firstError(mem.ApplySnapshot(k.snap), mem.SetHardState(k.hard), mem.Append(k.entries)); err != nil {
+	if err := cmp.Or(mem.ApplySnapshot(k.snap), mem.SetHardState(k.hard), mem.Append(k.entries)); err != nil {
 		return 0, nil, err
 	}
 	s.mu.Lock()
@@ -190,13 +191,4 @@ func (s *store) Term(i uint64) (uint64, error) {
 		t = s.wrongTerm(i, t)
 	}
 	return t, err
-}
-
-func firstError(errs ...error) error {
-	for _, err := range errs {
-		if err != nil {
-			return err
-		}
-	}
-	return nil
 }

@@ -98,20 +98,17 @@ func row(p *raftdiag.Passage) raftdiag.MessageRow {
 	}
 	out := raftdiag.MessageRow{Type: e.Type.String(), From: e.From.String(), To: e.To.String(), Fate: p.Fate}
 	if e.Has(raftdiag.HasTerm) {
-		term := uint64(e.Term)
-		out.Term = &term
+		out.Term = new(uint64(e.Term))
 	}
 	if e.Has(raftdiag.HasIndex) {
-		index := uint64(e.Index)
-		out.Index = &index
+		out.Index = new(uint64(e.Index))
 	}
 	end := func(e *raftdiag.Event) (when *string, where *raftdiag.Where) {
 		if e == nil {
 			return nil, nil
 		}
 		if e.Time != raftdiag.NoStamp {
-			s := e.Time.Time().UTC().Format(time.RFC3339Nano)
-			when = &s
+			when = new(e.Time.Time().UTC().Format(time.RFC3339Nano))
 		}
 		return when, &raftdiag.Where{Source: e.Pos.Source, Line: e.Pos.Line}
 	}

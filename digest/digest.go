@@ -8,6 +8,7 @@
 package digest
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -59,9 +60,7 @@ type OptionError struct{ error }
 // LABEL=FILE. An input that cannot be read is named on the page. Text from the logs is made safe
 // for a terminal.
 func Page(ctx context.Context, inputs []string, o Options) (string, error) {
-	if o.Budget == 0 {
-		o.Budget = DefaultBudget
-	}
+	o.Budget = cmp.Or(o.Budget, DefaultBudget)
 	if o.Budget < MinBudget {
 		return "", OptionError{fmt.Errorf("a budget of %d bytes is too small (hint: the minimum is %d)", o.Budget, MinBudget)}
 	}

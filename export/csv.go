@@ -154,8 +154,7 @@ func proposalRow(group string, p *raftdiag.ProposalPath, nodeName func(raftdiag.
 // measure sets the latency, unless the clocks of the two nodes differ by more.
 func (x *tableRow) measure() {
 	if x.start != raftdiag.NoStamp && x.end != raftdiag.NoStamp && x.end >= x.start {
-		d := time.Duration(x.end - x.start)
-		x.latency = &d
+		x.latency = new(time.Duration(x.end - x.start))
 	}
 }
 

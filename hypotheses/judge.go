@@ -143,8 +143,7 @@ func Conclude(t *timeline.Timelines, groups []raftdiag.Group, o Options) *raftdi
 	r := &raftdiag.Report{Schema: raftdiag.ReportSchema, Groups: groups, Inputs: []raftdiag.Input{}, Notes: []string{}}
 	for i := range groups {
 		if g := &groups[i]; r.Verdict == nil || g.Verdict.Worse(*r.Verdict) {
-			v := g.Verdict
-			r.Verdict, r.Summary = &v, g.Summary
+			r.Verdict, r.Summary = new(g.Verdict), g.Summary
 		}
 	}
 	lost := int64(0)
@@ -173,7 +172,7 @@ func Conclude(t *timeline.Timelines, groups []raftdiag.Group, o Options) *raftdi
 // doubtHealth withdraws a healthy verdict if the stacks of the failed test show a hang or a data race.
 func doubtHealth(g *raftdiag.Group) {
 	found := testfail.Deviations(g.TestRun.Failure)
-	if mayExplain := len(found) > 0 && (found[0].Explains || found[0].IsSuspect); mayExplain && g.Verdict == raftdiag.Healthy && !g.TestRun.Failure.IsPanic {
+	if len(found) > 0 && (found[0].Explains || found[0].IsSuspect) && g.Verdict == raftdiag.Healthy && !g.TestRun.Failure.IsPanic {
 		g.Verdict, g.Summary = raftdiag.Undecided, "the stacks of the failed test point to "+found[0].Rule
 	}
 }

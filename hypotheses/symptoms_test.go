@@ -1,6 +1,7 @@
 package hypotheses
 
 import (
+	"cmp"
 	"fmt"
 	"math/rand/v2"
 	"slices"
@@ -34,9 +35,7 @@ func (c *logBuilder) put(log string, at float64, e raftdiag.Event) {
 	}
 	c.lines[log]++
 	e.Pos = raftdiag.Position{Source: log, Line: c.lines[log]}
-	if e.Kind == 0 {
-		e.Kind = raftdiag.SymptomSeen
-	}
+	e.Kind = cmp.Or(e.Kind, raftdiag.SymptomSeen)
 	if e.Time == raftdiag.NoStamp && at >= 0 {
 		e.Time = logStart + raftdiag.Stamp(at*1e9)
 	}

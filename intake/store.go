@@ -28,8 +28,7 @@ type store struct {
 
 // A frame is a piece of a text.
 type frame struct {
-	from int64 // of its first byte in the text
-	size int
+	from int64  // of its first byte in the text
 	data []byte // nil if it is in the file
 	at   int64
 	len  int
@@ -37,7 +36,7 @@ type frame struct {
 
 // compressFrame compresses and stores one frame.
 func (s *store) compressFrame(from int64, piece []byte) (frame, error) {
-	f := frame{from: from, size: len(piece)}
+	f := frame{from: from}
 	packed := s2.Encode(nil, piece)
 	f.len = len(packed)
 	s.mu.Lock()

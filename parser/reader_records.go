@@ -56,7 +56,8 @@ func (p *reader) readOpened(rec *envelope.Record, it *item.Item) item.Outcome {
 		return item.NotRaft
 	}
 	c := rec.Msg[0]
-	if mayBeFrame := c == 'a' || c == '.' || c == 'S'; mayBeFrame && isStackFrame(rec.Msg) {
+	mayBeFrame := c == 'a' || c == '.' || c == 'S'
+	if mayBeFrame && isStackFrame(rec.Msg) {
 		rec.Msg = nil // method names would mislead the heuristics
 		return p.setTraceLine(rec, it, nil)
 	}

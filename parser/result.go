@@ -106,8 +106,7 @@ func (r *Result) input(s *source, cancelled bool) raftdiag.Input {
 		}
 		if len(nodes) == 1 && !nodes[0] && s.events > 0 {
 			for n := range nodes {
-				name := n.String()
-				in.Node = &name
+				in.Node = new(n.String())
 			}
 		}
 	}
@@ -133,8 +132,7 @@ func (r *Result) input(s *source, cancelled bool) raftdiag.Input {
 		err = s.explainNoEvents()
 	}
 	if err != nil {
-		text := err.Error()
-		in.Error = &text
+		in.Error = new(err.Error())
 	}
 	return in
 }

@@ -174,7 +174,8 @@ func (l *lineReader) readLine(text []byte, number int64) {
 		l.date(nil, &printed)
 		return
 	}
-	if isRow := it.Role == item.ProgressRow || it.Role == item.MessageRow || it.Role == item.EntryRow; !isRow || e.Group != "" {
+	isRow := it.Role == item.ProgressRow || it.Role == item.MessageRow || it.Role == item.EntryRow
+	if !isRow || e.Group != "" {
 		out.Group = cmp.Or(e.Group, string(rec.Group))
 	}
 	isNoise := e.Symptom != nil && e.Symptom.Sign == raftdiag.NoiseLine

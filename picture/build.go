@@ -351,8 +351,7 @@ func (b *builder) texts() {
 func (b *builder) quote(q raftdiag.Quote) Proof {
 	p := Proof{Node: b.laneOf(q.Node), Says: q.Says, Text: q.Text, Place: path.Base(q.Source) + ":" + number(uint64(q.Line))}
 	if t, ok := parse(&q.Time); ok {
-		at := b.at(t)
-		p.At = &at
+		p.At = new(b.at(t))
 	}
 	return p
 }

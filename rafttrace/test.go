@@ -184,11 +184,8 @@ func (r *run) analyze(outcome string) (report string, isUnsafe bool, err error) 
 	case size == 0:
 		return "", false, errEmpty
 	}
-	program := os.Getenv("RAFTDIAG")
-	if program == "" {
-		program = "raftdiag"
-	}
-	if program, err = exec.LookPath(program); err != nil {
+	program, err := exec.LookPath(cmp.Or(os.Getenv("RAFTDIAG"), "raftdiag"))
+	if err != nil {
 		return "", false, fmt.Errorf("%w\nInstall raftdiag in $PATH: %s", err, install)
 	}
 	ctx, cancel := context.WithTimeout(context.Background(), analysisLimit)

@@ -1,6 +1,7 @@
 package report
 
 import (
+	"cmp"
 	"fmt"
 	"strings"
 
@@ -283,8 +284,6 @@ func sayingTopics(s *raftdiag.Saying) Topic {
 	case raftdiag.Ailing:
 		t |= Trouble
 	}
-	if t == 0 {
-		t = Nodes
-	}
+	t = cmp.Or(t, Nodes)
 	return t
 }

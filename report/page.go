@@ -1,6 +1,7 @@
 package report
 
 import (
+	"cmp"
 	"fmt"
 	"io"
 	"strings"
@@ -142,10 +143,7 @@ type page struct {
 }
 
 func newPage(o Options) *page {
-	w := o.Width
-	if w == 0 {
-		w = 100
-	}
+	w := cmp.Or(o.Width, 100)
 	p := &page{width: min(max(w, minWidth), maxWidth), ascii: o.ASCII, links: o.Links}
 	if o.Names != nil {
 		p.names = *o.Names

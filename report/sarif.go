@@ -179,8 +179,7 @@ func (run *sarifRun) add(group string, n ciFinding, o Options) {
 		}
 		l := locate(path, q.Line, q.Text)
 		if q.Says != "" {
-			says := sarifMessage(q.Says)
-			l.Message = &says
+			l.Message = new(sarifMessage(q.Says))
 		}
 		if len(result.Locations) == 0 {
 			result.Locations = []sarifLocation{l}

@@ -384,8 +384,7 @@ func toDuration(n *int64) *time.Duration {
 	if n == nil {
 		return nil
 	}
-	d := time.Duration(*n)
-	return &d
+	return new(time.Duration(*n))
 }
 
 func groupTitle(name string) string {

@@ -96,9 +96,7 @@ var healthPage = document{
 		a.System = raftdiag.Etcd
 		if v.field("health").text() == "false" {
 			a.Failed = v.field("reason").text()
-			if a.Failed == "" {
-				a.Failed = "unhealthy"
-			}
+			a.Failed = cmp.Or(a.Failed, "unhealthy")
 			a.etcdErrors(strings.ToLower(a.Failed))
 			a.etcdErrors(a.Failed)
 		}

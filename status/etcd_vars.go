@@ -86,8 +86,7 @@ func Within(text []byte, system raftdiag.System, called map[string]string, down 
 		rename(a.Peers[i].Words)
 		a.Peers[i].Down = slices.Contains(down, a.Peers[i].Words[0])
 	}
-	e := a.toEvent(&heading{}, true)
-	return &e
+	return new(a.toEvent(&heading{}, true))
 }
 
 // varsLine is the line of /debug/vars that grep finds.

@@ -122,8 +122,7 @@ func (p *page) hashiRaft(get func(key string) (string, int)) *answer {
 	}
 	number("commit_index", a.setCommit)
 	if text, _ := get("fsm_pending"); indexOf(text) != nil {
-		n := uint64(*indexOf(text))
-		a.Undone = &n
+		a.Undone = new(uint64(*indexOf(text)))
 	}
 	if text, _ := get("last_contact"); state != "Leader" {
 		a.Contact = parseContact(text)

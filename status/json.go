@@ -257,8 +257,7 @@ func indexOf(s string) *raftdiag.Index {
 	if err != nil {
 		return nil
 	}
-	i := raftdiag.Index(n)
-	return &i
+	return new(raftdiag.Index(n))
 }
 
 // parseContact parses the time since the last contact: a Go duration or "never".

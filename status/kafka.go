@@ -134,8 +134,7 @@ var kafkaReplication = format{
 		for _, r := range t.rows {
 			s := raftdiag.Standing{Words: []string{t.cell(r, "NODEID")}, Learner: t.cell(r, "STATUS") == "Observer", Line: int64(r.line)}
 			if n := indexOf(t.cell(r, "LOGENDOFFSET")); n != nil && *n > 0 {
-				last := *n - 1
-				s.Match = &last
+				s.Match = new(*n - 1)
 			}
 			stamp := t.cell(r, "LASTFETCHTIMESTAMP")
 			if ms, ok := strings.CutSuffix(stamp, " ms ago"); ok {

@@ -58,8 +58,7 @@ var keeperMonitor = format{
 		a.System = raftdiag.Keeper
 		a.setRole(values["zk_server_state"])
 		if n := indexOf(values["zk_outstanding_requests"]); n != nil {
-			waiting := uint64(*n)
-			a.Waiting = &waiting
+			a.Waiting = new(uint64(*n))
 		}
 		return []*answer{a}
 	},

@@ -89,8 +89,7 @@ func (p *page) natsGroup(account, name string, g value) *answer {
 	}
 	own := raftdiag.Standing{Words: []string{id}, Self: true, Line: a.Pos.Line}
 	if leads {
-		last := a.Last
-		own.Match = &last
+		own.Match = new(a.Last)
 	}
 	a.Peers = append(a.Peers, own)
 	size, _ := g.field("size").number()

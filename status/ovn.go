@@ -39,8 +39,7 @@ var clusterStatus = format{
 			if n == nil || uint64(*n) > last {
 				return nil
 			}
-			left := last - uint64(*n)
-			return &left
+			return new(last - uint64(*n))
 		}
 		for {
 			line, ok := p.peek()

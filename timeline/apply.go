@@ -117,7 +117,8 @@ func (l *Lane) applyStall(p Patience, commits, applies []Step, rows []int32) (Ap
 		}
 		a.Unstored = l.findUnstoredCommit(p, c, until)
 		isLong := l.Passed(p, healedFactor, int(c.At), until)
-		if isStuck := open && isLong && !a.Moving; a.Unstored.OK() && !isStuck {
+		isStuck := open && isLong && !a.Moving
+		if a.Unstored.OK() && !isStuck {
 			if waits == nil && isLong {
 				waits = &a
 			}

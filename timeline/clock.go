@@ -474,16 +474,13 @@ func (c *Clock) mergeRegimes() {
 	}
 	d0 := c.regimes[0].d0
 	if !math.IsInf(low, 0) {
-		v := time.Duration(d0 + int64(math.Floor(low)))
-		c.Low = &v
+		c.Low = new(time.Duration(d0 + int64(math.Floor(low))))
 	}
 	if !math.IsInf(high, 0) {
-		v := time.Duration(d0 + int64(math.Ceil(high)))
-		c.High = &v
+		c.High = new(time.Duration(d0 + int64(math.Ceil(high))))
 	}
 	if r := &c.regimes[len(c.regimes)-1]; r.uppers > 0 && r.lowers > 0 && r.b2-r.b1 < 200e-6 {
-		v := (r.b1 + r.b2) / 2 * 1e6
-		c.Drift = &v
+		c.Drift = new((r.b1 + r.b2) / 2 * 1e6)
 	}
 }
 
@@ -504,8 +501,7 @@ func (c *Clock) latency(x, sent, received int64, a, b int32, upper bool, ticks i
 		l, h = -h, -l
 	}
 	set := func(v float64) *time.Duration {
-		d := max(time.Duration(v), 0)
-		return &d
+		return new(max(time.Duration(v), 0))
 	}
 	if !math.IsInf(h, 0) {
 		low = set(math.Floor(float64(raw) - h - float64(ticks)))
@@ -549,8 +545,7 @@ func (c *Clock) reportRow() raftdiag.ClockRow {
 		if d == nil {
 			return nil
 		}
-		n := int64(*d)
-		return &n
+		return new(int64(*d))
 	}
 	return raftdiag.ClockRow{From: c.From.String(), To: c.To.String(), Low: ns(c.Low), High: ns(c.High),
 		DriftPM: c.Drift, Grade: c.Grade, Pairs: c.Pairs, Steps: c.Steps}

@@ -114,6 +114,5 @@ func (m *tracedMessage) noteResponse(p *raftdiag.EntryProgress) {
 }
 
 func (l *Lane) milestone(i int32) *raftdiag.Milestone {
-	e := l.Event(int(i))
-	return &raftdiag.Milestone{At: &e}
+	return &raftdiag.Milestone{At: new(l.Event(int(i)))}
 }

@@ -366,7 +366,7 @@ func (v *voterView) findMatchIndex() {
 	for _, i := range v.ofTerm(v.l, positionsIn(v.l.Receives(Channel{n, v.leader, raftdiag.MsgAppResp}), v.lo, v.hi)) {
 		r := v.l.rec(int(i))
 		idx := r.index()
-		if isKnown := idx <= p.Match && p.MatchBy.OK(); !r.isAccept() || isKnown {
+		if !r.isAccept() || idx <= p.Match && p.MatchBy.OK() {
 			if p.MatchAt < 0 && r.accepts(v.s.Index) {
 				p.MatchAt = int(i)
 			}

@@ -426,12 +426,7 @@ func (v *voterView) firstReply(receipt, accept int) int {
 
 // isResentAfter reports whether the append arrived again at least the patience after the voter accepted it.
 func (v *voterView) isResentAfter(receipts []int32, accept int) bool {
-	for _, i := range receipts {
-		if int(i) > accept && v.patienceExpired(v.f, accept, int(i)) {
-			return true
-		}
-	}
-	return false
+	return slices.ContainsFunc(receipts, func(i int32) bool { return int(i) > accept && v.patienceExpired(v.f, accept, int(i)) })
 }
 
 // countAppendsReceived counts the appends that the voter received in [receipt, reply). Each should have a response.

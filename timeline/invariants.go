@@ -323,7 +323,7 @@ func (t *Timeline) TermLostAfterRestart(l *Lane) (vote, row Proof, was, now raft
 		for i := after.Begin; i < after.End && i < after.Begin+4*blockRows; i++ {
 			e := l.Event(i)
 			if (e.Kind == raftdiag.State || e.Kind == raftdiag.Booted) && e.Has(raftdiag.HasTerm) {
-				if hasState := e.Term > 0 || e.Kind == raftdiag.Booted && e.Last > 1; hasState && e.Term < was {
+				if (e.Term > 0 || e.Kind == raftdiag.Booted && e.Last > 1) && e.Term < was {
 					return vote, Proof{l, i}, was, e.Term, true
 				}
 				break

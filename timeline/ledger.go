@@ -91,8 +91,7 @@ func (r *directedLink) countFates(p *Pairing, row *raftdiag.PairRow) {
 }
 
 func wherePtr(l *Lane, i int32) *raftdiag.Where {
-	at := l.sourcePosition(i)
-	return &at
+	return new(l.sourcePosition(i))
 }
 
 // sourcePosition returns the source and line number of event i.
@@ -160,8 +159,7 @@ func (t *Timeline) termRows() []raftdiag.TermRow {
 		row := raftdiag.TermRow{Term: uint64(term), Candidates: sortedNodeNames(b.candidates), Grants: votesOf(b.grants),
 			Refusals: votesOf(b.refusals)}
 		if b.leader != 0 {
-			name := b.leader.String()
-			row.Leader = &name
+			row.Leader = new(b.leader.String())
 			row.Ended = b.describeEnd(t)
 		}
 		if b.at.OK() {

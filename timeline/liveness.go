@@ -193,7 +193,8 @@ func (t *Timeline) CommitLag(ten *Tenure, f *Lane, p Patience) (lag CommitLag, o
 	if f.Adrift || f.Term() != ten.Term {
 		return lag, false
 	}
-	if wouldLogCommits := p.InfersTypes && f.group.commits && f.BeginsWithBoot(); !f.printsCommit() && !wouldLogCommits {
+	wouldLogCommits := p.InfersTypes && f.group.commits && f.BeginsWithBoot()
+	if !f.printsCommit() && !wouldLogCommits {
 		return lag, false
 	}
 	var has raftdiag.Index // in any of its runs: after a restart, a node need not log its old entries again
@@ -227,7 +228,8 @@ func (t *Timeline) CommitLag(ten *Tenure, f *Lane, p Patience) (lag CommitLag, o
 		lag.Receipt, _ = f.Last(raftdiag.Received, f.hi)
 	}
 	// A Ready loop may step many messages at once, and shows its commit index only in the next Ready.
-	if awaitsReady := f.kinds[raftdiag.Ready] > 0 && f.Count(raftdiag.Ready, first, f.hi) == 0; p.Whole && !awaitsReady {
+	awaitsReady := f.kinds[raftdiag.Ready] > 0 && f.Count(raftdiag.Ready, first, f.hi) == 0
+	if p.Whole && !awaitsReady {
 		return lag, lag.Messages >= p.Rounds
 	}
 	return lag, lag.Messages >= healedFactor*p.Rounds && f.Passed(p, healedFactor, first, f.hi) && !f.atOnce(first, f.hi)

@@ -339,12 +339,7 @@ func (l *Lane) CommitRange() []raftdiag.Index {
 
 // Committed reports whether the lane shows any commit above 0.
 func (l *Lane) Committed() bool {
-	for _, s := range l.commits {
-		if s.Value > 0 {
-			return true
-		}
-	}
-	return false
+	return slices.ContainsFunc(l.commits, func(s Step) bool { return s.Value > 0 })
 }
 
 // FirstEntry returns the first event that shows an entry awaiting commit, such as a proposal or an append, and a description

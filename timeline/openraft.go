@@ -206,7 +206,8 @@ func (l *OpenraftLog) followExit(n *OpenraftNode, e *raftdiag.Event) *OpenraftNo
 	switch y := e.Symptom; {
 	case y.What == "openraft metrics":
 		l.quitting = slices.DeleteFunc(l.quitting, func(o *OpenraftNode) bool { return o == n })
-		if hasLeftSpan := e.Text == "no span" && n.Metrics.Symptom != nil && n.Metrics.Text == ""; hasLeftSpan && n.Stop.Times == 0 {
+		hasLeftSpan := e.Text == "no span" && n.Metrics.Symptom != nil && n.Metrics.Text == ""
+		if hasLeftSpan && n.Stop.Times == 0 {
 			l.quitting = append(l.quitting, n)
 		}
 	case y.What == "openraft quit" && len(l.quitting) > 0:

@@ -234,15 +234,13 @@ func (c *tenureProgress) proposalPath(i raftdiag.Index, at int) raftdiag.Proposa
 	l := c.l
 	p := raftdiag.ProposalPath{Index: i, Leader: c.ten.Leader, Steps: []raftdiag.Step{}, Peers: []raftdiag.PeerPath{}}
 	if c.own > 0 && i >= c.own {
-		term := uint64(c.ten.Term)
-		p.Term = &term
+		p.Term = new(uint64(c.ten.Term))
 	}
 	step := func(steps []raftdiag.Step, gate Gate, l *Lane, at int) []raftdiag.Step {
 		if at < 0 {
 			return steps
 		}
-		e := l.Event(at)
-		return append(steps, raftdiag.Step{Gate: gate.String(), At: &e})
+		return append(steps, raftdiag.Step{Gate: gate.String(), At: new(l.Event(at))})
 	}
 	inherited := c.isInherited(i)
 	if !inherited {
@@ -253,8 +251,7 @@ func (c *tenureProgress) proposalPath(i raftdiag.Index, at int) raftdiag.Proposa
 	p.Steps = step(p.Steps, Committed, l, committed)
 	p.Steps = step(p.Steps, Applied, l, applied)
 	if r, ok := c.replied[i]; ok {
-		e := l.Event(int(r))
-		p.Steps = append(p.Steps, raftdiag.Step{Gate: "replied", At: &e})
+		p.Steps = append(p.Steps, raftdiag.Step{Gate: "replied", At: new(l.Event(int(r)))})
 	}
 	for k := range c.peers {
 		q := &c.peers[k]
@@ -296,8 +293,7 @@ func (c *tenureProgress) elapsed(i, j int) *time.Duration {
 	if a == 0 || b == 0 || j < i {
 		return nil
 	}
-	d := time.Duration(b - a)
-	return &d
+	return new(time.Duration(b - a))
 }
 
 // entryFate returns the outcome of an entry of the tenure.

@@ -229,7 +229,7 @@ func (l *Lane) RoleAt(i int) (RoleStep, bool) {
 // FirstRole returns the position of the first known role, or the end of the lane.
 func (l *Lane) FirstRole() int {
 	for k, r := range l.roles {
-		if last := k+1 == len(l.roles) || l.roles[k+1].At > r.At; last && r.Role != raftdiag.UnknownRole {
+		if (k+1 == len(l.roles) || l.roles[k+1].At > r.At) && r.Role != raftdiag.UnknownRole {
 			return int(r.At)
 		}
 	}

@@ -311,12 +311,10 @@ func (m *tracedMessage) concernsEntry(i raftdiag.Index, carry map[Channel]map[ui
 func (m *tracedMessage) toPassage(lanes []*Lane, clocks map[nodePair]*Clock, ticks map[*Lane]int64) raftdiag.Passage {
 	p := raftdiag.Passage{Fate: fateNames[m.verdict.fate], Why: m.verdict.explain(m.channel, m.sender, lanes), Ambiguous: m.verdict.ambiguous}
 	if m.sent >= 0 {
-		e := m.sender.Event(int(m.sent))
-		p.Sent = &e
+		p.Sent = new(m.sender.Event(int(m.sent)))
 	}
 	if m.received >= 0 {
-		e := m.receiver.Event(int(m.received))
-		p.Received = &e
+		p.Received = new(m.receiver.Event(int(m.received)))
 	}
 	isPaired := p.Sent != nil && p.Received != nil && !p.Ambiguous
 	if !isPaired || p.Sent.Time == raftdiag.NoStamp || p.Received.Time == raftdiag.NoStamp {

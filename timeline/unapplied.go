@@ -11,7 +11,8 @@ import (
 func (t *Timeline) Unapplied(l *Lane, p Patience) (a ApplyStall, ok bool) {
 	begin := l.Incarnations[len(l.Incarnations)-1].Begin
 	isLogged := l.kinds[raftdiag.Applied] > 0
-	if isAssumed := p.InfersTypes && l.BeginsWithBoot(); !isLogged && !l.IsRaftlog() && !isAssumed {
+	isAssumed := p.InfersTypes && l.BeginsWithBoot()
+	if !isLogged && !l.IsRaftlog() && !isAssumed {
 		return a, false
 	}
 	a = ApplyStall{Open: true, To: l.hi - 1}

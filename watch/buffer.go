@@ -95,8 +95,7 @@ func (t *logBuffer) snapshot() func() io.ReadSeekCloser {
 		r.ends = append(r.ends, end)
 	}
 	return func() io.ReadSeekCloser {
-		own := r
-		return &own
+		return new(r)
 	}
 }
 

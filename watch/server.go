@@ -2,6 +2,7 @@ package watch
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"embed"
 	"fmt"
@@ -48,9 +49,7 @@ func Serve(ctx context.Context, address string) (*Server, error) {
 	if err != nil {
 		host, port = "", address // a port alone
 	}
-	if host == "" {
-		host = "127.0.0.1"
-	}
+	host = cmp.Or(host, "127.0.0.1")
 	if n, err := strconv.Atoi(port); err != nil || n < 0 || n > 65535 {
 		return nil, fmt.Errorf("%q is no address (hint: 127.0.0.1:8080)", address)
 	}

@@ -15,8 +15,7 @@ import (
 func TestRequests(t *testing.T) {
 	local := newServer(&net.TCPAddr{IP: net.IPv4(127, 0, 0, 1), Port: 8080}, "127.0.0.1")
 	open := newServer(&net.TCPAddr{IP: net.IPv4zero, Port: 8080}, "logs.example")
-	verdict := raftdiag.Healthy
-	r := &raftdiag.Report{Verdict: &verdict}
+	r := &raftdiag.Report{Verdict: new(raftdiag.Healthy)}
 	for _, s := range []*Server{local, open} {
 		s.Show(Update{Look: &Look{Report: r, Picture: picture.Build(picture.Input{Report: r})}})
 	}

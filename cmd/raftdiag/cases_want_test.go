@@ -144,12 +144,7 @@ func checkAnswer(r *raftdiag.Report, want []string) string {
 
 // oneOf reports whether got is one of the alternatives in want.
 func oneOf(got, want string) bool {
-	for _, w := range strings.Split(want, "|") {
-		if strings.TrimSpace(w) == got {
-			return true
-		}
-	}
-	return false
+	return slices.ContainsFunc(strings.Split(want, "|"), func(w string) bool { return strings.TrimSpace(w) == got })
 }
 
 // alternatives splits "a | b 1 2" into "a|b" and the words after it.

@@ -2,6 +2,7 @@ package main
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -154,10 +155,7 @@ func parseFault(text string) (cluster.Fault, error) {
 	if slices.Contains(names, name) {
 		return f, usagef("fault %s: %w (hint: raftdiag cluster --list-faults)", text, err)
 	}
-	hint := didYouMean(name, names)
-	if hint == "" {
-		hint = " (hint: raftdiag cluster --list-faults)"
-	}
+	hint := cmp.Or(didYouMean(name, names), " (hint: raftdiag cluster --list-faults)")
 	return f, usagef("unknown fault %q%s", name, hint)
 }
 
@@ -322,9 +320,7 @@ func expectation(f cluster.FaultInfo) string {
 	s := strings.Join(verdicts, " or ")
 	var names []string
 	for _, p := range points(f) {
-		if p == "" {
-			p = "no failure point"
-		}
+		p = cmp.Or(p, "no failure point")
 		names = append(names, p)
 	}
 	if len(names) > 0 {

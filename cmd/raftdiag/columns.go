@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"io"
 	"iter"
 	"slices"
@@ -22,10 +23,7 @@ func newGrid(topics []string) (*grid, error) {
 	for _, name := range topics {
 		t, ok := report.TopicByName(name)
 		if !ok {
-			hint := didYouMean(name, report.TopicNames())
-			if hint == "" {
-				hint = " (hint: choose from " + quoteFirstFew(report.TopicNames()) + ")"
-			}
+			hint := cmp.Or(didYouMean(name, report.TopicNames()), " (hint: choose from "+quoteFirstFew(report.TopicNames())+")")
 			return nil, usagef("unknown topic %q%s", name, hint)
 		}
 		g.topics |= t

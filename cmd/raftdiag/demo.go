@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -158,10 +159,7 @@ func demoFault(arg string) (cluster.FaultInfo, string, error) {
 		}
 		return cluster.FaultInfo{}, "", usagef("the reference cluster has no fault that causes %s (hint: raftdiag cluster --list-faults)", d.Name)
 	}
-	hint := didYouMean(arg, demoNames())
-	if hint == "" {
-		hint = " (hint: raftdiag cluster --list-faults)"
-	}
+	hint := cmp.Or(didYouMean(arg, demoNames()), " (hint: raftdiag cluster --list-faults)")
 	return cluster.FaultInfo{}, "", usagef("unknown fault or hypothesis %q%s", arg, hint)
 }
 

@@ -11,6 +11,7 @@ import (
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/abort"
 	"github.com/raftdiag/raftdiag/internal/lookup"
+	"github.com/raftdiag/raftdiag/internal/phrase"
 )
 
 // maxPipedKinds limits the distinct messages that are explained from a pipe.
@@ -73,10 +74,10 @@ func (p *page) explainPiped(x *lookup.Index, in io.Reader) error {
 	p.cards(x.Cards(entries, p.system))
 	p.line("")
 	if unknown > 0 {
-		p.text("", "Not recognised: "+counted(unknown, "other line")+".")
+		p.text("", "Not recognised: "+phrase.CountOf(unknown, "other line")+".")
 	}
 	if more > 0 {
-		p.text("", fmt.Sprintf("Only the first %d messages are explained; %s omitted.", len(entries), counted(more, "line")))
+		p.text("", fmt.Sprintf("Only the first %d messages are explained; %s omitted.", len(entries), phrase.CountOf(more, "line")))
 	}
 	p.text("", "To diagnose the cluster from these lines, run raftdiag analyze.")
 	return nil

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"embed"
 	"fmt"
 	"strings"
@@ -114,10 +115,7 @@ func (p *page) loggingIn(language string) error {
 		p.text("", "Redirect each node's standard output to a file, then run: raftdiag analyze node1.log node2.log node3.log")
 		return nil
 	}
-	hint := didYouMean(language, helperLanguages())
-	if hint == "" {
-		hint = " (hint: choose one of " + strings.Join(helperLanguages(), ", ") + ")"
-	}
+	hint := cmp.Or(didYouMean(language, helperLanguages()), " (hint: choose one of "+strings.Join(helperLanguages(), ", ")+")")
 	return usagef("no helper for the language %q%s", language, hint)
 }
 

@@ -37,7 +37,8 @@ var tries = map[string]try{
 	"C++":    {"main.cpp", "event.hpp", "#include \"event.hpp\"\nint main() {\n", "}\n", snake, "false", [][]string{{"c++", "-std=c++17", "-Wall", "-Wextra", "-Werror", "main.cpp"}, {"./a.out"}}},
 	"Python": {"main.py", "event.py", "from event import *\n", "", snake, "False", [][]string{{"python3", "main.py"}}},
 	// Stripping the types leaves JavaScript.
-	"TypeScript": {"main.mjs", "event.mjs", "import { raftFact, raftMessage, raftState } from './event.mjs';\n", "", camel, "false", [][]string{{"node", "main.mjs"}}},
+	"TypeScript": {"main.mjs", "event.mjs", "import { raftFact, raftMessage, raftState } from './event.mjs';\n", "", camel, "false",
+		[][]string{{"node", "main.mjs"}}},
 }
 
 var typeOfTypeScript = regexp.MustCompile(`: (number|string|boolean|object)\b`)
@@ -51,9 +52,11 @@ func TestLoggingHelpers(t *testing.T) {
 		`{"node":"3","kind":"hardstate","term":3,"last":7}`,
 		`{"node":"2","kind":"hardstate","term":3,"vote":"1","last":7}`,
 		`{"node":"1","kind":"sent","type":"MsgApp","from":"1","to":"2","term":3,"index":7,"log_term":1,"entries":2,"commit":6,"reject":false}`,
-		`{"node":"2","kind":"received","type":"MsgApp","from":"1","to":"2","term":3,"index":7,"log_term":1,"entries":2,"commit":0,"reject":false}`,
+		`{"node":"2","kind":"received","type":"MsgApp","from":"1","to":"2","term":3,"index":7,"log_term":1,` +
+			`"entries":2,"commit":0,"reject":false}`,
 		`{"node":"2","kind":"sent","type":"MsgAppResp","from":"2","to":"1","term":3,"index":9,"entries":0,"reject":false}`,
-		`{"node":"1","kind":"send_failed","type":"MsgApp","from":"1","to":"3","term":3,"index":7,"log_term":1,"entries":2,"reject":false,"text":"dial 3: refused"}`,
+		`{"node":"1","kind":"send_failed","type":"MsgApp","from":"1","to":"3","term":3,"index":7,"log_term":1,` +
+			`"entries":2,"reject":false,"text":"dial 3: refused"}`,
 		`{"node":"2","kind":"appended","term":3,"index":9,"last":9}`,
 		`{"node":"1","kind":"entry","term":3,"index":8}`,
 		`{"node":"1","kind":"applied","index":8}`,

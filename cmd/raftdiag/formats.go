@@ -12,6 +12,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/phrase"
 	"github.com/raftdiag/raftdiag/parser"
 	"github.com/raftdiag/raftdiag/report"
 )
@@ -152,19 +153,12 @@ func (p *page) trials(f *parser.Described) (bad bool) {
 	for _, u := range f.Untried(trials) {
 		p.line("note  " + report.Safe(u))
 	}
-	p.line(fmt.Sprintf("%s, %s, %s, %s: %d wrong", counted(envelopes, "envelope"),
-		counted(dialects, "dialect"), counted(rules, "rule"), counted(len(trials), "sample"), wrong))
+	p.line(fmt.Sprintf("%s, %s, %s, %s: %d wrong", phrase.CountOf(envelopes, "envelope"),
+		phrase.CountOf(dialects, "dialect"), phrase.CountOf(rules, "rule"), phrase.CountOf(len(trials), "sample"), wrong))
 	if !recognised {
 		p.line("FAIL  no rule matches a sample (hint: add samples: with lines from the log and the meaning of each)")
 	}
 	return wrong > 0 || !recognised
-}
-
-func counted(n int, what string) string {
-	if n == 1 {
-		return "1 " + what
-	}
-	return fmt.Sprintf("%d %ss", n, what)
 }
 
 func newFormatsLearn() *cobra.Command {
@@ -318,7 +312,7 @@ func (p *page) coverage(c parser.Coverage) {
 			return
 		}
 	}
-	p.line(fmt.Sprintf("%s: %s", report.Safe(c.Source), counted(int(c.Lines), "line")))
+	p.line(fmt.Sprintf("%s: %s", report.Safe(c.Source), phrase.CountOf(int(c.Lines), "line")))
 	row := func(n int64, what string) {
 		p.line(fmt.Sprintf("  %9d  %5.1f %%  %s", n, float64(n)*100/float64(max(c.Lines, 1)), what))
 	}

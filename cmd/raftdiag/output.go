@@ -2,6 +2,7 @@ package main
 
 import (
 	"bufio"
+	"cmp"
 	"errors"
 	"fmt"
 	"io"
@@ -76,10 +77,7 @@ func parseOutputs(specs, names []string) ([]output, error) {
 	for _, spec := range specs {
 		name, path, hasPath := strings.Cut(spec, "=")
 		if !slices.Contains(names, name) {
-			hint := didYouMean(name, names)
-			if hint == "" {
-				hint = " (hint: choose from " + strings.Join(names, ", ") + ")"
-			}
+			hint := cmp.Or(didYouMean(name, names), " (hint: choose from "+strings.Join(names, ", ")+")")
 			return nil, usagef("-o %s: unknown format%s", spec, hint)
 		}
 		if hasPath && path == "" {

@@ -24,8 +24,9 @@ var (
 	rustPanic = regexp.MustCompile(`^thread '.*' (\(\d+\) )?panicked at `)
 	errorWord = regexp.MustCompile(`\b(ERROR?|CRIT|WARN|[Ee]rror|[Ff]ailed|[Cc]annot|[Cc]ould not)\b`)
 	// Lines of cargo, rustc, the test harness and backtraces, and lines below the warning level.
-	notOwnError = regexp.MustCompile(`^(\s|\d+ +\||test |error(\[|: (test|\d+ target|process didn))|warning: |note: |raftdiag)|\b(TRA?CE|DEBU?G|INFO)\b`)
-	digitRuns   = regexp.MustCompile(`\d+`)
+	notOwnError = regexp.MustCompile(`^(\s|\d+ +\||test |error(\[|: (test|\d+ target|process didn))|warning: |note: |raftdiag)|` +
+		`\b(TRA?CE|DEBU?G|INFO)\b`)
+	digitRuns = regexp.MustCompile(`\d+`)
 )
 
 // findOwnErrors returns the first panic in a program's output and its most frequent errors.

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"io"
@@ -135,10 +136,7 @@ func checkGroups(wanted, groups []string) error {
 	}
 	for _, g := range wanted {
 		if !known[g] {
-			hint := didYouMean(g, groups)
-			if hint == "" {
-				hint = " (hint: choose from " + quoteFirstFew(groups) + ")"
-			}
+			hint := cmp.Or(didYouMean(g, groups), " (hint: choose from "+quoteFirstFew(groups)+")")
 			return usagef("group %q not found in the logs%s", g, hint)
 		}
 	}

@@ -34,7 +34,11 @@ var identifyingPatterns = []*regexp.Regexp{
 }
 
 // common matches the generic words, numbers and Unix times in nanoseconds that identifyingPatterns find but --redact keeps.
-var common = regexp.MustCompile(`^(?i:0\.0\.0\.0|localhost(:\d+)?|default|true|false|0*|go\.etcd\.io.*|node|server|cluster|leader|follower|_*(etcd|raft|meta|db)[-_]*\d*|consul|nomad|k3s|keeper|nats|rabbit|agent|RabbitMQ metadata store|OVN_(North|South)bound|ovsdb-server(-[ns]b)?|::1)$|^([nsr]|(store|broker|region|tikv-peer|space-\d+-part)-)\d+(/\d+)?$|^([A-Z][a-z]+){2,}$|^[A-Z]+(_[A-Z]+)+$|^\d{1,15}$|^1[78]\d{17}$|^\d{5}:\d{5}$`)
+var common = regexp.MustCompile(`^(?i:0\.0\.0\.0|localhost(:\d+)?|default|true|false|0*|go\.etcd\.io.*|node|server|cluster|` +
+	`leader|follower|_*(etcd|raft|meta|db)[-_]*\d*|consul|nomad|k3s|keeper|nats|rabbit|` +
+	`agent|RabbitMQ metadata store|OVN_(North|South)bound|ovsdb-server(-[ns]b)?|::1)$|` +
+	`^([nsr]|(store|broker|region|tikv-peer|space-\d+-part)-)\d+(/\d+)?$|` +
+	`^([A-Z][a-z]+){2,}$|^[A-Z]+(_[A-Z]+)+$|^\d{1,15}$|^1[78]\d{17}$|^\d{5}:\d{5}$`)
 
 // dependOnNameSyntax lists the cases whose verdict depends on the form of a name or an address.
 var dependOnNameSyntax = []string{"one-of-many-groups-deposed", "ovsdb-follower-disk-full", "peer-at-loopback", "status-cockroach-in-error"}

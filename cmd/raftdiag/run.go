@@ -188,9 +188,7 @@ func (r *runner) run(c *child) error {
 		defer r.goTrace.release()
 	}
 	if err != nil {
-		if code == 0 {
-			code = exitInternal
-		}
+		code = cmp.Or(code, exitInternal)
 		return exitError{code, fmt.Errorf("run: %w", err)}
 	}
 	// A loop exits with the code of its last run.

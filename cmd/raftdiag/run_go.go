@@ -260,7 +260,8 @@ func (g *goTrace) keep(t *goshim.Test) {
 		g.numbers[t] = g.count(t)
 	}
 	isFailed := t.Outcome == raftdiag.TestFailed
-	if isNeeded := len(w.kept) == 0 && w.interrupted == nil && !t.IsPaused; !isFailed && !isNeeded {
+	isNeeded := len(w.kept) == 0 && w.interrupted == nil && !t.IsPaused
+	if !isFailed && !isNeeded {
 		g.dismiss(t, 0)
 		return
 	}

@@ -69,7 +69,8 @@ func adoptTraces(dir string, runs []*gotest.Run) {
 		})
 	}
 	for _, r := range all {
-		if hasCrashed := r.Aborted || r.Name == ""; !hasCrashed || len(r.Logs) > 0 {
+		hasCrashed := r.Aborted || r.Name == ""
+		if !hasCrashed || len(r.Logs) > 0 {
 			continue
 		}
 		found := listTraceDirs(dir, func(d traceDir) bool {

@@ -177,7 +177,8 @@ func MainDeviation(g *raftdiag.Group) *raftdiag.Deviation {
 		return &a.Deviations[0] // stacks need no replay
 	}
 	r := g.Replay
-	if leadsToViolation := r != nil && r.Scene != nil && len(r.Deviations) > 0; leadsToViolation || r.IsExplained() {
+	leadsToViolation := r != nil && r.Scene != nil && len(r.Deviations) > 0
+	if leadsToViolation || r.IsExplained() {
 		return &r.Deviations[0]
 	}
 	return nil

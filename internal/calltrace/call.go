@@ -24,7 +24,6 @@ const (
 	TransferLeader    Op = "transfer_leader"
 	BecomeLeader      Op = "become_leader"
 	ApplyConfChange   Op = "apply_conf_change"
-	HasReady          Op = "has_ready"
 	Ready             Op = "ready"
 	Advance           Op = "advance"        // a Ready is persisted and applied
 	AdvanceAppend     Op = "advance_append" // it is persisted

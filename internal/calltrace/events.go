@@ -225,7 +225,8 @@ func (v *converter) convertState(s *State) {
 			event{First: c.Committed[0].Index, Last: c.Committed[n-1].Index, Count: uint64(n)})
 	}
 	for _, e := range c.Committed {
-		v.emit(raftdiag.EntryCommitted, entryFields|raftdiag.HasEntryType, event{Message: header{Index: e.Index, Term: e.Term}, EntryType: e.Type})
+		v.emit(raftdiag.EntryCommitted, entryFields|raftdiag.HasEntryType,
+			event{Message: header{Index: e.Index, Term: e.Term}, EntryType: e.Type})
 	}
 	// Unless the program reports it, the applied index lags until the next Ready, which would look like a blocked state machine.
 	if n := len(c.Committed); n > 0 && !c.Instance.reportsApplied {

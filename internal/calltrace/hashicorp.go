@@ -35,7 +35,6 @@ const (
 	FSMSnapshot   = "FSM.Snapshot"
 	FSMRestore    = "FSM.Restore"
 	Persist       = "FSMSnapshot.Persist"
-	CloseSink     = "SnapshotSink.Close"
 	ListSnapshots = "SnapshotStore.List"
 	StoreLogs     = "LogStore.StoreLogs"
 	GetLog        = "LogStore.GetLog"

@@ -8,7 +8,6 @@ import (
 	"math"
 	"os"
 	"path/filepath"
-	"time"
 
 	"github.com/tidwall/gjson"
 
@@ -17,8 +16,7 @@ import (
 
 // A File is the trace of one test.
 type File struct {
-	Program, Test, Path string // Test is empty for the clusters that no test's thread created
-	Start, End          time.Time
+	Test, Path string // Test is empty for the clusters that no test's thread created
 }
 
 // Split reads the files that a tracer wrote, and writes one self-contained trace for each program and test to the path
@@ -68,7 +66,7 @@ func (t *Trace) split(pathOf func(program, test string) string) (files []File, e
 		} else if path := pathOf(c.Program, c.Test); path == "" || byPath[path] != nil {
 			writerOf[c] = byPath[path]
 		} else {
-			w := &writer{File: File{Program: c.Program, Test: c.Test, Path: path, Start: c.Instances[0].Start.Time()}, seq: map[*process]uint64{}}
+			w := &writer{File: File{Test: c.Test, Path: path}, seq: map[*process]uint64{}}
 			w.err = cmp.Or(os.MkdirAll(filepath.Dir(path), 0o777), os.WriteFile(path, nil, 0o666))
 			writerOf[c], byPath[path], writers = w, w, append(writers, w)
 		}
@@ -79,7 +77,7 @@ func (t *Trace) split(pathOf func(program, test string) string) (files []File, e
 	for c := range t.merged {
 		if n := c.Instance; n != nil && writerOf[n.Cluster] != nil {
 			w := writerOf[n.Cluster]
-			if w.End = c.Time.Time(); c.Op == New {
+			if c.Op == New {
 				c.raw = withTest(c.raw, n.Cluster.Test)
 			}
 			w.write(c)

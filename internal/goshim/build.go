@@ -131,7 +131,8 @@ func (s *Session) prepare(ctx context.Context, c *Call, tracers []Tracer) *build
 			b.refusals = append(b.refusals, errors.New(text))
 		}
 	}
-	if mayStartServers := !c.isAnticipated && len(b.refusals) == 0 && c.testsStartPrograms(); !c.IsTraced && !mayStartServers {
+	mayStartServers := !c.isAnticipated && len(b.refusals) == 0 && c.testsStartPrograms()
+	if !c.IsTraced && !mayStartServers {
 		return b
 	}
 	var failure error

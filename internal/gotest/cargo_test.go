@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"github.com/raftdiag/raftdiag/internal/gotest"
+	"github.com/raftdiag/raftdiag/internal/stacks"
 )
 
 const (
@@ -83,7 +84,7 @@ two
 }
 
 func failureOf(r *gotest.Run, output string) string {
-	switch f := r.ReadFailure(strings.NewReader(output), ""); {
+	switch f := r.ExplainFailure(strings.NewReader(output), "", stacks.Program{}); {
 	case f == nil:
 		return ""
 	case f.IsPanic:

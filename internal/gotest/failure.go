@@ -33,13 +33,8 @@ var (
 		Reported)
 )
 
-// ReadFailure returns why the run or one of its subtests failed, or nil if its lines do not show that.
-// output is what Read has read, and source is its name.
-func (r *Run) ReadFailure(output io.ReaderAt, source string) *raftdiag.TestFailure {
-	return r.ExplainFailure(output, source, stacks.Program{})
-}
-
-// ExplainFailure is ReadFailure with further evidence about the program's mutexes.
+// ExplainFailure returns why the run or one of its subtests failed, or nil if its lines do not show that.
+// output is what Read has read, source is its name, and p has further evidence about the program's mutexes.
 func (r *Run) ExplainFailure(output io.ReaderAt, source string, p stacks.Program) *raftdiag.TestFailure {
 	if r.IsRust {
 		return r.readRustFailure(output, source)

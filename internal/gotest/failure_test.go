@@ -5,6 +5,8 @@ import (
 	"fmt"
 	"strings"
 	"testing"
+
+	"github.com/raftdiag/raftdiag/internal/stacks"
 )
 
 const (
@@ -29,7 +31,7 @@ func lastFailure(t *testing.T, output string) (*Run, string) {
 		t.Fatalf("no run in %q: %v", output, err)
 	}
 	r := runs[len(runs)-1]
-	f := r.ReadFailure(strings.NewReader(output), "out")
+	f := r.ExplainFailure(strings.NewReader(output), "out", stacks.Program{})
 	if f == nil {
 		return r, ""
 	}
@@ -42,7 +44,7 @@ func lastFailure(t *testing.T, output string) (*Run, string) {
 	return r, f.Message
 }
 
-func TestReadFailure(t *testing.T) {
+func TestExplainFailure(t *testing.T) {
 	const crash = "panic: boom at /kv/raft.go:41 in tick"
 	const fatal = "    a_test.go:9: no leader\n"
 	event := func(text string) string {

@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"strings"
 	"testing"
+
+	"github.com/raftdiag/raftdiag/internal/stacks"
 )
 
 // stack returns a head and frames, which are given as calls. Their line numbers count from 1.
@@ -50,7 +52,7 @@ func TestStacksOfFailure(t *testing.T) {
 	} {
 		r, _ := lastFailure(t, begin+c.output)
 		got := ""
-		for _, d := range r.ReadFailure(strings.NewReader(begin+c.output), "out").Context.Deviations {
+		for _, d := range r.ExplainFailure(strings.NewReader(begin+c.output), "out", stacks.Program{}).Context.Deviations {
 			if got += strings.TrimSpace(d.Rule + " " + string(d.Certainty)); d.Explains {
 				got += " explains"
 			}

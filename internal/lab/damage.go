@@ -112,8 +112,7 @@ func (r *Run) Logs(d Damage) []File {
 	}
 	style := &r.Style
 	if d.style != nil {
-		drawn := d.style(rng, *style)
-		style = &drawn
+		style = new(d.style(rng, *style))
 	}
 	var lines []Line
 	switch {
@@ -133,10 +132,7 @@ func (r *Run) Logs(d Damage) []File {
 	if d.files != nil {
 		files = d.files(rng, r, files)
 	}
-	end := d.end
-	if end == "" {
-		end = "\n"
-	}
+	end := cmp.Or(d.end, "\n")
 	for i := range files {
 		files[i].Bytes(end)
 		if strings.HasSuffix(files[i].Name, ".gz") {

@@ -1,6 +1,7 @@
 package lab
 
 import (
+	"cmp"
 	"encoding/json"
 	"fmt"
 	"slices"
@@ -61,9 +62,7 @@ func (r *Run) Expect() Expected {
 	allowed := append([]string{c.Hypothesis}, c.OrHypothesis...)
 	g := ExpectedGroup{FailurePoint: []string{}, NotConfirmed: []string{}, Causes: c.Causes}
 	for _, p := range allowed {
-		if p == "" {
-			p = "none"
-		}
+		p = cmp.Or(p, "none")
 		g.FailurePoint = append(g.FailurePoint, p)
 	}
 	for _, p := range pointNames {

@@ -106,8 +106,7 @@ func (r *Run) nodeState(node uint64, until raftdiag.Stamp) *nodeState {
 			p.alive = false
 		case e.Group != r.Config.Names[0]:
 		case e.Kind == raftdiag.State:
-			state := *e
-			p.state, p.at = &state, e.Time
+			p.state, p.at = new(*e), e.Time
 			clear(p.rows)
 		case e.Kind == raftdiag.Applied && p.state != nil:
 			p.state.Applied = min(e.Index, p.state.Commit)

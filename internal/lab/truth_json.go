@@ -101,8 +101,7 @@ func (r *Run) GroundTruth() *GroundTruth {
 	for _, f := range o.Faults {
 		sf := TruthFault{Fault: f.Fault.String(), Nodes: f.Nodes, At: since(f.At)}
 		if !f.Until.IsZero() {
-			until := since(f.Until)
-			sf.Until = &until
+			sf.Until = new(since(f.Until))
 		}
 		s.Faults = append(s.Faults, sf)
 	}

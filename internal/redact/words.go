@@ -75,12 +75,7 @@ var published = []string{"etcd.io", "github.com", "golang.org", "go.dev", "kuber
 
 func isPublished(host string) bool {
 	host = strings.ToLower(host)
-	for _, p := range published {
-		if host == p || strings.HasSuffix(host, "."+p) {
-			return true
-		}
-	}
-	return false
+	return slices.ContainsFunc(published, func(p string) bool { return host == p || strings.HasSuffix(host, "."+p) })
 }
 
 // sourceFiles and plainFiles are the file extensions that are kept.

@@ -31,7 +31,8 @@ func TestMain(m *testing.M) {
 // shell runs a script in which `trace` is raftdiag run --trace. The output ends with the exit code.
 func shell(t testing.TB, script string) (output, traces string, cpu time.Duration) {
 	dir := t.TempDir()
-	cmd := exec.Command("sh", "-c", `trace() { "$RAFTDIAG" run --trace "$@"; }; server="$CARGO_TARGET_DIR/debug/onraft"; `+script+`; echo "exit $?"`)
+	cmd := exec.Command("sh", "-c",
+		`trace() { "$RAFTDIAG" run --trace "$@"; }; server="$CARGO_TARGET_DIR/debug/onraft"; `+script+`; echo "exit $?"`)
 	cmd.Dir = "testdata/programs"
 	cmd.Env = append(cmd.Environ(), "RAFTDIAG_ARTIFACTS="+dir, "RUST_BACKTRACE=0", "CARGO_TERM_COLOR=never")
 	out, err := cmd.CombinedOutput()
@@ -66,7 +67,8 @@ func TestCargo(t *testing.T) {
 	)
 	for _, c := range []struct{ name, script, output, trace string }{
 		{"warm target", build + " -q; trace " + run + "drop-replies 1",
-			"exit 101; take_persisted_messages; in handle_ready; onraft was built with tracing; !Compiling (raft-proto|slog)", `"at":"onraft/src/lib.rs:\d+"; !secret`},
+			"exit 101; take_persisted_messages; in handle_ready; onraft was built with tracing; !Compiling (raft-proto|slog)",
+			`"at":"onraft/src/lib.rs:\d+"; !secret`},
 		{"switch", build + " -q; trace " + build + " -q; " + build + "; trace " + run + "1", "exit 0; !Compiling", "^$"},
 		{"plain build", "trace " + build + " -q 2>/dev/null; " + build + `; trace "$server" 1`, "exit 0; no trace was written", "^$"},
 		{"script and kill", `trace sh -c '` + build + `; "$0" 3 kill; exit 7' "$server"`, "exit 7", `"state":\["Follower",1,1,1,4,4,`},

@@ -213,7 +213,8 @@ func (b *builder) describeTestRuns() string {
 	if b.group.Test != "" {
 		runs = "failed runs with Raft logs"
 	}
-	if slices.ContainsFunc(b.report.Groups, func(g raftdiag.Group) bool { return g.TestRun.Failure != nil && !g.Short() && len(g.Nodes) == 0 }) {
+	if slices.ContainsFunc(b.report.Groups,
+		func(g raftdiag.Group) bool { return g.TestRun.Failure != nil && !g.Short() && len(g.Nodes) == 0 }) {
 		return fmt.Sprintf("Group %s; --full lists all failed tests.", b.group.Group) // some have no logs to compare
 	}
 	return fmt.Sprintf("Group %s. Same result in %d of %d %s.", b.group.Group, len(alike), len(b.testRuns()), runs)

@@ -156,7 +156,8 @@ func (n *node) checkAdvances() {
 }
 
 func (n *node) checkLoopEnd() {
-	for _, op := range []calltrace.Op{calltrace.New, calltrace.ApplyConfChange, calltrace.Step, calltrace.Propose, calltrace.ProposeConfChange} {
+	for _, op := range []calltrace.Op{calltrace.New, calltrace.ApplyConfChange, calltrace.Step,
+		calltrace.Propose, calltrace.ProposeConfChange} {
 		if c, rule := n.latest[op], callRefused; c != nil && c.Error != "" {
 			if slices.Contains(inputs, op) { // routine without a leader, and after a removal
 				rule = rule.inPast()

@@ -109,7 +109,8 @@ func (n *node) checkMembersEnd() {
 	})
 	if b := n.lastChange; n.unapplied > 0 && n.state.Applied >= n.changeIndex && n.counts[calltrace.Ready] > b.readys+2 {
 		// Rejecting a change is legal if every node does so. Another thread may apply it a little later.
-		hasDiverged := n.timeoutsSince(b.moment) > 0 && slices.ContainsFunc(others, func(p *node) bool { return p.hasChanges && p.unapplied == 0 })
+		hasDiverged := n.timeoutsSince(b.moment) > 0 &&
+			slices.ContainsFunc(others, func(p *node) bool { return p.hasChanges && p.unapplied == 0 })
 		n.deviate(confNotApplied, faultIf(hasDiverged, hint), n.locate(b, calltrace.CommittedEntries),
 			phrase.CountOf(n.unapplied, "committed change"), n.changeIndex).because(b.call)
 	}

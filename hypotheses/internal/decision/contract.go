@@ -98,7 +98,8 @@ func (dc *Decider) ofBrokenCall(g *raftdiag.Group, d *raftdiag.Deviation) raftdi
 			a.Because = "Cause: " + answer.Uncapitalize(d.Summary, d.Nodes)
 		}
 	} else {
-		hasPanicked := slices.ContainsFunc(g.Replay.Deviations, func(o raftdiag.Deviation) bool { return o.Explains && slices.Contains(o.Parts, "panic") })
+		hasPanicked := slices.ContainsFunc(g.Replay.Deviations,
+			func(o raftdiag.Deviation) bool { return o.Explains && slices.Contains(o.Parts, "panic") })
 		// Half of the nodes suffice: the others are then no majority.
 		isQuorumBlocked := isLoopStuck && 2*len(d.Nodes) >= len(g.Nodes)
 		lacksVoters := slices.ContainsFunc(g.Replay.Deviations, func(o raftdiag.Deviation) bool { return o.IsSuspect && o.Rule == "no-voters" })

@@ -107,8 +107,7 @@ func (in *input) cite(p timeline.Proof, says string) []raftdiag.Quote {
 // allVoters returns the group's final voters, from the best source among the logs.
 func (in *input) allVoters() timeline.Voters {
 	if in.voters == nil {
-		v := in.findVoters()
-		in.voters = &v
+		in.voters = new(in.findVoters())
 	}
 	return *in.voters
 }

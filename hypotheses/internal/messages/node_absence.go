@@ -217,7 +217,8 @@ func (in *input) findSilentMajority(v timeline.Vacancy, voters timeline.Voters) 
 		} else if in.t.EndsBefore(n, v, in.pat) && !in.lacksGroup(n, v) {
 			silent[n] = in.t.Lane(n).End()
 			failure, _ := v.Lane.FailuresTo(n, v.From, v.To)
-			errors, ends = append(errors, in.cite(failure, "transport error")...), append(ends, in.quote(silent[n], "the last line from node %s", n)...)
+			errors = append(errors, in.cite(failure, "transport error")...)
+			ends = append(ends, in.quote(silent[n], "the last line from node %s", n)...)
 		}
 	}
 	who := generic.SortedKeys(silent)

@@ -10,6 +10,7 @@ import (
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
 	"github.com/raftdiag/raftdiag/internal/errclass"
 	"github.com/raftdiag/raftdiag/internal/phrase"
 	"github.com/raftdiag/raftdiag/timeline"
@@ -21,12 +22,7 @@ func (in *input) findStorageFault(l *timeline.Lane) []*result {
 	if p, ok := l.First(raftdiag.StorageFailed, lo, hi); ok {
 		return in.judgeStorageError(p)
 	}
-	var slow []timeline.Proof
-	for _, p := range l.All(raftdiag.Slow, lo, hi) {
-		if isAboutStorage(p.Event().Text) {
-			slow = append(slow, p)
-		}
-	}
+	slow := generic.Filter(l.All(raftdiag.Slow, lo, hi), func(p timeline.Proof) bool { return isAboutStorage(p.Event().Text) })
 	if len(slow) < in.pat.Rounds {
 		return in.findSlowWrites(l)
 	}

@@ -140,7 +140,8 @@ func (in *input) findRetractedAccept(l *timeline.Lane) (results []*result) {
 		return results
 	}
 	commit, _ := l.CommitAt(reject.I)
-	if mayBeCompacted := r.Kind == raftdiag.Sent && r.Index < commit; mayBeCompacted && !l.RestartBetween(ack.I, reject.I) {
+	mayBeCompacted := r.Kind == raftdiag.Sent && r.Index < commit
+	if mayBeCompacted && !l.RestartBetween(ack.I, reject.I) {
 		return results // a follower may reject an append below its snapshot
 	}
 	results = in.addViolation(results, in.newViolation("log-lost", false, []raftdiag.NodeID{a.From}, reject, a.Term,

@@ -246,10 +246,7 @@ func (in *input) findDoubleVotes() (results []*result) {
 						granted[k] = p
 						continue
 					}
-					to := was.Event().To
-					if to == 0 {
-						to = was.Lane.Node
-					}
+					to := cmp.Or(was.Event().To, was.Lane.Node)
 					if to != cmp.Or(c.To, l.Node) {
 						if again, ok := in.findRestartBetween(c.From, was, p); ok {
 							results = in.addViolation(results, in.newViolation("double-vote", true, []raftdiag.NodeID{c.From}, p, e.Term,

@@ -162,8 +162,7 @@ func (c *stalledEntry) place(p *timeline.Place) *raftdiag.Place {
 		}
 		return &c.described[i]
 	}
-	out := c.describePlace(p)
-	return &out
+	return new(c.describePlace(p))
 }
 
 // describePlace converts a voter's progress through the gates to the report's form.

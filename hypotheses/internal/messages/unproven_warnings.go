@@ -1,6 +1,7 @@
 package messages
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 
@@ -89,10 +90,7 @@ func (in *input) findBrokenLinks() (list []brokenLink, cut bool) {
 		n, first := map[raftdiag.NodeID]int{}, map[raftdiag.NodeID]timeline.Proof{}
 		for _, p := range l.All(raftdiag.SendFailed, lo, hi) {
 			e := p.Event()
-			to := e.Peer
-			if to == 0 {
-				to = e.To
-			}
+			to := cmp.Or(e.Peer, e.To)
 			if n[to]++; n[to] == 1 {
 				first[to] = p
 			}

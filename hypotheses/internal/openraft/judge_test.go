@@ -218,12 +218,14 @@ func TestMistakes(t *testing.T) {
 			l.initialize(1, `{1: N { addr: "a" }, 2: N { addr: "b" }, 3: N { addr: "b" }}`)
 			l.at(5000, 1, "INFO core: purge_log")
 		}},
-		{"append waits", "down append-waits", "RaftLogStorage::append", func(l logs) { l.at(900, 1, core+"append_to_log"); l.until(3000, 1, tick) }},
+		{"append waits", "down append-waits", "RaftLogStorage::append",
+			func(l logs) { l.at(900, 1, core+"append_to_log"); l.until(3000, 1, tick) }},
 		{"pause in append", "", "", func(l logs) { l.at(900, 1, core+"append_to_log"); l.at(9000, 1, tick) }},
 		{"flush waits", "down append-waits", "io_completed", func(l logs) {
 			l.until(3000, 1, core+"RAFT_stats id=1  log_io: LogIO:(flushed/submitted:((1.3), (1.4)], accepted: (1.4))")
 		}},
-		{"apply waits", "down apply-waits", "RaftStateMachine::apply", func(l logs) { l.at(900, 1, core+"about to apply"); l.until(3000, 1, metrics) }},
+		{"apply waits", "down apply-waits", "RaftStateMachine::apply",
+			func(l logs) { l.at(900, 1, core+"about to apply"); l.until(3000, 1, metrics) }},
 		{"metrics borrowed", "down metrics-borrowed", "Raft::metrics", func(l logs) {
 			l.until(1000, 1, core+"received tick: 1", metrics)
 			l.until(3000, 1, tick)
@@ -253,7 +255,8 @@ func TestMistakes(t *testing.T) {
 			l.start(4000, 3, "T1-N1:committed", "T1-N1-4")
 			l.at(9000, 1, "INFO core: purge_log")
 		}},
-		{"lost majority, then a stop", "down peer-down", "2 of 3", func(l logs) { l.until(4000, 1, to2+refused, to3+refused); l.at(4100, 1, stop) }},
+		{"lost majority, then a stop", "down peer-down", "2 of 3",
+			func(l logs) { l.until(4000, 1, to2+refused, to3+refused); l.at(4100, 1, stop) }},
 		{"a member has just stopped", "", "shut down cleanly", func(l logs) {
 			l.at(11, 3, core+"raft node is initializing")
 			l.at(900, 3, stop)

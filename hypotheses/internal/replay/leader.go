@@ -220,7 +220,8 @@ func (r *replay) trackProgress(n, peer *node, h header, m *message) {
 	f := l.follower(peer)
 	// An acknowledgement without a known request still counts, or a legal commit would seem to lack its majority.
 	isUnpaired := m.request == nil || !m.request.sent.at.OK()
-	if isInDoubt := isUnpaired || q != nil && q.isGuessed; isInDoubt && !m.isRejection {
+	isInDoubt := isUnpaired || q != nil && q.isGuessed
+	if isInDoubt && !m.isRejection {
 		f.store(h.end, r.line)
 	}
 	if q == nil || isUnpaired {

@@ -32,7 +32,8 @@ func OriginOf(lanes []*timeline.Lane) Origin {
 			return Library
 		}
 		// The paper has neither a Ready nor a heartbeat message.
-		hasLoop = hasLoop || l.Shows(raftdiag.Ready)+l.Prints(timeline.Out, raftdiag.MsgHeartbeat)+l.Prints(timeline.In, raftdiag.MsgHeartbeat) > 0
+		hasLoop = hasLoop ||
+			l.Shows(raftdiag.Ready)+l.Prints(timeline.Out, raftdiag.MsgHeartbeat)+l.Prints(timeline.In, raftdiag.MsgHeartbeat) > 0
 		_, hi := l.Bounds()
 		if saved, ok := l.Last(raftdiag.HardStateSaved, hi); ok && saved.Event().Set.Has(raftdiag.HasVote) {
 			hasOwnState = true

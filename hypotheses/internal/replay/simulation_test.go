@@ -11,6 +11,7 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
 )
 
 // A simulation is a correct Raft on a network that delays, reorders and drops messages, with partitions, crashes and snapshots.
@@ -232,12 +233,7 @@ func TestCorrectRaft(t *testing.T) {
 	for seed := range uint64(24) {
 		events, random := simulate(seed, 15*time.Second, true), rand.New(rand.NewPCG(seed, 1))
 		judge := func(name string, isWhole bool, keep func(*raftdiag.Event) bool) {
-			var kept []raftdiag.Event
-			for _, e := range events {
-				if keep(&e) {
-					kept = append(kept, e)
-				}
-			}
+			kept := generic.Filter(events, func(e raftdiag.Event) bool { return keep(&e) })
 			result := Judge(build(kept), check.Options{Test: raftdiag.TestPassed}, nil)
 			for _, d := range result.Deviations {
 				if isWhole && d.Must {

@@ -178,12 +178,7 @@ func (s *Outputs) identifySilent() {
 			silent = append(silent, l.by)
 		}
 	}
-	var unheard []*history.Member
-	for _, m := range s.voters {
-		if !seen[m] {
-			unheard = append(unheard, m)
-		}
-	}
+	unheard := generic.Filter(s.voters, func(m *history.Member) bool { return !seen[m] })
 	if len(silent) == 0 || len(silent) != len(unheard) {
 		return
 	}

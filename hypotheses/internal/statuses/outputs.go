@@ -345,13 +345,7 @@ func marksLearners(format string) bool {
 
 // snapshotsOf returns the snapshots of one member in which it answered, in order.
 func (s *Outputs) snapshotsOf(m *history.Member) []*snapshot {
-	var out []*snapshot
-	for _, l := range s.snapshots {
-		if l.by == m && m != nil && l.silent == nil {
-			out = append(out, l)
-		}
-	}
-	return out
+	return generic.Filter(s.snapshots, func(l *snapshot) bool { return l.by == m && m != nil && l.silent == nil })
 }
 
 // minDistance is how far apart two snapshots must be to show a stall.

@@ -49,7 +49,7 @@ func (e *Events) count(matches func(*Line) bool) (n int, span raftdiag.Stamp) {
 func (e *Events) each(matches func(*Line) bool, visit func(*Line)) {
 	for i := range e.Lines {
 		l := &e.Lines[i]
-		if isInGroup := l.Group == "" || e.Group == "" || l.Group == e.Group; isInGroup && matches(l) {
+		if (l.Group == "" || e.Group == "" || l.Group == e.Group) && matches(l) {
 			visit(l)
 		}
 	}

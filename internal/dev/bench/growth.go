@@ -12,6 +12,7 @@ import (
 	"strconv"
 
 	"github.com/raftdiag/raftdiag/internal/dev/loggen"
+	"github.com/raftdiag/raftdiag/internal/phrase"
 )
 
 // A growth is the cost of a tenfold increase in input.
@@ -34,12 +35,12 @@ func (l load) tenth() load {
 }
 
 func (l load) String() string {
-	s := fmt.Sprintf("%s MB of %s", thousands(l.size/1e6), l.name)
+	s := fmt.Sprintf("%s MB of %s", phrase.Count(l.size/1e6), l.name)
 	if l.groups > 0 {
-		s += ", " + thousands(int64(l.groups)) + " groups"
+		s += ", " + phrase.Count(int64(l.groups)) + " groups"
 	}
 	if l.filesOfNode > 0 {
-		s += ", " + thousands(int64(l.filesOfNode)*loggen.Nodes) + " files"
+		s += ", " + phrase.Count(int64(l.filesOfNode)*loggen.Nodes) + " files"
 	}
 	return s
 }
@@ -115,6 +116,6 @@ func growths(b *bytes.Buffer, list []growth) {
 	b.WriteString("\n## What ten times the input costs\n\nWanted: at most 13 times the CPU, in 1,024 MiB; in 300 MiB for one lasting fault.\n\n")
 	b.WriteString("| input | CPU relative to a tenth of it | peak MiB |\n| --- | ---: | ---: |\n")
 	for _, g := range list {
-		fmt.Fprintf(b, "| %s | %.1f | %s |\n", g.Input, g.Cost, thousands(g.Peak>>20))
+		fmt.Fprintf(b, "| %s | %.1f | %s |\n", g.Input, g.Cost, phrase.Count(g.Peak>>20))
 	}
 }

@@ -6,6 +6,8 @@ import (
 	"io"
 	"strconv"
 	"strings"
+
+	"github.com/raftdiag/raftdiag/internal/phrase"
 )
 
 // A result holds all measurements; -json prints it.
@@ -120,7 +122,8 @@ func (r *result) markdown(w io.Writer) error {
 		b.WriteString("There is one processor: the figures for two cores show the cost of two threads on it.\n")
 	}
 	for _, m := range r.Forms {
-		fmt.Fprintf(&b, "\n## %s: %s MB, %s lines, %s events, verdict %s\n\n", m.Form, thousands(m.Bytes/1e6), thousands(m.Lines), thousands(m.Events), m.Verdict)
+		fmt.Fprintf(&b, "\n## %s: %s MB, %s lines, %s events, verdict %s\n\n",
+			m.Form, phrase.Count(m.Bytes/1e6), phrase.Count(m.Lines), phrase.Count(m.Events), m.Verdict)
 		b.WriteString("| command | MB per CPU-second | relative to wc -l | MB/s of wall time | CPU s | wall s | peak MiB |\n")
 		b.WriteString("| --- | ---: | ---: | ---: | ---: | ---: | ---: |\n")
 		for _, c := range m.Commands {
@@ -167,12 +170,4 @@ func decimals(bar float64) int {
 		return 2
 	}
 	return 0
-}
-
-func thousands(n int64) string {
-	s := strconv.FormatInt(n, 10)
-	for i := len(s) - 3; i > 0; i -= 3 {
-		s = s[:i] + "," + s[i:]
-	}
-	return s
 }

@@ -10,6 +10,7 @@
 package loggen
 
 import (
+	"cmp"
 	"fmt"
 	"io"
 	"math/rand/v2"
@@ -72,15 +73,9 @@ func Write(c Config, out func(id int) io.Writer) (Stats, error) {
 	if c.Size <= 0 {
 		c.Size = 1 << 20
 	}
-	if c.Stuck == 0 {
-		c.Stuck = 0.6
-	}
-	if c.Loss == 0 {
-		c.Loss = 0.002
-	}
-	if c.Noise == 0 {
-		c.Noise = 0.04
-	}
+	c.Stuck = cmp.Or(c.Stuck, 0.6)
+	c.Loss = cmp.Or(c.Loss, 0.002)
+	c.Noise = cmp.Or(c.Noise, 0.04)
 	g := &generator{config: c, rand: rand.New(rand.NewPCG(c.Seed, 0x7261667464696167))}
 	for id := 1; id <= Nodes; id++ {
 		g.nodes[id] = newWriter(g, id, out(id))

@@ -41,7 +41,8 @@ func Files(root string) (map[string][]byte, error) {
 }
 
 func causesFile(rows []causes.Row) []byte {
-	b := bytes.NewBufferString(header + "package causes\n\n// templates are the rows of causes.yaml, with their placeholders.\nvar templates = []Row")
+	b := bytes.NewBufferString(header +
+		"package causes\n\n// templates are the rows of causes.yaml, with their placeholders.\nvar templates = []Row")
 	writeValue(b, reflect.ValueOf(rows), 0)
 	b.WriteString("\n")
 	return b.Bytes()

@@ -127,7 +127,8 @@ func (o *operator) inSession(command string) string {
 	if command == "vault operator unseal" {
 		return fmt.Sprintf("(sleep 2; echo %s; sleep 1) | script -qec '%s' /dev/null", o.product.unsealKey, command)
 	}
-	return "[ ! -f ~/session ] || . ~/session\ntrap 'declare -p | grep -E \"^declare -- [A-Z]+_(DIR|PATH|LIST|ID)=\" >~/session' EXIT\n" + command
+	return "[ ! -f ~/session ] || . ~/session\n" +
+		"trap 'declare -p | grep -E \"^declare -- [A-Z]+_(DIR|PATH|LIST|ID)=\" >~/session' EXIT\n" + command
 }
 
 func (o *operator) doChores(says string) {

@@ -2,6 +2,7 @@ package repo
 
 import (
 	"bytes"
+	"cmp"
 	"errors"
 	"flag"
 	"fmt"
@@ -147,10 +148,7 @@ func causesTable() string {
 		if d.Class != "cause" {
 			continue
 		}
-		under := strings.Join(d.Under, ", ")
-		if under == "" {
-			under = "any"
-		}
+		under := cmp.Or(strings.Join(d.Under, ", "), "any")
 		fmt.Fprintf(&w, "| `%s` | %s | %s |\n", d.Name, d.Title, under)
 	}
 	return w.String()

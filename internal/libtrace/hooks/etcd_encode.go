@@ -91,14 +91,6 @@ func raftdiagSorted(ids []uint64) []uint64 {
 	return ids
 }
 
-// comma starts a value in an array.
-func (b raftdiagJSON) comma() raftdiagJSON {
-	if n := len(b); n > 0 && b[n-1] != '[' && b[n-1] != ':' {
-		return append(b, ',')
-	}
-	return b
-}
-
 func (b raftdiagJSON) items(numbers ...uint64) raftdiagJSON {
 	for _, n := range numbers {
 		b = b.comma().uint(n)

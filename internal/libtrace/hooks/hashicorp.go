@@ -188,24 +188,16 @@ func raftdiagServers(c Configuration) (b raftdiagJSON) {
 		b = b.raw("[")
 		for _, s := range servers {
 			if isVoter == (s.Suffrage == Voter) {
-				b = b.item().uint(raftdiagID(s.ID))
+				b = b.comma().uint(raftdiagID(s.ID))
 			}
 		}
 		b = b.raw("],")
 	}
 	b = b.raw("[]]").key("servers").raw("[")
 	for _, s := range servers {
-		b = b.item().raw(`{"id":`).uint(raftdiagID(s.ID)).text("name", string(s.ID)).text("address", string(s.Address)).raw("}")
+		b = b.comma().raw(`{"id":`).uint(raftdiagID(s.ID)).text("name", string(s.ID)).text("address", string(s.Address)).raw("}")
 	}
 	return b.raw("]")
-}
-
-// item separates the next item of a list.
-func (b raftdiagJSON) item() raftdiagJSON {
-	if b[len(b)-1] == '[' {
-		return b
-	}
-	return b.raw(",")
 }
 
 // logs adds a list of entries. A command has the type 0, a configuration 1, and any other entry no payload.
@@ -218,7 +210,7 @@ func (b raftdiagJSON) logs(entries []*Log) raftdiagJSON {
 		} else if e.Type == LogConfiguration {
 			kind = ",1,"
 		}
-		b = b.item().raw("[").uint(e.Index).raw(",").uint(e.Term).raw(kind).uint(raftdiagHash(e.Data)).raw(",0]")
+		b = b.comma().raw("[").uint(e.Index).raw(",").uint(e.Term).raw(kind).uint(raftdiagHash(e.Data)).raw(",0]")
 	}
 	return b.raw("]")
 }

@@ -21,6 +21,14 @@ func (b raftdiagJSON) key(k string) raftdiagJSON           { return b.raw(`,"`).
 func (b raftdiagJSON) num(k string, n uint64) raftdiagJSON { return b.key(k).uint(n) }
 func (b raftdiagJSON) open() raftdiagJSON                  { return b.raw(`,"call":{"pid":`).uint(uint64(raftdiagPID)) }
 
+// comma starts a value in an array.
+func (b raftdiagJSON) comma() raftdiagJSON {
+	if n := len(b); n > 0 && b[n-1] != '[' && b[n-1] != ':' {
+		return append(b, ',')
+	}
+	return b
+}
+
 // flag and text leave out a zero value.
 func (b raftdiagJSON) flag(k string, isSet bool) raftdiagJSON {
 	if isSet {

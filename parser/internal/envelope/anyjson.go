@@ -99,7 +99,7 @@ func (p *Reader) guessJSONPart(x *guessedRecord, key string, v []byte) {
 		return
 	}
 	known := p.hasRuleText(v)
-	if winsTie := known == x.known && len(v) > len(x.message); winsTie || known && !x.known {
+	if known == x.known && len(v) > len(x.message) || known && !x.known {
 		x.message, x.known = v, known
 	}
 }

@@ -338,7 +338,8 @@ func startsRecord(p *Reader, s []byte) bool {
 //	2024-05-06T10:11:12Z {app="etcd", pod="etcd-0"} line
 func readLabels(p *Reader, r *Record) bool {
 	s := r.Msg
-	if opensLabels := s[0] == '{' && len(s) >= 6 && !ascii.IsDigit(s[1]); !opensLabels || r.Time == raftdiag.NoStamp {
+	opensLabels := s[0] == '{' && len(s) >= 6 && !ascii.IsDigit(s[1])
+	if !opensLabels || r.Time == raftdiag.NoStamp {
 		return false
 	}
 	writer, rank := []byte(nil), 0

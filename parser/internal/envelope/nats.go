@@ -40,7 +40,8 @@ func readNATS(p *Reader, r *Record) bool {
 			s = bytes.TrimLeft(s[n:], " ")
 		}
 	}
-	if hasLevel := len(s) >= 5 && s[0] == '[' && s[4] == ']'; !hasLevel || len(s) > 5 && s[5] != ' ' {
+	hasLevel := len(s) >= 5 && s[0] == '[' && s[4] == ']'
+	if !hasLevel || len(s) > 5 && s[5] != ' ' {
 		return false
 	}
 	level := natsLevel(s[1:4])

@@ -100,7 +100,7 @@ func (p *Reader) ReadWriterPrefix(s []byte, writer *string, logged bool) int {
 		}
 		// stern prints the pod and the container before the line's own timestamp.
 		m := i + ascii.WordLen(s[i:], len(s))
-		if hasContainer := i == n+1 && m > i; hasContainer && m+20 < len(s) && ascii.HasLayout(s[m:], " 0") {
+		if i == n+1 && m > i && m+20 < len(s) && ascii.HasLayout(s[m:], " 0") {
 			if _, w := p.clock.Read(s[m+1:]); w > 0 && bytes.ContainsAny(name, "0123456789") {
 				p.setWriter(writer, name)
 				return m + 1

@@ -14,7 +14,8 @@ import (
 func readRedisRecord(p *Reader, r *Record) bool {
 	s := r.Msg
 	_, n := ascii.ReadUint(s)
-	if hasPID := n > 0 && n+30 <= len(s); !hasPID || !ascii.HasLayout(s[n:], ":? 00 ") || !ascii.IsLetter(s[n+1]) {
+	hasPID := n > 0 && n+30 <= len(s)
+	if !hasPID || !ascii.HasLayout(s[n:], ":? 00 ") || !ascii.IsLetter(s[n+1]) {
 		return false
 	}
 	day, month, rest := ascii.TwoDigits(s[n+3:]), stamp.ReadMonth(s[n+6:]), s[n+9:]

@@ -101,7 +101,8 @@ func isNodeName(w []byte) bool {
 		return dots == 3 && digits+3 == len(w)
 	}
 	isNumberedName := digits > 0 && !hex && ascii.IsLetter(w[0])
-	if isVersion := w[0]|0x20 == 'v' && ascii.IsDigit(w[1]); isVersion || !isNumberedName {
+	isVersion := w[0]|0x20 == 'v' && ascii.IsDigit(w[1])
+	if isVersion || !isNumberedName {
 		return false
 	}
 	low := bytes.ToLower(w)

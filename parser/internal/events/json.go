@@ -431,7 +431,8 @@ func plainConfig(b []byte, i int) (*raftdiag.Config, int) {
 				quoted = 1
 			}
 			n, next := digits(b, i+quoted)
-			if isID := next >= 0 && n != 0 && next+quoted < len(b); !isID || quoted == 1 && b[next] != '"' {
+			isID := next >= 0 && n != 0 && next+quoted < len(b)
+			if !isID || quoted == 1 && b[next] != '"' {
 				return nil, -1
 			}
 			if *list == nil {

@@ -161,7 +161,7 @@ func wholeNumber(s string) (string, bool) {
 	n, err := strconv.ParseUint(whole, 10, 64)
 	isInteger := err == nil && strings.Trim(part, "0") == ""
 	isInexact := fraction && (part == "" || n > 1<<53)
-	if overflows := n > math.MaxInt64 && sign != ""; !isInteger || isInexact || overflows {
+	if !isInteger || isInexact || n > math.MaxInt64 && sign != "" {
 		return "", false
 	}
 	return sign + strconv.FormatUint(n, 10), true
@@ -179,7 +179,8 @@ func expandExponent(mantissa, power string) (string, bool) {
 	by, err := strconv.Atoi(power)
 	whole, part, _ := strings.Cut(mantissa, ".")
 	isValidPower := err == nil && by >= 0 && by <= 10
-	if mayBeRounded := part != "" && by > len(part); !isValidPower || mayBeRounded {
+	mayBeRounded := part != "" && by > len(part)
+	if !isValidPower || mayBeRounded {
 		return "", false
 	}
 	for len(part) < by {
@@ -230,11 +231,12 @@ func (p *Reader) decodeRespelled(s []byte, e *raftdiag.Event) (bool, error) {
 		facts = facts || key != "" && meanings[key].bit&seenAlways == 0
 		return true
 	})
-	if hasOrigin := seen["node"] && (seen["group"] || seen["line"]); !facts || !hasOrigin {
+	hasOrigin := seen["node"] && (seen["group"] || seen["line"])
+	if !facts || !hasOrigin {
 		return false, nil
 	}
 	if _, ok := raftdiag.KindByName(kind); !ok {
-		if isExported := seen["time"] && seen["source"] && seen["line"]; kind != "" && isExported {
+		if kind != "" && seen["time"] && seen["source"] && seen["line"] {
 			return false, errUnreadEvent
 		}
 		return false, nil

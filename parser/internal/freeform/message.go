@@ -23,7 +23,8 @@ func (l *Line) readMessage(m messageName, e *raftdiag.Event, row *int) bool {
 	requestFields, isDecided := hasLogFields || hasRequester, s.hasDecision()
 	outcome := v[successKey].set || v[grantedKey].set || v[rejectKey].set
 	hasResponseVerb := s.has(answering) || s.has(incoming) && isDecided
-	if mayBeResponse := outcome || hasResponseVerb; mayBeResponse && !requestFields && !v[lastTermKey].set {
+	mayBeResponse := outcome || hasResponseVerb
+	if mayBeResponse && !requestFields && !v[lastTermKey].set {
 		m.isResponse = true // reply to AppendEntries
 	}
 	kind := raftdiag.NoKind

@@ -74,7 +74,8 @@ func (l *Line) findSelf() (n raftdiag.NodeID, after int) {
 		i++
 	}
 	for end := min(i+3, len(l.Tokens)); i < end; { // 012345 VOTE S2 ...
-		if isCounter := i == 0 && l.kind(0) == 'n' && l.kind(1) == 'w'; !isCounter && !l.isTopic(i) {
+		isCounter := i == 0 && l.kind(0) == 'n' && l.kind(1) == 'w'
+		if !isCounter && !l.isTopic(i) {
 			break
 		}
 		i++
@@ -152,7 +153,7 @@ func isUpperCase(s []byte) bool {
 func (l *Line) findEnds() (from, to raftdiag.NodeID, arrow byte) {
 	for i := range l.Tokens {
 		t := &l.Tokens[i]
-		if isArrow := t.Kind == '>' || t.Kind == '<'; isArrow && i > 0 && !l.Tokens[i-1].isKey {
+		if (t.Kind == '>' || t.Kind == '<') && i > 0 && !l.Tokens[i-1].isKey {
 			left, right := raftdiag.NodeID(0), raftdiag.NodeID(0)
 			if b := &l.Tokens[i-1]; b.Kind == 'w' && b.HasNumber && !nonNodeWords[l.subword(b.FirstSubword)] {
 				left = NodeID(b.num)

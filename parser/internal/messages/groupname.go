@@ -78,7 +78,8 @@ func nameIn(s []byte) (w nameWords, n int) {
 	all := s[:24] // the first delimiter may be the end of the line
 	w.x, w.y, w.z = binary.LittleEndian.Uint64(all), binary.LittleEndian.Uint64(all[8:]), binary.LittleEndian.Uint64(all[16:])
 	n = bits.TrailingZeros32(nameEnds(w.x) | nameEnds(w.y)<<8 | nameEnds(w.z)<<16 | 1<<24)
-	if isInnerColon := n+1 < len(s) && s[n] == ':' && s[n+1] != ' '; isInnerColon || n == 24 || n > len(s) {
+	isInnerColon := n+1 < len(s) && s[n] == ':' && s[n+1] != ' '
+	if isInnerColon || n == 24 || n > len(s) {
 		return w, 0
 	}
 	m := &nameMasks[n]

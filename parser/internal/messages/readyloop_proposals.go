@@ -96,7 +96,8 @@ func (p *Reader) readEntryCommitted(s []byte, it *item.Item) item.Outcome {
 func (p *Reader) readRefusedProposal(s []byte, it *item.Item) item.Outcome {
 	e := &it.Event
 	at := bytes.Index(s, []byte("to "))
-	if startsWord := at == 0 || ascii.At(s, at-1) == ' '; !startsWord || at > 40 {
+	startsWord := at == 0 || ascii.At(s, at-1) == ' '
+	if !startsWord || at > 40 {
 		return item.NotRaft
 	}
 	if what := s[:at]; ascii.HasPrefix(what, "entry of ") {

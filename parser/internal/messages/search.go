@@ -260,7 +260,7 @@ func (p *Reader) seekLoopText(s []byte, it *item.Item, logged bool, depth int) i
 		}
 		next := s[i+1]
 		if !envelope.OpensLoopText[next] {
-			if opensObject := next == '{' && ascii.IsBlank(s[i]); opensObject && depth < 3 && looksLikeEvent(s[i+1:]) {
+			if next == '{' && ascii.IsBlank(s[i]) && depth < 3 && looksLikeEvent(s[i+1:]) {
 				return p.readObject(s[i+1:], it, depth+1)
 			}
 			continue

@@ -98,7 +98,8 @@ func readOpenraftResponse(l *line) bool {
 	e, result := l.ev, string(l.get("result"))
 	self, hasSelf := openraftNode(openraftSelf(l))
 	peer, hasPeer := openraftNode(l.get("target"))
-	if isKnown := result == "Success" || result == "Conflict"; !isKnown || !hasSelf || !hasPeer {
+	isKnown := result == "Success" || result == "Conflict"
+	if !isKnown || !hasSelf || !hasPeer {
 		return true
 	}
 	readOpenraftIndexes(l)

@@ -74,7 +74,8 @@ func readOpenraftMetrics(l *line) bool {
 	}
 	readOpenraftIndexes(l)
 	if e := l.ev; l.fill("role", l.get("state")) {
-		state := raftdiag.Event{Kind: raftdiag.State, Set: e.Set &^ (raftdiag.HasSymptom | raftdiag.HasText), Role: e.Role, Last: e.Last, Applied: e.Applied}
+		state := raftdiag.Event{Kind: raftdiag.State, Set: e.Set &^ (raftdiag.HasSymptom | raftdiag.HasText),
+			Role: e.Role, Last: e.Last, Applied: e.Applied}
 		state.Term, state.Set = e.Term, state.Set|raftdiag.HasLead
 		if leader, ok := openraftNode(l.get("leader")); ok {
 			state.Lead = leader

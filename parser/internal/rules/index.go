@@ -123,7 +123,7 @@ func (x *ruleIndex) read(p *Reader, rec *envelope.Record, e *raftdiag.Event) *Ru
 	if r := x.firstMatch(p, rec, e, math.MaxInt); r != nil {
 		return r
 	}
-	if headless := rec.Envelope == envelope.Bare || rec.Envelope == envelope.Text; rec.IsHeadless || headless && len(rec.Logger) == 0 {
+	if rec.IsHeadless || (rec.Envelope == envelope.Bare || rec.Envelope == envelope.Text) && len(rec.Logger) == 0 {
 		least := minBareText
 		if rec.IsHeadless {
 			least = minHeadlessText

@@ -126,7 +126,8 @@ func (c *Clock) Read(s []byte) (raftdiag.Stamp, int) {
 		return 0, 0
 	}
 	text := minute{binary.LittleEndian.Uint64(s), binary.LittleEndian.Uint64(s[8:])}
-	if isCached := text == c.minute && c.valid; !isCached && !c.setMinute(s, text) {
+	isCached := text == c.minute && c.valid
+	if !isCached && !c.setMinute(s, text) {
 		return 0, 0
 	}
 	if s[16] != ':' || !ascii.IsDigit(s[17]) || !ascii.IsDigit(s[18]) {
@@ -175,7 +176,8 @@ func (c *Clock) setMinute(s []byte, text minute) bool {
 	}
 	year, month, day := ascii.FourDigits(s), ascii.TwoDigits(s[5:]), ascii.TwoDigits(s[8:])
 	hour, mins := ascii.TwoDigits(s[11:]), ascii.TwoDigits(s[14:])
-	if isDate := inRange(year, 1970, 2200) && IsMonthDay(month, day); !isDate || hour > 24 || mins > 59 {
+	isDate := inRange(year, 1970, 2200) && IsMonthDay(month, day)
+	if !isDate || hour > 24 || mins > 59 {
 		return false
 	}
 	c.base = time.Date(year, time.Month(month), day, hour, mins, 0, 0, time.UTC).UnixNano()

@@ -79,7 +79,8 @@ func (c *JSONClock) setMinute(text []byte, minute [2]uint64) bool {
 	year, month, day := ascii.FourDigits(text), time.Month(ascii.TwoDigits(text[5:])), ascii.TwoDigits(text[8:])
 	hour, mins := ascii.TwoDigits(text[11:]), ascii.TwoDigits(text[14:])
 	t := time.Date(year, month, day, hour, mins, 0, 0, time.UTC)
-	if isDate := t.Month() == month && t.Day() == day; !isDate || hour > 23 || mins > 59 {
+	isDate := t.Month() == month && t.Day() == day
+	if !isDate || hour > 23 || mins > 59 {
 		return false
 	}
 	c.minute, c.base = minute, t.UnixNano()

@@ -103,7 +103,8 @@ func (v *view) findStopLoop(m *history.Member) *condition {
 	// A probe also fails where the member has no leader, and then that is the fault.
 	hadLeader := slices.ContainsFunc(history.Between(v.FactsBy[m.Index], last.start.At, last.stop.At), (*history.Fact).ShowsLeader)
 	lostLeader := v.find(m, func(o *condition) bool { return o.is("no-leader") && o.counts() }) != nil
-	if mayBeProbe := c.is("probe-fails") || c.best == last.stop; mayBeProbe && (!hadLeader || lostLeader) {
+	mayBeProbe := c.is("probe-fails") || c.best == last.stop
+	if mayBeProbe && (!hadLeader || lostLeader) {
 		return nil
 	}
 	c.first, c.last, c.isProven = short[len(short)-stops].stop, last.stop, true

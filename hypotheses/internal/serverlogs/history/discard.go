@@ -92,7 +92,8 @@ func (e *Evidence) dropRefusalsBeforeWin() {
 	for i, f := range e.Facts {
 		next := e.Facts[min(i+1, len(e.Facts)-1)]
 		isRejectedOnce := f.Sign == raftdiag.PeerRefuses && f.Trouble == raftdiag.PeerRemoved && f.Times <= 1
-		if winsNext := next.By == f.By && next.View == Leads; !isRejectedOnce || !winsNext {
+		winsNext := next.By == f.By && next.View == Leads
+		if !isRejectedOnce || !winsNext {
 			kept = append(kept, f)
 		}
 	}

@@ -120,7 +120,8 @@ func (h *History) resolveStepDown(l *Leadership, f *Fact) View {
 	if lost == nil || lost.First.Sign == raftdiag.QuorumLost {
 		return NoView
 	}
-	if namesLeader := f.Symptom != nil && len(f.Symptom.Peer) > 0; !namesLeader && !l.isNamedSince(lost.From-h.Timeouts(Around)) {
+	namesLeader := f.Symptom != nil && len(f.Symptom.Peer) > 0
+	if !namesLeader && !l.isNamedSince(lost.From-h.Timeouts(Around)) {
 		l.LastYield = f
 	}
 	return KnowsLeader
@@ -142,7 +143,7 @@ func (h *History) noteLeader(l *Leadership, f *Fact) {
 	} else if f.HasSign(raftdiag.VoteIgnored, raftdiag.SnapshotApplied, raftdiag.ApplyBehind) {
 		return // these imply a leader without identifying it
 	}
-	if isNew := leader != l.Leader || l.OpenOutage != nil; leader != nil && isNew && !h.isOutdated(l, f) {
+	if leader != nil && (leader != l.Leader || l.OpenOutage != nil) && !h.isOutdated(l, f) {
 		h.addChange(l, f, leader)
 	}
 }

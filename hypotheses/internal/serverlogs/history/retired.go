@@ -34,7 +34,8 @@ func (h *History) findRetirements() {
 		isReplaced := slices.ContainsFunc(successors, func(f *Fact) bool { return f.About != m })
 		isMissed := slices.ContainsFunc(Between(about, removal.At-h.Timeouts(Quiet), removal.At-h.Timeouts(Around)), IsLinkError)
 		hasLeft := !s.IsOpen() || !m.HasLog() && h.HasLeaderSince(removal.At)
-		if leftHealthy := hasLeft && !isMissed; !isReplaced && !isStopped && !leftHealthy {
+		leftHealthy := hasLeft && !isMissed
+		if !isReplaced && !isStopped && !leftHealthy {
 			continue
 		}
 		if isStopped {

@@ -85,7 +85,8 @@ func (h *History) IsPartOfStop(f *Fact) bool {
 		return !f.BeginsRun && !f.ShowsLeader() && f.Sign != raftdiag.IDConflict && h.IsRetired(f.By, f.At)
 	}
 	followsOwnStop := f.At >= stop.At && (f.Seq > stop.Seq || f.What() == raftdiag.Hint)
-	if isCrash := f.Sign == raftdiag.Died && f.Trouble != raftdiag.UnclearTrouble; followsOwnStop && !isCrash {
+	isCrash := f.Sign == raftdiag.Died && f.Trouble != raftdiag.UnclearTrouble
+	if followsOwnStop && !isCrash {
 		return true
 	}
 	return h.IsAligned && InRange(h.ShutdownAt, f.By.FirstLineAt(), f.At) && !IsFatal[f.Sign]

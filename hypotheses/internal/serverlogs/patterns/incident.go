@@ -60,7 +60,8 @@ func findIncidents(h *history.History) []*Incident {
 		if f.At >= h.ShutdownAt {
 			break
 		}
-		if isError := abnormal[f] || isFailure(f) && !h.IsRoutine(f); !isError && !h.IsUnplannedRestart(f) {
+		isError := abnormal[f] || isFailure(f) && !h.IsRoutine(f)
+		if !isError && !h.IsUnplannedRestart(f) {
 			continue
 		}
 		for next < len(h.Outages) && h.Outages[next].From < min(f.At, until+h.Timeouts(history.Quiet)) { // a later one does not span the gap
