@@ -10,6 +10,7 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+	"strconv"
 	"strings"
 	"time"
 
@@ -66,7 +67,7 @@ func settings(c *goshim.Call, p *goshim.Package) string {
 	}
 	for _, flag := range slices.Concat(strings.Fields(c.GoEnv.GOFLAGS), c.BuildFlags) {
 		if name, value, _ := strings.Cut(strings.TrimLeft(flag, "-"), "="); name == "race" {
-			isRace = value != "false"
+			isRace, _ = strconv.ParseBool(cmp.Or(value, "true")) // go reports an invalid value
 		}
 	}
 	var hide, reveal string
