@@ -116,6 +116,9 @@ func (r *resolver) attributeMerged(w *writer, h *head, it *item.Item) {
 			if e.Has(raftdiag.HasPersisted) {
 				b.announced[1] = int64(min(e.Persisted, 1<<40))
 			}
+			if b.id == 0 && b.role == raftdiag.Candidate && b.hasTerm && e.Term == b.term {
+				b.id = e.Vote // a candidate votes for itself, which identifies it even if it sends nothing
+			}
 			if b.extracts > 1 {
 				b.doubtful = true
 			}

@@ -3,6 +3,7 @@ package guess
 import (
 	"bytes"
 	"slices"
+	"strings"
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/errclass"
@@ -85,9 +86,20 @@ func (l *unknownLine) classify() bool {
 	if l.text == nil {
 		l.text = bytes.Join([][]byte{l.head(), l.Get("error"), l.Get("err")}, []byte(" "))
 		l.errClass = scan.Trouble(l.text)
+		if l.errClass == raftdiag.AddressUnknown && isAboutLeaderZero(l.text) {
+			l.errClass, l.classes = raftdiag.UnclearTrouble, l.classes&^peerWord|requestWord // a request failed, not a link
+		}
 		l.isHarmless = l.errClass == raftdiag.Cancelled || IsAboutLease(l.Record)
 	}
 	return !l.isHarmless
+}
+
+// isAboutLeaderZero reports whether text mentions the leader and the node ID 0. Raft libraries use that ID for "no leader",
+// so it has no address in a correct program either.
+func isAboutLeaderZero(text []byte) bool {
+	words := strings.FieldsFunc(strings.ToLower(string(text)), func(r rune) bool { return strings.ContainsRune(` ,:="()`, r) })
+	i := slices.Index(words, "0")
+	return i > 0 && slices.Contains([]string{"leader", "peer", "node", "id"}, words[i-1]) && slices.Contains(words, "leader")
 }
 
 // head is as much of the message as is searched for an error.
