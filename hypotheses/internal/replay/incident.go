@@ -99,7 +99,7 @@ func (r *replay) findParties(d *deviation, w *watcher) (leader *node, followers 
 		return nil, nil
 	}
 	if concerned := cmp.Or(d.peer, d.node); concerned != leader {
-		return leader, []*node{concerned}
+		return leader, generic.Filter(r.nodes, func(n *node) bool { return n == concerned || n != leader && w.concerned.has(n) })
 	}
 	return leader, generic.Filter(r.nodes, func(n *node) bool {
 		return 2*w.traffic[route{raftdiag.Received, n.id, leader.id, true}] > w.traffic[route{raftdiag.Sent, leader.id, n.id, false}]

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/raftdiag/raftdiag"
 )
@@ -22,6 +23,9 @@ type watcher struct {
 	after    int        // how many steps follow the offending one
 	commit   index      // of the deviating node, before its step
 	traffic  map[route]int
+
+	since, until time.Duration // when traffic is counted
+	concerned    nodeSet       // the nodes that the deviation and its repeats are about
 }
 
 // A route is a kind of line about the messages from one node to another.
@@ -32,7 +36,13 @@ type route struct {
 }
 
 func (r *replay) watch(d *deviation) *watcher {
-	w := &watcher{r: newReplay(r.trace, r.options), d: d, traffic: map[route]int{}}
+	w := &watcher{r: newReplay(r.trace, r.options), d: d, traffic: map[route]int{}, since: d.time, until: d.until}
+	// The answer says how often the deviation was seen, so the counts cover its repeats under the same leader.
+	for _, o := range r.found[d.rule] {
+		if o.group == d.group && o.term == d.term {
+			w.since, w.until, w.concerned = min(w.since, o.time), max(w.until, o.until), w.concerned.with(cmp.Or(o.peer, o.node))
+		}
+	}
 	w.r.run(w.observe)
 	for i, m := range w.messages {
 		w.Steps[i].IsLost = m != nil && !m.isDelivered
@@ -42,7 +52,7 @@ func (r *replay) watch(d *deviation) *watcher {
 
 func (w *watcher) observe(n *node) {
 	e, step := &n.head, w.r.line.step
-	isDuring := w.r.now >= w.d.time-slack && w.r.now <= w.d.until
+	isDuring := w.r.now >= w.since-slack && w.r.now <= w.until
 	if isDuring || w.d.rule.IsMust && step > w.d.at.step { // damage outlasts the step that does it
 		w.count(e)
 	}
