@@ -25,6 +25,16 @@ func ContractRules() (rules []Rule) {
 	return rules
 }
 
+// EtcdRules lists the rules of the Ready contract that apply to etcd's raft, in its words.
+func EtcdRules() (rules []Rule) {
+	for _, r := range contract.Rules {
+		if r.AppliesToEtcd() {
+			rules = append(rules, Rule{r.Name, r.Part, r.Title, r.NextStep(raftdiag.EtcdRaft), r.IsMust, r.IsUnsafe})
+		}
+	}
+	return rules
+}
+
 // HashicorpRules lists the rules for a program on hashicorp/raft.
 func HashicorpRules() (rules []Rule) {
 	for _, r := range contract.HashicorpRules {

@@ -32,6 +32,7 @@ causes, safety violations, rules, mistakes and log formats. Without arguments, i
 Add --system to print the recovery procedures for a cause.
 
 Other topics:
+
   logging            how to trace a program, or get more detail into its logs
   logging LANGUAGE   a logging helper for your own Raft implementation
   commands [SYSTEM]  read-only status commands that complement the logs
@@ -128,7 +129,7 @@ func explainable() []section {
 	}
 	list = append(list,
 		ruleSection("a hand-written Raft", hypotheses.Rules()),
-		ruleSection("a program on raft-rs or etcd's raft", hypotheses.ContractRules()),
+		contractSection(),
 		ruleSection("a program on hashicorp/raft", hypotheses.HashicorpRules()),
 		mistakeSection(), openraftSection())
 	logs := section{title: "Log formats"}

@@ -14,7 +14,36 @@ import (
 func ruleSection(subject string, rules []hypotheses.Rule) section {
 	s := section{title: "Rules for " + subject}
 	for _, r := range rules {
-		s.topics = append(s.topics, topic{r.Name, r.Title, func(p *page) { p.rule(r, subject) }})
+		s.topics = append(s.topics, topic{r.Name, r.Title, func(p *page) {
+			p.rule(r, subject)
+			p.block("Next step", r.NextStep)
+		}})
+	}
+	return s
+}
+
+// contractSection gives each step in the names of both libraries, unless --system selects one.
+func contractSection() section {
+	const subject = "a program on raft-rs or etcd's raft"
+	s, etcd := section{title: "Rules for " + subject}, map[string]string{}
+	for _, r := range hypotheses.EtcdRules() {
+		etcd[r.Name] = r.NextStep
+	}
+	for _, r := range hypotheses.ContractRules() {
+		s.topics = append(s.topics, topic{r.Name, r.Title, func(p *page) {
+			if etcd[r.Name] == "" {
+				p.rule(r, "a program on raft-rs")
+				p.block("Next step", r.NextStep)
+				return
+			}
+			p.rule(r, subject)
+			if p.system != raftdiag.EtcdRaft {
+				p.block("Next step with raft-rs", r.NextStep)
+			}
+			if p.system != raftdiag.RaftRs {
+				p.block("Next step with etcd's raft", etcd[r.Name])
+			}
+		}})
 	}
 	return s
 }
@@ -28,8 +57,7 @@ func (p *page) rule(r hypotheses.Rule, subject string) {
 		effect = "It protects safety. A deviation can explain a failed test, and does not fail a passing one."
 	}
 	p.text("", r.Name+": "+r.Title)
-	p.block("Rule", "Traces of "+subject+" are checked against this rule, in the part "+r.Part+". "+effect)
-	p.block("Next step", r.NextStep)
+	p.block("Rule", "Traces of "+subject+" are checked against this rule (category: "+r.Part+"). "+effect)
 }
 
 func mistakeSection() section {

@@ -38,6 +38,11 @@ var libraries = map[raftdiag.System]*strings.Replacer{
 	),
 }
 
+// AppliesToEtcd reports whether a trace of etcd's raft can break r. The other rules are about calls that only raft-rs has or forbids.
+func (r *Rule) AppliesToEtcd() bool {
+	return r != callInsideReady && r != notTaken && r != forcedLeader
+}
+
 // etcdSteps has the step and the source of the rules for which other names are not enough.
 var etcdSteps = map[string][2]string{
 	noAdvance.Name: {"Call Advance() once each Ready is stored, also on early returns and errors", "Node.Advance"},

@@ -53,9 +53,8 @@ func TestRules(t *testing.T) {
 			t.Errorf("%s has no script", r.Name)
 		}
 	}
-	onlyInRust := []string{"call-inside-ready", "not-taken", "forced-leader"}
 	for _, r := range contract.Rules {
-		if step := r.NextStep(raftdiag.EtcdRaft); strings.ContainsAny(step, "{_") && !slices.Contains(onlyInRust, r.Name) {
+		if step := r.NextStep(raftdiag.EtcdRaft); strings.ContainsAny(step, "{_") && r.AppliesToEtcd() {
 			t.Errorf("%s: next step for etcd's raft: %s", r.Name, step)
 		}
 		if step := r.NextStep(raftdiag.RaftRs); !tested[r.Name] || strings.Contains(step, "{") {
