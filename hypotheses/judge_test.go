@@ -67,8 +67,8 @@ func brief(r *raftdiag.Report) string {
 	return b.String()
 }
 
-// TestJudge checks the report of each script. The argument "words" marks its logs as heuristically parsed, and
-// "test=OUTCOME" as the output of a Go test.
+// TestJudge checks the report of each script. The argument "words" marks its logs as heuristically parsed, "raft-rs" as that
+// library's, and "test=OUTCOME" as the output of a Go test.
 func TestJudge(t *testing.T) {
 	datadriven.Walk(t, "testdata", func(t *testing.T, path string) {
 		if strings.Contains(path, "fuzz") {
@@ -81,6 +81,9 @@ func TestJudge(t *testing.T) {
 			}
 			if d.HasArg("test") {
 				d.ScanArgs(t, "test", (*string)(&o.Test.Outcome))
+			}
+			if d.HasArg("raft-rs") {
+				o.LibraryOf = func(string) raftdiag.System { return raftdiag.RaftRs }
 			}
 			return brief(Judge(lines, o))
 		})

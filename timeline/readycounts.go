@@ -40,7 +40,12 @@ type Skip struct {
 
 // Skips returns the skipped entries, in order. It considers only those that are committed by the time they are persisted,
 // which raft-rs hands out in the LightReady. Any other gap between the rows is more likely a line that the log has lost.
-func (l *Lane) Skips(isSoleVoter bool) (skips []Skip) {
+func (l *Lane) Skips(isSoleVoter bool) []Skip { return l.findSkips(isSoleVoter, l.hasEveryReady) }
+
+// PossibleSkips is like Skips, but includes entries that a missing Ready may have handed out.
+func (l *Lane) PossibleSkips() []Skip { return l.findSkips(false, func(int, int) bool { return true }) }
+
+func (l *Lane) findSkips(isSoleVoter bool, isComplete func(lo, hi int) bool) (skips []Skip) {
 	rows := l.byKind[raftdiag.LogRow]
 	const needed = raftdiag.HasLast | raftdiag.HasCommit | raftdiag.HasApplied | raftdiag.HasUnstable
 	for k := 0; k < len(rows); k++ {
@@ -54,15 +59,14 @@ func (l *Lane) Skips(isSoleVoter bool) (skips []Skip) {
 		}
 		later := rows[k+1 : min(len(rows), k+blockRows)] // the applied index follows within a Ready or two
 		n := slices.IndexFunc(later, func(i int32) bool { o := l.rec(int(i)); return o.shows(raftdiag.LogRow, needed) && o.c >= index })
-		if n >= 0 && l.omitsEntry(raftdiag.Index(index), int(rows[k]), int(later[n])) {
+		if n >= 0 && l.omitsEntry(raftdiag.Index(index), int(rows[k]), int(later[n])) && isComplete(int(rows[k]), int(later[n])) {
 			skips = append(skips, Skip{raftdiag.Index(index), Proof{l, int(rows[k])}, Proof{l, int(later[n])}})
 		}
 	}
 	return skips
 }
 
-// omitsEntry reports whether the lines between two log rows are complete, and account for neither the entry nor the whole
-// rise of the applied index.
+// omitsEntry reports whether the lines between two log rows account for neither the entry nor the whole rise of the applied index.
 func (l *Lane) omitsEntry(index raftdiag.Index, lo, hi int) bool {
 	var counted uint64
 	for i := lo; i < hi; i++ {
@@ -88,6 +92,10 @@ func (l *Lane) omitsEntry(index raftdiag.Index, lo, hi int) bool {
 	if !first.OK() || l.rec(lo).c+first.Event().Count >= uint64(index) || l.RestartBetween(lo, hi) {
 		return false
 	}
-	isComplete := l.Count(raftdiag.Ready, lo, hi) == l.Count(raftdiag.LogRow, lo, hi) && l.ReadyMessages(lo, hi) == l.Count(raftdiag.Sent, lo, hi)
-	return isComplete && l.rec(lo).c+counted < l.rec(hi).c
+	return l.rec(lo).c+counted < l.rec(hi).c
+}
+
+// hasEveryReady reports whether each log row and each message in [lo, hi) has its Ready.
+func (l *Lane) hasEveryReady(lo, hi int) bool {
+	return l.Count(raftdiag.Ready, lo, hi) == l.Count(raftdiag.LogRow, lo, hi) && l.ReadyMessages(lo, hi) == l.Count(raftdiag.Sent, lo, hi)
 }

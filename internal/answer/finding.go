@@ -292,6 +292,8 @@ func (s *Source) HeadlineOf(g *raftdiag.Group, e *raftdiag.Episode) string {
 		return Say("minor-trouble", v)
 	case HasBeginning(e) && !g.IsInstrumented:
 		return Say("trouble-open", v)
+	case e.Impact == raftdiag.SlowedBy && len(e.Suspects) == 1 && SeesCommits(g): // writes commit, and the doubt is about one step
+		return ToSentence(e.Summary)
 	}
 	return Say("commits-unknown", v)
 }

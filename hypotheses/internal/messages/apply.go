@@ -85,7 +85,7 @@ func (in *input) findSkippedEntries(l *timeline.Lane) []*result {
 	}
 	skips := l.Skips(isAlone)
 	if len(skips) == 0 {
-		return nil
+		return in.suspectSkippedEntry(l)
 	}
 	first := skips[0]
 	summary := fmt.Sprintf("node %s skips committed entry %d", l.Node, first.Index)
@@ -100,6 +100,22 @@ func (in *input) findSkippedEntries(l *timeline.Lane) []*result {
 		r.State, r.Says = check.Open, fmt.Sprintf("node %s commits entries, but no line shows that it applies them", l.Node)
 		r.SuspectAny([]*catalogue.Hypothesis{catalogue.ApplyStalled}, lines, "log each committed entry where it is applied")
 	}
+	return one(r)
+}
+
+// suspectSkippedEntry covers a stream of several nodes, in which Readies that interleave are attributed to none of them.
+func (in *input) suspectSkippedEntry(l *timeline.Lane) []*result {
+	if len(in.othersInStream(l)) == 0 {
+		return nil
+	}
+	skips := l.PossibleSkips()
+	if len(skips) == 0 {
+		return nil
+	}
+	at := skips[0].Applied
+	r := in.newResult(check.Open, at, termAt(at), fmt.Sprintf("no line shows that node %s applies committed entry %d", l.Node, skips[0].Index))
+	r.SuspectAny([]*catalogue.Hypothesis{catalogue.ApplyStalled}, in.quote(at, "counted as applied, but never listed as committed"),
+		"pass one log per node, because some lines of this stream could belong to any node")
 	return one(r)
 }
 

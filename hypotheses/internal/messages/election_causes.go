@@ -299,9 +299,7 @@ func (in *input) misroutedVoteCause() (cause, bool) {
 	}
 	for _, l := range in.t.Lanes {
 		votes := l.Sends(timeline.Channel{From: l.Node, To: l.Node, Type: raftdiag.MsgVoteResp})
-		others := generic.Filter(in.t.Lanes, func(o *timeline.Lane) bool {
-			return o != l && o.End().Position().Source == l.End().Position().Source
-		})
+		others := in.othersInStream(l)
 		if len(votes) == 0 || len(others) == 0 {
 			continue
 		}
@@ -313,4 +311,10 @@ func (in *input) misroutedVoteCause() (cause, bool) {
 			in.quote(l.Proof(int(votes[0])), "a vote from node %s to itself", l.Node)}, true
 	}
 	return cause{}, false
+}
+
+// othersInStream returns the other nodes that write to the same file as l.
+func (in *input) othersInStream(l *timeline.Lane) []*timeline.Lane {
+	source := l.End().Position().Source
+	return generic.Filter(in.t.Lanes, func(o *timeline.Lane) bool { return o != l && o.End().Position().Source == source })
 }

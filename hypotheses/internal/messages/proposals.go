@@ -47,28 +47,58 @@ func (in *input) findRefusedProposals(l *timeline.Lane) (results []*result) {
 			cause{name, []raftdiag.NodeID{l.Node}, fmt.Sprintf("node %s: %s", l.Node, refusalWords[name]),
 				check.AddQuotes(in.quote(first, "the first rejected proposal"), in.quote(list[len(list)-1], "the last rejected proposal")...)})
 		r.setLeader(role.Lead)
-		in.confirm(r, catalogue.ProposalDropped).Gate = refusalGate(name)
+		// A client that pauses between its attempts looks like a load balancer. It has no reason to search if the program forwards.
+		if isFollowerRefusal && in.isAskedElsewhere(l, list, 0, retryDelay) && !slices.ContainsFunc(in.t.Lanes, forwardsProposals) {
+			r.State = check.Open
+			r.SuspectAny([]*catalogue.Hypothesis{catalogue.ProposalDropped}, in.quote(first, "the first rejected proposal"),
+				"check whether clients retry a rejected proposal on another node")
+		} else {
+			in.confirm(r, catalogue.ProposalDropped).Gate = refusalGate(name)
+		}
 		results = append(results, r)
 	}
 	return results
 }
 
+// retryDelay is the longest that a client usually waits before it asks another node.
+const retryDelay = raftdiag.Stamp(50 * time.Millisecond)
+
 // isProbing reports whether a node's refusals as a follower are part of a client's search for
-// the leader: a test offers its proposals to every node, no node leads, or another node is asked next.
+// the leader: a test offers its proposals to every node, no node leads, or another node is asked at once.
 func (in *input) isProbing(l *timeline.Lane, refusals []timeline.Proof) bool {
 	if in.test != raftdiag.NoTest || len(in.t.Leaders()) == 0 && len(in.t.Lanes) > 1 {
 		return true
 	}
-	const retry = raftdiag.Stamp(50 * time.Millisecond)
-	retried := 0
+	if isRetried := in.isAskedElsewhere(l, refusals, 0, retryDelay); !isRetried || len(refusals) < manyRounds*in.pat.Rounds {
+		return isRetried // a few refusals have no rate to compare with
+	}
+	// Under load, some proposal follows every refusal. A search asks the nodes in a burst, whereas a load balancer spreads its
+	// proposals over the interval. A harness may ask this node last, so the burst can also precede the refusal.
+	var intervals []raftdiag.Stamp
+	for k, p := range refusals[1:] {
+		intervals = append(intervals, l.StampNear(p.I)-l.StampNear(refusals[k].I))
+	}
+	slices.Sort(intervals)
+	burst := intervals[len(intervals)/2] / raftdiag.Stamp(4*len(in.t.Lanes))
+	if burst == 0 { // the timestamps are too coarse to tell
+		return !slices.ContainsFunc(in.t.Lanes, forwardsProposals)
+	}
+	return in.isAskedElsewhere(l, refusals, burst, burst)
+}
+
+// isAskedElsewhere reports whether another node gets a proposal around the time of most refusals.
+func (in *input) isAskedElsewhere(l *timeline.Lane, refusals []timeline.Proof, before, after raftdiag.Stamp) bool {
+	asked := 0
 	for _, p := range refusals {
 		at := l.StampNear(p.I)
-		if slices.ContainsFunc(in.t.Lanes, func(o *timeline.Lane) bool { return o != l && o.IsProposedTo(at, at+retry) }) {
-			retried++
+		if slices.ContainsFunc(in.t.Lanes, func(o *timeline.Lane) bool { return o != l && o.IsProposedTo(at-before, at+after) }) {
+			asked++
 		}
 	}
-	return 4*retried >= 3*len(refusals)
+	return 4*asked >= 3*len(refusals)
 }
+
+func forwardsProposals(l *timeline.Lane) bool { return l.Prints(timeline.Out, raftdiag.MsgProp) > 0 }
 
 // findRefusedForwards returns the forwarded proposals that a leader dropped.
 func (in *input) findRefusedForwards(l *timeline.Lane) []timeline.Proof {

@@ -6,6 +6,7 @@ import (
 	"strconv"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/timeline"
@@ -13,7 +14,7 @@ import (
 
 // A script is a log in shorthand. A line is "NODE KIND key=value ...", and is appended to that node's log. The lines between
 // "repeat N" and "end" are repeated N times, and each round advances the clock by 100 ms. A value with commas is a list of
-// voters. After "file NAME", all nodes write to that file.
+// voters. After "file NAME", all nodes write to that file. "sleep 20ms" advances the clock.
 type script struct {
 	store *timeline.Store
 	feeds map[string]func(*raftdiag.Event)
@@ -50,6 +51,14 @@ func (s *script) run(t *testing.T, lines []string) {
 		}
 		if name, ok := strings.CutPrefix(line, "file "); ok {
 			s.file = name
+			continue
+		}
+		if text, ok := strings.CutPrefix(line, "sleep "); ok {
+			d, err := time.ParseDuration(text)
+			if err != nil {
+				t.Fatal(err)
+			}
+			s.now += raftdiag.Stamp(d)
 			continue
 		}
 		s.line(t, line)
