@@ -48,12 +48,7 @@ archive's missed.md.
 			}
 			return nil
 		},
-		ValidArgsFunction: func(_ *cobra.Command, args []string, _ string) ([]string, cobra.ShellCompDirective) {
-			if len(args) > 0 {
-				return nil, cobra.ShellCompDirectiveNoFileComp
-			}
-			return collect.Systems(), cobra.ShellCompDirectiveNoFileComp
-		},
+		ValidArgsFunction: completeCollectSystem,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			packs, err := userPacks(files)
 			if err != nil {
@@ -136,4 +131,12 @@ func withoutUser(address string) (string, error) {
 	}
 	u.User = nil
 	return strings.TrimSuffix(u.String(), "/"), nil
+}
+
+// completeCollectSystem lists the systems on demand, because that opens every pack.
+func completeCollectSystem(_ *cobra.Command, args []string, _ string) ([]string, cobra.ShellCompDirective) {
+	if len(args) > 0 {
+		return nil, cobra.ShellCompDirectiveNoFileComp
+	}
+	return collect.Systems(), cobra.ShellCompDirectiveNoFileComp
 }

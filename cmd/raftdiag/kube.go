@@ -88,7 +88,7 @@ running them. The exit code is that of analyze for the worst affected cluster.`,
   kubectl raftdiag vault -n secrets --context prod
   raftdiag kube etcd -l app=my-etcd --minutes 180`,
 		Args:              oneArg,
-		ValidArgsFunction: cobra.FixedCompletions(collect.Systems(), cobra.ShellCompDirectiveNoFileComp),
+		ValidArgsFunction: completeCollectSystem,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if err := k.configure(cmd, args); err != nil {
 				return err
