@@ -264,7 +264,7 @@ func (m *model) findClock(p *reader) bool {
 		if !ok {
 			return false
 		}
-		lines, results = append(lines, line), append(results, r)
+		lines, results = slices.Insert(lines, 0, line), slices.Insert(results, 0, r) // a variant refutes a wrong model sooner
 	}
 	at := raftdiag.NoStamp
 	if i := slices.IndexFunc(m.items, func(it item.Item) bool { return it.Event.Time != raftdiag.NoStamp }); i >= 0 {
@@ -306,9 +306,15 @@ func (m *model) vary(digit byte) []byte {
 // predicts reports whether the model gives a line the result that parsing gave.
 func (m *model) predicts(line []byte, r parsed) bool {
 	at, zone, _ := m.readTime(line)
-	items := make([]item.Item, len(m.items))
-	for i := range m.items {
-		m.copyItem(&items[i], i, at, zone)
+	if m.verdict != r.verdict || m.hit != r.hit || m.yearless != r.yearless || len(m.items) != len(r.items) {
+		return false
 	}
-	return m.verdict == r.verdict && m.hit == r.hit && m.yearless == r.yearless && reflect.DeepEqual(items, r.items)
+	var predicted item.Item
+	for i := range r.items {
+		m.copyItem(&predicted, i, at, zone)
+		if predicted.Event.Time != r.items[i].Event.Time || !reflect.DeepEqual(&predicted, &r.items[i]) {
+			return false
+		}
+	}
+	return true
 }
