@@ -161,8 +161,10 @@ func withEmptySlices(v reflect.Value) reflect.Value {
 		return p
 	case reflect.Struct:
 		s := reflect.New(v.Type()).Elem()
+		s.Set(v)
 		for i := range v.NumField() {
-			if field := v.Field(i); !field.IsZero() || !strings.HasSuffix(v.Type().Field(i).Tag.Get("json"), ",omitzero") {
+			field := v.Field(i)
+			if hasNilSlice(field) && (!field.IsZero() || !strings.HasSuffix(v.Type().Field(i).Tag.Get("json"), ",omitzero")) {
 				s.Field(i).Set(withEmptySlices(field))
 			}
 		}
