@@ -157,6 +157,10 @@ func (l *Logs) Judge(o Options) *raftdiag.Report {
 
 func (l *Logs) judgeOptions(o Options) hypotheses.Options {
 	libraries := findLibraries(l.Inputs)
+	detected := map[string]raftdiag.System{} // the judges ask several times for each group
+	for _, in := range l.Inputs {
+		detected[in.Source] = l.SystemOf(in.Source)
+	}
 	return hypotheses.Options{
 		Calls:     l.Calls,
 		Patience:  o.Patience,
@@ -166,7 +170,7 @@ func (l *Logs) judgeOptions(o Options) hypotheses.Options {
 		Groups:    o.Groups,
 		Workers:   o.Workers,
 		System:    l.System(),
-		SystemOf:  l.SystemOf,
+		SystemOf:  func(source string) raftdiag.System { return detected[source] },
 		LibraryOf: func(source string) raftdiag.System { return libraries[source] },
 		Packs:     o.Formats.Packs(),
 		Alarms:    l.Alarms(),

@@ -3,6 +3,7 @@ package hypotheses
 import (
 	"regexp"
 	"slices"
+	"strings"
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
@@ -41,4 +42,6 @@ func explainReadyPanics(groups []raftdiag.Group, ends check.Endings) {
 	}
 }
 
-func isReadyPanic(q raftdiag.Quote) bool { return unfinishedReady.MatchString(q.Text) }
+func isReadyPanic(q raftdiag.Quote) bool {
+	return strings.Contains(q.Text, "raft-0.") && unfinishedReady.MatchString(q.Text) // the pattern alone is slow
+}
