@@ -34,7 +34,7 @@ Add --system to print the recovery procedures for a cause.
 Other topics:
 
   logging            how to trace a program, or get more detail into its logs
-  logging LANGUAGE   a logging helper for your own Raft implementation
+  logging LANGUAGE   the same for one language, with code to copy
   commands [SYSTEM]  read-only status commands that complement the logs
   limits             what logs without Raft messages can and cannot show
   restore            how to recover when every member's data is damaged
@@ -398,7 +398,8 @@ func (p *page) exitCodes() {
 	}
 	p.line("")
 	p.text("",
-		"demo exits with 0 if the diagnosis matches the injected fault, and 1 otherwise. "+
+		"run exits with the code of its command, or with 3 if that is 0 and --fail-on unsafe finds a violation. "+
+			"demo exits with 0 if the diagnosis matches the injected fault, and 1 otherwise. "+
 			"diff exits with 0 if nothing differs, and 1 otherwise. "+
 			"digest, events and timeline exit with 0, 64, 65 or 70. watch exits like analyze, and with --until as docs/WATCH.md says.")
 }
@@ -503,10 +504,10 @@ func (p *page) logging() {
 	p.WriteString(strings.TrimSpace(raftlog.GoGuide))
 	p.WriteString("\n\n")
 	p.WriteString(strings.TrimSpace(raftlog.RustGuide))
-	p.WriteString("\n\n## Your own Raft implementation\n\n")
+	p.WriteString("\n\n# Your own Raft implementation\n\n")
 	p.text("", "raftdiag explain logging LANGUAGE prints the log format and a helper that writes it. Supported languages: "+
 		strings.Join(helperLanguages(), ", ")+".")
-	p.WriteString("\n## An existing product\n\n")
+	p.WriteString("\n# An existing product\n\n")
 	p.text("", "With an existing product, you can only change the log level. Pass the logs of all nodes, since peers often report what "+
 		"a node does not. Unless noted below, the default level includes elections, "+
 		"lost connections and slow disks. Few products log Raft messages.")

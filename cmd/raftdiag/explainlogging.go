@@ -95,6 +95,9 @@ func (p *page) loggingIn(language string) error {
 		return nil
 	case "rust":
 		p.line(traceGuide)
+		p.text("", `For raft-rs, "raftdiag explain logging" has a file to copy. For openraft, set RUST_LOG=openraft=debug. `+
+			"What follows is for a Raft of your own.")
+		p.line("")
 	case "json":
 		p.eventFormat()
 		return nil
@@ -112,7 +115,8 @@ func (p *page) loggingIn(language string) error {
 		p.text("", "These fields do not identify the voters, and a proposal that a follower fails to forward may go unnoticed. "+
 			"To cover both, add the fields config and lead from docs/event.schema.json.")
 		p.line("")
-		p.text("", "Redirect each node's standard output to a file, then run: raftdiag analyze node1.log node2.log node3.log")
+		p.text("", "Redirect each node's standard output to a file, then run:")
+		p.line("\n    raftdiag analyze node1.log node2.log node3.log")
 		return nil
 	}
 	hint := cmp.Or(didYouMean(language, helperLanguages()), " (hint: choose one of "+strings.Join(helperLanguages(), ", ")+")")

@@ -40,8 +40,8 @@ when its cause is identified or changes, and when it ends. Each line has the tim
 verdict, the problem, the affected nodes, the first command of the remedy and the log
 line that supports it.
 
-In a terminal, watch shows a live view of the nodes (role, term, commit index, lag)
-and the open incidents. Press q to quit and print the lines. --plain prints lines in
+In a terminal, watch shows a live view of the diagnosis and, if the logs show them,
+each node's role, term, commit index and lag. Press q to quit and print the lines. --plain prints lines in
 a terminal too.
 
 For alerting, -o json prints a line for the first diagnosis and for every change.
