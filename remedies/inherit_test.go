@@ -3,6 +3,7 @@ package remedies_test
 import (
 	"regexp"
 	"slices"
+	"strings"
 	"testing"
 
 	"github.com/raftdiag/raftdiag"
@@ -28,6 +29,29 @@ func TestDestructiveRemedyMustBeAdopted(t *testing.T) {
 		list := remedies.For("quota-exceeded", remedies.Cluster{System: system})
 		if got := slices.ContainsFunc(list, func(r raftdiag.Remedy) bool { return r.Destroys != "" }); got != want || len(list) == 0 {
 			t.Errorf("%s compacts: %t, want %t: %+v", system, got, want, list)
+		}
+	}
+}
+
+// A step that tells the reader to wipe something declares the loss.
+func TestWipeIsDeclared(t *testing.T) {
+	each(func(cause string, c remedies.Cluster, list []raftdiag.Remedy) {
+		for _, r := range list {
+			for _, s := range r.Steps {
+				if (strings.HasPrefix(s.Action, "wipe ") || strings.HasPrefix(s.Does, "wipe ")) && s.Destroys == "" {
+					t.Errorf("%s in %q: %s: %s", cause, c.System, s.Run, s.Does)
+				}
+			}
+		}
+	})
+}
+
+func TestEveryDistributionClearsQuotaAlarm(t *testing.T) {
+	disarms := func(s raftdiag.RemedyStep) bool { return strings.Contains(s.Run, "alarm disarm") }
+	for _, s := range raftdiag.Systems() {
+		list := remedies.For("quota-exceeded", remedies.Cluster{System: s.System})
+		if s.Runs == raftdiag.Etcd && !slices.ContainsFunc(list[0].Steps, disarms) {
+			t.Errorf("%s: %+v", s.System, list[0])
 		}
 	}
 }

@@ -52,3 +52,18 @@
     - run: sudo -E /usr/local/bin/cluster-restore.sh BACKUP_DIR
       does: "on the node with the backup: restore it, then follow the rest of that documentation"
       destroys: all changes since the backup
+
+# The history is compacted every five minutes, and the documented procedure has no manual compaction.
+- causes: [quota-exceeded]
+  title: Defragment one member at a time, the leader last, then disarm the alarm
+  not_when: nearly all of the database is in use, so that there is no space to reclaim
+  source: https://docs.redhat.com/en/documentation/red_hat_openshift/4.21/configure-etcd_defrag
+  steps:
+    - run: oc get pods -n openshift-etcd -l k8s-app=etcd -o wide
+      does: check the names and addresses of the etcd pods
+    - run: oc exec -n openshift-etcd -c etcdctl POD -- etcdctl endpoint status --cluster -w table
+      does: check each member's database size, and which one is the leader
+    - run: oc exec -n openshift-etcd -c etcdctl POD -- env -u ETCDCTL_ENDPOINTS etcdctl defrag --endpoints=https://localhost:2379 --command-timeout=5m
+      does: "for each pod, at least a minute apart: free the space of the compacted history. The member blocks requests until it finishes"
+    - run: oc exec -n openshift-etcd -c etcdctl POD -- etcdctl alarm disarm
+      does: disarm the alarm to allow writes again

@@ -69,9 +69,9 @@
   source: https://rqlite.io/docs/clustering/general-guidelines/
   steps:
     - run: curl 'http://localhost:4001/nodes?pretty'
-      does: check that every server in the configuration exists
+      does: "on HEALTHY: check the server list for a leader. If there is none, stop here"
     - run: systemctl stop rqlite
-      does: "on NODE: wipe the EPHEMERAL partition"
+      does: "on NODE: stop the service"
     - run: 'curl -XDELETE http://localhost:4001/remove -d ''{"id": "NODE_ID"}'''
       does: "on HEALTHY: remove the voter. This needs a leader"
     - run: mkdir DATA_DIR.bad && mv DATA_DIR/* DATA_DIR.bad/
@@ -127,7 +127,7 @@
     - does: "on a server with data: rewrite the file as a JSON list with id, address (port 4002) and non_voter, identical on all such servers"
     - does: "on a server without data: delete only peers.json. It joins once the others have a leader"
     - run: systemctl restart rqlite
-      does: "on NODE: wipe the EPHEMERAL partition"
+      does: "on NODE: restart the service"
 
 - causes: [address-changed]
   title: Restore the old address of NODE, or record the new one while the cluster has a leader

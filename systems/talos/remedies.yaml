@@ -97,6 +97,7 @@
     - run: talosctl -n IP bootstrap --recover-from=./db.snapshot --recover-skip-hash-check
       does: "on one node: restore the file once etcd is in the Preparing state on all nodes. For a snapshot, omit --recover-skip-hash-check"
 
+# The API server compacts the history, and Talos documents no manual compaction.
 - causes: [quota-exceeded]
   title: Defragment one node at a time, then disarm the alarm
   not_when: the database has no free space to reclaim. In that case, raise quota-backend-bytes first
@@ -104,8 +105,20 @@
   steps:
     - run: talosctl -n IP etcd alarm list
       does: check which node raised the alarm. If there is no alarm, writes succeed again
+    - run: talosctl -n IP etcd status
+      does: check how much of the database is in use. Defragmentation frees the rest, which the API server has compacted. If nearly all is in use, raise the quota instead
     - run: talosctl -n IP etcd defrag
       does: "on one node at a time: defragment. The node blocks requests until it finishes"
+    - run: talosctl -n IP etcd alarm disarm
+      does: disarm the alarm to allow writes again
+
+- causes: [quota-exceeded]
+  title: "Only if the database does not shrink: raise the quota, to at most 8 GiB"
+  source: https://docs.siderolabs.com/talos/v1.13/build-and-extend-talos/cluster-operations-and-maintenance/etcd-maintenance
+  steps:
+    - does: set quota-backend-bytes under cluster.etcd.extraArgs in the machine configuration of every control-plane node
+    - run: talosctl -n IP reboot
+      does: "on one node at a time: reboot, and wait until `talosctl etcd status` responds before you move to the next"
     - run: talosctl -n IP etcd alarm disarm
       does: disarm the alarm to allow writes again
 
