@@ -100,7 +100,7 @@ func (a Advisor) addRemedies(g *raftdiag.Group, e *raftdiag.Episode) {
 	add := func(cause string, nodes []string, evidence []raftdiag.Quote) (found bool) {
 		s := a.newScene(g, e.System, cause, addDamaged(g, cause, findConcerned(g, cause, nodes)))
 		c.AllDamaged, c.Quoted = s.isAllDamaged(), joinQuotes(evidence)
-		list := a.fillRemedies(s, c)
+		list := withoutUnmet(a.fillRemedies(s, c), s)
 		if e.FailurePoint == nil && !showsAbsentMajority(g) && (g.Answer == nil || !isStuck(g, s)) {
 			list = withoutQuorumLoss(list, cause)
 		}
@@ -188,15 +188,16 @@ func findConcerned(g *raftdiag.Group, cause string, nodes []string) []string {
 	return nodes
 }
 
-// absentVoters returns the voters that have no log, did not respond to a status command, and are not in present. It returns
-// nil if no node has a log.
+// absentVoters returns the voters that have no log, responded neither to a peer nor to a status command, and are not in
+// present. It returns nil if no node has a log.
 func absentVoters(g *raftdiag.Group, present []string) []string {
 	var out []string
 	if !slices.ContainsFunc(g.Nodes, func(n raftdiag.NodeState) bool { return n.Logged }) {
 		return nil
 	}
 	for _, n := range g.Nodes {
-		if !n.Logged && n.Commit == nil && slices.Contains(g.Voters, n.Node) && !slices.Contains(present, n.Node) {
+		responds := n.Commit != nil || g.Members.StatusOf(n.Node) == raftdiag.MemberRunning
+		if !n.Logged && !responds && slices.Contains(g.Voters, n.Node) && !slices.Contains(present, n.Node) {
 			out = append(out, n.Node)
 		}
 	}

@@ -30,7 +30,7 @@ func (a Advisor) addSteps(g *raftdiag.Group, system raftdiag.System) {
 	}
 	s := a.newScene(g, system, name, addDamaged(g, name, findConcerned(g, name, nodes)))
 	c := Cluster{System: system, Voters: countVoters(g), Stuck: isStuck(g, s), AllDamaged: s.isAllDamaged(), Quoted: joinQuotes(found.Proof)}
-	list := a.fillRemedies(s, c)
+	list := withoutUnmet(a.fillRemedies(s, c), s)
 	if !c.Stuck && !showsAbsentMajority(g) {
 		list = withoutQuorumLoss(list, name)
 	}

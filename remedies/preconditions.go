@@ -30,10 +30,25 @@ func withoutQuorumLoss(list []raftdiag.Remedy, cause string) []raftdiag.Remedy {
 	return slices.DeleteFunc(list, func(r raftdiag.Remedy) bool { return assumesLoss && r.Destroys != "" })
 }
 
-// fixBeforeStart puts a step before the start of nodes whose own logs end in a fatal error. A crash loop has its own.
-func fixBeforeStart(g *raftdiag.Group, cause string, nodes []string) {
-	a := g.Answer
-	crashed := slices.DeleteFunc(slices.Clone(nodes), func(name string) bool {
+// withoutUnmet removes the remedies for missing nodes whose assumptions the member table or the answer contradicts.
+func withoutUnmet(list []raftdiag.Remedy, s *scene) []raftdiag.Remedy {
+	g, nodes := s.group, s.roles[concerned]
+	mayBeDown := func(m raftdiag.MemberState) bool { return m.Status != raftdiag.MemberRunning }
+	isComplete := g.Members.CountVoters() >= max(countVoters(g), 3) // see showsAbsentMajority
+	if causes.Has(s.cause, causes.NamesObservers) && len(nodes) == 0 && isComplete && !slices.ContainsFunc(g.Members, mayBeDown) {
+		return nil // there is no voter to start, and none is lost
+	}
+	// A node that has just logged a fatal error still has its machine and its disk, and removing a member takes a leader.
+	isLeaderless := g.Answer != nil && g.Answer.Claim != nil && g.Answer.Claim.Kind == raftdiag.ClaimNoLeader
+	if s.cause == "node-down" && (isLeaderless || len(listCrashed(g, nodes)) > 0) {
+		return slices.DeleteFunc(list, func(r raftdiag.Remedy) bool { return r.Destroys != "" })
+	}
+	return list
+}
+
+// listCrashed returns those of nodes whose own logs end in a fatal error.
+func listCrashed(g *raftdiag.Group, nodes []string) []string {
+	return slices.DeleteFunc(slices.Clone(nodes), func(name string) bool {
 		m := g.Members.Find(name)
 		if m == nil || m.Evidence == nil || m.LastLine == nil {
 			return true
@@ -42,6 +57,11 @@ func fixBeforeStart(g *raftdiag.Group, cause string, nodes []string) {
 		isOwnLine := m.Evidence.Source == m.LastLine.Source && !m.Evidence.Time.After(m.LastLine.Time)
 		return m.Status != raftdiag.MemberDown || !isOwnLine
 	})
+}
+
+// fixBeforeStart puts a step before the start of nodes that crashed. A crash loop has its own.
+func fixBeforeStart(g *raftdiag.Group, cause string, nodes []string) {
+	a, crashed := g.Answer, listCrashed(g, nodes)
 	isCrashLoop := a.Claim != nil && a.Claim.Kind == raftdiag.ClaimCrashLoop
 	if len(crashed) > 0 && causes.Has(cause, causes.NodeIsDown) && !isCrashLoop {
 		a.Steps = slices.Insert(a.Steps, 0, raftdiag.AnswerStep{Says: answer.Say("fix-exit", answer.About(g, crashed))})

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/answer"
 	"github.com/raftdiag/raftdiag/internal/phrase"
 )
 
@@ -22,7 +23,7 @@ func (a Advisor) episodeQuestion(g *raftdiag.Group, e *raftdiag.Episode) *raftdi
 	if e.ToDecide != nil {
 		q.Logs, on, asked = e.ToDecide.Logs, e.ToDecide.On, e.ToDecide.Read
 	}
-	if g.IsOfTest() && a.isGuessed(g) && len(absentVoters(g, nil)) > 0 { // a test has no other log to add
+	if g.IsOfTest() && a.isGuessed(g) && len(answer.NodesWithoutLog(g)) > 0 { // a test has no other log to add
 		q.Logs = askForEvents
 	}
 	q.Logs = cmp.Or(askAboutUnreadLog(g), q.Logs, askForLogs(g, e.System))
