@@ -54,6 +54,7 @@ type Answer struct {
 	Means        string     `json:"means,omitempty"`  // the pack's note on the first line of proof
 	Bugs         []KnownBug `json:"bugs,omitzero"`
 	UnknownError *ErrorLine `json:"unknown_error,omitempty"`
+	Untested     string     `json:"untested,omitempty"` // a sentence, if raftdiag has not been run against the system
 }
 
 // An AnswerState is the state of a cluster or a node at the end of the logs.

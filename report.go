@@ -582,6 +582,10 @@ type HistoryRow struct {
 	LastAt Where       `json:"last_at"`
 	Days   []DayCount  `json:"days"`  // in order, without those on which nothing happened
 	Nodes  []NodeCount `json:"nodes"` // highest count first
+
+	// The longest period without a leader in any of the incidents, in RFC 3339; nil if there was none, or it has not ended.
+	LeaderlessFrom *string `json:"leaderless_from,omitempty"`
+	LeaderlessTo   *string `json:"leaderless_to,omitempty"`
 }
 
 // A DayCount is the number of occurrences on one day.

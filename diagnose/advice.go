@@ -32,6 +32,9 @@ func (l *Logs) addPackAdvice(r *raftdiag.Report, quotes []*raftdiag.Quote, forma
 	if a.UnknownError != nil {
 		quotes = append(quotes, &a.UnknownError.Last)
 	}
+	if i := slices.IndexFunc(r.Groups, func(g raftdiag.Group) bool { return g.Group == a.Group }); i >= 0 {
+		a.Untested = answer.SayUntested(r, &a, &r.Groups[i], systems.Set(formats.Packs()).Info)
+	}
 	a.Bugs = l.findBugs(quotes, formats.Packs())
 	if len(a.Bugs) > 0 && a.Bugs[0].LosesData {
 		answer.PutCopyFirst(&a)

@@ -6,7 +6,6 @@ import (
 	"strings"
 
 	"github.com/raftdiag/raftdiag"
-	"github.com/raftdiag/raftdiag/internal/phrase"
 )
 
 // A fatal record often has several lines, and its first one gives no reason.
@@ -25,8 +24,13 @@ func (l *Logs) completeFatalRecords(quotes []raftdiag.Quote) []raftdiag.Quote {
 		switch {
 		case crashBanner.MatchString(q.Text) && strings.Contains(strings.ToLower(below(1)), "fatal"):
 			q.Text, q.Line = below(1), q.Line+1
-		case strings.Contains(q.Text, "assertion") && operand.MatchString(below(1)) && operand.MatchString(below(2)):
-			q.Says = phrase.Shorten(strings.TrimSpace(below(1)) + " " + strings.TrimSpace(below(2)))
+		case strings.Contains(q.Text, "assertion"):
+			for n := int64(1); n <= 2; n++ { // since Rust 1.73, the message is on a line of its own
+				if operand.MatchString(below(n)) && operand.MatchString(below(n+1)) {
+					q.Text += " " + strings.TrimSpace(below(n)) + " " + strings.TrimSpace(below(n+1))
+					break
+				}
+			}
 		}
 	}
 	return quotes

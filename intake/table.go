@@ -188,6 +188,9 @@ func (c *rowSplitter) findClosingQuote() int {
 
 // tableOf detects a table from the first rows of a text, or returns nil.
 func tableOf(head []byte) *table {
+	if isKibanaCopy(head) {
+		return &table{comma: '\t', names: []string{"time", "message", "host"}, header: -1, column: 1}
+	}
 	start, _, _ := strings.Cut(strings.TrimLeft(string(head[:min(len(head), 1<<10)]), " \t\r\n"), "\n")
 	if _, ok := findTimestamp(start); ok && !strings.HasPrefix(start, `"`) || strings.HasPrefix(start, "{") {
 		return nil // a line of a log
@@ -214,6 +217,24 @@ func tableOf(head []byte) *table {
 		}
 	}
 	return best
+}
+
+// kibanaRow matches a row that was copied from Kibana: the time, the message, and a word with a number, which it captures.
+var kibanaRow = regexp.MustCompile(`^[A-Z][a-z]{2} \d\d?, \d{4} @ [\d:.]+\t[^\t]+ [^\t]+\t([A-Za-z][\w.()-]*\d[\w.()-]*)\s*$`)
+
+// isKibanaCopy reports whether a text consists of such rows, without a header, and their last column names hosts. Unlike
+// request IDs, those are few and repeat.
+func isKibanaCopy(head []byte) bool {
+	const mostHosts = 7
+	rows, hosts := 0, map[string]bool{}
+	for line := range bytes.Lines(head) {
+		if m := kibanaRow.FindSubmatch(line); m != nil {
+			rows, hosts[string(m[1])] = rows+1, true
+		} else if bytes.HasSuffix(line, []byte("\n")) && len(bytes.TrimSpace(line)) > 0 { // the last line may be cut
+			return false
+		}
+	}
+	return len(hosts) > 1 && len(hosts) <= min(mostHosts, rows/2)
 }
 
 // findHeaderRow finds the header row, skipping titles. A row with known column names wins over one

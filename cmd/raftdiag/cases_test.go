@@ -203,6 +203,7 @@ func TestCases(t *testing.T) {
 			}
 			checkClaims(t, d.report)
 			checkScreen(t, d.report)
+			checkPreconditions(t, d.report)
 			// The order of the inputs must not matter.
 			if len(c.args) > 1 && len(c.stdin) == 0 {
 				back := slices.Clone(c.args)
@@ -237,6 +238,7 @@ func TestCasesCut(t *testing.T) {
 			whole := c.whole(t)
 			try := func(what string, files []txtar.File, args []string) {
 				d := analyze(t, caseFile{files: files}.write(t), nil, args...)
+				checkPreconditions(t, d.report)
 				for name := range confirmedIn(d) {
 					if point := name[strings.LastIndexByte(name, ' ')+1:]; !confirms(whole, name) && !slices.Contains(c.want, "cut "+point) {
 						t.Errorf("%s creates %s; whole: %s; cut: %s", what, name, keys(confirmedIn(whole)), sketch(d))

@@ -43,6 +43,7 @@ func TestClaimsOfFixtures(t *testing.T) {
 			}
 			checkClaims(t, r)
 			checkScreen(t, r)
+			checkPreconditions(t, r)
 		})
 	}
 }

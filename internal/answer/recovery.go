@@ -28,6 +28,10 @@ func (s *Source) NameRecovery(a *raftdiag.Answer, g *raftdiag.Group) {
 		key, from, to = "past/"+*e.FailurePoint, phrase.ParseTime(e.Start), phrase.ParseTime(e.End)
 		if key == "past/no-leader" && isMostlyLed(g, from, to) { // the errors outlasted the outage
 			key = "past/incident"
+		} else if key == "past/no-leader" {
+			from, to = trimLed(g, from, to, time.Second)
+		} else if key == "past/no-quorum" { // a leader takes up to two election timeouts to notice
+			from, to = trimLed(g, from, to, 10*time.Second)
 		}
 	}
 	v := phrase.Values{What: "at " + s.Clock(from)}
@@ -37,6 +41,22 @@ func (s *Source) NameRecovery(a *raftdiag.Answer, g *raftdiag.Group) {
 		v.What, v.Took = "from "+s.Clock(from), took
 	}
 	a.Headline = v.Fill(sentences[key])
+}
+
+// trimLed removes from either end of a period the time in which the group had a leader, if that exceeds both slack and a
+// tenth of the period. Nodes notice the loss of a leader late.
+func trimLed(g *raftdiag.Group, from, to time.Time, slack time.Duration) (time.Time, time.Time) {
+	slack = max(slack, to.Sub(from)/10)
+	for _, row := range g.Ledgers.Leadership {
+		switch begin, end := phrase.ParseTime(row.From), phrase.ParseTime(row.To); {
+		case row.Leader == nil || begin.IsZero():
+		case !begin.After(from) && end.Sub(from) > slack && end.Before(to):
+			from = end
+		case begin.After(from) && to.Sub(begin) > slack && (end.IsZero() || end.After(to)):
+			to = begin
+		}
+	}
+	return from, to
 }
 
 // isMostlyLed reports whether the group had a leader for more than half of a period.

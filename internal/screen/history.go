@@ -53,6 +53,10 @@ func (b *builder) describeHistoryRow(row *raftdiag.HistoryRow) string {
 	default:
 		text += fmt.Sprintf(" in %s, the last at %s", phrase.Duration(last.Sub(first)), b.Moment(last))
 	}
+	// Shorter periods are failovers, whose length adds little.
+	if from, to := phrase.ParseTime(row.LeaderlessFrom), phrase.ParseTime(row.LeaderlessTo); to.Sub(from) >= 30*time.Second {
+		text += fmt.Sprintf(". Longest time without a leader: %s from %s", phrase.Duration(to.Sub(from)), b.Moment(from))
+	}
 	if row.Count > 1 && len(row.Nodes) > 1 && row.Nodes[0].Count > row.Nodes[len(row.Nodes)-1].Count {
 		lead := ". By node: "
 		if row.Kind == raftdiag.KindLeaderChange {

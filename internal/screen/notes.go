@@ -1,6 +1,7 @@
 package screen
 
 import (
+	"cmp"
 	"fmt"
 	"path"
 	"slices"
@@ -10,7 +11,6 @@ import (
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/answer"
 	"github.com/raftdiag/raftdiag/internal/phrase"
-	"github.com/raftdiag/raftdiag/internal/tested"
 )
 
 // A Note is a labelled remark.
@@ -74,7 +74,7 @@ func (b *builder) notes(s *Screen) (notes, details []Note) {
 	for _, bug := range a.Bugs {
 		add(true, BugNote, describeBug(bug))
 	}
-	add(true, UntestedNote, b.describeUntested())
+	add(true, UntestedNote, cmp.Or(a.Untested, answer.SayUntested(b.report, a, b.group, raftdiag.System.Info)))
 	add(true, OutputNote, b.ownErrors()...)
 	others, otherKind := b.otherDeviations()
 	add(true, AlsoNote, slices.DeleteFunc(slices.Clone(a.Also), func(text string) bool { return slices.Contains(others, text) })...)
@@ -106,23 +106,6 @@ func (b *builder) notes(s *Screen) (notes, details []Note) {
 		add(i == 0, InputNote, text)
 	}
 	return notes, details
-}
-
-// describeUntested returns the caveat for the logs of a system that we have not run. Raft messages mean the same in any
-// program, so an unidentified one gets it only if the rules for some server's lines were used.
-func (b *builder) describeUntested() string {
-	system := b.report.System
-	isOfServer := func(in raftdiag.Input) bool {
-		family, _, _ := strings.Cut(in.Format, " in ")
-		return family == "Raft" || family == "NuRaft"
-	}
-	if b.episode != nil && b.episode.System != raftdiag.UnknownSystem {
-		system = b.episode.System
-	}
-	if system == raftdiag.UnknownSystem && (b.group.IsOfTest() || !slices.ContainsFunc(b.report.Inputs, isOfServer)) {
-		return ""
-	}
-	return tested.Caveat(system.Info())
 }
 
 // isAskedAbout reports whether harmless lines are probably why the user brought healthy logs: they are errors, or much of the input.

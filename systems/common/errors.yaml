@@ -358,7 +358,7 @@ classes:
     in_storage: slow-disk
 
 # Words that show what an error is about.
-about_storage: [wal, snapshot*, segment*, rocksdb, bolt*, bbolt, log store, raft log, raft.db, manifest, unstable.slice,
+about_storage: [wal, snapshot*, segment, segments, rocksdb, bolt*, bbolt, log store, raft log, raft.db, manifest, unstable.slice,
   start raft, high watermark, write ahead, snap file, keyindex]
 about_network: [dial*, connect*, i/o timeout, tcp, socket, handshake, heartbeat*, append*, vote*, poll*, probe, ping, peer*,
   send*, join*]

@@ -462,15 +462,9 @@ dialects:
   # What servers print when their Raft node cannot start. Most go to standard error without a timestamp or a level, and are all that a
   # crash loop leaves.
   - name: starts that fail
-    doc: the last line of Vault, dqlite, SwarmKit, RabbitMQ, Nacos, old TiKV and ovsdb-server when the Raft log cannot be used.
+    doc: the last line of dqlite, SwarmKit, RabbitMQ, Nacos, old TiKV and ovsdb-server when the Raft log cannot be used.
     family: Raft
     rules:
-      - text: '{}initializing storage of type raft: {err}'
-        sign: died
-        what: storage
-        samples:
-          - line: 'Error initializing storage of type raft: failed to open bolt file: invalid database'
-            means: 'symptom Text:"failed to open bolt file: invalid database" Symptom:died corrupted What:storage'
       - text: '{}raft_start(): {err}'
         sign: died
         what: storage

@@ -1745,6 +1745,12 @@ dialects:
         samples:
           - line: 'Error initializing storage of type raft: failed to create fsm: failed to open bolt file: timeout'
             means: 'symptom Text:"Error initializing storage of type raft: failed to create fsm: failed to open bolt file: timeout" Symptom:died file_locked What:start'
+      - text: '{}initializing storage of type raft: {err}'
+        sign: died
+        what: storage
+        samples:
+          - line: 'Error initializing storage of type raft: failed to open bolt file: invalid database'
+            means: 'symptom Text:"failed to open bolt file: invalid database" Symptom:died corrupted What:storage'
       - text: error during forwarded RPC request
         sign: request_failed
         cases: *or-no-leader

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../docs/system.schema.json
 name: vault
 title: Vault
-detect: ['vault[', storage.raft, Vault server, OpenBao server, raft_storage, security barrier, raft challenge, join raft cluster, unseal core, 'core: vault is ', ':8201']
+detect: ['vault[', storage.raft, Vault server, OpenBao server, raft_storage, storage of type raft, security barrier, raft challenge, join raft cluster, unseal core, 'core: vault is ', ':8201']
 writes: [hashicorp/raft]
 election_timeout: 5s  # performance_multiplier 5
 logging: log_level = "debug" adds votes. No level prints messages.

@@ -34,7 +34,8 @@ func (in *input) findFinalPanic(l *timeline.Lane) []*result {
 	}
 	line := in.cite(p, "it crashed here")
 	r := in.newResult(check.Open, p, role.Term, summary, append(in.panicCauses(l.Node), cause{"node-down", who, summary, line})...)
-	r.SuspectAny(catalogue.Points, line, "add the logs of the other nodes to show whether a majority is still working")
+	r.SuspectAny(catalogue.Points, line,
+		"fix the reason for the panic first. The logs of the other nodes show whether a majority is still working")
 	return one(r)
 }
 

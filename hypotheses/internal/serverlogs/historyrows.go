@@ -46,7 +46,7 @@ func (t *tally) add(kind string, isRoutine bool, at *string, line raftdiag.Where
 // listHistory returns the incidents and events of a group by kind, the newest first.
 func (r *groupBuilder) listHistory(g *raftdiag.Group) []raftdiag.HistoryRow {
 	var t tally
-	t.addIncidents(g)
+	t.addIncidents(g, r.History)
 	l := r.Groups[g.Group]
 	// Not all systems log a transfer, so a few changes are routine unless the old leader was lost.
 	isUnplanned := func(c *history.LeaderChange) bool { return c.IsUnplanned }
@@ -82,21 +82,31 @@ func (r *groupBuilder) listHistory(g *raftdiag.Group) []raftdiag.HistoryRow {
 
 // addIncidents counts the episodes of a group by their first causes. A guess is not listed as a cause.
 // Outages are one kind, unless their cause is proven or is a node that is down.
-func (t *tally) addIncidents(g *raftdiag.Group) {
+func (t *tally) addIncidents(g *raftdiag.Group, h *history.History) {
 	for _, e := range g.Episodes {
 		hasClearCause := len(e.Causes) > 0 && (e.Causes[0].Proven || causes.Has(e.Causes[0].Name, causes.NodeIsDown))
+		var row *raftdiag.HistoryRow
 		switch {
 		case e.StartAt == nil:
+			continue
 		case e.FailurePoint != nil && !hasClearCause:
-			t.add(raftdiag.KindOutage, false, e.Start, *e.StartAt)
+			row = t.add(raftdiag.KindOutage, false, e.Start, *e.StartAt)
 		case len(e.Causes) == 0 || e.Causes[0].Suggested:
-			t.add(raftdiag.KindIncident, false, e.Start, *e.StartAt)
+			row = t.add(raftdiag.KindIncident, false, e.Start, *e.StartAt)
 		default:
 			c := &e.Causes[0]
-			if row := t.add(c.Name, false, e.Start, *e.StartAt, c.Nodes...); !c.Proven {
+			if row = t.add(c.Name, false, e.Start, *e.StartAt, c.Nodes...); !c.Proven {
 				row.Certainty = raftdiag.Likely
 			} else if row.Count == 1 {
 				row.Certainty = raftdiag.Proven
+			}
+		}
+		if e.Start == nil || e.End == nil {
+			continue
+		}
+		for _, s := range h.ListLeaderless(g.Group, phrase.DecodeStamp(e.Start), phrase.DecodeStamp(e.End)) {
+			if s.To-s.From > phrase.DecodeStamp(row.LeaderlessTo)-phrase.DecodeStamp(row.LeaderlessFrom) {
+				row.LeaderlessFrom, row.LeaderlessTo = h.FormatStamp(s.From), h.FormatStamp(s.To)
 			}
 		}
 	}

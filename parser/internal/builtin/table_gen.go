@@ -642,8 +642,7 @@ var Table = systems.Table{Order: systems.Order{Systems: []raftdiag.System{"etcd"
 			{Line: "time=\"2025-02-11T08:14:02Z\" level=error msg=\"swarm component could not be started before timeout was reached\""},
 			{Line: "time=\"2025-02-11T08:14:02Z\" level=error msg=\"swarm component could not be started\" error=\"error while loading TLS certificate in /srv/swarm-node.crt: x509: certificate has expired or is not yet valid\""},
 		}},
-		{Name: "starts that fail", Doc: "the last line of Vault, dqlite, SwarmKit, RabbitMQ, Nacos, old TiKV and ovsdb-server when the Raft log cannot be used.", Family: "Raft", Rules: []systems.Rule{
-			{Text: "{}initializing storage of type raft: {err}", Effect: systems.Effect{Sign: "died", What: "storage"}},
+		{Name: "starts that fail", Doc: "the last line of dqlite, SwarmKit, RabbitMQ, Nacos, old TiKV and ovsdb-server when the Raft log cannot be used.", Family: "Raft", Rules: []systems.Rule{
 			{Text: "{}raft_start(): {err}", Effect: systems.Effect{Sign: "died", What: "storage"}, Cases: []systems.Case{{If: systems.Pairs[[]string]{{Key: "message", Value: []string{"{}which is behind last snapshot{}"}}}, Effect: systems.Effect{Trouble: "corrupted"}}}},
 			{Text: "{}can't initialize raft node: {err}", Effect: systems.Effect{Sign: "died", What: "storage"}},
 			{Text: "{}wal_checksum_validation_failure", Effect: systems.Effect{Sign: "died", Trouble: "corrupted", What: "wal"}},
@@ -654,7 +653,6 @@ var Table = systems.Table{Order: systems.Order{Systems: []raftdiag.System{"etcd"
 			{Text: "{}.db: record {:int} attempts to truncate log from {text}", Effect: systems.Effect{Sign: "died", Trouble: "corrupted", What: "database"}},
 			{Text: "{}syntax error: {}.db: {err}", Effect: systems.Effect{Sign: "died", What: "database"}, Applies: []systems.Pairs[[]string]{{{Key: "trouble", Value: []string{"corrupted"}}}}},
 		}, Samples: []systems.Sample{
-			{Line: "Error initializing storage of type raft: failed to open bolt file: invalid database"},
 			{Line: "Error: cannot start the database: raft_start(): io: load closed segment 0000000000000039-0000000000000048: found 9 entries (expected 10)"},
 			{Line: "ovsdb-server: ovsdb error: sb.db: record 12 with index 77 skips past expected index 70"},
 		}},
@@ -967,6 +965,7 @@ var Table = systems.Table{Order: systems.Order{Systems: []raftdiag.System{"etcd"
 			{Text: "Error initializing listener of type {:word}: {err}", Effect: systems.Effect{Sign: "died", What: "start"}},
 			{Text: "Error initializing core: {err}", Effect: systems.Effect{Sign: "died", What: "start"}, Cases: []systems.Case{{If: systems.Pairs[[]string]{{Key: "event.text", Value: []string{"{}Failed to lock memory{}"}}}, Effect: systems.Effect{Trouble: "unclear", Raises: "vault/no-mlock"}}}},
 			{Text: "Error initializing storage of type raft: {}failed to open bolt file: timeout", Effect: systems.Effect{Sign: "died", Trouble: "file_locked", What: "start", Quote: true}},
+			{Text: "{}initializing storage of type raft: {err}", Effect: systems.Effect{Sign: "died", What: "storage"}},
 			{Text: "error during forwarded RPC request", Effect: systems.Effect{Sign: "request_failed"}, Cases: []systems.Case{{If: systems.Pairs[[]string]{{Key: "event.text", Value: []string{"{}o cluster leader{}", "{}active cluster node not found{}"}}}, Clear: []string{"trouble"}, Effect: systems.Effect{Sign: "no_leader"}}}},
 			{Text: "forward request error", Effect: systems.Effect{Sign: "request_failed"}, Cases: []systems.Case{{If: systems.Pairs[[]string]{{Key: "event.text", Value: []string{"{}o cluster leader{}", "{}active cluster node not found{}"}}}, Clear: []string{"trouble"}, Effect: systems.Effect{Sign: "no_leader"}}}},
 			{Text: "error while forwarding request", Effect: systems.Effect{Sign: "request_failed"}, Cases: []systems.Case{{If: systems.Pairs[[]string]{{Key: "event.text", Value: []string{"{}o cluster leader{}", "{}active cluster node not found{}"}}}, Clear: []string{"trouble"}, Effect: systems.Effect{Sign: "no_leader"}}}},
@@ -6801,7 +6800,7 @@ var Table = systems.Table{Order: systems.Order{Systems: []raftdiag.System{"etcd"
 			{Line: "[2025/10/20 12:00:00.250 +00:00] [ERROR] [snap_gen.rs:261] [\"failed to generate snapshot\"] [region_id=4] [err=Other(aborted)]"},
 		}},
 	}},
-	{Name: "vault", Detection: systems.Detection{Detect: []string{"vault[", "storage.raft", "Vault server", "OpenBao server", "raft_storage", "security barrier", "raft challenge", "join raft cluster", "unseal core", "core: vault is ", ":8201"}, Writes: []string{"hashicorp/raft"}}, Dialects: []systems.Dialect{
+	{Name: "vault", Detection: systems.Detection{Detect: []string{"vault[", "storage.raft", "Vault server", "OpenBao server", "raft_storage", "storage of type raft", "security barrier", "raft challenge", "join raft cluster", "unseal core", "core: vault is ", ":8201"}, Writes: []string{"hashicorp/raft"}}, Dialects: []systems.Dialect{
 		{Name: "Vault and OpenBao", Doc: "the warnings and errors of Vault and OpenBao about Raft storage, the cluster port, the active role and the seal.", Family: "hashicorp/raft", Applies: []systems.Pairs[[]string]{{{Key: "logger", Value: []string{"core", "core.{}", "storage.raft{}", "ha.raft{}", "autoseal", "system", "secrets.system.{}"}}}, {{Key: "logger", Value: []string{""}}, {Key: "envelope", Value: []string{"hclog"}}}}, Keys: systems.Pairs[string]{{Key: "error", Value: "err"}, {Key: "err", Value: "err"}}, Rules: []systems.Rule{
 			{Text: "storage migration check error", Effect: systems.Effect{Sign: "unknown_error"}, Cases: []systems.Case{{Effect: systems.Effect{Trouble: "unclear"}}}, Note: "Vault cannot read its storage at startup, and retries every two seconds. It does not start until that succeeds."},
 			{Text: "error configuring seal", Effect: systems.Effect{Sign: "unknown_error"}, Cases: []systems.Case{{Effect: systems.Effect{Trouble: "unclear"}}}, Note: "One of several seals could not be set up. Vault continues if another one works."},

@@ -32,6 +32,9 @@ func (v *view) answerFault(worst *condition, counted []*condition, hasLeader boo
 	}
 	isOwnCause := root == worst && !usesPattern
 	v.addProof(a, worst.best, worst.first)
+	if isOwnCause && worst.name == "exited" && worst.reason == nil {
+		v.addLastErrors(a, worst.first)
+	}
 	blocksAllWrites := worst.isAlarm() || worst.is("commits-wait")
 	switch {
 	case !worst.isDown():
@@ -94,6 +97,9 @@ func (v *view) chooseHeadline(worst *condition, counted []*condition) (string, [
 	case worst.Effect == stopped && v.isRestarted(worst):
 		return "restarts", []*history.Member{worst.node}
 	case worst.Effect == stopped && v.HasStamps && worst.loggedAfter() > v.Timeouts(history.Quiet):
+		if worst.last.End < worst.node.FirstLineAt() { // standard error often overtakes the buffered lines of a failed start
+			return "undated-crash", []*history.Member{worst.node}
+		}
 		return "runs-after-crash", []*history.Member{worst.node}
 	case v.findStop(worst.node) != nil && !v.failsAfterStop(worst):
 		return "stopped-in-trouble", generic.Filter(nodes, func(m *history.Member) bool { return v.findStop(m) != nil })

@@ -128,6 +128,10 @@ func (v *view) answerPastIncident(past *condition, f *Finding, hasLeader bool) (
 }
 
 func (v *view) setRecovered(a *raftdiag.Answer, proof *history.Fact) {
+	hasRegisteredAgain := proof.What() == history.ReplayedRecord && slices.Equal(v.suspects, []*history.Member{proof.About})
+	if generic.Deref(a.Cause) == "node-down" && hasRegisteredAgain {
+		a.Cause = new("node-restart") // as with its own log, which would show the start
+	}
 	a.State, a.Headline, a.Until, a.Steps = raftdiag.Recovered, v.States["recovered"], v.FormatStamp(proof.At), []raftdiag.AnswerStep{}
 	a.Proof = check.AddQuotes(a.Proof[:min(len(a.Proof), 2)], v.Quote(proof, "end of the incident"))
 }

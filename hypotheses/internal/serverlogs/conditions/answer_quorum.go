@@ -44,7 +44,7 @@ func (v *view) answerVotersDown(dead []*history.Member) *raftdiag.Answer {
 	v.setSince(a, since)
 	isProven := true
 	for _, m := range dead {
-		isProven = isProven && v.hasExited(m) && (v.isTested() || v.Table.LoggedExit(m))
+		isProven = isProven && v.hasExited(m) && (v.isTested() && v.wasSeenRunning(m) || v.Table.LoggedExit(m))
 		if f := v.findEnd(m); f != nil {
 			v.addProof(a, f)
 		} else if len(missed) > 0 {
@@ -63,6 +63,14 @@ func (v *view) answerVotersDown(dead []*history.Member) *raftdiag.Answer {
 		v.addProof(a, v.finding.First)
 	}
 	return a
+}
+
+// wasSeenRunning reports whether any line shows m running. Otherwise a wrong port explains its refusals as well as an exit.
+func (v *view) wasSeenRunning(m *history.Member) bool {
+	return m.HasLog() || slices.ContainsFunc(v.FactsAbout[m.Index], func(f *history.Fact) bool {
+		return f.Trouble == raftdiag.Closed ||
+			f.HasSign(raftdiag.LinkUp, raftdiag.LeaderKnown, raftdiag.LeaderLost, raftdiag.VoteGot, raftdiag.VoteGranted)
+	})
 }
 
 // listDeadVoters returns the voters that are still down at the end of the logs, if that leaves no quorum.

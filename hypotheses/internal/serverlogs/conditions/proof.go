@@ -36,6 +36,19 @@ func (v *view) addProof(a *raftdiag.Answer, lines ...*history.Fact) {
 	}
 }
 
+// addLastErrors quotes the first of the unexplained errors that immediately precede a crash. A signal or a nil dereference
+// gives no reason of its own.
+func (v *view) addLastErrors(a *raftdiag.Answer, crash *history.Fact) {
+	const within = 5 // lines
+	for _, s := range crash.By.Lines {
+		isAbove := s.Pos.Source == crash.Pos.Source && s.Pos.Line < crash.Pos.Line && crash.Pos.Line-s.Pos.Line <= within
+		if isAbove && history.SignOf(&s.Event) == raftdiag.UnknownError && s.Time >= crash.At-v.Timeouts(history.Around) {
+			a.Proof = check.AddQuotes(a.Proof, v.Quote(&history.Fact{Sighting: s, By: crash.By}, "just before the crash"))
+			return
+		}
+	}
+}
+
 // exceptionText finds the reason that the parser has taken from a Java stack trace.
 var exceptionText = regexp.MustCompile(`(?:^|: )(\w*(?:Exception|Error)\b.{0,40})`)
 

@@ -8,6 +8,7 @@ states:
   stop-loop: "{Node} {gets|get} SIGTERM soon after each start."
   stopped-early: The run was short, so the stop may not have been intended.
   runs-after-crash: "{Node} logged a fatal error. The process kept logging, with no sign of recovery."
+  undated-crash: "{Node} logged a fatal error, and no sign of recovery."
   same-elsewhere: "This also affects {node}."
   quota-unsettled: Writes were rejected because of a size quota. No recent write has been rejected, but the alarm may still be active.
   few-votes: Too few voters respond.

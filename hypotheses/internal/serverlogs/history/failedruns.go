@@ -52,3 +52,18 @@ func (h *History) findFailure(run []*Fact) (s Span, ok bool) {
 func (h *History) IsInFailedRun(f *Fact) bool {
 	return slices.ContainsFunc(h.failedRuns[f.By.Index], func(s Span) bool { return InRange(f.At, s.From, s.To) })
 }
+
+// ListLeaderless returns the failed runs that overlap a period, and the unplanned outages of a group within it.
+func (h *History) ListLeaderless(group string, from, to raftdiag.Stamp) (list []Span) {
+	for _, runs := range h.failedRuns {
+		list = append(list, generic.Filter(runs, func(s Span) bool { return s.From <= to && s.To >= from })...)
+	}
+	if l := h.Groups[group]; l != nil && !l.IsMixed {
+		for _, o := range l.OutageIndex.Touching(from, to) {
+			if o.IsUnplanned && o.From >= from && o.To <= to {
+				list = append(list, *o)
+			}
+		}
+	}
+	return list
+}

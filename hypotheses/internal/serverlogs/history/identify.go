@@ -200,6 +200,9 @@ func (r *resolver) listMembers(hosts map[int]bool) (list []*Member) {
 			m.Spans = mergeSpans(m.Spans)
 		}
 		m.Name = m.ChooseName()
+		if len(m.Aliases) == 0 && len(m.Logs) > 0 {
+			m.Name = cmp.Or(r.findOwnDirectory(m), m.Name)
+		}
 	}
 	slices.SortStableFunc(list, func(a, b *Member) int {
 		return cmp.Or(strings.Compare(a.Name, b.Name), slices.Compare(a.Aliases, b.Aliases))
@@ -208,6 +211,20 @@ func (r *resolver) listMembers(hosts map[int]bool) (list []*Member) {
 		m.Index = i
 	}
 	return list
+}
+
+// findOwnDirectory returns the directory that tells the log of m from another node's file of the same name, or "".
+func (r *resolver) findOwnDirectory(m *Member) string {
+	isTaken := func(name string) bool {
+		return slices.ContainsFunc(r.logs, func(o *timeline.Speaker) bool {
+			return !slices.Contains(m.Logs, o) && slices.Contains(logNames(o), name)
+		})
+	}
+	names := logNames(m.Logs[0])
+	if i := slices.IndexFunc(names, func(name string) bool { return !isTaken(name) }); i > 0 && m.Logs[0].Writer == "" {
+		return names[i]
+	}
+	return ""
 }
 
 // listOwnVotes returns the names that a log mentions only as the first vote of its campaigns: a candidate votes for itself.

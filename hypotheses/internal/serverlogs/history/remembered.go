@@ -37,6 +37,9 @@ func (e *Evidence) dropRememberedLeaders() {
 	e.Facts = slices.DeleteFunc(e.Facts, func(f *Fact) bool { return dropped[f] })
 }
 
+// ReplayedRecord marks a committed record with which a new process of a peer registers.
+const ReplayedRecord = "replayed record"
+
 // dropReplayedRecords drops the lines about committed records that a node applies while it catches up after a start. Only later
 // ones show the present. Without a line that it has caught up, it keeps none.
 func (e *Evidence) dropReplayedRecords() {
@@ -48,7 +51,7 @@ func (e *Evidence) dropReplayedRecords() {
 		}
 	}
 	e.Facts = slices.DeleteFunc(e.Facts, func(f *Fact) bool {
-		if f.What() != "replayed record" {
+		if f.What() != ReplayedRecord {
 			return false
 		}
 		last := Latest(generic.Filter(marks[f.By], func(mark *Fact) bool { return mark.At <= f.At }))

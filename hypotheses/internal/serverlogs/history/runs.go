@@ -228,10 +228,16 @@ func (h *History) isSameStart(f *Fact) bool {
 	return f.At-first.At <= h.Timeouts(AtOnce) || isStillStarting
 }
 
-// isDownSince reports whether the first line of m after from is a start, no later than to.
+// isDownSince reports whether m logs nothing after from until it starts, no later than to. A JVM logs for a few seconds
+// before the line that marks its start.
 func (h *History) isDownSince(m *Member, from, to raftdiag.Stamp) bool {
 	next, ok := m.NextLineAt(from)
-	return ok && m.FirstLineAt() < from && len(Between(h.Runs[m.Index], next, min(to, next+h.Timeouts(AtOnce)))) > 0
+	runs := Between(h.Runs[m.Index], next, min(to, next+h.Timeouts(Quiet)))
+	if !ok || m.FirstLineAt() >= from || len(runs) == 0 {
+		return false
+	}
+	startup := runs[0].At - next
+	return startup <= h.Timeouts(AtOnce) || startup < next-from && len(Between(h.FactsBy[m.Index], from, runs[0].At-1)) == 0
 }
 
 // hasRunLong reports whether the last run of m is its first, or began long before at.

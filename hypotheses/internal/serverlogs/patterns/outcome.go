@@ -142,7 +142,9 @@ func (t *ExplainedIncident) hasQuorumReturned(group string, dead []*history.Memb
 			return false
 		}
 		start := runs[len(runs)-1].At
-		stays := !slices.ContainsFunc(t.LinesMissing(m), func(f *history.Fact) bool { return f.End > start+t.Timeouts(history.Missed) })
+		stays := !slices.ContainsFunc(t.LinesMissing(m), func(f *history.Fact) bool {
+			return f.End > start+t.Timeouts(history.Missed) && !t.KnowsLeaderSince(m, f.End) // a slow start refuses connections for longer
+		})
 		return start > t.From && stays && slices.ContainsFunc(history.Between(t.Facts, start, t.ShutdownAt), func(f *history.Fact) bool {
 			return f.Group == group && f.ShowsLeader()
 		})

@@ -1,0 +1,38 @@
+package answer
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/tested"
+)
+
+// SayUntested returns the caveat for an answer about a system that raftdiag has not been run against, or the empty string.
+// Raft messages and traces mean the same in any program, so an unidentified one that logs them needs no caveat.
+func SayUntested(r *raftdiag.Report, a *raftdiag.Answer, g *raftdiag.Group, infoOf func(raftdiag.System) raftdiag.SystemInfo) string {
+	system := r.System
+	if e := FindIncident(a, g); e != nil {
+		system = cmp.Or(e.System, system)
+	}
+	if system != raftdiag.UnknownSystem {
+		return tested.Caveat(infoOf(system))
+	}
+	for _, in := range r.Inputs { // they may be of several systems
+		if caveat := tested.Caveat(infoOf(in.System)); in.System != raftdiag.UnknownSystem && !in.IsPassedOver && caveat != "" {
+			return caveat
+		}
+	}
+	isOfServer := func(in raftdiag.Input) bool {
+		family, _, _ := strings.Cut(in.Format, " in ")
+		return strings.HasPrefix(family, "Raft") || strings.HasPrefix(family, "NuRaft")
+	}
+	// A single event is typically a panic, which looks the same in every program.
+	isExact := func(in raftdiag.Input) bool { return in.Format != "" && !in.IsHeuristic && in.Events > 1 }
+	isKnown := slices.ContainsFunc(r.Inputs, isExact) && !slices.ContainsFunc(r.Inputs, isOfServer)
+	if isKnown || g.IsOfTest() || g.IsInstrumented || len(r.Inputs) == 0 {
+		return ""
+	}
+	return tested.Caveat(infoOf(system))
+}
