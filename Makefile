@@ -4,10 +4,9 @@ GO          ?= go
 FUZZTIME    ?= 120s
 CHECKS      ?= 200
 PORT        ?= 8080
-STATICCHECK ?= honnef.co/go/tools/cmd/staticcheck@v0.8.2
 VERSION     ?= $(shell git describe --tags --always --dirty 2>/dev/null)
 
-.PHONY: rust build test race lint golden fixtures fuzz promises same api bench profile picture accuracy long real examples mutants drills integration web site site-serve screenshots release ci clean
+.PHONY: rust build test race lint golden fixtures fuzz promises same api bench profile picture accuracy long real examples mutants drills integration web site site-serve screenshots release ci nightly clean
 
 build: ## bin/raftdiag
 	$(GO) build -trimpath -ldflags "-X main.version=$(VERSION)" -o bin/raftdiag ./cmd/raftdiag
@@ -15,19 +14,14 @@ build: ## bin/raftdiag
 test: ## all tests, as the README says
 	$(GO) test ./...
 
-long: ## the tests that take too long for every run: staged runs by the thousand
+long: ## the staged runs of make nightly, by the thousand
 	RAFTDIAG_ALL=1 RAFTDIAG_WIDE=1 .ci/long
 
 race: ## all tests with the race detector
 	$(GO) test -race ./...
 
-lint: ## gofmt, vet and staticcheck; ruff, mypy and actionlint
-	@test -z "$$(gofmt -l .)" || { echo "gofmt would change:"; gofmt -l .; exit 1; }
-	$(GO) vet -tags long ./...
-	$(GO) run $(STATICCHECK) -tags long ./...
-	for module in internal/dev/real internal/dev/loggers internal/dev/release rafttrace rafttrace/etcdtrace rafttrace/hashicorptrace \
-		raftlog/raft37 fetch scale examples internal/dev/integration; do \
-		(cd $$module && $(GO) vet ./... && $(GO) run $(STATICCHECK) ./...) || exit 1; done
+lint: ## gofmt, vet and staticcheck; ruff, mypy, shellcheck and actionlint
+	.ci/lint
 	.ci/scripts
 
 golden: ## regenerate the expected outputs; review the diff
@@ -100,8 +94,11 @@ release: ## archives, packages, manifests and checksums for all platforms in dis
 rust: ## the Rust example and the tracing of Rust programs; needs cargo
 	.ci/rust
 
-ci: ## what CI runs
+ci: ## what CI runs on every change
 	.ci/run
+
+nightly: ## the slower suites, which CI runs once a day
+	.ci/nightly
 
 clean:
 	rm -rf bin dist

@@ -14,7 +14,7 @@ jobs:
     steps:
       - uses: actions/checkout@v7
         with:
-          fetch-depth: 0 # .ci/api needs the released commits
+          fetch-depth: 0 # cmd/raftdiag/released_test.go reads the released commits
       - uses: actions/setup-go@v7
         with:
           go-version-file: go.mod
