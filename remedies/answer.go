@@ -49,7 +49,8 @@ func (a Advisor) addSteps(g *raftdiag.Group, system raftdiag.System) {
 		isKept := len(s.voters) > 1 && slices.ContainsFunc(nodes, func(n string) bool { return slices.Contains(d.Keep, n) })
 		list = slices.DeleteFunc(list, func(r raftdiag.Remedy) bool { return r.Tried == "" || r.Destroys == "" && len(s.voters) > 1 })
 		readerChooses := d.Risk == raftdiag.DataForced || c.AllDamaged || name == "one-node-groups"
-		if lacksSide := len(d.Keep) == 0 && !readerChooses; isKept || len(list) == 0 || lacksSide {
+		lacksSide := len(d.Keep) == 0 && !readerChooses
+		if isKept || len(list) == 0 || lacksSide {
 			return
 		}
 	}

@@ -431,9 +431,10 @@ var docs = map[string]string{
 	"Deviation.earlier":   "the first occurrence of a violation, if that reads differently",
 	"Deviation.next_step": "how to meet the rule, with its place in the Raft paper or in the library's documentation",
 	"Deviation.call":      "for a library's contract: the method or field that is missing or misused",
-	"Deviation.level":     "for a library's contract: fault (work or data was lost), latent (no harm yet) or hint (a correct program can do this)",
-	"Deviation.near":      "the mistake may be in Storage, the transport or the state machine, and location is where it shows",
-	"Deviation.suspect":   "it can stop writes, but the trace does not prove it to be a mistake",
+	"Deviation.level": "for a library's contract: fault (work or data was lost), latent (no harm yet) " +
+		"or hint (a correct program can do this)",
+	"Deviation.near":    "the mistake may be in Storage, the transport or the state machine, and location is where it shows",
+	"Deviation.suspect": "it can stop writes, but the trace does not prove it to be a mistake",
 
 	"RelatedLocation":          "a further line that a deviation involves",
 	"RelatedLocation.label":    "the words that precede the location, such as: locked at",

@@ -119,7 +119,8 @@ func TestMissingLinesAccuseNobody(t *testing.T) {
 // The trace exceeds what is kept in memory.
 func TestSplitKeepsEachTestsResult(t *testing.T) {
 	dir, script := t.TempDir(), parallelTests+`60x 1 tick padding="`+strings.Repeat("x", 80_000)+`"; 2b step message=MsgApp(1,3,1,0); 1 cut`
-	files, err := calltrace.Split([]string{save(t, expand(script))}, calltrace.TestOfThread, func(_, test string) string { return filepath.Join(dir, test) })
+	files, err := calltrace.Split([]string{save(t, expand(script))}, calltrace.TestOfThread,
+		func(_, test string) string { return filepath.Join(dir, test) })
 	if err != nil || len(files) != 2 {
 		t.Fatal(files, err)
 	}
@@ -179,7 +180,8 @@ func TestJoinFromSnapshotIsNoBootstrap(t *testing.T) {
 		r := judge(t, raftdiag.TestFailed, save(t, expand(fmt.Sprintf(`etcd: 1 new conf=[[],[],[]]; 1 bootstrap conf=[[1],[],[]] Term=1
 			1 tick Role="Leader" Term=2 Lead=1 Commit=7 Last=7; 1 apply_conf_change conf=[[1,2],[],[]]; 2 new first=%d; 1 propose Last=8;`, first)+
 			strings.Repeat("1 ready messages=[MsgHeartbeat(1,2,2,0)]; 1 advance; 2 tick; wait;", 20))))
-		if slices.ContainsFunc(r.Groups[0].Episodes, func(e raftdiag.Episode) bool { return strings.Contains(e.Summary, "bootstrapped") }) != want {
+		if slices.ContainsFunc(r.Groups[0].Episodes,
+			func(e raftdiag.Episode) bool { return strings.Contains(e.Summary, "bootstrapped") }) != want {
 			t.Errorf("first index %d: %s", first, r.Groups[0].Summary)
 		}
 	}
