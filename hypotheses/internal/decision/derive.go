@@ -86,11 +86,20 @@ func (dc *Decider) deriveFine(g *raftdiag.Group) raftdiag.Answer {
 		a.State, a.Headline, a.Detail = raftdiag.Open, answer.Say("test-open", phrase.Values{}), a.Headline
 	} else if key == "fine" && answer.LastLeader(g) == nil && dc.IsAllHeuristic() { // no line is a sign of health
 		a.State, a.Headline, a.Unknown = raftdiag.Open, answer.CommitsUnknown, nil
+	} else if key == "fine" && slices.ContainsFunc(dc.report.Inputs, isMostlySkipped) {
+		a.State, a.Headline, a.Unknown = raftdiag.Open, answer.CommitsUnknown, nil
+		a.Steps = []raftdiag.AnswerStep{{Says: "Pass one log per node, because most lines could not be attributed to one."}}
 	} else if len(a.Unknown)+len(answer.NodesWithoutLog(g)) > 0 {
 		a.Steps = answer.WithCondition(answer.AskSteps(g.ToDecide), "writes fail")
 		a.Steps = a.Steps[:min(len(a.Steps), 1)]
 	}
 	return a
+}
+
+// isMostlySkipped reports whether an input mixes nodes, and most of its events name none. If no event names a node, the log
+// is that of one anonymous process, and is judged whole.
+func isMostlySkipped(in raftdiag.Input) bool {
+	return 2*in.Unknown > in.Events && in.Unknown < in.Events
 }
 
 // addOtherEpisodes mentions the episodes other than main. An ongoing one turns recovered into impaired.
