@@ -75,9 +75,15 @@ func (r *resolver) joinLoggedAliases() {
 		kind AliasKind
 	}
 	var links []link
+	known := map[link]bool{} // most lines repeat a few links
+	add := func(l link) {
+		if !known[l] {
+			known[l], links = true, append(links, l)
+		}
+	}
 	pair := func(a, b string) {
 		if kind := max(KindOf(a), KindOf(b)); kind < WildcardAlias {
-			links = append(links, link{a, b, kind})
+			add(link{a, b, kind})
 		}
 	}
 	for i, log := range r.logs {
@@ -85,7 +91,7 @@ func (r *resolver) joinLoggedAliases() {
 			y := log.Seen[k].Symptom
 			if y == nil {
 				if n := log.Seen[k].Node; n != 0 && !r.isShared[i] {
-					links = append(links, link{logAlias(i), strconv.FormatUint(uint64(n), 16), IDAlias})
+					add(link{logAlias(i), strconv.FormatUint(uint64(n), 16), IDAlias})
 				}
 				continue
 			}
@@ -104,7 +110,7 @@ func (r *resolver) joinLoggedAliases() {
 				}
 			}
 			if !r.isShared[i] && isOwnGossipJoin(log.Seen[:k+1]) {
-				links = append(links, link{logAlias(i), y.Peer[0], KindOf(y.Peer[0])})
+				add(link{logAlias(i), y.Peer[0], KindOf(y.Peer[0])})
 			}
 			if len(y.Self) > 0 && r.isShared[i] {
 				r.Find(y.Self[0]) // each writer is a member
@@ -112,19 +118,15 @@ func (r *resolver) joinLoggedAliases() {
 			if len(y.Self) > 0 && !r.isShared[i] {
 				for _, w := range y.Self {
 					if kind := KindOf(w); kind < WildcardAlias {
-						links = append(links, link{logAlias(i), w, kind})
+						add(link{logAlias(i), w, kind})
 					}
 				}
 			}
 		}
 	}
 	slices.SortStableFunc(links, func(a, b link) int { return cmp.Compare(a.kind, b.kind) })
-	done := map[link]bool{}
 	for _, l := range links {
-		if !done[l] {
-			done[l] = true
-			r.tryJoin(l.a, l.b)
-		}
+		r.tryJoin(l.a, l.b)
 	}
 }
 
