@@ -76,6 +76,9 @@ CurrentObservers:       []
 `, "4 status Role:Leader Term:31 Commit:91203 Status:kafka-metadata-quorum describe --status 2 Leader:2 Peer:1 Peer:2"}},
 }
 
+// observerSilence is five fetch timeouts. The leader keeps listing an observer for minutes after it has stopped.
+const observerSilence = 10 * time.Second
+
 // markReformatted merges an observer into the voter that has its node ID. The two differ in their directory IDs: either the
 // node was formatted again, or the observer is left over from before the voter was replaced.
 func markReformatted(peers []raftdiag.Standing) (merged []raftdiag.Standing) {
@@ -83,7 +86,7 @@ func markReformatted(peers []raftdiag.Standing) (merged []raftdiag.Standing) {
 		i := slices.IndexFunc(merged, func(voter raftdiag.Standing) bool { return !voter.Learner && slices.Equal(voter.Words, p.Words) })
 		if i < 0 {
 			merged = append(merged, p)
-		} else if isMoreRecent(p.Contact, merged[i].Contact) {
+		} else if isMoreRecent(p.Contact, merged[i].Contact) && p.Contact.Ago < observerSilence {
 			merged[i].State = "Observer"
 		}
 	}

@@ -46,7 +46,9 @@ func (s *Outputs) ListMembers() raftdiag.Members {
 				continue
 			}
 			at := members.Locate(raftdiag.Position{Source: l.rows.Pos.Source, Line: max(p.Line, l.rows.Status.Begin)}, l.rows.Time)
-			if slices.Contains(s.findLost(l), m) {
+			if s.system == raftdiag.Kafka && p.State == "Observer" { // it fetches, though not as the voter
+				rows[i].Status, rows[i].Evidence = raftdiag.MemberRunning, at
+			} else if slices.Contains(s.findLost(l), m) {
 				rows[i].Status, rows[i].Evidence = raftdiag.MemberUnreachable, at
 			} else if p.Contact != nil && !p.Contact.Never {
 				rows[i].Status, rows[i].Evidence = raftdiag.MemberRunning, at
