@@ -28,6 +28,13 @@ started-empty:
   cause: log-lost
   says: "{Node} started with an empty data directory, but is already a member of the cluster."
   step: *find-data
+cloned-data:
+  like: log-lost
+  rank: 94
+  until: [started]
+  says: "{Node} started with the ID of another member, so its data was replaced by a copy of that member's."
+  step:
+    says: Stop {node}, and leave the other member running. Two processes that share one vote can elect two leaders.
 hard-state-lost:
   layer: storage
   effect: impaired
@@ -532,7 +539,7 @@ slow-requests:
   certainty: ""
   says: "Requests on {node} are slow[[: one took {took}]]."
   step:
-    says: Check disk latency and CPU on {node}, and the network to its peers with full-size packets.
+    says: Check disk latency and CPU on {node}, and the network to its peers with full-size packets. If only small ones pass, correct the MTU.
     run: [iostat -x 1 5, vmstat 1 5, ping -c 10 -M do -s 1472 PEER_HOST]
   unknown: Whether the disk, the CPU or the network is the bottleneck.
   harmless: {kind: slow request, why: a few slow requests are harmless, unless: they are frequent or take seconds}

@@ -1193,6 +1193,12 @@ dialects:
         source: server/jetstream_cluster.go v2.14.5
         samples:
           - {line: '[7] 2025/10/20 12:00:00.250000 [ERR] JetStream being DISABLED, our server was removed from the cluster', means: 'symptom Symptom:self_removed'}
+      - text: 'JetStream cluster evicted peers [{peer:name}] for '
+        sign: member_removed
+        what: evicted
+        samples:
+          - line: "[304] 2026/12/29 05:48:23.021036 [INF] JetStream cluster evicted peers [GDuFSb67] for stream '$G > ORDERS'"
+            means: 'symptom Symptom:member_removed Peer:GDuFSb67 What:evicted'
       - text: 'JetStream cluster evicted peers {text}'
         sign: member_removed
         unverified: true

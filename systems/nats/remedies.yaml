@@ -28,6 +28,7 @@
     - each: NODE
       run: nats --context sys server cluster peer-remove --force NODE && sleep 5
       does: remove NODE from the cluster, which reassigns its replicas to the new servers
+    - does: remove the lost servers from the routes of every server, and reload the configuration. Until then, they are dialled every second
     - *has-leaders
 
 - causes: [node-down, disk-failed]

@@ -48,7 +48,7 @@ func (l *Logs) OfGroup(group string) (table raftdiag.Members) {
 	seesAllTwice := !h.HasVoterList(group) && logs >= 3 && len(generic.Filter(voters, isOnlyAddress)) == logs
 	for _, m := range h.Members {
 		row := l.rows[m.Index]
-		row.Voter = slices.Contains(voters, m)
+		row.Voter = slices.Contains(voters, m) && !h.IsEvicted(m)
 		isLeader := h.Groups[group] != nil && h.Groups[group].Leader == m
 		hasVoteOrLeads := row.Voter || isLeader
 		isOutsider := !m.HasLog() && !hasVoteOrLeads && !l.isLearner(m)

@@ -15,6 +15,7 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses/internal/serverlogs/history"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/serverlogs/patterns"
 	"github.com/raftdiag/raftdiag/internal/answer"
+	"github.com/raftdiag/raftdiag/internal/causes"
 	"github.com/raftdiag/raftdiag/internal/phrase"
 )
 
@@ -167,7 +168,7 @@ func (r *groupBuilder) buildEpisode(t *patterns.ExplainedIncident, o *patterns.O
 	if what == "" && len(list) == 0 {
 		what = "there are errors, but no line identifies a cause"
 	}
-	list = check.PutFirst(list, o.Cause)
+	list = dropNetworkGuesses(check.PutFirst(list, o.Cause))
 	ep := r.describeOutcome(first, o, what, list)
 	for _, s := range o.Outages {
 		from = min(from, s.From)
@@ -192,6 +193,20 @@ func (r *groupBuilder) buildEpisode(t *patterns.ExplainedIncident, o *patterns.O
 		}
 	}
 	return ep
+}
+
+// dropNetworkGuesses removes the unproven network faults of nodes whose first cause is a proven identity fault. Peers that
+// reject each other produce the same symptoms.
+func dropNetworkGuesses(list []raftdiag.Cause) []raftdiag.Cause {
+	if len(list) == 0 || !list[0].Proven || !patterns.IsIdentityFault(list[0].Name) {
+		return list
+	}
+	first := list[0]
+	return slices.DeleteFunc(list, func(c raftdiag.Cause) bool {
+		isCovered := !slices.ContainsFunc(c.Nodes, func(n string) bool { return !slices.Contains(first.Nodes, n) })
+		isOfLink := causes.Has(c.Name, causes.BlamesNetwork) || c.Name == "connection-refused" || c.Name == "wrong-peer-address"
+		return isCovered && isOfLink && !c.Proven
+	})
 }
 
 // describeOutcome returns the episode of an outcome that begins at a line. at may be nil if the

@@ -98,7 +98,7 @@ func (l *Line) lacksLeader() bool {
 
 // showsSuccess reports whether a line shows a leader, a commit or a working link. A rule that names a signal says so too.
 func (l *Line) showsSuccess() bool {
-	isSignal := l.Sign == raftdiag.NoiseLine && l.symptom().Condition != ""
+	isSignal := l.Sign == raftdiag.NoiseLine && l.symptom().Condition != "" || l.symptom().Condition == "peer-removed"
 	return isSignal || l.namesLeader() || l.is(raftdiag.LinkUp, raftdiag.Serving, raftdiag.SnapshotApplied, raftdiag.SnapshotMade,
 		raftdiag.QuotaCleared, raftdiag.MemberRemoved, raftdiag.Maintenance)
 }

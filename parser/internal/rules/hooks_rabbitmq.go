@@ -19,6 +19,11 @@ func readRaServers(l *line) bool {
 			l.fill("peer", raOther(c.Value))
 		}
 	}
+	if _, rest, ok := bytes.Cut(l.Msg, []byte("Forcing cluster change. New cluster #{")); ok { // it has a single member
+		if server, _, ok := bytes.Cut(rest, []byte(" =>")); ok {
+			l.member(false, raOther(server))
+		}
+	}
 	return true
 }
 

@@ -15,6 +15,9 @@ func (v *view) answerFault(worst *condition, counted []*condition, hasLeader boo
 	if root == worst && worst.is("no-leader") { // an unresolvable peer may be the vote that it lacks
 		root = cmp.Or(v.find(worst.node, func(c *condition) bool { return c.reason == v.reasons["name_unknown"] }), root)
 	}
+	if root.is("votes-denied") && v.areUnloggedMissing() { // the survivors could not elect a leader with every vote either
+		root = cmp.Or(findWorst(generic.Filter(v.open, func(c *condition) bool { return c.is("no-majority") })), root)
+	}
 	sentence, nodes := v.chooseHeadline(worst, counted)
 	a := v.newAnswer(raftdiag.Down, sentence, nodes)
 	if sentence == leaderless && worst.group != "" {

@@ -73,16 +73,36 @@ func (v *view) isBack(m *history.Member) bool {
 	return !isDead && (isReached || v.KnowsLeaderSince(m, start.At))
 }
 
-// isDropped reports whether m is missing from the newest voter list, a voter has started since its last line, and no peer
-// has kept trying to reach it.
+// isDropped reports whether m is missing from the newest voter list, and a voter has either shrunk the group, or started since
+// the last line of m with no peer still trying to reach m.
 func (v *view) isDropped(m *history.Member) bool {
 	voters, size := v.Voters(v.group)
 	isUnlisted := v.HasVoterList(v.group) && len(voters) == size && !slices.Contains(voters, m)
 	return isUnlisted && slices.ContainsFunc(voters, func(n *history.Member) bool {
+		if v.isShrunkAfterLoss(n) {
+			return true
+		}
 		if !v.hasStart(n) || v.lastStart(n).At <= m.LastLineAt() {
 			return false
 		}
 		return len(history.Between(v.Unreached[m.Index], v.lastStart(n).At+v.Timeouts(history.Quiet), history.Forever)) == 0
+	})
+}
+
+// isShrunkAfterLoss reports whether the group was forced down to the running member m after m had lost all its peers, and m
+// has led since. A peer that is seen afterwards may have a cluster of its own.
+func (v *view) isShrunkAfterLoss(m *history.Member) bool {
+	if voters, size := v.Voters(v.group); size != 1 || !slices.Contains(voters, m) || v.leader != m {
+		return false
+	}
+	facts := v.FactsBy[m.Index]
+	i := generic.LastIndex(facts, func(f *history.Fact) bool { return f.Group == v.group && f.IsForcedShrink() })
+	if i < 0 || len(v.Members) == 1 || !v.KnowsLeaderSince(m, facts[i].At) {
+		return false
+	}
+	return !slices.ContainsFunc(v.Members, func(peer *history.Member) bool {
+		wasLost := slices.ContainsFunc(history.Between(v.FactsAbout[peer.Index], -history.Forever, facts[i].At), history.IsLinkError)
+		return peer != m && (!wasLost || v.runsAtEnd(peer) || peer.LastLineAt() > facts[i].At)
 	})
 }
 

@@ -12,14 +12,22 @@ import (
 func (v *view) collect(keys []key) {
 	for _, k := range keys {
 		switch c := v.newest[k]; {
+		case c.is("forced-new-cluster") && v.isShrunkAfterLoss(c.node): // the repair, and not the fault
 		case v.isOpen(c):
 			v.open = append(v.open, c)
-		case c.counts():
+		case c.counts() && !v.isMomentaryWait(c):
 			v.past = append(v.past, c)
 		case v.counted[k] != nil:
 			v.past = append(v.past, v.counted[k])
 		}
 	}
+}
+
+// isMomentaryWait reports whether a node only polled for a leader, for less time than an election takes. Fast polling repeats
+// often enough to count.
+func (v *view) isMomentaryWait(c *condition) bool {
+	return c.is("no-leader") && !history.IsError[c.last.Sign] && !c.isLeaderMissing() && v.HasStamps &&
+		c.endedBy != nil && c.endedBy.At-c.first.At < v.Timeout
 }
 
 // isOpen reports whether a condition lasts to the end of the logs: it was not cleared or superseded, and has not lapsed.
@@ -78,9 +86,9 @@ func (v *view) hasRejoined(c *condition) bool {
 	return v.isBack(c.node) && v.IsConnectedSince(c.node, v.lastStart(c.node).At)
 }
 
-// isAboutFormerMember reports whether a condition is about a peer that its node has dropped from the members at a later start.
+// isAboutFormerMember reports whether a condition is about a peer that its node has dropped from the members since.
 func (v *view) isAboutFormerMember(c *condition) bool {
-	return c.peer != nil && c.Layer == "link" && v.isRestarted(c) && v.isDropped(c.peer)
+	return c.peer != nil && c.Layer == "link" && (v.isRestarted(c) || v.isShrunkAfterLoss(c.node)) && v.isDropped(c.peer)
 }
 
 // isForcedRecoveryDone reports whether a forced new cluster was a recovery from an outage, and has a leader. A forced start that
@@ -122,11 +130,21 @@ func (v *view) isResolvedByLeader(c *condition) bool {
 	case c.last.Sign == raftdiag.UnknownError && !c.isStated() && v.isLedAfter(c.last):
 		return true
 	case c.Layer == "request":
-		return c.About == "" && !c.isStated() && v.isDuringLeaderChange(c.last)
+		return c.About == "" && !c.isStated() && (v.isDuringLeaderChange(c.last) || v.endsWithIsolation(c))
 	case c.Layer == "election":
 		return c.peer != nil && v.IsAligned && v.KnowsLeaderSince(c.peer, c.last.At-v.Timeouts(history.Around))
 	}
 	return false
+}
+
+// endsWithIsolation reports whether requests were slow only while their node had no leader, and just after. TCP backs off
+// during a partition, so some connections take seconds longer to return.
+func (v *view) endsWithIsolation(c *condition) bool {
+	lastBegan, slack := c.last.End-raftdiag.Stamp(c.last.Duration), v.Timeouts(history.Missed)
+	return v.HasStamps && slices.ContainsFunc(v.Leaderless[c.node.Index], func(s *history.Span) bool {
+		isOver := !s.IsOpen() && v.KnowsLeaderSince(c.node, s.To)
+		return isOver && s.To-s.From > v.Timeouts(history.Quiet) && history.InRange(c.first.At, s.From-slack, s.To) && lastBegan <= s.To+slack
+	})
 }
 
 // isDuringLeaderChange reports whether a slow or failed request was made before an election finished, or just after the leader's
@@ -177,7 +195,7 @@ func (v *view) isResolvedByRepair(c *condition) bool {
 	return isSymptom && v.findRepairedFault(c.first.At, c.last.End) != nil
 }
 
-// findRepairedFault returns a stated fault that kept a voter from talking to its peers for all of a period, if the voter was
+// findRepairedFault returns a stated fault that kept a voter from working with its peers for all of a period, if the voter was
 // then restarted and has rejoined without the fault. Otherwise it returns nil.
 func (v *view) findRepairedFault(from, to raftdiag.Stamp) *condition {
 	if !v.IsAligned || v.IsLeaderlessAtEnd(v.group) {
@@ -187,9 +205,10 @@ func (v *view) findRepairedFault(from, to raftdiag.Stamp) *condition {
 	slack := v.Timeouts(history.Missed) // the fault is logged only when a peer connects
 	for _, k := range slices.Concat(v.keys[""], v.keys[v.group]) {
 		c := v.newest[k]
-		isOfVoter := c.Layer == "identity" && c.counts() && slices.Contains(voters, c.node)
+		hasEnded := c.Layer == "identity" && c.endedBy != nil || c.Layer == "storage" && c.isStated()
+		isOfVoter := c.counts() && slices.Contains(voters, c.node)
 		coversPeriod := c.first.At <= from+slack && c.last.End >= to-slack
-		if isOfVoter && coversPeriod && c.endedBy != nil && v.isRestarted(c) && v.lastStart(c.node).At > to && v.isBack(c.node) {
+		if isOfVoter && coversPeriod && hasEnded && v.isRestarted(c) && v.lastStart(c.node).At > to && v.isBack(c.node) {
 			return c
 		}
 	}

@@ -48,7 +48,8 @@ var Preferences = []Preference{
 	{"the pattern blames nodes that reach each other again", false, func(c *contest) bool {
 		blamesLogged := c.isNetwork && slices.ContainsFunc(c.pattern.Nodes, (*history.Member).HasLog)
 		missesPeer := c.root.CostsVote && c.isOpen
-		return blamesLogged && missesPeer && c.missOnlyUnlogged()
+		isOutage := c.answer.State == raftdiag.Down || !c.isOpen && slices.ContainsFunc(c.Members, c.IsEvicted)
+		return blamesLogged && (missesPeer && c.missOnlyUnlogged() || isOutage && c.areUnloggedMissing())
 	}},
 	{"the pattern restates a failed snapshot transfer", false, func(c *contest) bool {
 		return c.pattern.Cause == "snapshot-loop" && c.root.is("snapshot-not-sent") && c.root.events < history.Repeated
@@ -172,6 +173,16 @@ func (v *view) haveStartedAgain(nodes []*history.Member) bool {
 // node that has a log. Then the links between those logs are not what fails.
 func (v *view) lackMajorityTogether(c *condition) bool {
 	return len(c.parts) > 0 && v.missOnlyUnlogged()
+}
+
+// areUnloggedMissing reports whether absent voters without a log account for an outage in several logs: they cost the
+// majority, or there are several and no other link fails. The voters of one group may be fewer than those of the cluster.
+func (v *view) areUnloggedMissing() bool {
+	voters, size := v.Voters(v.group)
+	absent := len(generic.Filter(voters, func(m *history.Member) bool {
+		return !m.HasLog() && (v.hasExited(m) || v.Table.StatusOf(m) == raftdiag.MemberUnreachable)
+	}))
+	return v.countLogs() > 1 && absent > 1 && (size-absent < v.Quorum(v.group) || v.missOnlyUnlogged())
 }
 
 // missOnlyUnlogged reports whether there are several logs, and every failing link leads to a node without one.

@@ -51,7 +51,8 @@ func New(h *history.History, table *members.Logs, packs systems.Set) *Judge {
 		}
 	}
 	for _, f := range withHints(h) {
-		if j.IsPartOfStop(f) {
+		isRejoining := f.Sign == raftdiag.LinkUp && j.IsRetired(f.By, f.At) && !j.IsRetired(f.By, history.Forever)
+		if j.IsPartOfStop(f) && !isRejoining {
 			continue
 		}
 		for _, s := range found[f] {

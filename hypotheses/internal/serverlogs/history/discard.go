@@ -121,6 +121,28 @@ func (e *Evidence) dropStaleProbes() {
 	})
 }
 
+// dropStaleSuspicions drops a failed gossip probe of a peer that has just joined the probing node. The probe was sent while
+// that peer was still down.
+func (e *Evidence) dropStaleSuspicions() {
+	const probe = raftdiag.Stamp(10 * time.Second) // Nomad waits five seconds, and longer after failed probes
+	joined := map[[2]*Member]raftdiag.Stamp{}
+	for _, f := range e.Facts {
+		if f.Sign == raftdiag.LinkUp && f.What() == "gossip" {
+			joined[[2]*Member{f.About, f.By}] = f.At
+		}
+	}
+	suspectedAt := map[[2]*Member]raftdiag.Stamp{}
+	e.Facts = slices.DeleteFunc(e.Facts, func(f *Fact) bool {
+		if f.Sign != raftdiag.ContactLost || f.What() != "gossip" || !e.HasStamps {
+			return false
+		}
+		link := [2]*Member{f.By, f.About}
+		before, wasSuspected := suspectedAt[link]
+		suspectedAt[link] = f.At
+		return wasSuspected && InRange(joined[link], max(before, f.End-probe), f.At)
+	})
+}
+
 // dropEarlyPublishes drops a first write that times out when its node already knows a leader, if the
 // node serves right after it. The write was sent before there was a leader.
 func (e *Evidence) dropEarlyPublishes() {

@@ -128,3 +128,37 @@ func continuesInOtherZone(a, b *timeline.Speaker) bool {
 	overlap := a.Spans[len(a.Spans)-1].To - b.Spans[0].From
 	return overlap < raftdiag.Stamp(14*time.Hour) && overlap%zoneStep > zoneStep-aliveWithin
 }
+
+// markClones resolves a duplicate ID if the logs show which process is the copy: it had an ID of its own, and then started
+// with the ID that the other one already had. The facts must still be in log order.
+func (e *Evidence) markClones() {
+	e.Duplicates = slices.DeleteFunc(e.Duplicates, func(d Duplicate) bool {
+		var original *Fact
+		var copies []*Fact
+		hasOwnID, isMarked := map[*Member]bool{}, map[*Member]bool{}
+		for _, f := range e.Facts {
+			switch {
+			case f.Sign == raftdiag.StartedUp:
+				isMarked[f.By] = false
+			case f.Sign != raftdiag.NamesItself || isMarked[f.By]:
+			case !slices.Contains(f.Symptom.Self, d.ID):
+				hasOwnID[f.By] = hasOwnID[f.By] || hasAliasOfKind(f.Symptom.Self, IDAlias)
+			case hasOwnID[f.By]:
+				copies, isMarked[f.By] = append(copies, f), true
+			case original == nil:
+				original = f
+			}
+		}
+		if original == nil || slices.ContainsFunc(copies, func(f *Fact) bool { return f.By == original.By || f.At <= original.At }) {
+			return false
+		}
+		for _, f := range copies {
+			line, symptom := *f.Sighting, *f.Symptom
+			f.Sighting, line.Symptom, symptom.Condition = &line, &symptom, clonedData
+		}
+		return len(copies) > 0
+	})
+}
+
+// clonedData is the condition that markClones raises.
+const clonedData = "cloned-data"

@@ -263,6 +263,9 @@ func (f *Fact) IsAbandonedWrite() bool {
 	return f.Sign == raftdiag.RequestSlow && f.What() == raftdiag.Unconfirmed
 }
 
+// IsForcedShrink reports whether a running node was forced to make itself the only member of a group.
+func (f *Fact) IsForcedShrink() bool { return f.What() == "forced" && len(f.Symptom.Members) == 1 }
+
 // IsForcedStart reports whether a node takes its members from a flag or a file, and not from its log.
 func (f *Fact) IsForcedStart() bool {
 	return f.Condition() == "forced-new-cluster" || f.Sign == raftdiag.Membership && f.What() == raftdiag.RecoveryFile

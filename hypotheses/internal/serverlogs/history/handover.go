@@ -51,7 +51,9 @@ func (h *History) markOrdinaryChanges(l *Leadership) {
 		}
 		isOldLeaderAlive := c.IsSuccession() && c.Old.LastLineAt() >= c.At
 		isBrief := o.To-o.From < 2*h.Timeout && o.First.Sign != raftdiag.QuorumLost
-		if !isOldLeaderAlive || !isBrief || h.hasErrorsAround(c.Old, o.From, c.At) {
+		// A leader that resigns while it shuts down refuses connections afterwards.
+		hasResigned := o.First.By == c.Old && o.To-o.From < h.Timeout && h.followsShutdown(o.First)
+		if !isOldLeaderAlive || !isBrief || !hasResigned && h.hasErrorsAround(c.Old, o.From, c.At) {
 			continue
 		}
 		if !slices.ContainsFunc(Between(h.FactsBy[c.Old.Index], o.From, c.At+h.Timeouts(AtOnce)), (*Fact).FollowsOrYields) {

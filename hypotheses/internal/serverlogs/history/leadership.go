@@ -50,7 +50,10 @@ func (h *History) findLeaderships() {
 			break
 		}
 		m, v := f.By, f.View
-		forced[m] = forced[m] || f.IsForcedStart()
+		forced[m] = forced[m] || f.IsForcedStart() || f.IsForcedShrink()
+		if f.IsForcedShrink() {
+			h.addShrinkOutage(h.ensureGroup(f.Group), f)
+		}
 		if f.HasSign(raftdiag.StartedUp, raftdiag.Membership) {
 			if list, size := h.ListedVoters(f); size > 0 {
 				alone[m] = size == 1 && !forced[m] && !slices.ContainsFunc(list, func(n *Member) bool { return n != m && len(m.Aliases) > 0 })

@@ -45,3 +45,25 @@ func (h *History) isInLongOutage(f *Fact) bool {
 		return isInGroup && o.From <= f.End && f.At < o.To
 	}) && !h.followsShutdown(f)
 }
+
+// addShrinkOutage records the outage that a forced shrink ends, from when its node lost its last peer. Ra logs no failed
+// elections, so no other line begins it.
+func (h *History) addShrinkOutage(l *Leadership, shrink *Fact) {
+	var last *Fact
+	for _, peer := range h.Members {
+		if peer == shrink.By {
+			continue
+		}
+		lost := Latest(Between(h.Disconnects[peer.Index], -Forever, shrink.At))
+		if lost == nil || h.IsConnectedSince(peer, lost.At) {
+			return
+		}
+		if last == nil || lost.At > last.At {
+			last = lost
+		}
+	}
+	if last != nil && l.OpenOutage == nil {
+		l.OpenOutage = &Span{From: last.At, To: Forever, First: last, Group: l.Group, OldLeader: l.Leader, IsUnplanned: true}
+		h.addOutage(l, l.OpenOutage)
+	}
+}

@@ -131,7 +131,7 @@ func (h *History) LeaderlessAtEnd(group string) (out []*Span, stale bool) {
 		}
 		knows, runs := h.KnewLeaderAt[m.Index], h.Runs[m.Index]
 		knowsInLastRun := len(knows) > 0 && (len(runs) == 0 || knows[len(knows)-1] >= runs[len(runs)-1].At)
-		if !open && knowsInLastRun {
+		if !open && knowsInLastRun && !h.isNewTo(m, group) {
 			know = append(know, m)
 		}
 	}
@@ -148,6 +148,16 @@ func (h *History) LeaderlessAtEnd(group string) (out []*Span, stale bool) {
 		all = all && m.HasLog()
 	}
 	return out, len(know) > 0 && !(all && len(voters) == size)
+}
+
+// isNewTo reports whether m first started after a group's last known leader, and has logged nothing about that group. The
+// leaders that it knows are those of other groups.
+func (h *History) isNewTo(m *Member, group string) bool {
+	l, runs := h.Groups[group], h.Runs[m.Index]
+	if group == "" || l == nil || l.LastNamed == nil || len(runs) == 0 {
+		return false
+	}
+	return runs[0].At > l.LastNamed.At && m.FirstLineAt() > l.LastNamed.At && l.LastViewAt[m] == 0
 }
 
 // IsLeaderlessAtEnd reports whether LeaderlessAtEnd finds any span.

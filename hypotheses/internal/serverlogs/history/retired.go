@@ -32,6 +32,9 @@ func (h *History) findRetirements() {
 		stop := h.FinalStop[m.Index]
 		isStopped := stop != nil && stop.At < removal.At-h.Timeouts(Around)
 		isReplaced := slices.ContainsFunc(successors, func(f *Fact) bool { return f.About != m })
+		if removal.What() == evicted && !m.HasLog() {
+			isReplaced = true // only an operator evicts a lost server, and its replicas are then reassigned
+		}
 		isMissed := slices.ContainsFunc(Between(about, removal.At-h.Timeouts(Quiet), removal.At-h.Timeouts(Around)), IsLinkError)
 		hasLeft := !s.IsOpen() || !m.HasLog() && h.HasLeaderSince(removal.At)
 		leftHealthy := hasLeft && !isMissed
@@ -61,6 +64,15 @@ func (h *History) isAddition(f *Fact) bool {
 			return x.Sign == raftdiag.Membership && x.Has(raftdiag.HasConfig)
 		})
 	return (isNew || f.Sign == raftdiag.MemberAdded) && !h.IsDuringStartup(f)
+}
+
+// evicted is the What of a removal that an operator forces on a group without a quorum.
+const evicted = "evicted"
+
+// IsEvicted reports whether m was removed in that way, and has not responded since.
+func (h *History) IsEvicted(m *Member) bool {
+	s := h.Retirements[m.Index]
+	return s != nil && s.IsOpen() && s.First.What() == evicted && !h.IsConnectedSince(m, s.From)
 }
 
 // IsRetired reports whether m had been removed on purpose at the given time. m may be nil.

@@ -25,6 +25,9 @@ func (h *History) IsUnplannedRestart(f *Fact) bool {
 // IsRoutine reports whether an error is an expected side effect of a start, a stop, a handover, a member replacement or
 // maintenance.
 func (h *History) IsRoutine(f *Fact) bool {
+	if f.Condition() == clonedData {
+		return false
+	}
 	if h.IsPartOfStop(f) || h.IsRetired(f.About, f.At) || h.isDuringMaintenance(f) {
 		return true
 	}
@@ -68,7 +71,24 @@ func (h *History) IsRoutine(f *Fact) bool {
 	if isStarting || h.IsPlannedStop(f.By, f.At) {
 		return true
 	}
-	return f.About != nil && (h.IsPlannedStop(f.About, f.At) || h.IsStarting(f.About, f.At))
+	return f.About != nil && (h.IsPlannedStop(f.About, f.At) || h.IsStarting(f.About, f.At) && !h.wasDownBeforeLog(f.About, f.At))
+}
+
+// wasDownBeforeLog reports whether a time falls in an absence of m that precedes its log, as after rotation, and is too long for
+// a restart. That excludes a cluster that is just starting, a new member, and a program whose older log may show a clean stop.
+func (h *History) wasDownBeforeLog(m *Member, at raftdiag.Stamp) bool {
+	first := m.FirstLineAt()
+	if !h.IsAligned || at >= first {
+		return false
+	}
+	about := h.FactsAbout[m.Index]
+	i := slices.IndexFunc(about, func(f *Fact) bool { return f.Trouble == raftdiag.Refused })
+	if i < 0 || first-about[i].At <= h.Timeouts(Missed) {
+		return false
+	}
+	logsStops := slices.ContainsFunc(h.Runs[m.Index], func(f *Fact) bool { return f.What() != raftdiag.EndsSilently })
+	isNew := slices.ContainsFunc(h.Additions, func(f *Fact) bool { return f.About == m })
+	return !logsStops && !isNew && len(Between(h.Runs[about[i].By.Index], -Forever, first)) == 0
 }
 
 // isListenerClosing reports whether either end of a failed connection is shutting down. For the peer, a refused

@@ -55,6 +55,9 @@ var (
 	routesToSender = &observation{"messages sent to it return to the sender", seeRoutingToSender}
 	atLoopback     = &observation{"its address is a loopback address, but that of the connecting node is not", seeLoopback}
 	movedBefore    = &observation{"its address was changed shortly before", seeMove}
+	badVoterKey    = &observation{"it rejects its entry in the voter set", func(c *Incident, m *history.Member) []*history.Fact {
+		return c.linesAbout(m, func(f *history.Fact) bool { return f.Sign == raftdiag.PeerRefuses && f.What() == "voter key" })
+	}}
 )
 
 // observeIdentity matches certificate, cluster ID and address errors, which only an operator can fix.

@@ -161,7 +161,15 @@ func seeRunning(c *Incident, m *history.Member) []*history.Fact {
 			return false
 		}
 		i := sort.Search(len(runs), func(i int) bool { return runs[i].At > f.At })
-		return i == len(runs) || runs[i].At > next+c.Timeouts(history.AtOnce)
+		if i > 0 && f.End-runs[i-1].At < c.Timeouts(history.Missed) && c.StartsAgain(m, c.From) {
+			return false // a restarted process does not listen at once
+		}
+		if i == len(runs) {
+			return true
+		}
+		// A JVM logs a few unrelated lines in the seconds before its start line.
+		isLoading := runs[i].At-next < c.Timeouts(history.Missed) && len(history.Between(c.FactsBy[m.Index], f.At, runs[i].At-1)) == 0
+		return !isLoading && runs[i].At > next+c.Timeouts(history.AtOnce)
 	})
 }
 
