@@ -40,8 +40,12 @@ func replay(t *testing.T, logs map[string][]byte) []Change {
 	defer w.files.close()
 	var news []Change
 	now := all[0].at
+	step := time.Second
+	if len(all) > 10000 { // Kafka prints its settings on every start, and each step reads them again
+		step *= 5
+	}
 	for len(all) > 0 {
-		now = now.Add(time.Second)
+		now = now.Add(step)
 		texts := map[string][]byte{}
 		for len(all) > 0 && !all[0].at.After(now) {
 			texts[all[0].file] = append(texts[all[0].file], all[0].text...)
@@ -74,10 +78,7 @@ func TestHealthyIsQuiet(t *testing.T) {
 	}
 	for _, dir := range dirs {
 		for _, n := range replay(t, logsIn(t, dir)) {
-			// In this recording, the restarted node3 really times out on both peers, and has no leader for 8 s.
-			isSlowRejoin := filepath.Base(dir) == "jraft-healthy-rolling-restart" && n.Verdict == raftdiag.Undecided &&
-				strings.Contains(n.String(), ":44803 has no leader")
-			if n.Verdict != raftdiag.Degraded && !isSlowRejoin {
+			if n.Verdict != raftdiag.Degraded {
 				t.Errorf("%s: %s", filepath.Base(dir), n)
 			}
 		}

@@ -28,7 +28,7 @@ const usage = `usage: real list [PATTERN...]
        real record [-o DIR] [-j N] [-skip] [PATTERN...]
        real check -raftdiag FILE [-v] [DIR...]
        real drill -raftdiag FILE [-o DIR] [-j N] [-rounds N] [-table FILE] [-repaired PERCENT] [PATTERN...]
-       real rolling -raftdiag FILE [-o DIR] [-n N]
+       real rolling -raftdiag FILE [-o DIR] [-n N] [-product NAME]
        real collect -raftdiag FILE [PRODUCT...]
        real index DIR
        real pack -o DIR RECORDING...
