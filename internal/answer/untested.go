@@ -29,7 +29,10 @@ func SayUntested(r *raftdiag.Report, a *raftdiag.Answer, g *raftdiag.Group, info
 		return strings.HasPrefix(family, "Raft") || strings.HasPrefix(family, "NuRaft")
 	}
 	// A single event is typically a panic, which looks the same in every program.
-	isExact := func(in raftdiag.Input) bool { return in.Format != "" && !in.IsHeuristic && in.Events > 1 }
+	isExact := func(in raftdiag.Input) bool {
+		isMostlyHeuristic := in.IsHeuristic || strings.HasPrefix(in.Format, "own words") // the most frequent format comes first
+		return in.Format != "" && !isMostlyHeuristic && in.Events > 1
+	}
 	isKnown := slices.ContainsFunc(r.Inputs, isExact) && !slices.ContainsFunc(r.Inputs, isOfServer)
 	if isKnown || g.IsOfTest() || g.IsInstrumented || len(r.Inputs) == 0 {
 		return ""
