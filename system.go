@@ -62,9 +62,9 @@ func Systems() []SystemInfo { return append([]SystemInfo(nil), systemTable...) }
 
 // Info describes the system.
 func (s System) Info() SystemInfo {
-	for _, i := range systemTable {
-		if i.System == s {
-			return i
+	for i := range systemTable {
+		if systemTable[i].System == s {
+			return systemTable[i]
 		}
 	}
 	return SystemInfo{System: s, Title: string(s)}

@@ -20,6 +20,9 @@ func trimCIPrefix(line []byte) []byte {
 	if !bytes.Contains(head, []byte("Z ")) && !bytes.Contains(head, []byte("Z] ")) {
 		return line
 	}
+	if bytes.IndexByte(head, '\t') < 0 {
+		head = head[:min(len(head), 40)] // the longest prefix without a job's name; the pattern would search the rest for a tab
+	}
 	return line[len(ciPrefix.Find(head)):]
 }
 

@@ -94,11 +94,11 @@ func (v Values) Clause(template string) string {
 
 // firstNumber is the number that {one|several} follows until the template names nodes or peers.
 func (v Values) firstNumber(template string) int {
-	for _, p := range placeholder.FindAllString(template, -1) {
-		switch p {
-		case "{node}", "{who}":
+	for _, rest := range strings.Split(template, "{")[1:] {
+		switch name, _, _ := strings.Cut(rest, "}"); name {
+		case "node", "who":
 			return len(v.Nodes)
-		case "{peer}":
+		case "peer":
 			return len(v.Peers)
 		}
 	}

@@ -56,7 +56,7 @@ func logsSelectively(l *timeline.Lane, o *check.Options) bool {
 	if o.ByWords != nil && o.ByWords(source) {
 		return true
 	}
-	return o.SystemOf != nil && answer.IsProduct(o.SystemOf(source)) && l.Shows(raftdiag.Ready) == 0
+	return l.Shows(raftdiag.Ready) == 0 && o.SystemOf != nil && answer.IsProduct(o.SystemOf(source))
 }
 
 // assume records an assumption about the logging, which a result inherits if p is its first evidence. An empty one is

@@ -8,6 +8,7 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses/internal/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
+	"github.com/raftdiag/raftdiag/internal/causes"
 	"github.com/raftdiag/raftdiag/internal/phrase"
 	"github.com/raftdiag/raftdiag/timeline"
 )
@@ -168,7 +169,7 @@ func mergeCauses(list []cause) []raftdiag.Cause {
 	for _, c := range list {
 		i := slices.IndexFunc(out, func(o raftdiag.Cause) bool { return o.Name == c.name })
 		if i < 0 {
-			doc, _ := catalogue.Lookup(c.name)
+			doc := causes.Get(c.name)
 			out = append(out, raftdiag.Cause{Name: c.name, Nodes: []string{}, Summary: c.summary, Evidence: []raftdiag.Quote{}, Remedy: doc.Remedy})
 			i = len(out) - 1
 		} else if !slices.Contains(strings.Split(out[i].Summary, "; "), c.summary) {
