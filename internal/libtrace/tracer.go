@@ -6,6 +6,7 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"io"
 	"io/fs"
 	"os"
 	"path/filepath"
@@ -129,7 +130,10 @@ func appendRaw(t *goshim.Test, path string) error {
 		line, err := r.ReadBytes('\n')
 		stamp, _, _ := bytes.Cut(bytes.TrimPrefix(line, []byte(`{"time":"`)), []byte(`"`))
 		if at, _ := time.Parse(time.RFC3339Nano, string(stamp)); err != nil || !end.IsZero() && at.After(end) {
-			return cmp.Or(w.Flush(), to.Close())
+			if err == io.EOF {
+				err = nil // a killed process may leave half a line
+			}
+			return cmp.Or(err, w.Flush(), to.Close())
 		}
 		_, _ = w.Write(line) // Flush returns the error
 	}
