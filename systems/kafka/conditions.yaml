@@ -126,7 +126,7 @@ directory-id-changed:
   certainty: proven
   says: "{Node} cannot vote because the voter set has a different directory ID or node ID for it. Its metadata directory may have been reformatted."
   step:
-    says: Start any stopped controller, then compare the directory.id in meta.properties with the voter set.
+    says: Start any stopped controller, then compare the directory.id in meta.properties with the voter set. If it changed, replace the voter with remove-controller and add-controller, as in the full report.
 peer-directory-id-changed:
   like: directory-id-changed
   about: peer
