@@ -152,11 +152,18 @@ func (e *Evidence) markClones() {
 		if original == nil || slices.ContainsFunc(copies, func(f *Fact) bool { return f.By == original.By || f.At <= original.At }) {
 			return false
 		}
+		// The original crashes if the copy acknowledges entries in its name. The quorum then depends on the copy, so replacing
+		// either of them would lose it.
+		if len(copies) == 0 || slices.ContainsFunc(e.Facts, func(f *Fact) bool {
+			return f.By == original.By && IsFatal[f.Sign] && f.Sign != raftdiag.DiskSlow && f.End >= copies[0].At
+		}) {
+			return false
+		}
 		for _, f := range copies {
 			line, symptom := *f.Sighting, *f.Symptom
 			f.Sighting, line.Symptom, symptom.Condition = &line, &symptom, clonedData
 		}
-		return len(copies) > 0
+		return true
 	})
 }
 
