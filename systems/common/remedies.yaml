@@ -142,9 +142,9 @@
     - does: compare the TLS settings of both nodes, and the scheme of the address in the stored member list. The certificates are not the problem
 
 - causes: [duplicate-id]
-  title: Stop the cloned node and keep the original
+  title: "If the original is running: stop the cloned node and keep the original"
   destroys: any data that only the clone holds
-  not_when: you do not know which of the two is the original
+  not_when: you do not know which of the two is the original, or the original is down and the quorum depends on the clone
   keep: the node whose address is in the member list
   steps:
     - does: "on both hosts: compare the data directory, node name and advertised address to see whether a disk or VM was cloned"

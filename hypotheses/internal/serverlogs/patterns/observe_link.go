@@ -466,6 +466,9 @@ func seeFoundAgain(c *Incident, m *history.Member) []*history.Fact {
 // seeMove finds an address change of m shortly before the incident. For the whole group, the voters that kept their
 // addresses must be fewer than a quorum.
 func seeMove(c *Incident, m *history.Member) []*history.Fact {
+	if len(seeDuplicates(c, m)) > 0 {
+		return nil // the other address is that of a second process with its ID
+	}
 	if m == nil {
 		voters, size := c.Voters("")
 		moved := generic.Filter(voters, func(v *history.Member) bool { return len(seeMove(c, v)) > 0 })
