@@ -1554,6 +1554,13 @@ dialects:
           - line: '[7] 2024/05/06 10:11:12.123456 [DBG] RAFT [aB3dE5gH - S-R3F-Zx12Cv34] Evicted peers [jK7mN9pQ], cluster size is now 2'
             means: 'symptom Count:2 Text:"[jK7mN9pQ]" Symptom:member_removed Self:aB3dE5gH'
             group: S-R3F-Zx12Cv34
+      - text: 'Unsafe quorum rescue applied, quorum lowered {} for {dur}'
+        logger: RAFT
+        sign: membership
+        what: lowered quorum
+        samples:
+          - line: '[334] 2026/12/29 05:46:43.714139 [WRN] RAFT [LuIoXmBr - _meta_] Unsafe quorum rescue applied, quorum lowered 2 -> 1 for 5m0s'
+            means: 'symptom Duration:5m0s Symptom:membership Self:LuIoXmBr What:lowered quorum'
       - text: 'Unsafe quorum rescue {text}'
         logger: RAFT
         sign: membership

@@ -3731,6 +3731,7 @@ var Table = systems.Table{Order: systems.Order{Systems: []raftdiag.System{"etcd"
 			{Text: "Could not find a starting entry for catchup request: {text}", Logger: "RAFT", Effect: systems.Effect{Sign: "append_refused"}},
 			{Text: "Canceling catchup for \"{peer}\"", Logger: "RAFT", Effect: systems.Effect{Sign: "noise"}, Note: "The leader stops sending entries to a follower that was catching up. The follower retries."},
 			{Text: "Evicted peers {text}, cluster size is now {count:int}", Logger: "RAFT", Effect: systems.Effect{Sign: "member_removed"}},
+			{Text: "Unsafe quorum rescue applied, quorum lowered {} for {dur}", Logger: "RAFT", Effect: systems.Effect{Sign: "membership", What: "lowered quorum"}},
 			{Text: "Unsafe quorum rescue {text}", Logger: "RAFT", Effect: systems.Effect{Sign: "membership"}},
 			{Text: "Error removing snapshots directory during reset: {err}", Logger: "RAFT", Effect: systems.Effect{Sign: "storage_broken", What: "snapshot"}},
 			{Text: "Error recreating snapshots directory during reset: {err}", Logger: "RAFT", Effect: systems.Effect{Sign: "storage_broken", What: "snapshot"}},

@@ -28,7 +28,7 @@ func (v *view) addLostMajorities() {
 		missesLeader := v.countLogs() == 1 && slices.ContainsFunc(parts, func(p *condition) bool {
 			return p.peer == v.leader && p.is("connection-lost") && p.reason == v.reasons["timed_out"]
 		})
-		needsMajority := v.leader == m || missesLeader
+		needsMajority := v.leader == m && !v.hasLoweredQuorum(m) || missesLeader
 		if !isLeaderless && (!needsMajority || v.isReelectedAfter(parts)) {
 			continue
 		}
@@ -45,6 +45,13 @@ func (v *view) addLostMajorities() {
 		}
 		v.open = append(v.open, c)
 	}
+}
+
+// hasLoweredQuorum reports whether an operator has let m lead without a majority, for a period that outlasts its log.
+func (v *view) hasLoweredQuorum(m *history.Member) bool {
+	return slices.ContainsFunc(v.FactsBy[m.Index], func(f *history.Fact) bool {
+		return f.What() == "lowered quorum" && f.Group == v.group && f.End+raftdiag.Stamp(f.Duration) > m.LastLineAt()
+	})
 }
 
 // listLostVoters returns, for each voter that m cannot reach, the highest-ranked open condition about it.
