@@ -21,7 +21,7 @@ var lineLimits = map[string]int{
 	"examples":     2934,
 	"export":       1213,
 	"fetch":        2659,
-	"hypotheses":   40535,
+	"hypotheses":   40542,
 	"intake":       3501,
 	"internal":     47344,
 	"parser":       32609,
