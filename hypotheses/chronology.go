@@ -4,9 +4,9 @@ import (
 	"slices"
 
 	"github.com/raftdiag/raftdiag"
-	"github.com/raftdiag/raftdiag/hypotheses/internal/serverlogs"
-	"github.com/raftdiag/raftdiag/hypotheses/internal/serverlogs/history"
-	"github.com/raftdiag/raftdiag/hypotheses/internal/statuses"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/serverlogs"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/serverlogs/history"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/statuses"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 

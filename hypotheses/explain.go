@@ -3,7 +3,7 @@ package hypotheses
 import (
 	"github.com/raftdiag/raftdiag"
 	released "github.com/raftdiag/raftdiag/hypotheses/internal/conditions"
-	"github.com/raftdiag/raftdiag/hypotheses/internal/serverlogs/conditions"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/serverlogs/conditions"
 	"github.com/raftdiag/raftdiag/systems"
 )
 

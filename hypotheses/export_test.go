@@ -2,7 +2,7 @@ package hypotheses
 
 import (
 	"github.com/raftdiag/raftdiag"
-	"github.com/raftdiag/raftdiag/hypotheses/internal/serverlogs/history"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/serverlogs/history"
 )
 
 // IsError reports whether an event is an error other than those of every start, shutdown or leadership transfer.

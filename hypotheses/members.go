@@ -6,8 +6,8 @@ import (
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/members"
-	"github.com/raftdiag/raftdiag/hypotheses/internal/serverlogs/history"
-	"github.com/raftdiag/raftdiag/hypotheses/internal/statuses"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/serverlogs/history"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/statuses"
 )
 
 // completeTables merges the evidence from server logs, status outputs and data directories into each member table.

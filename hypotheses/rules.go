@@ -2,8 +2,8 @@ package hypotheses
 
 import (
 	"github.com/raftdiag/raftdiag"
-	"github.com/raftdiag/raftdiag/hypotheses/internal/contract"
-	"github.com/raftdiag/raftdiag/hypotheses/internal/replay"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/why/contract"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/why/replay"
 	"github.com/raftdiag/raftdiag/internal/testfail"
 )
 

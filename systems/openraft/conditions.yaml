@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../docs/conditions.schema.json
-# hypotheses/internal/openraft reports the condition with the highest rank.
+# hypotheses/internal/why/openraft reports the condition with the highest rank.
 
 # Errors that stop RaftCore.
 fatal:

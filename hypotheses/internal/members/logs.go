@@ -6,7 +6,7 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
-	"github.com/raftdiag/raftdiag/hypotheses/internal/serverlogs/history"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/serverlogs/history"
 )
 
 // Logs holds the status of each process in the logs of one cluster. All its groups share them.

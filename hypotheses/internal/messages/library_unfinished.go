@@ -6,7 +6,7 @@ import (
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
-	"github.com/raftdiag/raftdiag/hypotheses/internal/replay"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/why/replay"
 )
 
 // overdueWork maps each kind of unfinished work to the fault that it proves once it is overdue.

@@ -45,10 +45,10 @@ var stacks = map[string]stack{
 	"hypotheses/": {
 		{"internal/generic", "internal/catalogue", "internal/verify", "internal/conditions"},
 		{"internal/check"},
-		{"internal/serverlogs/history", "internal/replay", "internal/contract", "internal/openraft"},
+		{"internal/servers/serverlogs/history", "internal/why/replay", "internal/why/contract", "internal/why/openraft"},
 		{"internal/members", "internal/decision"},
-		{"internal/serverlogs/patterns", "internal/serverlogs/conditions", "internal/messages", "internal/statuses"},
-		{"internal/serverlogs", "internal/stored"},
+		{"internal/servers/serverlogs/patterns", "internal/servers/serverlogs/conditions", "internal/messages", "internal/servers/statuses"},
+		{"internal/servers/serverlogs", "internal/servers/stored"},
 		{"."},
 	},
 	"parser/": {
@@ -171,7 +171,7 @@ func TestImportsRejectsViolations(t *testing.T) {
 		"timeline":                     module + "/parser",
 		"hypotheses":                   module + "/parser",
 		"rafttrace":                    module,
-		"hypotheses/internal/messages": module + "/hypotheses/internal/statuses",
+		"hypotheses/internal/messages": module + "/hypotheses/internal/servers/statuses",
 		"parser/internal/rules":        module + "/parser",
 		"internal/phrase":              "github.com/tidwall/gjson",
 	} {

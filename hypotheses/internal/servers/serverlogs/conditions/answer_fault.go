@@ -1,0 +1,227 @@
+package conditions
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/serverlogs/history"
+)
+
+// answerFault builds the answer from the worst of the conditions that hold at the end.
+func (v *view) answerFault(worst *condition, counted []*condition, hasLeader bool) *raftdiag.Answer {
+	root := v.findRoot(worst, v.open)
+	if root == worst && worst.is("no-leader") { // an unresolvable peer may be the vote that it lacks
+		root = cmp.Or(v.find(worst.node, func(c *condition) bool { return c.reason == v.reasons["name_unknown"] }), root)
+	}
+	if root.is("votes-denied") && v.areUnloggedMissing() { // the survivors could not elect a leader with every vote either
+		root = cmp.Or(findWorst(generic.Filter(v.open, func(c *condition) bool { return c.is("no-majority") })), root)
+	}
+	sentence, nodes := v.chooseHeadline(worst, counted)
+	a := v.newAnswer(raftdiag.Down, sentence, nodes)
+	if sentence == leaderless && worst.group != "" {
+		a.Headline = values{nodes: v.nameNodes(nodes)}.fill(v.States["group-leaderless"])
+	}
+	v.setSince(a, v.findOnset(worst, root, counted))
+	v.setCause(a, root)
+	isDirect := root == worst || worst.Effect == stopped && root.node == worst.node
+	if !isDirect && root.Effect != noEffect && !root.isStated() {
+		a.Certainty = lower(a.Certainty, raftdiag.Likely)
+	}
+	usesPattern := v.preferFinding(a, root)
+	if generic.Deref(a.Cause) == "quorum-lost" && !hasLeader && v.areAllRunning() { // no voter is missing
+		usesPattern = v.explainByPartition(a, worst.node, v.Members) || usesPattern
+	}
+	isOwnCause := root == worst && !usesPattern
+	v.addProof(a, worst.best, worst.first)
+	if isOwnCause && worst.name == "exited" && worst.reason == nil {
+		v.addLastErrors(a, worst.first)
+	}
+	blocksAllWrites := worst.isAlarm() || worst.is("commits-wait")
+	switch {
+	case !worst.isDown():
+		a.State = raftdiag.Impaired
+		v.setHeadline(a, worst)
+		if isOwnCause {
+			a.Because = v.valuesOf(root).fill(root.reasonText())
+		}
+		if worst.name == unknownError && worst.isStated() {
+			a.Headline = v.valuesOf(worst).fill(v.States["logs-error"])
+		}
+	case worst.node.IsWitness && sentence == leaderless:
+		if a.Headline = v.States["client-leaderless"]; hasLeader {
+			a.State, a.Claim = raftdiag.Impaired, nil
+		}
+		if worst.isReworded() {
+			a.Headline = v.valuesOf(worst).fill(worst.Says)
+		}
+		if isOwnCause {
+			a.Because = v.States["client-few-votes"]
+		}
+		a.Unknown = append(a.Unknown, v.Unknown["cluster"])
+	case hasLeader && !blocksAllWrites && v.countLogs() > 1:
+		a.State, a.Headline, a.Claim = raftdiag.Impaired, values{nodes: v.nameNodes(nodes)}.fill(v.States["member-out"]), nil
+		if generic.Deref(a.Cause) == "quorum-lost" { // the other members do have a quorum
+			v.explainExclusion(a, worst)
+		}
+	case v.leavesNoQuorum(counted) && !v.isRefusedByPeers(worst):
+		if a.Scope = raftdiag.ClusterScope; sentence == leaderless {
+			a.Headline = v.States["cluster-leaderless"]
+		}
+	case worst.Effect == stopped || len(a.Unknown) == 0:
+		a.Unknown = append(a.Unknown, v.Unknown["cluster"])
+	}
+	if hasLeader && a.State == raftdiag.Impaired {
+		a.Scope = raftdiag.ClusterScope
+	} else if a.State == raftdiag.Impaired {
+		a.Unknown = append(a.Unknown, v.Unknown["commits"])
+	}
+	if isOwnCause {
+		v.dropRepeatedCause(a, worst, sentence)
+	}
+	v.addSecondFault(a, worst, root)
+	return a
+}
+
+// chooseHeadline returns the key in sentences.yaml for the worst condition, and the nodes that it applies to.
+func (v *view) chooseHeadline(worst *condition, counted []*condition) (string, []*history.Member) {
+	nodes := v.listNodes(func(c *condition) bool {
+		isAlike := c.Effect == worst.Effect && (c.isDown() || c.name == worst.name)
+		return isAlike && slices.Contains(counted, c)
+	})
+	failedOnce := worst.Every == 0 && !worst.is("no-leader") && worst.events == 1
+	switch {
+	case !worst.isDown():
+	case worst.is("stop-loop"):
+		return "stop-loop", nodes
+	case failedOnce && v.isRestarted(worst):
+		return "restarted", []*history.Member{worst.node}
+	case worst.Effect == stopped && v.isRestarted(worst):
+		return "restarts", []*history.Member{worst.node}
+	case worst.Effect == stopped && v.HasStamps && worst.loggedAfter() > v.Timeouts(history.Quiet):
+		if worst.last.End < worst.node.FirstLineAt() { // standard error often overtakes the buffered lines of a failed start
+			return "undated-crash", []*history.Member{worst.node}
+		}
+		return "runs-after-crash", []*history.Member{worst.node}
+	case v.findStop(worst.node) != nil && !v.failsAfterStop(worst):
+		return "stopped-in-trouble", generic.Filter(nodes, func(m *history.Member) bool { return v.findStop(m) != nil })
+	}
+	return worst.Effect, nodes
+}
+
+// failsAfterStop reports whether a process exits with an error after its clean shutdown. It may have been restarted, and
+// have failed before it logged its start.
+func (v *view) failsAfterStop(c *condition) bool {
+	return c.Effect == stopped && c.last.Seq > v.FinalStop[c.node.Index].Seq
+}
+
+// findOnset returns when the failure began. For a running node, that includes its earlier related conditions.
+func (v *view) findOnset(worst, root *condition, counted []*condition) raftdiag.Stamp {
+	since := v.findSince(worst)
+	for _, c := range counted {
+		isRelated := c.Effect == worst.Effect || c == root || slices.Contains(root.parts, c)
+		if isRelated && c.node == worst.node && worst.Effect != stopped {
+			since = min(since, v.findSince(c))
+		}
+	}
+	return since
+}
+
+// findSince returns when a condition began. If it spans restarts, only the last run counts, except in a crash loop.
+func (v *view) findSince(c *condition) raftdiag.Stamp {
+	if c.Effect == stopped && c.first.Text == c.last.Text && c.first.Text != "" {
+		return c.first.At // a crash loop
+	}
+	if c.Effect == stopped {
+		return v.findFirstFailedRun(c).At
+	}
+	if runs := history.Between(v.Runs[c.node.Index], c.first.At+1, c.last.At); len(runs) > 0 {
+		return runs[len(runs)-1].At
+	}
+	return c.first.At
+}
+
+// findFirstFailedRun returns the first occurrence of the condition's last error since its node last had a leader or served.
+func (v *view) findFirstFailedRun(c *condition) *history.Fact {
+	first := c.last
+	for _, f := range slices.Backward(history.Between(v.FactsBy[c.node.Index], 0, c.last.At)) {
+		if f.ShowsLeader() || f.Sign == raftdiag.Serving {
+			break
+		}
+		if f.Sign == first.Sign && f.Text == first.Text && f.Text != "" {
+			first = f
+		}
+	}
+	return first
+}
+
+// leavesNoQuorum reports whether the conditions take down too many voters for a quorum.
+func (v *view) leavesNoQuorum(counted []*condition) bool {
+	voters, size := v.Voters(v.group)
+	down := v.listNodes(func(c *condition) bool {
+		return c.isDown() && slices.Contains(counted, c) && slices.Contains(voters, c.node)
+	})
+	isSizeCredible := size >= assumedVoters || v.HasVoterList(v.group)
+	return isSizeCredible && size-len(down) < v.Quorum(v.group)
+}
+
+// dropRepeatedCause keeps a single sentence if the cause would only restate the headline.
+func (v *view) dropRepeatedCause(a *raftdiag.Answer, c *condition, headline string) {
+	switch {
+	case a.State != raftdiag.Down || c.reason != nil || c.node.IsWitness:
+	case headline == leaderless && c.name == "no-leader":
+		a.Because = ""
+	case headline == stopped && c.name == "exited" && len(a.Nodes) == 1:
+		a.Headline, a.Because = a.Because, ""
+	}
+}
+
+// explainExclusion sets the cause for a node that has no leader while the others have one.
+func (v *view) explainExclusion(a *raftdiag.Answer, c *condition) {
+	stated := generic.Filter(slices.Concat(v.open, v.past), func(o *condition) bool {
+		isHostSpecific := o.Layer == "storage" || o.Layer == "process"
+		canAffectNode := o.node == c.node || o.peer == c.node || !isHostSpecific
+		return canAffectNode && o.isStated() && o.last.End >= c.first.At-v.Timeouts(history.Quiet)
+	})
+	if len(stated) > 0 {
+		a.Proof = nil
+		v.setCause(a, slices.MaxFunc(stated, compareRanks))
+		v.addProof(a, c.best)
+		return
+	}
+	v.suspects = []*history.Member{c.node}
+	if !v.explainByPartition(a, c.node, v.suspects) {
+		v.setMeaning(a, v.Excluded, v.valuesOf(c))
+	}
+}
+
+// explainByPartition blames a partition of some nodes, and returns true, if a link of m fails in both directions.
+func (v *view) explainByPartition(a *raftdiag.Answer, m *history.Member, nodes []*history.Member) bool {
+	from, to := v.findCutLink(m)
+	if from == nil {
+		return false
+	}
+	x := values{nodes: v.nameNodes(nodes), addresses: []string{findAddress(m, to.best)}, isFromPeers: true}
+	if len(nodes) == len(v.Members) {
+		x.nodes = []string{"each member"}
+	}
+	a.Proof, v.suspects = nil, nodes
+	v.setMeaning(a, meaningOf("partition"), x)
+	v.addProof(a, from.best, to.best)
+	return true
+}
+
+// findCutLink finds a link of m that times out or has no route in both directions, and returns the condition at each end.
+func (v *view) findCutLink(m *history.Member) (from, to *condition) {
+	timesOut := func(c *condition) bool {
+		isBlocked := c.reason == v.reasons["timed_out"] || c.reason == v.reasons["no_route"]
+		return isBlocked && c.missesKnownPeer() && c.counts()
+	}
+	for _, c := range generic.Filter(v.open, func(c *condition) bool { return c.node == m && timesOut(c) }) {
+		if back := v.find(c.peer, func(o *condition) bool { return o.peer == m && timesOut(o) }); back != nil {
+			return c, back
+		}
+	}
+	return nil, nil
+}

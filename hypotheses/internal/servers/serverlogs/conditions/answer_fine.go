@@ -1,0 +1,122 @@
+package conditions
+
+import (
+	"slices"
+	"time"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/serverlogs/history"
+	"github.com/raftdiag/raftdiag/systems"
+)
+
+// answerFine builds the answer for logs without a fault since the given time, which is 0 if they never had one.
+// The answer is open if they do not show a healthy cluster either.
+func (v *view) answerFine(hasLeader bool, since raftdiag.Stamp) *raftdiag.Answer {
+	if c := v.findUnexcusedError(); c != nil {
+		return v.answerInconclusive("unexcused", []*history.Member{c.node}, c.last)
+	}
+	x, ifRunning, ifStopped := values{}, "calm", "stopped-calmly"
+	if since > 0 {
+		x.took, ifRunning, ifStopped = time.Duration(v.ActiveUntil()-since), "calm-since", "stopped-after-calm"
+	}
+	var a *raftdiag.Answer
+	if stops := v.listNodes(func(c *condition) bool { return c == v.findStop(c.node) }); len(stops) > 0 {
+		a = v.newAnswer(raftdiag.Fine, ifStopped, stops)
+		x.nodes = v.nameNodes(stops)
+		a.Headline = x.fill(v.States[ifStopped])
+		a.Cause = new("stopped")
+		v.addProof(a, v.findStop(stops[0]).first)
+		v.askWhoStopped(a, stops[0])
+	} else if a = v.answerUnformedCluster(); a == nil {
+		a = v.newAnswer(raftdiag.Fine, ifRunning, v.listLogged())
+		a.Headline = x.fill(v.States[ifRunning])
+	}
+	if hasLeader {
+		a.Scope = raftdiag.ClusterScope
+	}
+	if a.State == raftdiag.Fine {
+		a.Unknown = append(a.Unknown, v.Unknown["commits"])
+	}
+	v.addHarmless(a)
+	// A clean shutdown, and lines that are known to be harmless, are an answer however short the excerpt is.
+	if !hasLeader && a.Cause == nil && len(a.Harmless) == 0 && a.State == raftdiag.Fine && v.IsTooShort() {
+		return v.answerInconclusive("too-short", v.listLogged())
+	}
+	return a
+}
+
+// answerUnformedCluster returns an open answer if the logs show a start or an election without a
+// resulting leader, or several single-node clusters. Otherwise it returns nil.
+func (v *view) answerUnformedCluster() *raftdiag.Answer {
+	starting := generic.Filter(v.listLogged(), func(m *history.Member) bool { return v.hasStart(m) && !v.isServing(m) })
+	if len(starting) > 0 && !v.HasKnownLeader(v.group) {
+		a := v.answerInconclusive("starting", starting, v.lastStart(starting[0]))
+		if !slices.ContainsFunc(starting, func(m *history.Member) bool {
+			return (!v.HasStamps || v.isStarting(m)) && !slices.ContainsFunc(v.listLastRun(m), history.WithSign(raftdiag.Serving))
+		}) {
+			a.Headline = v.States["leader-not-logged"]
+		}
+		return a
+	}
+	if alone := generic.Filter(v.listLogged(), func(m *history.Member) bool { return v.findSoleLeadership(m) != nil }); len(alone) > 1 {
+		v.isInconclusive = true
+		return v.answerInconclusive("separate-runs", alone, v.findSoleLeadership(alone[0]), v.findSoleLeadership(alone[1]))
+	}
+	if f := v.findUnfinishedElection(); f != nil {
+		return v.answerInconclusive("leader-not-logged", []*history.Member{f.By}, f)
+	}
+	return nil
+}
+
+// answerInconclusive returns an open answer with the default step and no cause.
+func (v *view) answerInconclusive(sentence string, nodes []*history.Member, proof ...*history.Fact) *raftdiag.Answer {
+	a := v.newAnswer(raftdiag.Open, sentence, nodes)
+	v.addProof(a, proof...)
+	v.setMeaning(a, systems.Meaning{}, values{})
+	return a
+}
+
+// addHarmless lists the warnings that never occurred often enough to count, once for each explanation.
+func (v *view) addHarmless(a *raftdiag.Answer) {
+	for _, k := range slices.Concat(v.keys[""], v.keys[v.group]) {
+		c := v.newest[k]
+		isHarmless := c.mayBeHarmless() && !c.counts() && v.counted[k] == nil
+		if isHarmless && !slices.ContainsFunc(a.Harmless, func(h raftdiag.Harmless) bool { return h.Why == c.Harmless.Why }) {
+			a.Harmless = append(a.Harmless, raftdiag.Harmless{
+				System: v.Options.System, Kind: c.Harmless.Kind, Level: c.first.Symptom.Level.String(),
+				Times: int64(c.lines), First: v.Quote(c.first, ""), Why: c.Harmless.Why, Unless: c.Harmless.Unless,
+			})
+		}
+	}
+}
+
+// findUnfinishedElection returns the last vote of a group whose logs never identify a leader, or nil.
+func (v *view) findUnfinishedElection() *history.Fact {
+	i := generic.LastIndex(v.Facts, func(f *history.Fact) bool {
+		return f.Group == v.group && f.HasSign(raftdiag.VoteGot, raftdiag.VoteDenied)
+	})
+	if i < 0 || v.HasKnownLeader(v.group) {
+		return nil
+	}
+	return v.Facts[i]
+}
+
+// findUnexcusedError returns the condition of the last error-level line that is not known to be harmless, was never cleared,
+// and is not followed by a sign of health. It returns nil if there is none.
+func (v *view) findUnexcusedError() (last *condition) {
+	for _, k := range slices.Concat(v.keys[""], v.keys[v.group]) {
+		c := v.newest[k]
+		if c.last.Sign == raftdiag.UnknownError && v.HasOutlived(c.node, c.last.End) {
+			continue
+		}
+		if c.last.Symptom == nil || c.last.Symptom.Level < raftdiag.Error || c.mayBeHarmless() || c.endedBy != nil {
+			continue
+		}
+		isLater := last == nil || c.last.End > last.last.End
+		if isLater && !v.isLedAfter(c.last) && !v.IsHealthyAfter(c.node, c.last.LastPos, c.last.End) {
+			last = c
+		}
+	}
+	return last
+}

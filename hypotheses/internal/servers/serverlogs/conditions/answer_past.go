@@ -1,0 +1,236 @@
+package conditions
+
+import (
+	"slices"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/serverlogs/history"
+	"github.com/raftdiag/raftdiag/internal/causes"
+)
+
+// answerQuiet builds the answer for logs without an open condition. If the pattern analysis shows that
+// an incident persists nonetheless, it also returns the first line of that incident.
+func (v *view) answerQuiet(hasLeader bool) (*raftdiag.Answer, *history.Fact) {
+	past, f := v.findLastIncident(hasLeader)
+	if failed := v.findFailedRun(); failed != nil && (f == nil || !f.HadOutage && !f.IsOngoing) && (past == nil || !past.isDown()) {
+		past, f = failed, nil // an outage matters more than later slowness
+	}
+	if past != nil || f != nil {
+		return v.answerPastIncident(past, f, hasLeader)
+	}
+	if c := v.findJustEnded(); c != nil {
+		a := v.newAnswer(raftdiag.Open, "just-ended", []*history.Member{c.node})
+		v.addProof(a, c.best, c.endedBy)
+		v.isTooSoon = true
+		return a, nil
+	}
+	return v.answerFine(hasLeader, 0), nil
+}
+
+// findFailedRun returns the worst past condition that kept a process from working for a whole run, or nil.
+func (v *view) findFailedRun() *condition {
+	return findWorst(generic.Filter(v.past, func(c *condition) bool {
+		return c.isDown() && (v.IsInFailedRun(c.first) || v.IsInFailedRun(c.last))
+	}))
+}
+
+// findStopAfterRecovery returns the clean shutdown that ends the only log, if its last run had a leader until then.
+func (v *view) findStopAfterRecovery(since raftdiag.Stamp) *condition {
+	logged := v.listLogged()
+	if len(logged) != 1 || !v.hasStart(logged[0]) || v.IsLeaderlessAtEnd(v.group) {
+		return nil
+	}
+	if !v.KnowsLeaderSince(logged[0], max(since, v.lastStart(logged[0]).At)) {
+		return nil
+	}
+	return v.findStop(logged[0])
+}
+
+// findLastIncident returns the worst past condition and the finding. Each is nil unless it is worth reporting.
+// A finding whose nodes have long been logging without errors is marked as ended.
+func (v *view) findLastIncident(hasLeader bool) (*condition, *Finding) {
+	f := v.finding
+	if f == nil {
+		return findWorst(generic.Filter(v.past, func(c *condition) bool { return c.Effect != noEffect && c.isLocal() })), nil
+	}
+	if f.IsOngoing && v.isLongAgo(f.Last.End, history.LongQuiet) && v.areLogging(f.Nodes) {
+		f.IsOngoing, f.To = false, f.Last.End
+	}
+	past := findWorst(generic.Filter(v.past, func(c *condition) bool {
+		return c.Effect != noEffect && f.First.At-c.last.End <= v.Timeouts(history.LongQuiet)
+	}))
+	if f.HadOutage || f.IsOngoing {
+		return past, f
+	}
+	isTrivial := f.Cause == "" || hasLeader && v.hasOnlyBriefWaits(f)
+	if f.Certainty == raftdiag.Possible || isTrivial && past == nil {
+		return past, nil
+	}
+	return past, f
+}
+
+// answerPastIncident decides whether the last incident is recovered, unconfirmed or too old to matter.
+// One of past and f may be nil. The results are those of answerQuiet.
+func (v *view) answerPastIncident(past *condition, f *Finding, hasLeader bool) (*raftdiag.Answer, *history.Fact) {
+	a := v.newAnswer(raftdiag.Open, "lapsed", v.listLogged())
+	var first *history.Fact
+	var last raftdiag.Stamp
+	var root *condition
+	if past != nil {
+		root = v.findRoot(past, v.past)
+		v.setCause(a, root)
+		first, last = past.first, past.last.End
+	}
+	if f != nil {
+		v.preferFinding(a, root)
+		first, last = f.First, f.To
+	}
+	v.addProof(a, first)
+	v.setSince(a, first.At)
+	if past != nil && past.Effect == leaderless && history.InRange(first.At, past.first.At, past.last.End) {
+		v.setSince(a, past.first.At)
+	}
+	proof := v.findRecovery(past, first, last)
+	if v.isNegligible(past, f, last, proof != nil && hasLeader) {
+		return v.answerFine(hasLeader, last), nil
+	}
+	stop := v.findStopAfterRecovery(last)
+	endsOwnCondition := past != nil && past.endedBy == proof && past.About == ""
+	switch {
+	case f != nil && f.IsOngoing && proof == nil:
+		a.Headline, a.Certainty = v.States["too-little"], lower(a.Certainty, raftdiag.Possible)
+		if past == nil && f.Cause == "node-restart" {
+			a.Headline = v.States["just-restarted"]
+		}
+		return a, first
+	case hasLeader && f != nil && v.areStillDown(f):
+		out := v.newAnswer(raftdiag.Impaired, "member-out", f.Nodes)
+		a.State, a.Scope, a.Headline, a.Nodes = out.State, raftdiag.ClusterScope, out.Headline, out.Nodes
+		return a, first
+	case proof == nil:
+	case endsOwnCondition && !v.HasKnownLeader(v.group) && !v.IsLeaderlessAtEnd(v.group):
+		v.setRecovered(a, proof) // the node has recovered, but nothing is known about the cluster
+		a.Unknown = []string{v.Unknown["commits"]}
+	case hasLeader && (f == nil || v.areBack(f)):
+		v.setRecovered(a, proof)
+		a.Scope, a.Unknown = raftdiag.ClusterScope, []string{}
+	case stop != nil && (f == nil || v.areBack(f)):
+		v.setRecovered(a, proof)
+		a.Unknown, a.Also = []string{}, append(a.Also, v.valuesOf(stop).fill(v.States["stopped-later"]))
+	}
+	if a.State == raftdiag.Open && v.isLongAgo(last, history.LongQuiet) {
+		a.Unknown = []string{} // the open questions assume a cause that persists
+	}
+	v.isPast = true
+	return a, nil
+}
+
+func (v *view) setRecovered(a *raftdiag.Answer, proof *history.Fact) {
+	hasRegisteredAgain := proof.What() == history.ReplayedRecord && slices.Equal(v.suspects, []*history.Member{proof.About})
+	if generic.Deref(a.Cause) == "node-down" && hasRegisteredAgain {
+		a.Cause = new("node-restart") // as with its own log, which would show the start
+	}
+	a.State, a.Headline, a.Until, a.Steps = raftdiag.Recovered, v.States["recovered"], v.FormatStamp(proof.At), []raftdiag.AnswerStep{}
+	a.Proof = check.AddQuotes(a.Proof[:min(len(a.Proof), 2)], v.Quote(proof, "end of the incident"))
+}
+
+// areStillDown reports whether a finding's nodes went down, stopped logging and did not all come back.
+func (v *view) areStillDown(f *Finding) bool {
+	mayBeRunning := func(m *history.Member) bool { return !m.HasLog() || m.LastLineAt() > f.First.At }
+	return causes.Has(f.Cause, causes.NodeIsDown) && !v.areBack(f) && !slices.ContainsFunc(f.Nodes, mayBeRunning)
+}
+
+// hasOnlyBriefWaits reports whether a finding rests on delays that every busy server logs.
+func (v *view) hasOnlyBriefWaits(f *Finding) bool {
+	lines := append([]*history.Fact{f.First, f.Last}, f.Lines...)
+	return !slices.ContainsFunc(lines, func(x *history.Fact) bool { return !v.IsBriefWait(x) })
+}
+
+// isNegligible reports whether the last incident is left out of the answer: it stopped no node and no write,
+// and the logs continue long after it. An incident that was more than slowness, and whose end is logged,
+// is reported as recovered instead. One of past and f may be nil.
+func (v *view) isNegligible(past *condition, f *Finding, last raftdiag.Stamp, hasRecovered bool) bool {
+	if v.IsLeaderlessAtEnd(v.group) {
+		return false
+	}
+	isNotable := false
+	if f != nil {
+		if f.HadOutage || f.IsOngoing || !v.areBack(f) {
+			return false
+		}
+		isNotable = f.Certainty == raftdiag.Proven || causes.Has(f.Cause, causes.NodeIsDown|causes.LooksLikeDown)
+	}
+	switch {
+	case past == nil:
+		if isOneBurst := f.First.Duration > 0 && f.To-f.First.At <= v.Timeouts(history.Quiet); isOneBurst {
+			return v.isLongAgo(f.To, missedPeriods*history.Quiet)
+		}
+	case past.isDown(), past.isStated(), past.CostsVote && past.endedBy == nil:
+		return false
+	case v.isOneBurst(past) && (f == nil || f.To-past.last.End <= v.Timeouts(history.Quiet)):
+		return v.isLongAgo(past.last.End, missedPeriods*history.Quiet)
+	case !past.mayBeHarmless():
+		isNotable = true
+	}
+	return !(hasRecovered && isNotable) && v.isLongAgo(last, history.LongQuiet)
+}
+
+// findJustEnded returns the loss of a peer or leader that ended in the last moments of the logs, or nil.
+// It ignores logs that show a start.
+func (v *view) findJustEnded() *condition {
+	if !v.HasStamps || slices.ContainsFunc(v.Members, v.hasStart) {
+		return nil
+	}
+	for _, k := range slices.Concat(v.keys[""], v.keys[v.group]) {
+		c := v.newest[k]
+		isSustained := c.Needs <= 1 || c.events > 1 && c.last.End-c.first.At > v.Timeouts(history.AtOnce)
+		lostPeer, lostLeader := c.CostsVote && c.reason != nil, c.Effect == leaderless && isSustained
+		hasJustEnded := c.endedBy != nil && v.End-c.last.End < v.Timeouts(history.Missed)
+		if hasJustEnded && (lostPeer || lostLeader) {
+			return c
+		}
+	}
+	return nil
+}
+
+// areLogging reports whether all of the nodes keep logging until near the end.
+func (v *view) areLogging(nodes []*history.Member) bool {
+	return !slices.ContainsFunc(nodes, func(m *history.Member) bool { return !m.HasLog() || v.isLongAgo(m.LastLineAt(), history.Retried) })
+}
+
+// areBack reports whether every node that a finding has as down or isolated has since rejoined or left the cluster.
+func (v *view) areBack(f *Finding) bool {
+	return !causes.Has(f.Cause, causes.NodeIsDown|causes.LooksLikeDown) || !slices.ContainsFunc(f.Nodes, func(m *history.Member) bool {
+		hasRejoined := v.KnowsLeaderSince(m, f.First.At) || v.IsConnectedSince(m, f.First.End)
+		return !hasRejoined && !v.IsRetired(m, history.Forever) && !v.isDropped(m)
+	})
+}
+
+// findRecovery returns the line that shows recovery from the errors between first and last, or nil.
+func (v *view) findRecovery(past *condition, first *history.Fact, last raftdiag.Stamp) *history.Fact {
+	var proof *history.Fact
+	for _, c := range v.past {
+		if c.endedBy == nil || c.endedBy.At < first.At || c.first.At > last || c.Effect == noEffect {
+			continue
+		}
+		if proof == nil || c.endedBy.At > proof.At {
+			proof = c.endedBy
+		}
+	}
+	if proof != nil && (past == nil || past.endedBy != nil) {
+		return proof
+	}
+	// An outage or a restart ends with a leader, so a weaker sign of health counts only if no leader follows.
+	awaitsLeader := v.finding != nil && (v.finding.HadOutage || v.finding.Cause == "node-restart")
+	for _, f := range history.Between(v.Facts, last-v.Timeouts(history.Around), v.ShutdownAt) {
+		if f.Seq <= first.Seq || history.IsError[f.Sign] || !f.ShowsHealth() {
+			continue
+		}
+		if f.ShowsLeader() || !awaitsLeader || !v.isLedAfter(f) {
+			return f
+		}
+	}
+	return nil
+}

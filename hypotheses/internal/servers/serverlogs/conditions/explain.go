@@ -1,0 +1,89 @@
+package conditions
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"github.com/raftdiag/raftdiag"
+	released "github.com/raftdiag/raftdiag/hypotheses/internal/conditions"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/serverlogs/history"
+	"github.com/raftdiag/raftdiag/internal/causes"
+	"github.com/raftdiag/raftdiag/systems"
+	"github.com/raftdiag/raftdiag/timeline"
+)
+
+// lineTests are the tests that need no other line.
+var lineTests = []string{"", "lacks-entries", "loses-connection", "names-storage", "is-fatal"}
+
+// ExplainEvent explains the condition that an event raises.
+func ExplainEvent(e *raftdiag.Event, packs systems.Set) released.Explanation {
+	t := *loadTables()
+	f := &history.Fact{Sighting: &timeline.Sighting{Event: *e, Times: 1}, Sign: history.SignOf(e)}
+	if e.Symptom != nil {
+		f.Trouble = e.Symptom.Trouble
+	}
+	needsContext := func(r *signRow) bool { return !slices.Contains(lineTests, r.When) }
+	t.signs = map[raftdiag.Sign][]*signRow{f.Sign: slices.DeleteFunc(slices.Clone(t.signs[f.Sign]), needsContext)}
+	row := (&Judge{tables: &t, packs: packs}).findRow(f)
+	if row == nil || len(row.Raises) == 0 {
+		if f.Sign != raftdiag.NoiseLine && e.Symptom != nil && e.Symptom.Level >= raftdiag.Error {
+			return released.Explanation{Matters: t.Matters["unclear"]}
+		}
+		return released.Explanation{Matters: t.Matters["no"]}
+	}
+	c := &condition{NodeCondition: packs.Condition(row.Raises[0]), events: 1, isProven: row.Proves}
+	if r := t.reasonOf(f); r != nil && slices.Contains(c.Takes, r.Family) {
+		c.reason, c.isProven = r, c.isProven || r.Rank >= statedRank
+	}
+	x := values{nodes: []string{thisNode}, took: e.Duration, count: max(c.Needs, 1)}
+	if e.Symptom != nil && len(e.Symptom.Peer) > 0 {
+		x.peers = e.Symptom.Peer[:1]
+	}
+	x.addresses = []string{findAddress(nil, f)}
+	m := c.findMeaning()
+	effect := c.Effect
+	if slices.Contains(row.Raises, "exited") {
+		effect = stopped
+	}
+	found := released.Explanation{Means: x.fill(m.Says), Step: x.fill(causes.Fill(m.Step.Says, raftdiag.UnknownSystem)),
+		Run: x.fillCommands(m.Step.Run), Cause: m.Cause,
+		IsStated: c.isStated()}
+	found.IsProven = c.counts() && m.Certainty == raftdiag.Proven && effect != noEffect
+	if row.Raises[0] != unknownError {
+		found.Condition = row.Raises[0]
+	}
+	switch {
+	case row.Raises[0] == unknownError:
+		found.Means, found.Matters = x.fill(c.reasonText()), t.Matters["unclear"]
+	case c.counts() || effect == noEffect || effect == stopped:
+		found.Matters = t.Matters[effect]
+	case c.mayBeHarmless():
+		found.Matters = DescribeExcuse(c.Harmless.Why, c.Harmless.Unless)
+	default:
+		found.Matters = t.Matters["repeated-"+effect]
+	}
+	return found
+}
+
+// DescribeExcuse says why a line is often harmless, and when it is not. Both are clauses.
+func DescribeExcuse(why, unless string) string {
+	t := loadTables()
+	text := t.Matters["seldom"] + " " + strings.TrimSuffix(why, ".") + "."
+	if unless != "" {
+		text += " " + t.Matters["unless"] + " " + strings.TrimSuffix(unless, ".") + "."
+	}
+	return text
+}
+
+// ExplainError explains an error class. Means is empty if the class has no entry.
+func ExplainError(class raftdiag.Trouble) released.Explanation {
+	t := loadTables()
+	r := t.reasons[class.String()]
+	if r == nil {
+		return released.Explanation{}
+	}
+	x := values{nodes: []string{thisNode}}
+	return released.Explanation{Means: x.fill(r.Says), Matters: t.Matters["unclear"], Step: x.fill(cmp.Or(r.Step.Says, t.Step.Says)),
+		Run: x.fillCommands(r.Step.Run), Cause: r.Cause}
+}

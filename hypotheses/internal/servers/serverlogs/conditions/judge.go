@@ -1,0 +1,217 @@
+package conditions
+
+import (
+	"cmp"
+	"slices"
+	"sort"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/serverlogs/history"
+)
+
+// A Finding is the conclusion of package patterns about a group's last incident.
+type Finding struct {
+	Cause       string            // empty if none was found
+	Nodes       []*history.Member // the nodes that have the cause
+	Lines       []*history.Fact   // the supporting lines
+	Certainty   raftdiag.Certainty
+	First, Last *history.Fact
+	To          raftdiag.Stamp    // the time of its last error
+	Dead        []*history.Member // the voters that are down at the end, if that leaves no quorum
+	HadOutage   bool              // writes were blocked
+	IsOngoing   bool              // it lasts to the end of the logs
+}
+
+// A view holds the conditions of one group at the end of the logs.
+type view struct {
+	*Judge
+	group      string
+	finding    *Finding // may be nil
+	open, past []*condition
+	leader     *history.Member // the last known leader
+
+	// The remaining fields describe the answer, and are set while it is built.
+	isPast         bool           // its incident has ended
+	isAtStart      bool           // its incident is within the startup of the node's only run
+	isTooSoon      bool           // its incident ended just before the logs do
+	isInconclusive bool           // a leader is known, but that does not show a healthy cluster
+	since          raftdiag.Stamp // when its incident began
+	preference     string         // the Preference that chose its cause
+	source         *condition     // the condition that gives its cause; nil if a pattern or the member table does
+	quoted         []*history.Fact
+	suspects       []*history.Member // the nodes that have its cause
+}
+
+// Summarize returns the name of the worst open condition in a group's own lines, or "". Groups with the same summary end in
+// the same way.
+func (j *Judge) Summarize(group string) string {
+	v := &view{Judge: j, group: group}
+	v.collect(j.keys[group])
+	matters := func(c *condition) bool { return c.Effect != noEffect && !c.mayBeHarmless() || c.counts() }
+	if c := findWorst(generic.Filter(v.open, matters)); c != nil {
+		return c.name
+	}
+	return ""
+}
+
+// Judge decides how the logs of a group end. finding may be nil.
+func (j *Judge) Judge(group string, finding *Finding) *End {
+	v := &view{Judge: j, group: group, finding: finding}
+	if l := j.Groups[group]; l != nil {
+		v.leader = l.Leader
+	}
+	v.collect(j.keys[""])
+	if group != "" {
+		v.collect(j.keys[group])
+	}
+	v.dropWitnessDuplicates()
+	v.refineRemovals()
+	v.addMajorityFaults()
+	v.addLostMajorities()
+	v.addUnjoinedVoters()
+	v.addOwnClusters()
+	v.addUnlistedAddresses()
+	v.addOutdatedEntries()
+	v.addLeaderDoubts()
+	v.addReadyLoopFaults()
+	v.addStopLoops()
+	var a *raftdiag.Answer
+	end := &End{HasLeader: v.hasLeader()}
+	var skew *condition // Raft does not depend on clocks, so an outage takes precedence
+	counted := generic.Filter(v.open, func(c *condition) bool {
+		if c.is("clocks-differ") && finding != nil && finding.HadOutage {
+			skew = c
+			return false
+		}
+		return c.Effect != noEffect && v.holds(c)
+	})
+	suspected := generic.Filter(v.open, v.isSuspected)
+	switch worst, dead := v.findBlocking(counted), v.listDeadVoters(); {
+	case len(dead) > 0:
+		a, end.First = v.answerVotersDown(dead), finding.First
+	case worst != nil:
+		a, end.First = v.answerFault(worst, counted, end.HasLeader), worst.first
+		if root := v.findRoot(worst, v.open); root.first.At < worst.first.At {
+			end.First = root.first
+		}
+	case len(suspected) > 0:
+		worst = findWorst(suspected)
+		a, end.First = v.answerSuspected(worst), worst.first
+	default:
+		a, end.First = v.answerQuiet(end.HasLeader)
+	}
+	v.outrankNetwork(a)
+	if end.IsPast = v.isPast; end.IsPast {
+		a.Because = ""
+	} else {
+		v.excuseRunningNodes(a)
+	}
+	v.limitUntested(a)
+	if skew != nil && len(a.Also) == 0 {
+		a.Also = append(a.Also, v.valuesOf(skew).fill(skew.Says))
+	}
+	for _, m := range v.suspects {
+		if a.Cause != nil && !slices.Contains(a.CauseNodes, m.Name) {
+			a.CauseNodes = append(a.CauseNodes, m.Name)
+		}
+	}
+	v.removeWitnesses(a)
+	v.conclude(end, a, counted, suspected)
+	return end
+}
+
+// findBlocking returns the worst of the conditions. An alarm that rejects the writes of the whole cluster
+// comes before a minority that has stopped.
+func (v *view) findBlocking(counted []*condition) *condition {
+	_, size := v.Voters(v.group)
+	exited := v.listNodes(func(c *condition) bool { return c.Effect == stopped })
+	alarms := generic.Filter(counted, func(c *condition) bool { return c.isAlarm() && !slices.Contains(exited, c.node) })
+	if len(alarms) > 0 && len(exited) > 0 && size-len(exited) >= v.Quorum(v.group) {
+		return findWorst(alarms)
+	}
+	return findWorst(counted)
+}
+
+// isLongAgo reports whether the logs continue for more than the given number of election timeouts after at.
+func (v *view) isLongAgo(at raftdiag.Stamp, timeouts float64) bool {
+	return v.HasStamps && v.ActiveUntil()-at > v.Timeouts(timeouts)
+}
+
+// isLedAfter reports whether a line after f shows a leader. Line order breaks timestamp ties within one log.
+func (v *view) isLedAfter(f *history.Fact) bool {
+	later := v.led[sort.Search(len(v.led), func(i int) bool { return v.led[i].At >= f.End }):]
+	return slices.ContainsFunc(later, func(x *history.Fact) bool {
+		if x.Pos.Source != f.Pos.Source {
+			return v.IsAligned && !v.IsUndatedTail(f)
+		}
+		return x.At > f.End || x.LastPos.Line > f.LastPos.Line
+	})
+}
+
+// isRefusedByPeers reports whether the only leaderless node reaches its peers, and they deny all of its vote requests. They
+// may well have a leader.
+func (v *view) isRefusedByPeers(c *condition) bool {
+	facts := history.Between(v.FactsBy[c.node.Index], c.first.At, history.Forever)
+	suggestsOutage := func(o *condition) bool {
+		if o.node != c.node {
+			return o.Effect == leaderless
+		}
+		return o.CostsVote || o.is("lost-majority")
+	}
+	isDenied := history.CountLines(generic.Filter(facts, history.WithSign(raftdiag.VoteDenied))) > 0
+	return isDenied && !slices.ContainsFunc(v.open, suggestsOutage) &&
+		!slices.ContainsFunc(facts, func(f *history.Fact) bool {
+			return f.Sign == raftdiag.VoteRefused || f.Sign == raftdiag.VoteGot && f.IsAboutPeer()
+		})
+}
+
+// hasLeader reports whether the group ends with a known leader that is still able to lead.
+func (v *view) hasLeader() bool {
+	if !v.HasKnownLeader(v.group) || v.IsLeaderlessAtEnd(v.group) || len(v.listDeadVoters()) > 0 {
+		return false
+	}
+	voters, size := v.Voters(v.group)
+	isMajorityDown := size >= assumedVoters && size-len(generic.Filter(voters, v.hasFailed)) < v.Quorum(v.group)
+	if v.hasLeaderRestarted() || isMajorityDown && !slices.ContainsFunc(v.Facts, (*history.Fact).IsForcedStart) {
+		return false
+	}
+	cannotLead := func(c *condition) bool {
+		return c.isConfirmedDown() && c.Effect != leaderless && !v.isQuotaUnsettled(c)
+	}
+	if v.leader != nil && v.find(v.leader, cannotLead) != nil {
+		return false
+	}
+	stop := v.findStop(v.leader)
+	stoppedAlone := stop != nil && v.ShutdownAt > v.End // not with the whole cluster
+	if stoppedAlone && (v.countLogs() == 1 || v.End-stop.last.At > v.Timeouts(history.Missed)) {
+		return false
+	}
+	return slices.ContainsFunc(v.Members, func(m *history.Member) bool {
+		return m.HasLog() && v.find(m, func(c *condition) bool { return c.isDown() && v.holds(c) }) == nil
+	})
+}
+
+// hasLeaderRestarted reports whether the last known leader has restarted, and no line has identified a leader since.
+func (v *view) hasLeaderRestarted() bool {
+	hasStart := v.leader != nil && v.hasStart(v.leader)
+	return hasStart && v.IsAligned && !v.HasLeaderSince(v.lastStart(v.leader).At-v.Timeouts(history.AtOnce))
+}
+
+// find returns the first open condition of m that satisfies the predicate, or nil.
+func (v *view) find(m *history.Member, is func(*condition) bool) *condition {
+	if i := slices.IndexFunc(v.open, func(c *condition) bool { return c.node == m && is(c) }); i >= 0 {
+		return v.open[i]
+	}
+	return nil
+}
+
+// listNodes returns the nodes of the open conditions that satisfy the predicate, sorted by name.
+func (v *view) listNodes(is func(*condition) bool) []*history.Member {
+	var nodes []*history.Member
+	for _, c := range generic.Filter(v.open, is) {
+		nodes = append(nodes, c.node)
+	}
+	slices.SortFunc(nodes, func(a, b *history.Member) int { return cmp.Compare(a.Index, b.Index) })
+	return slices.Compact(nodes)
+}

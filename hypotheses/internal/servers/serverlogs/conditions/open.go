@@ -1,0 +1,316 @@
+package conditions
+
+import (
+	"slices"
+	"sort"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/serverlogs/history"
+)
+
+// collect sorts the conditions of some keys into those that are open at the end and those that counted before.
+func (v *view) collect(keys []key) {
+	for _, k := range keys {
+		switch c := v.newest[k]; {
+		case c.is("forced-new-cluster") && v.isShrunkAfterLoss(c.node): // the repair, and not the fault
+		case v.isOpen(c):
+			v.open = append(v.open, c)
+		case c.counts() && !v.isMomentaryWait(c):
+			v.past = append(v.past, c)
+		case v.counted[k] != nil:
+			v.past = append(v.past, v.counted[k])
+		}
+	}
+}
+
+// isMomentaryWait reports whether a node only polled for a leader, for less time than an election takes. Fast polling repeats
+// often enough to count.
+func (v *view) isMomentaryWait(c *condition) bool {
+	return c.is("no-leader") && !history.IsError[c.last.Sign] && !c.isLeaderMissing() && v.HasStamps &&
+		c.endedBy != nil && c.endedBy.At-c.first.At < v.Timeout
+}
+
+// isOpen reports whether a condition lasts to the end of the logs: it was not cleared or superseded, and has not lapsed.
+func (v *view) isOpen(c *condition) bool {
+	switch {
+	case c.endedBy != nil, v.isSuperseded(c), v.isResolvedByLeader(c):
+		return false
+	case c.isLeaderMissing():
+		return v.isStillLeaderless(c)
+	case v.isResolvedByRestart(c), v.isResolvedByPeerRestart(c), v.isResolvedByRepair(c):
+		return false
+	case c.Every == 0 && c.isDown() && v.isRestarted(c):
+		// Many followers log no sign of health, so surviving for a while has to suffice.
+		return c.node.LastLineAt()-v.lastStart(c.node).At <= v.Timeouts(history.Retried)
+	case c.CostsVote && c.counts() && v.isPeerStillDown(c):
+		return true
+	case v.isOneBurst(c) && v.isLongAgo(c.last.End, missedPeriods*history.Quiet):
+		return false
+	}
+	return !c.hasLapsed(v.History, v.observedUntil(c))
+}
+
+// observedUntil returns the time up to which a repeat of the condition would have been seen. That is the end of
+// its node's log, or the end of all logs if the group has a leader, since the node is then presumably just idle.
+func (v *view) observedUntil(c *condition) raftdiag.Stamp {
+	hasStableLeader := v.IsAligned && v.HasKnownLeader(c.group) && !v.IsLeaderlessAtEnd(c.group)
+	sawElection := hasStableLeader && c.node.FirstLineAt() < v.FirstLeaderAt+v.Timeouts(history.Quiet)
+	if !v.IsUndatedTail(c.last) && (sawElection || v.isLedAfter(c.last)) {
+		return v.ActiveUntil()
+	}
+	return min(c.node.LastLineAt(), max(v.ShutdownAt, c.last.End))
+}
+
+// isSuperseded reports whether a later repair or membership change made a condition obsolete.
+func (v *view) isSuperseded(c *condition) bool {
+	switch {
+	case v.isRemovalSuperseded(c), v.hasRejoined(c), v.isAboutFormerMember(c), v.isForcedRecoveryDone(c), v.isHandshakeRepaired(c):
+		return true
+	}
+	return c.is("slow-requests") && v.isDefragmentedAfter(c)
+}
+
+// isRemovalSuperseded reports whether a removed node was started again, and that start failed for another reason.
+func (v *view) isRemovalSuperseded(c *condition) bool {
+	isOwnRemoval := c.Cause == "member-removed" && c.About == ""
+	return isOwnRemoval && v.isRestarted(c) && slices.ContainsFunc(v.Judge.open[c.scope], func(o *condition) bool {
+		return o.EndsProcess && o.last.Sign == raftdiag.Died && !v.isRestarted(o) && o.Cause != c.Cause
+	})
+}
+
+// hasRejoined reports whether a node that belonged to another cluster than a peer was restarted, and then connected to it.
+func (v *view) hasRejoined(c *condition) bool {
+	if !c.is("other-cluster") || !v.isRestarted(c) {
+		return false
+	}
+	return v.isBack(c.node) && v.IsConnectedSince(c.node, v.lastStart(c.node).At)
+}
+
+// isAboutFormerMember reports whether a condition is about a peer that its node has dropped from the members since.
+func (v *view) isAboutFormerMember(c *condition) bool {
+	return c.peer != nil && c.Layer == "link" && (v.isRestarted(c) || v.isShrunkAfterLoss(c.node)) && v.isDropped(c.peer)
+}
+
+// isForcedRecoveryDone reports whether a forced new cluster was a recovery from an outage, and has a leader. A forced start that
+// repeats, or that follows no outage, means that the flag was left on.
+func (v *view) isForcedRecoveryDone(c *condition) bool {
+	if !c.is("forced-new-cluster") || !v.KnowsLeaderSince(c.node, c.last.At) {
+		return false
+	}
+	return v.isRestarted(c) || c.events == 1 && slices.ContainsFunc(v.Facts[:c.first.Seq], func(f *history.Fact) bool {
+		return history.IsFatal[f.Sign] || f.View == history.Leaderless && f.At > v.FirstLeaderAt
+	})
+}
+
+// isHandshakeRepaired reports whether handshake failures ceased when a peer connected. A rejected peer would have retried
+// immediately.
+func (v *view) isHandshakeRepaired(c *condition) bool {
+	if !c.is("handshake-fails") || !v.HasStamps || len(v.LostLinks[c.node.Index]) > 0 {
+		return false
+	}
+	// Idle members stop logging as soon as all of them have a leader again.
+	voters, size := v.Voters(v.group)
+	since := c.best.End - v.Timeouts(history.Around)
+	areAllBack := size > 1 && len(voters) == size && !slices.ContainsFunc(voters, func(m *history.Member) bool {
+		return !v.KnowsLeaderSince(m, since) || !v.IsConnectedSince(m, since)
+	})
+	hasCeased := areAllBack || v.End-c.best.End > v.Timeouts(2*history.Around)
+	later := history.Between(v.FactsBy[c.node.Index], max(c.first.At, c.best.End-v.Timeouts(history.Missed)), history.Forever)
+	return hasCeased && slices.ContainsFunc(later, history.WithSign(raftdiag.LinkUp))
+}
+
+func (v *view) isDefragmentedAfter(c *condition) bool {
+	later := history.Between(v.FactsBy[c.node.Index], c.last.End+v.Timeouts(history.Around), history.Forever)
+	return slices.ContainsFunc(later, func(f *history.Fact) bool { return f.What() == "defragmentation" })
+}
+
+// isResolvedByLeader reports whether a later leader accounts for a vague error, a failed request or a peer's campaign.
+func (v *view) isResolvedByLeader(c *condition) bool {
+	switch {
+	case c.last.Sign == raftdiag.UnknownError && !c.isStated() && v.isLedAfter(c.last):
+		return true
+	case c.Layer == "request":
+		return c.About == "" && !c.isStated() && (v.isDuringLeaderChange(c.last) || v.endsWithIsolation(c))
+	case c.Layer == "election":
+		return c.peer != nil && v.IsAligned && v.KnowsLeaderSince(c.peer, c.last.At-v.Timeouts(history.Around))
+	}
+	return false
+}
+
+// endsWithIsolation reports whether requests were slow only while their node had no leader, and just after. TCP backs off
+// during a partition, so some connections take seconds longer to return.
+func (v *view) endsWithIsolation(c *condition) bool {
+	lastBegan, slack := c.last.End-raftdiag.Stamp(c.last.Duration), v.Timeouts(history.Missed)
+	return v.HasStamps && slices.ContainsFunc(v.Leaderless[c.node.Index], func(s *history.Span) bool {
+		isOver := !s.IsOpen() && v.KnowsLeaderSince(c.node, s.To)
+		return isOver && s.To-s.From > v.Timeouts(history.Quiet) && history.InRange(c.first.At, s.From-slack, s.To) && lastBegan <= s.To+slack
+	})
+}
+
+// isDuringLeaderChange reports whether a slow or failed request was made before an election finished, or just after the leader's
+// clean shutdown.
+func (v *view) isDuringLeaderChange(f *history.Fact) bool {
+	if v.hasRemoteLeader(f.By) {
+		recent := history.Between(v.FactsBy[v.leader.Index], f.At-v.Timeouts(history.Quiet), f.At)
+		if slices.ContainsFunc(recent, history.WithSign(raftdiag.ShuttingDown)) {
+			return true
+		}
+	}
+	if !v.HasStamps || v.IsUndatedTail(f) || v.IsLeaderlessAtEnd(v.group) {
+		return false
+	}
+	began := f.End - raftdiag.Stamp(f.Duration) - v.Timeouts(history.Around)
+	i := sort.Search(len(v.led), func(i int) bool { return v.led[i].At >= began })
+	return slices.ContainsFunc(v.led[i:], func(x *history.Fact) bool {
+		isOwnOrLeaders := x.By == f.By || v.IsAligned && x.By == v.leader
+		return isOwnOrLeaders && x.HasSign(raftdiag.LeaderKnown, raftdiag.RoleTaken)
+	})
+}
+
+// isResolvedByRestart reports whether a node that exited has restarted and rejoined. That does not resolve identity faults.
+func (v *view) isResolvedByRestart(c *condition) bool {
+	return c.isExit() && c.Layer != "identity" && v.isRestarted(c) && v.isBack(c.node)
+}
+
+// isResolvedByPeerRestart reports whether the peer of a periodic condition has since restarted and rejoined.
+func (v *view) isResolvedByPeerRestart(c *condition) bool {
+	if c.peer == nil || c.Every <= 0 || !v.IsAligned {
+		return false
+	}
+	if !v.hasStart(c.peer) {
+		return false
+	}
+	// A process refuses connections until it listens, and a follower may show that it is back only by voting.
+	start := v.lastStart(c.peer).At
+	wasStarting := c.best.Trouble == raftdiag.Refused && start > c.first.At && c.last.End-start < v.Timeouts(history.Quiet)
+	takesPart := func(f *history.Fact) bool { return f.ShowsLeader() || f.Sign == raftdiag.VoteGranted }
+	later := history.Between(v.FactsBy[c.peer.Index], max(start, c.last.End), history.Forever)
+	return start > c.last.End && v.isBack(c.peer) || wasStarting && v.runsAtEnd(c.peer) && slices.ContainsFunc(later, takesPart)
+}
+
+// isResolvedByRepair reports whether repeated losses of the leader, or a few unexplained errors of a link, all fall within a
+// voter's fault that has been repaired.
+func (v *view) isResolvedByRepair(c *condition) bool {
+	isSymptom := c.isRecurrence && c.Layer == "election" || c.Layer == "link" && !c.isStated() && !c.counts()
+	return isSymptom && v.findRepairedFault(c.first.At, c.last.End) != nil
+}
+
+// findRepairedFault returns a stated fault that kept a voter from working with its peers for all of a period, if the voter was
+// then restarted and has rejoined without the fault. Otherwise it returns nil.
+func (v *view) findRepairedFault(from, to raftdiag.Stamp) *condition {
+	if !v.IsAligned || v.IsLeaderlessAtEnd(v.group) {
+		return nil
+	}
+	voters, _ := v.Voters(v.group)
+	slack := v.Timeouts(history.Missed) // the fault is logged only when a peer connects
+	for _, k := range slices.Concat(v.keys[""], v.keys[v.group]) {
+		c := v.newest[k]
+		hasEnded := c.Layer == "identity" && c.endedBy != nil || c.Layer == "storage" && c.isStated()
+		isOfVoter := c.counts() && slices.Contains(voters, c.node)
+		coversPeriod := c.first.At <= from+slack && c.last.End >= to-slack
+		if isOfVoter && coversPeriod && hasEnded && v.isRestarted(c) && v.lastStart(c.node).At > to && v.isBack(c.node) {
+			return c
+		}
+	}
+	return nil
+}
+
+// isLeaderMissing reports whether c is a no-leader condition whose last line shows that directly.
+func (c *condition) isLeaderMissing() bool {
+	return c.is("no-leader") && c.last.View == history.Leaderless
+}
+
+// isStillLeaderless is isOpen for a missing leader.
+func (v *view) isStillLeaderless(c *condition) bool {
+	isComplaint := c.last.Sign == raftdiag.NoLeaderKnown // as opposed to a step of an election
+	switch l := v.Groups[c.group]; {
+	case l == nil || l.IsMixed:
+		return false
+	case l.OpenLeaderless[c.node] == nil && c.last.At < v.ShutdownAt:
+		return false
+	case !c.counts() && v.isLedAfter(c.last): // many followers never log their leader
+		logsLeaders := l.LastNamed != nil && l.LastNamed.Sign == raftdiag.LeaderKnown
+		recent := history.Between(v.FactsBy[c.node.Index], c.last.At-v.Timeouts(history.Around), c.last.At)
+		votedForWinner := slices.ContainsFunc(recent, func(f *history.Fact) bool {
+			return f.Sign == raftdiag.VoteGranted && f.About == l.Leader
+		})
+		return isComplaint && logsLeaders && !votedForWinner && c.loggedAfter() <= v.Timeouts(history.Around)
+	case v.HasStamps && c.Every > 0 && c.loggedAfter() > v.Timeouts(history.LongQuiet):
+		return false // a node without a leader would have campaigned or complained again
+	}
+	end := v.observedUntil(c)
+	isOverdue := v.IsAligned && c.longestGap > 0 && end-c.last.End > missedPeriods*max(c.longestGap, v.Timeouts(history.Missed))
+	campaignsCeased := isOverdue && !isComplaint
+	return v.IsLeaderlessAtEnd(c.group) || !campaignsCeased && !c.hasLapsed(v.History, end)
+}
+
+// isPeerStillDown reports whether a peer that refused connections is down at the end.
+func (v *view) isPeerStillDown(c *condition) bool {
+	return c.peer != nil && c.reason == v.reasons["refused"] && v.hasExited(c.peer)
+}
+
+// isOneBurst reports whether a condition is a single short burst of delays, with none shortly before it.
+// A delay is already over when it is logged.
+func (v *view) isOneBurst(c *condition) bool {
+	if c.took <= 0 || c.Effect != impaired || c.About != "" || c.Every <= 0 {
+		return false
+	}
+	before := v.counted[c.key]
+	isFirst := before == nil || before == c || c.first.At-before.last.End > v.Timeouts(history.LongQuiet)
+	return isFirst && c.last.End-c.first.At <= v.Timeouts(history.Quiet)
+}
+
+// holds reports whether an open condition has enough evidence to report its effect. Errors during
+// startup must repeat, unless a line states their cause.
+func (v *view) holds(c *condition) bool {
+	age := min(c.node.LastLineAt(), v.ShutdownAt) - c.first.At
+	switch {
+	case v.isQuotaUnsettled(c):
+		return false
+	case v.isOneLineEnough(c):
+		failedOnceBeforeRestart := c.isDown() && c.events <= 1 && v.isRestarted(c)
+		return !failedOnceBeforeRestart
+	case v.isStarting(c.node):
+		return c.events >= max(c.Needs, history.Repeated)
+	case c.isLeaderMissing() && v.HasStamps && age > v.Timeouts(history.Missed):
+		return true // an election would have finished by now
+	case c.isLeaderMissing() && v.find(c.node, func(o *condition) bool {
+		isFailover := o.reason == v.reasons["refused"] && len(o.parts) == 0 && v.HasStamps && age < v.Timeout // the old leader exited
+		return o.isBeyondElection() && !isFailover
+	}) != nil:
+		return true
+	case c.is("no-leader") && v.HasStamps && age < v.Timeout:
+		return false // an ordinary election takes as long
+	}
+	return c.counts()
+}
+
+// isOneLineEnough reports whether a condition holds without having to repeat.
+func (v *view) isOneLineEnough(c *condition) bool {
+	if c.Layer == "link" {
+		return c.isProven && (c.isStated() || !v.isStarting(c.node))
+	}
+	isAlwaysFault := c.Needs <= 1 && c.Layer != "request" && !c.mayBeHarmless()
+	return c.isProven || isAlwaysFault
+}
+
+// isBeyondElection reports whether a condition is a fault that elections alone would not raise.
+func (c *condition) isBeyondElection() bool {
+	isFlapping := c.is("leader-flaps") || c.isRecurrence && c.Layer == "election"
+	if isFlapping || c.Layer == "request" || c.Effect == leaderless {
+		return false
+	}
+	return c.counts() && (c.events > 1 || c.reason != nil)
+}
+
+// isQuotaUnsettled reports whether a quota alarm may or may not still be active: only rejected requests show it, and they
+// have ceased or the node has since been restarted or defragmented. etcd 3.6 logs neither raising nor clearing the alarm.
+func (v *view) isQuotaUnsettled(c *condition) bool {
+	raisesAlarm := func(f *history.Fact) bool { return f.Sign == raftdiag.QuotaExceeded && f.Text == "" }
+	if !c.is("quota") || !c.isAlarm() || slices.ContainsFunc(v.FactsBy[c.node.Index], raisesAlarm) {
+		return false
+	}
+	silence := v.ActiveUntil() - c.last.End
+	hasCeased := v.HasStamps && c.events >= history.Repeated && silence > max(missedPeriods*c.longestGap, v.Timeouts(history.Retried))
+	return hasCeased || v.isRestarted(c) || v.isDefragmentedAfter(c)
+}

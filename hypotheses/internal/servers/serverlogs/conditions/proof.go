@@ -1,0 +1,71 @@
+package conditions
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/serverlogs/history"
+	"github.com/raftdiag/raftdiag/internal/phrase"
+)
+
+const maxProofs = 4
+
+// addProof quotes lines, skipping those equivalent to one that is already quoted.
+func (v *view) addProof(a *raftdiag.Answer, lines ...*history.Fact) {
+	for _, f := range lines {
+		note := ""
+		if peer := namePeer(f); peer != "" && history.IsLink[f.Sign] {
+			note = "about " + peer
+		}
+		isAlike := slices.ContainsFunc(v.quoted, func(o *history.Fact) bool {
+			isRepeat := o.By == f.By && statementOf(o) == statementOf(f) && o.Trouble == f.Trouble
+			return isRepeat && slices.ContainsFunc(a.Proof, func(q raftdiag.Quote) bool { return q.Position() == o.Pos })
+		})
+		if len(a.Proof) < maxProofs && !isAlike {
+			v.quoted = append(v.quoted, f)
+			q := v.Quote(f, note)
+			isReasonCutOff := strings.HasSuffix(q.Text, "…") && !strings.Contains(q.Text, f.Text)
+			if isReasonCutOff && (v.reasons[f.Trouble.String()] != nil || note == "") {
+				q.Says = phrase.Shorten(f.Text)
+			}
+			a.Proof = check.AddQuotes(check.AddQuotes(a.Proof, q), v.quoteException(f, q)...)
+		}
+	}
+}
+
+// addLastErrors quotes the first of the unexplained errors that immediately precede a crash. A signal or a nil dereference
+// gives no reason of its own.
+func (v *view) addLastErrors(a *raftdiag.Answer, crash *history.Fact) {
+	const within = 5 // lines
+	for _, s := range crash.By.Lines {
+		isAbove := s.Pos.Source == crash.Pos.Source && s.Pos.Line < crash.Pos.Line && crash.Pos.Line-s.Pos.Line <= within
+		if isAbove && history.SignOf(&s.Event) == raftdiag.UnknownError && s.Time >= crash.At-v.Timeouts(history.Around) {
+			a.Proof = check.AddQuotes(a.Proof, v.Quote(&history.Fact{Sighting: s, By: crash.By}, "just before the crash"))
+			return
+		}
+	}
+}
+
+// exceptionText finds the reason that the parser has taken from a Java stack trace.
+var exceptionText = regexp.MustCompile(`(?:^|: )(\w*(?:Exception|Error)\b.{0,40})`)
+
+// longestTrace is how many lines are searched for it.
+const longestTrace = 400
+
+// quoteException returns the stack trace line below q that holds the reason for a failure, unless q already shows it.
+func (v *view) quoteException(f *history.Fact, q raftdiag.Quote) []raftdiag.Quote {
+	found := exceptionText.FindStringSubmatch(f.Text)
+	isBelow := found != nil && !strings.HasSuffix(q.Text, "…") && !strings.Contains(q.Text, found[1])
+	if !isBelow || v.Options.Text == nil {
+		return nil
+	}
+	for line := q.Line + 1; line <= q.Line+longestTrace; line++ {
+		if text := v.Options.Text(raftdiag.Position{Source: q.Source, Line: line}); strings.Contains(text, found[1]) {
+			return []raftdiag.Quote{{Source: q.Source, Line: line, Text: text, Says: "the reason"}}
+		}
+	}
+	return nil
+}

@@ -1,0 +1,141 @@
+package conditions
+
+import (
+	"embed"
+	"slices"
+	"sync"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/serverlogs/history"
+	"github.com/raftdiag/raftdiag/internal/causes"
+	"github.com/raftdiag/raftdiag/internal/errclass"
+	"github.com/raftdiag/raftdiag/systems"
+)
+
+//go:embed *.yaml
+var files embed.FS
+
+// A signRow is a row of signs.yaml: the conditions that matching lines raise, and the signals that they emit (Shows).
+type signRow struct {
+	Signs   []string `yaml:"sign,required"`
+	Classes []string `yaml:"trouble"`
+	Whats   []string `yaml:"what"`
+	When    string   `yaml:"when"` // a key of tests
+	Raises  []string `yaml:"raises"`
+	Shows   []string `yaml:"shows"`
+	Until   []string `yaml:"until"`  // additional signals that clear the conditions that it raises
+	Lags    int      `yaml:"lags"`   // election timeouts for which such lines may continue after recovery
+	Proves  bool     `yaml:"proves"` // a single such line makes the condition count
+}
+
+// tests holds the predicates that a signRow can name in When.
+var tests = map[string]func(*history.History, *history.Fact) bool{
+	"lacks-entries": func(_ *history.History, f *history.Fact) bool {
+		needsLaterEntry := f.Commit > f.Last || !f.Has(raftdiag.HasCommit) && f.Index > f.Last
+		return f.Has(raftdiag.HasLast) && f.Trouble != raftdiag.Corrupted && needsLaterEntry
+	},
+	"lacks-hard-state": func(_ *history.History, f *history.Fact) bool {
+		return f.Has(raftdiag.HasTerm|raftdiag.HasCommit|raftdiag.HasLast) && f.Term == 0 && f.Commit == 0 && f.Last > 0
+	},
+	"loses-connection": func(_ *history.History, f *history.Fact) bool { return f.IsConnectionLoss() },
+	"outlasts-election": func(h *history.History, f *history.Fact) bool {
+		return raftdiag.Stamp(f.Duration) > h.Timeouts(history.Missed)
+	},
+	"is-brief":         (*history.History).IsBriefWait,
+	"outlasts-timeout": func(h *history.History, f *history.Fact) bool { return raftdiag.Stamp(f.Duration) > h.Timeout },
+	"names-storage": func(_ *history.History, f *history.Fact) bool {
+		return (f.Trouble == raftdiag.NoTrouble || f.Trouble == raftdiag.UnclearTrouble) && errclass.IsAboutStorage(f.Text)
+	},
+	"is-fatal": func(_ *history.History, f *history.Fact) bool {
+		return f.Symptom != nil && f.Symptom.Level == raftdiag.Fatal
+	},
+	"follows-nobody":  func(_ *history.History, f *history.Fact) bool { return f.View == history.NoView },
+	"knows-no-leader": func(_ *history.History, f *history.Fact) bool { return f.View == history.Leaderless },
+	"terms-without-leader": func(h *history.History, f *history.Fact) bool {
+		return history.ShowsLeaderlessTerms(f) || h.IsFutileCampaign(f)
+	},
+	"shows-newer-term": func(h *history.History, f *history.Fact) bool {
+		l := h.Groups[f.Group]
+		knowsLeadersTerm := l != nil && l.LastNamed != nil && l.LastNamed.Has(raftdiag.HasTerm)
+		return knowsLeadersTerm && f.Term > l.LastNamed.Term
+	},
+	"has-no-leader-yet": func(h *history.History, f *history.Fact) bool {
+		l := h.Groups[f.Group]
+		if l == nil {
+			return f.View == history.NoView
+		}
+		isTermUndecided := f.Type == raftdiag.MsgPreVote || l.LeaderOfTerm[f.Term] == nil
+		isAfterLastLeader := l.LastNamed == nil || f.Seq > l.LastNamed.Seq && f.At > l.LastNamed.End+h.Timeouts(history.AtOnce)
+		return f.View == history.NoView && isTermUndecided && isAfterLastLeader
+	},
+}
+
+func (r *signRow) fits(h *history.History, f *history.Fact) bool {
+	allows := func(list []string, value string) bool { return list == nil || slices.Contains(list, value) }
+	matches := allows(r.Classes, f.Trouble.String()) && allows(r.Whats, f.What())
+	return matches && (r.When == "" || tests[r.When](h, f))
+}
+
+// A reason is an error class. It refines the cause of the conditions that list its family in Takes.
+type reason = errclass.Class
+
+// reasonOf returns the reason in a line, or nil. A timeout implicates the network only if the line is about the network.
+func (t *tables) reasonOf(f *history.Fact) *reason {
+	isGenericError := f.Sign == raftdiag.UnknownError && f.What() != raftdiag.OwnSend || f.HasSign(raftdiag.Died, raftdiag.RequestFailed)
+	isVagueTimeout := f.Trouble == raftdiag.TimedOut && isGenericError && f.About == nil
+	if isVagueTimeout && !errclass.IsAboutNetwork(f.Text) {
+		return nil
+	}
+	return t.reasons[f.Trouble.String()]
+}
+
+// statedRank is the rank from which a reason names the fault itself, so that one line is enough.
+const statedRank = errclass.FaultRank
+
+// meaningOf returns the sentence and the first step of a cause that several logs show together.
+// The step is empty for a cause that only a condition can report.
+func meaningOf(cause string) systems.Meaning {
+	r := causes.Get(cause)
+	return systems.Meaning{Cause: cause, Says: r.MemberSentence(), Step: systems.FirstStep(r.Step)}
+}
+
+// sentences holds sentences.yaml, the texts that belong to no condition.
+type sentences struct {
+	States   map[string]string `yaml:"states"`
+	Unknown  map[string]string `yaml:"unknown"`
+	Matters  map[string]string `yaml:"matters"`
+	Step     systems.FirstStep `yaml:"step"`
+	Excluded systems.Meaning   `yaml:"excluded"`
+	Returned systems.Meaning   `yaml:"returned"`
+}
+
+// tables holds the decoded YAML files and the error classes.
+type tables struct {
+	signs   map[raftdiag.Sign][]*signRow
+	reasons map[string]*reason // by the name of the error class
+	sentences
+}
+
+var loadTables = sync.OnceValue(func() *tables {
+	t := &tables{signs: map[raftdiag.Sign][]*signRow{}}
+	var rows []signRow
+	for name, into := range map[string]any{"signs.yaml": &rows, "sentences.yaml": &t.sentences} {
+		content, _ := files.ReadFile(name)
+		if err := systems.Decode(name, content, into); err != nil {
+			panic(err) // the files are embedded, and tests load them
+		}
+	}
+	for i := range rows {
+		for _, name := range rows[i].Signs {
+			sign, _ := raftdiag.SignByName(name)
+			t.signs[sign] = append(t.signs[sign], &rows[i])
+		}
+	}
+	t.reasons = map[string]*reason{}
+	for i, class := range errclass.Table.Classes {
+		if class.Family != "" {
+			t.reasons[class.Name] = &errclass.Table.Classes[i]
+		}
+	}
+	return t
+})

@@ -1,0 +1,201 @@
+package serverlogs
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"slices"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/catalogue"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/members"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/serverlogs/conditions"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/serverlogs/history"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/serverlogs/patterns"
+	"github.com/raftdiag/raftdiag/internal/phrase"
+)
+
+// judgeCluster judges the groups of one cluster.
+func judgeCluster(h *history.History) []Result {
+	table := members.ReadLogs(h)
+	r := &groupBuilder{History: h, incidents: patterns.Explain(h, table), conditions: conditions.New(h, table, h.Options.Packs)}
+	out := r.buildGroups()
+	if len(out) > 0 {
+		out[0].Notes = append(out[0].Notes, h.Notes...)
+	}
+	return out
+}
+
+// A Result is a group of the report, with the result for the end of its logs.
+type Result struct {
+	raftdiag.Group
+	End *check.Result
+}
+
+// A groupBuilder builds the report's groups for one cluster.
+type groupBuilder struct {
+	*history.History
+	incidents  []*patterns.ExplainedIncident
+	conditions *conditions.Judge
+}
+
+// buildGroups returns the groups, worst first. Groups that are affected in the same way share one result, which records
+// their number.
+func (r *groupBuilder) buildGroups() []Result {
+	errorLines := map[string]int{}
+	for _, f := range r.Facts {
+		if f.Group != "" {
+			n := 0
+			if history.IsError[f.Sign] {
+				n = f.Times
+			}
+			errorLines[f.Group] += n
+		}
+	}
+	names := slices.Collect(maps.Keys(errorLines))
+	if r.Options.Groups != nil {
+		names = slices.DeleteFunc(names, func(n string) bool { return !slices.Contains(r.Options.Groups, n) })
+	}
+	if len(names) == 0 {
+		return []Result{r.buildGroup("")}
+	}
+	slices.Sort(names)
+	touched := map[string][]int{} // by group, the incidents that name it
+	for i, t := range r.incidents {
+		own := map[string]bool{}
+		for _, f := range t.Errors {
+			own[f.Group] = true
+		}
+		for _, s := range t.OutagesNear {
+			own[s.Group] = true
+		}
+		if own[""] {
+			continue // it concerns them all
+		}
+		for g := range own {
+			touched[g] = append(touched[g], i)
+		}
+	}
+	alike, row := map[string][]string{}, []string{}
+	since := map[string]raftdiag.Stamp{} // when a group that has no leader lost it
+	for _, n := range names {
+		stuck, _ := r.LeaderlessAtEnd(n)
+		leaderless := len(stuck) > 0
+		if leaderless {
+			since[n] = slices.MinFunc(stuck, func(a, b *history.Span) int { return cmp.Compare(a.From, b.From) }).From
+		}
+		key := fmt.Sprint(leaderless, touched[n])
+		if !leaderless {
+			key += r.conditions.Summarize(n)
+		}
+		if r.Options.Groups != nil {
+			key = n
+		}
+		if alike[key] == nil {
+			row = append(row, key)
+		}
+		alike[key] = append(alike[key], n)
+	}
+	var out []Result
+	for _, key := range row {
+		list := alike[key]
+		g := r.buildGroup(list[0])
+		// Another group may represent them better: the one that has been leaderless longest, or one that had an outage.
+		longest := slices.MinFunc(list, func(a, b string) int { return cmp.Compare(since[a], since[b]) })
+		for _, i := range []int{slices.Index(list, longest), slices.IndexFunc(list, r.hadOutage)} {
+			if i <= 0 {
+				continue
+			}
+			if other := r.buildGroup(list[i]); other.Verdict.Worse(g.Verdict) {
+				g, list[0], list[i] = other, list[i], list[0]
+			}
+		}
+		if n := len(list); n > 1 {
+			g.Alike = n
+			g.Summary = fmt.Sprintf("%s; %s are affected in the same way (--group NAME shows one)", g.Summary, phrase.CountOf(n, "group"))
+			for _, o := range list[1:min(n, 4)] {
+				g.Notes = append(g.Notes, raftdiag.Note{Name: "alike", Summary: "group " + o + ": same finding", Evidence: []raftdiag.Quote{}})
+			}
+		}
+		out = append(out, g)
+	}
+	slices.SortStableFunc(out, func(a, b Result) int {
+		switch {
+		case a.Verdict.Worse(b.Verdict):
+			return -1
+		case b.Verdict.Worse(a.Verdict):
+			return 1
+		}
+		return cmp.Compare(errorLines[b.Group.Group], errorLines[a.Group.Group])
+	})
+	return out
+}
+
+// hadOutage reports whether a group had an unplanned outage. A very recent one does not count while links are still failing,
+// since similar groups may be about to lose their leaders too.
+func (r *groupBuilder) hadOutage(group string) bool {
+	l := r.Groups[group]
+	return l != nil && slices.ContainsFunc(l.Outages, func(s *history.Span) bool {
+		return s.IsUnplanned && (r.End-s.To > r.Timeouts(history.Missed) ||
+			!slices.ContainsFunc(history.Between(r.Facts, r.End-r.Timeouts(history.Around), r.End), history.WithSign(history.LinkSigns...)))
+	})
+}
+
+// buildGroup returns the report of one group.
+func (r *groupBuilder) buildGroup(name string) Result {
+	group := check.NewGroup(name)
+	g := &group
+	voters, _ := r.Voters(name)
+	for _, m := range r.Members {
+		g.Nodes = append(g.Nodes, r.describeNode(m))
+		if slices.Contains(voters, m) {
+			g.Voters = append(g.Voters, m.Name)
+		}
+	}
+	g.Members = r.conditions.Table.OfGroup(name)
+	r.addLeaderships(g, name)
+	end := r.addEpisodes(g)
+	r.withdrawMembers(g, &end.Claim.Answer)
+	r.withdrawPeers(g, &end.Claim.Answer)
+	g.History = r.listHistory(g)
+	g.Notes = append(g.Notes, r.noteTwoLeaders(name)...)
+	if len(g.Episodes) > 0 {
+		g.Notes = append(g.Notes, r.noteCampaigner(name)...)
+	}
+	gaps := r.findGaps()
+	check.SumUp(g, r.describeLeaders(name), nil)
+	if !slices.ContainsFunc(g.Episodes, func(e raftdiag.Episode) bool { return e.Impact != raftdiag.NoImpact }) {
+		if len(g.Episodes) == 0 && len(g.Violations) == 0 {
+			g.Summary = "no fault found; Raft messages are not recorded at this log level, so no write can be traced"
+			if activity := r.describeLeaders(name); activity != "" {
+				g.Summary = activity + "; " + g.Summary
+			}
+			for _, b := range gaps {
+				g.Summary += "; " + b.Summary
+			}
+		}
+		for i := range g.Hypotheses {
+			f := &g.Hypotheses[i]
+			f.Verdict, f.Summary = raftdiag.Unknown,
+				"Raft messages are not recorded at this log level, and the other lines contain no evidence for it"
+			f.Missing, f.Ask = check.MissingMessages, check.AskMessages
+			if l := r.Groups[name]; f.Name == catalogue.NoLeader.Name && l != nil && l.Leader != nil {
+				f.Verdict, f.Summary, f.Missing, f.Ask = raftdiag.RuledOut, "there was a leader", []string{}, ""
+				continue
+			}
+			check.LeaveOpen(f, catalogue.Points[i], gaps)
+		}
+	}
+	return Result{group, end}
+}
+
+// findGaps returns a coverage gap for the members whose logs are missing, if any.
+func (r *groupBuilder) findGaps() []check.CoverageGap {
+	missing := generic.Filter(r.Members, func(m *history.Member) bool { return !m.HasLog() })
+	if len(missing) == 0 {
+		return nil
+	}
+	return []check.CoverageGap{check.NewLogGap(history.JoinNames(missing), catalogue.Points)}
+}

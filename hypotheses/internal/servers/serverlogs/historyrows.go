@@ -1,0 +1,113 @@
+package serverlogs
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/catalogue"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/serverlogs/history"
+	"github.com/raftdiag/raftdiag/internal/answer"
+	"github.com/raftdiag/raftdiag/internal/causes"
+	"github.com/raftdiag/raftdiag/internal/phrase"
+)
+
+// A tally aggregates events into one row per kind. The events of each kind must be added in time order.
+type tally []raftdiag.HistoryRow
+
+// add counts one occurrence, and returns its row. at is nil where the logs print no times.
+func (t *tally) add(kind string, isRoutine bool, at *string, line raftdiag.Where, nodes ...string) *raftdiag.HistoryRow {
+	i := slices.IndexFunc(*t, func(r raftdiag.HistoryRow) bool { return r.Kind == kind && r.IsRoutine == isRoutine })
+	if i < 0 {
+		i, *t = len(*t), append(*t, raftdiag.HistoryRow{Kind: kind, IsRoutine: isRoutine, First: at, Days: []raftdiag.DayCount{},
+			Nodes: []raftdiag.NodeCount{}})
+	}
+	row := &(*t)[i]
+	row.Count, row.Last, row.LastAt = row.Count+1, at, line
+	if at != nil {
+		day := phrase.ParseTime(at).UTC().Format(time.DateOnly)
+		if n := len(row.Days); n == 0 || row.Days[n-1].Day != day {
+			row.Days = append(row.Days, raftdiag.DayCount{Day: day})
+		}
+		row.Days[len(row.Days)-1].Count++
+	}
+	for _, node := range nodes {
+		k := slices.IndexFunc(row.Nodes, func(n raftdiag.NodeCount) bool { return n.Node == node })
+		if k < 0 {
+			k, row.Nodes = len(row.Nodes), append(row.Nodes, raftdiag.NodeCount{Node: node})
+		}
+		row.Nodes[k].Count++
+	}
+	return row
+}
+
+// listHistory returns the incidents and events of a group by kind, the newest first.
+func (r *groupBuilder) listHistory(g *raftdiag.Group) []raftdiag.HistoryRow {
+	var t tally
+	t.addIncidents(g, r.History)
+	l := r.Groups[g.Group]
+	// Not all systems log a transfer, so a few changes are routine unless the old leader was lost.
+	isUnplanned := func(c *history.LeaderChange) bool { return c.IsUnplanned }
+	isUnstable := l != nil && (len(l.Elections) >= history.Repeated || slices.ContainsFunc(l.Changes, isUnplanned))
+	add := func(kind string, f *history.Fact, m *history.Member) {
+		isRoutine := kind != raftdiag.KindLeaderChange || !isUnstable
+		t.add(kind, isRoutine, r.FormatStamp(f.At), raftdiag.Where{Source: f.Pos.Source, Line: f.Pos.Line}, m.Name)
+	}
+	if l != nil && !l.IsMixed {
+		for _, c := range l.ListSuccessions() {
+			if c.IsPlanned {
+				add(raftdiag.KindHandover, c.Line, c.Old)
+			} else {
+				add(raftdiag.KindLeaderChange, c.Line, c.Old)
+			}
+		}
+	}
+	r.EachRoutineEvent(add)
+	for i := range t {
+		row := &t[i]
+		slices.SortFunc(row.Nodes, func(a, b raftdiag.NodeCount) int { return cmp.Or(b.Count-a.Count, strings.Compare(a.Node, b.Node)) })
+		if doc, isCause := catalogue.Lookup(row.Kind); isCause && !row.IsRoutine {
+			var names []string
+			for _, n := range row.Nodes {
+				names = append(names, n.Node)
+			}
+			row.Says = answer.SayPastCause(g, doc.Name, names)
+		}
+	}
+	slices.SortStableFunc(t, func(a, b raftdiag.HistoryRow) int { return phrase.ParseTime(b.Last).Compare(phrase.ParseTime(a.Last)) })
+	return t
+}
+
+// addIncidents counts the episodes of a group by their first causes. A guess is not listed as a cause.
+// Outages are one kind, unless their cause is proven or is a node that is down.
+func (t *tally) addIncidents(g *raftdiag.Group, h *history.History) {
+	for _, e := range g.Episodes {
+		hasClearCause := len(e.Causes) > 0 && (e.Causes[0].Proven || causes.Has(e.Causes[0].Name, causes.NodeIsDown))
+		var row *raftdiag.HistoryRow
+		switch {
+		case e.StartAt == nil:
+			continue
+		case e.FailurePoint != nil && !hasClearCause:
+			row = t.add(raftdiag.KindOutage, false, e.Start, *e.StartAt)
+		case len(e.Causes) == 0 || e.Causes[0].Suggested:
+			row = t.add(raftdiag.KindIncident, false, e.Start, *e.StartAt)
+		default:
+			c := &e.Causes[0]
+			if row = t.add(c.Name, false, e.Start, *e.StartAt, c.Nodes...); !c.Proven {
+				row.Certainty = raftdiag.Likely
+			} else if row.Count == 1 {
+				row.Certainty = raftdiag.Proven
+			}
+		}
+		if e.Start == nil || e.End == nil {
+			continue
+		}
+		for _, s := range h.ListLeaderless(g.Group, phrase.DecodeStamp(e.Start), phrase.DecodeStamp(e.End)) {
+			if s.To-s.From > phrase.DecodeStamp(row.LeaderlessTo)-phrase.DecodeStamp(row.LeaderlessFrom) {
+				row.LeaderlessFrom, row.LeaderlessTo = h.FormatStamp(s.From), h.FormatStamp(s.To)
+			}
+		}
+	}
+}

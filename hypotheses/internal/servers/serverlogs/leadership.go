@@ -1,0 +1,139 @@
+package serverlogs
+
+import (
+	"fmt"
+	"slices"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/serverlogs/history"
+	"github.com/raftdiag/raftdiag/internal/phrase"
+)
+
+// addLeaderships fills the report's leadership table: who led when, and how each leadership ended.
+func (r *groupBuilder) addLeaderships(g *raftdiag.Group, name string) {
+	l := r.Groups[name]
+	if l == nil {
+		return
+	}
+	votes := r.votesByTerm(name)
+	for i, c := range l.Changes {
+		v := votes[c.Term]
+		row := raftdiag.TermRow{Term: uint64(c.Term), Leader: new(c.New.Name),
+			Candidates: append([]string{}, v.Candidates...), Grants: append([]string{}, v.Grants...),
+			Refusals: append([]string{}, v.Refusals...), Ended: "log end",
+			At: &raftdiag.Where{Source: c.Line.Pos.Source, Line: c.Line.Pos.Line}}
+		next := history.Forever
+		if i+1 < len(l.Changes) {
+			next, row.Ended = l.Changes[i+1].At, "another leader was elected"
+		}
+		ends := next
+		for _, s := range l.OutageIndex.Touching(c.At, next) {
+			if s.From >= c.At && s.OldLeader == c.New {
+				row.Ended, ends = describeEnd(s.First, c.New), s.From
+				break
+			}
+		}
+		if i+1 < len(l.Changes) && l.Changes[i+1].IsLearnedLate {
+			ends = l.Changes[i+1].LearnedAt
+		}
+		row.From, row.To = r.FormatStamp(c.At), r.FormatStamp(ends)
+		g.Ledgers.Leadership = append(g.Ledgers.Leadership, row)
+	}
+}
+
+// votesByTerm lists the candidates, grants and refusals of each term of a group.
+func (r *groupBuilder) votesByTerm(group string) map[raftdiag.Term]raftdiag.TermRow {
+	put := func(list *[]string, s string) {
+		if !slices.Contains(*list, s) {
+			*list = append(*list, s)
+		}
+	}
+	rows := map[raftdiag.Term]raftdiag.TermRow{}
+	for _, f := range r.Facts {
+		isOtherGroup := group != "" && f.Group != group
+		if isOtherGroup || !f.Has(raftdiag.HasTerm) || f.Term == 0 {
+			continue
+		}
+		row := rows[f.Term]
+		switch {
+		case f.Sign == raftdiag.VoteGranted && f.About != nil && f.Type != raftdiag.MsgPreVote:
+			put(&row.Grants, f.By.Name+" for "+f.About.Name)
+		case f.HasSign(raftdiag.VoteRefused, raftdiag.VoteIgnored) && f.About != nil:
+			put(&row.Refusals, f.By.Name+" refused "+f.About.Name)
+		case f.Sign == raftdiag.RoleTaken && f.Role == raftdiag.Candidate:
+			put(&row.Candidates, f.By.Name)
+		}
+		rows[f.Term] = row
+	}
+	return rows
+}
+
+func describeEnd(f *history.Fact, leader *history.Member) string {
+	switch {
+	case f.Sign == raftdiag.QuorumLost:
+		return "stepped down: lost contact with a majority"
+	case f.By == leader:
+		return "it stepped down"
+	}
+	return "the others lost contact with it"
+}
+
+// noteTwoLeaders returns a note for each leader that was unaware of its successor's election.
+func (r *groupBuilder) noteTwoLeaders(group string) []raftdiag.Note {
+	l := r.Groups[group]
+	if l == nil {
+		return nil
+	}
+	var list []raftdiag.Note
+	for _, c := range l.Changes {
+		if !c.IsLearnedLate {
+			continue
+		}
+		when := ""
+		if from, to := r.FormatStamp(c.At), r.FormatStamp(c.LearnedAt); from != nil && to != nil {
+			when = fmt.Sprintf(" from %s to %s", *from, *to)
+		}
+		list = append(list, raftdiag.Note{Name: "two-leaders-at-once", Evidence: []raftdiag.Quote{r.Quote(c.Line, "another leader is elected")},
+			Summary: fmt.Sprintf("%s still considered itself the leader%s while %s led a newer term; it could not commit anything",
+				c.Old, when, c.New)})
+	}
+	return list
+}
+
+// noteCampaigner returns a note if there were many campaigns, and one member started most of them.
+func (r *groupBuilder) noteCampaigner(group string) []raftdiag.Note {
+	all, most := 0, 0
+	var who *history.Member
+	var first *history.Fact
+	for _, m := range r.Members {
+		campaigns := generic.Filter(r.Campaigns[m.Index], func(f *history.Fact) bool { return f.Group == group })
+		n := history.CountLines(campaigns)
+		if all += n; n > most {
+			most, who, first = n, m, slices.MinFunc(campaigns, func(a, b *history.Fact) int { return a.Seq - b.Seq })
+		}
+	}
+	if all <= history.Repeated || 2*most <= all {
+		return nil
+	}
+	return []raftdiag.Note{{Name: "starts-elections", Evidence: []raftdiag.Quote{r.Quote(first, "its first election")},
+		Summary: fmt.Sprintf("%s starts %d of %s", who, most, phrase.CountOf(all, "election"))}}
+}
+
+// describeLeaders summarises the leadership history of a group.
+func (r *groupBuilder) describeLeaders(group string) string {
+	l := r.Groups[group]
+	if l == nil || l.Leader == nil {
+		return ""
+	}
+	leaders := 0
+	for i, c := range l.Changes {
+		if i == 0 || c.New != l.Changes[i-1].New {
+			leaders++
+		}
+	}
+	if leaders <= 1 {
+		return fmt.Sprintf("%s was the leader throughout", l.Leader)
+	}
+	return fmt.Sprintf("%d leaders, most recently %s", leaders, l.Leader)
+}

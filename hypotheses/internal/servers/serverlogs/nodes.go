@@ -1,0 +1,79 @@
+package serverlogs
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/serverlogs/history"
+	"github.com/raftdiag/raftdiag/internal/phrase"
+)
+
+func (r *groupBuilder) describeNode(m *history.Member) raftdiag.NodeState {
+	s := raftdiag.NodeState{Node: m.Name, Logged: m.HasLog(), Role: raftdiag.UnknownRole.String(), Also: []string{}, Sources: []string{}}
+	s.ZoneSeconds = int64(r.Zones[m.Name] / 1e9)
+	for _, f := range r.FactsBy[m.Index] {
+		if f.Has(raftdiag.HasTerm) && (s.Term == nil || uint64(f.Term) > *s.Term) {
+			s.Term = new(uint64(f.Term))
+		}
+		if f.Has(raftdiag.HasRole) && f.Sign == raftdiag.RoleTaken {
+			s.Role = f.Role.String()
+		}
+		if f.Has(raftdiag.HasCommit) && f.Symptom != nil && !f.HasSign(raftdiag.Died, raftdiag.EntriesLost) {
+			s.Commit = new(uint64(f.Commit))
+		}
+		noteIdentity(&s, f)
+	}
+	if start, _ := r.FindOutdatedEntry(m); start != nil { // commands need the address in its settings, not the stored one
+		noteIdentity(&s, start)
+	}
+	n := len(r.Runs[m.Index])
+	switch status := r.conditions.Table.StatusOf(m); {
+	case !m.HasLog():
+		s.Summary = "its log was not provided"
+	case status == raftdiag.MemberDown && r.conditions.Table.LoggedExit(m):
+		s.Summary = "its process crashed"
+	case status == raftdiag.MemberStopped:
+		s.Summary = "it was shut down"
+	case status == raftdiag.MemberDown:
+		s.Summary = "presumed down: its log ends without a shutdown message"
+	case status == raftdiag.MemberUnreachable:
+		s.Summary = "it is unreachable"
+	case status == raftdiag.MemberUnknown:
+		s.Summary = "no recent line shows whether it is running"
+	case n > 1:
+		s.Summary = fmt.Sprintf("running, after %s", phrase.CountOf(n-1, "restart"))
+	default:
+		s.Summary = "running"
+	}
+	if len(m.Aliases) > 1 {
+		s.Also = slices.DeleteFunc(slices.Clone(m.Aliases), func(w string) bool { return w == m.Name })
+	}
+	listed := map[string]bool{}
+	for _, log := range m.Logs {
+		for _, name := range append([]string{log.Source}, log.Later...) {
+			if !listed[name] {
+				listed[name], s.Sources = true, append(s.Sources, name)
+			}
+		}
+	}
+	return s
+}
+
+// noteIdentity records the ID, address and data directory that a line gives for its own node.
+func noteIdentity(s *raftdiag.NodeState, f *history.Fact) {
+	if f.Symptom == nil {
+		return
+	}
+	if dir := f.DataDir(); dir != "" {
+		s.DataDir = dir
+	} else if scheme, _, isURL := strings.Cut(strings.TrimLeft(f.What(), `["`), "://"); isURL && f.Sign == raftdiag.NamesItself {
+		s.PeerScheme = scheme
+	}
+	for _, word := range f.Symptom.Self {
+		if n := len(s.OwnWords); (n == 0 || s.OwnWords[n-1] != word) && history.KindOf(word) != history.WildcardAlias {
+			s.OwnWords = append(slices.DeleteFunc(s.OwnWords, func(w string) bool { return w == word }), word)
+		}
+	}
+}

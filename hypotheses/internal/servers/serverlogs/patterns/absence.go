@@ -1,0 +1,120 @@
+package patterns
+
+import (
+	"slices"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/serverlogs/history"
+)
+
+// An absence is a period in which a member is down.
+type absence struct {
+	m        *history.Member
+	from, to raftdiag.Stamp
+}
+
+// findDownAtOnce returns the largest subset of the given members that are down simultaneously.
+func (t *ExplainedIncident) findDownAtOnce(of []*history.Member) []*history.Member {
+	var list []absence
+	for _, m := range t.Down {
+		switch {
+		case !slices.Contains(of, m):
+		case !m.HasLog():
+			list = append(list, t.findReportedAbsences(m)...)
+		case t.overlapsOtherLog(m):
+			list = append(list, t.findLoggedAbsence(m)...)
+		}
+	}
+	var most []*history.Member
+	for _, x := range list {
+		var now []*history.Member
+		for _, a := range list {
+			if a.from <= x.from && a.to > x.from {
+				now = append(now, a.m)
+			}
+		}
+		if len(now) > len(most) {
+			most = now
+		}
+	}
+	return most
+}
+
+// findLoggedAbsence returns the period from when a member with a log goes missing until it restarts or is back. A log that
+// is merely silent, like that of a hung process, gives no absence. A member that restarted but is down in the member table
+// has a second absence from its last line on.
+func (t *ExplainedIncident) findLoggedAbsence(m *history.Member) []absence {
+	a := absence{m, history.Forever, history.Forever}
+	for _, f := range slices.Concat(t.LinesMissing(m), t.Observe(dies, m), t.Observe(stops, m)) {
+		a.from = min(a.from, f.At)
+	}
+	if a.from == history.Forever {
+		return nil
+	}
+	if later := history.Between(t.Runs[m.Index], a.from+1, history.Forever); len(later) > 0 {
+		if a.to = later[0].At; t.IsLast && t.table.StatusOf(m) == raftdiag.MemberDown {
+			return []absence{a, {m, m.LastLineAt(), history.Forever}}
+		}
+	} else if t.isBack(m) {
+		a.to = history.Latest(t.LinesMissing(m)).End
+	}
+	return []absence{a}
+}
+
+// isBack reports whether a member with a log runs after the last line that reports it missing,
+// and has logged neither an exit nor a shutdown. Such a member is never down at the end of an incident.
+func (c *Incident) isBack(m *history.Member) bool {
+	last := history.Latest(c.LinesMissing(m))
+	if last == nil || !m.HasLog() {
+		return false
+	}
+	return len(c.Observe(dies, m))+len(c.Observe(stops, m)) == 0 && c.RunsAfter(m, last)
+}
+
+// findReportedAbsences returns the absences of a member without a log. Each lasts until a peer connects to it or follows it. The
+// last one is cut short if a leader is elected afterwards, since nothing then shows that the member stayed down.
+func (t *ExplainedIncident) findReportedAbsences(m *history.Member) (list []absence) {
+	lost := t.LinesMissing(m)
+	for _, f := range lost {
+		if n := len(list); n > 0 && f.At < list[n-1].to {
+			continue
+		}
+		a := absence{m, f.At, history.Forever}
+		if later := history.Between(t.Reached[m.Index], f.End+1, history.Forever); len(later) > 0 {
+			a.to = later[0].At
+		}
+		list = append(list, a)
+	}
+	if n := len(list); n > 0 {
+		if last := lost[len(lost)-1].End; len(t.ChangesBetween(last+1, history.Forever)) > 0 {
+			list[n-1].to = min(list[n-1].to, last+t.Timeouts(history.Around))
+		}
+	}
+	return list
+}
+
+// overlapsOtherLog reports whether the log of m overlaps another log, or ends at most the incident's duration before it. If
+// any peers report m missing, only their logs count. Without an overlap, its clock is wrong or the logs are from different
+// days.
+func (t *ExplainedIncident) overlapsOtherLog(m *history.Member) bool {
+	who := t.Members
+	if lost := t.LinesMissing(m); len(lost) > 0 {
+		who = nil
+		for _, f := range lost {
+			who = append(who, f.By)
+		}
+	}
+	return slices.ContainsFunc(who, func(n *history.Member) bool {
+		return n != m && n.FirstLineAt()-m.LastLineAt() <= t.To-t.From && m.FirstLineAt() <= n.LastLineAt()
+	})
+}
+
+// mayBePresent reports whether, according to the member table, m may still be able to vote at the end.
+func (t *ExplainedIncident) mayBePresent(m *history.Member) bool {
+	return !t.table.StatusOf(m).IsAbsent()
+}
+
+// hasRunThroughout reports whether the member table has a member as running, and its log shows no restart.
+func (t *ExplainedIncident) hasRunThroughout(m *history.Member) bool {
+	return t.table.StatusOf(m) == raftdiag.MemberRunning && len(t.Runs[m.Index]) <= 1
+}

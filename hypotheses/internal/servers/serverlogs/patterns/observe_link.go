@@ -1,0 +1,481 @@
+package patterns
+
+import (
+	"net/netip"
+	"slices"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/serverlogs/history"
+)
+
+// Campaigns act as network probes: a vote request gets no response, a timely one, or one for an earlier term.
+
+var (
+	cutOff     = &observation{"it has no leader while others have one", seeCutOff}
+	neverJoins = &observation{"it has had no leader since it started, while the others have one, and it has no connection to them",
+		seeNeverJoining}
+	closesSince    = &observation{"its connections have closed since it last started", seeClosingSince}
+	losesPeers     = &observation{"it has lost contact with several peers", seeLostPeers}
+	othersLive     = &observation{"the peers that it cannot reach are still running", seeOthersLive}
+	heard          = &observation{"others receive its messages, but it has no leader", seeHeard}
+	onlyRefused    = &observation{"others reject its vote requests, and it hears from no leader", seeOnlyRefused}
+	unanswered     = &observation{"its vote requests get no response", seeUnanswered}
+	answered       = &observation{"others receive its vote requests, but it hears from no leader", seeAnswered}
+	halfAnswered   = &observation{"only some of its vote requests get a response", seeHalfAnswered}
+	ignored        = &observation{"others ignore its vote requests because they have an active leader", seeIgnored}
+	lateResponses  = &observation{"responses arrive after their requests have expired", seeLateResponses}
+	heardBetween   = &observation{"it regains contact with the leader and loses it again", seeHeardBetween}
+	hearsSuccessor = &observation{"it learns of its successor immediately, although it cannot reach any peer", seeSuccessor}
+	leftBehind     = &observation{"the others elected a new leader, and it learned of that late",
+		func(c *Incident, m *history.Member) []*history.Fact {
+			return c.OwnLines(m, func(f *history.Fact) bool { return m != nil && c.LateLosses[f] })
+		}}
+	splits = &observation{"all links between two parts of the cluster fail together, while those within each part keep working",
+		seeSplit}
+	timesOut     = observeLinkError("connections time out", raftdiag.TimedOut, raftdiag.NoRoute)
+	allLinksWeak = &observation{"every node loses contact with the others at times, but there is still a leader", seeAllLinksWeak}
+	linkFlaps    = &observation{"its connections fail and recover, and it has a leader in between", seeLinkFlapping}
+	foundAgain   = &observation{"a follower that lost contact with it later finds that it is still the leader", seeFoundAgain}
+	findsAgain   = &observation{"it loses and regains the leader, but the others do not", seeFindingAgain}
+	badTLS       = observeIdentity("certificate verification fails", raftdiag.TLSExpired,
+		raftdiag.TLSAuthority, raftdiag.TLSHost, raftdiag.TLSOther)
+	failsHandshakes = &observation{"TLS handshakes with it fail, for peers or clients", func(c *Incident, m *history.Member) []*history.Fact {
+		own := c.OwnLines(m, func(f *history.Fact) bool { return f.What() == raftdiag.AnyCaller })
+		if len(own) > 0 && slices.ContainsFunc(c.Errors, func(f *history.Fact) bool {
+			return f.HasTrouble(raftdiag.Refused, raftdiag.TimedOut, raftdiag.NoRoute, raftdiag.NameUnknown)
+		}) {
+			return nil // the links to peers fail before any handshake
+		}
+		return own
+	}}
+	badCluster     = observeIdentity("the cluster IDs differ", raftdiag.ClusterMismatch)
+	noAddress      = observeIdentity("no address is known for it", raftdiag.AddressUnknown)
+	otherNode      = observeIdentity("another node responds at its address", raftdiag.PeerMismatch)
+	routesToSender = &observation{"messages sent to it return to the sender", seeRoutingToSender}
+	atLoopback     = &observation{"its address is a loopback address, but that of the connecting node is not", seeLoopback}
+	movedBefore    = &observation{"its address was changed shortly before", seeMove}
+	badVoterKey    = &observation{"it rejects its entry in the voter set", func(c *Incident, m *history.Member) []*history.Fact {
+		return c.linesAbout(m, func(f *history.Fact) bool { return f.Sign == raftdiag.PeerRefuses && f.What() == "voter key" })
+	}}
+)
+
+// observeIdentity matches certificate, cluster ID and address errors, which only an operator can fix.
+func observeIdentity(text string, classes ...raftdiag.Trouble) *observation {
+	return &observation{text, func(c *Incident, m *history.Member) []*history.Fact { return c.identityLines(m, classes...) }}
+}
+
+func (c *Incident) identityLines(m *history.Member, classes ...raftdiag.Trouble) []*history.Fact {
+	return generic.Filter(c.attributedTo(m), func(f *history.Fact) bool {
+		preventsContact := history.IsLink[f.Sign] || history.IsRefusal[f.Sign] || f.HasSign(raftdiag.Died, raftdiag.JoinFailed)
+		return preventsContact && f.HasTrouble(classes...) && f.What() != raftdiag.AnyCaller
+	})
+}
+
+// seeRoutingToSender finds a node that cannot reach m and rejects a connection from itself: the address of m points at that
+// node.
+func seeRoutingToSender(c *Incident, m *history.Member) []*history.Fact {
+	misses := map[*history.Member]bool{}
+	for _, f := range c.linesAbout(m, history.WithSign(history.LinkSigns...)) {
+		misses[f.By] = true
+	}
+	if len(misses) == 0 {
+		return nil
+	}
+	return generic.Filter(c.Errors, func(f *history.Fact) bool {
+		return history.IsRefusal[f.Sign] && f.Trouble == raftdiag.PeerMismatch && f.About == f.By && misses[f.By]
+	})
+}
+
+// seeLoopback finds a node with a routable address that dials m at a loopback address, where nothing listens.
+func seeLoopback(c *Incident, m *history.Member) []*history.Fact {
+	if m == nil || !hasAddress(m, netip.Addr.IsLoopback) || hasAddress(m, netip.Addr.IsGlobalUnicast) {
+		return nil
+	}
+	return generic.Filter(c.Observe(refuses, m), func(f *history.Fact) bool {
+		return hasAddress(f.By, netip.Addr.IsGlobalUnicast) && !hasAddress(f.By, netip.Addr.IsLoopback)
+	})
+}
+
+func hasAddress(m *history.Member, is func(netip.Addr) bool) bool {
+	return slices.ContainsFunc(m.Aliases, func(w string) bool {
+		a, err := netip.ParseAddrPort(w)
+		return err == nil && is(a.Addr())
+	})
+}
+
+func seeCutOff(c *Incident, m *history.Member) []*history.Fact {
+	if m == nil {
+		return nil
+	}
+	var out []*history.Fact
+	for _, s := range c.isolated[m.Index] {
+		out = append(out, s.First)
+	}
+	return out
+}
+
+func seeNeverJoining(c *Incident, m *history.Member) []*history.Fact {
+	if !c.IsStillIsolated(m) || len(c.Runs[m.Index]) == 0 {
+		return nil
+	}
+	start := c.Runs[m.Index][len(c.Runs[m.Index])-1].At
+	lost := history.Between(c.Observe(cutOff, m), start, history.Forever)
+	if len(lost) == 0 || c.KnowsLeaderSince(m, start) {
+		return nil
+	}
+	isPeerTraffic := func(f *history.Fact) bool {
+		return history.IsLink[f.Sign] || history.IsRefusal[f.Sign] || f.Sign == raftdiag.LinkUp
+	}
+	if slices.ContainsFunc(history.Between(c.FactsBy[m.Index], lost[0].At, history.Forever), isPeerTraffic) ||
+		slices.ContainsFunc(history.Between(c.FactsAbout[m.Index], lost[0].At, c.ShutdownAt-1), isPeerTraffic) {
+		return nil
+	}
+	return lost
+}
+
+// seeClosingSince ignores connections that a restart closed, since a restart is also when addresses change.
+func seeClosingSince(c *Incident, m *history.Member) []*history.Fact {
+	if len(c.Observe(neverJoins, m)) > 0 {
+		return nil
+	}
+	return c.Observe(closes, m)
+}
+
+func seeLostPeers(c *Incident, m *history.Member) []*history.Fact {
+	list := generic.Filter(c.errorsOf[m], func(f *history.Fact) bool {
+		isOwnLinkError := f.By == m && f.About != nil && history.IsLink[f.Sign]
+		hasOtherCause := f.HasTrouble(raftdiag.Refused, raftdiag.Closed, raftdiag.Reset, raftdiag.NameUnknown) || history.IsIdentity[f.Trouble]
+		return isOwnLinkError && !hasOtherCause
+	})
+	if len(list) > 0 && slices.ContainsFunc(list, func(f *history.Fact) bool { return f.About != list[0].About }) {
+		return list
+	}
+	return nil
+}
+
+// seeOthersLive finds that the peers that m has lost keep logging. Without their logs, they might just as well be down.
+func seeOthersLive(c *Incident, m *history.Member) []*history.Fact {
+	return generic.Filter(c.Observe(losesPeers, m), func(f *history.Fact) bool { return f.About.LastLineAt() > f.At })
+}
+
+var isMessageOfPeer = history.WithSign(raftdiag.VoteIgnored, raftdiag.VoteRefused, raftdiag.VoteGranted, raftdiag.HigherTermSeen)
+
+// seeHeard finds that peers receive messages from m while it stays leaderless. A link that had recovered in both directions
+// would have given it a leader.
+func seeHeard(c *Incident, m *history.Member) []*history.Fact {
+	return generic.Filter(c.mentions(m, isMessageOfPeer), func(f *history.Fact) bool {
+		persists := func(s *history.Span) bool { return min(s.To, c.End)-f.At > c.Timeouts(history.Missed) }
+		return len(c.isolated[f.By.Index]) == 0 &&
+			slices.ContainsFunc(c.LeaderlessIndex[m.Index].Touching(f.At-c.Timeouts(history.Around), f.At), persists)
+	})
+}
+
+// seeOnlyRefused finds that m is repeatedly denied votes and stays leaderless, while no other member is: the voters hear
+// from a leader that m does not.
+func seeOnlyRefused(c *Incident, m *history.Member) []*history.Fact {
+	list := c.OwnLines(m, history.WithSign(raftdiag.VoteDenied))
+	if m == nil || history.CountEvents(list, c.Timeouts(history.AtOnce)) < 2 ||
+		!slices.ContainsFunc(c.LeaderlessIndex[m.Index].Touching(c.From, c.To), (*history.Span).IsOpen) {
+		return nil
+	}
+	for _, n := range c.Members {
+		if n != m && len(c.LeaderlessIndex[n.Index].Touching(list[0].At, list[len(list)-1].End)) > 0 {
+			return nil
+		}
+	}
+	return list
+}
+
+// seeHeardBetween finds that an isolated member regains a leader and loses it again, so some messages get through.
+func seeHeardBetween(c *Incident, m *history.Member) []*history.Fact {
+	if m == nil || len(c.isolated[m.Index]) == 0 {
+		return nil
+	}
+	var out []*history.Fact
+	last := map[string]*history.Span{}
+	knows := c.KnewLeaderAt[m.Index]
+	for _, s := range c.LeaderlessIndex[m.Index].Touching(c.From-c.Timeouts(history.Around), c.To) {
+		if len(knows) == 0 || s.From < knows[0] {
+			continue // still starting, so it has not lost a leader yet
+		}
+		if old := last[s.Group]; old != nil && old.Last != nil && !old.Last.BeginsRun {
+			out = append(out, old.Last)
+		}
+		last[s.Group] = s
+	}
+	return out
+}
+
+var isReaction = history.WithSign(raftdiag.VoteIgnored, raftdiag.VoteRefused, raftdiag.VoteGranted, raftdiag.VoteGot,
+	raftdiag.VoteDenied, raftdiag.HigherTermSeen, raftdiag.LowerTermIgnored)
+
+// isReactionTo reports whether f shows that a peer which is not isolated itself received a vote request of the candidate.
+func (c *Incident) isReactionTo(candidate *history.Member, f *history.Fact) bool {
+	if !isReaction(f) || !f.IsAboutPeer() {
+		return false
+	}
+	if f.By == candidate {
+		return f.HasSign(raftdiag.VoteGot, raftdiag.VoteDenied) && len(c.isolated[f.About.Index]) == 0
+	}
+	return f.About == candidate && len(c.isolated[f.By.Index]) == 0
+}
+
+// splitCampaigns divides the campaigns of m, or of all members if m is nil, by whether a peer reacted before the next one.
+func (c *Incident) splitCampaigns(m *history.Member) (yes, no []*history.Fact) {
+	who := c.Members
+	if m != nil {
+		who = []*history.Member{m}
+	}
+	for _, n := range who {
+		list := history.Between(c.Campaigns[n.Index], c.From-c.Timeouts(history.Around), c.To)
+		for i, f := range list {
+			end := f.At + 2*c.Timeout
+			if i+1 < len(list) {
+				end = min(end, list[i+1].At)
+			} else if c.End <= end {
+				continue // the logs end before a response is due
+			}
+			if slices.ContainsFunc(history.Between(c.Facts, f.At, end-1), func(x *history.Fact) bool { return c.isReactionTo(n, x) }) {
+				yes = append(yes, f)
+			} else {
+				no = append(no, f)
+			}
+		}
+	}
+	return yes, no
+}
+
+// isChance reports whether n out of all is few enough to be coincidence.
+func isChance(n, all int) bool { return float64(n) <= max(1, history.ChanceShare*float64(all)) }
+
+func seeUnanswered(c *Incident, m *history.Member) []*history.Fact {
+	if !c.ShowsVotes || m != nil && len(c.Observe(barred, m)) > 0 { // a node that may not campaign sends no requests
+		return nil
+	}
+	yes, no := c.splitCampaigns(m)
+	if len(no) >= 2 && isChance(len(yes), len(yes)+len(no)) {
+		return no
+	}
+	return nil
+}
+
+func seeAnswered(c *Incident, m *history.Member) []*history.Fact {
+	yes, no := c.splitCampaigns(m)
+	if len(yes) >= 2 && isChance(len(no), len(yes)+len(no)) && len(c.Observe(cutOff, m)) > 0 {
+		return yes
+	}
+	return nil
+}
+
+func seeHalfAnswered(c *Incident, m *history.Member) []*history.Fact {
+	yes, no := c.splitCampaigns(m)
+	if len(yes) == 1 && len(no) > 0 && yes[0].Seq > no[len(no)-1].Seq {
+		return nil // the link recovered before its last campaign
+	}
+	n := float64(len(yes) + len(no))
+	isMixed := float64(len(no)) > history.ChanceShare*n && float64(len(no)) < (1-history.ChanceShare)*n
+	if n > history.Repeated && isMixed && len(c.Observe(unanswered, m)) == 0 {
+		return no
+	}
+	return nil
+}
+
+func seeIgnored(c *Incident, m *history.Member) []*history.Fact {
+	return generic.Filter(c.errorsOf[m], func(f *history.Fact) bool { return f.Sign == raftdiag.VoteIgnored && f.About == m && m != nil })
+}
+
+func seeLateResponses(c *Incident, m *history.Member) []*history.Fact {
+	late := c.OwnLines(m, func(f *history.Fact) bool { // any node that was offline sends vote requests with an old term
+		return f.Sign == raftdiag.LowerTermIgnored && f.Type != raftdiag.MsgVote && f.Type != raftdiag.MsgPreVote
+	})
+	yes, no := c.splitCampaigns(m)
+	n := history.CountEvents(late, c.Timeouts(history.AtOnce))
+	if n >= history.Repeated && float64(n) >= history.ChanceShare*float64(len(yes)+len(no)) {
+		return late
+	}
+	return nil
+}
+
+// seeSuccessor finds a replaced leader that learns of its successor immediately: its inbound links work, although its
+// outbound links do not.
+func seeSuccessor(c *Incident, m *history.Member) []*history.Fact {
+	if m == nil {
+		return nil
+	}
+	var out []*history.Fact
+	for _, x := range c.changesNear() {
+		if x.Old != m || x.New == m || !x.IsUnplanned {
+			continue
+		}
+		for _, f := range history.Between(c.FactsBy[m.Index], x.At-c.Timeouts(history.AtOnce), x.At+c.Timeouts(history.AtOnce)) {
+			if f.About == x.New && f.HasSign(raftdiag.LeaderKnown, raftdiag.HigherTermSeen) {
+				out = append(out, f)
+			}
+		}
+	}
+	return out
+}
+
+// seeAllLinksWeak finds that every voter has too many failed links for any partition to leave a quorum, and yet there is a
+// leader. Some messages must therefore get through.
+func seeAllLinksWeak(c *Incident, _ *history.Member) []*history.Fact {
+	voters, size := c.Voters("")
+	list := generic.Filter(c.Errors, func(f *history.Fact) bool {
+		isUnexplainedLoss := f.Trouble == raftdiag.NoTrouble && !c.refused[f.About] // a peer that refuses connections has closed them itself
+		isSilentLoss := isUnexplainedLoss || f.Trouble == raftdiag.TimedOut
+		return history.IsLink[f.Sign] && f.About != nil && isSilentLoss
+	})
+	links, all := map[*history.Member]map[*history.Member]bool{}, history.Forever // all: since when every voter is affected
+	weak := func(m *history.Member) bool { return len(links[m]) >= c.Quorum("") }
+	for _, f := range list {
+		for _, p := range [][2]*history.Member{{f.By, f.About}, {f.About, f.By}} {
+			if links[p[0]] == nil {
+				links[p[0]] = map[*history.Member]bool{}
+			}
+			links[p[0]][p[1]] = true
+		}
+		if size >= history.Repeated && len(generic.Filter(voters, weak)) == size {
+			all = f.At
+			break
+		}
+	}
+	if all == history.Forever {
+		return nil
+	}
+	// A partition that heals leaves errors for a while after the next election.
+	until := list[len(list)-1].End - c.Timeouts(history.Missed)
+	outages := generic.Filter(c.OutagesNear, func(o *history.Span) bool { return o.Group == c.OutagesNear[0].Group })
+	if timeWithLeader := until - all - history.Covered(outages, all, until); timeWithLeader <= c.Timeouts(history.Around) {
+		return nil
+	}
+	return list
+}
+
+// A split is a moment at which all links between two parts of the voters are lost, in
+// both directions, and none within a part.
+type split struct {
+	minority []*history.Member
+	lines    []*history.Fact
+}
+
+// findSplits returns the splits of the incident.
+func (c *Incident) findSplits() (list []split) {
+	voters, size := c.Voters("")
+	if size < history.Repeated || len(voters) < size {
+		return nil
+	}
+	lost := generic.Filter(c.Errors, func(f *history.Fact) bool {
+		return f.Sign == raftdiag.LinkDown && f.About != nil && f.HasTrouble(raftdiag.NoTrouble, raftdiag.TimedOut, raftdiag.NoRoute)
+	})
+	for _, first := range history.FirstOfEach(lost, c.Timeouts(history.Missed)) {
+		lines := history.Between(lost, first.At, first.At+c.Timeouts(history.Missed))
+		isCut := map[[2]*history.Member]bool{}
+		for _, f := range lines {
+			isCut[[2]*history.Member{f.By, f.About}] = true
+		}
+		isFar := func(m *history.Member) bool { return isCut[[2]*history.Member{first.By, m}] }
+		isClean := slices.ContainsFunc(voters, isFar)
+		for _, a := range voters {
+			for _, b := range voters {
+				isClean = isClean && isCut[[2]*history.Member{a, b}] == (isFar(a) != isFar(b))
+			}
+		}
+		if isClean {
+			isFarSmaller := 2*len(generic.Filter(voters, isFar)) <= size
+			list = append(list, split{generic.Filter(voters, func(m *history.Member) bool { return isFar(m) == isFarSmaller }), lines})
+		}
+	}
+	return list
+}
+
+// seeSplit finds the splits that leave m in the minority, or all splits if m is nil. A single node's links also fail
+// together for other reasons, so a minority of one counts only if it happens to several nodes in turn.
+func seeSplit(c *Incident, m *history.Member) (out []*history.Fact) {
+	list := c.findSplits()
+	isInTurn := len(list) >= history.Repeated && slices.ContainsFunc(list, func(s split) bool { return s.minority[0] != list[0].minority[0] })
+	for _, s := range list {
+		isPartition := len(s.minority) > 1 || isInTurn
+		if isPartition && (m == nil || slices.Contains(s.minority, m)) {
+			out = append(out, generic.Filter(s.lines, func(f *history.Fact) bool { return m == nil || f.By == m })...)
+		}
+	}
+	return out
+}
+
+func seeLinkFlapping(c *Incident, m *history.Member) []*history.Fact {
+	if m == nil {
+		return nil
+	}
+	bad := history.FirstOfEach(generic.Filter(c.errorsOf[m], func(f *history.Fact) bool {
+		return history.IsLink[f.Sign] && f.HasTrouble(raftdiag.Closed, raftdiag.Reset, raftdiag.TimedOut)
+	}), c.Timeouts(history.Around))
+	if len(bad) < history.Repeated {
+		return nil
+	}
+	ups := generic.Filter(c.events, func(f *history.Fact) bool {
+		isReconnect := f.Sign == raftdiag.LinkUp && (f.By == m || f.About == m)
+		staysLeaderless := func(s *history.Span) bool { return s.From < f.At && s.To > f.At+c.Timeout }
+		return isReconnect && !slices.ContainsFunc(c.LeaderlessIndex[m.Index].Touching(f.At, f.At), staysLeaderless)
+	})
+	var out []*history.Fact
+	for i := 1; i < len(bad); i++ {
+		if up := history.Between(ups, bad[i-1].At+1, bad[i].At-1); len(up) > 0 {
+			out = append(out, bad[i-1])
+		}
+	}
+	if len(out) >= history.Repeated {
+		return out
+	}
+	return nil
+}
+
+func seeFindingAgain(c *Incident, m *history.Member) []*history.Fact {
+	if m == nil {
+		return nil
+	}
+	by := map[string][]*history.Fact{}
+	var most []*history.Fact
+	for _, s := range c.LeaderlessIndex[m.Index].Touching(c.From-c.Timeouts(history.Around), c.To+c.Timeouts(history.Around)) {
+		if s.IsOpen() || slices.ContainsFunc(c.Groups[s.Group].OutageIndex.Touching(s.From, s.From+c.Timeout), func(o *history.Span) bool {
+			return o.From-c.Timeout < s.From && s.From < min(o.To, c.End)
+		}) {
+			continue
+		}
+		by[s.Group] = append(by[s.Group], s.First)
+		if len(by[s.Group]) > len(most) {
+			most = by[s.Group]
+		}
+	}
+	return most
+}
+
+// seeFoundAgain finds a follower that loses the leader m and soon follows it again. That shows that m is running, although
+// its log is missing.
+func seeFoundAgain(c *Incident, m *history.Member) []*history.Fact {
+	if m == nil || m.HasLog() {
+		return nil
+	}
+	return generic.Filter(c.mentions(m, (*history.Fact).NamesLostLeader), func(f *history.Fact) bool {
+		return slices.ContainsFunc(history.Between(c.FactsBy[f.By.Index], f.At, f.At+c.Timeouts(history.Missed)), func(x *history.Fact) bool {
+			return x.Seq > f.Seq && x.View == history.KnowsLeader && x.About == m
+		})
+	})
+}
+
+// seeMove finds an address change of m shortly before the incident. For the whole group, the voters that kept their
+// addresses must be fewer than a quorum.
+func seeMove(c *Incident, m *history.Member) []*history.Fact {
+	if len(seeDuplicates(c, m)) > 0 {
+		return nil // the other address is that of a second process with its ID
+	}
+	if m == nil {
+		voters, size := c.Voters("")
+		moved := generic.Filter(voters, func(v *history.Member) bool { return len(seeMove(c, v)) > 0 })
+		if len(moved) == 0 || size-len(moved) >= c.Quorum("") {
+			return nil
+		}
+		m = moved[0]
+	}
+	return generic.Filter(c.AddressChanges[m], func(f *history.Fact) bool { return c.From-c.Timeouts(history.Quiet) < f.At && f.At <= c.To })
+}

@@ -1,0 +1,284 @@
+package patterns
+
+import (
+	"slices"
+	"sort"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/serverlogs/history"
+)
+
+var (
+	dies          = &observation{"its process exited with an error", seeDeath}
+	diesAtStart   = &observation{"it crashed during startup", seeDeathAtStart}
+	stops         = &observation{"it was shut down and not restarted", seeStop}
+	restarts      = &observation{"its process restarted", seeRestarts}
+	refuses       = observeLinkError("connections to it are refused", raftdiag.Refused)
+	closes        = observeLinkError("its connections closed", raftdiag.Closed, raftdiag.Reset)
+	unheard       = &observation{"others have lost contact with it", seeUnheard}
+	unresolvable  = observeLinkError("its host name does not resolve", raftdiag.NameUnknown)
+	logEnds       = &observation{"others lose contact with it, and its log ends without a shutdown message", seeLogEnd}
+	silent        = &observation{"others have lost contact with it, and its own log is missing", seeSilence}
+	keepsRunning  = &observation{"its process keeps running throughout", seeRunning}
+	isFrozen      = &observation{"no peer hears from it, and its own log shows no elections, although it would record them", seeFrozen}
+	othersFrozen  = &observation{"the other nodes' logs show no elections, although there is no leader", seeOthersFrozen}
+	resumes       = &observation{"it resumes after a long pause and reports that it is late", seeResuming}
+	runsLate      = &observation{"it reports that it is running late", seeLateness}
+	runsTwice     = &observation{"two processes run under its name at the same time", seeDuplicates}
+	measuresPause = &observation{"it measured a pause of its process or machine", func(c *Incident, m *history.Member) []*history.Fact {
+		return generic.Filter(c.Observe(runsLate, m), func(f *history.Fact) bool { return f.What() == raftdiag.MeasuredPause })
+	}}
+	notListed = &observation{"its peers deny it their votes as a non-member", func(c *Incident, m *history.Member) []*history.Fact {
+		return c.mentions(m, func(f *history.Fact) bool {
+			return f.Sign == raftdiag.VoteRefused && f.What() == raftdiag.NotInConfiguration
+		})
+	}}
+	removed      = &observation{"it is no longer a member", seeRemoval}
+	removedLater = &observation{"the others removed it after losing contact with it", seeRemovalLater}
+)
+
+func seeDeath(c *Incident, m *history.Member) []*history.Fact {
+	return c.OwnLines(m, func(f *history.Fact) bool { return f.Sign == raftdiag.Died && f.Trouble != raftdiag.PeerRemoved })
+}
+
+func seeDeathAtStart(c *Incident, m *history.Member) []*history.Fact {
+	if m == nil {
+		return nil
+	}
+	runs := c.Runs[m.Index]
+	return generic.Filter(c.Observe(dies, m), func(f *history.Fact) bool {
+		i := sort.Search(len(runs), func(i int) bool { return runs[i].At > f.At })
+		return i > 0 && f.At-runs[i-1].At < c.Timeouts(history.Missed)
+	})
+}
+
+func seeStop(c *Incident, m *history.Member) []*history.Fact {
+	if m == nil || c.FinalStop[m.Index] == nil || c.StartsAgain(m, c.FinalStop[m.Index].At) {
+		return nil
+	}
+	if f := c.FinalStop[m.Index]; c.From-c.Timeouts(history.Quiet) < f.At && f.At < min(c.ShutdownAt, c.To+c.Timeouts(history.Around)) {
+		return []*history.Fact{f}
+	}
+	return nil
+}
+
+// seeRestarts ignores a member that stays isolated after its restart, since that has another cause.
+func seeRestarts(c *Incident, m *history.Member) []*history.Fact {
+	if len(seeNeverJoining(c, m)) > 0 {
+		return nil
+	}
+	return c.OwnLines(m, history.WithSign(raftdiag.StartedUp))
+}
+
+// seeUnheard finds link errors that show no response from m. Losing m as leader counts too, unless it is regained
+// immediately.
+func seeUnheard(c *Incident, m *history.Member) []*history.Fact {
+	return c.linesAbout(m, func(f *history.Fact) bool {
+		if history.IsLink[f.Sign] {
+			return f.HasTrouble(raftdiag.TimedOut, raftdiag.NoRoute, raftdiag.NoTrouble, raftdiag.UnclearTrouble, raftdiag.Unavailable)
+		}
+		return f.Sign == raftdiag.LeaderLost &&
+			!slices.ContainsFunc(history.Between(c.FactsBy[f.By.Index], f.At, f.At+c.Timeouts(history.AtOnce)), func(x *history.Fact) bool {
+				return x.About == f.About && x.View == history.KnowsLeader
+			})
+	})
+}
+
+// LinesMissing returns all lines in which peers fail to reach m, in order.
+func (c *Incident) LinesMissing(m *history.Member) []*history.Fact {
+	list := slices.Concat(c.Observe(refuses, m), c.Observe(closes, m), c.Observe(unheard, m), c.Observe(unresolvable, m))
+	slices.SortFunc(list, func(a, b *history.Fact) int { return a.Seq - b.Seq })
+	return list
+}
+
+// seeLateness finds that a member is late with its own work. A warning about a step that
+// took far less than an election timeout is no sign of that.
+func seeLateness(c *Incident, m *history.Member) []*history.Fact {
+	return c.OwnLines(m, func(f *history.Fact) bool {
+		isBrief := f.Sign == raftdiag.LoopSlow && f.Has(raftdiag.HasDuration) && raftdiag.Stamp(f.Duration) < c.Timeouts(history.AtOnce)
+		return f.HasSign(raftdiag.HeartbeatLate, raftdiag.LoopSlow, raftdiag.Overload) && !isBrief
+	})
+}
+
+func seeLogEnd(c *Incident, m *history.Member) []*history.Fact {
+	if m == nil {
+		return nil
+	}
+	if lost := c.LinesMissing(m); len(lost) > 0 && c.hasFallenSilent(m) {
+		return lost
+	}
+	if lost := c.Observe(closes, m); c.hasDroppedOut(m, lost) {
+		return lost
+	}
+	if list := c.Observe(isFrozen, m); len(list) > 0 && m.LastLineAt() < list[0].At+c.Timeouts(history.Around) {
+		return list
+	}
+	return nil
+}
+
+// hasDroppedOut reports whether the connections to m close permanently and its own log, which normally records link changes,
+// ends there. Some systems log a closed connection only once, so this takes either several peers or one that keeps logging.
+func (c *Incident) hasDroppedOut(m *history.Member, closed []*history.Fact) bool {
+	if len(closed) == 0 || !c.IsAligned || c.FinalStop[m.Index] != nil {
+		return false
+	}
+	first := closed[0]
+	if m.LastLineAt() > first.At || !slices.ContainsFunc(c.FactsBy[m.Index], history.IsAboutLink) || c.IsConnectedSince(m, first.At) {
+		return false
+	}
+	return slices.ContainsFunc(closed, func(f *history.Fact) bool { return f.By != first.By }) ||
+		first.IsConnectionLoss() && first.By.LastLineAt() > first.At+c.Timeouts(history.Missed)
+}
+
+func seeSilence(c *Incident, m *history.Member) []*history.Fact {
+	if m == nil || m.HasLog() || len(c.Observe(refuses, m)) > 0 {
+		return nil
+	}
+	lost := c.Observe(unheard, m)
+	closed := generic.Filter(c.Observe(closes, m), (*history.Fact).IsConnectionLoss)
+	if len(lost) == 0 && len(closed) > 0 && !c.IsConnectedSince(m, closed[len(closed)-1].At) {
+		return closed
+	}
+	if n := len(lost); n > 0 && slices.ContainsFunc(history.Between(c.FactsAbout[m.Index], lost[0].At,
+		lost[n-1].End+c.Timeouts(history.Around)), history.WithSign(raftdiag.VoteIgnored)) {
+		return nil // it is running, since it campaigns
+	}
+	return lost
+}
+
+func seeRunning(c *Incident, m *history.Member) []*history.Fact {
+	if m == nil || !m.HasLog() {
+		return nil
+	}
+	if stop := c.FinalStop[m.Index]; stop != nil && stop.At < c.ShutdownAt || len(c.Observe(dies, m)) > 0 {
+		return nil
+	}
+	runs := c.Runs[m.Index]
+	return generic.Filter(c.Observe(refuses, m), func(f *history.Fact) bool {
+		next, ok := m.NextLineAt(f.At)
+		if !ok || m.FirstLineAt() > f.At {
+			return false
+		}
+		i := sort.Search(len(runs), func(i int) bool { return runs[i].At > f.At })
+		if i > 0 && f.End-runs[i-1].At < c.Timeouts(history.Missed) && c.StartsAgain(m, c.From) {
+			return false // a restarted process does not listen at once
+		}
+		if i == len(runs) {
+			return true
+		}
+		// A JVM logs a few unrelated lines in the seconds before its start line.
+		isLoading := runs[i].At-next < c.Timeouts(history.Missed) && len(history.Between(c.FactsBy[m.Index], f.At, runs[i].At-1)) == 0
+		return !isLoading && runs[i].At > next+c.Timeouts(history.AtOnce)
+	})
+}
+
+// seeFrozen finds that m was unreachable, or the group leaderless, for long enough that m should have campaigned, and
+// yet its log shows no campaign.
+func seeFrozen(c *Incident, m *history.Member) []*history.Fact {
+	showsCampaigns := slices.ContainsFunc(c.Campaigns, func(l []*history.Fact) bool { return len(l) > 0 })
+	if m == nil || !m.HasLog() || !c.IsAligned || !showsCampaigns {
+		return nil
+	}
+	quietFrom := func(from, to raftdiag.Stamp) bool {
+		facts := history.Between(c.FactsBy[m.Index], from-c.Timeouts(history.Missed), to)
+		lastLed := generic.LastIndex(facts, func(f *history.Fact) bool { return f.At <= from && f.View == history.KnowsLeader })
+		facts = facts[lastLed+1:] // anything from before it found its leader is resolved
+		return !slices.ContainsFunc(facts, func(f *history.Fact) bool {
+			return f.At < to && (f.View == history.Leaderless || f.HasSign(raftdiag.StartedUp, raftdiag.Died, raftdiag.ShuttingDown))
+		})
+	}
+	lost := c.LinesMissing(m)
+	if n := len(lost); n > 0 && slices.ContainsFunc(history.Between(c.FactsBy[m.Index], lost[0].At+c.Timeouts(history.Around),
+		lost[n-1].End-c.Timeouts(history.Around)), history.IsAboutLink) {
+		return nil // it keeps logging while it is unreachable
+	}
+	if slices.ContainsFunc(c.OutagesNear, func(o *history.Span) bool {
+		return o.OldLeader == m && c.ActiveUntil()-o.From <= c.Timeouts(history.Missed+2)
+	}) {
+		return nil // a leader first waits for its followers, then steps down, then waits as they do
+	}
+	isMissing := len(lost) > 0 && (history.CountLines(lost) > 1 || m.LastLineAt() < lost[0].At)
+	if isMissing && quietFrom(lost[0].At-c.Timeout, lost[len(lost)-1].End+c.Timeout) {
+		return lost
+	}
+	for _, o := range c.OutagesNear {
+		to := min(o.To, c.ActiveUntil()) - c.Timeouts(history.Around)
+		shouldCampaign := len(lost) > 0 || to-o.From > c.Timeouts(history.Missed)
+		if shouldCampaign && slices.Contains(c.Errors, o.First) && quietFrom(o.From, to) {
+			return []*history.Fact{o.First}
+		}
+	}
+	return nil
+}
+
+// seeOthersFrozen finds that a majority of voters other than m appear frozen, which clears m.
+func seeOthersFrozen(c *Incident, m *history.Member) []*history.Fact {
+	voters, size := c.Voters("")
+	if c.frozen == nil {
+		c.frozen = append([]*history.Member{}, generic.Filter(voters, func(o *history.Member) bool {
+			return o.HasLog() && len(c.Observe(isFrozen, o)) > 0
+		})...)
+	}
+	if others := generic.Filter(c.frozen, func(o *history.Member) bool { return o != m }); len(others) > size/2 {
+		return c.Observe(isFrozen, others[0])
+	}
+	return nil
+}
+
+// seeResuming finds that the log of m resumes long after peers lost it, beginning with late timers or with connections that
+// the peers have dropped.
+func seeResuming(c *Incident, m *history.Member) []*history.Fact {
+	lost := c.LinesMissing(m)
+	coversLoss := m != nil && len(lost) > 0 && m.FirstLineAt() <= lost[0].At
+	if !coversLoss || !c.HasStamps {
+		return nil
+	}
+	next, ok := m.NextLineAt(lost[0].At)
+	if !ok || next-lost[0].At <= c.Timeouts(history.Missed) {
+		return nil
+	}
+	after := history.Between(c.FactsBy[m.Index], next, next+c.Timeouts(history.AtOnce))
+	late := slices.ContainsFunc(after, func(f *history.Fact) bool {
+		return f.HasSign(raftdiag.HeartbeatLate, raftdiag.LoopSlow, raftdiag.QuorumLost, raftdiag.LeaderLost) ||
+			f.HasTrouble(raftdiag.Closed, raftdiag.Reset)
+	})
+	if !late || slices.ContainsFunc(after, history.WithSign(raftdiag.StartedUp)) {
+		return nil
+	}
+	return after[:1]
+}
+
+// seeDuplicates finds two concurrent processes with the ID of m.
+func seeDuplicates(c *Incident, m *history.Member) []*history.Fact {
+	if m == nil {
+		return nil
+	}
+	for _, d := range c.Duplicates {
+		if m.HasAlias(d.ID) {
+			if facts := c.FactsBy[m.Index]; len(facts) > 0 {
+				return facts[:1]
+			}
+		}
+	}
+	return nil
+}
+
+func seeRemoval(c *Incident, m *history.Member) []*history.Fact {
+	removals := c.linesAbout(m, history.WithSign(raftdiag.MemberRemoved))
+	if len(c.Observe(removedLater, m)) > 0 {
+		removals = nil
+	}
+	return slices.Concat(c.OwnLines(m, history.WithSign(raftdiag.SelfRemoved)), removals, c.identityLines(m, raftdiag.PeerRemoved))
+}
+
+// seeRemovalLater finds that m was removed after it became unreachable, as Consul's autopilot does. The removal is then an
+// effect, not the cause.
+func seeRemovalLater(c *Incident, m *history.Member) []*history.Fact {
+	removals, lost := c.linesAbout(m, history.WithSign(raftdiag.MemberRemoved)), c.LinesMissing(m)
+	if len(removals) == 0 || len(c.OwnLines(m, history.WithSign(raftdiag.SelfRemoved))) > 0 ||
+		len(history.Between(lost, removals[0].At-c.Timeouts(history.Quiet), removals[0].At-c.Timeouts(history.Around))) == 0 {
+		return nil
+	}
+	return removals
+}

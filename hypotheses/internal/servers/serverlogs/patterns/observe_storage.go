@@ -1,0 +1,74 @@
+package patterns
+
+import (
+	"slices"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/serverlogs/history"
+)
+
+var (
+	writesSlowly  = observeOwnSign("its disk writes are slow", raftdiag.DiskSlow, raftdiag.AppendSlow)
+	appliesSlowly = observeOwnSign("applying entries is slow", raftdiag.ApplySlow)
+	cannotApply   = observeOwnSign("its state machine fails", raftdiag.ApplyBroken)
+	appliesBehind = observeOwnSign("its applied index lags behind the commit index", raftdiag.ApplyBehind) // also normal at startup
+	noSpace       = observeOwnError("its disk is full", raftdiag.DiskFull)
+	diskFails     = observeOwnError("its disk returns errors", raftdiag.DiskBroken, raftdiag.PermissionDenied)
+	dataCorrupt   = observeOwnError("its data fails an integrity check", raftdiag.Corrupted)
+	appendsWait   = &observation{"appends to it time out, but its leader reports no missed heartbeat", seeWaitingAppends}
+	overQuota     = observeOwnSign("the space quota is exceeded", raftdiag.QuotaExceeded)
+	losesData     = &observation{"entries that it had acknowledged are lost", seeLostData}
+)
+
+func seeLostData(c *Incident, m *history.Member) []*history.Fact {
+	return slices.Concat(
+		c.OwnLines(m, func(f *history.Fact) bool {
+			isTruncation := f.What() == "cut to what can be read" // it may remove only a torn write, which was never acknowledged
+			return f.Sign == raftdiag.EntriesLost && !isTruncation
+		}),
+		c.OwnLines(m, func(f *history.Fact) bool {
+			hasEmptyLog := f.Has(raftdiag.HasIndex|raftdiag.HasTerm) && f.Index == 0
+			return f.Sign == raftdiag.CampaignBegun && hasEmptyLog && f.Term > history.Repeated && hadEntries(c, f)
+		}),
+		c.OwnLines(m, func(f *history.Fact) bool {
+			endsBeforeCommit := f.Has(raftdiag.HasLast|raftdiag.HasCommit) && f.Last < f.Commit
+			return f.HasSign(raftdiag.Died, raftdiag.JoinFailed) && (f.What() == "bootstrapped before" || endsBeforeCommit)
+		}))
+}
+
+// hadEntries reports whether an earlier line of f's node shows entries in its log. A high term does not: it also rises in a
+// node that has never heard from a leader.
+func hadEntries(c *Incident, f *history.Fact) bool {
+	return slices.ContainsFunc(history.Between(c.FactsBy[f.By.Index], 0, f.At), func(o *history.Fact) bool {
+		showsOwnLog := o.HasSign(raftdiag.StartedUp, raftdiag.VoteGranted, raftdiag.VoteRefused) && o.Last > 0
+		return o.Group == f.Group && (showsOwnLog || o.Sign == raftdiag.CampaignBegun && o.Index > 0)
+	})
+}
+
+// seeWaitingAppends finds that appends to m time out while heartbeats, which need no disk access, succeed. The leader's log
+// must include its election, to show that no heartbeat failed.
+func seeWaitingAppends(c *Incident, m *history.Member) []*history.Fact {
+	if m == nil {
+		return nil
+	}
+	waits := func(f *history.Fact) bool {
+		return f.Sign == raftdiag.LinkDown && f.What() == "append" && f.Trouble == raftdiag.TimedOut
+	}
+	list := c.mentions(m, waits)
+	if len(list) == 0 {
+		return nil
+	}
+	facts, roles := c.FactsBy[list[0].By.Index], history.Between(c.Roles[list[0].By.Index], 0, list[0].At)
+	if len(roles) == 0 || roles[len(roles)-1].View != history.Leads {
+		return nil
+	}
+	since := max(roles[len(roles)-1].At, list[0].At-c.Timeouts(history.Quiet))
+	if slices.ContainsFunc(history.Between(facts, since, c.To), func(f *history.Fact) bool {
+		stepsDown := f.View == history.Leaderless || f.View == history.Yields
+		missesHeartbeat := f.Sign == raftdiag.ContactLost || f.Sign == raftdiag.LinkDown && f.What() == "heartbeat"
+		return stepsDown || f.About == m && missesHeartbeat
+	}) {
+		return nil
+	}
+	return list
+}

@@ -1,0 +1,226 @@
+package patterns
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/catalogue"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/serverlogs/history"
+)
+
+// An Outcome is the effect of an incident on one group.
+type Outcome struct {
+	Point     *catalogue.Hypothesis
+	Outages   []*history.Span
+	Dead      []*history.Member // the voters that are down, if that leaves no quorum
+	IsBlocked bool              // writes were blocked for longer than an election takes
+	IsOngoing bool              // the incident lasts to the end of the logs
+
+	IsUncertain bool   // the logs do not show whether writes succeeded
+	Summary     string // set if the outages alone do not describe the incident
+
+	Cause []raftdiag.Cause // the one that the conditions find, if any; it comes first
+}
+
+// Join merges into o the result for the end of the logs, and the outages that last until then.
+func (o *Outcome) Join(end *check.Result, isOngoing bool, outages []*history.Span) {
+	if o.Point != nil && o.IsOngoing && o.IsBlocked {
+		return
+	}
+	o.IsOngoing, o.IsBlocked = o.IsOngoing || isOngoing, o.IsBlocked || end.State == check.Down
+	if end.State != check.Impaired {
+		o.IsUncertain, o.Summary = true, end.Says
+	}
+	o.Outages, o.Point = append(o.Outages, outages...), cmp.Or(o.Point, end.Point())
+}
+
+// OutcomeFor returns the effect of the incident on a group, or on the whole system if group is empty.
+func (t *ExplainedIncident) OutcomeFor(group string) Outcome {
+	var o Outcome
+	for _, s := range t.OutagesNear {
+		switch {
+		case !s.IsUnplanned || !s.Concerns(group) || !t.isSurelyUnplanned(s):
+		case t.IsLostAtEnd(s):
+			o.IsOngoing, o.IsUncertain = true, true
+			o.Summary = "the leader was lost at the end of the logs, which do not show whether a new one was elected"
+		case !t.IsAligned && !s.IsOpen() && !t.HasRepeatedCampaigns(s):
+			o.IsUncertain, o.Summary = true, "the leader changed, and logs without timestamps do not show how long that took"
+		case t.HasLedThroughout(s):
+			o.IsUncertain, o.Summary = true, "a quorum lost contact with the leader, which kept its term"
+		case t.isBriefElection(s):
+			o.IsUncertain = o.IsUncertain || s.First.Sign == raftdiag.QuorumLost
+		default:
+			o.Outages = append(o.Outages, s)
+			o.IsOngoing = o.IsOngoing || s.IsOpen()
+			o.IsBlocked = o.IsBlocked || s.IsOpen() || s.To-s.From > t.Timeouts(history.Missed)
+		}
+	}
+	voters, _ := t.Voters(group)
+	if dead := t.findDownAtOnce(voters); t.breaksQuorum(group, dead, o.IsBlocked) {
+		o.Dead = dead
+	}
+	isBriefQuorumLoss := !o.IsBlocked && len(o.Outages) == 1 && o.Outages[0].First.Sign == raftdiag.QuorumLost
+	switch {
+	case len(o.Dead) > 0:
+		o.Point, o.IsBlocked = catalogue.NoQuorum, true
+		o.IsOngoing = o.IsOngoing || t.IsLast && !t.hasQuorumReturned(group, o.Dead)
+	case isBriefQuorumLoss && t.campaignsWhileRefused(o.Outages[0].OldLeader):
+		o.Point = catalogue.NoDelivery // the election was prompt: writes waited for responses that could not reach the leader
+	case len(o.Outages) > 0:
+		o.Point = catalogue.NoLeader
+	case t.isUnexplained:
+		o.IsOngoing, o.IsUncertain = true, true
+	default:
+		o.Point = t.findBlockingPoint(group)
+		o.IsBlocked = o.Point != nil
+		if o.Point == nil && t.AreAllRunsLeaderless(t.From) {
+			o.Point, o.IsBlocked, o.Summary = catalogue.NoLeader, true, "no leader was elected until the nodes were restarted"
+		}
+		if o.Point == nil && t.hasAbandonedWrites(group) {
+			o.IsUncertain, o.Summary = true, "client writes timed out on a majority of the nodes"
+		}
+		if o.Point == nil && t.lacksOtherLogs() {
+			o.IsUncertain = true
+		}
+	}
+	return o
+}
+
+// breaksQuorum reports whether the dead voters left the group without a quorum. Unless an outage
+// confirms that (isBlocked), it takes further evidence.
+func (t *ExplainedIncident) breaksQuorum(group string, dead []*history.Member, isBlocked bool) bool {
+	switch _, size := t.Voters(group); {
+	case size < 3 || len(dead) <= size-t.Quorum(group):
+		return false
+	case isBlocked:
+		return true
+	case !t.IsLast || slices.ContainsFunc(dead, t.hasRunThroughout):
+		return false
+	}
+	knowsAllVoters := t.HasVoterList(group) || t.ShowsAllMembers // otherwise healthy voters may simply be unmentioned
+	return t.IsLeaderlessAtEnd(group) || knowsAllVoters && !slices.ContainsFunc(dead, t.mayBePresent)
+}
+
+// findBlockingPoint returns the failure point of the first cause that blocks writes even with a leader, or nil.
+func (t *ExplainedIncident) findBlockingPoint(group string) *catalogue.Hypothesis {
+	voters, _ := t.Voters(group)
+	isCommitStuck := slices.ContainsFunc(t.Errors, history.WithSign(raftdiag.CommitStuck))
+	for _, x := range t.Causes {
+		affected := generic.Filter(x.Nodes, func(m *history.Member) bool { return slices.Contains(voters, m) })
+		affectsQuorum := len(affected) >= t.Quorum(group) && (isCommitStuck || !t.CanHaveMoreVoters(group))
+		point := x.Cause.stopsAt
+		if point == nil && affectsQuorum && !t.isFollower(x.Nodes) {
+			point = x.Cause.stopsQuorumAt
+		}
+		if point != nil && !x.isAlternative {
+			return point
+		}
+	}
+	return nil
+}
+
+// lacksOtherLogs reports whether there is only one log, and its main cause leaves the state of the group open: the node
+// found no leader, or was not allowed to campaign.
+func (t *ExplainedIncident) lacksOtherLogs() bool {
+	if len(t.Causes) == 0 || len(generic.Filter(t.Members, (*history.Member).HasLog)) > 1 {
+		return false
+	}
+	x := t.Causes[0]
+	return x.Cause.isConsequence || x.reasons[0].observation == barred
+}
+
+// hasQuorumReturned reports whether enough dead voters for a quorum started again and stayed, and a
+// leader of the group is known since.
+func (t *ExplainedIncident) hasQuorumReturned(group string, dead []*history.Member) bool {
+	_, size := t.Voters(group)
+	back := generic.Filter(dead, func(m *history.Member) bool {
+		runs := t.Runs[m.Index]
+		if len(runs) == 0 || t.FindDeath(m) != nil {
+			return false
+		}
+		start := runs[len(runs)-1].At
+		stays := !slices.ContainsFunc(t.LinesMissing(m), func(f *history.Fact) bool {
+			return f.End > start+t.Timeouts(history.Missed) && !t.KnowsLeaderSince(m, f.End) // a slow start refuses connections for longer
+		})
+		return start > t.From && stays && slices.ContainsFunc(history.Between(t.Facts, start, t.ShutdownAt), func(f *history.Fact) bool {
+			return f.Group == group && f.ShowsLeader()
+		})
+	})
+	return size-len(dead)+len(back) >= t.Quorum(group) && !t.IsLeaderlessAtEnd(group)
+}
+
+// isFollower reports whether nodes is a single member that was leaderless during the incident. It then has peers, even if no
+// line lists them, and is not a quorum by itself.
+func (t *ExplainedIncident) isFollower(nodes []*history.Member) bool {
+	return len(nodes) == 1 && nodes[0] != nil && len(t.LeaderlessIndex[nodes[0].Index].Touching(t.From, t.To)) > 0
+}
+
+// isSurelyUnplanned reports whether an outage cannot have been a handover: it was long or took several rounds, a cause
+// implicates the old leader, or that leader's log shows no handover.
+func (t *ExplainedIncident) isSurelyUnplanned(s *history.Span) bool {
+	if !s.IsOpen() && s.To-s.From <= t.Timeouts(history.Around) &&
+		slices.ContainsFunc(history.Between(t.Facts, s.From-t.Timeouts(history.Around), s.To), func(f *history.Fact) bool {
+			return f.Sign == raftdiag.StartedUp && f.Group != "" && f.Group == s.Group
+		}) {
+		return false // the first election of a group, which another clock may show as won already
+	}
+	if s.OldLeader == nil || s.First.BeginsRun {
+		return true
+	}
+	isLong := t.IsTimeoutKnown && s.To-s.From > t.Timeouts(history.Missed) || t.HasRepeatedCampaigns(s)
+	blamesLeader := func(x *Explanation) bool { return x.weight > strong && slices.Contains(x.Nodes, s.OldLeader) }
+	if isLong || slices.ContainsFunc(t.Causes, blamesLeader) {
+		return true
+	}
+	if slices.ContainsFunc(history.Between(t.FactsAbout[s.OldLeader.Index], s.From-t.Timeouts(history.Around),
+		s.To+t.Timeouts(history.Around)), history.IsUnreachable) {
+		return true
+	}
+	if s.OldLeader.FirstLineAt() > s.From || s.OldLeader.LastLineAt() < s.From-t.Timeouts(history.Around) {
+		return false
+	}
+	// A leader that hands over learns of its successor immediately.
+	own := history.Between(t.FactsBy[s.OldLeader.Index], s.From, s.To+t.Timeouts(history.AtOnce))
+	return s.First.Sign == raftdiag.QuorumLost || !slices.ContainsFunc(own, (*history.Fact).FollowsOrYields)
+}
+
+// hasAbandonedWrites reports whether clients repeatedly abandon writes on a majority of the voters, which a fault in a
+// minority cannot explain.
+func (t *ExplainedIncident) hasAbandonedWrites(group string) bool {
+	voters, _ := t.Voters(group)
+	return len(voters) > 0 && len(generic.Filter(voters, func(m *history.Member) bool {
+		return history.CountEvents(t.OwnLines(m, (*history.Fact).IsAbandonedWrite), t.Timeouts(history.AtOnce)) >= history.Repeated
+	})) >= t.Quorum(group)
+}
+
+// isBriefElection reports whether an outage may have been an ordinary election of under two timeouts: the old leader kept
+// running and noticed the change, no connection failed, and the timeout is only an estimate.
+func (t *ExplainedIncident) isBriefElection(s *history.Span) bool {
+	end := min(s.To, t.ActiveUntil())
+	mayBeBrief := !t.IsTimeoutPrinted && end-s.From-t.Resolution < 2*t.Timeout
+	if !mayBeBrief || s.OldLeader == nil || s.OldLeader.LastLineAt() <= min(end, t.End-1) {
+		return false
+	}
+	if t.IsStillIsolated(s.OldLeader) && len(history.Between(t.Unreached[s.OldLeader.Index], s.From, history.Forever)) > 0 {
+		return false // its connections time out later
+	}
+	if slices.ContainsFunc(t.Causes, func(x *Explanation) bool { return x.IsProven && slices.Contains(x.Nodes, s.OldLeader) }) ||
+		slices.ContainsFunc(t.ChangesBetween(s.To, s.To), func(c *history.LeaderChange) bool { return c.IsLearnedLate }) {
+		return false
+	}
+	from, to := s.From-t.Timeouts(history.Around), end+t.Timeouts(history.Missed)
+	if !slices.ContainsFunc(history.Between(t.FactsBy[s.OldLeader.Index], s.From, to), func(f *history.Fact) bool {
+		return f.View != history.NoView && f.View != history.Leads
+	}) {
+		return false
+	}
+	isLinkFailure := func(f *history.Fact) bool { return history.IsLink[f.Sign] && f.Trouble != raftdiag.NoTrouble }
+	isNodeFailure := func(f *history.Fact) bool {
+		return history.IsFatal[f.Sign] || history.IsLocalError[f.Sign] || f.BeginsRun
+	}
+	own, about := history.Between(t.FactsBy[s.OldLeader.Index], from, to), history.Between(t.FactsAbout[s.OldLeader.Index], from, to)
+	return !slices.ContainsFunc(about, isLinkFailure) && !slices.ContainsFunc(own, isLinkFailure) && !slices.ContainsFunc(own, isNodeFailure)
+}

@@ -1,0 +1,302 @@
+package patterns
+
+import (
+	"cmp"
+	"fmt"
+	"regexp"
+	"slices"
+	"time"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/catalogue"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/serverlogs/history"
+	"github.com/raftdiag/raftdiag/internal/causes"
+	"github.com/raftdiag/raftdiag/internal/phrase"
+	"github.com/raftdiag/raftdiag/internal/tested"
+)
+
+// An Explanation is a cause with the affected nodes and the supporting lines.
+type Explanation struct {
+	Cause            *Cause
+	Nodes            []*history.Member // a nil element means the whole group
+	weight           int
+	reasons          []reason
+	Lines            []*history.Fact // all lines that support it
+	from             raftdiag.Stamp
+	isAlternative    bool // it explains the same lines nearly as well as the preceding one
+	IsProven         bool // one of its lines is enough
+	hasSingleWitness bool // it rests on a single report by one peer
+}
+
+// A reason is an observation with the lines that show it.
+type reason struct {
+	*observation
+	of    *history.Member
+	lines []*history.Fact
+}
+
+var pronoun = regexp.MustCompile(`\bits?\b`)
+
+// describe returns the observation's text, with the member's name in place of the first "it" or "its".
+func (r reason) describe() string {
+	at := pronoun.FindStringIndex(r.text)
+	if at == nil || r.of == nil {
+		return r.text
+	}
+	name := r.of.Name
+	if r.text[at[0]:at[1]] == "its" {
+		name += "'s"
+	}
+	return r.text[:at[0]] + name + r.text[at[1]:]
+}
+
+// weigh scores every cause for m, and returns those that reach the threshold. Lines that are already explained count only to
+// exclude a cause.
+func (c *Incident) weigh(m *history.Member, explained map[*history.Fact]bool) []*Explanation {
+	floor := strong
+	if c.isTentative {
+		floor = weak
+	}
+	var out []*Explanation
+	for _, cause := range allCauses() {
+		list := cause.ofMember
+		if m == nil {
+			list = cause.ofGroup
+		}
+		x := &Explanation{Cause: cause, Nodes: []*history.Member{m}, from: history.Forever}
+		for _, e := range list {
+			all := c.Observe(e.see, m)
+			fresh := generic.Filter(all, func(f *history.Fact) bool { return !explained[f] })
+			switch {
+			case len(fresh) > 0, len(all) > 0 && e.yes == excludes:
+				x.weight += e.yes
+				if e.yes > 0 {
+					x.reasons, x.Lines = append(x.reasons, reason{e.see, m, fresh}), append(x.Lines, fresh...)
+					x.from = min(x.from, fresh[0].At)
+					x.IsProven = x.IsProven || e.yes >= proves
+				}
+			case len(all) > 0 || e.no == 0:
+			case e.canShow == nil || e.canShow(c, m):
+				x.weight += e.no
+			}
+		}
+		if x.weight >= floor && len(x.reasons) > 0 {
+			out = append(out, x)
+		}
+	}
+	return out
+}
+
+// explain finds the causes of an incident greedily, best first. Each cause consumes its own lines and the link errors of its
+// nodes, and the next one has to explain the rest.
+func (c *Incident) explain() []*Explanation {
+	var out []*Explanation
+	explained := map[*history.Fact]bool{}
+	suspects := []*history.Member{nil}
+	for _, m := range c.Members {
+		if m.HasLog() || len(c.errorsOf[m]) > 0 || len(c.Observe(notListed, m))+len(c.Observe(appendsWait, m))+len(c.Observe(deposes, m)) > 0 {
+			suspects = append(suspects, m)
+		}
+	}
+	for {
+		var found []*Explanation
+		for _, m := range suspects {
+			for _, x := range c.weigh(m, explained) {
+				if !slices.ContainsFunc(out, func(o *Explanation) bool { return o.Cause == x.Cause && slices.Contains(o.Nodes, m) }) {
+					found = append(found, x)
+				}
+			}
+		}
+		if !c.isTentative && slices.ContainsFunc(slices.Concat(found, out), isRootCause) {
+			found = generic.Filter(found, isRootCause)
+		}
+		if len(found) == 0 {
+			break
+		}
+		counts := func(x *Explanation) int {
+			if !x.IsProven && c.hasSingleWitness(x) {
+				return weak // it does not outweigh what several lines show
+			}
+			return x.weight
+		}
+		best := slices.MinFunc(found, func(a, b *Explanation) int {
+			return cmp.Or(cmp.Compare(counts(b), counts(a)), cmp.Compare(b.weight, a.weight), cmp.Compare(a.from, b.from))
+		})
+		round := []*Explanation{best}
+		for _, x := range found {
+			if x.Cause != best.Cause && x.Nodes[0] == best.Nodes[0] && x.weight >= best.weight-weak {
+				x.isAlternative = true
+				round = append(round, x)
+			}
+		}
+		slices.SortStableFunc(found, func(a, b *Explanation) int { return cmp.Compare(a.from, b.from) })
+		for _, x := range found { // the same happened to several nodes
+			if x.Cause == best.Cause && x != best {
+				best.Nodes, best.reasons, best.Lines = append(best.Nodes, x.Nodes...),
+					append(best.reasons, x.reasons...), append(best.Lines, x.Lines...)
+			}
+		}
+		for _, x := range round {
+			c.markExplained(x, explained)
+		}
+		out = append(out, round...)
+	}
+	for _, x := range out {
+		x.hasSingleWitness = !x.IsProven && c.hasSingleWitness(x)
+	}
+	return c.moveAbsentFirst(out)
+}
+
+// markExplained adds the lines that x accounts for to explained.
+func (c *Incident) markExplained(x *Explanation, explained map[*history.Fact]bool) {
+	for _, f := range x.Lines {
+		// "Node down" does not explain the disk error that crashed the node.
+		isDiskCrash := f.Sign == raftdiag.Died && f.HasTrouble(raftdiag.DiskFull, raftdiag.DiskBroken)
+		explained[f] = explained[f] || x.IsProven || !isDiskCrash
+	}
+	for _, m := range x.Nodes {
+		for _, f := range c.attributedTo(m) {
+			isCovered := isLostContact(f)
+			if m == nil { // a group-wide cause covers everything except a missing member
+				isCovered = !f.HasTrouble(raftdiag.Refused, raftdiag.NameUnknown)
+			}
+			if isCovered {
+				explained[f] = true
+			}
+		}
+	}
+}
+
+// moveAbsentFirst ranks a member that was already down ahead of a group-wide cause, since its absence left the group unable
+// to lose another voter.
+func (c *Incident) moveAbsentFirst(list []*Explanation) []*Explanation {
+	if len(list) == 0 || !slices.Contains(list[0].Nodes, nil) {
+		return list
+	}
+	at := slices.IndexFunc(list, func(x *Explanation) bool {
+		cameFirst := x.Nodes[0] != nil && (x.from < list[0].from-c.Timeouts(history.Around) || c.wasLeader(x.Nodes[0]))
+		return cameFirst && slices.ContainsFunc(x.reasons, func(r reason) bool { return r.observation == refuses })
+	})
+	if at < 0 {
+		return list
+	}
+	end := at + 1
+	for end < len(list) && list[end].isAlternative {
+		end++
+	}
+	return slices.Concat(list[at:end], list[:at], list[end:])
+}
+
+// wasLeader reports whether one of the incident's outages began with the loss of m as leader.
+func (c *Incident) wasLeader(m *history.Member) bool {
+	return slices.ContainsFunc(c.OutagesNear, func(o *history.Span) bool { return o.OldLeader == m })
+}
+
+// hasSingleWitness reports whether an explanation rests on one node's report, at one moment, about a peer whose log is
+// missing. Such a report has many possible causes.
+func (c *Incident) hasSingleWitness(x *Explanation) bool {
+	if slices.ContainsFunc(x.Nodes, func(m *history.Member) bool { return m == nil || m.HasLog() }) {
+		return false
+	}
+	lines := slices.Clone(x.Lines)
+	slices.SortFunc(lines, func(a, b *history.Fact) int { return a.Seq - b.Seq })
+	for _, f := range lines {
+		if f.By != lines[0].By {
+			return false
+		}
+	}
+	return history.CountEvents(lines, c.Timeouts(history.AtOnce)) == 1
+}
+
+// MembersOf returns the members of an explanation: all with a log if it concerns the group.
+func (c *Incident) MembersOf(x *Explanation) []*history.Member {
+	if !slices.Contains(x.Nodes, nil) {
+		return x.Nodes
+	}
+	return slices.DeleteFunc(slices.Clone(c.Members), func(m *history.Member) bool { return !m.HasLog() })
+}
+
+// DescribeCause returns an explanation as a cause of a report.
+func (c *Incident) DescribeCause(x *Explanation) raftdiag.Cause {
+	who := c.MembersOf(x)
+	doc, _ := catalogue.Lookup(x.Cause.Name)
+	out := raftdiag.Cause{Name: x.Cause.Name, Nodes: []string{}, Evidence: []raftdiag.Quote{},
+		Remedy: doc.Remedy, Proven: x.IsProven && !x.isAlternative}
+	isInferred := causes.Has(out.Name, causes.FromSymptoms) && !slices.ContainsFunc(x.Lines, history.WithSign(raftdiag.Died))
+	out.Proven = out.Proven && (!isInferred || tested.HasLogs(c.Options.Packs.Info(c.Options.System)))
+	// A complete lack of connections fits a wrong address and a firewall alike.
+	out.Suggested = !slices.ContainsFunc(x.reasons, func(r reason) bool { return r.observation != neverJoins })
+	for _, m := range who {
+		out.Nodes = append(out.Nodes, m.Name)
+	}
+	out.Summary = x.Cause.describe(who) + ": " + c.describeReason(x, x.reasons[0])
+	switch {
+	case x.isAlternative:
+		out.Summary = "it would look the same if " + out.Summary
+	case c.isTentative && !x.IsProven || x.hasSingleWitness:
+		out.Summary, out.Suggested = "perhaps "+out.Summary, true
+	}
+	for _, r := range x.reasons {
+		first, last := r.lines[0], r.lines[len(r.lines)-1]
+		text := r.describe()
+		if n := history.CountLines(r.lines); n > 1 {
+			text += fmt.Sprintf(" (%s", phrase.CountOf(n, "line"))
+			if d := time.Duration(last.End - first.At); c.HasStamps && d >= 10*time.Millisecond {
+				text += " in " + phrase.Duration(d)
+			}
+			text += ")"
+		}
+		if len(out.Evidence) < 6 {
+			out.Evidence = check.AddQuotes(out.Evidence, c.Quote(first, text))
+		}
+	}
+	return out
+}
+
+// describeReason returns the text of a reason, with the error message of its first line where that helps.
+func (c *Incident) describeReason(x *Explanation, r reason) string {
+	f := r.lines[0]
+	text := r.text
+	if len(x.Nodes) > 1 {
+		text = r.describe()
+	}
+	if f.Sign == raftdiag.EntriesLost || f.Sign == raftdiag.Died {
+		if lost, ok := describeLostEntries(&f.Event); ok {
+			return lost
+		}
+	}
+	if f.Text != "" && (history.IsFatal[f.Sign] || history.IsIdentity[f.Trouble]) {
+		text += ": " + phrase.Shorten(f.Text)
+	}
+	return text
+}
+
+// describeLostEntries describes the entries that a line reports as missing.
+func describeLostEntries(e *raftdiag.Event) (string, bool) {
+	want := e.Commit
+	if e.Has(raftdiag.HasIndex) && !e.Has(raftdiag.HasCommit) {
+		want = e.Index
+	}
+	if !e.Has(raftdiag.HasLast) || want <= e.Last {
+		return "", false
+	}
+	n := uint64(want - e.Last)
+	switch {
+	case e.Last <= 1:
+		return fmt.Sprintf("entry %d is requested, but its log is empty: all its entries are missing", want), true
+	case n == 1:
+		return fmt.Sprintf("entry %d is missing; its log ends at %d", want, e.Last), true
+	}
+	return fmt.Sprintf("the last %d entries up to %d are missing; its log ends at %d", n, want, e.Last), true
+}
+
+// The weights of observations. The score of a cause is their sum.
+const (
+	proves   = 9   // sufficient even with two observations against
+	strong   = 3   // enough to name the cause
+	weak     = 1   // decides between causes that are equal otherwise
+	against  = -3  // cancels one strong observation
+	excludes = -99 // outweighs any sum
+)

@@ -1,0 +1,198 @@
+package statuses
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/catalogue"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/serverlogs/history"
+	"github.com/raftdiag/raftdiag/internal/phrase"
+)
+
+// findMovement returns the newest movement of a commit index: it shows that writes committed
+// between two outputs.
+func (s *Outputs) findMovement() (movement, bool) {
+	var best movement
+	for _, m := range s.members {
+		snapshots := s.snapshotsOf(m)
+		for i := 1; i < len(snapshots); i++ {
+			a, b := snapshots[i-1], snapshots[i]
+			if b.commit.exceeds(a.commit) && (best.b == nil || b.at >= best.b.at) {
+				best = movement{a, b}
+			}
+		}
+	}
+	return best, best.b != nil
+}
+
+// findIdleLeader returns the newest snapshot of a leader, if it has nothing uncommitted and a majority is reachable and up
+// to date. Otherwise it returns nil.
+func (s *Outputs) findIdleLeader() *snapshot {
+	for _, l := range slices.Backward(s.snapshots) {
+		if !l.isLeader() || !l.commit.ok() {
+			continue
+		}
+		if !l.last.ok() || l.last.n != l.commit.n {
+			return nil
+		}
+		t, hasMatches := s.tallyMatches(l)
+		if !hasMatches && s.isHeldByMajority(l) {
+			return l
+		}
+		if hasMatches && t.quorum == l.commit.n && 2*len(s.findLost(l)) < len(s.voters) && l.waiting.n == 0 {
+			return l
+		}
+		return nil
+	}
+	return nil
+}
+
+// isHeldByMajority reports whether a majority of the voters report a log that ends exactly at the commit index.
+func (s *Outputs) isHeldByMajority(l *snapshot) bool {
+	have := 0
+	for _, m := range s.voters {
+		if answered, _ := s.findLast(m); answered != nil && answered.last.ok() && answered.last.n == max(l.commit.n, answered.commit.n) {
+			have++
+		}
+	}
+	return 2*have > len(s.voters)
+}
+
+// quoteHealthy quotes the members that passed a health check, which needs a quorum, if they are a majority of both the
+// voters and the queried members.
+func (s *Outputs) quoteHealthy() []raftdiag.Quote {
+	var lines []raftdiag.Quote
+	asked, healthy := 0, 0
+	for _, m := range s.members {
+		answered, silent := s.findLast(m)
+		if answered != nil || silent != nil {
+			asked++
+		}
+		isResponding := answered != nil && (silent == nil || silent.at <= answered.at)
+		if isResponding && answered.healthy != nil {
+			healthy++
+			lines = check.AddQuotes(lines, s.quote(answered.healthy, "%s is healthy", m.Name)...)
+		}
+	}
+	if 2*healthy <= max(asked, len(s.voters)) {
+		return nil
+	}
+	return lines
+}
+
+// judgeSilent judges voters that do not respond while the others keep working, which blocks no write.
+func (s *Outputs) judgeSilent() (out []draft) {
+	if _, moves := s.findMovement(); !moves && s.noteIdle() == nil {
+		return nil
+	}
+	for _, m := range s.voters {
+		answered, silent := s.findLast(m)
+		if silent == nil || answered != nil {
+			continue
+		}
+		ev := s.quote(silent.silent, "%s does not respond: %s", m.Name, phrase.Shorten(silent.silent.Status.Failed))
+		r := draft{isHarmless: true, from: silent, evidence: ev,
+			summary: fmt.Sprintf("%s does not respond (%s), but a majority is healthy", m.Name, phrase.Shorten(silent.silent.Status.Failed))}
+		if silent.refused || strings.Contains(silent.silent.Status.Failed, "nodedown") {
+			r.causes = []cause{{"node-down", []*history.Member{m}, m.Name + " has no responding process", ev}}
+		}
+		out = append(out, r)
+	}
+	return append(out, s.judgeNotFetching()...)
+}
+
+// judgeNotFetching judges the voters that a Kafka leader no longer hears from. Only the leader responds to Kafka's command, so
+// no failed command shows them.
+func (s *Outputs) judgeNotFetching() (out []draft) {
+	i := generic.LastIndex(s.snapshots, func(l *snapshot) bool { return l.isLeader() && l.last.ok() })
+	if i < 0 || s.system != raftdiag.Kafka {
+		return nil
+	}
+	l := s.snapshots[i]
+	for _, m := range s.voters {
+		hasNeverFetched := l.peers[m] != nil && l.peers[m].Contact != nil && l.peers[m].Contact.Never
+		if !hasNeverFetched && !slices.Contains(s.findLost(l), m) {
+			continue
+		}
+		p, name, summary := l.peers[m], "unreachable", fmt.Sprintf("voter %s does not fetch from leader %s", m.Name, l.by.Name)
+		if p.State == "Observer" {
+			name, summary = "membership-mismatch", fmt.Sprintf("node %s is only an observer: its voter key has another directory ID", m.Name)
+		}
+		ev := s.cite(l.rows.Pos.Source, p.Line, summary)
+		out = append(out, draft{isHarmless: true, from: l, evidence: ev, summary: summary,
+			causes: []cause{{name, []*history.Member{m}, summary, ev}}})
+	}
+	return out
+}
+
+// A movement is a commit index that rises between two snapshots of one member.
+type movement struct{ a, b *snapshot }
+
+// A commitRise is the evidence that writes committed between two outputs.
+type commitRise struct {
+	Since    check.Moment // the first of the two
+	From, To uint64       // the commit index in each
+	Note     raftdiag.Note
+}
+
+// findCommits returns the newest rise of a commit index, or nil.
+func (s *Outputs) findCommits() *commitRise {
+	m, ok := s.findMovement()
+	if !ok {
+		return nil
+	}
+	a, b := m.a.commit, m.b.commit
+	return &commitRise{Since: m.a.moment(), From: a.n, To: b.n, Note: raftdiag.Note{Name: "writes-commit",
+		Summary:  fmt.Sprintf("writes commit between two outputs: the commit index of %s rises from %d to %d", m.b.by.Name, a.n, b.n),
+		Evidence: check.AddQuotes(s.quote(a.from, "commit %d", a.n), s.quote(b.from, "commit %d", b.n)...)}}
+}
+
+// noteIdle returns a note if one output shows that the group works and nothing waits, or nil.
+func (s *Outputs) noteIdle() *raftdiag.Note {
+	if l := s.findIdleLeader(); l != nil {
+		return &raftdiag.Note{Name: "nothing-waits", Evidence: s.quoteIndexes(l),
+			Summary: fmt.Sprintf("leader %s has committed all its entries, and a majority has them: nothing is pending at that moment", l.by.Name)}
+	}
+	if lines := s.quoteHealthy(); lines != nil {
+		return &raftdiag.Note{Name: "nothing-waits", Evidence: lines,
+			Summary: "a majority of the members is healthy: they had a quorum at that moment"}
+	}
+	return nil
+}
+
+// judgeReported judges the alarms that members report.
+func (s *Outputs) judgeReported() (out []draft) {
+	seen := map[string]int{}
+	for _, l := range s.snapshots {
+		for _, e := range l.outputs {
+			for _, t := range e.Status.Troubles {
+				i, ok := seen[t]
+				if !ok {
+					i = len(out)
+					seen[t] = i
+					r := draft{from: l, point: catalogue.ProposalDropped,
+						summary: "writes are rejected before they reach Raft: the store has exceeded its quota"}
+					switch t {
+					case "quota-exceeded":
+					case "overloaded", "disk-full":
+						r.summary = "publishers are blocked before their messages reach Raft: " + catalogue.Title(t)
+					default:
+						r.point, r.summary = nil, "a member reports: "+catalogue.Title(t)
+					}
+					r.causes = []cause{{name: t, summary: r.summary}}
+					out = append(out, r)
+				}
+				ev := s.quote(e, "%s", catalogue.Title(t))
+				out[i].evidence, out[i].causes[0].evidence = check.AddQuotes(out[i].evidence, ev...), check.AddQuotes(out[i].causes[0].evidence, ev...)
+				if l.by != nil && !slices.Contains(out[i].causes[0].who, l.by) {
+					out[i].causes[0].who = append(out[i].causes[0].who, l.by)
+				}
+			}
+		}
+	}
+	return out
+}

@@ -1,0 +1,115 @@
+package statuses
+
+import (
+	"fmt"
+	"slices"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/catalogue"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/serverlogs/history"
+	"github.com/raftdiag/raftdiag/internal/phrase"
+)
+
+// judgeVacancies judges the periods in which no responding member knows a leader. Without timestamps, only each member's
+// last response counts.
+func (s *Outputs) judgeVacancies() (out []draft, asks []Question) {
+	if slices.ContainsFunc(s.snapshots, func(l *snapshot) bool { return l.at == raftdiag.NoStamp }) {
+		var last []*snapshot
+		for _, m := range s.members {
+			if answered, silent := s.findLast(m); answered != nil {
+				last = append(last, s.snapshotsOf(m)...)
+				if answered.hasLeader() {
+					return nil, nil
+				}
+			} else if silent != nil {
+				last = append(last, silent)
+			}
+		}
+		return s.judgeLeaderless(last, nil)
+	}
+	for i := 0; i < len(s.snapshots); i++ {
+		from := i
+		for i < len(s.snapshots) && !s.snapshots[i].hasLeader() {
+			i++
+		}
+		var until *snapshot
+		if i < len(s.snapshots) {
+			until = s.snapshots[i]
+		}
+		proofs, open := s.judgeLeaderless(s.snapshots[from:i], until)
+		out = append(out, proofs...)
+		if until == nil {
+			asks = open
+		}
+	}
+	return out, asks
+}
+
+// hasLeader reports whether a snapshot shows that there is a leader.
+func (l *snapshot) hasLeader() bool { return l.isLeader() || l.leader != nil || l.healthy != nil }
+
+// judgeLeaderless judges a run of snapshots without a leader. until is the next snapshot with one, or nil.
+func (s *Outputs) judgeLeaderless(snapshots []*snapshot, until *snapshot) (out []draft, asks []Question) {
+	var none, gone []*history.Member
+	var lines, missing []raftdiag.Quote
+	refused := []*history.Member{}
+	var first *snapshot
+	again, rising, answered := true, false, 0
+	for _, m := range s.members {
+		last, silent := findLastIn(snapshots, m)
+		switch {
+		case last != nil && last.noLeader != nil:
+			answered++
+			none = append(none, m)
+			lines = check.AddQuotes(lines, s.quoteLeader(last.noLeader, m.Name+" has no leader")...)
+			begins := snapshots[slices.IndexFunc(snapshots, func(l *snapshot) bool { return l.by == m && l.noLeader != nil })]
+			again = again && areApart(begins, last)
+			rising = rising || last.term.exceeds(begins.term)
+			if first == nil || begins.at < first.at {
+				first = begins
+			}
+		case last != nil && last.role != raftdiag.UnknownRole:
+			answered++
+		case silent != nil && last == nil:
+			gone = append(gone, m)
+			if silent.refused {
+				refused = append(refused, m)
+			}
+			missing = check.AddQuotes(missing,
+				s.quote(silent.silent, "%s does not respond: %s", m.Name, phrase.Shorten(silent.silent.Status.Failed))...)
+		}
+	}
+	if len(none) == 0 {
+		return nil, nil
+	}
+	voters := max(len(s.voters), answered+len(gone))
+	r := draft{point: catalogue.NoLeader, from: first, until: until, evidence: check.AddQuotes(lines, missing...)}
+	lacksQuorum := len(gone) > 0 && 2*(voters-len(gone)) <= voters
+	switch {
+	case lacksQuorum && (until == nil || again): // if it is over by the next snapshot, the cluster may have been starting
+		r.summary = fmt.Sprintf("%s %s no leader, and %d of %d voters do not respond (%s)", history.JoinNames(none),
+			phrase.Plural(len(none), "has", "have"), len(gone), voters, history.JoinNames(gone))
+		r.causes = append(r.causes, cause{"quorum-lost", gone,
+			fmt.Sprintf("only %d of %d voters respond, which is not a majority", voters-len(gone), voters), check.AddQuotes(missing, lines...)})
+		if len(refused) > 0 {
+			r.causes = append(r.causes,
+				cause{"node-down", refused, history.JoinNames(refused) + " " + phrase.Plural(len(refused), "refuses",
+					"refuse") + " connections: no process is listening", missing})
+		}
+		return []draft{r}, nil
+	case again && 2*len(none) > voters && voters > 1:
+		r.summary = fmt.Sprintf("%d of %d voters have no leader, in outputs taken at different times", len(none), voters)
+		if rising {
+			r.causes = append(r.causes, cause{"election-storm", none, "terms rise, but no candidate wins", lines})
+		}
+		return []draft{r}, nil
+	}
+	summary := fmt.Sprintf("%s %s no leader at that moment, as during any election; the other voters were queried once or not at all",
+		history.JoinNames(none), phrase.Plural(len(none), "has", "have"))
+	return nil, []Question{{
+		Says:  summary,
+		Ask:   "run the same command on every voter, and repeat it after 5 seconds (date -u; " + commandOf(first.outputs[0].Status) + ")",
+		Lines: lines, About: []*catalogue.Hypothesis{catalogue.NoLeader},
+	}}
+}

@@ -1,0 +1,184 @@
+package statuses
+
+import (
+	"cmp"
+	"fmt"
+	"path"
+	"regexp"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/serverlogs/history"
+)
+
+// identifyScrapes attributes scrapes to members. Only etcd's metrics name their member, and grep often removes that line.
+// known are the nodes of the logs, and named has their names by alias.
+func (s *Outputs) identifyScrapes(outputs []*raftdiag.Event, known []raftdiag.NodeState, named map[string]string) {
+	scrapes := slices.DeleteFunc(slices.Clone(outputs), func(e *raftdiag.Event) bool { return len(e.Status.Timings) == 0 })
+	nameOf := func(word string) string { return cmp.Or(named[word], named[inDecimal(word)], word) }
+	asked := s.findAsked(scrapes, nameOf)
+	var all []string
+	for _, n := range known {
+		all = append(all, n.Node)
+	}
+	for _, e := range scrapes {
+		for _, peer := range listTimedPeers(e) {
+			all = append(all, nameOf(peer))
+		}
+	}
+	all = slices.Compact(slices.Sorted(slices.Values(all)))
+
+	owners, newest, deduced := map[*raftdiag.Event]string{}, map[string]*raftdiag.Event{}, map[*raftdiag.Event]string{}
+	for _, e := range scrapes {
+		peers, before := listTimedPeers(e), newest[e.Pos.Source]
+		rest := slices.DeleteFunc(slices.Clone(all), func(name string) bool { return timesPeer(e, name, nameOf) })
+		if len(peers) > 1 && len(rest) == 1 { // a member has round-trip times for all members but itself
+			deduced[e] = rest[0]
+		}
+		switch {
+		case asked[e] != nil:
+			owners[e] = asked[e][0]
+		case deduced[e] != "":
+			owners[e] = deduced[e]
+		case len(peers) > 1:
+			owners[e] = "\x00peers " + strings.Join(peers, " ")
+		case before != nil && mayFollow(before, e):
+			owners[e] = owners[before]
+		default:
+			owners[e] = fmt.Sprintf("\x00%s:%d", e.Pos.Source, e.Pos.Line)
+		}
+		newest[e.Pos.Source] = e
+	}
+	names := nameByFile(scrapes, owners, named)
+	isID := func(word string) bool { return history.KindOf(word) == history.IDAlias }
+	for _, e := range scrapes {
+		owner, name, words := owners[e], names[owners[e]], slices.Clip(asked[e])
+		switch {
+		case owner[0] == 0:
+			words = []string{cmp.Or(name, owner)}
+		case words == nil:
+			words = []string{owner}
+		case deduced[e] != "" && isID(deduced[e]) && !slices.ContainsFunc(words, isID):
+			words = append(words, deduced[e])
+		}
+		hasOnlyID := len(words) == 1 && isID(nameOf(owner))
+		isNameCredible := name != "" && (named[name] != "" || len(names) > 1)
+		if hasOnlyID && isNameCredible {
+			words = append(words, name)
+		}
+		s.inferredSelf[e] = words
+	}
+}
+
+// findAsked returns the aliases that a scrape, its prompt or its label give its member. Vault's standbys return the metrics
+// of the active server, so there a name counts only if the scrape does not list it as a peer, and no other name has the same
+// peers.
+func (s *Outputs) findAsked(scrapes []*raftdiag.Event, nameOf func(string) string) map[*raftdiag.Event][]string {
+	asked, byPeers := map[*raftdiag.Event][]string{}, map[string][]string{}
+	keyOf := func(e *raftdiag.Event) string { return strings.Join(listTimedPeers(e), " ") }
+	for _, e := range scrapes {
+		if self := s.self(e); self[0][0] != 0 && !timesPeer(e, nameOf(self[0]), nameOf) {
+			if asked[e] = self; !slices.Contains(byPeers[keyOf(e)], self[0]) {
+				byPeers[keyOf(e)] = append(byPeers[keyOf(e)], self[0])
+			}
+		}
+	}
+	for _, e := range scrapes {
+		if key := keyOf(e); e.Status.System == raftdiag.Vault && key != "" {
+			if asked[e] = nil; len(byPeers[key]) == 1 {
+				asked[e] = byPeers[key]
+			}
+		}
+	}
+	return asked
+}
+
+func timesPeer(e *raftdiag.Event, name string, nameOf func(string) string) bool {
+	return slices.ContainsFunc(e.Status.Timings, func(t raftdiag.Timing) bool { return t.Peer != "" && nameOf(t.Peer) == name })
+}
+
+func listTimedPeers(e *raftdiag.Event) (peers []string) {
+	for _, t := range e.Status.Timings {
+		if t.Peer != "" {
+			peers = append(peers, t.Peer)
+		}
+	}
+	slices.Sort(peers)
+	return peers
+}
+
+// mayFollow reports whether two scrapes in one file can come from the same member. In a loop over the members, scrapes are
+// less than 2 s apart, and some counters usually fall from one to the next.
+func mayFollow(a, b *raftdiag.Event) bool {
+	if a.Time != raftdiag.NoStamp && b.Time != raftdiag.NoStamp && b.Time-a.Time < raftdiag.Stamp(2*time.Second) {
+		return false
+	}
+	return slices.Equal(listTimedPeers(a), listTimedPeers(b)) && !haveCountersFallen(a, b)
+}
+
+// haveCountersFallen reports whether a cumulative counter is lower in b than in a, which implies different processes.
+func haveCountersFallen(a, b *raftdiag.Event) bool {
+	return slices.ContainsFunc(b.Status.Timings, func(t raftdiag.Timing) bool {
+		old := findTiming(a, &t)
+		isComparable := t.Period == 0 && old != nil
+		return isComparable && (t.Count < old.Count || t.Total < old.Total)
+	})
+}
+
+// findTiming returns the timing of a scrape that has the kind, the peer and the period of another, or nil.
+func findTiming(e *raftdiag.Event, like *raftdiag.Timing) *raftdiag.Timing {
+	for i := range e.Status.Timings {
+		if t := &e.Status.Timings[i]; t.Kind == like.Kind && t.Peer == like.Peer && t.Period == like.Period {
+			return t
+		}
+	}
+	return nil
+}
+
+// nameByFile returns the names that files give their scrapes' owners. A name counts if its files hold one member,
+// and that member has no other such name.
+func nameByFile(scrapes []*raftdiag.Event, owners map[*raftdiag.Event]string, named map[string]string) map[string]string {
+	names, isAmbiguous, ownerOfFile, ownerOfName := map[string]string{}, map[string]bool{}, map[string]string{}, map[string]string{}
+	for _, e := range scrapes {
+		owner, name := owners[e], findNameInPath(e.Pos.Source, named)
+		if other := cmp.Or(ownerOfFile[e.Pos.Source], owner); other != owner {
+			isAmbiguous[name] = true
+		}
+		if other := cmp.Or(names[owner], name); other != name {
+			isAmbiguous[name], isAmbiguous[other] = true, true
+		}
+		ownerOfFile[e.Pos.Source], names[owner] = owner, name
+		if !strings.HasPrefix(owner, "\x00"+e.Pos.Source) { // otherwise only the name links two files to one member
+			isAmbiguous[name] = isAmbiguous[name] || cmp.Or(ownerOfName[name], owner) != owner
+			ownerOfName[name] = owner
+		}
+	}
+	for owner, name := range names {
+		if name == "" || isAmbiguous[name] {
+			delete(names, owner)
+		}
+	}
+	return names
+}
+
+var (
+	// scrapeWords matches the parts of a file name that describe its content, with an optional serial number.
+	scrapeWords = regexp.MustCompile(`(?i)(^|[-_.])(metrics?|status|scrape|before|after|first|second|disk|out|prom|txt|json|log|gz)` +
+		`([-_.]?\d\b)?`)
+	numberedName = regexp.MustCompile(`^[a-zA-Z][\w.-]*\d[\w.-]*$|^\d+(\.\d+){3}$`)
+)
+
+// findNameInPath returns the member that a file or its directory is named after: one of the logs, or a name such as etcd-0.
+func findNameInPath(source string, named map[string]string) string {
+	dir, file := path.Split(strings.ReplaceAll(source, `\`, "/"))
+	name := strings.Trim(scrapeWords.ReplaceAllString(file, ""), "-_.")
+	if numberedName.MatchString(name) || named[name] != "" {
+		return name
+	}
+	if name = path.Base(dir); named[name] != "" {
+		return name
+	}
+	return ""
+}

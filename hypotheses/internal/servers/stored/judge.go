@@ -1,0 +1,99 @@
+package stored
+
+import (
+	"slices"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/catalogue"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/serverlogs/history"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/statuses"
+	"github.com/raftdiag/raftdiag/internal/answer"
+	"github.com/raftdiag/raftdiag/internal/causes"
+)
+
+// mostCompared limits the number of groups whose data is compared, since each takes a pass over all lines.
+const mostCompared = 16
+
+// A Data holds the copies of one group's data, for advice on which to keep.
+type Data struct {
+	*replicaSet
+	HasDirectories bool
+}
+
+// Judge adds the claims from the newest status outputs and the stored data to ends. It appends a group for data directories
+// without logs, and returns the data by group index.
+func Judge(groups []raftdiag.Group, ends check.Endings, histories history.Histories, outputs []*raftdiag.Event,
+	o check.Options) ([]raftdiag.Group, map[int]Data) {
+	isStored := func(e *raftdiag.Event) bool { return e.Status.Stored != nil }
+	byIndex := map[int][]*raftdiag.Event{}
+	byName := statuses.SortByGroup(outputs)
+	for _, name := range generic.SortedKeys(byName) {
+		at := statuses.FindGroup(groups, name, byName[name])
+		if at < 0 && o.Groups == nil && slices.ContainsFunc(byName[name], isStored) {
+			g, r := judgeDirectories(name)
+			g.Members = statuses.Read(byName[name], nil, o).ListMembers()
+			at, groups, ends[name] = len(groups), append(groups, g), []*check.Result{r}
+		}
+		byIndex[at] = append(byIndex[at], byName[name]...)
+	}
+	data := map[int]Data{}
+	for i := range groups {
+		g, own, logs := &groups[i], byIndex[i], ends.FindLogEnd(groups[i].Group)
+		logsMatter := logs != nil && (g.Group == "" || logs.Claim.State != raftdiag.Fine)
+		if len(data) == mostCompared || len(own) == 0 && !logsMatter {
+			continue
+		}
+		h, name := histories.FindGroup(g.Group)
+		set, outputs := newReplicaSet(h, name, g.Members, o), statuses.Read(own, g.Nodes, o)
+		for _, e := range own {
+			set.addStatus(outputs.NameOf(e), e)
+		}
+		if asked := generic.Filter(own, func(e *raftdiag.Event) bool { return !isStored(e) }); len(asked) > 0 {
+			ends[g.Group] = append(ends[g.Group], statuses.Read(asked, g.Nodes, o).JudgeEnd(g, logs, findLastChange(h))...)
+		}
+		isMismatch := logs != nil && answer.IsFailing(&logs.Claim.Answer) && generic.Deref(logs.Claim.Cause) == "cluster-id-mismatch"
+		ends[g.Group] = append(ends[g.Group], set.listClaims(isMismatch)...)
+		data[i] = Data{set, slices.ContainsFunc(own, isStored)}
+	}
+	return groups, data
+}
+
+// Advise adds to an answer whose data to keep, where that may matter. a may be nil.
+func (s Data) Advise(a *raftdiag.Answer) {
+	if s.replicaSet == nil || a == nil || a.Data != nil {
+		return
+	}
+	lacksQuorum := a.State == raftdiag.Down && causes.Has(generic.Deref(a.Cause), causes.LacksQuorum)
+	mayNeedRecovery := lacksQuorum || answer.IsFailing(a) && s.hasEvidence()
+	if s.HasDirectories || mayNeedRecovery {
+		a.Data = s.recommend(a.State != raftdiag.Down && a.State != raftdiag.Open && a.Scope == raftdiag.ClusterScope)
+	}
+}
+
+// findLastChange returns the time of the last error, start, stop or leader in the logs. h may be nil.
+func findLastChange(h *history.History) (at raftdiag.Stamp) {
+	if h == nil || !h.HasStamps {
+		return raftdiag.NoStamp
+	}
+	for _, f := range h.Facts {
+		if history.IsError[f.Sign] || f.BeginsRun || f.Sign == raftdiag.ShuttingDown || knowsLeader(f) {
+			at = max(at, f.End)
+		}
+	}
+	return at
+}
+
+// judgeDirectories returns the group and the result for data directories without logs.
+func judgeDirectories(name string) (raftdiag.Group, *check.Result) {
+	g := check.NewGroup(name)
+	q := statuses.Question{Says: "data directories do not show whether the cluster is running",
+		Ask: "add the logs of the nodes", About: catalogue.Points}
+	g.Episodes = append(g.Episodes, check.NewEpisode(q.Result()))
+	check.SumUp(&g, "", nil)
+	step := raftdiag.AnswerStep{Says: "If the cluster has a problem, run raftdiag again with the nodes' logs as well as the directories.",
+		Run: []string{}}
+	return g, check.NewClaim(check.Directories, raftdiag.Answer{State: raftdiag.Open, Episode: new(0), Steps: []raftdiag.AnswerStep{step},
+		Headline: "These data directories show no corruption or conflict. They do not show whether the cluster is running."})
+}

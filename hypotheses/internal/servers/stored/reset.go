@@ -1,0 +1,133 @@
+package stored
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/serverlogs/history"
+)
+
+// checkDataDirectory is the first thing to do after members have restarted without data.
+const checkDataDirectory = "Unless the reset was intended, " +
+	"stop the clients and check whether the data directory's path changed or its volume is not mounted."
+
+// findReset finds members that lost their data and elected a leader among themselves, while
+// another voter may still have the old data.
+func (s *replicaSet) findReset() *dataRisk {
+	reset := s.filter(func(n *node) bool { return n.reset != nil && n.reset.reusedTerm != nil && n.isVoter })
+	if !slices.ContainsFunc(reset, func(n *node) bool { return n.reset.isOtherElection() }) || !s.h.IsAligned {
+		return nil
+	}
+	first := slices.MinFunc(reset, func(a, b *node) int { return cmp.Compare(a.reset.start.Seq, b.reset.start.Seq) })
+	x := first.reset
+	hasRejoined := func(n *node) bool {
+		return s.h.IsConnectedSince(n.member, x.start.At) || s.h.KnowsLeaderSince(n.member, x.start.At)
+	}
+	holders := s.filter(func(n *node) bool {
+		hasOtherData := n.reset != nil || n.formerCluster != "" && n.ClusterID != first.ClusterID
+		if n.member == nil || !n.isVoter || hasOtherData {
+			return false
+		}
+		if n.emptyStart != nil && n.emptyStart.At > x.before.At && !s.hasKnownLeaderBetween(n.member, n.emptyStart, x.start.Seq) {
+			return false // it has not taken part in the old cluster since it started empty
+		}
+		return n.member.FirstLineAt() < x.start.At || !hasRejoined(n) // a log that begins later does not show what it started with
+	})
+	if len(holders) == 0 && x.start.Last == 0 && len(reset) > 1 {
+		return s.describeEmptyRestart(reset, first)
+	}
+	if len(holders) == 0 || slices.ContainsFunc(holders, func(n *node) bool { return n.force != nil && n.force.line.Seq > x.start.Seq }) {
+		return nil // all were bootstrapped again, or the cluster was rebuilt from the old data
+	}
+	how := "without data"
+	if x.start.Last > 0 {
+		how = "with older data"
+	}
+	r := &dataRisk{Cause: "log-lost", Violation: "log-lost", Certainty: raftdiag.Proven,
+		Nodes: listNames(reset), Since: s.h.FormatStamp(x.start.At),
+		Because: fmt.Sprintf("%s had reached term %d, then restarted at term %d with last index %d.",
+			subject(first), x.before.Term, x.start.Term, x.start.Last),
+		Proof: slices.Concat(s.quote(locate(x.start.Pos), ""), s.quote(locate(x.before.Pos), "before the restart"),
+			s.quote(locate(x.reusedTerm.Pos), "after the restart"))}
+	ended := generic.Filter(holders, func(n *node) bool { return n.member.HasLog() && n.member.LastLineAt() < x.start.At })
+	if _, size := s.h.Voters(s.group); size-len(ended) < s.h.Quorum(s.group) {
+		r.Violation, r.Certainty = "", raftdiag.Likely // one of them must have voted, so its log is truncated, and it may have been reset too
+	}
+	if joined := generic.Filter(holders, hasRejoined); len(joined) > 0 {
+		r.Headline = fmt.Sprintf("The members' data may have diverged. %s started %s and elected a leader, "+
+			"and %s then joined with the old data.", subject(reset...), how, name(joined...))
+		r.Data = s.newData(raftdiag.DataDiverged, nil, "No member is known to have all writes, and members that agree may still be wrong.")
+		r.Then = []string{"Stop the clients and compare the members' data. Rebuild the cluster from the member that has what you need, " +
+			"then replay the remaining writes from the copies."}
+		return r
+	}
+	r.Headline = fmt.Sprintf("%s started %s and bootstrapped the cluster again, so the earlier writes are missing there.",
+		subject(reset...), how)
+	says := fmt.Sprintf("Only %s can still have the old data. Writes since that restart exist only on %s.", name(holders...), name(reset...))
+	if len(holders) > 1 {
+		r.Data = s.newData(raftdiag.DataLost, nil, says)
+	} else {
+		r.Data = s.newData(raftdiag.DataLost, holders, says)
+	}
+	r.Then = []string{fmt.Sprintf("Do not start %s alongside %s: their data would diverge permanently. "+
+		"Stop %[2]s and check whether %s old data is merely not mounted. If it is lost, rebuild the cluster from %[1]s.",
+		name(holders...), name(reset...), verb(reset, "its", "their"))}
+	return r
+}
+
+// describeEmptyRestart returns the risk for a restart of every member without data. That may be intended, so it is not a
+// violation.
+func (s *replicaSet) describeEmptyRestart(reset []*node, first *node) *dataRisk {
+	x := first.reset
+	return &dataRisk{Cause: "log-lost", Certainty: raftdiag.Likely, Nodes: listNames(reset), Since: s.h.FormatStamp(x.start.At),
+		Headline: subject(reset...) + " restarted without data and bootstrapped again, so the cluster lacks all earlier writes.",
+		Because: fmt.Sprintf("%s had reached term %d, then restarted at term %d with an empty log.",
+			subject(first), x.before.Term, x.start.Term),
+		Proof: slices.Concat(s.quote(locate(x.start.Pos), ""), s.quote(locate(x.before.Pos), "before the restart")),
+		Data:  s.newData(raftdiag.DataLost, nil, "Only the previous data directories, or a backup, have the earlier writes."),
+		Now:   checkDataDirectory}
+}
+
+// isOtherElection reports whether the leader after the start won a new election. A node that merely follows its old leader
+// again has lost nothing that the others lack.
+func (x *reset) isOtherElection() bool {
+	now, before := x.reusedTerm, x.before
+	followsSameLeader := now.View != history.Leads && before.View != history.Leads && now.About == before.About
+	return now.Term < before.Term || !followsSameLeader
+}
+
+// findEmptyMajority finds a majority of the voters that restarted without data before any of them could catch up, where
+// one of them then became the leader. It serves logs without terms, in which findReset has nothing to compare.
+func (s *replicaSet) findEmptyMajority() *dataRisk {
+	empty := s.filter(func(n *node) bool { return n.isVoter && n.lostState != nil })
+	if len(empty) < 2 || !s.h.IsAligned {
+		return nil
+	}
+	last := slices.MaxFunc(empty, func(a, b *node) int { return cmp.Compare(a.lostState.Seq, b.lostState.Seq) }).lostState
+	empty = generic.Filter(empty, func(n *node) bool {
+		return last.At-n.lostState.At <= s.h.Timeouts(history.Quiet) && !s.hasKnownLeaderBetween(n.member, n.lostState, last.Seq)
+	})
+	later := history.Between(s.h.Facts, last.At, history.Forever)
+	i := slices.IndexFunc(later, func(f *history.Fact) bool { return f.Group == s.group && f.View == history.Leads })
+	holders := s.filter(func(n *node) bool { return n.isVoter && !slices.Contains(empty, n) })
+	areMajority := len(empty) >= max(2, s.h.Quorum(s.group)) && len(empty) > len(holders)
+	includeLeader := i >= 0 && slices.ContainsFunc(empty, func(n *node) bool { return n.member == later[i].By })
+	if !areMajority || !includeLeader {
+		return nil
+	}
+	r := &dataRisk{Cause: "log-lost", Certainty: raftdiag.Likely, Nodes: listNames(empty), Since: s.h.FormatStamp(last.At),
+		Headline: subject(empty...) + " restarted without data and elected a leader, so the earlier writes are probably lost.",
+		Because:  "They lost their stored state together. Their leader lacks committed writes, and overwrites the other replicas.",
+		Data:     s.newData(raftdiag.DataLost, nil, "Only the previous data directories, or a backup, are sure to have the earlier writes."),
+		Now:      checkDataDirectory,
+		Then: []string{"Check whether the earlier writes can be read. " +
+			"If not, restore them from the previous data directories or from a backup."}}
+	for _, n := range empty[:2] {
+		r.Proof = append(r.Proof, s.quote(locate(n.lostState.Pos), "no stored state")...)
+	}
+	r.Proof = append(r.Proof, s.quote(locate(later[i].Pos), "")...)
+	return r
+}
