@@ -5,9 +5,10 @@
 //	go run ./internal/dev/same [flags] [FOLDER...]
 //
 // Run it at the root of the repository. The inputs are the text cases, the
-// fixtures and the cases in each FOLDER, each whole, cut in half and with one log
-// only, and the pages of explain, formats and collect. The hashes of a build's
-// outputs are kept in the user's cache folder, so a build runs an input once.
+// fixtures, the stored call traces and the cases in each FOLDER, each whole, cut
+// in half and with one log only, and the pages of explain, formats and collect.
+// The hashes of a build's outputs are kept in the user's cache folder, so a build
+// runs an input once.
 package main
 
 import (
@@ -54,7 +55,8 @@ func main() {
 		if err != nil {
 			return 0, err
 		}
-		cases, err := readCases(append([]string{"cmd/raftdiag/testdata/cases", "fixtures"}, flag.Args()...))
+		stored := []string{"cmd/raftdiag/testdata/cases", "fixtures", "internal/dev/calls/testdata/traces"}
+		cases, err := readCases(append(stored, flag.Args()...))
 		if err != nil {
 			return 0, err
 		}
