@@ -37,6 +37,7 @@ type child struct {
 	attributes     *syscall.SysProcAttr // may be nil
 	dumps          string               // the file for the goroutine dumps that are folded on a terminal; may be empty
 	betweenLines   func()               // called when the forwarded output is at a line boundary; may be nil
+	filter         func([]byte) []byte  // edits each piece of the forwarded output, but not the copy; may be nil
 }
 
 // run runs the command and returns the exit code that a shell would.
@@ -59,7 +60,7 @@ func (c *child) run() (code int, err error) {
 		in, out, err := os.Pipe()
 		if err == nil {
 			streams = append(streams, &stream{in: in, out: out, to: to, lines: lineWriter{to: c.copy}, betweenLines: c.betweenLines,
-				done: make(chan struct{})})
+				filter: c.filter, done: make(chan struct{})})
 		}
 		return out, err
 	}
@@ -142,6 +143,7 @@ type stream struct {
 	to           io.Writer
 	lines        lineWriter
 	betweenLines func()
+	filter       func([]byte) []byte
 	over         atomic.Bool // the child has exited
 	done         chan struct{}
 }
@@ -160,7 +162,11 @@ func (s *stream) pass() {
 	for {
 		n, err := s.in.Read(buf)
 		if n > 0 {
-			if _, err := s.to.Write(buf[:n]); err != nil {
+			shown := buf[:n]
+			if s.filter != nil {
+				shown = s.filter(shown)
+			}
+			if _, err := s.to.Write(shown); err != nil {
 				return
 			}
 			if s.lines.add(buf[:n]); s.betweenLines != nil && (buf[n-1] == '\n' || s.to == io.Discard) {

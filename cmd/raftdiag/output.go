@@ -182,10 +182,14 @@ func buffered(w io.Writer, write func(io.Writer) error) error {
 	return b.Flush()
 }
 
-// writeFile replaces a file atomically. Special files, such as a FIFO or /dev/stderr, are written in place.
+// writeFile replaces a file atomically. Special files, such as a FIFO, are written in place. So is an open descriptor such as
+// /dev/stdout that the shell has redirected to a file, after the text that is already there.
 func writeFile(path string, write func(io.Writer) error) error {
-	if info, serr := os.Stat(path); serr == nil && !info.Mode().IsRegular() {
-		f, err := os.OpenFile(path, os.O_WRONLY, 0)
+	if stream := ownStream(path); stream != nil {
+		return buffered(stream, write)
+	}
+	if info, serr := os.Stat(path); serr == nil && (!info.Mode().IsRegular() || strings.HasPrefix(path, "/dev/fd/")) {
+		f, err := os.OpenFile(path, os.O_WRONLY|os.O_APPEND, 0)
 		if err != nil {
 			return err
 		}
@@ -219,6 +223,21 @@ func writeFile(path string, write func(io.Writer) error) error {
 		}
 	}
 	return os.Rename(f.Name(), path)
+}
+
+// ownStream returns our standard output or error if that is redirected to the regular file at path, and otherwise nil.
+func ownStream(path string) *os.File {
+	named, err := os.Stat(path)
+	if err != nil || !named.Mode().IsRegular() {
+		return nil
+	}
+
+	for _, stream := range []*os.File{os.Stdout, os.Stderr} {
+		if open, err := stream.Stat(); err == nil && os.SameFile(named, open) {
+			return stream
+		}
+	}
+	return nil
 }
 
 // createBeside creates a new file in the directory of path. Unlike

@@ -69,6 +69,10 @@ test, cargo run, nextest or a script. For raft-rs the report names the call that
 broke the Ready contract; for openraft it reads the debug log. Each process
 writes up to $RAFTDIAG_TRACE_MIB (256) MiB.
 
+If the command succeeds, --trace prints one line with the state of the nodes that
+ran outside of tests, as under go run or in a script. If writes were stuck at the
+end, it prints the first screen and keeps the trace. The exit code stays 0.
+
 --fail-on unsafe also checks passing runs, and exits with 3 if the command
 succeeds although a run violated Raft safety.
 
@@ -113,6 +117,9 @@ through a pipe, so the command may turn off colour.`,
 			}
 			r.q.module, r.q.started = gotest.FindModule(workingDir(args)), time.Now()
 			r.q.formatFiles, r.stderr, r.checksSafety = formats, cmd.ErrOrStderr(), failOn == string(raftdiag.Unsafe)
+			if isTerminal(r.stderr) && colored(r.color, true) {
+				args = rusttrace.WithColor(args)
+			}
 			c := &child{args: args, stdin: cmd.InOrStdin(), stdout: cmd.OutOrStdout(), stderr: r.stderr}
 			if isTraced {
 				return r.runTraced(c)
@@ -187,6 +194,9 @@ func (r *runner) run(c *child) error {
 		r.closeGo()
 		defer r.goTrace.release()
 	}
+	if r.rust != nil {
+		r.warnOfRust()
+	}
 	if err != nil {
 		code = cmp.Or(code, exitInternal)
 		return exitError{code, fmt.Errorf("run: %w", err)}
@@ -194,10 +204,10 @@ func (r *runner) run(c *child) error {
 	// A loop exits with the code of its last run.
 	hasFailed := code != 0 || r.goTrace != nil && r.goTrace.hasFailure
 	if !hasFailed && !r.checksSafety || code == exitSignal+int(syscall.SIGPIPE) { // a broken pipe is not a failure
-		if r.writePassed(code); r.rust != nil && os.Getenv(keepVariable) != "" {
-			if _, err := r.attachRustTraces(context.Background(), false); err != nil {
-				r.warn("keep the traces: " + err.Error())
-			}
+		r.writePassed(code)
+		r.keepRustTraces()
+		if code == 0 {
+			r.judgeUnowned()
 		}
 		return exit(code)
 	}
@@ -211,6 +221,7 @@ func (r *runner) run(c *child) error {
 		return fmt.Errorf("run: the command succeeded, but its safety was not checked: %w", err)
 	case !hasFailed && !isUnsafe:
 		r.writePassed(code)
+		r.judgeUnowned()
 		return nil
 	}
 	for _, err := range []error{err, r.write(code)} {
@@ -379,16 +390,24 @@ func (r *runner) redact() *raftdiag.Report {
 	return redact.Copy(with, r.report)
 }
 
+// rendering returns the report as it may be shown, the options for that, and the function that writes its text.
+func (r *runner) rendering() (*raftdiag.Report, report.Options, func(io.Writer, *raftdiag.Report, report.Options) error) {
+	rep, o := r.report, renderOptions(r.stderr, r.color)
+	o.Command, o.SourceRoot = "raftdiag run", r.q.module.Root
+	if r.q.redactor != nil {
+		rep, o.Links, o.Files, o.SourceRoot = r.redact(), nil, nil, ""
+	}
+
+	if r.full {
+		return rep, o, report.Text
+	}
+	return rep, o, report.Brief
+}
+
 // write writes the diagnosis of a command that exited with code, and the reports that were asked for.
 func (r *runner) write(code int) error {
 	fmt.Fprint(r.stderr, r.evidenceNotes)
-	rep, o, write := r.report, renderOptions(r.stderr, r.color), report.Brief
-	if o.SourceRoot = r.q.module.Root; r.q.redactor != nil {
-		rep, o.Links, o.Files, o.SourceRoot = r.redact(), nil, nil, ""
-	}
-	if o.Command = "raftdiag run"; r.full {
-		write = report.Text
-	}
+	rep, o, write := r.rendering()
 	var err error
 	w := r.watcher
 	allRunsPassed := w != nil && w.total > 0 && len(w.kept) == 0
@@ -431,6 +450,11 @@ func (r *runner) write(code int) error {
 	if w != nil && len(r.results) < len(w.kept) {
 		fmt.Fprintf(r.stderr, "raftdiag: warning: %s not analyzed\n", phrase.CountOf(len(w.kept)-len(r.results), "more failed run"))
 	}
+	return r.writeOutputs(rep, o)
+}
+
+// writeOutputs writes the files of -o. rep is nil if nothing was read.
+func (r *runner) writeOutputs(rep *raftdiag.Report, o report.Options) error {
 	if rep == nil {
 		rep = &raftdiag.Report{Schema: raftdiag.ReportSchema, Summary: "no Raft events found in the input"}
 		hypotheses.Decide(rep)

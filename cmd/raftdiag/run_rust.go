@@ -8,7 +8,6 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
-	"strings"
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/gotest"
@@ -37,23 +36,41 @@ func (r *runner) runRust(c *child) error {
 		return r.run(c)
 	}
 	c.args, c.env, r.rust = session.Args, append(c.env, session.Env...), &rustTrace{Session: session}
+	c.filter = rusttrace.HideAnnouncements
+
 	result := r.run(c)
-	warnings := session.Warnings()
+	if err := session.Close(); err != nil {
+		r.warn("remove the raw traces: " + err.Error())
+	}
+	return result
+}
+
+// warnOfRust says what was not traced, and which programs now have hooks. That comes before the diagnosis, which must stay on
+// the screen.
+func (r *runner) warnOfRust() {
+	warnings := r.rust.Warnings()
 	if !r.isRustCommand() {
 		warnings = nil
-	} else if r.watcher != nil && r.watcher.splitter.HasBuildFailed && !session.HasTrace() {
+	} else if r.watcher.splitter.HasBuildFailed && !r.rust.HasTrace() {
 		warnings = []string{"no trace was written, because the build failed"}
 	}
 	for _, text := range warnings {
 		r.warn(text)
 	}
-	for _, path := range session.TracedPrograms() {
+
+	for _, path := range r.rust.TracedPrograms() {
 		fmt.Fprintf(r.stderr, "raftdiag: %s was built with tracing; the next plain build replaces it\n", report.Safe(path))
 	}
-	if err := session.Close(); err != nil {
-		r.warn("remove the raw traces: " + err.Error())
+}
+
+// keepRustTraces writes the traces of a command that succeeded, if the user wants all of them.
+func (r *runner) keepRustTraces() {
+	if r.rust == nil || os.Getenv(keepVariable) == "" {
+		return
 	}
-	return result
+	if _, err := r.attachRustTraces(context.Background(), false); err != nil {
+		r.warn("keep the traces: " + err.Error())
+	}
 }
 
 // follow records the names of the tests that a watcher sees, because it forgets those that pass.
@@ -70,62 +87,60 @@ func (t *rustTrace) follow(w *testWatcher) {
 func (r *runner) attachRustTraces(ctx context.Context, hasFailed bool) (whole []rusttrace.Part, err error) {
 	w := r.watcher
 	r.q.module.Root = cmp.Or(r.rust.Root(), r.q.module.Root)
-	failed := slices.Clone(w.kept)
-	if w.interrupted != nil {
-		failed = append(failed, *w.interrupted)
-	}
-	for _, run := range failed {
-		if f, err := os.Open(run.path); err == nil {
-			if !run.Interleaved {
-				r.rust.tests.ReadOutput(run.Name, f)
-			}
-			f.Close()
-		}
-	}
-	isOnlyTest := len(failed) == 1 && w.total == len(w.kept) && failed[0].Name != ""
-	runOf := func(o rusttrace.Owner) int {
-		return slices.IndexFunc(failed, func(run savedRun) bool { return isOnlyTest || r.rust.isTraceOf(o, run.Run) })
-	}
+	failed := r.rust.readFailed(w)
 	isWhole := func(o rusttrace.Owner) bool {
-		return len(failed) == 0 && (w.total == 0 || hasFailed && o == rusttrace.Owner{})
+		return hasFailed && len(failed.runs) == 0 && (w.total+w.unattributable == 0 || o == rusttrace.Owner{})
 	}
+
 	hasUnassigned := false
 	parts, err := r.rust.Collect(w.dir, &r.rust.tests, func(o rusttrace.Owner) (rusttrace.Owner, bool) {
-		if i := runOf(o); i >= 0 { // a test and the servers that it starts share one trace
-			return rusttrace.Owner{Crate: crateOfRun(failed[i].Run), Test: cmp.Or(failed[i].Name, o.Test)}, true
+		if run := failed.find(o); run != nil {
+			return failed.fileUnder(run, o), true
 		}
 		hasUnassigned = hasUnassigned || o.Test == ""
 		return o, isWhole(o) || r.checksSafety || os.Getenv(keepVariable) != ""
 	})
+
 	for _, p := range parts {
-		if i := runOf(p.Owner); i >= 0 {
-			failed[i].Logs = append(failed[i].Logs, p.Path)
-		} else if isWhole(p.Owner) && hasFailed {
+		switch run := failed.find(p.Owner); {
+		case run != nil && hasNamesake(p, parts, run):
+			r.warn(fmt.Sprintf("the trace of %s in %s was not diagnosed: several targets have that test, and the output does not "+
+				"say which one failed (hint: omit -q)", p.Test, p.Crate))
+		case run != nil:
+			run.Logs = append(run.Logs, p.Path)
+		case isWhole(p.Owner):
 			whole = append(whole, p)
-		} else if r.checksSafety {
+		case r.checksSafety:
 			err = cmp.Or(err, r.checkPassed(ctx, p))
 		}
 	}
 	if len(parts) > 0 && os.Getenv(keepVariable) != "" {
 		fmt.Fprintf(r.stderr, "raftdiag: all traces are in %s\n", report.Safe(w.dir))
 	}
-	if hasUnassigned && slices.ContainsFunc(failed, func(run savedRun) bool { return len(run.Logs) == 0 }) {
-		r.warn("some nodes ran in threads or processes that name no test, and were not diagnosed " +
-			"(hint: run the failed test alone, or use cargo nextest)")
+
+	if hasUnassigned {
+		r.attachUnowned(failed.runs)
 	}
 	return whole, err
 }
 
-// crateOfRun returns the crate of a test binary, also from a binary ID of nextest such as kv-store::bin/server.
-func crateOfRun(run *gotest.Run) string {
-	return strings.ReplaceAll(run.Package[strings.LastIndexAny(run.Package, ":/")+1:], "-", "_")
-}
+// attachUnowned gives the failed tests that have no nodes of their own the trace of the servers that a script has started.
+func (r *runner) attachUnowned(failed []*gotest.Run) {
+	untraced := slices.DeleteFunc(slices.Clone(failed), func(run *gotest.Run) bool { return len(run.Logs) > 0 })
+	if len(untraced) == 0 {
+		return
+	}
 
-// isTraceOf gives a run without a name, which is a test binary that died, the traces of the tests that did not end.
-func (t *rustTrace) isTraceOf(o rusttrace.Owner, run *gotest.Run) bool {
-	crate := crateOfRun(run)
-	isSameTest := o.Test == run.Name || run.Name == "" && !t.tests.Has(o.Test)
-	return isSameTest && (o.Crate == crate || o.Crate == "" || crate == "")
+	parts := r.unownedRustTraces()
+	if len(parts) == 0 {
+		r.warn("some nodes ran in threads or processes that name no test, and were not diagnosed " +
+			"(hint: run the failed test alone, or use cargo nextest)")
+	}
+	for _, p := range parts {
+		for _, run := range untraced {
+			run.Logs = append(run.Logs, p.Path)
+		}
+	}
 }
 
 // checkPassed judges a trace that belongs to no failed test, and keeps it as a run only if it is unsafe.

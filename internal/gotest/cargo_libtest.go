@@ -20,6 +20,7 @@ var (
 	libtestSection = regexp.MustCompile(`^---- (.+) stdout ----$`)
 	libtestTotals  = regexp.MustCompile(`^test result: \w+\. (\d+) passed`)
 	libtestDots    = regexp.MustCompile(`^[.iF]*( \d+/\d+)?$`)
+	cargoRerun     = regexp.MustCompile(`to rerun pass .*--(?:test|bin|example|bench) ([\w-]+)`)
 	cargoExit      = regexp.MustCompile(`^ +process didn't exit successfully: .*\((.+)\)$`)
 )
 
@@ -41,8 +42,9 @@ type libtestReader struct {
 
 	passed    int // by the totals
 	hasTotals bool
-	hasFailed bool // as cargo reports
-	exit      span // cargo's line with the signal or exit status
+	hasFailed bool   // as cargo reports
+	rerun     string // the crate that cargo then names, unless it is a library
+	exit      span   // cargo's line with the signal or exit status
 }
 
 // A piece is a range of lines that libtest did not capture.
@@ -66,6 +68,9 @@ func (b *libtestReader) line(at span, text string) {
 	switch {
 	case strings.HasPrefix(text, "error: test failed"):
 		b.hasFailed, b.message = true, rustText{}
+		if m := cargoRerun.FindStringSubmatch(text); m != nil {
+			b.rerun = strings.ReplaceAll(m[1], "-", "_")
+		}
 	case cargoExit.MatchString(text):
 		b.exit, b.hasFailed = at, !strings.Contains(text, "SIGINT") // the user's interrupt is no failure
 	case totals != nil:
@@ -178,6 +183,15 @@ func (b *libtestReader) finish() []*Run {
 	case b.listed == "" && !(b.isAlone && len(b.ended) == 1):
 		b.abort()
 	}
+
+	// With -q, cargo names a binary only after it has failed. That line may arrive late, beside a binary that passed.
+	if b.crate == "" && len(Failed(b.runs)) > 0 {
+		b.crate = b.rerun
+		for _, r := range b.runs {
+			r.Package = b.crate
+		}
+	}
+
 	b.assignLoose()
 	return b.runs
 }

@@ -7,7 +7,6 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
-	"regexp"
 	"slices"
 	"strings"
 
@@ -17,6 +16,9 @@ import (
 var (
 	// The subcommands that build programs and accept --config.
 	building = []string{"build", "b", "test", "t", "run", "r", "bench", "rustc", "nextest run", "nextest r", "nextest list", "nextest archive"}
+	// Those that build programs without running them, and those that run tests.
+	onlyBuilding = []string{"build", "b", "rustc", "install", "nextest list", "nextest archive"}
+	runningTests = []string{"test", "t", "bench", "nextest run", "nextest r"}
 	// Common subcommands that link no program. All others, such as aliases, may do so.
 	notBuilding = []string{"", "check", "c", "clippy", "doc", "d", "fmt", "metadata", "tree", "fetch", "clean", "locate-project", "pkgid"}
 )
@@ -29,7 +31,11 @@ func runCargo(args []string) error {
 	}
 	c := parseCargo(args)
 	isSeparate := slices.Contains(notBuilding, c.subcommand)
-	env := wrapperEnv(os.Getenv(dirVariable)) // a script may have changed the directory or the wrapper
+	env := c.wrapperEnv(sessionDir()) // a script may have changed the directory or the wrapper
+	if slices.Contains(runningTests, c.subcommand) && sessionDir() != "" {
+		note(testNotes, c.subcommand)
+		env = append(env, dirVariable+"="+filepath.Join(sessionDir(), testsDir))
+	}
 	if !isSeparate {
 		if w, err := c.workspace(); err == nil { // otherwise the command reports the error, or needs no workspace
 			if overrides := c.overrides(w); len(overrides) > 0 {
@@ -97,6 +103,11 @@ func parseCargo(args []string) cargoCommand {
 	return c
 }
 
+// onlyBuilds reports whether the command runs none of the programs that it builds.
+func (c cargoCommand) onlyBuilds() bool {
+	return slices.Contains(onlyBuilding, c.subcommand) || slices.Contains(c.args, "--no-run")
+}
+
 // query runs another subcommand with the same toolchain, manifest and configuration.
 func (c cargoCommand) query(args ...string) ([]byte, error) {
 	for i, arg := range c.args {
@@ -123,10 +134,9 @@ func (c cargoCommand) overrides(w workspace) (options []string) {
 	if _, err := os.Stat(filepath.Join(w.Root, "Cargo.lock")); errors.Is(err, os.ErrNotExist) {
 		_, _ = c.query("generate-lockfile") // the command would write the same file, and reports any error
 	}
-	manifest := readText(w.Root, "Cargo.toml")
 	for _, name := range lockedLibraries(readText(w.Root, "Cargo.lock")) {
-		if strings.Contains(manifest, `"`+name+"@") || strings.Contains(manifest, `"`+name+":") {
-			return nil // cargo rejects two overrides that match one package
+		if c.hasQualifiedOverride(w, name) {
+			return nil
 		}
 		for _, profile := range []string{"dev", "release"} { // all others inherit from these
 			// The number is unusual, and does not affect the program's behaviour.
@@ -153,43 +163,4 @@ func lockedLibraries(lock string) (names []string) {
 		}
 	}
 	return slices.Compact(names)
-}
-
-// wrapperEnv returns the settings that put the wrapper of the session in dir before the one that cargo would use.
-func wrapperEnv(dir string) []string {
-	next, isSet := os.LookupEnv("RUSTC_WRAPPER")
-	// The wrapper must not call itself when one cargo runs under another.
-	if shim.Name(next) == wrapperName {
-		next, isSet = os.LookupEnv(nextWrapperVariable)
-	}
-	// An empty RUSTC_WRAPPER turns a configured wrapper off, so only an unset one falls back.
-	if !isSet {
-		next = cmp.Or(os.Getenv("CARGO_BUILD_RUSTC_WRAPPER"), configuredWrapper())
-	}
-	env := []string{"RUSTC_WRAPPER=" + shim.Path(filepath.Join(dir, toolDir), wrapperName)}
-	if isSet || next != "" {
-		env = append(env, nextWrapperVariable+"="+next)
-	}
-	return env
-}
-
-// configuredWrapper returns build.rustc-wrapper from cargo's configuration files. Stable cargo cannot print it.
-func configuredWrapper() string {
-	var dirs []string
-	for dir, _ := os.Getwd(); !slices.Contains(dirs, filepath.Join(dir, ".cargo")); dir = filepath.Dir(dir) {
-		dirs = append(dirs, filepath.Join(dir, ".cargo"))
-	}
-	home, _ := os.UserHomeDir()
-	setting := regexp.MustCompile(`(?m)^[^#\n]*\brustc-wrapper"?\s*=\s*["']([^"'\n]*)`)
-	for _, dir := range append(dirs, cmp.Or(os.Getenv("CARGO_HOME"), filepath.Join(home, ".cargo"))) {
-		m := setting.FindStringSubmatch(cmp.Or(readText(dir, "config"), readText(dir, "config.toml")))
-		switch {
-		case m == nil:
-		case filepath.IsAbs(m[1]) || !strings.ContainsAny(m[1], `/\`):
-			return m[1]
-		default: // cargo resolves it against the parent of .cargo
-			return filepath.Join(filepath.Dir(dir), m[1])
-		}
-	}
-	return ""
 }

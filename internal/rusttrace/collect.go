@@ -22,16 +22,18 @@ const (
 // Tests says which test each node belongs to. The zero value knows no tests.
 type Tests struct {
 	byKey map[string]string // by the name of a thread, or by "PID-INSTANCE"
+
+	spawned map[string]bool // the threads that a test is known to have started, by "PID-NAME"
 }
 
 func (t *Tests) set(key, name string) {
 	if t.byKey == nil {
-		t.byKey = map[string]string{}
+		t.byKey, t.spawned = map[string]string{}, map[string]bool{}
 	}
 	t.byKey[key] = name
 }
 
-// Add records that a test ran. An empty name stands for the unfinished tests of a binary that died.
+// Add records that a test ran. An empty name stands for tests that the output does not name.
 func (t *Tests) Add(name string) { t.set(name, name) }
 
 // Has reports whether a test was added.
@@ -41,7 +43,7 @@ func (t *Tests) Has(name string) bool { return t.byKey[name] != "" }
 func (t *Tests) ReadOutput(name string, output io.Reader) {
 	for lines := bufio.NewReader(output); ; {
 		line, err := lines.ReadString('\n')
-		if _, key, ok := strings.Cut(line, "raftdiag: trace "); ok {
+		if _, key, ok := strings.Cut(line, announcement); ok {
 			t.set(strings.TrimSpace(key), name)
 		}
 		if err != nil {
@@ -50,16 +52,28 @@ func (t *Tests) ReadOutput(name string, output io.Reader) {
 	}
 }
 
+// of returns the test that created an instance, or "". It must be called in the order of creation.
 func (t *Tests) of(pid, instance int, thread string) string {
+	if t == nil {
+		return ""
+	}
 	if t.Has(thread) || strings.Contains(thread, "::") { // a test that hangs is not in the output
 		return thread
 	}
-	name := t.byKey[fmt.Sprint(pid, "-", instance)]
-	// A binary that died has not listed its running tests, so only the form of a thread's name is left.
-	if _, isIncomplete := t.byKey[""]; isIncomplete && name == "" {
+
+	// A thread announces only its first instance.
+	threadKey := fmt.Sprint(pid, "-", thread)
+	if name := t.byKey[fmt.Sprint(pid, "-", instance)]; name != "" {
+		t.spawned[threadKey] = true
+		return name
+	}
+
+	// cargo test -q does not list the passing tests, nor does a binary that died list the running ones.
+	// Only the form of a thread's name is left.
+	if _, isIncomplete := t.byKey[""]; isIncomplete && !t.spawned[threadKey] {
 		return calltrace.TestOfThread(pid, instance, thread)
 	}
-	return name
+	return ""
 }
 
 // An Owner is a test. The zero value stands for the processes that no test is known to have started.
@@ -76,7 +90,23 @@ type Part struct {
 
 // Collect splits the traces by owner, and writes each part to a directory of its own in dir.
 // keepAs returns the owner to file a trace under, and false to skip it.
-func (s *Session) Collect(dir string, tests *Tests, keepAs func(Owner) (Owner, bool)) (parts []Part, err error) {
+func (s *Session) Collect(dir string, tests *Tests, keepAs func(Owner) (Owner, bool)) ([]Part, error) {
+	return collect(s.files(callsExtension), s.files(logExtension), filepath.Join(dir, "raftdiag-"), tests, keepAs)
+}
+
+// CollectUnowned is Collect for the processes that no test has started. It returns at most one part for each library.
+func (s *Session) CollectUnowned(dir string, tests *Tests) ([]Part, error) {
+	// Tests ran without the shim, as through an alias, so their servers cannot be told from those of a script.
+	if len(tests.byKey) > 0 && len(s.notes(testNotes)) == 0 {
+		return nil, nil
+	}
+
+	isUnowned := func(o Owner) (Owner, bool) { return o, o == Owner{} }
+	return collect(filesIn(s.dir, callsExtension), filesIn(s.dir, logExtension), filepath.Join(dir, "rust-"), nil, isUnowned)
+}
+
+// collect writes the parts to directories whose paths start with prefix. If tests is nil, no thread is taken for a test.
+func collect(calls, logs []string, prefix string, tests *Tests, keepAs func(Owner) (Owner, bool)) (parts []Part, err error) {
 	unsafeInName := regexp.MustCompile(`[^\w.-]`)
 	pathsOf := func(base string) func(program, test string) string {
 		paths := map[Owner]string{}
@@ -92,16 +122,16 @@ func (s *Session) Collect(dir string, tests *Tests, keepAs func(Owner) (Owner, b
 			if paths[owner] == "" {
 				name := unsafeInName.ReplaceAllString(cmp.Or(owner.Test, "command"), "_")
 				// A file name has at most 255 bytes. The number keeps shortened names apart.
-				paths[owner] = filepath.Join(dir, fmt.Sprintf("raftdiag-%.100s-%d", name, len(parts)+1), base)
+				paths[owner] = filepath.Join(fmt.Sprintf("%s%.100s-%d", prefix, name, len(parts)+1), base)
 				parts = append(parts, Part{owner, paths[owner]})
 			}
 			return paths[owner]
 		}
 	}
-	if _, err := calltrace.Split(s.files(callsExtension), tests.of, pathsOf("trace.log")); err != nil {
+	if _, err := calltrace.Split(calls, tests.of, pathsOf("trace.log")); err != nil {
 		return nil, err
 	}
-	err = splitLogs(s.files(logExtension), tests, pathsOf("logs"))
+	err = splitLogs(logs, tests, pathsOf("logs"))
 	return parts, err
 }
 

@@ -48,7 +48,7 @@ func TestConfiguredWrapper(t *testing.T) {
 	writeFile(t, "[build]\nrustc-wrapper = 'tools/cache'\n", dir, ".cargo/config.toml")
 	writeFile(t, "[build]\n# rustc-wrapper = \"off\"\n", dir, "member/.cargo/config.toml")
 	t.Chdir(filepath.Join(dir, "member"))
-	if got := configuredWrapper(); got != filepath.Join(dir, "tools/cache") {
+	if got := (cargoCommand{}).configuredWrapper(); got != filepath.Join(dir, "tools/cache") {
 		t.Errorf("got %q", got)
 	}
 }

@@ -2,7 +2,7 @@
 //
 // A [Session] links the raftdiag binary under two more names, which [RunTool] serves. As RUSTC_WRAPPER (rustc.go), it compiles
 // a copy of the library with the hooks of hooks/ (library.go, raftrs.go, openraft.go). As cargo, first in PATH, it keeps that
-// build apart from the plain one (cargo.go, workspace.go). Each traced process writes one file, and [Session.Collect] splits
+// build apart from the plain one (cargo.go, config.go, workspace.go). Each traced process writes one file, and [Session.Collect] splits
 // the files by test (collect.go, openraft_log.go).
 package rusttrace
 
@@ -22,10 +22,11 @@ import (
 )
 
 const (
-	dirVariable         = "RAFTDIAG_TRACE_DIR"    // the session's directory
+	dirVariable         = "RAFTDIAG_TRACE_DIR"    // where the hooks write: the session's directory, or testsDir in it
 	limitVariable       = "RAFTDIAG_TRACE_MIB"    // the size cap for each process; the user may set it
 	hooksVariable       = "RAFTDIAG_HOOKS"        // see hooksVersion
-	nextWrapperVariable = "RAFTDIAG_NEXT_WRAPPER" // the user's own rustc wrapper
+	nextWrapperVariable = "RAFTDIAG_NEXT_WRAPPER" // the rustc wrapper that cargo would have used
+	ownWrapperVariable  = "RAFTDIAG_OWN_WRAPPER"  // the user's RUSTC_WRAPPER, if that is set
 	separateVariable    = "RAFTDIAG_SEPARATE"     // see isBuildSeparate
 
 	defaultLimit = "256"
@@ -35,6 +36,9 @@ const (
 // standard error in later builds.
 const (
 	toolDir      = "bin"
+	testsDir     = "tests" // the traces of tests, and of the processes that they start
+	testNotes    = "test-commands"
+	programNotes = "programs" // those that had hooks before the command
 	warningNotes = "warnings"
 	rootNotes    = "workspaces"
 	targetNotes  = "targets"
@@ -45,7 +49,8 @@ type Session struct {
 	Args []string // the command to run
 	Env  []string // to add to its environment
 
-	dir string
+	dir        string
+	onlyBuilds bool // the command is not meant to write a trace
 }
 
 // ErrLimit is the error of Prepare for an invalid size cap.
@@ -68,7 +73,8 @@ func Prepare(self string, args []string) (*Session, error) {
 		return nil, err
 	}
 	s, tools := &Session{Args: slices.Clone(args), dir: dir}, filepath.Join(dir, toolDir)
-	err = errors.Join(os.Mkdir(tools, 0o777), shim.Link(self, shim.Path(tools, wrapperName)))
+	s.onlyBuilds = shim.Name(args[0]) == shimName && parseCargo(args[1:]).onlyBuilds()
+	err = errors.Join(os.Mkdir(tools, 0o777), os.Mkdir(filepath.Join(dir, testsDir), 0o777), shim.Link(self, shim.Path(tools, wrapperName)))
 	if cargo := realCargo(); cargo != "" {
 		err = errors.Join(err, shim.Link(self, shim.Path(tools, shimName)))
 		if args[0] == shimName || args[0] == cargo { // the command itself is looked up in our PATH
@@ -78,7 +84,11 @@ func Prepare(self string, args []string) (*Session, error) {
 	if err != nil {
 		return nil, errors.Join(err, s.Close())
 	}
-	s.Env = append(wrapperEnv(dir), dirVariable+"="+dir, limitVariable+"="+limit, hooksVariable+"="+hooksVersion(),
+	var command cargoCommand // a cargo that is named by another path does not pass through the shim
+	if IsCargo(args) {
+		command = parseCargo(args[1:])
+	}
+	s.Env = append(command.wrapperEnv(dir), dirVariable+"="+dir, limitVariable+"="+limit, hooksVariable+"="+hooksVersion(),
 		"PATH="+tools+string(os.PathListSeparator)+os.Getenv("PATH"),
 		"CARGO_CACHE_RUSTC_INFO=0") // each cargo then calls the wrapper before it builds
 	return s, nil
@@ -87,9 +97,14 @@ func Prepare(self string, args []string) (*Session, error) {
 // Close removes the tools and the traces that were not collected.
 func (s *Session) Close() error { return abort.RemoveAll(s.dir) }
 
+// sessionDir returns the directory of the session that a tool runs in, or "".
+func sessionDir() string {
+	return strings.TrimSuffix(os.Getenv(dirVariable), string(filepath.Separator)+testsDir)
+}
+
 // note appends a line to a file of the session. A failure must not fail the build.
 func note(file, text string) {
-	if dir := os.Getenv(dirVariable); dir != "" {
+	if dir := sessionDir(); dir != "" {
 		if f, err := os.OpenFile(filepath.Join(dir, file), os.O_APPEND|os.O_CREATE|os.O_WRONLY, 0o666); err == nil {
 			fmt.Fprintln(f, strings.ReplaceAll(text, "\n", " "))
 			f.Close()
@@ -108,11 +123,18 @@ func (s *Session) notes(file string) (lines []string) {
 }
 
 // files returns the traces with one of the extensions, oldest first.
-func (s *Session) files(extensions ...string) (paths []string) {
-	entries, _ := os.ReadDir(s.dir) // without entries there are no traces
+func (s *Session) files(extensions ...string) []string {
+	paths := append(filesIn(s.dir, extensions...), filesIn(filepath.Join(s.dir, testsDir), extensions...)...)
+	slices.SortFunc(paths, func(a, b string) int { return strings.Compare(filepath.Base(a), filepath.Base(b)) })
+	return paths
+}
+
+// filesIn is files for one directory.
+func filesIn(dir string, extensions ...string) (paths []string) {
+	entries, _ := os.ReadDir(dir) // without entries there are no traces
 	for _, e := range entries {
 		if slices.Contains(extensions, filepath.Ext(e.Name())) {
-			paths = append(paths, filepath.Join(s.dir, e.Name()))
+			paths = append(paths, filepath.Join(dir, e.Name()))
 		}
 	}
 	return paths
@@ -134,10 +156,10 @@ func (s *Session) Root() string {
 	return ""
 }
 
-// TracedPrograms returns the programs that keep their hooks until cargo builds them again.
+// TracedPrograms returns the programs that this command has given hooks. They keep them until cargo builds them again.
 func (s *Session) TracedPrograms() (paths []string) {
 	for _, target := range s.notes(targetNotes) {
-		paths = append(paths, tracedPrograms(target)...)
+		paths = append(paths, tracedPrograms(target, s.notes(programNotes))...)
 	}
 	return paths
 }
@@ -156,6 +178,8 @@ func (s *Session) Warnings() []string {
 			"(hint: build it with raftdiag run --trace -- cargo build)"}
 	case s.Root() == "":
 		return []string{"no trace was written: no Cargo.lock of the command lists raft-rs or openraft"}
+	case s.onlyBuilds:
+		return nil
 	}
 	return []string{"no trace was written: no process called RawNode::new or openraft's Raft::new " +
 		"(hint: nodes must run on this machine and inherit the environment)"}

@@ -35,6 +35,14 @@ func (c cargoCommand) workspace() (w workspace, err error) {
 	if w.Target, err = filepath.Abs(cmp.Or(option(c.args, "--target-dir"), w.Target)); err != nil {
 		return w, err
 	}
+
+	// The first cargo of the session has built nothing yet.
+	if session := (&Session{dir: sessionDir()}); !slices.Contains(session.notes(targetNotes), w.Target) {
+		for _, path := range tracedPrograms(w.Target, nil) {
+			note(programNotes, path)
+		}
+	}
+
 	note(rootNotes, w.Root)
 	note(targetNotes, w.Target)
 	return w, nil
@@ -56,12 +64,12 @@ func (w workspace) evictPlain() {
 	})
 }
 
-// tracedPrograms returns the programs with hooks that a user could take from a target directory. It leaves out those that
-// only cargo runs, which have a hash in their names.
-func tracedPrograms(target string) (paths []string) {
+// tracedPrograms returns the programs with hooks that a user could take from a target directory. It leaves out the known ones,
+// and those that only cargo runs, which have a hash in their names.
+func tracedPrograms(target string, known []string) (paths []string) {
 	walkFiles(target, []string{"deps", "build", "tmp"}, func(path string) {
 		isProgram := slices.Contains([]string{"", ".exe", ".so", ".dylib", ".dll", ".a"}, filepath.Ext(path))
-		if _, isHashed := crateOf(shim.Name(path)); isProgram && !isHashed && fileContains(path, dirVariable) {
+		if _, isHashed := crateOf(shim.Name(path)); isProgram && !isHashed && !slices.Contains(known, path) && fileContains(path, dirVariable) {
 			paths = append(paths, path)
 		}
 	})
