@@ -44,6 +44,7 @@ func (r *run) addEvents() {
 		r.addProposals(n)
 	}
 	r.addResponses()
+	r.addConnections()
 	for i, n := range r.nodes {
 		r.addEnd(n, r.nodes[i+1:])
 	}
@@ -89,7 +90,31 @@ func (r *run) restoredSnapshot(n *incarnation, last int64) int64 {
 	return last - s[probe.SlotLength] + min(r.empty[probe.SlotLength], s[probe.SlotLength])
 }
 
-// addEnd adds the test's faults and the stop of a node. A killed node keeps running, so its stop is placed after the last
+// addConnections adds when the test disconnects and connects each node. The harness keeps that state across a restart. It may
+// change it while the node is stopped and has no events, so a restart states it again.
+func (r *run) addConnections() {
+	states := map[int64]string{} // by ID; empty until the first disconnection
+	for _, n := range r.nodes {
+		change := func(e *record, state string) {
+			states[n.id] = state
+			e.emit(n, 0, "injected", `,"text":%q`, state)
+		}
+		if states[n.id] != "" {
+			change(n.boot, states[n.id])
+		}
+
+		for _, e := range n.records {
+			switch isConnected := states[n.id] != "disconnected"; {
+			case e.what == probe.Connected && !isConnected:
+				change(e, "connected")
+			case e.what == probe.Disconnected && isConnected:
+				change(e, "disconnected")
+			}
+		}
+	}
+}
+
+// addEnd adds the crash and the stop of a node. A killed node keeps running, so its stop is placed after the last
 // of its actions that had an effect: a message that arrived, or the save from which it restarts.
 func (r *run) addEnd(n *incarnation, later []*incarnation) {
 	end, limit := n.stop, r.records[len(r.records)-1]
@@ -100,15 +125,9 @@ func (r *run) addEnd(n *incarnation, later []*incarnation) {
 	if end == nil && (next >= 0 || limit.what == probe.Dismantled) {
 		end = limit
 	}
-	isConnected, isRestored := true, next < 0
+	isRestored := next < 0
 	for _, e := range n.records {
 		switch {
-		case e.what == probe.Connected && !isConnected:
-			isConnected = true
-			e.emit(n, 0, "injected", `,"text":"connected"`)
-		case e.what == probe.Disconnected && isConnected:
-			isConnected = false
-			e.emit(n, 0, "injected", `,"text":"disconnected"`)
 		case next < 0 || e.what != probe.Saved && e != n.boot:
 		case e.position < end.position || !isRestored:
 			isRestored = changed(e.state, later[next].boot.state)&durableMask == 0

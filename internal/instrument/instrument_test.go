@@ -181,7 +181,7 @@ func TestLab(t *testing.T) {
 		{"kind=boot node=1", "covers", fmt.Sprint(coverWords)},
 		{"kind=boot node=0", "snapshot", "- 4"},
 		{"kind=boot node=0", "last", "0 5"},
-		{"kind=injected node=0", "text", "crashed"},
+		{"kind=injected node=0", "text", "crashed disconnected connected"}, // it restarts before the test connects it
 		{"kind=injected node=2", "text", "disconnected connected"},
 		{"kind=log node=2", "last", "1 4 5 6"},
 		{"kind=appended node=1", "last", "1 5 6"},
