@@ -1,7 +1,6 @@
 package main
 
 import (
-	"bytes"
 	"cmp"
 	"io"
 	"os"
@@ -57,8 +56,9 @@ func (g *goTrace) readOutput(binary *goshim.Test, r io.Reader) {
 	defer output.close()
 	w := newTestWatcher(output, binary.Dir, newTestProgress(io.Discard, false), nil)
 	lines, buf := lineWriter{to: output}, make([]byte, 64<<10)
+	var marks gotest.Unmarker
 	for n, err := r.Read(buf); err == nil; n, err = r.Read(buf) {
-		lines.add(bytes.ReplaceAll(buf[:n], []byte("\x16"), nil)) // marks the lines of package testing for go test -json
+		lines.add(marks.Remove(buf[:n]))
 	}
 	lines.end()
 	w.finish()
