@@ -88,11 +88,9 @@ func (s *Session) arguments(c *Call, b *build) []string {
 }
 
 func (s *Session) announce(c *Call, b *build) {
+	root, _ := c.Root()
 	for _, o := range b.traced {
-		if filepath.Base(c.GoEnv.GOMOD) == "go.mod" {
-			s.Root = cmp.Or(s.Root, o.Root, filepath.Dir(c.GoEnv.GOMOD))
-		}
-		s.Root = cmp.Or(s.Root, o.Root, c.Dir)
+		s.Root = cmp.Or(s.Root, o.Root, root)
 		s.isTracing.Store(true)
 		if !c.isAnticipated { // the command may never use that overlay
 			s.printOnce(o.Summary...)
@@ -153,7 +151,7 @@ func (s *Session) prepare(ctx context.Context, c *Call, tracers []Tracer) *build
 // compile writes and checks the overlay, which also fills the build cache for the call.
 func (b *build) compile(ctx context.Context, c *Call, hook *Overlay) (err error) {
 	all := append([]*Overlay{hook}, b.traced...)
-	if b.flag, err = WriteOverlays(b.dir, all...); err != nil {
+	if b.flag, err = writeOverlays(b.dir, c.vettedFiles(), all); err != nil {
 		return err
 	}
 	b.files = c.addedFiles(all)
@@ -223,7 +221,7 @@ func (s *Session) anticipate(ctx context.Context, c *Call, args []string) (env [
 // key is equal for calls that can share a build. A script may edit the source between two calls.
 func (c *Call) key() string {
 	sum := sha256.New()
-	fmt.Fprintln(sum, c.Go, c.Dir, c.Verb, c.BuildFlags, c.Patterns, c.Covers, c.has("overlay"), c.GoEnv)
+	fmt.Fprintln(sum, c.Go, c.Dir, c.Verb, c.BuildFlags, c.Patterns, c.Covers, c.Flag("coverpkg"), c.has("overlay"), c.GoEnv)
 	paths := []string{c.GoEnv.GOMOD, c.GoEnv.GOWORK}
 	for _, p := range c.Packages {
 		if fmt.Fprintln(sum, p.Dir, p.Files()); p.IsLocal() {

@@ -124,8 +124,14 @@ func (c *Call) namesFiles() bool { return len(c.Patterns) > 0 && filepath.Ext(c.
 
 // isBefore reports whether the toolchain is older than a release. A development version is not.
 func (c *Call) isBefore(release string) bool {
-	v, _, _ := strings.Cut(c.GoEnv.GOVERSION, " ")
+	v := c.release()
 	return v == "" || version.IsValid(v) && version.Compare(v, release) < 0
+}
+
+// release returns the version of the toolchain without its experiments.
+func (c *Call) release() string {
+	v, _, _ := strings.Cut(c.GoEnv.GOVERSION, " ")
+	return v
 }
 
 func cutFlag(arg string) (name, value string, hasValue bool) {

@@ -5,9 +5,11 @@ import (
 	"cmp"
 	"encoding/json"
 	"fmt"
+	"go/version"
 	"maps"
 	"os"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 )
@@ -18,7 +20,7 @@ type Overlay struct {
 	Edits    map[string][]Edit // of files on disk; several tracers may edit one
 	Programs map[string]string // main files to build as well, by their name in $RAFTDIAG_PROGRAMS
 	Packages []string          // the patterns that are enough to check it; nil means all
-	Root     string            // what its locations are relative to, if not the main module
+	Root     string            // what its locations are relative to, if not Call.Root
 	Summary  []string          // what is traced, printed once
 	Warnings []string          // what is not
 }
@@ -36,6 +38,12 @@ func NewOverlay() *Overlay {
 
 // WriteOverlays merges overlays in a directory, and returns the flag that passes them to the go command.
 func WriteOverlays(dir string, overlays ...*Overlay) (flag string, err error) {
+	return writeOverlays(dir, nil, overlays)
+}
+
+// writeOverlays also adds a line directive to the edited files in vetted. The compiler reports the original path anyway,
+// but vet would report that of the copy.
+func writeOverlays(dir string, vetted map[string]bool, overlays []*Overlay) (flag string, err error) {
 	all, replaced := NewOverlay(), map[string]string{}
 	for _, o := range overlays {
 		maps.Copy(all.Files, o.Files)
@@ -46,6 +54,9 @@ func WriteOverlays(dir string, overlays ...*Overlay) (flag string, err error) {
 	for path, edits := range all.Edits {
 		if all.Files[path], err = apply(path, edits); err != nil {
 			return "", err
+		}
+		if vetted[path] && !oldLanguage.Match(all.Files[path]) {
+			all.Files[path] = fmt.Appendf(nil, "//line %s:1\n%s", path, all.Files[path])
 		}
 	}
 	for path, text := range all.Files {
@@ -59,7 +70,27 @@ func WriteOverlays(dir string, overlays ...*Overlay) (flag string, err error) {
 	return "-overlay=" + path, os.WriteFile(path, text, 0o600)
 }
 
-// apply returns the edited text of a file. Its line directive makes vet report the original path.
+// oldLanguage matches a build constraint that gives its file the loops of Go 1.21.
+var oldLanguage = regexp.MustCompile(`(?m)^//go:build .*\bgo1\.(1?\d|2[01])\b`)
+
+// vettedFiles returns the files that go test passes to vet, and in which a line directive is harmless.
+//
+// Below such a directive, compilers before Go 1.25.14 and 1.26.8 give each iteration of a loop its own variable, whatever
+// go.mod says. That hides a common bug of older modules.
+func (c *Call) vettedFiles() map[string]bool {
+	isFixed := !c.isBefore("go1.26.8") || !c.isBefore("go1.25.14") && c.isBefore("go1.26")
+
+	files := map[string]bool{}
+	for _, p := range c.Packages {
+		hasNewLoops := p.Module != nil && version.Compare("go"+p.Module.GoVersion, "go1.22") >= 0
+		for _, name := range p.Files() {
+			files[filepath.Join(p.Dir, name)] = c.Verb == "test" && !p.DepOnly && (isFixed || hasNewLoops)
+		}
+	}
+	return files
+}
+
+// apply returns the edited text of a file.
 func apply(path string, edits []Edit) ([]byte, error) {
 	text, err := os.ReadFile(path)
 	if err != nil {
@@ -69,7 +100,7 @@ func apply(path string, edits []Edit) ([]byte, error) {
 	slices.SortStableFunc(edits, func(a, b Edit) int { // an expression is closed before the next statement starts
 		return cmp.Or(a.Offset-b.Offset, min(a.Removed, 1)-min(b.Removed, 1), isStatement(a)-isStatement(b))
 	})
-	out, done := fmt.Appendf(nil, "//line %s:1\n", path), len(text)-len(bytes.TrimPrefix(text, []byte("\ufeff")))
+	out, done := []byte(nil), len(text)-len(bytes.TrimPrefix(text, []byte("\ufeff")))
 	for _, x := range edits {
 		if x.Offset < done || x.Offset+x.Removed > len(text) {
 			return nil, fmt.Errorf("%s changed while it was read", path)

@@ -29,12 +29,14 @@ type Module struct {
 	Root string // absolute
 }
 
-// FindModule returns the Go module that contains dir, or the zero Module.
+// FindModule returns the nearest Go module or workspace that contains dir, or the zero Module.
 func FindModule(dir string) Module {
 	dir, err := filepath.Abs(dir)
 	for ; err == nil && dir != filepath.Dir(dir); dir = filepath.Dir(dir) {
-		if _, err := os.Stat(filepath.Join(dir, "go.mod")); err == nil {
-			return Module{dir}
+		for _, name := range []string{"go.mod", "go.work"} {
+			if _, err := os.Stat(filepath.Join(dir, name)); err == nil {
+				return Module{dir}
+			}
 		}
 	}
 	return Module{}

@@ -34,6 +34,9 @@ func (*Tracer) Rewrite(ctx context.Context, c *goshim.Call, o *goshim.Overlay) e
 			o.Warnings = append(o.Warnings, name+" is not traced twice: the program writes its own trace with "+filepath.Base(l.adapter))
 		case len(p.TestGoFiles) > 0:
 			o.Warnings = append(o.Warnings, name+" is not traced: the command runs its own tests, which use its private fields")
+		case c.IsCovered(p):
+			o.Warnings = append(o.Warnings, name+" is not traced: go cannot measure the coverage of rewritten source "+
+				"(hint: limit -coverpkg to your own packages, as in -coverpkg=./...)")
 		default:
 			if err := hook(ctx, c, o, l, p); err != nil {
 				return fmt.Errorf("%s: %w", name, err)
@@ -62,10 +65,8 @@ func hook(ctx context.Context, c *goshim.Call, o *goshim.Overlay, l *library, p 
 
 // settings returns the part of the runtime that depends on the build.
 func settings(c *goshim.Call, p *goshim.Package) string {
-	root, modulePath, isRace := c.Dir, "", false
-	if m := c.Packages[0].Module; m != nil && m.Dir != "" {
-		root, modulePath = m.Dir, m.Path
-	}
+	root, modulePath := c.Root()
+	isRace := false
 	for _, flag := range slices.Concat(strings.Fields(c.GoEnv.GOFLAGS), c.BuildFlags) {
 		if name, value, _ := strings.Cut(strings.TrimLeft(flag, "-"), "="); name == "race" {
 			isRace, _ = strconv.ParseBool(cmp.Or(value, "true")) // go reports an invalid value
