@@ -18,6 +18,9 @@ type Answer struct {
 	FailurePoint *string     `json:"failure_point"` // the hypothesis that is confirmed, for the group or for the members named
 	Unsafe       bool        `json:"unsafe"`        // the cause is a broken safety property
 
+	// Hypotheses are the rows H1 to H5, which every output prints. They are nil without Raft messages.
+	Hypotheses []HypothesisRow `json:"hypotheses,omitzero"`
+
 	// Episode is the index, among the group's episodes, of the one that the answer is about; nil if there is none.
 	// Its first cause is the answer's.
 	Episode *int `json:"episode,omitempty"`

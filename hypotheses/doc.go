@@ -1,16 +1,19 @@
 // Package hypotheses evaluates the timelines and decides the answer.
 //
-// [Judge] runs one judge for each kind of evidence. Each is a package below internal/ with an entry function Judge:
+// [Judge] runs one judge for each kind of evidence. Each is a package below internal/:
 //
-//	replay      traces of a hand-written Raft: the rules of the paper
-//	messages    logs with Raft messages: H1 to H5, elections, safety
-//	serverlogs  servers' own logs, which have no messages
-//	statuses    status outputs and metrics
-//	openraft    openraft's own log: the trait method or setting at fault
-//	stored      data directories: whose data to keep
+//	where                the step at which writes stop, and the rows H1 to H5; it knows no cause
+//	why/logs             logs with Raft messages: the causes of H1 to H5, elections, safety
+//	why/replay           traces of a hand-written Raft: the rules of the paper
+//	why/contract         traces of the calls into a library: its contract
+//	why/openraft         openraft's own log: the trait method or setting at fault
+//	servers/serverlogs   servers' own logs, which have no messages
+//	servers/statuses     status outputs and metrics
+//	servers/stored       data directories: whose data to keep
 //
-// traces.go combines the first two, and merge.go adds the third; where they overlap, messages take precedence. unread.go,
-// unknown_error.go and fatal_line.go keep unrecognised lines from producing an all-clear.
+// group.go runs the judges of one group's messages, and internal/decision combines their results into the group and its verdict.
+// merge.go adds the servers' logs; where they overlap, messages take precedence. unread.go, unknown_error.go and fatal_line.go
+// keep unrecognised lines from producing an all-clear.
 //
 // [Decide] then sets the answer: internal/decision chooses it, and internal/verify checks its claims. The judges share
 // internal/check (results), internal/catalogue (names) and internal/members (the member table).

@@ -16,7 +16,6 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/contract"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/openraft"
 	"github.com/raftdiag/raftdiag/internal/calltrace"
-	"github.com/raftdiag/raftdiag/internal/testfail"
 	"github.com/raftdiag/raftdiag/remedies"
 	"github.com/raftdiag/raftdiag/systems"
 	"github.com/raftdiag/raftdiag/timeline"
@@ -130,7 +129,6 @@ func Conclude(t *timeline.Timelines, groups []raftdiag.Group, o Options) *raftdi
 	for i := range groups {
 		g := &groups[i]
 		g.TestRun = o.Test
-		doubtHealth(g)
 		decision.Weigh(g, ends[g.Group], data[i].HasDirectories, verifier)
 		data[i].Advise(g.Answer)
 	}
@@ -167,14 +165,6 @@ func Conclude(t *timeline.Timelines, groups []raftdiag.Group, o Options) *raftdi
 		}
 	}
 	return r
-}
-
-// doubtHealth withdraws a healthy verdict if the stacks of the failed test show a hang or a data race.
-func doubtHealth(g *raftdiag.Group) {
-	found := testfail.Deviations(g.TestRun.Failure)
-	if len(found) > 0 && (found[0].Explains || found[0].IsSuspect) && g.Verdict == raftdiag.Healthy && !g.TestRun.Failure.IsPanic {
-		g.Verdict, g.Summary = raftdiag.Undecided, "the stacks of the failed test point to "+found[0].Rule
-	}
 }
 
 // shortenHealthy reduces a healthy group to its summary, to bound the size of a report.

@@ -42,6 +42,7 @@ type medium interface {
 type fullReport struct {
 	medium
 	report     *raftdiag.Report
+	answers    hypotheses.Answers
 	source     *answer.Source
 	group      *raftdiag.Group // that is being written
 	quoted     map[raftdiag.Position]bool
@@ -49,8 +50,9 @@ type fullReport struct {
 }
 
 func writeFull(m medium, r *raftdiag.Report) {
-	f := &fullReport{medium: m, report: r, source: answer.NewSource(r), quoted: map[raftdiag.Position]bool{}}
-	if a, g := hypotheses.AnswersOf(r).OfReport(); a == nil {
+	f := &fullReport{medium: m, report: r, answers: hypotheses.AnswersOf(r), source: answer.NewSource(r),
+		quoted: map[raftdiag.Position]bool{}}
+	if a, g := f.answers.OfReport(); a == nil {
 		m.nothingRead(r)
 	} else {
 		f.writeAnswer(a, g)

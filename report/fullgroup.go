@@ -168,9 +168,9 @@ func (f *fullReport) writeFollowers(e *raftdiag.Episode) {
 // writeHypotheses writes the verdict on each hypothesis, with its reason.
 func (f *fullReport) writeHypotheses(g *raftdiag.Group, e *raftdiag.Episode) {
 	var rows [][]span
-	before := ""
+	a, before := f.answers.OfGroup(g), ""
 	for _, h := range g.Hypotheses {
-		mark := screen.MarkOf(g, e, &h)
+		mark := markOf(a, g, e, &h)
 		t, _ := markTones(mark)
 		verdict, reason := string(mark), h.Summary
 		switch {
@@ -194,6 +194,16 @@ func (f *fullReport) writeHypotheses(g *raftdiag.Group, e *raftdiag.Episode) {
 		f.title("Hypotheses")
 		f.table([]string{"verdict", "hypothesis", "reason"}, rows)
 	}
+}
+
+// markOf returns the mark of a hypothesis. If the answer has followed the entry of e, that is the mark of its row.
+func markOf(a *raftdiag.Answer, g *raftdiag.Group, e *raftdiag.Episode, h *raftdiag.Finding) screen.Mark {
+	i := slices.IndexFunc(a.Hypotheses, func(r raftdiag.HypothesisRow) bool { return r.Point == h.Name })
+	isFollowed := i >= 0 && e != nil && len(e.Followers) > 0 && e == answer.FindIncident(a, g)
+	if isFollowed && h.Verdict == raftdiag.RuledOut && !answer.IsConsequence(e, h) {
+		return screen.MarkOf(a.Hypotheses[i].Mark)
+	}
+	return screen.MarkOf(answer.MarkOf(g, e, h))
 }
 
 // writeMissingEvidence writes what the logs lack, and how to get it.

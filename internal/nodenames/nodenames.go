@@ -68,6 +68,7 @@ func (n Restorer) answer(a *raftdiag.Answer) {
 	n.texts(&a.Headline, &a.Because, &a.Detail)
 	n.lists(&a.Nodes, &a.CauseNodes, &a.Also, &a.Unknown)
 	n.claim(a.Claim)
+	each(a.Hypotheses, func(r *raftdiag.HypothesisRow) { n.texts(&r.Counts) })
 	each(a.Withdrawn, n.claim)
 	each(a.Proof, n.quote)
 	each(a.Harmless, n.harmless)

@@ -109,50 +109,22 @@ func (b *builder) otherDeviations() (texts []string, kind NoteKind) {
 	return texts[1:], AlsoNote
 }
 
-// centre returns the hypotheses or the table of nodes. Either may be nil.
-func (b *builder) centre() ([]Hypothesis, *Table) {
+// table returns the table of nodes that takes the place of the hypotheses, or nil.
+func (b *builder) table() *Table {
 	g, d := b.group, b.deviation
 	switch {
+	case b.answer.Hypotheses != nil:
+		return nil
 	case (b.isOfCalls() || g.Replay == nil) && cmp.Or(d, b.suspect()) != nil:
 		if b.answer.FailurePoint == nil {
-			return nil, nil
+			return nil
 		}
 	case d != nil && (g.TestRun.Outcome.IsFinished() || !d.Explains):
-		if b.answer.FailurePoint != nil && b.episode != nil && b.episode.Leader != nil {
-			return b.replayedHypotheses(), nil
-		}
-		return nil, sceneTable(g.Replay.Scene, d.Node)
+		return sceneTable(g.Replay.Scene, d.Node)
 	case g.Replay != nil && g.TestRun.Outcome == raftdiag.TestFailed && b.answer.State == raftdiag.Open:
-		return nil, nil
+		return nil
 	}
-	if rows := b.hypotheses(); rows != nil {
-		return rows, nil
-	}
-	return nil, b.members()
-}
-
-// replayedHypotheses returns the rows as the replay has weighed them.
-func (b *builder) replayedHypotheses() (rows []Hypothesis) {
-	for _, st := range stages {
-		i := slices.IndexFunc(b.episode.Hypotheses, func(f raftdiag.Finding) bool { return f.Name == st.point })
-		if i < 0 {
-			continue
-		}
-		f := b.episode.Hypotheses[i]
-		row := Hypothesis{ID: st.id, Name: st.name, Mark: NotLogged, Counts: f.Summary}
-		switch {
-		case st.point == *b.answer.FailurePoint:
-			row.Mark = Failed
-		case st.id == "":
-			continue
-		case f.IsConsequence:
-			row.Mark = NotReached
-		case f.Verdict == raftdiag.RuledOut:
-			row.Mark = Passed
-		}
-		rows = append(rows, row)
-	}
-	return rows
+	return b.members()
 }
 
 // sceneTable lists the nodes at the moment of a deviation, the offender first. Nodes in the same state share a row.

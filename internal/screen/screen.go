@@ -111,12 +111,7 @@ func Of(source *answer.Source, r *raftdiag.Report, a *raftdiag.Answer, g *raftdi
 	s := &Screen{Label: LabelOf(a), IsOfDeviation: b.deviation != nil, Code: b.code(), More: []string{}, testRun: g.TestRun}
 	d := cmp.Or(b.deviation, b.suspect())
 	s.IsOfCall = d != nil && (b.isOfCalls() || len(d.Stacks) > 0)
-	s.Hypotheses, s.Members = b.centre()
-	for i := range s.Hypotheses {
-		if h := &s.Hypotheses[i]; h.Counts == string(NotLogged) && source.IsAllHeuristic() {
-			h.Counts = "not recognised" // it may be in the lines that were not understood
-		}
-	}
+	s.Hypotheses, s.Members = b.hypotheses(), b.table()
 	s.Headline, s.Lines = b.head(s)
 	s.EvidenceTitle, s.Evidence = b.evidence()
 	s.Notes, s.Details = b.notes(s)

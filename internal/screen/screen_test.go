@@ -10,6 +10,7 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/diagnose"
+	"github.com/raftdiag/raftdiag/hypotheses"
 	"github.com/raftdiag/raftdiag/internal/answer"
 	"github.com/raftdiag/raftdiag/internal/screen"
 )
@@ -122,9 +123,11 @@ func TestStagesBeforeAViolationAreNotChecked(t *testing.T) {
 	}
 	g := &r.Groups[0]
 	e := &g.Episodes[*r.Answer.Episode]
+	r.Answer.Hypotheses = nil
 	e.Followers, g.Violations = nil, []raftdiag.Violation{{Name: e.Causes[0].Name}}
 	marks := ""
-	for _, h := range screen.New(r, r.Answer, &r.Groups[0], screen.Options{}).Hypotheses {
+	a, _ := hypotheses.AnswersOf(r).OfReport()
+	for _, h := range screen.New(r, a, g, screen.Options{}).Hypotheses {
 		marks += h.Mark.Glyph()
 	}
 	if marks != "???✗-" {

@@ -19,4 +19,15 @@ type Options struct {
 	ByWords  func(source string) bool            // whether any line of a source was parsed heuristically; may be nil
 
 	LibraryOf func(source string) raftdiag.System // may be nil
+	Trace     TraceKind                           // of the group that is judged
 }
+
+// A TraceKind says what the lines of a group record beyond those of a log.
+type TraceKind uint8
+
+// The kinds.
+const (
+	NoTrace    TraceKind = iota
+	PaperTrace           // the steps of a hand-written Raft, enough to replay them
+	CallTrace            // every call into a library
+)

@@ -1,5 +1,7 @@
 // Package decision decides the answer of each group and of the report.
 //
+// [Combine] makes a group, with its verdict, from what the judges found in its messages, states and calls (combine*.go).
+//
 // An answer is made in one of two ways, and is verified where it is made:
 //
 //   - [Weigh] ranks the claims that the judges of server logs, status outputs and stored data make about the end of
@@ -7,7 +9,7 @@
 //   - For any other group, [Decider.Fill] derives it from the deviations, violations and episodes (derive.go,
 //     deviations.go, contract.go, testrun.go, stacks.go). That needs the report's inputs and remedies, so it comes last.
 //
-// Verification only weakens an answer (weaken.go), and advice only adds steps to it.
+// Verification only weakens an answer (weaken.go), and advice only adds steps to it. Its rows H1 to H5 come last (rows.go).
 package decision
 
 import (
@@ -55,7 +57,7 @@ func (dc *Decider) OfReport() (*raftdiag.Answer, *raftdiag.Group) {
 	}
 	if fitsVerdict(r.Answer, *r.Verdict) {
 		if i := slices.IndexFunc(r.Groups, func(g raftdiag.Group) bool { return g.Group == r.Answer.Group }); i >= 0 {
-			return r.Answer, &r.Groups[i]
+			return dc.withRows(r.Answer, &r.Groups[i]), &r.Groups[i]
 		}
 	}
 	return dc.findWorst(dc.decide)
@@ -64,7 +66,7 @@ func (dc *Decider) OfReport() (*raftdiag.Answer, *raftdiag.Group) {
 // OfGroup returns the answer that Fill has set or would set for g.
 func (dc *Decider) OfGroup(g *raftdiag.Group) *raftdiag.Answer {
 	if dc.isVerified && fitsVerdict(g.Answer, g.Verdict) {
-		return g.Answer
+		return dc.withRows(g.Answer, g)
 	}
 	return dc.decide(g)
 }
@@ -93,6 +95,7 @@ func (dc *Decider) decide(g *raftdiag.Group) *raftdiag.Answer {
 	answer.GuardUnjustifiedLosses(&a, g) // the remedies may have added steps since Weigh
 	answer.AddFirstStep(&a, g)
 	dc.NameRecovery(&a, g)
+	a.Hypotheses = dc.listRows(&a, g)
 	return &a
 }
 

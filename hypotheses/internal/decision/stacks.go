@@ -54,6 +54,14 @@ func reportStacks(a *raftdiag.Answer, g *raftdiag.Group) {
 	a.Proof, a.Steps = d.Proof, []raftdiag.AnswerStep{{Says: d.NextStep}}
 }
 
+// doubtHealthByStacks withdraws a healthy verdict if the stacks of the failed test show a hang or a data race.
+func doubtHealthByStacks(g *raftdiag.Group) {
+	found := testfail.Deviations(g.TestRun.Failure)
+	if len(found) > 0 && (found[0].Explains || found[0].IsSuspect) && g.Verdict == raftdiag.Healthy && !g.TestRun.Failure.IsPanic {
+		g.Verdict, g.Summary = raftdiag.Undecided, "the stacks of the failed test point to "+found[0].Rule
+	}
+}
+
 // includesBlocked reports whether held has a known lock site, and a goroutine at the line where a library's loop is blocked.
 func includesBlocked(held, blocked *raftdiag.Deviation) bool {
 	isKnown := held.Location != nil && len(held.Related) > 0 && held.Rule != testfail.DataRace.Name

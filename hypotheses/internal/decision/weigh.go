@@ -11,6 +11,7 @@ import (
 // Weigh ranks the claims of results, records those that decide as episodes of g, and sets the verified answer.
 // If the answer rests on the episodes alone, it is left to [Decider.Fill], unless isNeeded.
 func Weigh(g *raftdiag.Group, results []*check.Result, isNeeded bool, v *Verifier) {
+	doubtHealthByStacks(g)
 	if len(results) == 0 && !isNeeded {
 		return
 	}

@@ -7,29 +7,68 @@ import (
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
-// ReadLanes returns the member table of a group whose logs show Raft messages or states.
-// nodes give the last indexes, one for each of t.Nodes.
-func ReadLanes(t *timeline.Timeline, voters timeline.Voters, nodes []raftdiag.NodeState, p timeline.Patience) raftdiag.Members {
-	table := make(raftdiag.Members, len(t.Nodes))
-	for i, n := range t.Nodes {
-		row := raftdiag.MemberState{Name: n.String(), Voter: voters.Has(n), LastIndex: nodes[i].Last}
-		if isOld := slices.Contains(voters.Outgoing, n); len(voters.Outgoing) > 0 && isOld != slices.Contains(voters.Incoming, n) {
+// Lanes is the evidence for the member table of a group whose logs show Raft messages or states.
+type Lanes struct {
+	Timeline *timeline.Timeline
+	Patience timeline.Patience
+	Voters   timeline.Voters
+	Nodes    []raftdiag.NodeState // one for each of Timeline.Nodes; they give the last indexes
+
+	// Roles are those of a replayed trace, by node. They come first: without role lines, the timeline takes a defeated
+	// candidate for one until the end.
+	Roles   map[string]raftdiag.Role
+	Silence Silence
+}
+
+// A Silence is a line of a peer which shows that Node no longer reaches it. The zero value shows nothing.
+type Silence struct {
+	Node  raftdiag.NodeID
+	Shown timeline.Proof
+}
+
+// Table returns the member table.
+func (in Lanes) Table() raftdiag.Members {
+	table := make(raftdiag.Members, len(in.Timeline.Nodes))
+	for i, n := range in.Timeline.Nodes {
+		row := raftdiag.MemberState{Name: n.String(), Voter: in.Voters.Has(n), LastIndex: in.Nodes[i].Last}
+		isOld := slices.Contains(in.Voters.Outgoing, n)
+		if len(in.Voters.Outgoing) > 0 && isOld != slices.Contains(in.Voters.Incoming, n) {
 			row.Joint = map[bool]string{true: "old", false: "new"}[isOld]
 		}
-		status, evidence := findLaneStatus(t, n, p)
+
+		status, evidence := findLaneStatus(in.Timeline, n, in.Patience)
 		row.Status, row.Evidence = status, locateProof(evidence)
-		if l := t.Lane(n); l != nil {
+		if p := in.Silence.Shown; p.OK() && in.Silence.Node == n && !status.IsAbsent() {
+			row.Status, row.Evidence = raftdiag.MemberUnreachable, Locate(p.Position(), p.Time())
+		}
+
+		if l := in.Timeline.Lane(n); l != nil {
 			row.LastLine = locateProof(lastRow(l))
-			if r, ok := l.RoleAt(lastRow(l).I + 1); ok && status == raftdiag.MemberRunning {
-				row.Role = NameRole(r.Role)
-				if r.Role == raftdiag.Leader && slices.ContainsFunc(t.Leaders(), func(c timeline.Claim) bool { return r.Term > 0 && c.Term > r.Term }) {
-					row.Role = nil // it was replaced, whether or not it logged that
-				}
-			}
+		}
+		if row.Status == raftdiag.MemberRunning {
+			row.Role = in.findRole(n)
 		}
 		table[i] = row
 	}
 	return table
+}
+
+// findRole returns the role of a running node, or nil if it is unknown.
+func (in Lanes) findRole(n raftdiag.NodeID) *string {
+	if role, ok := in.Roles[n.String()]; ok {
+		return NameRole(role)
+	}
+	l := in.Timeline.Lane(n)
+	if l == nil {
+		return nil
+	}
+
+	r, ok := l.RoleAt(lastRow(l).I + 1)
+	isLater := func(c timeline.Claim) bool { return r.Term > 0 && c.Term > r.Term }
+	if !ok || r.Role == raftdiag.Leader && slices.ContainsFunc(in.Timeline.Leaders(), isLater) {
+		return nil // a leader was replaced, whether or not it logged that
+	}
+	return NameRole(r.Role)
 }
 
 // recentRows is how many events at the end of a lane are searched for transport errors.

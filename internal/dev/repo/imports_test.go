@@ -45,10 +45,12 @@ var stacks = map[string]stack{
 	"hypotheses/": {
 		{"internal/generic", "internal/catalogue", "internal/verify", "internal/conditions"},
 		{"internal/check"},
+		{"internal/where"},
 		{"internal/servers/serverlogs/history", "internal/why/replay", "internal/why/contract", "internal/why/openraft"},
-		{"internal/members", "internal/decision"},
-		{"internal/servers/serverlogs/patterns", "internal/servers/serverlogs/conditions", "internal/messages", "internal/servers/statuses"},
+		{"internal/members"},
+		{"internal/servers/serverlogs/patterns", "internal/servers/serverlogs/conditions", "internal/why/logs", "internal/servers/statuses"},
 		{"internal/servers/serverlogs", "internal/servers/stored"},
+		{"internal/decision"},
 		{"."},
 	},
 	"parser/": {
@@ -171,7 +173,7 @@ func TestImportsRejectsViolations(t *testing.T) {
 		"timeline":                     module + "/parser",
 		"hypotheses":                   module + "/parser",
 		"rafttrace":                    module,
-		"hypotheses/internal/messages": module + "/hypotheses/internal/servers/statuses",
+		"hypotheses/internal/why/logs": module + "/hypotheses/internal/servers/statuses",
 		"parser/internal/rules":        module + "/parser",
 		"internal/phrase":              "github.com/tidwall/gjson",
 	} {

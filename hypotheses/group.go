@@ -1,0 +1,46 @@
+package hypotheses
+
+import (
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/decision"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/where"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/why/contract"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/why/logs"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/why/replay"
+	"github.com/raftdiag/raftdiag/internal/answer"
+	"github.com/raftdiag/raftdiag/timeline"
+)
+
+// judgeCalls judges all lives of a group from a trace of calls.
+func judgeCalls(lives []*timeline.Timeline, o check.Options, calls *contract.Result) raftdiag.Group {
+	o.Trace = check.CallTrace
+	o.LibraryOf = func(string) raftdiag.System { return raftdiag.System(calls.Library) }
+	o.Complete = o.Complete && calls.Gap == nil
+
+	return decision.Combine(&decision.Evidence{Options: o, Logs: logs.Judge(lives, o), Calls: calls})
+}
+
+// judgeMessages judges all lives of a group by their messages and states.
+func judgeMessages(lives []*timeline.Timeline, o check.Options) raftdiag.Group {
+	profile := replay.ProfileOf(lives, o)
+	if profile.IsReplayable() {
+		o.Trace = check.PaperTrace
+	}
+
+	ev := &decision.Evidence{Options: o, Logs: logs.Judge(lives, o)}
+	switch {
+	case o.Trace == check.NoTrace:
+	case o.Test.IsFinished():
+		ev.Paper = replay.Judge(lives, o, nil)
+	default: // without a failed test, only a stuck write says what there is to explain
+		_, e := answer.MainFinding(&raftdiag.Group{Episodes: ev.Logs.Episodes, Violations: ev.Logs.Violations, Ledgers: ev.Logs.Ledgers})
+		ev.Paper = replay.Judge(lives, o, where.OngoingPoint(e))
+	}
+
+	g := decision.Combine(ev)
+	if skipped := profile.DescribeSkipped(); skipped != "" {
+		g.Notes = append(g.Notes, raftdiag.Note{Name: "skipped-rules", Summary: skipped, Evidence: []raftdiag.Quote{}})
+	}
+	return g
+}

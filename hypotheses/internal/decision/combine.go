@@ -1,0 +1,80 @@
+package decision
+
+import (
+	"slices"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/catalogue"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/members"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/why/contract"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/why/logs"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/why/replay"
+)
+
+// Evidence is what the judges found in the messages, states and calls of one group.
+type Evidence struct {
+	Options check.Options
+	Logs    *logs.Findings
+	Paper   *replay.Result   // nil unless the group is the trace of a hand-written Raft
+	Calls   *contract.Result // nil unless it is a trace of calls
+}
+
+// Combine returns the group that the evidence describes, with its verdict. It does not change the evidence.
+func Combine(ev *Evidence) raftdiag.Group {
+	switch {
+	case ev.Calls != nil:
+		return combineCalls(ev)
+	case ev.Paper != nil && ev.Options.Test.IsFinished():
+		return combinePaperTest(ev)
+	case ev.Paper != nil:
+		return combinePaper(ev)
+	}
+
+	g := ev.newGroup(ev.Logs)
+	ev.sumUp(&g)
+	return g
+}
+
+// newGroup returns a group with the given findings and its member table, and without a verdict.
+func (ev *Evidence) newGroup(found *logs.Findings) raftdiag.Group {
+	g := check.NewGroup(found.Timeline.Group)
+	g.Episodes = generic.OrEmpty(slices.Clone(found.Episodes))
+	g.Violations = generic.OrEmpty(slices.Clone(found.Violations))
+	g.Notes = generic.OrEmpty(slices.Concat(found.Notes, found.Remarks))
+	g.Ledgers = found.Ledgers
+	g.IsInstrumented = found.IsInstrumented
+	g.Library = found.Library
+	for _, n := range found.Voters.All() {
+		g.Voters = append(g.Voters, n.String())
+	}
+
+	var roles map[string]raftdiag.Role
+	if ev.trustsReplay() {
+		roles = ev.Paper.Roles
+	}
+	g.Nodes = slices.Clone(found.Nodes)
+	for i, n := range g.Nodes {
+		if role, ok := roles[n.Node]; ok {
+			g.Nodes[i].Role = role.String()
+		}
+	}
+
+	g.Members = members.Lanes{Timeline: found.Timeline, Patience: found.Patience, Voters: found.Voters, Nodes: found.Nodes,
+		Roles: roles, Silence: found.SilentLeader}.Table()
+	return g
+}
+
+// sumUp sets the verdict, the hypotheses and the summary of g from the findings that it has kept.
+func (ev *Evidence) sumUp(g *raftdiag.Group) { check.SumUp(g, ev.Logs.Activity, ev.Logs.Gaps) }
+
+// leaveUnchecked keeps a group without episodes from ruling the hypotheses out.
+func leaveUnchecked(g *raftdiag.Group, why string) {
+	if len(g.Violations) == 0 {
+		g.Summary = why
+	}
+	for i, h := range catalogue.Points {
+		g.Hypotheses[i] = check.NewFinding(h, raftdiag.Unknown, "not checked, because "+why)
+	}
+}

@@ -1,0 +1,101 @@
+package decision
+
+import (
+	"slices"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/catalogue"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/where"
+	"github.com/raftdiag/raftdiag/internal/answer"
+	"github.com/raftdiag/raftdiag/internal/causes"
+)
+
+// combinePaper is [Combine] for the trace of a hand-written Raft outside a test. Its partitions and crashes are real: the five
+// hypotheses say where writes stop, and the replay says why.
+func combinePaper(ev *Evidence) raftdiag.Group {
+	g := ev.newGroup(ev.Logs)
+	_, e := answer.MainFinding(&g)
+	if stall := ev.addReplay(&g); stall != nil {
+		e.Causes = check.PutFirst(e.Causes, stall.Causes)
+	}
+
+	ev.sumUp(&g)
+	return g
+}
+
+// combinePaperTest is [Combine] for the test of a hand-written Raft, which injects faults on purpose.
+//
+// A stall counts only if the test failed and no deviation explains that. Lost messages are then the answer if they still block
+// a write, and the trace does not record them as the test's doing.
+func combinePaperTest(ev *Evidence) raftdiag.Group {
+	found := ev.Logs
+	if ev.Options.Test != raftdiag.TestFailed || ev.Paper.IsExplained() {
+		found = found.StatedOnly()
+	}
+	g := ev.newGroup(found)
+
+	ending := ev.Paper.Ending
+	isBlocked := func(e raftdiag.Episode) bool { return e.IsOngoing() && e.Impact != raftdiag.NoImpact }
+	isAnswer := func(e raftdiag.Episode) bool {
+		return isOutsideRaft(e) || isBlocked(e) && isLoss(e) && !ending.IsInjected(&e) && !ending.NeedsElection(&e)
+	}
+	g.Episodes = slices.DeleteFunc(g.Episodes, func(e raftdiag.Episode) bool { return !isOutsideRaft(e) && ending.HasHealed(&e) })
+	if i := slices.IndexFunc(g.Episodes, isBlocked); i >= 0 && !isAnswer(g.Episodes[i]) {
+		g.Verdict = raftdiag.Undecided
+		g.Notes = append(g.Notes, raftdiag.Note{Name: answer.StalledAtEnd, Summary: g.Episodes[i].Summary, Evidence: []raftdiag.Quote{}})
+	}
+	g.Episodes = generic.OrEmpty(generic.Filter(g.Episodes, isAnswer))
+
+	if stall := ev.addReplay(&g); stall != nil {
+		g.Episodes = slices.Insert(g.Episodes, 0, check.NewEpisode(stall))
+	}
+	ev.sumUp(&g)
+
+	switch {
+	case len(g.Episodes) > 0:
+	case g.Replay.IsExplained():
+		leaveUnchecked(&g, "a broken rule explains the failure: "+g.Replay.Deviations[0].Rule)
+	case g.Verdict == raftdiag.Undecided:
+		leaveUnchecked(&g, "the trace ends in a stall that the test may have injected")
+	}
+	return g
+}
+
+// addReplay adds the deviations and violations of the replay to g. It returns the stall that the first deviation causes, or nil.
+func (ev *Evidence) addReplay(g *raftdiag.Group) *check.Result {
+	if !ev.trustsReplay() {
+		return nil
+	}
+
+	g.Replay = &ev.Paper.Replay
+	g.IsInstrumented = true
+	g.Violations = generic.OrEmpty(slices.Concat(ev.Paper.Violations, g.Violations))
+	return ev.Paper.Stall
+}
+
+// trustsReplay reports whether there is a replay, and its model has not taken several processes for one node.
+func (ev *Evidence) trustsReplay() bool {
+	return ev.Paper != nil && !slices.ContainsFunc(ev.Logs.Violations, func(v raftdiag.Violation) bool { return v.Name == "duplicate-id" })
+}
+
+// isLoss reports whether a leader's write is stuck because messages between running nodes are lost.
+func isLoss(e raftdiag.Episode) bool {
+	point := where.OngoingPoint(&e)
+	if point == nil || e.Leader == nil || len(e.Causes) == 0 {
+		return point == catalogue.NoDelivery
+	}
+	return causes.Has(e.Causes[0].Name, causes.IsInjectable) && !causes.Has(e.Causes[0].Name, causes.EndsProcess)
+}
+
+// isOutsideRaft reports whether an episode has a cause that neither a rule of the paper nor an injected fault accounts for,
+// such as an RPC that cannot be decoded.
+func isOutsideRaft(e raftdiag.Episode) bool {
+	if len(e.Causes) == 0 || !e.IsOngoing() || causes.Has(e.Causes[0].Name, causes.IsInjectable) {
+		return false
+	}
+	cause := e.Causes[0].Name
+	isOfApplication := causes.Has(cause, causes.IsOfIdentity|causes.StopsNode) || cause == "waiter-not-notified"
+	return isOfApplication || where.OngoingPoint(&e) == catalogue.NoDelivery
+}

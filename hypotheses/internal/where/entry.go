@@ -1,0 +1,219 @@
+package where
+
+import (
+	"slices"
+
+	"go.etcd.io/raft/v3/quorum"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/timeline"
+)
+
+// An Entry is an uncommitted entry of a leader, with how far it got towards each voter.
+type Entry struct {
+	Timeline *timeline.Timeline
+	Patience timeline.Patience
+	Stall    *timeline.Stall
+	Voters   timeline.Voters
+	Places   []timeline.Place
+	OwnAt    raftdiag.Index // an index known to be from the leader's term, or 0
+}
+
+// Follow follows the oldest entry of a stall to each voter and back.
+//
+// Raft requires entries of earlier terms to wait for one of the leader's own. If the stall has such an entry, Follow takes
+// that one, and moves s.Index to it.
+func Follow(t *timeline.Timeline, s *timeline.Stall, pat timeline.Patience) *Entry {
+	e := &Entry{Timeline: t, Patience: pat, Stall: s, OwnAt: t.OwnTerm(s.Tenure), Voters: t.VotersOf(s.Tenure.Lane, s.To)}
+	if e.OwnAt > s.Index && e.OwnAt <= s.Last {
+		s.Index = e.OwnAt
+	}
+
+	voters := e.Voters.All()
+	e.Places = make([]timeline.Place, 0, len(voters))
+	for _, n := range voters {
+		e.Places = append(e.Places, t.Place(s, n, pat))
+	}
+	return e
+}
+
+// Describe returns a voter's progress in the report's form, without evidence.
+func (e *Entry) Describe(p *timeline.Place) raftdiag.Place {
+	out := raftdiag.Place{Node: p.Node.String(), Leader: p.Leader, Voter: e.Voters.Has(p.Node), Logged: p.Lane != nil,
+		Passed: make([]string, 0, timeline.NumGates), Evidence: []raftdiag.Quote{}, Traffic: e.Timeline.Traffic(e.Stall, p, e.Patience)}
+	for g := timeline.Sent; g < p.Stop && g <= timeline.Matched; g++ {
+		out.Passed = append(out.Passed, g.String())
+	}
+
+	if p.Stop == timeline.Committed {
+		out.Gate, out.Status, out.Summary = timeline.Matched.String(), "passed", p.Marks[timeline.Matched].Why
+		return out
+	}
+
+	mark := p.Marks[p.Stop]
+	out.Gate = p.Stop.String()
+	out.Summary = mark.Why
+	switch {
+	case p.Down.OK():
+		out.Status, out.Summary = "down", p.DownWhy
+	case mark.Answer == timeline.No && mark.Late:
+		out.Status = "late"
+	case mark.Answer == timeline.No:
+		out.Status = "blocked"
+	default:
+		out.Status = "unknown"
+	}
+	return out
+}
+
+// MajorityMatch returns the highest index that a majority is known to match.
+func (e *Entry) MajorityMatch() (most raftdiag.Index) {
+	for _, candidate := range e.Places {
+		votes := map[raftdiag.NodeID]bool{}
+		for _, p := range e.Places {
+			votes[p.Node] = p.Leader || p.Match >= candidate.Match
+		}
+		if !candidate.Leader && e.Voters.Vote(votes) == quorum.VoteWon {
+			most = max(most, candidate.Match)
+		}
+	}
+	return most
+}
+
+// IsHeldByMajority reports whether a majority matches the entry.
+func (e *Entry) IsHeldByMajority(i raftdiag.Index) bool {
+	s := *e.Stall
+	s.Index = i
+	voters := e.Timeline.VotersOf(s.Tenure.Lane, s.To)
+	votes := map[raftdiag.NodeID]bool{}
+	for _, n := range voters.All() {
+		p := e.Timeline.Place(&s, n, e.Patience)
+		votes[n] = p.Marks[timeline.Matched].Answer == timeline.Yes
+	}
+	return voters.Vote(votes) == quorum.VoteWon
+}
+
+// Vote reports whether a quorum passed gate g. A voter that stopped there or earlier votes no, and one whose progress is
+// unknown does not vote.
+func (e *Entry) Vote(g timeline.Gate) quorum.VoteResult {
+	votes := map[raftdiag.NodeID]bool{}
+	for _, p := range e.Places {
+		switch e.Answer(&p, g) {
+		case timeline.Yes:
+			votes[p.Node] = true
+		case timeline.No:
+			votes[p.Node] = false
+		}
+	}
+	return e.Voters.Vote(votes)
+}
+
+// Answer returns the voter's mark at a gate; a voter that was stopped before it does
+// not pass it, and one that is down passes none.
+func (e *Entry) Answer(p *timeline.Place, g timeline.Gate) timeline.Answer {
+	if p.Down.OK() && p.Stop != timeline.Committed {
+		return timeline.No
+	}
+	if p.Marks[g].Answer == timeline.Yes {
+		return timeline.Yes
+	}
+	for h := timeline.Sent; h <= g; h++ {
+		if p.Marks[h].Answer == timeline.No {
+			return timeline.No
+		}
+	}
+	return timeline.CannotSay
+}
+
+// StoppedAt returns the followers that are known to have stopped at gate g.
+func (e *Entry) StoppedAt(g timeline.Gate) []*timeline.Place {
+	var out []*timeline.Place
+	for i := range e.Places {
+		p := &e.Places[i]
+		if p.Stop == g && p.Marks[g].Answer == timeline.No && !p.Leader {
+			out = append(out, p)
+		}
+	}
+	return out
+}
+
+// DownVoters returns the voters that are down, with proof.
+func (e *Entry) DownVoters() []*timeline.Place {
+	var out []*timeline.Place
+	for i := range e.Places {
+		if p := &e.Places[i]; p.Down.OK() && p.Stop != timeline.Committed {
+			out = append(out, p)
+		}
+	}
+	return out
+}
+
+// GhostVoters returns the voters that never appear, provided that every voter with a log has the entry.
+func (e *Entry) GhostVoters() []*timeline.Place {
+	if e.Voters.From != "config" {
+		return nil
+	}
+	var out []*timeline.Place
+	others := 0
+	for i := range e.Places {
+		p := &e.Places[i]
+		switch {
+		case p.Lane != nil && p.Marks[timeline.Matched].Answer == timeline.Yes:
+			if !p.Leader {
+				others++
+			}
+		case p.Lane != nil:
+			return nil
+		case e.Timeline.EverHeard(p.Node):
+			return nil
+		default:
+			out = append(out, p)
+		}
+	}
+	if others == 0 {
+		return nil
+	}
+	return out
+}
+
+// refusingVoters returns the voters that refuse connections and have no log. They may be down or just unreachable.
+func (e *Entry) refusingVoters() []*timeline.Place {
+	var out []*timeline.Place
+	for i := range e.Places {
+		if p := &e.Places[i]; p.Refused && !p.Down.OK() {
+			out = append(out, p)
+		}
+	}
+	return out
+}
+
+// stoppedExcept returns the voters that do not pass gate g, other than those in except.
+func (e *Entry) stoppedExcept(g timeline.Gate, except []*timeline.Place) []*timeline.Place {
+	var out []*timeline.Place
+	for i := range e.Places {
+		if p := &e.Places[i]; !slices.Contains(except, p) && e.Answer(p, g) == timeline.No {
+			out = append(out, p)
+		}
+	}
+	return out
+}
+
+// LacksQuorumWithout reports whether no quorum can form without the given voters.
+func (e *Entry) LacksQuorumWithout(without []*timeline.Place) bool {
+	votes := map[raftdiag.NodeID]bool{}
+	for _, n := range e.Voters.All() {
+		votes[n] = true
+	}
+	for _, p := range without {
+		votes[p.Node] = false
+	}
+	return len(without) > 0 && e.Voters.Vote(votes) == quorum.VoteLost
+}
+
+func NodesOf(places []*timeline.Place) []raftdiag.NodeID {
+	var out []raftdiag.NodeID
+	for _, p := range places {
+		out = append(out, p.Node)
+	}
+	return out
+}

@@ -1,0 +1,133 @@
+package where
+
+import (
+	"slices"
+	"strings"
+
+	"go.etcd.io/raft/v3/quorum"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/timeline"
+)
+
+// hadTimeToCommit reports whether the leader's loop kept running for the length of the patience after a majority matched. A
+// receipt is logged before Raft processes it, so it proves nothing if the loop is blocked.
+func (e *Entry) hadTimeToCommit() bool {
+	l := e.Stall.Tenure.Lane
+	if l == nil || e.Patience.Complete {
+		return l != nil
+	}
+	at, ok := e.MajorityAt()
+	if !ok || l.Count(raftdiag.Slow, e.Stall.From, e.Stall.To) >= e.Patience.Rounds {
+		return false // incoming messages queue behind slow operations
+	}
+	row, ok := l.LoopRow(at, e.Stall.To)
+	return ok && l.Passed(e.Patience, 1, at, row.I+1)
+}
+
+// hadTimeToStep reports whether the quorum is lost even without the voters whose acknowledgements the leader may not have
+// processed yet. An acknowledgement counts as processed once the loop has run for the length of the patience after it.
+// Rejections, and responses that do not cover the entry, need no such wait.
+func (e *Entry) hadTimeToStep() bool {
+	l := e.Stall.Tenure.Lane
+	if l == nil || e.Patience.Complete || !e.Stall.Open {
+		return true
+	}
+	var early []*timeline.Place
+	slow := l.Count(raftdiag.Slow, e.Stall.From, e.Stall.To) >= e.Patience.Rounds // incoming messages queue up
+	for _, p := range e.StoppedAt(timeline.Matched) {
+		at, ok := e.firstAccept(p)
+		if !ok {
+			continue
+		}
+		if row, ok := l.LoopRow(at, e.Stall.To); slow || !ok || !l.Passed(e.Patience, 1, at, row.I+1) {
+			early = append(early, p)
+		}
+	}
+	return len(early) == 0 || e.LacksQuorumWithout(e.stoppedExcept(timeline.Matched, early))
+}
+
+// waitsForStorage reports whether acknowledgements queue behind the leader's writes: it repeatedly reports slow storage
+// during the stall, and its loop runs for the length of the patience after each of them.
+func (e *Entry) waitsForStorage() bool {
+	l := e.Stall.Tenure.Lane
+	if storage, _ := e.CountSlowOperations(); storage < e.Patience.Rounds {
+		return false
+	}
+	for _, p := range e.StoppedAt(timeline.Matched) {
+		at, ok := e.firstAccept(p)
+		if row, turned := l.LoopRow(at, e.Stall.To); ok && (!turned || !l.Passed(e.Patience, 1, at, row.I+1)) {
+			return false
+		}
+	}
+	return true
+}
+
+// firstAccept returns the position at which the leader first received the voter's acknowledgement of the entry.
+func (e *Entry) firstAccept(p *timeline.Place) (int, bool) {
+	l := e.Stall.Tenure.Lane
+	for _, i := range l.Receives(timeline.Channel{From: p.Node, To: e.Stall.Tenure.Leader, Type: raftdiag.MsgAppResp}) {
+		ack := l.Event(int(i))
+		isDuringStall := int(i) > e.Stall.From && int(i) < e.Stall.To
+		coversEntry := !ack.Reject && ack.Has(raftdiag.HasIndex) && ack.Index >= e.Stall.Index
+		isFromOtherTerm := ack.Has(raftdiag.HasTerm) && ack.Message.Term != e.Stall.Tenure.Term
+		if isDuringStall && coversEntry && !isFromOtherTerm {
+			return int(i), true
+		}
+	}
+	return 0, false
+}
+
+// isCommitLate reports whether a majority matched long before the entry finally committed.
+func (e *Entry) isCommitLate() bool {
+	at, ok := e.MajorityAt()
+	if e.Stall.Tenure.Lane.Count(raftdiag.Slow, e.Stall.From, e.Stall.To) >= e.Patience.Rounds {
+		return false // a slow disk makes commits late
+	}
+	return ok && e.Stall.Tenure.Lane.Passed(e.Patience, 3, at, e.Stall.To)
+}
+
+// MajorityAt returns the first position in the leader's lane at which a majority is known to match.
+func (e *Entry) MajorityAt() (int, bool) {
+	var places []int
+	for _, p := range e.Places {
+		if p.MatchAt >= 0 {
+			places = append(places, p.MatchAt)
+		}
+	}
+	slices.Sort(places)
+	for _, at := range places {
+		votes := map[raftdiag.NodeID]bool{}
+		for _, p := range e.Places {
+			votes[p.Node] = p.MatchAt >= 0 && p.MatchAt <= at
+		}
+		if e.Voters.Vote(votes) == quorum.VoteWon {
+			return at, true
+		}
+	}
+	return 0, false
+}
+
+// CountSlowOperations counts the leader's reports of slow operations while the entry waits.
+func (e *Entry) CountSlowOperations() (storage, other int) {
+	l := e.Stall.Tenure.Lane
+	if l == nil {
+		return 0, 0
+	}
+
+	for _, q := range l.All(raftdiag.Slow, e.Stall.From, e.Stall.To) {
+		if IsAboutStorage(q.Event().Text) {
+			storage++
+		} else {
+			other++
+		}
+	}
+	return storage, other
+}
+
+// IsAboutStorage reports whether the name of a slow operation is that of a write to the disk.
+func IsAboutStorage(operation string) bool {
+	operation = strings.ToLower(operation)
+	return slices.ContainsFunc([]string{"storage", "disk", "sync", "i/o", "append", "wal", "save"},
+		func(word string) bool { return strings.Contains(operation, word) })
+}

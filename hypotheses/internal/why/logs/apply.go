@@ -1,0 +1,239 @@
+package logs
+
+import (
+	"fmt"
+	"slices"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/catalogue"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
+	"github.com/raftdiag/raftdiag/internal/phrase"
+	"github.com/raftdiag/raftdiag/timeline"
+)
+
+// findApplyStall looks for an applied index that stays behind commit.
+func (in *input) findApplyStall(l *timeline.Lane) []*result {
+	a, ok := l.ApplyStall(in.pat)
+	if !ok {
+		if a, ok = in.t.Unapplied(l, in.pat); !ok {
+			return in.findSkippedEntries(l)
+		}
+	}
+	name, summary := "state-machine-blocked",
+		fmt.Sprintf("node %s has committed entry %d, but its applied index is stuck at %d", l.Node, a.Commit, a.Applied)
+	if a.Moving {
+		name, summary = "slow-apply",
+			fmt.Sprintf("node %s applies entries but lags behind: commit index %d, applied index %d", l.Node, a.Commit, a.Applied)
+	}
+	if a.Unstored.OK() {
+		name, summary = "slow-disk",
+			fmt.Sprintf("entry %d is committed, but node %s applies it late because its storage is slow to persist it", a.Commit, l.Node)
+	}
+	ev := check.AddQuotes(in.quote(a.CommitBy, "commit index reaches %d", a.Commit),
+		in.quote(a.AppliedBy, "applied index is %d", a.Applied)...)
+	if again, ok := l.RepeatsReady(in.pat, a.CommitBy.I, a.To); ok && a.Unstored.OK() && a.Open {
+		name, summary = "ready-not-drained",
+			fmt.Sprintf("every Ready on node %s repeats the same entries, so Advance is not being called", l.Node)
+		ev, a.Unstored = check.AddQuotes(in.quote(again, "the same entries again"), ev...), timeline.Proof{}
+	}
+	if a.Hang.Last.OK() {
+		summary = fmt.Sprintf("node %s commits entry %d but does not apply it, and its Raft loop stops logging", l.Node, a.Commit)
+		ev = check.AddQuotes(ev, in.quote(a.Hang.Last, "the last line from its Raft loop")...)
+	}
+	if a.Failed.OK() {
+		ev = check.AddQuotes(ev, in.cite(a.Failed, a.Failed.Event().Text)...)
+	}
+	ev = check.AddQuotes(ev, in.quote(a.Unstored, "storage of node %s", l.Node)...)
+	found := []cause{{name, []raftdiag.NodeID{l.Node}, summary, ev}}
+	state, end := check.Down, check.Moment{}
+	if !a.Open {
+		state, end = check.Delayed, momentAt(l.Proof(a.To))
+	}
+	leader := raftdiag.NodeID(0)
+	for _, c := range in.t.Leaders() {
+		leader = c.Leader
+	}
+	role, _ := l.RoleAt(a.CommitBy.I + 1)
+	blocksWrites := l.Node == leader || l.ClientsWait(a)
+	if a.Open && (role.Role == raftdiag.Leader || in.test == raftdiag.TestFailed) {
+		blocksWrites = true
+	}
+	isOnlyAssumed := a.Assumes != "" && !a.Hang.Last.OK()
+	if isOnlyAssumed && !in.showsClientFailure(l, a.CommitBy.I, a.To+1) {
+		blocksWrites = false
+	}
+	isDiskDelay := a.Unstored.OK() && (a.Moving || !a.Open)
+	if !blocksWrites || isDiskDelay {
+		r := in.newDegraded(a.CommitBy, found, summary)
+		r.To, r.Assumes = end, a.Assumes
+		if !a.Unstored.OK() {
+			r.stopMember(timeline.Applied, role.Lead)
+		}
+		return one(r)
+	}
+	r := in.newResult(state, a.CommitBy, role.Term, summary, found...)
+	r.To, r.Index, r.Assumes = end, new(uint64(a.Applied)+1), a.Assumes
+	r.setLeader(role.Lead)
+	return one(in.confirm(r, catalogue.ApplyStalled))
+}
+
+// findSkippedEntries looks for committed entries that never reach the state machine, although the applied index passes them.
+func (in *input) findSkippedEntries(l *timeline.Lane) []*result {
+	isAlone, listsEntries := len(in.t.Nodes) == 1, l.Shows(raftdiag.Committed)+l.Shows(raftdiag.EntryCommitted) > 0
+	if l.Tracer() != "" || !listsEntries && !isAlone {
+		return nil
+	}
+	skips := l.Skips(isAlone)
+	if len(skips) == 0 {
+		return in.suspectSkippedEntry(l)
+	}
+	first := skips[0]
+	summary := fmt.Sprintf("node %s skips committed entry %d", l.Node, first.Index)
+	if len(skips) > 1 {
+		summary += fmt.Sprintf(" and at least %d more", len(skips)-1)
+	}
+	lines := append(in.quote(first.Pending, "entry %d is not persisted yet", first.Index),
+		in.quote(first.Applied, "counted as applied, but never listed as committed")...)
+	r := in.newMistake("light-ready-dropped", "ready-not-drained", []raftdiag.NodeID{l.Node}, first.Pending, lines, "%s", summary)
+	r.Assumes = "the program logs every committed entry that it applies"
+	if !listsEntries { // a sole voter gets all of its entries that way, so nothing shows that it would log one
+		r.State, r.Says = check.Open, fmt.Sprintf("node %s commits entries, but no line shows that it applies them", l.Node)
+		r.SuspectAny([]*catalogue.Hypothesis{catalogue.ApplyStalled}, lines, "log each committed entry where it is applied")
+	}
+	return one(r)
+}
+
+// suspectSkippedEntry covers a stream of several nodes, in which Readies that interleave are attributed to none of them.
+func (in *input) suspectSkippedEntry(l *timeline.Lane) []*result {
+	if len(in.othersInStream(l)) == 0 {
+		return nil
+	}
+	skips := l.PossibleSkips()
+	if len(skips) == 0 {
+		return nil
+	}
+	at := skips[0].Applied
+	r := in.newResult(check.Open, at, termAt(at), fmt.Sprintf("no line shows that node %s applies committed entry %d", l.Node, skips[0].Index))
+	r.SuspectAny([]*catalogue.Hypothesis{catalogue.ApplyStalled}, in.quote(at, "counted as applied, but never listed as committed"),
+		"pass one log per node, because some lines of this stream could belong to any node")
+	return one(r)
+}
+
+// findUnnotifiedClients looks for a leader whose clients keep timing out while it commits and applies their entries.
+func (in *input) findUnnotifiedClients() []*result {
+	tenures := in.t.Tenures()
+	if len(tenures) == 0 {
+		return nil
+	}
+	ten := tenures[len(tenures)-1]
+	l := ten.Lane
+	first, ok := l.First(raftdiag.ProposalTimedOut, ten.Begin, ten.End)
+	if !ok || ten.Ended != "log end" || !l.TimesOut(in.pat, first.I) {
+		return nil
+	}
+	applied, _ := l.Last(raftdiag.Applied, ten.End)
+	timeouts := l.Count(raftdiag.ProposalTimedOut, first.I, ten.End)
+	if l.Count(raftdiag.Applied, first.I, ten.End) < l.Count(raftdiag.Proposing, first.I, ten.End)-1 {
+		return nil
+	}
+	summary := fmt.Sprintf("leader %s keeps applying entries, but its clients time out (%s)", l.Node, phrase.Times(timeouts))
+	r := in.newResult(check.Down, first, ten.Term, summary,
+		cause{"waiter-not-notified", []raftdiag.NodeID{l.Node}, summary,
+			check.AddQuotes(in.quote(first, "the first client timeout"), in.quote(applied, "entries are applied")...)})
+	r.setLeader(l.Node)
+	r.Assumes = "the clients' timeout is long enough for a commit"
+	return one(in.confirm(r, catalogue.ApplyStalled))
+}
+
+// findWaitingClient looks for a client that gets no reply for an entry that is applied.
+func (in *input) findWaitingClient(l *timeline.Lane) []*result {
+	w, applied, ok := l.Untold(in.pat)
+	if !ok {
+		return nil
+	}
+	index := w.Event().Index
+	summary := fmt.Sprintf("a client of node %s waits for entry %d, which has been applied, and is never notified", l.Node, index)
+	found := cause{"waiter-not-notified", []raftdiag.NodeID{l.Node}, summary,
+		check.AddQuotes(in.quote(w, "the client waits"), in.quote(applied, "the entry is applied")...)}
+	r := in.newResult(check.Down, w, termAt(w), summary, append(in.snapshotCauses(l, index), found)...)
+	r.Index = new(uint64(index))
+	return one(in.confirm(r, catalogue.ApplyStalled))
+}
+
+// snapshotCauses explains a client that is never notified because its node receives entry i in one of many snapshots. Only
+// an entry that is applied individually wakes its client.
+func (in *input) snapshotCauses(l *timeline.Lane, i raftdiag.Index) []cause {
+	lo, hi := l.Bounds()
+	installed := l.All(raftdiag.SnapshotInstalled, lo, hi)
+	at := slices.IndexFunc(installed, func(p timeline.Proof) bool { return p.Event().Index >= i })
+	if len(installed) <= in.pat.Rounds || at < 0 {
+		return nil
+	}
+	return []cause{{"snapshot-loop", []raftdiag.NodeID{l.Node},
+		fmt.Sprintf("node %s received %d snapshots, one of which contained entry %d: the entry was never applied on its own, "+
+			"so its client was not notified", l.Node, len(installed), i),
+		check.AddQuotes(in.quote(installed[0], "the first snapshot"), in.quote(installed[at], "the snapshot that covers the entry")...)}}
+}
+
+// findApplyFailures looks for a state machine that fails repeatedly and applies nothing after the first failure.
+func (in *input) findApplyFailures(l *timeline.Lane) []*result {
+	lo, hi := l.Bounds()
+	fails := l.All(raftdiag.ApplyFailed, lo, hi)
+	if len(fails) <= in.pat.Rounds {
+		return nil
+	}
+	first, last := fails[0], fails[len(fails)-1]
+	if applied, ok := l.Last(raftdiag.Applied, hi); ok && applied.I > first.I {
+		return nil
+	}
+	summary := fmt.Sprintf("%s fails to apply entry %d and the next %d that it tries",
+		phrase.NodeID(l.Node), first.Event().Index, len(fails)-1)
+	r := in.newResult(check.Down, first, 0, summary,
+		cause{"state-machine-blocked", []raftdiag.NodeID{l.Node}, summary,
+			check.AddQuotes(in.cite(first, first.Event().Text), in.quote(last, "still failing")...)})
+	return one(in.suspect(r, catalogue.ApplyStalled, "add the lines before the first failure, and the state machine's log",
+		"the state machine's log"))
+}
+
+// findCommitLags looks for followers that hold committed entries and never commit them. One
+// result names them all.
+func (in *input) findCommitLags() []*result {
+	tenures := in.t.Tenures()
+	if len(tenures) == 0 {
+		return nil
+	}
+	ten := tenures[len(tenures)-1]
+	var first timeline.CommitLag
+	var who []raftdiag.NodeID
+	var lines []raftdiag.Quote
+	for _, f := range in.t.Lanes {
+		if _, isBehind := ten.Behind(f.Node, in.pat); isBehind {
+			continue // it lacks the entries
+		}
+		if lag, ok := in.t.CommitLag(ten, f, in.pat); ok && f != ten.Lane && !in.isRemoved(f.Node) {
+			if who = append(who, f.Node); len(who) == 1 {
+				first, lines = lag, in.quote(lag.Committed, "leader %s commits entry %d", ten.Leader, lag.Index)
+			}
+			lines = check.AddQuotes(lines, in.quote(lag.Receipt, "node %s still receives the leader's messages but has not committed it", f.Node)...)
+		}
+	}
+	if len(who) == 0 {
+		return nil
+	}
+	summary := fmt.Sprintf("%s stored entry %d, which leader %s has committed, but %s not commit it",
+		phrase.NodeIDs(who), first.Index, ten.Leader, phrase.Plural(len(who), "does", "do"))
+	if e := first.Receipt.Event(); e.Has(raftdiag.HasCommit) && e.Commit < first.Index {
+		summary += fmt.Sprintf("; the leader's messages still carry commit index %d", e.Commit)
+	}
+	r := in.newDegraded(first.Committed, []cause{{"follower-lagging", who, summary, lines}}, summary)
+	if f := first.Receipt.Lane; f.Shows(raftdiag.EntryCommitted)+f.Shows(raftdiag.State) == 0 {
+		r.Assumes = "the program logs commits on followers as it does on the leader"
+	}
+	r.stopMember(timeline.Applied, ten.Leader)
+	if voters := in.allVoters(); in.test == raftdiag.TestFailed || len(who) == len(voters.All())-1 {
+		r.State, r.Index = check.Delayed, new(uint64(first.Index))
+		r.MemberPoint = ""
+		in.confirm(r, catalogue.ApplyStalled)
+	}
+	return one(r)
+}

@@ -1,0 +1,169 @@
+package logs
+
+import "github.com/raftdiag/raftdiag/hypotheses/internal/check"
+
+// A messageCheck examines one life of one group. gateSteps in judge.go has the order of the checks, and the rules by which
+// their results affect each other.
+type messageCheck = check.Check[*input, *result]
+
+// Impossible states. One counts only if no restart can have occurred between the lines that show it.
+var (
+	twoLeaders = &messageCheck{Name: "two-leaders", Run: (*input).findTwoLeaders,
+		Doc: "Two nodes with overlapping voter sets lead the same term."}
+	oneNodeGroups = &messageCheck{Name: "one-node-groups", Run: (*input).findOneNodeGroups,
+		Doc: "Two nodes lead the same term, and neither knows of the other."}
+	twoLeadersHeard = &messageCheck{Name: "two-leaders-heard", Run: (*input).findTwoLeadersHeard,
+		Doc: "A node receives messages from two leaders in the same term."}
+	committedConflict = &messageCheck{Name: "committed-conflict", Run: (*input).findCommittedConflicts,
+		Doc: "The same index is committed with two different terms."}
+	doubleVote = &messageCheck{Name: "double-vote", Run: (*input).findDoubleVotes,
+		Doc: "A node votes for two candidates in the same term."}
+	voteAfterOwn = &messageCheck{Name: "vote-after-own", Run: eachLane((*input).findVoteAfterOwn),
+		Doc: "A candidate votes for itself and for another in one term."}
+	staleLogVote = &messageCheck{Name: "stale-log-vote", Run: eachLane((*input).findStaleLogVotes),
+		Doc: "A node votes for a candidate whose log is less up to date than its own."}
+	forgottenVote = &messageCheck{Name: "forgotten-vote", Run: eachLane((*input).findForgottenVote),
+		Doc: "A node restarts in the term in which it voted, without the vote."}
+	forgottenTerm = &messageCheck{Name: "forgotten-term", Run: eachLane((*input).findForgottenTerm),
+		Doc: "After a restart a node sends messages of a lower term than before."}
+	committedTruncation = &messageCheck{Name: "committed-truncation", Run: eachLane((*input).findCommittedTruncation),
+		Doc: "A running node removes a committed entry from its log."}
+	oldTermCommit = &messageCheck{Name: "old-term-commit", Run: (*input).findOldTermCommits,
+		Doc: "A leader commits an entry from an earlier term by counting replicas."}
+	regression = &messageCheck{Name: "regression", Run: eachLane((*input).findRegressions),
+		Doc: "A term, commit index or last index decreases without a restart."}
+	shrunkLeaderLog = &messageCheck{Name: "shrunk-leader-log", Run: eachLane((*input).findShrunkLeaderLog),
+		Doc: "In a trace of calls, a leader's last index decreases within its term."}
+	nextBelowMatch = &messageCheck{Name: "next-below-match", Run: eachLane((*input).findNextBelowMatch),
+		Doc: "A Progress row has next at or below match."}
+	brokenLogRow = &messageCheck{Name: "broken-log-row", Run: eachLane((*input).findBrokenLogRows),
+		Doc: "The applied index exceeds the commit index, or a log ends below its commit index or a peer's match index."}
+	ownMatchBehind = &messageCheck{Name: "own-match-behind", Run: eachLane((*input).findOwnMatchBehind),
+		Doc: "A leader's own match index lags behind what it has persisted."}
+	strayMessage = &messageCheck{Name: "stray-message", Run: eachLane((*input).findStrayMessages),
+		Doc: "A node receives a message addressed to another node, or sent from its own ID."}
+	lossAtRestart = &messageCheck{Name: "loss-at-restart", Run: eachLane((*input).findLosses),
+		Doc: "A node has lost entries or a term that it had acknowledged."}
+	hardStateLost = &messageCheck{Name: "hardstate-lost", Run: eachLane((*input).findLostHardState),
+		Doc: "A node restarts with its log but without its term."}
+	retractedAccept = &messageCheck{Name: "retracted-accept", Run: eachLane((*input).findRetractedAccept),
+		Doc: "A node rejects an entry that it accepted in the same term."}
+	reportedViolation = &messageCheck{Name: "reported-violation", Run: eachLane((*input).findReportedViolations),
+		Doc: "The program's own check reports a violated invariant."}
+	nextZero = &messageCheck{Name: "next-zero", Run: eachLane((*input).findNextZero),
+		Doc: "A leader sets a follower's next index to 0."}
+	staleMatch = &messageCheck{Name: "stale-match", Run: eachLane((*input).findStaleMatch),
+		Doc: "A leader updates a match index from a response of an earlier term."}
+	appliedOutOfOrder = &messageCheck{Name: "applied-out-of-order", Run: eachLane((*input).findAppliedOutOfOrder),
+		Doc: "An entry is applied before an earlier one."}
+)
+
+// Blocked or delayed writes.
+var (
+	stuckEntry = &messageCheck{Name: "stalled-entry", Run: (*input).findStalls,
+		Doc: "A leader's entry does not commit in time."}
+	orphanEntry = &messageCheck{Name: "orphan-entry", Run: (*input).findOrphanStalls,
+		Doc: "Followers hold an entry that does not commit, and the leader's log is missing."}
+	frozenLoop = &messageCheck{Name: "frozen-loop", Run: (*input).findFrozenLoops,
+		Doc: "A leader's Raft loop is idle while proposals arrive."}
+	appendNotSent = &messageCheck{Name: "append-not-sent", Run: (*input).findUnsent,
+		Doc: "A leader accepts proposals but sends no append."}
+	endlessVotes = &messageCheck{Name: "endless-votes", Run: (*input).findEndlessVotes, Fallback: true,
+		Doc: "Vote requests arrive in term after term, with no message from a leader."}
+	leaderlessEnd = &messageCheck{Name: "leaderless-end", Run: (*input).findLeaderlessEnd,
+		Doc: "So many logs end without a leader that there may be none."}
+	idleVoters = &messageCheck{Name: "idle-voters", Run: (*input).findIdleVoters,
+		Doc: "No node has campaigned since it started."}
+	longElection = &messageCheck{Name: "long-election", Run: (*input).findLongElections,
+		Doc: "A quorum campaigned many times before a leader was elected."}
+	disruptiveNode = &messageCheck{Name: "disruptive-node", Run: (*input).findDisruptiveNodes,
+		Doc: "A node repeatedly deposes leaders but never becomes leader."}
+	flappingLeader = &messageCheck{Name: "flapping-leader", Run: (*input).findFlappingLeaders,
+		Doc: "Several consecutive leaders commit nothing, or are quickly deposed."}
+	needlessElections = &messageCheck{Name: "needless-election", Run: (*input).findNeedlessElections,
+		Doc: "A follower campaigns just after a valid heartbeat."}
+	refusedProposals = &messageCheck{Name: "refused-proposals", Run: eachLane((*input).findRefusedProposals),
+		Doc: "A node repeatedly rejects proposals."}
+	lostForwards = &messageCheck{Name: "lost-forwards", Run: eachLane((*input).findLostForwards),
+		Doc: "Proposals that a follower forwards do not arrive."}
+	applyStall = &messageCheck{Name: "apply-stall", Run: eachLane((*input).findApplyStall),
+		Doc: "The applied index lags behind the commit index."}
+	waitingClient = &messageCheck{Name: "waiting-client", Run: eachLane((*input).findWaitingClient),
+		Doc: "A client gets no reply for an entry that is applied."}
+	endlessRejections = &messageCheck{Name: "endless-rejections", Run: (*input).findEndlessRejections,
+		Doc: "A follower rejects the same entry until the log ends."}
+	applyFailures = &messageCheck{Name: "apply-failures", Run: eachLane((*input).findApplyFailures),
+		Doc: "A state machine fails to apply consecutive entries."}
+	unappendedProposals = &messageCheck{Name: "unappended-proposals", Run: (*input).findUnappendedProposals,
+		Doc: "A leader receives many more forwarded proposals than it appends entries."}
+	unnotifiedClients = &messageCheck{Name: "untold-clients", Run: (*input).findUnnotifiedClients,
+		Doc: "A leader applies entries, but its clients keep timing out."}
+	commitLag = &messageCheck{Name: "commit-lag", Run: (*input).findCommitLags,
+		Doc: "Followers store committed entries but never commit them."}
+	absentMajority = &messageCheck{Name: "absent-majority", Run: (*input).findAbsentMajority,
+		Doc: "No majority responds to the leader, whether or not an entry is pending."}
+	quorumDown = &messageCheck{Name: "quorum-down", Run: (*input).findQuorumDown,
+		Doc: "So many voters are down that nothing can commit."}
+)
+
+// Faults of a single node, which usually block no write.
+var (
+	snapshotLoop = &messageCheck{Name: "snapshot-loop", Run: (*input).findSnapshotLoops,
+		Doc: "A follower repeatedly receives snapshots."}
+	downNode = &messageCheck{Name: "down-node", Run: eachNode((*input).findDownNode),
+		Doc: "A node is down while a quorum commits."}
+	returnedNode = &messageCheck{Name: "returned-node", Run: eachNode((*input).findReturnedNode),
+		Doc: "A node refused connections, restarted and caught up."}
+	unknownVoter = &messageCheck{Name: "unknown-voter", Run: eachNode((*input).findUnknownVoter),
+		Doc: "A node considers itself a voter, but is not in the leader's configuration."}
+	ignoredNode = &messageCheck{Name: "ignored-node", Run: eachNode((*input).findIgnoredNode),
+		Doc: "A node has started, but the leader never sends it a message."}
+	laggingVoter = &messageCheck{Name: "lagging-voter", Run: eachNode((*input).findLaggingVoter),
+		Doc: "A voter lags behind while a quorum commits."}
+	isolatedNode = &messageCheck{Name: "isolated-node", Run: eachNode((*input).findIsolatedNode),
+		Doc: "A node repeatedly campaigns alone."}
+	storageFault = &messageCheck{Name: "storage-trouble", Run: eachLane((*input).findStorageFault),
+		Doc: "A node's storage fails or is slow."}
+	overload = &messageCheck{Name: "overload", Run: eachLane((*input).findOverload),
+		Doc: "A node repeatedly reports that it is running late."}
+	processPause = &messageCheck{Name: "pause", Run: eachLane((*input).findPause),
+		Doc: "A log pauses, then resumes without a restart."}
+	absentMember = &messageCheck{Name: "absent-member", Run: eachNode((*input).findAbsentMember),
+		Doc: "A member does not respond to the leader for longer than an election timeout."}
+	restartAfterPanic = &messageCheck{Name: "restart-after-panic", Run: eachLane((*input).findRestartAfterPanic),
+		Doc: "A process panicked and was restarted."}
+)
+
+// Mistakes in the use of a Raft library. They explain the results of other checks.
+var (
+	failedSnapshot = &messageCheck{Name: "failed-snapshot", Run: ofLibraries((*input).findFailedSnapshots),
+		Doc: "A node cannot take, store or open a snapshot."}
+	stuckSnapshot = &messageCheck{Name: "stuck-snapshot", Run: ofLibraries(eachLane((*input).findStuckSnapshot)),
+		Doc: "The snapshot that a follower needs stops at some stage."}
+	extraBootstrap = &messageCheck{Name: "extra-bootstrap", Run: ofLibraries((*input).findExtraBootstraps),
+		Doc: "A node bootstraps, and is then added to another node's cluster."}
+	misaddedMember = &messageCheck{Name: "misadded-member", Run: ofLibraries((*input).findMisaddedMembers),
+		Doc: "A node is added without a vote, or under a wrong ID or address."}
+)
+
+// Evidence that proves no failure point, but rules out a healthy verdict.
+var (
+	repeatedWarnings = &messageCheck{Name: "repeated-warnings", Run: (*input).findRepeatedWarnings, Fallback: true,
+		Doc: "Logs with warnings only show rejected proposals or failing links."}
+	earlyStall = &messageCheck{Name: "early-stall", Run: (*input).findEarlyStall, Fallback: true,
+		Doc: "An entry is pending when the log ends, too briefly to count as stuck."}
+	uncommitted = &messageCheck{Name: "uncommitted", Run: (*input).findUncommitted,
+		Doc: "A log shows proposals or appends, but no commit for them."}
+	unservedClients = &messageCheck{Name: "unserved-clients", Run: (*input).findUnservedClients,
+		Doc: "Client requests are rejected or time out, in logs that omit the Raft state."}
+	finalPanic = &messageCheck{Name: "death", Run: eachLane((*input).findFinalPanic),
+		Doc: "A log ends in a panic."}
+	appliedAgain = &messageCheck{Name: "applied-again", Run: eachLane((*input).findAppliedAgain), Fallback: true,
+		Doc: "The applied index decreases or repeats."}
+	oscillatingNext = &messageCheck{Name: "oscillating-next", Run: eachFollower((*input).findOscillatingNext), Fallback: true,
+		Doc: "A follower's next index repeatedly falls back to the same value."}
+	rejectBelowMatch = &messageCheck{Name: "reject-below-match", Run: eachFollower((*input).findRejectBelowMatch), Fallback: true,
+		Doc: "A follower's last response rejects an entry at or below its match index."}
+	tooLittleRead = &messageCheck{Name: "too-little-read", Run: (*input).findTooLittleRead, Fallback: true,
+		Doc: "Logs are parsed heuristically, and nothing in them shows a commit."}
+)

@@ -1,0 +1,66 @@
+package logs
+
+import (
+	"slices"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
+)
+
+// mistakeEffects lists the impossible states that a mistake leads to.
+var mistakeEffects = map[string][]string{
+	"all-bootstrap":       {"two-leaders", "committed-conflict"},
+	"joiner-bootstraps":   {"two-leaders", "committed-conflict"},
+	"restart-bootstraps":  {"two-leaders", "committed-conflict", "log-lost", "term-regressed"},
+	"snapshot-not-stored": {"log-lost"},
+	"wrong-member-id":     {"wrong-peer-address"},
+}
+
+// concerns reports whether o is about one of a mistake's nodes, and is either ongoing or a violation that the mistake leads
+// to.
+func concerns(mistake, o *result) bool {
+	isNamed := func(n string) bool { return slices.Contains(mistake.Causes[0].Nodes, n) || n == mistake.Node.String() }
+	if v := o.Violation; v != nil {
+		return slices.Contains(mistakeEffects[mistake.Mistake], v.Name) && slices.ContainsFunc(v.Nodes, isNamed)
+	}
+	isBlamed := len(o.Causes) > 0 && slices.ContainsFunc(o.Causes[0].Nodes, isNamed)
+	isOwn := o.Node != 0 && isNamed(o.Node.String())
+	isBlocked := slices.ContainsFunc(o.Followers, func(p raftdiag.Place) bool { return p.Status != "passed" && isNamed(p.Node) })
+	isAbout := isBlamed || isOwn || isBlocked
+	return o.IsOngoing() && isAbout
+}
+
+// unlessHarmless drops a mistake that had no consequences.
+func unlessHarmless(c *combiner, r *result) bool {
+	return slices.ContainsFunc(slices.Concat(c.states, c.results), func(o *result) bool { return concerns(r, o) })
+}
+
+// explainByMistake attaches the mistake r to the impossible states and stalls that it caused. If there are none, r is kept
+// as a separate result, and replaces what other checks have found about its nodes.
+func explainByMistake(c *combiner, r *result) bool {
+	isFiled := false
+	for _, s := range c.states {
+		if v := s.Violation; concerns(r, s) && v.Mistake == "" {
+			if v.Unsafe {
+				v.Summary = r.Says + ": " + v.Summary
+			} else {
+				v.Summary = r.Says
+			}
+			v.Mistake, v.Remedy, v.Evidence = r.Mistake, r.Remedy, check.AddQuotes(slices.Clone(r.Causes[0].Evidence), v.Evidence...)
+			isFiled = isFiled || v.Unsafe
+		}
+	}
+	isOfReplication := r.MemberPoint != "" || mistakeEffects[r.Mistake] != nil
+	c.results = slices.DeleteFunc(c.results, func(o *result) bool {
+		switch {
+		case !concerns(r, o) || o.Mistake != "":
+		case o.Point() == nil && o.Stall == nil:
+			return isOfReplication || r.Point() != nil
+		case isOfReplication:
+			o.Mistake, o.Says, o.Remedy, isFiled = r.Mistake, r.Says, r.Remedy, true
+			o.Causes = check.AppendNewCauses(o.Causes, r.Causes...)
+		}
+		return false
+	})
+	return !isFiled
+}

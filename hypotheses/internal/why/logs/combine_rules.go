@@ -1,0 +1,345 @@
+package logs
+
+import (
+	"fmt"
+	"slices"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/catalogue"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
+	"github.com/raftdiag/raftdiag/internal/causes"
+	"github.com/raftdiag/raftdiag/internal/phrase"
+	"github.com/raftdiag/raftdiag/timeline"
+)
+
+// The general rules and edits of gateSteps. Those for impossible states are in combine_states.go.
+
+// unlessAnyEarlierResult is Fallback, except that impossible states do not count.
+func unlessAnyEarlierResult(c *combiner, _ *result) bool { return len(c.earlier) == 0 }
+
+// replaceBlockedStalls drops the stalls that the frozen loop r caused. It drops r instead if an entry of the same term got
+// stuck for another reason.
+func replaceBlockedStalls(c *combiner, r *result) bool {
+	f := r.Freeze
+	isBlocked := func(o *result) bool {
+		// If the freeze also delayed the leader's rows, one term may appear as two tenures.
+		isSameLeadership := o.Stall != nil && o.Stall.Tenure.Lane == f.Tenure.Lane && o.Stall.Tenure.Term == f.Tenure.Term
+		return isSameLeadership && f.Covers(o.Stall.From)
+	}
+	if slices.ContainsFunc(c.results, func(o *result) bool { return o.IsStuck && o.term() == f.Tenure.Term && !isBlocked(o) }) {
+		return false
+	}
+	c.results = slices.DeleteFunc(c.results, isBlocked)
+	return true
+}
+
+// findStuck returns the first result that left entries stuck in one of the terms, or nil.
+func (c *combiner) findStuck(terms ...raftdiag.Term) *result {
+	for _, r := range c.results {
+		if r.IsStuck && slices.Contains(terms, r.term()) {
+			return r
+		}
+	}
+	return nil
+}
+
+// extendStallToVacancy adds to the last leader's stall which nodes were then left without a leader.
+func extendStallToVacancy(c *combiner) {
+	who := c.in.leaderlessNodes()
+	if len(who) == 0 {
+		return
+	}
+	r := c.findStuck(c.in.lastLeaderTerm())
+	if r == nil {
+		return
+	}
+	if r.State == check.Down && !slices.ContainsFunc(c.t.Lanes, func(l *timeline.Lane) bool { _, leads := l.LeadsAtEnd(); return leads }) {
+		r.To = check.Moment{} // the outage outlasts the leader's term
+	}
+	r.Says += fmt.Sprintf("; then %s %s left without a leader", phrase.NodeIDs(who), phrase.Plural(len(who), "is", "are"))
+}
+
+// unlessLeaderWasStuck drops elections that follow from a stuck entry.
+func unlessLeaderWasStuck(c *combiner, r *result) bool {
+	return c.findStuck(r.LeaderTerms...) == nil
+}
+
+// passOnStalls gives the later checks the stalls that are kept.
+func passOnStalls(c *combiner) {
+	for _, r := range c.results {
+		if r.Stall != nil {
+			c.in.stalls = append(c.in.stalls, r.Stall)
+		}
+	}
+}
+
+// extendStallToLaterTerms keeps the last stuck entry from ending with its leader's term, if no
+// later leader gets any append accepted either.
+func extendStallToLaterTerms(c *combiner) {
+	for _, r := range slices.Backward(c.results) {
+		if !r.IsStuck || r.State != check.Down {
+			continue
+		}
+		if r.Stall != nil && c.t.CommitUnderLaterLeader(r.Stall).OK() {
+			return
+		}
+		later := generic.Filter(c.t.Tenures(), func(ten *timeline.Tenure) bool { return ten.Term > r.term() })
+		hasLastLeader := len(later) > 0 && later[len(later)-1].Term == c.in.lastLeaderTerm()
+		if hasLastLeader && !slices.ContainsFunc(later, (*timeline.Tenure).IsAccepted) && c.in.findCommitAfter(r) == nil {
+			r.To = check.Moment{}
+		}
+		return
+	}
+}
+
+// unlessLeaderlessAlready drops a leaderless period if an earlier check has found an ongoing one with the cause no-tick.
+func unlessLeaderlessAlready(c *combiner, _ *result) bool {
+	return !slices.ContainsFunc(c.earlier, func(o *result) bool {
+		return o.Point() == catalogue.NoLeader && o.IsOngoing() && len(o.Causes) > 0 && o.Causes[len(o.Causes)-1].Name == "no-tick"
+	})
+}
+
+// replaceIncidentalStalls drops the stalls under flapping leaders if they have three or more different failure points, or if
+// most of those leaders commit. Each stall then only shows how far its entry had got when the term ended.
+func replaceIncidentalStalls(c *combiner, r *result) bool {
+	isUnder := func(o *result) bool { return o.Stall != nil && slices.Contains(r.LeaderTerms, o.term()) }
+	points := map[*catalogue.Hypothesis]bool{}
+	stalls := generic.Filter(c.results, isUnder)
+	for _, o := range stalls {
+		points[o.Point()] = true
+	}
+	if delete(points, nil); len(points) >= 3 || r.State == check.Delayed && 2*len(stalls) < len(r.LeaderTerms) {
+		c.results = slices.DeleteFunc(c.results, isUnder)
+	}
+	return true
+}
+
+// replaceUnloggedCommits drops the stalls that follow a leader's ongoing apply stall and may only lack a commit line. A
+// program that logs commits entry by entry does so as it applies them, so those lines stop too.
+func replaceUnloggedCommits(c *combiner, r *result) bool {
+	c.results = slices.DeleteFunc(c.results, func(o *result) bool {
+		followsApplyStall := o.Stall != nil && o.At.Lane == r.At.Lane && o.At.I >= r.At.I
+		if !followsApplyStall || !r.IsOngoing() || o.failsBeforeCommit() {
+			return false
+		}
+		return !o.At.Lane.SamplesCommit()
+	})
+	return true
+}
+
+// unlessStallExplainsTimeouts drops an apply stall of a node that logs no applies, if its clients wait for a stalled entry.
+func unlessStallExplainsTimeouts(c *combiner, r *result) bool {
+	return r.Assumes == "" || unlessEntryIsStalled(c, r)
+}
+
+// joinAlike merges an ongoing result into another ongoing result of the same step that has the same first cause.
+func joinAlike(c *combiner, r *result) bool {
+	for i, o := range c.results {
+		if slices.Contains(c.earlier, o) || !o.IsOngoing() || !r.IsOngoing() || o.Causes[0].Name != r.Causes[0].Name {
+			continue
+		}
+		if o.Point() == nil && r.Point() != nil {
+			o, r, c.results[i] = r, o, r
+		}
+		to, from := &o.Causes[0], &r.Causes[0]
+		to.Nodes = append(to.Nodes, generic.Filter(from.Nodes, func(n string) bool { return !slices.Contains(to.Nodes, n) })...)
+		to.Summary += "; " + from.Summary
+		to.Evidence = check.AddQuotes(to.Evidence, from.Evidence[:min(len(from.Evidence), 1)]...)
+		return false
+	}
+	return true
+}
+
+// unlessOngoing drops a result if an earlier one blocks writes until the end of the logs.
+func unlessOngoing(c *combiner, _ *result) bool {
+	return !slices.ContainsFunc(c.earlier, func(o *result) bool { return o.State != check.Impaired && o.IsOngoing() })
+}
+
+// unlessClientsSearchLeader drops a follower's rejections while another fault blocks writes: clients that time out try other
+// nodes.
+func unlessClientsSearchLeader(c *combiner, r *result) bool {
+	return r.Causes[0].Name != "not-leader" || unlessOngoing(c, r)
+}
+
+// unlessProposalsAreExplained drops a result if an earlier one blocks writes in its term, or until the end of the logs.
+func unlessProposalsAreExplained(c *combiner, r *result) bool {
+	return unlessOngoing(c, r) && !slices.ContainsFunc(c.earlier, func(o *result) bool {
+		return o.State != check.Impaired && o.term() == r.term()
+	})
+}
+
+// unlessApplyStalls drops a commit lag if an apply stall names one of its nodes: programs log a commit where they apply it.
+func unlessApplyStalls(c *combiner, r *result) bool {
+	return !slices.ContainsFunc(c.earlier, func(o *result) bool {
+		return o.MemberPoint == catalogue.ApplyStalled.Name && o.IsOngoing() && slices.ContainsFunc(o.Causes[0].Nodes, func(n string) bool {
+			return slices.Contains(r.Causes[0].Nodes, n)
+		})
+	})
+}
+
+// unlessSnapshotsStop drops a snapshot loop if the gates show where the snapshots stop, which is more specific.
+func unlessSnapshotsStop(c *combiner, r *result) bool { return !c.in.isLagging(r.Node) }
+
+// unlessQuorumIsDown drops a result if lines prove that too many voters are down, which is more specific.
+func unlessQuorumIsDown(c *combiner, _ *result) bool {
+	return len(quorumDown.Run(c.in)) == 0
+}
+
+// dropInjectedFaults drops faults that a Go test may have injected. If the test passed, only ongoing bugs remain. If it
+// failed with an ongoing fault, the injectable faults that do not explain the failure are dropped.
+func dropInjectedFaults(c *combiner) {
+	hasPassed := c.in.test == raftdiag.TestPassed
+	if !hasPassed && (c.in.test != raftdiag.TestFailed || !slices.ContainsFunc(c.results, (*result).IsOngoing)) {
+		return
+	}
+	before := len(c.results)
+	isLocated := slices.ContainsFunc(c.results, func(r *result) bool { return r.IsOngoing() && r.Point() != nil })
+	c.results = slices.DeleteFunc(c.results, func(r *result) bool {
+		isInjected := len(r.Causes) == 0 || causes.Has(r.Causes[0].Name, causes.IsInjectable)
+		if hasPassed {
+			return isInjected || !r.IsOngoing()
+		}
+		isSideIssue := r.State == check.Impaired && isLocated
+		return isInjected && (!r.IsOngoing() || isSideIssue)
+	})
+	if n := before - len(c.results); n > 0 {
+		summary := phrase.CountOf(n, "incident") + " that the test may have injected " + phrase.Plural(n, "is", "are") + " omitted"
+		c.notes = append(c.notes, raftdiag.Note{Name: "injected-faults", Summary: summary, Evidence: []raftdiag.Quote{}})
+	}
+}
+
+// keepAsHint turns needless elections into a note. If they deposed a third of an earlier result's leaders, they are its first cause.
+func keepAsHint(c *combiner, r *result) bool {
+	hint := r.Causes[0]
+	c.notes = append(c.notes, raftdiag.Note{Name: hint.Name, Summary: hint.Summary, Evidence: hint.Evidence})
+	for _, o := range c.earlier {
+		deposed := generic.Filter(o.LeaderTerms, func(t raftdiag.Term) bool { return slices.Contains(r.LeaderTerms, t) })
+		if o.Point() == catalogue.NoLeader && len(deposed) > 1 && 3*len(deposed) >= len(o.LeaderTerms) {
+			o.Causes = slices.Insert(o.Causes, 0, hint)
+		}
+	}
+	return false
+}
+
+// fileUnderAbsenceOrLeader explains lost forwards by the absence of their sender. Otherwise it adds them as a cause to an
+// earlier result about their leader: a fault that stops the leader's appends or its loop also stops incoming proposals.
+func fileUnderAbsenceOrLeader(c *combiner, r *result) bool {
+	isOfLeader := func(o *result) bool {
+		return o.State != check.Impaired && o.Leader != nil && *o.Leader == *r.Leader
+	}
+	isOfLink := func(o *result) bool { return isOfLeader(o) && o.Point() != catalogue.NoCommitAdvance }
+	if !slices.ContainsFunc(c.earlier, isOfLink) && c.in.explainByAbsence(r) {
+		return true
+	}
+	for _, o := range c.earlier {
+		if isOfLeader(o) {
+			o.Causes = check.AppendNewCauses(o.Causes, r.Causes[0])
+			return false
+		}
+	}
+	return true
+}
+
+// fileUnderDeadReceiver adds forwards to a dead node as a cause to the result that reports the node as down.
+func fileUnderDeadReceiver(c *combiner, r *result) bool {
+	if !c.in.isDown(r.Receiver) {
+		return true
+	}
+	isDeath := func(x raftdiag.Cause) bool {
+		return causes.Has(x.Name, causes.NodeIsDown) && slices.Contains(x.Nodes, r.Receiver.String())
+	}
+	for _, o := range c.results {
+		if o.State != check.Impaired && slices.ContainsFunc(o.Causes, isDeath) {
+			o.Causes = append(o.Causes, r.Causes[0])
+			return false
+		}
+	}
+	return true
+}
+
+// unlessEntryIsStalled drops a result if a stuck or still waiting entry is already reported.
+func unlessEntryIsStalled(c *combiner, _ *result) bool {
+	return !slices.ContainsFunc(c.results, func(o *result) bool { return o.Stall != nil && (o.IsStuck || o.IsOngoing()) })
+}
+
+// unlessApplyIsExplained drops a result if apply-stalled is confirmed, or suspected of its node.
+func unlessApplyIsExplained(c *combiner, r *result) bool {
+	h := catalogue.ApplyStalled
+	return !slices.ContainsFunc(c.results, func(o *result) bool {
+		isTopSuspect := len(o.Suspects) > 0 && o.Suspects[0].Name == h.Name
+		return o.Point() == h || isTopSuspect && namesNode(o, r.Node)
+	})
+}
+
+// unlessNodeIsNamed drops a result whose node already appears in a cause or an impossible state.
+func unlessNodeIsNamed(c *combiner, r *result) bool {
+	return !slices.ContainsFunc(slices.Concat(c.states, c.results), func(o *result) bool { return namesNode(o, r.Node) })
+}
+
+// namesNode reports whether n appears in r's violation or, if r has none, in one of its causes.
+func namesNode(r *result, n raftdiag.NodeID) bool {
+	if r.Violation != nil {
+		return slices.Contains(r.Violation.Nodes, n.String())
+	}
+	return slices.ContainsFunc(r.Causes, func(x raftdiag.Cause) bool { return slices.Contains(x.Nodes, n.String()) })
+}
+
+// unlessBlamed drops a result whose node is in c.blamed. Only the three functions below change that list, so unlike
+// unlessNodeIsNamed it lets later checks report several faults of one node.
+func unlessBlamed(c *combiner, r *result) bool {
+	return !slices.Contains(c.blamed, r.Node.String())
+}
+
+// blameNodesOfCauses resets c.blamed to the nodes of all causes found so far.
+func blameNodesOfCauses(c *combiner) {
+	c.blamed = nil
+	for _, r := range c.results {
+		for _, x := range r.Causes {
+			c.blamed = append(c.blamed, x.Nodes...)
+		}
+	}
+}
+
+func blameNodesOfStates(c *combiner) {
+	for _, s := range c.states {
+		c.blamed = append(c.blamed, s.Violation.Nodes...)
+	}
+}
+
+func blameNode(c *combiner, r *result) bool {
+	c.blamed = append(c.blamed, r.Node.String())
+	return true
+}
+
+// noteBlockedWrites records for unlessWritesWereBlocked whether any result so far may have blocked a write.
+func noteBlockedWrites(c *combiner) {
+	c.wereWritesBlocked = slices.ContainsFunc(c.results, func(r *result) bool { return r.State != check.Impaired })
+}
+
+func unlessWritesWereBlocked(c *combiner, _ *result) bool { return !c.wereWritesBlocked }
+
+// unlessFaultExplainsIt drops a lost quorum if one is already confirmed, or if another confirmed failure has no end time.
+func unlessFaultExplainsIt(c *combiner, _ *result) bool {
+	return !slices.ContainsFunc(c.results, func(o *result) bool {
+		return o.Point() == catalogue.NoQuorum || o.Point() != nil && o.To.Time == nil
+	})
+}
+
+// lowerInferredPoints turns a failure point into a suspect if all its lines rest on inferred fields.
+func lowerInferredPoints(c *combiner) {
+	for _, r := range c.results {
+		if r.Point() != nil && !slices.ContainsFunc(r.Finding(r.Point()).Proof, func(q raftdiag.Quote) bool { return !c.in.isInferred(q) }) {
+			r.Lower(askExact, "the details that these lines omit")
+		}
+	}
+}
+
+// noteLaterCommits attaches the line of a later commit to each result that blocked no write.
+func noteLaterCommits(c *combiner) {
+	for _, r := range c.results {
+		if r.State == check.Impaired {
+			r.Served = c.in.findCommitAfter(r)
+		}
+	}
+}

@@ -1,0 +1,67 @@
+package logs
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
+	"github.com/raftdiag/raftdiag/timeline"
+)
+
+// joinStalls merges the stalls of successive leaders into one incident if nothing commits between them.
+func joinStalls(c *combiner) {
+	stalls := generic.Filter(c.results, func(r *result) bool { return r.Stall != nil && r.Stall.Tenure.Lane != nil })
+	slices.SortStableFunc(stalls, func(a, b *result) int { return cmp.Compare(a.term(), b.term()) })
+	for len(stalls) > 0 {
+		n := 1
+		for n < len(stalls) && stallContinues(c.t, stalls[n-1].Stall, stalls[n].Stall) {
+			n++
+		}
+		if n > 1 {
+			c.join(stalls[:n])
+		}
+		stalls = stalls[n:]
+	}
+}
+
+// join keeps the stall that explains a series best, and gives it the times of the whole series.
+// That is the newest with a failure point if writes are still stuck, and otherwise the first.
+func (c *combiner) join(series []*result) {
+	first, last := series[0], series[len(series)-1]
+	located := generic.Filter(series, func(r *result) bool { return r.Point() != nil })
+	if len(located) == 0 {
+		located = series
+	}
+	kept := located[0]
+	if last.IsOngoing() {
+		kept = located[len(located)-1]
+		kept.State = last.State
+	}
+	kept.From, kept.To = first.From, last.To
+	kept.Says += fmt.Sprintf("; the stall spans terms %d to %d", first.term(), last.term())
+	for _, r := range located {
+		if r.Point() == kept.Point() {
+			kept.Causes = check.AppendNewCauses(kept.Causes, r.Causes...)
+		}
+	}
+	c.results = slices.DeleteFunc(c.results, func(r *result) bool { return r != kept && slices.Contains(series, r) })
+}
+
+// stallContinues reports whether nothing commits from the start of one stall to the start of a later leader's.
+func stallContinues(t *timeline.Timeline, s, later *timeline.Stall) bool {
+	if !s.Open || later.Tenure.Term == s.Tenure.Term {
+		return false
+	}
+	before, after := s.Commit, later.Commit // a new leader's commit index may rise just by learning of earlier commits
+	for _, ten := range t.Tenures() {
+		switch commit, _ := ten.Lane.CommitAt(ten.End - 1); {
+		case ten.Term <= s.Tenure.Term:
+			before = max(before, commit)
+		case ten.Term < later.Tenure.Term:
+			after = max(after, commit)
+		}
+	}
+	return after <= before
+}

@@ -1,0 +1,201 @@
+package logs
+
+import (
+	"fmt"
+	"slices"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/catalogue"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
+	"github.com/raftdiag/raftdiag/internal/causes"
+)
+
+// unlessStateIsImpossible drops a result if the group has an impossible state.
+func unlessStateIsImpossible(c *combiner, _ *result) bool { return len(c.states) == 0 }
+
+// unlessLogIsLost drops a result whose node is known to have lost entries.
+func unlessLogIsLost(c *combiner, r *result) bool {
+	return !slices.ContainsFunc(c.states, func(s *result) bool { return s.Violation.Name == "log-lost" && namesNode(s, r.Node) })
+}
+
+// findDuplicateIDs returns the proven states in which several processes use one id.
+func (c *combiner) findDuplicateIDs() (list []raftdiag.Violation) {
+	for _, s := range c.states {
+		if s.Violation.Name == "duplicate-id" && c.in.isProven(s.Violation) {
+			list = append(list, *s.Violation)
+		}
+	}
+	return list
+}
+
+// dropStatesOfSharedIDs drops the impossible states of an ID that several processes use: its lane mixes the terms, logs and
+// votes of different nodes.
+func dropStatesOfSharedIDs(c *combiner) {
+	var shared []string
+	for _, v := range c.findDuplicateIDs() {
+		shared = append(shared, v.Nodes...)
+	}
+	c.states = slices.DeleteFunc(c.states, func(s *result) bool {
+		v := s.Violation
+		return !causes.Has(v.Name, causes.IsOfIdentity) && len(v.Nodes) > 0 && !slices.ContainsFunc(v.Nodes,
+			func(n string) bool { return !slices.Contains(shared, n) })
+	})
+}
+
+// passOnDuplicateIDs gives the later checks the ids that several processes use.
+func passOnDuplicateIDs(c *combiner) { c.in.duplicateIDs = c.findDuplicateIDs() }
+
+// setAsideUnprovenStates removes the states that their lines do not prove, so that they are not used to explain other
+// results.
+func setAsideUnprovenStates(c *combiner) {
+	isUnproven := func(s *result) bool { return !c.in.isProven(s.Violation) }
+	c.unproven = generic.Filter(c.states, func(s *result) bool { return s.Life == c.t.Life && isUnproven(s) })
+	c.states = slices.DeleteFunc(c.states, isUnproven)
+}
+
+// addUnprovenStates adds an open result for each state that was set aside.
+func addUnprovenStates(c *combiner) {
+	for _, s := range c.unproven {
+		c.add(c.in.suspectState(s))
+	}
+}
+
+// stateEffects lists the impossible states that block writes, causes before their consequences.
+var stateEffects = []struct {
+	name     string
+	point    *catalogue.Hypothesis
+	ofLeader bool                                     // it blocks the entry that is pending under that leader
+	leadsTo  func(c *combiner, state, r *result) bool // whether r follows from it
+
+	keepsPoint func(state, r *result) bool // whether r follows from it, but at another failure point; may be nil
+}{
+	{"log-regressed", catalogue.NoCommitAdvance, true, isStallOfNode, isApplyOfUnstored},
+	{"leader-unmatched", catalogue.NoCommitAdvance, true, isStallOfNode, isApplyOfUnstored},
+	{"progress-broken", catalogue.NoQuorum, true, isStallOfProgress, nil},
+	{"applied-ahead", catalogue.ApplyStalled, false, func(_ *combiner, _, r *result) bool {
+		return r.Point() == catalogue.ApplyStalled
+	}, nil},
+	{"wrong-peer-address", catalogue.NoDelivery, false, isDisruptionByAddressee, isMisroutedElection},
+	{"duplicate-id", catalogue.NoLeader, false, func(_ *combiner, _, r *result) bool {
+		return r.Point() == catalogue.NoLeader || r.Point() == nil && r.Stall == nil
+	}, nil},
+}
+
+func isStallOfNode(_ *combiner, state, r *result) bool {
+	return r.Stall != nil && state.term() == r.term() && namesNode(state, r.Stall.Tenure.Leader)
+}
+
+// isApplyOfUnstored reports whether r is an apply stall that a leader's unpersisted entries explain. The followers' copies
+// commit them, but raft-rs hands out only the entries that it counts as persisted.
+func isApplyOfUnstored(state, r *result) bool {
+	isStuck := len(r.Causes) > 0 && slices.Contains([]string{"state-machine-blocked", "slow-apply", "slow-disk"}, r.Causes[0].Name)
+	isExplained := len(r.Causes) > 0 && r.Causes[0].Name == "log-regressed" && r.Point() == catalogue.ApplyStalled
+	return (isStuck || isExplained) && r.Stall == nil && r.IsOngoing() && state.term() <= r.At.Lane.Term()
+}
+
+// isMisroutedElection reports whether r is a leaderless period in which vote requests arrive at the wrong node.
+func isMisroutedElection(state, r *result) bool {
+	t := state.At.Event().Type
+	isUnanswered := slices.ContainsFunc(r.Causes, func(x raftdiag.Cause) bool { return x.Name == "quorum-lost" })
+	return r.Point() == catalogue.NoLeader && isUnanswered && (t == raftdiag.MsgVote || t == raftdiag.MsgPreVote)
+}
+
+// explain makes an impossible state the cause of r, and leaves its failure point. A second state is only appended.
+func (c *combiner) explain(r, state *result) {
+	if slices.Contains(c.consequences, r) {
+		r.Causes = check.AppendNewCauses(r.Causes, state.asCause())
+		return
+	}
+	c.consequences = append(c.consequences, r)
+	r.Says = state.Violation.Summary
+	r.SetCauses([]raftdiag.Cause{state.asCause()}) // the others blame the state machine, the disk or the network
+	if h := r.Point(); h != nil {
+		r.Finding(h).Says, r.Finding(h).Proof = r.Says, state.Violation.Evidence
+	}
+}
+
+// isStallOfProgress reports whether r is a stall that broken progress can explain. A commit that
+// does not move keeps its failure point, and gets the state as a further cause.
+func isStallOfProgress(c *combiner, state, r *result) bool {
+	if r.Stall == nil || state.term() != r.term() {
+		return false
+	}
+	if r.Point() == catalogue.NoCommitAdvance {
+		c.consequences = append(c.consequences, r)
+	}
+	isExplainable := r.Point() == nil || r.Point() == catalogue.NoQuorum || r.Point() == catalogue.NoBroadcast
+	return isExplainable || slices.Contains(c.consequences, r)
+}
+
+// isDisruptionByAddressee reports whether the disruptive node of r is the one whose messages
+// arrive elsewhere: it hears no leader, and campaigns.
+func isDisruptionByAddressee(_ *combiner, state, r *result) bool {
+	isDisruption := r.Point() == catalogue.NoLeader && len(r.Causes) > 0 && r.Causes[0].Name == "disruptive-node"
+	return isDisruption && slices.Contains(r.Causes[0].Nodes, state.At.Event().To.String())
+}
+
+// fileUnderImpossibleStates makes each state the cause of the results that follow from it, overriding their failure points.
+// A state without such consequences gets a result of its own.
+func fileUnderImpossibleStates(c *combiner) {
+	for _, effect := range stateEffects {
+		for _, state := range c.states {
+			if state.Life != c.t.Life || state.Violation.Name != effect.name {
+				continue
+			}
+			isFiled := false
+			for _, r := range c.results {
+				namesIt := r.Point() == effect.point && slices.ContainsFunc(r.Causes, func(x raftdiag.Cause) bool { return x.Name == effect.name })
+				if effect.keepsPoint != nil && effect.keepsPoint(state, r) {
+					c.explain(r, state)
+					isFiled = isFiled || r.Point() != nil
+				} else if r.State != check.Impaired && (namesIt || effect.leadsTo(c, state, r)) {
+					c.attribute(r, state, effect.point)
+					isFiled = true
+				}
+			}
+			if isFiled {
+				continue
+			}
+			if effect.ofLeader {
+				if r := c.in.followBlockedEntry(state); r != nil {
+					c.add(r)
+					c.attribute(r, state, effect.point)
+					continue
+				}
+			}
+			c.add(c.in.confirmState(state, effect.point))
+		}
+	}
+}
+
+// attribute makes an impossible state the first cause of r, and h its failure point. If a more serious state has already
+// done so, this one is only appended as a further cause.
+func (c *combiner) attribute(r, state *result, h *catalogue.Hypothesis) {
+	cause := state.asCause()
+	if slices.Contains(c.consequences, r) {
+		r.Causes = append(r.Causes, cause)
+		return
+	}
+	c.consequences = append(c.consequences, r)
+	if r.Stall != nil {
+		r.Says = fmt.Sprintf("entry %d of leader %s in term %d does not commit: %s", *r.Index, *r.Leader, *r.Term, cause.Summary)
+	}
+	proof := check.AddQuotes(slices.Clone(cause.Evidence), r.Finding(h).Proof...)
+	if r.Point() == h {
+		r.SetCauses(append([]raftdiag.Cause{cause}, generic.Filter(r.Causes, func(x raftdiag.Cause) bool { return x.Name != cause.Name })...))
+		*r.Finding(h) = check.Finding{Says: r.Says, Proof: proof}
+		return
+	}
+	if r.Stall == nil && h == catalogue.NoDelivery {
+		r.Says += ": " + cause.Summary
+	}
+	for _, other := range catalogue.Points {
+		if f := r.Finding(other); !f.IsRuledOut {
+			r.RuleOut(other, "its symptoms follow from a violated invariant: "+cause.Summary, f.Proof...)
+			f.IsConsequence = true
+		}
+	}
+	r.SetCauses([]raftdiag.Cause{cause}) // the others explain another point
+	r.Confirm(h, proof)
+}

@@ -1,0 +1,61 @@
+package logs
+
+import (
+	"slices"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/mistakes"
+	"github.com/raftdiag/raftdiag/timeline"
+)
+
+// raft-rs logs "Sending from 1 to 2" when it creates a message. It logs neither the send nor the receipt, so its own log
+// cannot tell a message that the program never sends from one that the network loses.
+
+// logsCreationOnly reports whether all message lines are those of raft-rs itself.
+func (in *input) logsCreationOnly() bool {
+	return !slices.ContainsFunc(in.t.Lanes, func(l *timeline.Lane) bool {
+		return l.Shows(raftdiag.Ready)+l.Shows(raftdiag.State)+l.Shows(raftdiag.Received)+l.Shows(raftdiag.HandedOver) > 0
+	}) && in.library() == raftdiag.RaftRs
+}
+
+// suggestUnsentResponses explains a stall in which every follower creates a response, and the leader never sends a second
+// append. Any response that arrived, even to a heartbeat, would make it send the next entries or repeat its probe.
+func (c *stalledEntry) suggestUnsentResponses(r *result) {
+	ten := c.Stall.Tenure
+	if !c.in.pat.CreatedOnly || !c.Stall.Open || ten.Lane == nil || len(r.Causes) > 0 {
+		return
+	}
+	var found []cause
+	for _, p := range c.Places {
+		if p.Leader {
+			continue
+		}
+		appends := ten.Lane.Sends(timeline.Channel{From: ten.Leader, To: p.Node, Type: raftdiag.MsgApp})
+		if !p.Reply.OK() || len(appends) > 1 && int(appends[len(appends)-2]) >= ten.Begin {
+			return
+		}
+		found = append(found, cause{"answer-not-sent", []raftdiag.NodeID{p.Node}, "the leader reacts to no response that its followers create",
+			c.in.quote(p.Reply, "created; raft-rs does not log the send")})
+	}
+	if r.SetCauses(mergeCauses(found)); len(found) > 0 {
+		r.Causes[0].Suggested = true
+	}
+}
+
+// suggestUnsentVotes explains a leaderless period in which all voters keep creating vote requests, and none
+// creates anything else. The first request to arrive would get a response.
+func (in *input) suggestUnsentVotes(r *result) {
+	isUnexplained := len(r.Causes) > 0 && r.Causes[0].Name == "quorum-lost"
+	if !in.pat.CreatedOnly || !isUnexplained || len(in.votersWithoutLog()) > 0 || len(in.t.Leaders()) > 0 {
+		return
+	}
+	for _, l := range in.t.Lanes {
+		requests := l.Prints(timeline.Out, raftdiag.MsgVote) + l.Prints(timeline.Out, raftdiag.MsgPreVote)
+		if requests < in.pat.Rounds || requests < l.Shows(raftdiag.Sent) {
+			return
+		}
+	}
+	r.Mistake, r.Says = "votes-not-received", "no leader: every voter creates vote requests, and none receives one"
+	r.Causes = append(mergeCauses([]cause{{"dropped-before-send", in.t.Nodes, r.Says, r.Causes[0].Evidence}}), r.Causes...)
+	r.Causes[0].Suggested, r.Remedy = true, mistakes.Advice(r.Mistake, raftdiag.RaftRs)
+}

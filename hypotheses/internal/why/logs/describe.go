@@ -1,0 +1,192 @@
+package logs
+
+import (
+	"fmt"
+	"slices"
+	"sort"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/timeline"
+)
+
+// A Cluster describes a group at the end of its logs.
+type Cluster struct {
+	Timeline *timeline.Timeline // valid during the visit of the group
+	Patience timeline.Patience
+	Voters   timeline.Voters
+	Nodes    []raftdiag.NodeState // one for each of Timeline.Nodes
+	Ledgers  raftdiag.Ledgers
+	Remarks  []raftdiag.Note // on membership and clocks
+
+	IsInstrumented bool
+	Library        raftdiag.System // of an instrumented program
+}
+
+func (in *input) describe() Cluster {
+	c := Cluster{Timeline: in.t, Patience: in.pat, Voters: in.allVoters(), Ledgers: in.t.Ledgers(), IsInstrumented: in.isInstrumented()}
+	if c.IsInstrumented {
+		c.Library = in.library()
+	}
+
+	c.Nodes = make([]raftdiag.NodeState, len(in.t.Nodes))
+	for i, n := range in.t.Nodes {
+		c.Nodes[i] = in.describeNode(n)
+	}
+
+	c.Remarks = in.noteMemberChanges()
+	for _, clock := range c.Ledgers.Clocks {
+		if clock.Steps > 0 {
+			summary := fmt.Sprintf("the clock offset between nodes %s and %s jumps %d times; this does not affect Raft, "+
+				"and durations are only measured within one log", clock.From, clock.To, clock.Steps)
+			c.Remarks = append(c.Remarks, raftdiag.Note{Name: "clock-step", Summary: summary, Evidence: []raftdiag.Quote{}})
+		}
+	}
+	return c
+}
+
+// noteMemberChanges returns a note for each voter that a configuration change added or removed.
+func (in *input) noteMemberChanges() (notes []raftdiag.Note) {
+	note := func(name, verb string, n raftdiag.NodeID, p timeline.Proof) {
+		summary := fmt.Sprintf("node %s %s the voters", n, verb)
+		if !slices.ContainsFunc(notes, func(o raftdiag.Note) bool { return o.Summary == summary }) {
+			notes = append(notes, raftdiag.Note{Name: name, Summary: summary, Evidence: in.quote(p, "the configuration from here on")})
+		}
+	}
+	for _, l := range in.t.Lanes {
+		if !l.Reconfigured() {
+			continue
+		}
+		var before *raftdiag.Config
+		for _, p := range l.Configs() {
+			now := p.Event().Config
+			if before != nil && len(before.Voters) > 0 && len(now.Voters) > 0 {
+				for _, n := range now.Voters {
+					if !slices.Contains(before.Voters, n) {
+						note("member-added", "joins", n, p)
+					}
+				}
+				for _, n := range before.Voters {
+					if !slices.Contains(now.Voters, n) && !slices.Contains(now.VotersOutgoing, n) {
+						note("member-removed", "leaves", n, p)
+					}
+				}
+			}
+			before = now
+		}
+	}
+	return notes
+}
+
+func (in *input) describeNode(n raftdiag.NodeID) raftdiag.NodeState {
+	s := raftdiag.NodeState{Node: n.String(), Role: raftdiag.UnknownRole.String(), Also: []string{}, Sources: []string{}}
+	l := in.t.Lane(n)
+	if l == nil {
+		s.Summary = "its log was not provided"
+		return s
+	}
+	s.Logged = true
+	_, hi := l.Bounds()
+	numbers := make([]uint64, 0, 4) // one allocation for the four numbers that s points to
+	put := func(to **uint64, v raftdiag.Index, ok bool) {
+		if ok {
+			numbers = append(numbers, uint64(v))
+			*to = &numbers[len(numbers)-1]
+		}
+	}
+	if r, ok := l.RoleAt(hi); ok {
+		s.Role = r.Role.String()
+		put(&s.Term, raftdiag.Index(r.Term), r.Term > 0)
+	}
+	commit, ok := l.CommitAt(hi)
+	put(&s.Commit, commit, ok)
+	if _, last, ok := l.LastRow(hi-l.Len(), hi); ok {
+		put(&s.Last, last, true)
+	} else {
+		last, ok := l.LastAt(hi)
+		put(&s.Last, last, ok)
+	}
+	applied, ok := l.AppliedAt(hi)
+	put(&s.Applied, applied, ok)
+	s.Summary = fmt.Sprintf("%d events", l.Len())
+	if n := len(l.Incarnations); n > 1 {
+		s.Summary += fmt.Sprintf(", %d runs", n)
+	}
+	if by, why := in.t.DownProof(n, in.pat); by.OK() {
+		s.Summary += "; down: " + why
+	}
+	return s
+}
+
+// describeCommits returns a sentence on the progress of the commit index, or "" if the logs show no commit.
+func (in *input) describeCommits() string {
+	var first, last raftdiag.Index
+	seen := false
+	for _, l := range in.t.Lanes {
+		if !printsRoutineLines(l) {
+			continue // the commit index in a boot line is no evidence of progress
+		}
+		for _, i := range l.CommitRange() {
+			if !seen || i < first {
+				first = i
+			}
+			last, seen = max(last, i), true
+		}
+	}
+	switch {
+	case !seen || last == 0:
+		return ""
+	case first == last:
+		return fmt.Sprintf("the commit index is %d, and no entry is stuck", last)
+	}
+	return fmt.Sprintf("the commit index rose from %d to %d, and no entry was stuck", first, last)
+}
+
+// findCommitAfter returns the first line by which a commit index rises after r begins, or nil.
+func (in *input) findCommitAfter(r *result) *raftdiag.Where { return lineOf(in.findCommitSince(r.At)) }
+
+// findCommitSince returns the first line after at that raises a commit index. It prefers at's own log, and aligns the others
+// by timestamp.
+func (in *input) findCommitSince(at timeline.Proof) timeline.Proof {
+	if !at.OK() {
+		return timeline.Proof{}
+	}
+	rise := func(l *timeline.Lane, from int) timeline.Proof {
+		_, hi := l.Bounds()
+		before, known := l.CommitAt(from)
+		if !known && len(l.Incarnations) > 1 { // after a restart, take the first index that it shows
+			from += sort.Search(hi-from, func(i int) bool { _, ok := l.CommitAt(from + i); return ok })
+			before, known = l.CommitAt(from)
+		} else if !known {
+			known = l.BeginsWithBoot() && l.Shows(raftdiag.EntryCommitted) > 0 // it has committed nothing so far
+		}
+		if after, ok := l.CommitAt(hi); !known || !ok || after <= before {
+			return timeline.Proof{}
+		}
+		return l.Proof(from + sort.Search(hi-from-1, func(i int) bool { now, _ := l.CommitAt(from + i + 1); return now > before }))
+	}
+	if p := rise(at.Lane, at.I); p.OK() {
+		return p
+	}
+	when := at.Lane.StampNear(at.I)
+	for _, l := range slices.DeleteFunc(slices.Clone(in.t.Lanes), func(l *timeline.Lane) bool { return l == at.Lane }) {
+		if from, isWithin := l.PlaceAt(when); isWithin || when == raftdiag.NoStamp {
+			if p := rise(l, from); p.OK() {
+				return p
+			}
+		}
+	}
+	return timeline.Proof{}
+}
+
+func (in *input) isInstrumented() bool {
+	return slices.ContainsFunc(in.t.Lanes, func(l *timeline.Lane) bool {
+		samplesState := l.BeginsWithBoot() && l.Shows(raftdiag.State) >= in.pat.Rounds // all that a node without peers can trace
+		if l.Tracer() != "" || l.IsRaftlog() {
+			return true
+		}
+		tracesActivity := l.Shows(raftdiag.Sent)+l.Shows(raftdiag.Received)+l.Shows(raftdiag.Ready)+l.Shows(raftdiag.Proposing) > 0
+		// A Ready loop that never has a Ready logs only its start and the proposals that it rejects.
+		staysIdle := l.BeginsWithBoot() && l.Shows(raftdiag.RoleChanged) > 0 && l.Shows(raftdiag.ProposalDropped) > 0
+		return !logsSelectively(l, &in.o) && (samplesState || tracesActivity || staysIdle)
+	})
+}

@@ -1,0 +1,250 @@
+package logs
+
+import (
+	"fmt"
+	"slices"
+
+	"go.etcd.io/raft/v3/quorum"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/catalogue"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
+	"github.com/raftdiag/raftdiag/internal/phrase"
+	"github.com/raftdiag/raftdiag/timeline"
+)
+
+// findLongElections judges leaderless periods that ended: between the same two leaders, enough voters to block a quorum went
+// through many campaigns. For the group's first leader its own campaigns suffice, since the other nodes, whose logs begin at
+// boot, had no leader either.
+func (in *input) findLongElections() (results []*result) {
+	closed, initial := in.sortVacancies().closed, in.sortVacancies().initial
+	if len(closed) == 0 {
+		return results
+	}
+	var terms []raftdiag.Term
+	for _, c := range in.t.Leaders() {
+		if !slices.Contains(terms, c.Term) {
+			terms = append(terms, c.Term)
+		}
+	}
+	slices.Sort(terms)
+	voters := in.allVoters()
+	before := raftdiag.Term(0)
+	for _, after := range terms {
+		var vacs []timeline.Vacancy
+		votes := map[raftdiag.NodeID]bool{}
+		for n, list := range closed {
+			for _, v := range list {
+				_, hi := v.Lane.Bounds()
+				from, _ := v.Lane.RoleAt(v.From)
+				to, _ := v.Lane.RoleAt(min(v.To+1, hi))
+				isBetweenLeaders := from.Term >= before && from.Term < after && to.Term <= after
+				adjoinsLeader := to.Term == after || from.Term == before
+				if isBetweenLeaders && adjoinsLeader && voters.Has(n) {
+					votes[n] = false
+					vacs = append(vacs, v)
+				}
+			}
+		}
+		leads := func(v timeline.Vacancy) bool {
+			role, _ := v.Lane.RoleAt(v.To + 1)
+			return role.Role == raftdiag.Leader && role.Term == after
+		}
+		if before == 0 && slices.ContainsFunc(vacs, leads) {
+			for n, v := range initial {
+				if role, _ := v.Lane.RoleAt(v.To + 1); voters.Has(n) && role.Term == after {
+					votes[n] = false
+					vacs = append(vacs, v)
+				}
+			}
+		}
+		if before == 0 && in.isStaggeredStart(vacs, voters) {
+			vacs = nil
+		}
+		if len(vacs) > 0 && voters.Vote(votes) == quorum.VoteLost && slices.ContainsFunc(vacs,
+			func(v timeline.Vacancy) bool { return v.Campaigns > 0 }) {
+			slices.SortStableFunc(vacs, func(a, b timeline.Vacancy) int {
+				if a.Rounds != b.Rounds {
+					return b.Rounds - a.Rounds
+				}
+				return int(a.Lane.Node) - int(b.Lane.Node)
+			})
+			v := vacs[0]
+			at := v.Lane.Proof(v.From)
+			r := in.newResult(check.Delayed, at, termAt(at),
+				fmt.Sprintf("there was no leader before term %d: %s", after, in.describeCampaigns(vacs)), in.vacancyCauses(vacs, voters)...)
+			r.To = check.Moment{Time: phrase.Stamp(v.Lane.StampNear(v.To)), Line: lineOf(v.Lane.Proof(min(v.To, v.From+v.Lane.Len()-1)))}
+			r.LeaderTerms = []raftdiag.Term{before}
+			results = append(results, in.confirm(r, catalogue.NoLeader))
+		}
+		before = after
+	}
+	return results
+}
+
+// findDisruptiveNodes looks for a node that repeatedly deposes leaders with a higher term, and never leads.
+func (in *input) findDisruptiveNodes() (results []*result) {
+	type deposed struct {
+		n     int
+		first timeline.Proof
+		last  timeline.Proof
+		term  raftdiag.Term
+	}
+	by := map[raftdiag.NodeID]*deposed{}
+	leaders := map[raftdiag.NodeID]bool{}
+	for _, c := range in.t.Leaders() {
+		leaders[c.Leader] = true
+	}
+	for _, ten := range in.t.Tenures() {
+		n, p, ok := ten.Deposer()
+		isDeposedByNonLeader := ok && !leaders[n]
+		if !isDeposedByNonLeader || in.t.Transferred(ten.Term+1) || in.isNeverAccepted(ten) {
+			continue
+		}
+		d := by[n]
+		if d == nil {
+			d = &deposed{first: p, term: ten.Term}
+			by[n] = d
+		}
+		d.n++
+		d.last = p
+	}
+	for _, n := range generic.SortedKeys(by) {
+		d := by[n]
+		if d.n < in.pat.Rounds {
+			continue
+		}
+		r := in.newResult(check.Delayed, d.first, d.term,
+			fmt.Sprintf("node %s deposes the leader with a higher term (%s) but never becomes leader", n, phrase.Times(d.n)),
+			cause{"disruptive-node", []raftdiag.NodeID{n},
+				fmt.Sprintf("node %s raises the term %s without winning an election", n, phrase.Times(d.n)),
+				check.AddQuotes(in.quote(d.first, "first occurrence"), in.quote(d.last, "last occurrence")...)})
+		results = append(results, in.confirm(r, catalogue.NoLeader))
+	}
+	return results
+}
+
+// isNeverAccepted reports whether a leader's log shows that no follower accepted any of its appends.
+func (in *input) isNeverAccepted(ten *timeline.Tenure) bool {
+	return !ten.IsAccepted() && ten.Lane.Coverage(timeline.In, raftdiag.MsgAppResp, in.pat) != timeline.NotLogged
+}
+
+// findFlappingLeaders looks for consecutive leaders that commit nothing, and for logs that end with a series of brief
+// leaderships.
+func (in *input) findFlappingLeaders() (results []*result) {
+	const leaders = 5
+	tenures := in.t.Tenures()
+	brief := len(tenures)
+	for brief > 0 && in.isBrief(tenures[brief-1]) {
+		brief--
+	}
+	if run := tenures[brief:]; len(run) >= leaders || len(run) >= in.pat.Rounds && !slices.ContainsFunc(run, hasHeartbeats) {
+		if r := in.judgeFlapping(run); len(run) >= leaders || r.Causes[0].Name == "no-tick" {
+			results, tenures = one(r), tenures[:brief]
+		}
+	}
+	begin := 0
+	for i := range len(tenures) + 1 {
+		if i == len(tenures) || tenures[i].RaisedCommit() || in.t.Transferred(tenures[i].Term) {
+			if i-begin >= leaders {
+				results = append(results, in.judgeFlapping(tenures[begin:i]))
+			}
+			begin = i + 1
+		}
+	}
+	return results
+}
+
+// isBrief reports whether a leadership was lost to an election or for lack of a quorum within a
+// few seconds, or has not lasted that long where its log ends.
+func (in *input) isBrief(ten *timeline.Tenure) bool {
+	tenures := in.t.Tenures()
+	isLost := ten.Ended == "term" || ten.Ended == "stepped down"
+	isCurrent := ten.Ended == "log end" && ten == tenures[len(tenures)-1]
+	if !isLost && !isCurrent {
+		return false
+	}
+	return !in.t.Transferred(ten.Term) && ten.Lane.StampNear(ten.Begin) != raftdiag.NoStamp && ten.Duration() < in.pat.Clock
+}
+
+func hasHeartbeats(ten *timeline.Tenure) bool { return ten.Heartbeats() > 0 }
+
+// judgeFlapping judges a run of leaderships.
+func (in *input) judgeFlapping(run []*timeline.Tenure) *result {
+	first, last := run[0], run[len(run)-1]
+	var who []raftdiag.NodeID
+	var terms []raftdiag.Term
+	for _, ten := range run {
+		who, terms = append(who, ten.Leader), append(terms, ten.Term)
+	}
+	slices.Sort(who)
+	who = slices.Compact(who)
+	point, state, what := catalogue.NoLeader, check.Down, "commit nothing"
+	found := cause{"leader-flapping", nil, "each leader is deposed before its first entry commits", in.quoteLeaders(first, last)}
+	if slices.ContainsFunc(run, (*timeline.Tenure).RaisedCommit) {
+		what, found.summary = "each last less than "+phrase.Duration(in.pat.Clock), "each leader is deposed soon after its election"
+		if _, waits := last.Waiting(); !waits || slices.ContainsFunc(run[len(run)-min(len(run), in.pat.Rounds):],
+			(*timeline.Tenure).RaisedCommit) {
+			state = check.Delayed
+		}
+	}
+	coverage := first.Lane.Coverage(timeline.Out, raftdiag.MsgHeartbeat, in.pat)
+	isSilent := !slices.ContainsFunc(run, hasHeartbeats) && coverage != timeline.NotLogged &&
+		first.Lane.Prints(timeline.Out, raftdiag.MsgHeartbeat) == 0
+	if own := first.Lane.Receives(timeline.Channel{From: first.Leader, To: first.Leader, Type: raftdiag.MsgApp}); len(own) > 0 {
+		isSilent = false // a leader that steps down for its own append has no time for a heartbeat
+		found.evidence = check.AddQuotes(in.quote(first.Lane.Proof(int(own[0])), "the leader receives its own append"), found.evidence...)
+	}
+	if isSilent && in.library() != raftdiag.HashicorpRaft { // it runs its own timers
+		found.name, found.nodes, found.summary = "no-tick", who, "the leaders send no heartbeats, so their followers campaign"
+		in.assume(coverage.Assumption("the program logs every heartbeat that it sends"), first.Lane.Proof(first.Begin))
+	}
+	if isSilent && !slices.ContainsFunc(run, func(ten *timeline.Tenure) bool { return !ten.SentNothing() }) {
+		point, state, what = catalogue.NoBroadcast, check.Down, "send nothing"
+	}
+	r := in.newResult(state, first.Lane.Proof(first.Begin), first.Term,
+		fmt.Sprintf("%d consecutive leaders (terms %d to %d) %s", len(run), first.Term, last.Term, what), found)
+	r.LeaderTerms = terms
+	return in.confirm(r, point)
+}
+
+// findEndlessVotes looks for an election storm in heuristically parsed logs: vote requests in many terms, and no sign of a
+// leader.
+func (in *input) findEndlessVotes() (results []*result) {
+	if !in.isAllHeuristic() {
+		return results
+	}
+	for _, l := range in.t.Lanes {
+		if l.EverLed() || l.Prints(timeline.In, raftdiag.MsgApp)+l.Prints(timeline.In,
+			raftdiag.MsgHeartbeat)+l.Prints(timeline.Out, raftdiag.MsgApp) > 0 {
+			return results // there was a leader
+		}
+	}
+	for _, l := range in.t.Lanes {
+		lo, hi := l.Bounds()
+		var first, last timeline.Proof
+		terms, by := map[raftdiag.Term]bool{}, []raftdiag.NodeID{}
+		for _, p := range l.All(raftdiag.Received, lo, hi) {
+			e := p.Event()
+			if e.Type != raftdiag.MsgVote || !e.Has(raftdiag.HasTerm) {
+				continue
+			}
+			if terms[e.Term] = true; !first.OK() {
+				first = p
+			}
+			if last = p; e.From != 0 && !slices.Contains(by, e.From) {
+				by = append(by, e.From)
+			}
+		}
+		if len(terms) < manyRounds*in.pat.Rounds {
+			continue
+		}
+		e := last.Event()
+		summary := fmt.Sprintf("%s campaign in term after term (%d so far), and no leader is elected", phrase.NodeIDs(by), len(terms))
+		lines := check.AddQuotes(in.quote(first, "a vote request in term %d", first.Event().Term),
+			in.quote(last, "another vote request in term %d", e.Term)...)
+		return one(in.confirm(in.newResult(check.Down, first, e.Term, summary, cause{"election-storm", by, summary, lines}), catalogue.NoLeader))
+	}
+	return results
+}

@@ -1,0 +1,396 @@
+package logs
+
+import (
+	"fmt"
+	"slices"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
+	"github.com/raftdiag/raftdiag/internal/errclass"
+	"github.com/raftdiag/raftdiag/timeline"
+)
+
+// deliveryCauses explains H3: the appends to the blocked voters, or their responses, do not arrive.
+func deliveryCauses(c *stalledEntry, blocked []*timeline.Place) []cause {
+	var out []cause
+	for _, p := range blocked {
+		if p.Emptied.OK() {
+			out = append(out, cause{"undecodable", []raftdiag.NodeID{c.Stall.Tenure.Leader, p.Node},
+				fmt.Sprintf("node %s receives the appends without their entries", p.Node),
+				check.AddQuotes(c.in.quote(p.Head, "sent with entries"), c.in.quote(p.Emptied, "received without entries")...)})
+		} else if p.Stop == timeline.Heard {
+			out = append(out, c.linkCauses(p, p.Node, c.Stall.Tenure.Leader)...)
+		} else {
+			out = append(out, c.linkCauses(p, c.Stall.Tenure.Leader, p.Node)...)
+		}
+	}
+	return out
+}
+
+// linkCauses explains why messages from one node do not reach another.
+func (c *stalledEntry) linkCauses(p *timeline.Place, from, to raftdiag.NodeID) []cause {
+	t := c.in.t
+	who := []raftdiag.NodeID{from, to}
+	var out []cause
+	for _, l := range t.Lanes {
+		if q, ok := l.Stray(from, to); ok {
+			out = append(out, cause{"wrong-peer-address", []raftdiag.NodeID{from},
+				fmt.Sprintf("node %s receives messages from node %s that are addressed to node %s", l.Node, from, to),
+				c.in.quote(q, "a message to node %s arrived at node %s", to, l.Node)})
+		}
+	}
+	var unclassified []timeline.Proof
+	if sender := t.Lane(from); sender != nil {
+		lo, hi := sender.Bounds()
+		if from == c.Stall.Tenure.Leader {
+			lo, hi = max(c.Stall.Tenure.Begin, sender.StartupEnd(to, c.Stall.From)), c.Stall.To
+		} else {
+			lo = max(lo, sender.StartupEnd(to, hi))
+		}
+		if shutdown, ok := t.ShutdownBegins()[sender]; ok {
+			hi = max(lo, min(hi, shutdown)) // later errors are about peers that have stopped
+		}
+		seen := map[string]bool{}
+		for _, q := range sender.Failures(to, lo, hi) {
+			text := q.Event().Text
+			name := errclass.Of(text).InTransport
+			if name == "partition" && c.in.losesAllAppends() {
+				name = "packet-loss"
+			}
+			if name == "" && !c.isAfterStall(q) {
+				unclassified = append(unclassified, q)
+			}
+			if name == "" || seen[name] || c.isAfterStall(q) {
+				continue
+			}
+			seen[name] = true
+			q = c.in.preferRepeatedError(q, to, hi)
+			text = q.Event().Text
+			out = append(out, cause{name, who, fmt.Sprintf("the transport from node %s to node %s reports: %s", from, to, text), c.in.cite(q, text)})
+		}
+	}
+	if receiver := t.Lane(to); receiver != nil {
+		if q, ok := receiver.Last(raftdiag.StepFailed, c.laneEnd(receiver)); ok && !c.isAfterStall(q) {
+			words := map[string]string{"undecodable": "cannot decode incoming messages", "cluster-id-mismatch": "rejects incoming messages",
+				"tls-failure": "rejects incoming connections"}
+			if name := errclass.Of(q.Event().Text).InTransport; words[name] != "" {
+				out = append(out, cause{name, who, fmt.Sprintf("node %s %s: %s", to, words[name], q.Event().Text), c.in.cite(q, q.Event().Text)})
+			}
+		}
+	}
+	if len(out) > 0 {
+		return out
+	}
+	if n := len(unclassified); n >= c.in.pat.Rounds && c.followsAppend(p, unclassified[n-1]) {
+		stated, guessed := c.in.sendErrorCause(unclassified[n-1], to), c.lossCauses(p, from, to)
+		if guessed[0].name != "partition" && guessed[0].name != "one-way-partition" {
+			stated.name, stated.nodes = guessed[0].name, guessed[0].nodes // some messages arrive, so the peer is reachable
+		}
+		return append([]cause{stated}, guessed...)
+	}
+	if isPersistedUnlogged(p) && len(c.StoppedAt(timeline.Heard)) == len(c.Places)-1 {
+		out = append(out, cause{"answer-not-sent", []raftdiag.NodeID{from},
+			fmt.Sprintf("node %s's responses are among the persisted messages of a Ready, but no line shows that those are sent", from),
+			c.in.quote(p.Reply, "created; no send is logged")})
+		c.isFirstCauseGuess = true
+	}
+	return append(out, c.lossCauses(p, from, to)...)
+}
+
+// followsAppend reports whether q was logged after the stuck append was sent or received. Earlier errors may be from startup.
+func (c *stalledEntry) followsAppend(p *timeline.Place, q timeline.Proof) bool {
+	if q.Lane == c.Stall.Tenure.Lane {
+		return q.I > c.Stall.From
+	}
+	return p.Receipt.OK() && q.I > p.Receipt.I
+}
+
+// isPersistedUnlogged reports whether a follower's lost response is one of the messages that
+// raft-rs hands out separately, in a log that shows no hand-over at all.
+func isPersistedUnlogged(p *timeline.Place) bool {
+	isResponseLost := p.Stop == timeline.Heard && p.Reply.OK() && !p.Marks[p.Stop].Late
+	if !isResponseLost || p.Lane.Shows(raftdiag.HandedOver) > 0 || p.Lane.IsRaftlog() {
+		return false
+	}
+	ready, ok := p.Lane.Last(raftdiag.Ready, p.Reply.I)
+	return ok && ready.Event().Persisted > 0 && ready.Event().Immediate == 0
+}
+
+// isAfterStall reports whether p's node already knew the entry to be committed when it logged p.
+func (c *stalledEntry) isAfterStall(p timeline.Proof) bool {
+	commit, ok := p.Lane.CommitAt(p.I)
+	return ok && commit >= c.Stall.Index && !c.isOfOneVoter
+}
+
+// arrivesTooLate reports whether receipt k of pr is a message of the leader's term that arrived in a later term.
+func (c *stalledEntry) arrivesTooLate(pr *timeline.Pairing, k int) bool {
+	if pr.To == nil {
+		return false
+	}
+	role, ok := pr.To.RoleAt(int(pr.Receives[k]))
+	return ok && role.Term > c.Stall.Tenure.Term && c.isOfTenure(pr.To, int(pr.Receives[k]))
+}
+
+// isOfTenure reports whether the message at position i carries the leader's term.
+func (c *stalledEntry) isOfTenure(l *timeline.Lane, i int) bool {
+	term, ok := l.Proof(i).Term()
+	return ok && term == c.Stall.Tenure.Term
+}
+
+// laneEnd returns the end of the part of l that is relevant to the stall.
+func (c *stalledEntry) laneEnd(l *timeline.Lane) int {
+	if l == c.Stall.Tenure.Lane {
+		return c.Stall.To
+	}
+	_, hi := l.Bounds()
+	return hi
+}
+
+// lossCauses distinguishes a partition from a slow or lossy link by the traffic between the two nodes while the entry is
+// stuck.
+func (c *stalledEntry) lossCauses(p *timeline.Place, from, to raftdiag.NodeID) []cause {
+	who := []raftdiag.NodeID{from, to}
+	ev := c.place(p).Evidence
+	if p.OnWay {
+		slow := cause{"slow-network", who,
+			fmt.Sprintf("messages between nodes %s and %s arrive with high latency: %s", from, to, p.Marks[p.Stop].Why), ev}
+		if c.arrivesInBurst(p) {
+			return []cause{{"sender-blocked", []raftdiag.NodeID{p.Node, c.Stall.Tenure.Leader},
+				fmt.Sprintf("messages that node %s sent over a long period arrive in one burst, which suggests a blocked queue", p.Node), ev}, slow}
+		}
+		return []cause{slow}
+	}
+	there, back := c.countTraffic(p, from, to), c.countTraffic(p, to, from)
+	switch cuts := c.in.t.LossRuns(from, to); {
+	case cuts >= 3 && there.late == 0:
+		return []cause{{"flapping-link", who,
+			fmt.Sprintf("delivery from node %s to node %s is interrupted %d times and resumes in between", from, to, cuts), ev}}
+	case c.hasSlowRoundTrips(p):
+		return []cause{{"slow-network", who,
+			fmt.Sprintf("messages between nodes %s and %s arrive with high latency; only the most recent ones are still missing", from, to), ev}}
+	case c.in.losesAllAppends():
+		return []cause{{"packet-loss", who, "votes arrive and elect one leader after another, but no append ever arrives", ev}}
+	case there.isCut() && (back.isCut() || back.passed == 0):
+		return []cause{{"partition", who,
+			fmt.Sprintf("delivery from node %s to node %s stops while the entry is pending (%d consecutive messages lost), "+
+				"and nothing arrives in the other direction", from, to, there.lost), ev},
+			{"one-way-partition", who,
+				fmt.Sprintf("no message from node %s reaches node %s; the logs do not show whether the other direction works", from, to), ev}}
+	case there.isCut() && back.passed > 0:
+		return []cause{{"one-way-partition", who,
+			fmt.Sprintf("delivery from node %s to node %s stops while the entry is pending (%d consecutive messages lost), "+
+				"but %d messages arrive in the other direction", from, to, there.lost, back.passed), ev}}
+	case there.late > 0:
+		slow := cause{"slow-network", who,
+			fmt.Sprintf("%d messages from node %s to node %s arrive after the leader has lost leadership", there.late, from, to), ev}
+		held := cause{"sender-blocked", who,
+			fmt.Sprintf("or they were queued in node %s's transport; these two logs cannot distinguish that from network delay", from), ev}
+		if c.arrivesInBurstLater(from, to) {
+			held.summary = fmt.Sprintf("%d messages from node %s to node %s arrive in one burst after the leader has lost leadership, "+
+				"which suggests a blocked queue", there.late, from, to)
+			return []cause{held, slow}
+		}
+		return []cause{slow, held}
+	case there.passed > 0 && there.lost > 0:
+		return []cause{{"packet-loss", who,
+			fmt.Sprintf("of the messages from node %s to node %s while the entry is pending, %d are lost and %d arrive: %s",
+				from, to, there.lost, there.passed, there.describe()), ev}}
+	case there.passed > 0 && back.passed > 0 && back.lost > 0:
+		// The delay in this direction comes from losses in the other.
+		return []cause{{"packet-loss", []raftdiag.NodeID{to, from},
+			fmt.Sprintf("of the messages from node %s to node %s while the entry is pending, %d are lost and %d arrive: %s",
+				to, from, back.lost, back.passed, back.describe()), ev}}
+	case back.passed > 0:
+		return []cause{{"one-way-partition", who,
+			fmt.Sprintf("no message from node %s reaches node %s while the entry is pending, but %d messages arrive in the other direction",
+				from, to, back.passed), ev}}
+	case back.lost > 0 || p.Stop == timeline.Received:
+		return []cause{{"partition", who,
+			fmt.Sprintf("no message is delivered between node %s and node %s while the entry is pending", from, to), ev},
+			{"one-way-partition", who,
+				fmt.Sprintf("no message from node %s reaches node %s; the logs do not show whether the other direction works", from, to), ev}}
+	}
+	return []cause{{"one-way-partition", who, fmt.Sprintf("no message from node %s reaches node %s while the entry is pending", from, to), ev}}
+}
+
+// losesAllAppends reports whether several leaders were elected and no node ever received an append. Then the links work, for some messages.
+func (in *input) losesAllAppends() bool {
+	return len(in.t.Tenures()) >= in.pat.Rounds && !slices.ContainsFunc(in.t.Lanes, func(l *timeline.Lane) bool {
+		votes := l.Prints(timeline.In, raftdiag.MsgVote) + l.Prints(timeline.In, raftdiag.MsgVoteResp)
+		return l.Prints(timeline.In, raftdiag.MsgApp) > 0 || votes == 0
+	})
+}
+
+// hasSlowRoundTrips reports whether most round trips between the leader and the voter exceeded the patience while the entry
+// was pending, and only the latest messages are missing.
+func (c *stalledEntry) hasSlowRoundTrips(p *timeline.Place) bool {
+	slow, all := c.in.t.Trips(c.Stall, p.Node, c.in.pat)
+	return slow >= c.in.pat.Rounds && 2*slow > all
+}
+
+// arrivesInBurstLater reports whether the messages that arrived after the leader's term did so within a quarter of the time
+// over which they were sent, each measured on its own node's clock. Latency alone would preserve their spacing.
+func (c *stalledEntry) arrivesInBurstLater(from, to raftdiag.NodeID) bool {
+	for _, mt := range []raftdiag.MessageType{raftdiag.MsgAppResp, raftdiag.MsgApp, raftdiag.MsgHeartbeatResp, raftdiag.MsgHeartbeat} {
+		pr := c.in.t.Pair(timeline.Channel{From: from, To: to, Type: mt})
+		var sent, came []raftdiag.Stamp
+		grain := raftdiag.Stamp(0)
+		for k, i := range pr.Sends {
+			r := pr.ReceiveOf[k]
+			if r < 0 || pr.Vague(k) || !c.isOfTenure(pr.From, int(i)) {
+				continue
+			}
+			at := int(pr.Receives[r])
+			reachesDeposedLeader := pr.To == c.Stall.Tenure.Lane && at >= c.Stall.Tenure.End
+			if reachesDeposedLeader || pr.From == c.Stall.Tenure.Lane && c.arrivesTooLate(pr, int(r)) {
+				sent, came = append(sent, pr.From.StampNear(int(i))), append(came, pr.To.StampNear(at))
+				grain = max(grain, raftdiag.Stamp(pr.From.Grain(int(i))), raftdiag.Stamp(pr.To.Grain(at)))
+			}
+		}
+		if n := len(sent); n >= timeline.DefaultPatience.Rounds && sent[0] != raftdiag.NoStamp && came[0] != raftdiag.NoStamp {
+			return 4*(slices.Max(came)-slices.Min(came)+grain) <= slices.Max(sent)-slices.Min(sent)-grain
+		}
+	}
+	return false
+}
+
+// arrivesInBurst reports whether the voter's responses that arrived around its acknowledgement were sent over at least half
+// of the wait, but arrived within a quarter of it, each measured on its own node's clock.
+func (c *stalledEntry) arrivesInBurst(p *timeline.Place) bool {
+	lane := c.Stall.Tenure.Lane
+	if p.MatchAt < 0 || lane == nil {
+		return false
+	}
+	wait, heard := lane.StampNear(p.MatchAt)-lane.StampNear(c.Stall.From), lane.StampNear(p.MatchAt)
+	for _, mt := range []raftdiag.MessageType{raftdiag.MsgAppResp, raftdiag.MsgHeartbeatResp} { // their routes may differ
+		pr := c.in.t.Pair(timeline.Channel{From: p.Node, To: lane.Node, Type: mt})
+		var first, last raftdiag.Stamp
+		n := 0
+		for k, i := range pr.Sends {
+			r := pr.ReceiveOf[k]
+			if r < 0 || pr.Vague(k) {
+				continue
+			}
+			if came := pr.To.StampNear(int(pr.Receives[r])); came < heard-wait/8 || came > heard+wait/8 {
+				continue
+			}
+			sent := pr.From.StampNear(int(i))
+			if n++; n == 1 {
+				first, last = sent, sent
+			}
+			first, last = min(first, sent), max(last, sent)
+		}
+		if n >= timeline.DefaultPatience.Rounds && wait > 8*raftdiag.Stamp(lane.Grain(p.MatchAt)) && 2*(last-first) >= wait {
+			return true
+		}
+	}
+	return false
+}
+
+// A flow counts the delivered and lost messages of a link while the entry was pending.
+type flow struct {
+	passed, lost int
+	late         int                    // arrived after the leader lost leadership
+	runs         int                    // of consecutive losses
+	types        [len(linkTypes)][2]int // delivered and lost, by type
+}
+
+// linkTypes are the messages by which a link is judged.
+var linkTypes = [...]raftdiag.MessageType{raftdiag.MsgApp, raftdiag.MsgAppResp,
+	raftdiag.MsgSnap, raftdiag.MsgHeartbeat, raftdiag.MsgHeartbeatResp}
+
+// isCut reports whether all losses are consecutive, as in a partition. Random or type-specific loss lets messages through in
+// between.
+func (f flow) isCut() bool { return f.runs == 1 && f.lost >= timeline.DefaultPatience.Rounds }
+
+func (f flow) describe() string {
+	s := ""
+	for k, mt := range linkTypes {
+		if n := f.types[k]; n[0]+n[1] > 0 {
+			if s != "" {
+				s += ", "
+			}
+			s += fmt.Sprintf("%s %d of %d", mt, n[0], n[0]+n[1])
+		}
+	}
+	return s + " arrive"
+}
+
+// countTraffic counts the messages of a link during the stall, whose bounds are positions in the leader's lane. A follower's
+// message counts if it was sent after the last one to arrive before the stall, and before the first one to arrive after it.
+func (c *stalledEntry) countTraffic(p *timeline.Place, from, to raftdiag.NodeID) flow {
+	f := flow{}
+	lane := c.Stall.Tenure.Lane
+	if lane == nil {
+		return f
+	}
+	begin := c.Stall.From
+	if p.Head.OK() {
+		begin = min(begin, p.Head.I) // the unacknowledged append may be older than the entry
+	}
+	lo, hi := begin, c.Stall.To
+	var pairs [len(linkTypes)]*timeline.Pairing
+	for k, mt := range linkTypes {
+		pairs[k] = c.in.t.Pair(timeline.Channel{From: from, To: to, Type: mt})
+	}
+	if from != lane.Node {
+		lo, hi = -1, int(^uint32(0)>>1)
+		for _, pr := range pairs {
+			for k, i := range pr.Sends {
+				switch r := pr.ReceiveOf[k]; {
+				case r < 0 || pr.Vague(k):
+				case int(pr.Receives[r]) < begin:
+					lo = max(lo, int(i)+1)
+				case int(pr.Receives[r]) >= c.Stall.To:
+					hi = min(hi, int(i))
+				}
+			}
+		}
+	}
+	type sent struct {
+		at     int32
+		passed bool
+	}
+	all := make([]sent, 0, 1<<8)
+	for which, pr := range pairs {
+		mt := pr.Channel.Type
+		n := &f.types[which]
+		for k, i := range pr.Sends {
+			if int(i) < lo || int(i) >= hi {
+				continue
+			}
+			if r := pr.ReceiveOf[k]; r >= 0 {
+				if from == lane.Node && c.arrivesTooLate(pr, int(r)) {
+					f.late++
+				}
+				n[0]++
+			} else if pr.To != nil && pr.To.Coverage(timeline.In, mt, c.in.pat) != timeline.NotLogged {
+				n[1]++
+			} else {
+				continue
+			}
+			if !pr.Vague(k) { // otherwise the receipt may belong to another message with the same header
+				all = append(all, sent{i, pr.ReceiveOf[k] >= 0})
+			}
+		}
+		if from != lane.Node {
+			for j, i := range pr.Receives {
+				if pr.SendOf[j] < 0 && int(i) >= begin && int(i) < c.Stall.To {
+					n[0]++
+				}
+				if int(i) >= c.Stall.Tenure.End && mt == raftdiag.MsgAppResp && c.isOfTenure(pr.To, int(i)) {
+					f.late++
+				}
+			}
+		}
+		f.passed += n[0]
+		f.lost += n[1]
+	}
+	slices.SortFunc(all, func(a, b sent) int { return int(a.at - b.at) })
+	for i, m := range all {
+		if !m.passed && (i == 0 || all[i-1].passed) {
+			f.runs++
+		}
+	}
+	return f
+}

@@ -1,0 +1,296 @@
+package logs
+
+import (
+	"fmt"
+	"slices"
+
+	"go.etcd.io/raft/v3/quorum"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/catalogue"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/where"
+	"github.com/raftdiag/raftdiag/internal/phrase"
+	"github.com/raftdiag/raftdiag/timeline"
+)
+
+// quorumCauses explains H4: too few voters acknowledge the entry, or the leader does not count their acknowledgements.
+func quorumCauses(c *stalledEntry, blocked []*timeline.Place) []cause {
+	var out []cause
+	if gone := c.DownVoters(); c.LacksQuorumWithout(gone) {
+		var ev []raftdiag.Quote
+		for _, p := range gone {
+			ev = check.AddQuotes(ev, c.in.cite(p.Down, p.DownWhy)...)
+		}
+		out = append(out, cause{"dead-voters", where.NodesOf(gone),
+			fmt.Sprintf("%s %s down, which leaves no quorum", phrase.NodeIDs(where.NodesOf(gone)), phrase.Plural(len(gone), "is", "are")), ev})
+	}
+	if ghosts := c.GhostVoters(); c.LacksQuorumWithout(ghosts) {
+		out = append(out, cause{"ghost-voters", where.NodesOf(ghosts),
+			fmt.Sprintf("%s %s in the configuration but never seen", phrase.NodeIDs(where.NodesOf(ghosts)), phrase.Plural(len(ghosts), "is", "are")),
+			c.in.quote(c.Voters.At, "the configuration")})
+	}
+	if len(c.Voters.Outgoing) > 0 {
+		for i, half := range [][]raftdiag.NodeID{c.Voters.Incoming, c.Voters.Outgoing} {
+			v := timeline.Voters{Incoming: half}
+			votes := map[raftdiag.NodeID]bool{}
+			for _, p := range c.Places {
+				votes[p.Node] = c.Answer(&p, timeline.Matched) == timeline.Yes
+			}
+			if v.Vote(votes) == quorum.VoteLost {
+				out = append(out, cause{"joint-half", half, fmt.Sprintf("the configuration is joint, and its %s half has no majority",
+					[2]string{"incoming", "outgoing"}[i]), c.in.quote(c.Voters.At, "the configuration")})
+			}
+		}
+	}
+	for _, p := range blocked {
+		who := []raftdiag.NodeID{p.Node}
+		heard := p.Marks[timeline.Heard].Proof
+		row := c.in.quote(p.Row, "the leader's Progress for node %s", p.Node)
+		match := p.Match
+		late := p.Marks[timeline.Matched]
+		answers := heard.OK() && heard.Event().Kind == raftdiag.Received && heard.Event().Type == raftdiag.MsgAppResp
+		accepts := answers && !heard.Event().Reject && heard.Event().Index >= min(p.HeadLast, c.Stall.Index)
+		if late.Late && late.Proof.OK() && late.Proof.Event().Kind == raftdiag.ProgressRow {
+			row = c.in.cite(late.Proof, late.Why) // the newest row is from after the recovery
+			match = late.Proof.Event().Match
+		}
+		switch {
+		case p.Down.OK():
+			out = append(out, cause{"node-down", who, fmt.Sprintf("node %s is down: %s", p.Node, p.DownWhy), c.in.cite(p.Down, p.DownWhy)})
+		case accepts && c.slowLoopCause() != "":
+			q, _ := c.Stall.Tenure.Lane.Last(raftdiag.Slow, c.Stall.To)
+			out = append(out, cause{c.slowLoopCause(), []raftdiag.NodeID{c.Stall.Tenure.Leader},
+				fmt.Sprintf("the Raft loop of leader %s is slow (%s took %s), and incoming acknowledgements queue behind it",
+					c.Stall.Tenure.Leader, q.Event().Text, q.Event().Duration),
+				check.AddQuotes(check.AddQuotes(c.in.quote(q, "a repeated slow operation"), c.in.quote(heard, "a queued acknowledgement")...), row...)})
+		case accepts && late.Late:
+			out = append(out, uncountedAccept(c, p.Node, heard, match, row))
+		case len(p.Rejects) > 0:
+			first, last := p.Rejects[0], p.Rejects[len(p.Rejects)-1]
+			e := last.Event()
+			out = append(out, cause{"rejected", who,
+				fmt.Sprintf("node %s rejects appends %s, most recently at index %d", p.Node, phrase.Times(len(p.Rejects)), e.Index),
+				check.AddQuotes(check.AddQuotes(c.in.quote(first, "the first rejection"), c.in.quote(last, "the last rejection")...), row...)})
+			if p.Row.OK() {
+				if r := p.Row.Event(); r.Has(raftdiag.HasMatch) && e.Has(raftdiag.HasHint) && e.Hint < r.Match {
+					out = append(out, cause{"log-lost", who,
+						fmt.Sprintf("node %s's log now ends at %d, below its match index %d: it lost entries that it had acknowledged",
+							p.Node, e.Hint, r.Match), row})
+				}
+			}
+			if e.Has(raftdiag.HasTerm) && e.Term > c.Stall.Tenure.Term {
+				out = append(out, cause{"term-mismatch", who, fmt.Sprintf("node %s responds in term %d", p.Node, e.Term),
+					c.in.quote(last, "a higher term")})
+			}
+		case accepts:
+			out = append(out, uncountedAccept(c, p.Node, heard, match, row))
+		case answers:
+			out = append(out, cause{"stale-answer", who,
+				fmt.Sprintf("node %s's responses acknowledge index %d, which does not cover entry %d", p.Node, heard.Event().Index, c.Stall.Index),
+				check.AddQuotes(c.in.quote(heard, "a response with a lower index"), row...)})
+		}
+	}
+	for _, p := range c.Places {
+		if p.Leader && p.Marks[timeline.Matched].Answer == timeline.No {
+			out = append(out, cause{"leader-unmatched", []raftdiag.NodeID{p.Node}, p.Marks[timeline.Matched].Why,
+				c.in.cite(p.Marks[timeline.Matched].Proof, p.Marks[timeline.Matched].Why)})
+		}
+		// A voter that is stopped at an earlier gate also contributes to the lost quorum.
+		isLiveFollower := !p.Leader && !p.Down.OK()
+		if g := p.Stop; isLiveFollower && g < timeline.Matched && p.Marks[g].Answer == timeline.No {
+			out = append(out, gateCauses(catalogue.PointAt(g), c, []*timeline.Place{&p})...)
+		}
+	}
+	return out
+}
+
+// uncountedAccept returns the cause for an acknowledgement that the leader receives but does not count.
+func uncountedAccept(c *stalledEntry, n raftdiag.NodeID, heard timeline.Proof, match raftdiag.Index, row []raftdiag.Quote) cause {
+	return cause{"progress-uninitialised", []raftdiag.NodeID{n},
+		fmt.Sprintf("node %s's acknowledgement of index %d arrives, but its match index stays at %d", n, heard.Event().Index, match),
+		check.AddQuotes(c.in.quote(heard, "the acknowledgement"), row...)}
+}
+
+// findQuorumDown looks for a quorum that is lost because voters are down, whether or not an entry is pending.
+func (in *input) findQuorumDown() []*result {
+	voters, down := in.allVoters(), in.findDownNodes()
+	who := slices.DeleteFunc(generic.SortedKeys(down), func(n raftdiag.NodeID) bool { return !voters.Has(n) })
+	if len(who) == 0 || !lacksQuorum(down, &voters) || in.areStoppedTogether(down) {
+		return nil
+	}
+	if !voters.Printed() && len(voters.All()) <= 1 {
+		return nil // a single log that lists no voters does not show the size of the cluster
+	}
+	last := down[who[0]]
+	var why []raftdiag.Quote
+	for _, n := range who {
+		why = check.AddQuotes(why, in.quote(down[n], "node %s is down", n)...)
+		if down[n].Event().Time > last.Event().Time {
+			last = down[n]
+		}
+	}
+	summary := fmt.Sprintf("%s of %d voters are down, which leaves no quorum: no write can commit", phrase.NodeIDs(who), len(voters.All()))
+	r := in.confirm(in.newResult(check.Down, last, termAt(last), summary), catalogue.NoQuorum)
+	r.SetCauses(mergeCauses([]cause{{"dead-voters", who, summary, why}}))
+	return one(r)
+}
+
+// findDownNodes maps each node that is down to the line that proves it.
+func (in *input) findDownNodes() (down map[raftdiag.NodeID]timeline.Proof) {
+	for _, n := range in.t.Nodes {
+		if by, _ := in.t.DownProof(n, in.pat); by.OK() {
+			if down == nil {
+				down = map[raftdiag.NodeID]timeline.Proof{}
+			}
+			down[n] = by
+		}
+	}
+	// Once one stop is known not to be part of a shutdown, neither are the others that precede a client's write.
+	if write, ok := in.findUnservedWrite(); ok && len(down) > 0 {
+		for _, l := range in.t.Lanes {
+			if stop, ok := l.FinalStop(); ok && isEarlierInLog(stop, write) {
+				down[l.Node] = stop
+			}
+		}
+	}
+	return down
+}
+
+// findUnservedWrite returns the last proposal to the last leader, if nothing commits after it.
+func (in *input) findUnservedWrite() (timeline.Proof, bool) {
+	ten := in.lastTenure()
+	if ten == nil {
+		return timeline.Proof{}, false
+	}
+	p, ok := ten.Lane.Last(raftdiag.Proposing, ten.End)
+	return p, ok && p.I > ten.Begin && ten.Lane.Commits(p.I) == 0
+}
+
+// isEarlierInLog reports whether a precedes b in one file, which needs no comparison of clocks.
+func isEarlierInLog(a, b timeline.Proof) bool {
+	return a.Position().Source == b.Position().Source && a.Position().Line < b.Position().Line
+}
+
+// lacksQuorum reports whether the voters in down leave the others without a quorum.
+func lacksQuorum(down map[raftdiag.NodeID]timeline.Proof, voters *timeline.Voters) bool {
+	votes := map[raftdiag.NodeID]bool{}
+	for _, v := range voters.All() {
+		_, gone := down[v]
+		votes[v] = !gone
+	}
+	return len(down) > 0 && voters.Vote(votes) != quorum.VoteWon
+}
+
+// areStoppedTogether reports whether the nodes in down were shut down cleanly at about the time when all other logs end. The
+// order of nodes in a shutdown of the whole cluster is not a fault.
+func (in *input) areStoppedTogether(down map[raftdiag.NodeID]timeline.Proof) bool {
+	var last raftdiag.Stamp
+	write, isUnserved := in.findUnservedWrite()
+	for _, p := range down {
+		if p.Event().Kind != raftdiag.Stopped || isUnserved && isEarlierInLog(p, write) {
+			return false
+		}
+		last = max(last, p.Event().Time)
+	}
+	return !slices.ContainsFunc(in.t.Lanes, func(l *timeline.Lane) bool {
+		_, gone := down[l.Node]
+		_, end := l.Bounds()
+		return !gone && l.Event(end-1).Time.Time().Sub(last.Time()) > in.pat.Clock
+	})
+}
+
+// A refusal is a follower's repeated rejection of appends at one index.
+type refusal struct {
+	follower, leader raftdiag.NodeID
+	index            raftdiag.Index
+	times            int
+	isCommitted      bool // the follower has committed that index
+	first, last      timeline.Proof
+}
+
+// findEndlessRejections looks for followers whose rejections never end. A correct leader backs up by one entry per
+// rejection, or follows the hint, until it reaches an index at which both logs agree (Raft, section 5.3).
+func (in *input) findEndlessRejections() (results []*result) {
+	reported := map[[2]raftdiag.NodeID]bool{}
+	for _, l := range in.t.Lanes {
+		for _, d := range [...]timeline.Direction{timeline.In, timeline.Out} {
+			for _, c := range l.Channels(d) {
+				if c.Type != raftdiag.MsgAppResp || reported[[2]raftdiag.NodeID{c.From, c.To}] {
+					continue
+				}
+				positions := l.Receives(c)
+				if d == timeline.Out {
+					positions = l.Sends(c)
+				}
+				if r, ok := in.findRejections(l, positions); ok {
+					r.follower, r.leader = c.From, c.To
+					reported[[2]raftdiag.NodeID{c.From, c.To}] = true
+					found := in.judgeRejections(r)
+					found.Node = r.follower
+					results = append(results, found)
+				}
+			}
+		}
+	}
+	return results
+}
+
+// findRejections examines the responses at the given positions that follow the last accept.
+func (in *input) findRejections(l *timeline.Lane, positions []int32) (r refusal, ok bool) {
+	count := map[raftdiag.Index]int{}
+	isCommitted := true // all are at an entry that the follower has committed, which no leader may lack
+	for _, i := range slices.Backward(positions) {
+		p := l.Proof(int(i))
+		e := p.Event()
+		isAtCommit := e.Has(raftdiag.HasIndex|raftdiag.HasCommit) && e.Index > 0 && e.Index == e.Commit
+		isCommitted = isCommitted && isAtCommit
+		if !e.Reject && isCommitted {
+			continue // a follower responds to a stale append with its commit index, and appends nothing
+		} else if !e.Reject {
+			break
+		}
+		if !r.last.OK() {
+			r.last = p
+		}
+		r.first = p
+		if e.Has(raftdiag.HasIndex) {
+			if count[e.Index]++; count[e.Index] > r.times {
+				r.times, r.index, r.isCommitted = count[e.Index], e.Index, isCommitted
+			}
+		}
+	}
+	isRepeated := r.times > in.pat.Rounds || r.isCommitted && r.times > 1
+	return r, isRepeated && !l.RestartBetween(r.first.I, r.last.I) && !l.MayBeReordered(positions, r.first.I, r.last.I, in.pat)
+}
+
+// isBackingOff reports whether the last of some rejections are at falling indexes: the leader
+// is still searching for the entry at which the two logs agree.
+func isBackingOff(rejects []timeline.Proof, rounds int) bool {
+	n := len(rejects)
+	return n > 1 && rejects[n-1].Event().Index < rejects[max(0, n-1-2*rounds)].Event().Index
+}
+
+// judgeRejections reports a fault of one follower if the group commits afterwards, and otherwise suspects a lost quorum.
+func (in *input) judgeRejections(r refusal) *result {
+	leader := "the leader"
+	if r.leader != 0 {
+		leader = "leader " + r.leader.String()
+	}
+	summary := fmt.Sprintf("node %s rejects appends from %s at entry %d (%s) and never accepts one",
+		r.follower, leader, r.index, phrase.Times(r.times))
+	if r.isCommitted {
+		summary = fmt.Sprintf("node %s rejects appends from %s at entry %d (%s), although it has committed that entry",
+			r.follower, leader, r.index, phrase.Times(r.times))
+	}
+	found := []cause{{"rejected", []raftdiag.NodeID{r.follower}, summary,
+		check.AddQuotes(in.quote(r.first, "it rejects entry %d", r.index), in.quote(r.last, "it still rejects it")...)}}
+	if in.findCommitSince(r.first).OK() {
+		degraded := in.newDegraded(r.first, found, summary)
+		degraded.stopMember(timeline.Matched, r.leader)
+		return degraded
+	}
+	return in.suspect(in.newResult(check.Down, r.first, termAt(r.first), summary, found...), catalogue.NoQuorum,
+		"add the logs of the other nodes to show whether a majority accepts", "the logs of the other nodes")
+}

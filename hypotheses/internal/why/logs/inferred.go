@@ -1,0 +1,64 @@
+package logs
+
+import (
+	"slices"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/timeline"
+)
+
+// askExact is the advice for a finding that depends on inferred fields.
+const askExact = "log the term, index and recipient of each message (raftdiag explain logging)"
+
+// askFormat is the advice for a finding that depends on heuristically parsed lines.
+const askFormat = "check the quoted lines against the program's source, or describe the log in a format file " +
+	"(raftdiag explain format-files)"
+
+// restsOnInference reports whether p is weak evidence: some of its fields were inferred from earlier lines, and the log at
+// the message's other end does not confirm them.
+func (in *input) restsOnInference(p timeline.Proof) bool {
+	// An inferred role or commit index is reliable, since it persists from line to line.
+	const keyFields = raftdiag.InferredTerm | raftdiag.InferredTo | raftdiag.InferredIndex
+	e := p.Event()
+	if e.Set&keyFields == 0 {
+		return false
+	}
+	c := timeline.Channel{From: e.From, To: e.To, Type: e.Type}
+	here := int32(p.I)
+	switch e.Kind {
+	case raftdiag.Sent:
+		c.From = p.Lane.Node
+		pair := in.t.Pair(c)
+		k := slices.Index(pair.Sends, here)
+		return k < 0 || pair.ReceiveOf[k] < 0
+	case raftdiag.Received:
+		c.To = p.Lane.Node
+		pair := in.t.Pair(c)
+		k := slices.Index(pair.Receives, here)
+		return k < 0 || pair.SendOf[k] < 0
+	}
+	return true
+}
+
+// isHeuristic reports whether p was parsed heuristically rather than by an exact rule.
+func (in *input) isHeuristic(p timeline.Proof) bool {
+	if in.o.ByWords == nil {
+		return false
+	}
+	if e := p.Event(); e.Kind == raftdiag.RuleBroken {
+		return e.Has(raftdiag.InferredText)
+	}
+	return in.o.ByWords(p.Position().Source)
+}
+
+// isProven reports whether the lines of a violation prove it. Heuristically parsed lines prove neither a safety violation
+// nor a duplicate ID, since they may be attributed to the wrong node.
+func (in *input) isProven(v *raftdiag.Violation) bool {
+	needsExactLines := v.Unsafe || v.Name == "duplicate-id"
+	return !slices.ContainsFunc(v.Evidence, func(q raftdiag.Quote) bool {
+		return in.inferred[q.Position()] || needsExactLines && in.heuristic[q.Position()]
+	})
+}
+
+// isInferred reports whether a line that a check has quoted rests on inferred fields.
+func (in *input) isInferred(q raftdiag.Quote) bool { return in.inferred[q.Position()] }

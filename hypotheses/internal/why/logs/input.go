@@ -1,0 +1,175 @@
+package logs
+
+import (
+	"fmt"
+	"slices"
+	"time"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/members"
+	"github.com/raftdiag/raftdiag/internal/answer"
+	"github.com/raftdiag/raftdiag/timeline"
+)
+
+// An input is one life of one group, as the checks see it.
+type input struct {
+	// Findings of earlier checks that later checks depend on. Edits in gateSteps set them.
+	duplicateIDs []raftdiag.Violation // proven ones; a cause of any leaderless period
+	stalls       []*timeline.Stall    // they explain the proposals that a leader rejects meanwhile
+
+	test raftdiag.TestOutcome // of the Go test that wrote the logs; NoTest for other logs
+
+	t   *timeline.Timeline
+	o   check.Options
+	pat timeline.Patience
+
+	voters       *timeline.Voters             // cached by allVoters
+	campaigns    map[campaign]timeline.Proof  // cached by findCampaign
+	vacancies    *vacancies                   // cached by sortVacancies
+	silentLeader members.Silence              // see confirmLeaderless
+	inferred     map[raftdiag.Position]bool   // quoted lines that are weak evidence; see restsOnInference
+	heuristic    map[raftdiag.Position]bool   // quoted lines that were parsed heuristically
+	assumed      map[raftdiag.Position]string // see assume
+}
+
+// newInput returns the input for one life of a group.
+func newInput(t *timeline.Timeline, o check.Options) *input {
+	pat := timeline.DefaultPatience
+	if o.Patience > 0 {
+		pat.Rounds = o.Patience
+	}
+	pat.Complete, pat.Whole, pat.OneProcess = o.Complete, o.Test.IsFinished(), o.Test.IsFinished()
+	pat.InfersTypes = len(o.Packs) == 0 && !slices.ContainsFunc(t.Lanes, func(l *timeline.Lane) bool { return logsSelectively(l, &o) })
+	in := &input{test: o.Test, t: t, o: o, pat: pat}
+	in.pat.CreatedOnly = in.logsCreationOnly()
+	return in
+}
+
+// logsSelectively reports whether each message type of a lane has its own log statement, so that seeing one type does not
+// imply that another would be logged. That holds for debug prints, and for the servers that packs describe.
+func logsSelectively(l *timeline.Lane, o *check.Options) bool {
+	lo, hi := l.Bounds()
+	if hi == lo {
+		return false
+	}
+	source := l.Position(lo).Source
+	if o.ByWords != nil && o.ByWords(source) {
+		return true
+	}
+	return l.Shows(raftdiag.Ready) == 0 && o.SystemOf != nil && answer.IsProduct(o.SystemOf(source))
+}
+
+// assume records an assumption about the logging, which a result inherits if p is its first evidence. An empty one is
+// ignored.
+func (in *input) assume(assumption string, p timeline.Proof) {
+	if assumption == "" {
+		return
+	}
+	if in.assumed == nil {
+		in.assumed = map[raftdiag.Position]string{}
+	}
+	in.assumed[p.Position()] = assumption
+}
+
+// quote returns the line of p as evidence, with a formatted caption. It returns nil if p has no line.
+func (in *input) quote(p timeline.Proof, says string, args ...any) []raftdiag.Quote {
+	if p.OK() && len(args) > 0 {
+		says = fmt.Sprintf(says, args...)
+	}
+	return in.cite(p, says)
+}
+
+// cite is quote with a literal caption.
+func (in *input) cite(p timeline.Proof, says string) []raftdiag.Quote {
+	if !p.OK() {
+		return nil
+	}
+	pos := p.Position()
+	if in.restsOnInference(p) {
+		if in.inferred == nil {
+			in.inferred = map[raftdiag.Position]bool{}
+		}
+		in.inferred[pos] = true
+	}
+	if in.isHeuristic(p) {
+		if in.heuristic == nil {
+			in.heuristic = map[raftdiag.Position]bool{}
+		}
+		in.heuristic[pos] = true
+	}
+	q := raftdiag.Quote{Source: pos.Source, Line: pos.Line, Says: says}
+	if in.o.Text != nil {
+		q.Text = in.o.Text(pos)
+	}
+	return []raftdiag.Quote{q}
+}
+
+// allVoters returns the group's final voters, from the best source among the logs.
+func (in *input) allVoters() timeline.Voters {
+	if in.voters == nil {
+		in.voters = new(in.findVoters())
+	}
+	return *in.voters
+}
+
+func (in *input) findVoters() timeline.Voters {
+	if tenures := in.t.Tenures(); len(tenures) > 0 { // the newest leader has the newest configuration
+		l := tenures[len(tenures)-1].Lane
+		_, hi := l.Bounds()
+		if v := in.t.VotersOf(l, hi); v.From == "config" && v.At.Lane == l {
+			return v
+		}
+	}
+	for _, l := range in.t.Lanes {
+		_, hi := l.Bounds()
+		if v := in.t.VotersOf(l, hi); v.From == "config" {
+			return v
+		}
+	}
+	if len(in.t.Lanes) > 0 {
+		l := in.t.Lanes[0]
+		_, hi := l.Bounds()
+		return in.t.VotersOf(l, hi)
+	}
+	return timeline.Voters{Incoming: in.t.Nodes, From: "seen"}
+}
+
+// votersWithoutLog returns the voters whose logs are not among the inputs.
+func (in *input) votersWithoutLog() []raftdiag.NodeID {
+	var out []raftdiag.NodeID
+	voters := in.allVoters()
+	for _, n := range voters.All() {
+		if in.t.Lane(n) == nil {
+			out = append(out, n)
+		}
+	}
+	return out
+}
+
+// isAllHeuristic reports whether all of the group's logs were parsed heuristically, so that important lines may have been
+// missed.
+func (in *input) isAllHeuristic() bool {
+	if in.o.ByWords == nil {
+		return false
+	}
+	for _, l := range in.t.Lanes {
+		if lo, hi := l.Bounds(); hi > lo && !in.o.ByWords(l.Position(lo).Source) {
+			return false
+		}
+	}
+	return len(in.t.Lanes) > 0
+}
+
+// manyRounds multiplies the patience where stronger evidence is needed, as for a leaderless period that ended.
+const manyRounds = 2
+
+// testElection is how long the nodes of a Go test may take for their first campaign. Tests
+// use short election timeouts, and give up after a few of them.
+const testElection = 500 * time.Millisecond
+
+// isDown reports whether a line proves that n is down at the end of the logs.
+func (in *input) isDown(n raftdiag.NodeID) bool {
+	by, _ := in.t.DownProof(n, in.pat)
+	return by.OK()
+}

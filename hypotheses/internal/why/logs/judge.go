@@ -1,0 +1,281 @@
+package logs
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/members"
+	"github.com/raftdiag/raftdiag/timeline"
+)
+
+// gateSteps is the pipeline for one life of a group. A step either runs checks, with rules that relate their results to
+// earlier ones, or edits the results so far.
+var gateSteps = []gateStep{
+	// Impossible states. Those that identify a bug come before those that follow from it.
+	run(staleLogVote),
+	run(forgottenVote),
+	run(committedTruncation),
+	run(twoLeaders),
+	run(oneNodeGroups),
+	run(twoLeadersHeard),
+	run(committedConflict),
+	run(doubleVote),
+	run(voteAfterOwn),
+	run(oldTermCommit),
+	byNode(
+		run(regression), run(shrunkLeaderLog), run(nextBelowMatch), run(brokenLogRow), run(ownMatchBehind), run(strayMessage),
+		run(lossAtRestart), run(forgottenTerm), run(hardStateLost, unlessLogIsLost), run(retractedAccept),
+		run(reportedViolation), run(nextZero), run(staleMatch), run(appliedOutOfOrder),
+	),
+	{edit: dropStatesOfSharedIDs},
+	{edit: setAsideUnprovenStates},
+	{edit: passOnDuplicateIDs},
+
+	// Blocked or delayed writes.
+	run(stuckEntry),
+	run(orphanEntry, unlessAnyEarlierResult),
+	run(frozenLoop, replaceBlockedStalls),
+	run(appendNotSent),
+	run(endlessVotes),
+	{edit: extendStallToVacancy},
+	{edit: extendStallToLaterTerms},
+	run(idleVoters),
+	run(leaderlessEnd, unlessLeaderWasStuck, unlessLeaderlessAlready),
+	run(longElection, unlessLeaderWasStuck),
+	run(disruptiveNode),
+	run(flappingLeader, replaceIncidentalStalls, unlessLeaderWasStuck),
+	run(needlessElections, keepAsHint),
+	{edit: passOnStalls},
+	run(refusedProposals, unlessClientsSearchLeader),
+	run(lostForwards, fileUnderAbsenceOrLeader, fileUnderDeadReceiver, joinAlike),
+	firstByNode(run(applyStall, replaceUnloggedCommits, unlessStallExplainsTimeouts, joinAlike), run(waitingClient)),
+	run(unappendedProposals, unlessProposalsAreExplained),
+	run(unnotifiedClients, unlessOngoing),
+	run(commitLag, unlessOngoing, unlessApplyStalls, unlessStateIsImpossible),
+	{edit: blameNodesOfCauses},
+	run(endlessRejections, unlessEntryIsStalled, unlessBlamed),
+	run(applyFailures, unlessApplyIsExplained),
+	{edit: dropFinalShutdown},
+	{edit: fileUnderImpossibleStates},
+
+	// Writes that are not known to commit.
+	run(repeatedWarnings),
+	run(earlyStall),
+	run(absentMajority, unlessOngoing, unlessQuorumIsDown),
+	run(uncommitted, unlessOngoing, unlessStateIsImpossible),
+
+	// Faults of nodes that no result names yet.
+	{edit: blameNodesOfCauses},
+	{edit: blameNodesOfStates},
+	{edit: noteBlockedWrites},
+	run(snapshotLoop, unlessBlamed, unlessSnapshotsStop, blameNode),
+	run(quorumDown, unlessFaultExplainsIt),
+	firstByNode(
+		run(downNode, unlessBlamed), run(returnedNode, unlessBlamed), run(unknownVoter, unlessBlamed),
+		run(ignoredNode, unlessOngoing), run(laggingVoter, unlessBlamed), run(isolatedNode, unlessBlamed, unlessWritesWereBlocked),
+	),
+	byNode(run(storageFault, unlessBlamed), run(overload, unlessBlamed), run(processPause, unlessBlamed)),
+	run(restartAfterPanic, unlessBlamed),
+	run(absentMember, unlessNodeIsNamed, unlessWritesWereBlocked),
+
+	// Unproven findings, library mistakes and final edits.
+	{edit: lowerInferredPoints},
+	{edit: addUnprovenStates},
+	{edit: noteBlockedWrites},
+	run(unservedClients, unlessWritesWereBlocked, unlessStateIsImpossible),
+	run(finalPanic, unlessNodeIsNamed),
+	byNode(run(appliedAgain), run(oscillatingNext), run(rejectBelowMatch)),
+	run(tooLittleRead),
+	{edit: dropFinalShutdown},
+	{edit: joinStalls},
+	run(failedSnapshot, explainByMistake),
+	run(stuckSnapshot, explainByMistake),
+	run(misaddedMember, explainByMistake),
+	run(extraBootstrap, unlessHarmless, explainByMistake),
+	{edit: dropInjectedFaults},
+	{edit: requireCleanEnd},
+	{edit: reportUnnamedGroups},
+	{edit: noteLaterCommits},
+}
+
+// A gateStep has either checks or an edit.
+type gateStep struct {
+	checks      []scheduledCheck
+	isFirstOnly bool // of the results about one node, only the first counts
+	edit        func(*combiner)
+}
+
+type scheduledCheck struct {
+	*messageCheck
+	rules []rule
+}
+
+// A rule reports whether a new result is kept. It may change earlier results.
+type rule func(c *combiner, r *result) bool
+
+// run returns the step that runs a check, and keeps the results that all rules keep.
+func run(check *messageCheck, rules ...rule) gateStep {
+	return gateStep{checks: []scheduledCheck{{check, rules}}}
+}
+
+// byNode merges steps whose checks examine each node, so that their results are ordered by node.
+func byNode(steps ...gateStep) (joined gateStep) {
+	for _, s := range steps {
+		joined.checks = append(joined.checks, s.checks...)
+	}
+	return joined
+}
+
+// firstByNode is byNode for checks that exclude one another.
+func firstByNode(steps ...gateStep) gateStep {
+	joined := byNode(steps...)
+	joined.isFirstOnly = true
+	return joined
+}
+
+// A combiner holds the results of one life of a group.
+type combiner struct {
+	t  *timeline.Timeline
+	in *input
+
+	previous *timeline.Timeline // the life before t, or nil
+
+	results  []*result // all but impossible states
+	earlier  []*result // results as it was before the current step
+	states   []*result // the impossible states of this life and of earlier ones
+	unproven []*result // see setAsideUnprovenStates
+	notes    []raftdiag.Note
+
+	blamed            []string  // see unlessBlamed
+	wereWritesBlocked bool      // see noteBlockedWrites
+	consequences      []*result // the results that follow from an impossible state
+}
+
+// Findings are what the messages and states of a group show. They hold no verdict.
+type Findings struct {
+	Episodes   []raftdiag.Episode
+	Violations []raftdiag.Violation
+	Stated     []raftdiag.Violation // those of Violations that a single line states
+	Notes      []raftdiag.Note      // on the episodes
+
+	// These are about the last life of the group.
+	Cluster
+	SilentLeader members.Silence     // of the last leader, if a follower's log shows one
+	Activity     string              // how the commit index advanced; empty if the logs show no commit
+	Gaps         []check.CoverageGap // what the logs lack
+}
+
+// StatedOnly returns the findings without those that an injected fault can explain.
+func (f *Findings) StatedOnly() *Findings {
+	return &Findings{Violations: f.Stated, Stated: f.Stated, Cluster: f.Cluster, Activity: f.Activity, Gaps: f.Gaps}
+}
+
+// Judge runs the checks on all lives of a group.
+func Judge(lives []*timeline.Timeline, o check.Options) *Findings {
+	found := &Findings{}
+	var states []*result
+	for _, t := range lives {
+		c := &combiner{t: t, in: newInput(t, o), states: states}
+		if t.Life > 0 {
+			c.previous = lives[t.Life-1]
+		}
+		for i := range gateSteps {
+			c.do(&gateSteps[i])
+		}
+
+		slices.SortStableFunc(c.results, func(a, b *result) int {
+			return cmp.Or(cmp.Compare(a.term(), b.term()), cmp.Compare(a.At.I, b.At.I))
+		})
+		for _, r := range c.results {
+			found.Episodes = append(found.Episodes, check.NewEpisode(&r.Result))
+		}
+		found.Notes = append(found.Notes, c.notes...)
+		states = c.states
+
+		if t.Life == t.Lives-1 {
+			found.Cluster = c.in.describe()
+			found.SilentLeader = c.in.silentLeader
+			found.Activity = c.in.describeCommits()
+			found.Gaps = c.in.findGaps()
+		}
+	}
+
+	for _, s := range states {
+		found.Violations = append(found.Violations, *s.Violation)
+		if s.isStated {
+			found.Stated = append(found.Stated, *s.Violation)
+		}
+	}
+	return found
+}
+
+func (c *combiner) do(step *gateStep) {
+	if step.edit != nil {
+		step.edit(c)
+		return
+	}
+	type candidate struct {
+		*result
+		rules []rule
+	}
+	var found []candidate
+	for _, check := range step.checks {
+		if !appliesTo(check.messageCheck, &c.in.o) || check.Fallback && len(c.results)+len(c.states) > 0 {
+			continue
+		}
+		for _, r := range check.Run(c.in) {
+			r.isStated = slices.Contains(statingChecks, check.messageCheck)
+			found = append(found, candidate{r, check.rules})
+		}
+	}
+	if len(step.checks) > 1 {
+		slices.SortStableFunc(found, func(a, b candidate) int { return a.Order - b.Order })
+	}
+	if step.isFirstOnly {
+		found = slices.CompactFunc(found, func(a, b candidate) bool { return a.Order == b.Order })
+	}
+	c.earlier = slices.Clone(c.results)
+	for _, r := range found {
+		if !slices.ContainsFunc(r.rules, func(keeps rule) bool { return !keeps(c, r.result) }) {
+			c.add(r.result)
+		}
+	}
+}
+
+func (c *combiner) add(r *result) {
+	if r.Violation != nil {
+		c.states = c.in.addViolation(c.states, r)
+		return
+	}
+	c.results = append(c.results, r)
+	if r.Note != nil {
+		c.notes = append(c.notes, *r.Note)
+	}
+}
+
+// logOnlyChecks infer from a few lines what a trace states outright. On a trace, the rules of the paper or of the library's
+// contract decide those questions.
+var logOnlyChecks = []*messageCheck{
+	staleLogVote, forgottenVote, committedTruncation, twoLeaders, twoLeadersHeard, committedConflict,
+	doubleVote, voteAfterOwn, oldTermCommit, regression, nextBelowMatch, brokenLogRow,
+	ownMatchBehind, lossAtRestart, forgottenTerm, hardStateLost, retractedAccept, nextZero,
+	staleMatch, appliedOutOfOrder, needlessElections, appliedAgain, oscillatingNext, rejectBelowMatch,
+}
+
+// statingChecks report what a single line states, so no fault that a test injects can trigger them.
+var statingChecks = []*messageCheck{strayMessage, reportedViolation}
+
+// appliesTo reports whether a check can judge this kind of input.
+func appliesTo(c *messageCheck, o *check.Options) bool {
+	switch {
+	case c == shrunkLeaderLog:
+		return o.Trace == check.CallTrace
+	case o.Trace == check.NoTrace:
+		return true
+	case o.Trace == check.PaperTrace && o.Test == raftdiag.TestPassed: // every stall in it was injected
+		return slices.Contains(statingChecks, c)
+	}
+	return !slices.Contains(logOnlyChecks, c)
+}

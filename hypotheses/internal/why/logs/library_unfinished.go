@@ -1,0 +1,80 @@
+package logs
+
+import (
+	"slices"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/catalogue"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/why/replay"
+)
+
+// overdueWork maps each kind of unfinished work to the fault that it proves once it is overdue.
+var overdueWork = map[replay.Work]struct {
+	mistake, cause string
+	point          *catalogue.Hypothesis
+}{
+	replay.FirstAppend: {"leader-never-appends", "leader-stalled", catalogue.NoBroadcast},
+	replay.Apply:       {"apply-pending", "state-machine-blocked", catalogue.ApplyStalled},
+	replay.CatchUp:     {"member-behind", "follower-lagging", nil},
+}
+
+// requireCleanEnd prevents a healthy verdict for a library's trace that ends with pending work and no progress. A test that
+// passed is exempt, since it stopped on purpose.
+func requireCleanEnd(c *combiner) {
+	if c.t.Life != c.t.Lives-1 || c.in.test == raftdiag.TestPassed || !c.in.isLibraryTrace() {
+		return
+	}
+	isVague := func(r *result) bool {
+		return r.IsOngoing() && r.Point() == nil && len(r.Causes)+len(r.Followers) == 0
+	}
+	if len(c.states) > 0 || slices.ContainsFunc(c.results, func(r *result) bool { return r.IsOngoing() && !isVague(r) }) {
+		return
+	}
+	if r := findLostCommits(c); r != nil {
+		c.add(r)
+	}
+	u := replay.FindUnfinished(c.t, c.in.pat)
+	if u == nil {
+		return
+	}
+	proof := check.AddQuotes(c.in.cite(u.Since, "pending from here on"), c.in.cite(u.Until, "the log ends here")...)
+	if fault, ok := overdueWork[u.Work]; ok && u.IsOverdue {
+		r := c.in.newMistake(fault.mistake, fault.cause, u.Nodes, u.Since, proof, "%s", u.Says)
+		if u.Until.Lane != u.Since.Lane {
+			r.Assumes = "its process is running and its log is complete"
+		}
+		if fault.point != nil {
+			r.State, c.results = check.Down, slices.DeleteFunc(c.results, isVague)
+			r.RuleOutAll("writes fail at another point: " + fault.point.Title)
+			r.Confirm(fault.point, proof)
+		}
+		c.add(r)
+	} else if !slices.ContainsFunc(c.results, isVague) {
+		r := c.in.newMistake("work-pending", "", nil, u.Since, nil, "%s", u.Says)
+		step := r.Remedy
+		r.SuspectAny(catalogue.Points, proof, "add more of the logs")
+		r.State, r.Causes, r.Remedy, r.IsTentative = check.Down, nil, step, !u.IsOverdue
+		if u.Work == replay.Commit {
+			r.Index = new(uint64(u.Index))
+		}
+		c.add(r)
+	}
+}
+
+// findLostCommits looks for a restart of the whole cluster that loses its log. It skips tests, which may start a second
+// cluster.
+func findLostCommits(c *combiner) *result {
+	if c.previous == nil || c.in.test != raftdiag.NoTest {
+		return nil
+	}
+	commit, committed, restart := replay.FindLostCommits(c.previous, c.t)
+	if commit == 0 {
+		return nil
+	}
+	proof := append(c.in.cite(committed, "the last commit before the restart"), c.in.cite(restart, "it starts empty")...)
+	r := c.in.newMistake("state-not-durable", "log-lost", c.t.Nodes, restart, proof,
+		"the nodes restarted with empty logs, and the entries committed up to index %d are lost", commit)
+	r.Assumes = "the cluster was meant to keep its data"
+	return r
+}

@@ -1,0 +1,106 @@
+package logs
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
+	"github.com/raftdiag/raftdiag/internal/errclass"
+	"github.com/raftdiag/raftdiag/internal/mistakes"
+	"github.com/raftdiag/raftdiag/internal/phrase"
+	"github.com/raftdiag/raftdiag/timeline"
+)
+
+// An error that the program keeps logging about a link outranks a guess about the network.
+
+// repeatedErrorCause returns the cause that l's send errors to a peer in [lo, hi) state, if there are several.
+func (in *input) repeatedErrorCause(l *timeline.Lane, to raftdiag.NodeID, lo, hi int) (cause, bool) {
+	failures := l.Failures(to, lo, hi)
+	if len(failures) < in.pat.Rounds {
+		return cause{}, false
+	}
+	last := in.sendErrorCause(failures[len(failures)-1], to)
+	// An error that names its message is from this group. One that names only the peer may be from another.
+	for _, p := range slices.Backward(failures[max(0, len(failures)-lookBack):]) {
+		if e := p.Event(); e.Has(raftdiag.HasType) && errclass.Of(e.Text).InTransport == last.name {
+			return in.sendErrorCause(p, to), true
+		}
+	}
+	return last, true
+}
+
+// preferRepeatedError returns the send error that keeps recurring after the one at p and before hi, if it is of the same class,
+// or else p. The first error often only reports the end of the old connection.
+func (in *input) preferRepeatedError(p timeline.Proof, to raftdiag.NodeID, hi int) timeline.Proof {
+	failures := p.Lane.Failures(to, p.I, hi)
+	if len(failures) <= in.pat.Rounds {
+		return p
+	}
+	text := failures[len(failures)-1].Event().Text
+	same := generic.Filter(failures, func(q timeline.Proof) bool { return q.Event().Text == text })
+	if 2*len(same) > len(failures) && errclass.Of(text).InTransport == errclass.Of(p.Event().Text).InTransport {
+		return same[0]
+	}
+	return p
+}
+
+// sendErrorCause returns the cause for the send error at p. An error without a class only shows that the peer is unreachable.
+func (in *input) sendErrorCause(p timeline.Proof, to raftdiag.NodeID) cause {
+	text, who := p.Event().Text, []raftdiag.NodeID{p.Lane.Node, to}
+	name := cmp.Or(errclass.Of(text).InTransport, "unreachable")
+	if name == "step-error" || name == "unreachable" { // these describe the receiver
+		who = who[1:]
+	}
+	return cause{name, who, fmt.Sprintf("the transport from node %s to node %s reports: %s", p.Lane.Node, to, text), in.cite(p, text)}
+}
+
+// lacksGroup reports whether voter n keeps responding to the candidate of v that it does not run this group.
+func (in *input) lacksGroup(n raftdiag.NodeID, v timeline.Vacancy) bool {
+	c, ok := in.repeatedErrorCause(v.Lane, n, v.From, v.To)
+	return ok && c.name == "step-error" && !v.Lane.Heard(n, raftdiag.MsgVoteResp, raftdiag.MsgPreVoteResp)
+}
+
+// unsentVoteCause explains a candidate whose own log shows that its requests never leave: its Ready counts messages that it
+// does not list, or a thread panics in every campaign.
+func (in *input) unsentVoteCause(v timeline.Vacancy) (cause, bool) {
+	l, who := v.Lane, []raftdiag.NodeID{v.Lane.Node}
+	if l.ShowsIn() {
+		return cause{}, false // messages do travel in this program
+	}
+	if ready, ok := l.Unlisted(v.From, v.To, in.pat); ok {
+		if l.Shows(raftdiag.Sent) == 0 {
+			in.assume(timeline.AssumesMessage(timeline.Out, raftdiag.MsgVote), ready)
+		}
+		return cause{"dropped-before-send", who, fmt.Sprintf("each Ready of node %s has persisted messages, and none is sent", l.Node),
+			in.quoteUnlisted(ready)}, true
+	}
+	if panics := l.All(raftdiag.Panicked, v.From, v.To); len(panics) >= max(v.Campaigns, in.pat.Rounds) && !l.RestartBetween(v.From, v.To-1) {
+		in.assume(senderPanics, panics[0])
+		return cause{"dropped-before-send", who, fmt.Sprintf("a thread of node %s panics in every campaign", l.Node),
+			in.quote(panics[0], "%d panics in %d campaigns", len(panics), v.Campaigns)}, true
+	}
+	return cause{}, false
+}
+
+// nameElectionMistake gives the leaderless period r a specific summary and step, if the errors in v's log state them.
+func (in *input) nameElectionMistake(r *result, v timeline.Vacancy) {
+	missing := generic.Filter(in.t.Nodes, func(n raftdiag.NodeID) bool { return in.lacksGroup(n, v) })
+	switch {
+	case r.Assumes == senderPanics:
+		r.Mistake, r.Says = "sender-panics", "no leader: a thread panics in every campaign, and no vote request arrives"
+	case len(missing) > 0 && len(r.Causes) > 0 && r.Causes[0].Name == "step-error":
+		r.Mistake, r.Says = "group-not-created", "no leader: this Raft group does not exist on "+phrase.NodeIDs(missing)
+	default:
+		in.suggestUnsentVotes(r)
+		return
+	}
+	r.Remedy = mistakes.Advice(r.Mistake, in.library())
+}
+
+const senderPanics = "the thread that panics is the one that sends"
+
+func (in *input) quoteUnlisted(ready timeline.Proof) []raftdiag.Quote {
+	return in.quote(ready, "%s, not listed as outgoing", phrase.CountOf(int(ready.Event().Persisted), "persisted message"))
+}

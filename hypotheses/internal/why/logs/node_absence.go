@@ -1,0 +1,233 @@
+package logs
+
+import (
+	"fmt"
+	"slices"
+	"time"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/catalogue"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
+	"github.com/raftdiag/raftdiag/internal/errclass"
+	"github.com/raftdiag/raftdiag/internal/phrase"
+	"github.com/raftdiag/raftdiag/timeline"
+)
+
+// lastAbsence returns the latest period in which member n did not respond to a leader. A member that starts late, or that
+// has been removed, is not absent.
+func (in *input) lastAbsence(n raftdiag.NodeID) (a timeline.Absence, ok bool) {
+	if in.isRemoved(n) {
+		return a, false
+	}
+	for _, ten := range slices.Backward(in.t.Tenures()) {
+		if ten.Leader == n {
+			continue
+		}
+		if list := ten.Absences(n, in.pat); len(list) > 0 {
+			a = list[len(list)-1]
+			f := in.t.Lane(n)
+			hasRestarted := f != nil && len(f.Incarnations) > 1
+			startedLate := a.IsFirst && a.Back.OK() && !hasRestarted
+			return a, !startedLate
+		}
+	}
+	return a, false
+}
+
+// endOfAbsence returns the line that shows the member responding or leading again, if there is one.
+func (in *input) endOfAbsence(a *timeline.Absence) timeline.Proof {
+	if a.Back.OK() {
+		return a.Back
+	}
+	for _, ten := range in.t.Tenures() {
+		if ten.Term <= a.Tenure.Term {
+			continue
+		}
+		if ten.Leader == a.Node {
+			return ten.Lane.Proof(ten.Begin)
+		}
+		if p, ok := ten.FirstResponse(a.Node); ok {
+			return p
+		}
+	}
+	return timeline.Proof{}
+}
+
+// findAbsentMember looks for a member that does not respond to the leader for longer than an
+// election timeout, whether or not an entry waits for it.
+func (in *input) findAbsentMember(n raftdiag.NodeID) []*result {
+	a, ok := in.lastAbsence(n)
+	if !ok {
+		return nil
+	}
+	end, verb := in.endOfAbsence(&a), "does"
+	if end.OK() {
+		verb = "did"
+	}
+	summary := fmt.Sprintf("node %s %s not respond to %s from leader %s", n, verb, phrase.CountOf(a.Requests, "request"), a.Tenure.Leader)
+	r := in.newDegraded(a.First, []cause{in.absenceCause(&a)}, summary)
+	r.To = momentAt(end)
+	if doc, _ := catalogue.Lookup(r.Causes[0].Name); len(doc.Under) > 0 {
+		r.MemberPoint = doc.Under[0]
+	}
+	return one(r)
+}
+
+// findAbsentMajority looks for a leader that gets no responses from a majority at the end of the logs.
+func (in *input) findAbsentMajority() []*result {
+	voters := in.allVoters()
+	absent := map[raftdiag.NodeID]timeline.Proof{}
+	var found []cause
+	var newest timeline.Absence
+	for _, n := range voters.All() {
+		if a, ok := in.lastAbsence(n); ok && a.Tenure.Term == in.lastLeaderTerm() && !a.Back.OK() {
+			absent[n], found = a.First, append(found, in.absenceCause(&a))
+			if a.First.I > newest.First.I {
+				newest = a
+			}
+		}
+	}
+	if !lacksQuorum(absent, &voters) || !newest.First.OK() || newest.First.Lane.Commits(newest.First.I) > 0 {
+		return nil
+	}
+	r := in.newResult(check.Down, newest.First, newest.Tenure.Term,
+		fmt.Sprintf("no majority responds to leader %s", newest.Tenure.Leader), found...)
+	r.setLeader(newest.Tenure.Leader)
+	for _, h := range []*catalogue.Hypothesis{catalogue.NoDelivery, catalogue.NoResponse} {
+		if !slices.ContainsFunc(found, func(c cause) bool { doc, _ := catalogue.Lookup(c.name); return !slices.Contains(doc.Under, h.Name) }) {
+			return one(in.confirm(r, h))
+		}
+	}
+	return one(in.confirm(r, catalogue.NoQuorum))
+}
+
+// explainByAbsence makes the last absence of r's node the first cause of r and gives r its start and end, if the absence has
+// ended, is in r's term and is long enough to explain r. It reports whether it did so.
+func (in *input) explainByAbsence(r *result) bool {
+	a, ok := in.lastAbsence(r.Node)
+	if !ok || !a.Back.OK() || r.term() != a.Tenure.Term {
+		return false
+	}
+	// Only the durations are compared: the clocks of two nodes may differ.
+	if lost := r.LastAt.Lane.StampNear(r.LastAt.I) - r.At.Lane.StampNear(r.At.I); time.Duration(lost) > 2*absenceDuration(&a) {
+		return false
+	}
+	r.SetCauses(append(mergeCauses([]cause{in.absenceCause(&a)}), r.Causes...))
+	r.From, r.To = momentAt(a.First), momentAt(a.Back)
+	return true
+}
+
+func absenceDuration(a *timeline.Absence) time.Duration {
+	l := a.Tenure.Lane
+	return time.Duration(l.StampNear(a.End()) - l.StampNear(a.First.I))
+}
+
+// absenceCause identifies where the leader's requests to an absent member, or the member's responses, stopped.
+func (in *input) absenceCause(a *timeline.Absence) cause {
+	l, n, f := a.Tenure.Lane, a.Node, in.t.Lane(a.Node)
+	named := func(name string, proof []raftdiag.Quote, summary string, args ...any) cause {
+		lines := check.AddQuotes(in.quote(a.First, "the first request without a response"), proof...)
+		return cause{name, []raftdiag.NodeID{n}, fmt.Sprintf(summary, args...),
+			check.AddQuotes(lines, in.quote(a.Back, "node %s responds again", n)...)}
+	}
+	if start, ok := in.findRestartDuring(a); ok {
+		if lo, _ := f.Bounds(); f.Count(raftdiag.Stopped, max(lo, start.I-nearFailure), start.I) > 0 {
+			return named("node-restart", in.quote(start, "node %s restarts", n), "node %s shut down cleanly and was restarted", n)
+		}
+		return named("node-down", in.quote(start, "node %s restarts", n), "node %s was down until it was restarted", n)
+	}
+	var x timeline.Exchange
+	if f != nil {
+		x = in.t.Exchange(l, f, in.pat)
+	}
+	isMost := func(count int) bool { return 2*count >= a.Requests }
+	failure, hasFailed := l.FailuresTo(n, a.First.I, a.End())
+	logShowsRunning := func() bool { return f != nil && (!isMost(x.Lost) || in.t.GoesOn(n, l.Node, in.pat)) }
+	isRunning := a.Back.OK() || logShowsRunning()
+	switch hang, isHung := in.findHang(f); {
+	case isHung && !a.Back.OK():
+		return named("loop-stalled", in.quote(hang.Last, "the last line from its Raft loop"),
+			"the Raft loop of node %s stopped logging while its process kept running", n)
+	case f == nil || !isRunning:
+		return named("unreachable",
+			in.cite(failure, "transport error"), "node %s does not respond, and no log from it shows whether it is running", n)
+	case isMost(x.Unanswered):
+		if ready, ok := f.Unlisted(f.End().I-min(f.Len()-1, x.Unanswered*in.pat.Rounds), f.End().I, in.pat); ok {
+			return named("answer-not-sent", in.quoteUnlisted(ready), "each Ready of node %s has persisted messages, and none is sent", n)
+		}
+		return named("step-error", nil, "node %s receives the leader's requests but does not respond to %d of them", n, x.Unanswered)
+	case !isMost(x.Unheard) && hasFailed && errclass.Of(failure.Event().Text).InTransport != "":
+		text := failure.Event().Text
+		return named(errclass.Of(text).InTransport, in.cite(failure, "transport error"),
+			"the transport from node %s to node %s reports: %s", l.Node, n, text)
+	case isMost(len(l.Failures(n, a.First.I, a.End()))):
+		return named("unreachable", in.cite(failure, "transport error"), "%s", in.sendErrorCause(failure, n).summary)
+	case isMost(x.Lost):
+		return named("partition", nil, "%d requests from leader %s do not reach node %s", x.Lost, l.Node, n)
+	case !isMost(x.Unheard) && 2*f.LongestSilence() > absenceDuration(a):
+		return named("process-paused", nil, "node %s logs nothing during that time, then responds to the leader's requests", n)
+	case !isMost(x.Unheard):
+		return named("partition", nil, "node %s keeps running, but its messages to and from leader %s are delayed until afterwards", n, l.Node)
+	}
+	lo, hi := f.Bounds()
+	for _, c := range f.Channels(timeline.Out) {
+		if held := f.HeldBack(c, lo, hi, in.pat); c.To == l.Node && c.Type.IsResponse() && len(held) >= in.pat.Rounds {
+			return named("answer-not-sent", in.quote(held[0], "created but never sent"),
+				"node %s creates responses but never hands them to the transport", n)
+		}
+	}
+	if c, ok := in.repeatedErrorCause(f, l.Node, lo, hi); ok && isMost(len(f.Failures(l.Node, lo, hi))) {
+		return named(c.name, c.evidence, "%s", c.summary)
+	}
+	return named("one-way-partition", nil, "node %s responds, but %d of its responses do not reach leader %s", n, x.Unheard, l.Node)
+}
+
+func (in *input) findHang(l *timeline.Lane) (timeline.Hang, bool) {
+	if l == nil {
+		return timeline.Hang{}, false
+	}
+	return in.t.Hang(l, in.pat)
+}
+
+// findRestartDuring returns the restart that ended an absence: one before which the member's log pauses for at least a third
+// of the time that the leader waited.
+func (in *input) findRestartDuring(a *timeline.Absence) (timeline.Proof, bool) {
+	f := in.t.Lane(a.Node)
+	if f == nil || !in.endOfAbsence(a).OK() {
+		return timeline.Proof{}, false
+	}
+	for _, run := range slices.Backward(f.Incarnations[1:]) {
+		pause := time.Duration(f.StampNear(run.Begin) - f.StampNear(run.Begin-1))
+		if run.Opened != "file" && 3*pause >= absenceDuration(a) {
+			return f.Proof(run.Begin), true
+		}
+	}
+	return timeline.Proof{}, false
+}
+
+// findSilentMajority explains the open vacancy v by the voters whose logs ended before it, if the others have no quorum.
+// A process that is killed logs no exit, and its peers need not log why their sends fail.
+func (in *input) findSilentMajority(v timeline.Vacancy, voters timeline.Voters) (cause, bool) {
+	silent := map[raftdiag.NodeID]timeline.Proof{}
+	var errors, ends []raftdiag.Quote
+	for _, n := range voters.All() {
+		if by, why := in.t.DownProof(n, in.pat); by.OK() {
+			silent[n], ends = by, append(ends, in.cite(by, why)...)
+		} else if in.t.EndsBefore(n, v, in.pat) && !in.lacksGroup(n, v) {
+			silent[n] = in.t.Lane(n).End()
+			failure, _ := v.Lane.FailuresTo(n, v.From, v.To)
+			errors = append(errors, in.cite(failure, "transport error")...)
+			ends = append(ends, in.quote(silent[n], "the last line from node %s", n)...)
+		}
+	}
+	who := generic.SortedKeys(silent)
+	summary := phrase.NodeIDs(who) + " stopped logging and responding, which leaves no quorum"
+	return cause{"dead-voters", who, summary, append(errors, ends...)}, lacksQuorum(silent, &voters) && !in.isAllHeuristic()
+}
+
+// hasSilentMajority reports whether v's node campaigns repeatedly after the logs of a majority have ended.
+func (in *input) hasSilentMajority(v timeline.Vacancy) bool {
+	_, ok := in.findSilentMajority(v, in.allVoters())
+	return ok && slices.ContainsFunc(in.t.Nodes, func(n raftdiag.NodeID) bool { return in.t.EndsBefore(n, v, in.pat) })
+}

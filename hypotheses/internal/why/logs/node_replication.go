@@ -1,0 +1,270 @@
+package logs
+
+import (
+	"fmt"
+	"slices"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/catalogue"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/where"
+	"github.com/raftdiag/raftdiag/internal/causes"
+	"github.com/raftdiag/raftdiag/internal/phrase"
+	"github.com/raftdiag/raftdiag/timeline"
+)
+
+// findUnknownVoter looks for a node that considers itself a voter, campaigns and hears from no leader, and that has never
+// been in the leader's configurations or Progress rows. A removed node would have appeared there earlier.
+func (in *input) findUnknownVoter(n raftdiag.NodeID) []*result {
+	l := in.t.Lane(n)
+	if l == nil || l.Elections(l.Bounds()) < in.pat.Rounds {
+		return nil
+	}
+	if l.Prints(timeline.In, raftdiag.MsgApp)+l.Prints(timeline.In, raftdiag.MsgHeartbeat)+l.Prints(timeline.In, raftdiag.MsgSnap) > 0 {
+		return nil
+	}
+	own := l.Configs()
+	if len(own) == 0 || !slices.Contains(own[len(own)-1].Event().Config.Voters, n) {
+		return nil
+	}
+	for _, ten := range slices.Backward(in.t.Tenures()) {
+		theirs := ten.Lane.Configs()
+		if len(theirs) == 0 || ten.Leader == n ||
+			!slices.ContainsFunc(ten.Lane.Peers(), func(p raftdiag.NodeID) bool { return p != ten.Leader }) {
+			continue
+		}
+		if slices.Contains(ten.Lane.Peers(), n) || slices.ContainsFunc(theirs, includesNode(n)) {
+			return nil
+		}
+		at := own[len(own)-1]
+		found := cause{"not-a-voter", []raftdiag.NodeID{n},
+			fmt.Sprintf("leader %s has no Progress row for node %s, and its configuration does not include that node", ten.Leader, n),
+			check.AddQuotes(in.quote(at, "the configuration according to node %s", n),
+				in.quote(theirs[len(theirs)-1], "the configuration of leader %s", ten.Leader)...)}
+		return one(in.newDegraded(at, []cause{found},
+			fmt.Sprintf("node %s considers itself a voter, but is not in the leader's configuration", n)))
+	}
+	return nil
+}
+
+// canOthersCommit reports whether the voters that are not down form a quorum, and a node other than n commits.
+func (in *input) canOthersCommit(n raftdiag.NodeID, down map[raftdiag.NodeID]timeline.Proof, voters *timeline.Voters) bool {
+	return !lacksQuorum(down, voters) && slices.ContainsFunc(in.t.Lanes, func(l *timeline.Lane) bool { return l.Node != n && l.Committed() })
+}
+
+// findLaggingVoter looks for a voter whose match index stays behind the newest leader's commit index.
+func (in *input) findLaggingVoter(n raftdiag.NodeID) []*result {
+	tenures, voters := in.t.Tenures(), in.allVoters()
+	if len(tenures) == 0 {
+		return nil
+	}
+	ten := tenures[len(tenures)-1]
+	if ten.Leader == n {
+		return nil
+	}
+	mayBeRemoved := func() bool { return voters.From != "config" && !ten.StillAddresses(n, in.pat) }
+	if !voters.Has(n) && (voters.From == "config" || mayBeRemoved()) {
+		return nil
+	}
+	s, ok := ten.Behind(n, in.pat)
+	if !ok {
+		return nil
+	}
+	entry := &where.Entry{Timeline: in.t, Patience: in.pat, Stall: &s, Voters: voters, Places: []timeline.Place{in.t.Place(&s, n, in.pat)}}
+	c := &stalledEntry{Entry: entry, in: in, isOfOneVoter: true}
+	p := &c.Places[0]
+	if p.Stop == timeline.Committed || p.Stop == timeline.Matched && isBackingOff(p.Rejects, in.pat.Rounds) {
+		return nil
+	}
+	if p.Marks[p.Stop].Answer != timeline.No {
+		return in.findStuckProgress(&s, n)
+	}
+	found := gateCauses(catalogue.PointAt(p.Stop), c, []*timeline.Place{p})
+	if len(found) == 0 && (!ten.Lane.Passed(in.pat, 3*manyRounds, s.From, s.To) || mayBeRemoved()) {
+		return nil
+	}
+	at := ten.Lane.Proof(s.From)
+	if p.Head.OK() {
+		at = p.Head
+	}
+	r := in.newDegraded(at, found, fmt.Sprintf("node %s lags behind while a quorum continues without it", n))
+	r.Followers, r.Assumes = []raftdiag.Place{*c.place(p)}, p.Marks[p.Stop].Assumes
+	r.stopMember(p.Stop, ten.Leader)
+	return one(r)
+}
+
+// findStuckProgress handles a lagging voter whose gate is unknown. The leader's Progress rows still prove the lag if they
+// show the same match index for a long time.
+func (in *input) findStuckProgress(s *timeline.Stall, n raftdiag.NodeID) []*result {
+	l := s.Tenure.Lane
+	rows := slices.DeleteFunc(l.Rows(n, s.From, s.To), func(p timeline.Proof) bool {
+		e := p.Event()
+		return !e.Has(raftdiag.HasMatch) || e.Progress.Match != s.Commit
+	})
+	if len(rows) < 2 || !l.Passed(in.pat, manyRounds, rows[0].I, rows[len(rows)-1].I) {
+		return nil
+	}
+	last := rows[len(rows)-1]
+	summary := fmt.Sprintf("node %s stays at index %d while a quorum commits up to %d", n, s.Commit, s.Last)
+	var found []cause
+	if last.Event().Progress.State == raftdiag.Snapshot {
+		found = []cause{{"snapshot-pending", []raftdiag.NodeID{n}, summary, in.quote(last, "the leader's Progress for node %s", n)}}
+	}
+	return one(in.newDegraded(rows[0], found, summary))
+}
+
+// isLagging reports whether the gates show why a voter stays behind.
+func (in *input) isLagging(n raftdiag.NodeID) bool {
+	return slices.ContainsFunc(in.findLaggingVoter(n), func(r *result) bool { return len(r.Followers)+len(r.Causes) > 0 })
+}
+
+// findIgnoredNode looks for a node that has started, and to which no leader has ever sent an
+// append or a heartbeat, while the others commit.
+func (in *input) findIgnoredNode(n raftdiag.NodeID) []*result {
+	f, tenures := in.t.Lane(n), in.t.Tenures()
+	if f == nil || len(tenures) == 0 {
+		return nil
+	}
+	if !f.BeginsWithBoot() || f.Shows(raftdiag.Stopped) != 0 || len(f.Incarnations) > 1 || f.EverLed() {
+		return nil
+	}
+	if !f.IsRaftlog() && f.Committed() && f.Shows(raftdiag.Sent) == 0 { // it takes part without logging its messages
+		return nil
+	}
+	lo, hi := f.Bounds()
+	boot, _ := f.Last(raftdiag.Booted, min(hi, lo+nearFailure))
+	var held []timeline.Proof
+	waited := 0 // rounds and commits of the leaders since its start
+	for _, ten := range tenures {
+		l := ten.Lane
+		if !l.IsRaftlog() && l.Prints(timeline.Out, raftdiag.MsgApp) == 0 {
+			return nil
+		}
+		for _, mt := range [...]raftdiag.MessageType{raftdiag.MsgApp, raftdiag.MsgHeartbeat, raftdiag.MsgSnap} {
+			c := timeline.Channel{From: l.Node, To: n, Type: mt}
+			unsent := l.HeldBack(c, 0, ten.End, in.pat)
+			if held = append(held, unsent...); len(l.Sends(c)) > 0 && len(unsent) == 0 {
+				return nil
+			}
+		}
+		if since, ok := l.PlaceAt(f.StampNear(boot.I)); ok && since < ten.End && ten.RaisedCommit() {
+			since = max(since, ten.Begin)
+			waited += max(l.Rounds(since, ten.End), in.pat.Rounds*(l.Commits(since)-l.Commits(ten.End)))
+		}
+	}
+	if waited < 3*manyRounds*in.pat.Rounds {
+		return nil
+	}
+	ten := tenures[len(tenures)-1]
+	summary := fmt.Sprintf("node %s has started, but no leader sends it an append or a heartbeat", n)
+	var found []cause
+	if voters := in.t.VotersOf(ten.Lane, ten.End); len(held) > 0 {
+		found = []cause{{"dropped-before-send", []raftdiag.NodeID{n}, summary, in.quote(held[0], "created but never sent")}}
+	} else if !voters.Has(n) && !slices.Contains(voters.Learners, n) {
+		found = []cause{{"not-a-voter", []raftdiag.NodeID{n}, summary,
+			check.AddQuotes(in.quote(boot, "node %s starts", n), in.quote(voters.At, "the leader's voters")...)}}
+	}
+	r := in.newDegraded(boot, found, summary)
+	r.Followers = []raftdiag.Place{{Node: n.String(), Voter: found == nil || len(held) > 0, Logged: true,
+		Passed: []string{}, Gate: timeline.Sent.String(), Status: "blocked",
+		Summary: summary, Evidence: in.quote(boot, "node %s starts", n)}}
+	r.stopMember(timeline.Sent, ten.Leader)
+	return one(r)
+}
+
+// findDownNode looks for a node that is down while a quorum commits without it.
+func (in *input) findDownNode(n raftdiag.NodeID) []*result {
+	by, why := in.t.DownProof(n, in.pat)
+	if voters := in.allVoters(); !by.OK() || !in.canOthersCommit(n, in.findDownNodes(), &voters) || in.isRemoved(n) {
+		return nil
+	}
+	found := []cause{{"node-down", []raftdiag.NodeID{n}, fmt.Sprintf("node %s is down: %s", n, why), in.cite(by, why)}}
+	return one(in.newDegraded(by, append(found, in.panicCauses(n)...), fmt.Sprintf("node %s is down, and a quorum continues without it", n)))
+}
+
+// isRemoved reports whether the newest leader's last configuration lacks a node that an earlier one had.
+func (in *input) isRemoved(n raftdiag.NodeID) bool {
+	tenures := in.t.Tenures()
+	if len(tenures) == 0 {
+		return false
+	}
+	configs := tenures[len(tenures)-1].Lane.Configs()
+	has := includesNode(n)
+	return slices.ContainsFunc(configs, has) && !has(configs[len(configs)-1])
+}
+
+// includesNode returns a test for configurations that list n in any role.
+func includesNode(n raftdiag.NodeID) func(config timeline.Proof) bool {
+	return func(config timeline.Proof) bool {
+		return slices.Contains(membersOf(config), n) || slices.Contains(config.Event().Config.LearnersNext, n)
+	}
+}
+
+// findReturnedNode looks for a node that refused connections, and then restarted and caught up.
+func (in *input) findReturnedNode(n raftdiag.NodeID) []*result {
+	_, refused := in.t.Refusal(n)
+	if !refused.OK() {
+		return nil
+	}
+	l := in.t.Lane(n)
+	start := l.Proof(l.Incarnations[len(l.Incarnations)-1].Begin)
+	summary := fmt.Sprintf("node %s was down, then restarted and caught up", n)
+	r := in.newDegraded(refused, []cause{{"node-restart", []raftdiag.NodeID{n}, summary,
+		check.AddQuotes(in.quote(refused, "node %s refuses connections", n), in.quote(start, "node %s restarts", n)...)}}, summary)
+	r.To = momentAt(start)
+	return one(r)
+}
+
+// findIsolatedNode looks for the first period in which a node repeatedly campaigned alone.
+func (in *input) findIsolatedNode(n raftdiag.NodeID) []*result {
+	l := in.t.Lane(n)
+	if l == nil {
+		return nil
+	}
+	for _, v := range l.Vacancies() {
+		if v.Rounds < manyRounds*in.pat.Rounds || v.Campaigns < manyRounds*in.pat.Rounds {
+			continue
+		}
+		found := in.vacancyCauses([]timeline.Vacancy{v}, in.allVoters())
+		found = slices.DeleteFunc(found, func(c cause) bool { return causes.Has(c.name, causes.IsConsequence) })
+		if len(in.t.Lanes) == 1 || len(in.t.Leaders()) == 0 {
+			return one(in.judgeSingleLog(v, found))
+		}
+		if len(found) == 0 {
+			found = []cause{{"partition", []raftdiag.NodeID{n}, fmt.Sprintf("node %s campaigns alone while the others have a leader", n),
+				in.quote(l.Proof(v.From), "no leader from here on")}}
+		}
+		r := in.newDegraded(l.Proof(v.From), found,
+			fmt.Sprintf("node %s was isolated and campaigned %s while the others had a leader", n, phrase.Times(v.Campaigns)))
+		if all := l.Vacancies(); !all[len(all)-1].Open && l.Commits(all[len(all)-1].To) > 0 {
+			r.To = momentAt(l.Proof(v.To))
+		}
+		return one(r)
+	}
+	return nil
+}
+
+// judgeSingleLog judges a leaderless period that only one node's log covers. The result stays open, since the other nodes
+// may have had a leader.
+func (in *input) judgeSingleLog(v timeline.Vacancy, found []cause) *result {
+	l, at := v.Lane, v.Lane.Proof(v.From)
+	logs := "the logs of the other nodes"
+	if missing := in.votersWithoutLog(); len(missing) > 0 {
+		logs = "the log of " + phrase.NodeIDs(missing)
+	} else if len(in.t.Lanes) > 1 {
+		logs = "more of the other nodes' logs, or check that those nodes are still running"
+	}
+	r := in.newResult(check.Open, at, termAt(at),
+		fmt.Sprintf("node %s had no leader and campaigned %s; the other nodes' logs would show whether they had one",
+			l.Node, phrase.Times(v.Campaigns)), found...)
+	if _, hi := l.Bounds(); !v.Open {
+		r.To = check.Moment{Time: phrase.Stamp(l.StampNear(v.To)), Line: lineOf(l.Proof(min(v.To, hi-1)))}
+	}
+	in.suspect(r, catalogue.NoLeader, "add "+logs, logs)
+	r.Suspects[0].Score = 0.5
+	r.AddSuspect(catalogue.NoDelivery, 0.3)
+	r.AddSuspect(catalogue.NoQuorum, 0.2)
+	open := check.Finding{Says: "the state of the other nodes during that time is unknown", Missing: []string{logs}, Ask: "add " + logs}
+	*r.Finding(catalogue.NoDelivery), *r.Finding(catalogue.NoQuorum) = open, open
+	return r
+}

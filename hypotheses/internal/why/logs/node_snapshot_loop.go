@@ -1,0 +1,117 @@
+package logs
+
+import (
+	"fmt"
+	"slices"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
+	"github.com/raftdiag/raftdiag/timeline"
+)
+
+// findSnapshotLoops looks for followers that get one snapshot after another.
+func (in *input) findSnapshotLoops() (results []*result) {
+	for _, l := range in.t.Lanes {
+		for _, ten := range l.Tenures() {
+			for _, c := range l.Channels(timeline.Out) {
+				if c.Type != raftdiag.MsgSnap || in.isDown(c.To) {
+					continue
+				}
+				sent := findNewerSnapshots(ten, c)
+				repeated := in.findRepeatedSnapshot(ten, c)
+				if n := len(sent); n <= in.pat.Rounds || repeated != nil && countAccepts(ten, c, sent[n-2].I, sent[n-1].I) > in.pat.Rounds {
+					results = append(results, repeated...)
+					continue
+				}
+				if in.catchesUp(ten, c.To, sent) {
+					results = append(results, repeated...)
+					continue
+				}
+				first, last := sent[0], sent[len(sent)-1]
+				r := in.newDegraded(first,
+					[]cause{{"snapshot-loop", []raftdiag.NodeID{c.To},
+						fmt.Sprintf("node %s receives %d snapshots, each newer than the previous one", c.To, len(sent)),
+						check.AddQuotes(in.quote(first, "the first snapshot"), in.quote(last, "the last snapshot")...)}},
+					fmt.Sprintf("node %s repeatedly receives snapshots while a quorum continues without it", c.To))
+				r.Node = c.To
+				results = append(results, r)
+			}
+		}
+	}
+	return results
+}
+
+// catchesUp reports whether a follower acknowledges the last of the snapshots, and few of the others were futile. A snapshot is
+// futile if the follower accepts it and then gets no further without the next. One that was sent while it was down is not.
+func (in *input) catchesUp(ten *timeline.Tenure, follower raftdiag.NodeID, sent []timeline.Proof) bool {
+	var accepted []raftdiag.Index
+	for _, p := range ten.Lane.All(raftdiag.Received, sent[0].I, ten.End) {
+		if e := p.Event(); e.Type == raftdiag.MsgAppResp && e.From == follower && !e.Reject {
+			accepted = append(accepted, e.Index)
+		}
+	}
+	slices.Sort(accepted)
+	accepted = slices.Compact(accepted)
+	if len(accepted) == 0 || accepted[len(accepted)-1] < sent[len(sent)-1].Event().Snapshot {
+		return false
+	}
+	futile := 0
+	for k, next := range sent[1:] {
+		if i, ok := slices.BinarySearch(accepted, sent[k].Event().Snapshot); ok && accepted[i+1] >= next.Event().Snapshot {
+			futile++
+		}
+	}
+	return futile < in.pat.Rounds
+}
+
+// countAccepts counts the follower's accepts between two positions, or returns 0 if the leader sends it an append there.
+// Several accepts of one snapshot show that the leader ignores them, however often it compacts its log.
+func countAccepts(ten *timeline.Tenure, c timeline.Channel, from, to int) (n int) {
+	for _, p := range ten.Lane.All(raftdiag.Sent, from, to) {
+		if e := p.Event(); e.Type == raftdiag.MsgApp && e.To == c.To {
+			return 0
+		}
+	}
+	for _, p := range ten.Lane.All(raftdiag.Received, from, to) {
+		if e := p.Event(); e.Type == raftdiag.MsgAppResp && e.From == c.To && !e.Reject {
+			n++
+		}
+	}
+	return n
+}
+
+// findRepeatedSnapshot looks for a follower that accepts snapshots, yet is sent more of them and no append until the log
+// ends.
+func (in *input) findRepeatedSnapshot(ten *timeline.Tenure, c timeline.Channel) []*result {
+	l, from := ten.Lane, ten.Begin
+	if appends := l.Sends(timeline.Channel{From: c.From, To: c.To, Type: raftdiag.MsgApp}); len(appends) > 0 {
+		from = max(from, int(appends[len(appends)-1]))
+	}
+	accepts := slices.DeleteFunc(l.All(raftdiag.Received, from, ten.End), func(p timeline.Proof) bool {
+		e := p.Event()
+		return e.Type != raftdiag.MsgAppResp || e.From != c.To || e.Reject
+	})
+	snapshots := l.Sends(c)
+	if last := l.Proof(int(snapshots[len(snapshots)-1])); ten.Ended == "log end" &&
+		len(accepts) > 3*in.pat.Rounds && last.I > accepts[len(accepts)-2].I {
+		summary := fmt.Sprintf("node %s accepts %d snapshots, but leader %s sends it no append afterwards", c.To, len(accepts), ten.Leader)
+		r := in.newDegraded(accepts[0], []cause{{"progress-uninitialised", []raftdiag.NodeID{c.To}, summary,
+			check.AddQuotes(in.quote(accepts[0], "the first accepted snapshot"), in.quote(last, "another snapshot")...)}}, summary)
+		r.Node = c.To
+		r.stopMember(timeline.Matched, ten.Leader)
+		return one(r)
+	}
+	return nil
+}
+
+// findNewerSnapshots returns the snapshots of a tenure on a channel that are newer than all before them.
+func findNewerSnapshots(ten *timeline.Tenure, c timeline.Channel) (sent []timeline.Proof) {
+	newest := raftdiag.Index(0)
+	for _, i := range ten.Lane.Sends(c) {
+		if p := ten.Lane.Proof(int(i)); p.I >= ten.Begin && p.I < ten.End && p.Event().Snapshot > newest {
+			newest = p.Event().Snapshot
+			sent = append(sent, p)
+		}
+	}
+	return sent
+}

@@ -1,0 +1,118 @@
+package logs
+
+import (
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
+	"github.com/raftdiag/raftdiag/internal/phrase"
+	"github.com/raftdiag/raftdiag/timeline"
+)
+
+// findNextZero looks for a next index of 0, which is invalid since the first entry has index 1.
+func (in *input) findNextZero(l *timeline.Lane) (results []*result) {
+	for _, p := range l.RowsWithNextZero() {
+		e := p.Event()
+		if e.Peer == l.Node || e.Has(raftdiag.HasMatch) && e.Match == 0 {
+			continue // an uninitialised row
+		}
+		ev := in.quote(p, "next is 0")
+		summary := "leader %s sets the next index of node %s to 0"
+		if answer, ok := in.findStaleResponse(l, p); ok {
+			ev = check.AddQuotes(in.quote(answer, "a response from term %d", answer.Event().Term), ev...)
+			summary += ", after a response from an earlier term"
+		}
+		results = in.addViolation(results,
+			in.newViolation("progress-broken", false, []raftdiag.NodeID{l.Node}, p, 0, ev, summary, l.Node, e.Peer))
+		return results
+	}
+	return results
+}
+
+// rowsAfterResponse is the number of events within which a leader logs the Progress row that a response changed.
+const rowsAfterResponse = 4
+
+// findStaleResponse returns the peer's response just before a Progress row, and whether it predates the leader's term.
+func (in *input) findStaleResponse(l *timeline.Lane, row timeline.Proof) (timeline.Proof, bool) {
+	lo, _ := l.Bounds()
+	for i := row.I - 1; i >= max(lo, row.I-rowsAfterResponse); i-- {
+		e := l.Event(i)
+		isPeerResponse := e.Kind == raftdiag.Received && e.Type == raftdiag.MsgAppResp && e.From == row.Event().Peer
+		if !isPeerResponse || !e.Has(raftdiag.HasTerm) {
+			continue
+		}
+		role, ok := l.RoleAt(row.I + 1)
+		return l.Proof(i), ok && role.Term > e.Term
+	}
+	return timeline.Proof{}, false
+}
+
+// findStaleMatch looks for a leader that raises a match index on a response from an earlier term. The entries that the
+// follower had then may have been replaced since.
+func (in *input) findStaleMatch(l *timeline.Lane) (results []*result) {
+	if !l.HasOldAnswer(rowsAfterResponse) {
+		return results
+	}
+	lo, hi := l.Bounds()
+	last := map[raftdiag.NodeID]raftdiag.Index{}
+	for _, p := range l.All(raftdiag.ProgressRow, lo, hi) {
+		e := p.Event()
+		if !e.Has(raftdiag.HasMatch) || e.Peer == l.Node {
+			continue
+		}
+		before, known := last[e.Peer]
+		last[e.Peer] = e.Match
+		if !known || e.Match <= before {
+			continue
+		}
+		answer, ok := in.findStaleResponse(l, p)
+		if !ok {
+			continue
+		}
+		if a := answer.Event(); a.Reject || !a.Has(raftdiag.HasIndex) || a.Index != e.Match {
+			continue
+		}
+		role, _ := l.RoleAt(p.I + 1)
+		results = in.addViolation(results, in.newViolation("stale-match", false, []raftdiag.NodeID{l.Node}, p, role.Term,
+			check.AddQuotes(in.quote(answer, "a response from term %d", answer.Event().Term), in.quote(p, "match is %d", e.Match)...),
+			"leader %s of term %d updates the match index of node %s from a response of term %d", l.Node, role.Term, e.Peer, answer.Event().Term))
+		return results
+	}
+	return results
+}
+
+// findNextBelowMatch looks for a follower that makes no progress while its next index is at or below its match index.
+func (in *input) findNextBelowMatch(l *timeline.Lane) (results []*result) {
+	for _, ten := range l.Tenures() {
+		var at timeline.Proof
+		var ev []raftdiag.Quote
+		var of []raftdiag.NodeID
+		for _, peer := range l.Peers() {
+			if p, ok := ten.StuckBelowMatch(peer, in.pat); ok {
+				if !at.OK() {
+					at = p
+				}
+				e := p.Event()
+				ev = check.AddQuotes(ev, in.quote(p, "next %d, match %d", e.Next, e.Match)...)
+				of = append(of, peer)
+			}
+		}
+		if at.OK() {
+			e := at.Event()
+			results = in.addViolation(results, in.newViolation("progress-broken", false, []raftdiag.NodeID{l.Node}, at, ten.Term, ev,
+				"leader %s's Progress for %s has next at or below match (next %d, match %d)", l.Node, phrase.NodeIDs(of), e.Next, e.Match))
+		}
+	}
+	return results
+}
+
+// findOwnMatchBehind looks for a leader whose own match stays behind what it persisted.
+func (in *input) findOwnMatchBehind(l *timeline.Lane) (results []*result) {
+	for _, ten := range l.Tenures() {
+		from, to, match, stored, ok := l.OwnMatchBehind(ten, in.pat)
+		if ok {
+			results = in.addViolation(results, in.newViolation("leader-unmatched", false, []raftdiag.NodeID{l.Node}, from, ten.Term,
+				check.AddQuotes(in.quote(from, "its own match index is %d", match), in.quote(to, "it has persisted up to %d", stored)...),
+				"leader %s has persisted entry %d, but its own match index stays at %d", l.Node, stored, match))
+		}
+	}
+	return results
+}

@@ -1,0 +1,137 @@
+package logs
+
+import (
+	"cmp"
+	"fmt"
+
+	"go.etcd.io/raft/v3/quorum"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/where"
+	"github.com/raftdiag/raftdiag/timeline"
+)
+
+// A stalledEntry is a stuck entry, with what the search for its causes needs.
+type stalledEntry struct {
+	*where.Entry
+	in        *input
+	later     timeline.Proof   // a later leader's commit of the entry
+	described []raftdiag.Place // parallel to Places; cached by place
+
+	isOfOneVoter      bool // the entry has committed, and this voter lacks it
+	isFirstCauseGuess bool // the lines fit the later causes just as well
+}
+
+// findStalls judges the stuck entries of every tenure.
+func (in *input) findStalls() (results []*result) {
+	for _, ten := range in.t.Tenures() {
+		for _, s := range ten.Stalls(in.pat) {
+			r := in.judgeStall(&s)
+			if s.Unlogged && r.isHeldByMajority { // it may have committed, and a later entry be stuck
+				if later, ok := s.After(r.majorityMatch, in.pat); ok {
+					r = in.judgeStall(&later)
+				}
+			}
+			if in.isProvenStall(r) {
+				results = append(results, r)
+			}
+		}
+	}
+	return results
+}
+
+// isProvenStall reports whether the entry of a stall should have committed, and is known not to have.
+func (in *input) isProvenStall(r *result) bool {
+	s, l := r.Stall, r.Stall.Tenure.Lane
+	if r.isHeldByMajority && (in.awaitsOwnEntry(r) || in.isEmptyFirstEntry(r)) {
+		return false
+	}
+	if !s.Unlogged || r.failsBeforeCommit() {
+		return true // an entry that no majority has accepted cannot have committed
+	}
+	r.Assumes = "the program logs every entry that it commits"
+	return r.Point() != nil && l.Shows(raftdiag.Applied) == 0 && in.showsClientFailure(l, s.From, s.To)
+}
+
+// awaitsOwnEntry reports whether a stall may consist of entries from earlier terms only. A Raft whose leaders append no
+// empty entry commits those with its next proposal.
+func (in *input) awaitsOwnEntry(r *result) bool {
+	own := in.t.OwnTerm(r.Stall.Tenure)
+	hasOwnEntry := own != 0 && own <= r.Stall.Last
+	return r.Point() == nil && !hasOwnEntry && r.Stall.Tenure.Lane.Prints(timeline.Out, raftdiag.MsgHeartbeat) == 0
+}
+
+// isEmptyFirstEntry reports whether a stall ends at a new leader's empty entry, whose commit the program may not log.
+func (in *input) isEmptyFirstEntry(r *result) bool {
+	s, l := r.Stall, r.Stall.Tenure.Lane
+	if s.Last != in.t.OwnTerm(s.Tenure) || l.SamplesCommit() || l.Shows(raftdiag.Proposed) == 0 {
+		return false
+	}
+	proposal, _ := l.Last(raftdiag.Proposing, s.To)
+	return termAt(proposal) < s.Tenure.Term && l.Count(raftdiag.Sent, s.Tenure.Begin, s.From) <= len(r.Followers)
+}
+
+// findOrphanStalls judges the stuck entries of leaders whose logs are missing.
+func (in *input) findOrphanStalls() (results []*result) {
+	for _, s := range in.t.Orphans(in.pat) {
+		results = append(results, in.judgeStall(&s))
+	}
+	return results
+}
+
+// judgeStall returns the result of a stall, confirmed if the gates show where its entry stopped.
+func (in *input) judgeStall(s *timeline.Stall) *result {
+	r, ruling, proof := in.followEntry(s)
+	if ruling.Point != nil {
+		r.Confirm(ruling.Point, proof)
+		r.Gate = ruling.Gate
+	} else if l := s.Tenure.Lane; l != nil && s.Open && !in.pat.Complete {
+		// Ready blocks follow each other at any speed: only timestamps or heartbeats measure the wait.
+		r.IsTentative = r.From.Time == nil && l.Prints(timeline.Out, raftdiag.MsgHeartbeat) == 0
+	}
+	return r
+}
+
+// followEntry follows the stuck entry through the gates. If they show where it stopped, the
+// caller has to confirm or suspect that point with the proof; all else is in the result.
+func (in *input) followEntry(s *timeline.Stall) (r *result, ruling where.Ruling, proof []raftdiag.Quote) {
+	oldest := s.Index
+	c := &stalledEntry{Entry: where.Follow(in.t, s, in.pat), in: in}
+	r = c.newResult()
+	if oldest != s.Index && c.IsHeldByMajority(oldest) {
+		r.Note = c.noteOldTerm(oldest)
+	}
+
+	ruling = c.FindGate()
+	c.explain(r, ruling)
+	if ruling.Point != nil {
+		proof = c.quoteProof(r, ruling)
+	}
+	r.isHeldByMajority = c.Vote(timeline.Matched) == quorum.VoteWon
+	r.majorityMatch = c.MajorityMatch()
+	for _, p := range ruling.Because {
+		r.Assumes = cmp.Or(r.Assumes, p.Marks[p.Stop].Assumes)
+	}
+	return r, ruling, proof
+}
+
+func (c *stalledEntry) noteOldTerm(oldest raftdiag.Index) *raftdiag.Note {
+	return &raftdiag.Note{
+		Name: "old-term-entries",
+		Summary: fmt.Sprintf("a majority has entry %d, which is from before leader %s's term %d; "+
+			"Raft requires it to wait for entry %d of the leader's own term",
+			oldest, c.Stall.Tenure.Leader, c.Stall.Tenure.Term, c.OwnAt),
+		Evidence: c.in.quote(timeline.Proof{Lane: c.Stall.Tenure.Lane, I: c.Stall.From}, "the leader's log extends past it"),
+	}
+}
+
+// slowLoopCause returns the name of the cause if the leader repeatedly reports slow operations during the stall, or "".
+func (c *stalledEntry) slowLoopCause() string {
+	switch storage, other := c.CountSlowOperations(); {
+	case storage >= c.in.pat.Rounds:
+		return "slow-disk"
+	case storage+other >= c.in.pat.Rounds:
+		return "overloaded"
+	}
+	return ""
+}

@@ -1,0 +1,105 @@
+package logs
+
+import (
+	"fmt"
+	"slices"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/catalogue"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/where"
+	"github.com/raftdiag/raftdiag/timeline"
+)
+
+// gateCauses explains why the voters are stopped at the hypothesis's gates.
+func gateCauses(h *catalogue.Hypothesis, c *stalledEntry, blocked []*timeline.Place) []cause {
+	switch h {
+	case catalogue.NoBroadcast:
+		return broadcastCauses(c, blocked)
+	case catalogue.NoDelivery:
+		return deliveryCauses(c, blocked)
+	case catalogue.NoResponse:
+		return responseCauses(c, blocked)
+	case catalogue.NoQuorum:
+		return quorumCauses(c, blocked)
+	case catalogue.NoCommitAdvance:
+		return commitCauses(c)
+	}
+	return nil
+}
+
+// restsOnEndOfLog reports whether the only evidence for a cause is that the logs of its nodes end early.
+func (c *stalledEntry) restsOnEndOfLog(x *raftdiag.Cause) bool {
+	return (x.Name == "process-paused" || x.Name == "node-down") && !slices.ContainsFunc(c.Places, func(p timeline.Place) bool {
+		onlyEndsEarly := p.Quiet.OK() && !p.Asleep.OK() && !p.Down.OK()
+		return !onlyEndsEarly && slices.Contains(x.Nodes, p.Node.String())
+	})
+}
+
+// possibleCauses returns the causes that the logs suggest when the failure point is unknown.
+func (c *stalledEntry) possibleCauses(r where.Ruling) []cause {
+	var out []cause
+	for g := max(r.From, timeline.Sent); g <= min(r.To, timeline.Matched); g++ {
+		if at := c.StoppedAt(g); len(at) > 0 {
+			out = append(out, gateCauses(catalogue.PointAt(g), c, at)...)
+		}
+	}
+	for i := range c.Places {
+		p := &c.Places[i]
+		if p.Asleep.OK() {
+			out = append(out, cause{"process-paused", []raftdiag.NodeID{p.Node},
+				fmt.Sprintf("node %s's log pauses, then resumes without a restart; the append appears after the pause", p.Node),
+				check.AddQuotes(c.in.quote(p.Asleep, "the last line before the pause"),
+					c.in.quote(p.Asleep.Lane.Proof(p.Asleep.I+1), "the first line after the pause")...)})
+		}
+		if !p.Quiet.OK() || p.Down.OK() {
+			continue
+		}
+		who, ev := []raftdiag.NodeID{p.Node}, c.in.quote(p.Quiet, "the last line from node %s", p.Node)
+		out = append(out, cause{"process-paused", who,
+			fmt.Sprintf("node %s's log ends abruptly while the leader keeps logging: the process may be paused, unless the log is truncated",
+				p.Node), ev},
+			cause{"node-down", who,
+				fmt.Sprintf("node %s's log ends abruptly: the process may have exited, unless the log is truncated", p.Node), ev})
+	}
+	for _, p := range c.DownVoters() {
+		out = append(out, cause{"node-down", []raftdiag.NodeID{p.Node}, p.DownWhy, c.in.cite(p.Down, p.DownWhy)})
+	}
+	return out
+}
+
+// addNodeCauses adds the causes that apply to any hypothesis: nodes that are down, and slow or failing storage.
+func (c *stalledEntry) addNodeCauses(found []cause) []cause {
+	has := func(name string) bool {
+		return slices.ContainsFunc(found, func(o cause) bool { return o.name == name })
+	}
+	for _, p := range c.Places {
+		who := []raftdiag.NodeID{p.Node}
+		if p.Down.OK() && !has("node-down") {
+			found = append(found, cause{"node-down", who, fmt.Sprintf("node %s is down: %s", p.Node, p.DownWhy), c.in.cite(p.Down, p.DownWhy)})
+		}
+		if p.Down.OK() {
+			found = append(found, c.in.panicCauses(p.Node)...)
+		}
+		if p.Lane == nil || p.Stop == timeline.Committed {
+			continue
+		}
+		lo, hi := p.Lane.Bounds()
+		if p.Lane == c.Stall.Tenure.Lane {
+			lo, hi = c.Stall.From, c.Stall.To
+		}
+		hasDiskCause := has("slow-disk") || has("disk-full")
+		if q, ok := p.Lane.Last(raftdiag.StorageFailed, hi); ok && q.I >= lo && !hasDiskCause {
+			name := storageCause(q.Event().Text)
+			found = append(found, cause{name, who, fmt.Sprintf("node %s's storage failed: %s", p.Node, q.Event().Text),
+				c.in.cite(q, q.Event().Text)})
+		}
+		if q, ok := p.Lane.Last(raftdiag.Slow, hi); ok && q.I >= lo && !has("slow-disk") {
+			if where.IsAboutStorage(q.Event().Text) {
+				found = append(found, cause{"slow-disk", who, fmt.Sprintf("node %s reports: %s took %s", p.Node, q.Event().Text, q.Event().Duration),
+					c.in.quote(q, "slow storage")})
+			}
+		}
+	}
+	return found
+}

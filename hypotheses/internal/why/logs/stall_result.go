@@ -1,0 +1,320 @@
+package logs
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/catalogue"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/where"
+	"github.com/raftdiag/raftdiag/internal/phrase"
+	"github.com/raftdiag/raftdiag/timeline"
+)
+
+// newResult returns a result with the stall's start, end and state, and the progress of each voter.
+func (c *stalledEntry) newResult() *result {
+	s, ten := c.Stall, c.Stall.Tenure
+	at, end := s.Receipt, s.CommitHeard
+	if l := ten.Lane; l != nil {
+		at, end = l.Proof(s.From), timeline.Proof{}
+		if _, hi := l.Bounds(); !s.Open {
+			end = l.Proof(s.To)
+		} else if ten.End < hi {
+			end = l.Proof(ten.End)
+		}
+	}
+	state := check.Down
+	if !s.Open {
+		state = check.Delayed
+	} else if c.in.t.Replaced(s) {
+		state = check.Lost
+	} else if by, ok := c.in.t.CommittedLater(s); ok {
+		state, c.later, end = check.Delayed, by, by
+	} else if by := c.in.t.CommitUnderLaterLeader(s); by.OK() {
+		end = by
+	}
+	r := c.in.newResult(state, at, 0, "")
+	r.To, r.Stall, r.IsStuck = momentAt(end), s, s.Open
+	r.Leader, r.Term, r.Index = new(ten.Leader.String()), new(uint64(ten.Term)), new(uint64(s.Index))
+	r.Followers = make([]raftdiag.Place, len(c.Places))
+	for i := range c.Places {
+		r.Followers[i] = *c.place(&c.Places[i])
+	}
+	return r
+}
+
+// explain sets r's summary, its causes, and the findings for all failure points except the ruling's.
+func (c *stalledEntry) explain(r *result, ruling where.Ruling) {
+	ten := c.Stall.Tenure
+	what := fmt.Sprintf("entry %d of leader %s in term %d", c.Stall.Index, ten.Leader, ten.Term)
+	still := "does not commit"
+	switch {
+	case !c.Stall.Open && ten.Lane == nil:
+		still = "was reported committed late"
+	case !c.Stall.Open:
+		still = "committed late"
+	case c.later.OK():
+		still = fmt.Sprintf("commits only under a later leader, node %s", c.later.Lane.Node)
+	}
+	clock := ""
+	if c.Stall.ByClock {
+		clock = " (based on timestamps alone: the log shows no heartbeat rounds)"
+	}
+	if ruling.Point != nil {
+		found := gateCauses(ruling.Point, c, ruling.Because)
+		if len(found) > 0 || ruling.Point != catalogue.NoCommitAdvance { // if a majority has the entry, other nodes' faults are no cause
+			found = c.addNodeCauses(found)
+		}
+		r.SetCauses(mergeCauses(found))
+		if c.isFirstCauseGuess && r.Causes[0].Name == "answer-not-sent" {
+			r.Causes[0].Suggested = true
+		}
+		r.Says = fmt.Sprintf("%s %s: %s%s", what, still, cmp.Or(ruling.Why, c.describeGate(ruling.Gate, ruling.Because)), clock)
+	} else {
+		r.Says = fmt.Sprintf("%s %s; the failure point is unknown: %s%s", what, still, ruling.Why, clock)
+		r.Suspects = c.suspects(ruling)
+		r.SetCauses(mergeCauses(c.addNodeCauses(c.possibleCauses(ruling))))
+		for i := range r.Causes {
+			r.Causes[i].Suggested = c.restsOnEndOfLog(&r.Causes[i])
+		}
+		c.suggestUnsentResponses(r)
+		r.Ask(c.ask(ruling))
+	}
+	for _, h := range catalogue.Points {
+		switch h {
+		case ruling.Point:
+		case catalogue.ProposalDropped:
+			r.RuleOut(h, "the entry has an index, so the proposal was accepted")
+		case catalogue.NoLeader:
+			r.RuleOut(h, fmt.Sprintf("node %s leads in term %d", ten.Leader, ten.Term))
+		case catalogue.ApplyStalled:
+			r.RuleOut(h, "the entry is not committed, so there is nothing to apply")
+		default:
+			c.judgeOtherPoint(r, h, ruling)
+		}
+	}
+}
+
+// maxProof is how many lines a failure point quotes.
+const maxProof = 12
+
+// quoteProof returns the lines that show the point of the ruling.
+func (c *stalledEntry) quoteProof(r *result, ruling where.Ruling) (proof []raftdiag.Quote) {
+	for _, cause := range r.Causes {
+		proof = check.AddQuotes(proof, cause.Evidence...)
+	}
+	for _, p := range ruling.Because {
+		proof = check.AddQuotes(proof, c.place(p).Evidence...)
+	}
+	if ruling.Point == catalogue.NoCommitAdvance {
+		for i := range c.Places {
+			proof = check.AddQuotes(proof, c.place(&c.Places[i]).Evidence...)
+		}
+		proof = check.AddQuotes(proof, c.quoteCommit()...)
+	}
+	if len(proof) == 0 { // the evidence is the absence of a line
+		return c.in.quote(r.At, "the incident starts here")
+	}
+	return proof[:min(len(proof), maxProof)]
+}
+
+// judgeOtherPoint sets the finding for h, one of H1 to H5 that the ruling does not confirm.
+func (c *stalledEntry) judgeOtherPoint(r *result, h *catalogue.Hypothesis, ruling where.Ruling) {
+	first, final := h.Gates[0], h.Gates[len(h.Gates)-1]
+	switch isKnown := ruling.Point != nil; {
+	case isKnown && first < ruling.Gate, !isKnown && final < ruling.From:
+		r.RuleOut(h, c.passedWhy(first), c.passedEvidence(first)...)
+	case isKnown:
+		r.RuleOut(h, fmt.Sprintf("not reached: the entry stopped at stage %s", ruling.Gate))
+	case first > ruling.To:
+		r.RuleOut(h, fmt.Sprintf("the quorum is lost before stage %s", first))
+	default:
+		f := r.Finding(h)
+		f.Says, f.Ask = ruling.Why, h.Ask
+		for _, p := range c.Places {
+			for _, g := range h.Gates {
+				isUnknown := g <= timeline.Matched && c.Answer(&p, g) == timeline.CannotSay
+				if isUnknown && p.Marks[g].Missing != "" && !slices.Contains(f.Missing, p.Marks[g].Missing) {
+					f.Missing = append(f.Missing, p.Marks[g].Missing)
+				}
+			}
+		}
+		if len(f.Missing) > 0 {
+			f.Ask = "add " + f.Missing[0]
+		}
+	}
+}
+
+// place is describePlace with a cache.
+func (c *stalledEntry) place(p *timeline.Place) *raftdiag.Place {
+	for i := range c.Places {
+		if p != &c.Places[i] {
+			continue
+		}
+		if c.described == nil {
+			c.described = make([]raftdiag.Place, len(c.Places))
+		}
+		if c.described[i].Node == "" {
+			c.described[i] = c.describePlace(p)
+			c.described[i].Evidence = slices.Clip(c.described[i].Evidence) // callers append to it
+		}
+		return &c.described[i]
+	}
+	return new(c.describePlace(p))
+}
+
+// describePlace returns a voter's progress through the gates, with the lines that show it.
+func (c *stalledEntry) describePlace(p *timeline.Place) raftdiag.Place {
+	out := c.Describe(p)
+	if p.Stop == timeline.Committed {
+		out.Evidence = check.AddQuotes(out.Evidence, c.in.quote(p.Marks[timeline.Matched].Proof, "matched")...)
+		return out
+	}
+
+	m := p.Marks[p.Stop]
+	out.Evidence = check.AddQuotes(out.Evidence, c.in.cite(p.Down, p.DownWhy)...)
+	if p.Head.OK() && !p.Leader {
+		out.Evidence = check.AddQuotes(out.Evidence, c.in.quote(p.Head, "the leader's append to node %s", p.Node)...)
+	}
+	for g := timeline.Received; g < p.Stop; g++ {
+		if pr := p.Marks[g].Proof; pr.OK() {
+			out.Evidence = check.AddQuotes(out.Evidence, c.in.cite(pr, g.String())...)
+		}
+	}
+	out.Evidence = check.AddQuotes(out.Evidence, c.in.cite(m.Proof, m.Why)...)
+	if p.Row.OK() {
+		out.Evidence = check.AddQuotes(out.Evidence, c.in.quote(p.Row, "the leader's Progress for node %s", p.Node)...)
+	}
+	return out
+}
+
+// describeGate returns a sentence on how the voters in because fail at gate g.
+func (c *stalledEntry) describeGate(g timeline.Gate, because []*timeline.Place) string {
+	at := where.NodesOf(because)
+	who := phrase.NodeIDs(at)
+	switch g {
+	case timeline.Sent:
+		return fmt.Sprintf("the leader sends %s no append that carries it", who)
+	case timeline.Received:
+		return fmt.Sprintf("the append does not reach %s", who)
+	case timeline.Answered:
+		return fmt.Sprintf("%s received the append but %s not respond", who, phrase.Plural(len(at), "does", "do"))
+	case timeline.Heard:
+		return fmt.Sprintf("the responses from %s do not reach the leader", who)
+	case timeline.Matched:
+		if len(at) == 0 {
+			return "no majority has acknowledged it"
+		}
+		return fmt.Sprintf("the responses from %s arrive but do not acknowledge it", who)
+	}
+	return "a majority has acknowledged it, but the leader's commit index does not advance"
+}
+
+// quoteCommit quotes the last row that shows the commit index.
+func (c *stalledEntry) quoteCommit() []raftdiag.Quote {
+	l := c.Stall.Tenure.Lane
+	if l == nil {
+		return nil
+	}
+	if p, ok := l.CommitRow(c.Stall.From, c.Stall.To); ok {
+		return c.in.quote(p, "the commit index is still %d", c.Stall.Commit)
+	}
+	return nil
+}
+
+func (c *stalledEntry) passedWhy(g timeline.Gate) string {
+	var who []raftdiag.NodeID
+	for _, p := range c.Places {
+		if !p.Leader && p.Marks[g].Answer == timeline.Yes {
+			who = append(who, p.Node)
+		}
+	}
+	if len(who) == 0 {
+		return "the entry reached a later stage"
+	}
+	text := map[timeline.Gate]string{
+		timeline.Sent:     "the append was sent to %s",
+		timeline.Received: "%s received the append",
+		timeline.Answered: "%s responded to the append",
+		timeline.Heard:    "the leader received the responses from %s",
+		timeline.Matched:  "%s acknowledged the entry",
+	}[g]
+	if text == "" {
+		text = "%s passed stage " + g.String()
+	}
+	return fmt.Sprintf(text, phrase.NodeIDs(who))
+}
+
+func (c *stalledEntry) passedEvidence(g timeline.Gate) []raftdiag.Quote {
+	var out []raftdiag.Quote
+	for _, p := range c.Places {
+		if m := p.Marks[g]; !p.Leader && m.Answer == timeline.Yes && len(out) < 2 {
+			out = check.AddQuotes(out, c.in.cite(m.Proof, m.Why)...)
+		}
+	}
+	return out
+}
+
+// suspects scores the possible failure points. Each follower spreads an equal weight over the gates at which it may have
+// stopped, and the scores are normalised to a sum of 1.
+func (c *stalledEntry) suspects(r where.Ruling) []raftdiag.Suspect {
+	score := map[*catalogue.Hypothesis]float64{}
+	total := 0.0
+	for i := range c.Places {
+		p := &c.Places[i]
+		if p.Leader {
+			continue
+		}
+		var open []timeline.Gate
+		for g := max(r.From, timeline.Sent); g <= min(r.To, timeline.Matched); g++ {
+			switch c.Answer(p, g) {
+			case timeline.CannotSay:
+				open = append(open, g)
+			case timeline.No:
+				open = append(open, g)
+				if p.Refused && g == timeline.Received {
+					open = append(open, timeline.Matched)
+				}
+				g = timeline.NumGates
+			}
+		}
+		for _, g := range open {
+			score[catalogue.PointAt(g)] += 1 / float64(len(open))
+			total += 1 / float64(len(open))
+		}
+	}
+	if r.To == timeline.Committed {
+		score[catalogue.NoCommitAdvance] += 0.5
+		total += 0.5
+	}
+	out := []raftdiag.Suspect{}
+	for _, h := range catalogue.Points {
+		if s := score[h]; s > 0 {
+			out = append(out, raftdiag.Suspect{Name: h.Name, Score: float64(int(100*s/total+0.5)) / 100})
+		}
+	}
+	slices.SortStableFunc(out, func(a, b raftdiag.Suspect) int { return cmp.Compare(b.Score, a.Score) })
+	return out
+}
+
+// ask returns a request for the logs or lines that would locate the failure.
+func (c *stalledEntry) ask(r where.Ruling) string {
+	var missing []string
+	for g := max(r.From, timeline.Sent); g <= min(r.To, timeline.Matched); g++ {
+		for _, p := range c.Places {
+			if m := p.Marks[g]; c.Answer(&p, g) == timeline.CannotSay && m.Missing != "" && !slices.Contains(missing, m.Missing) {
+				missing = append(missing, m.Missing)
+			}
+			if log := fmt.Sprintf("node %s's log", p.Node); p.Refused && !slices.Contains(missing, log) {
+				missing = append(missing, log)
+			}
+		}
+	}
+	if len(missing) == 0 {
+		return c.in.word("log the voters ({ConfState}) and the leader's Progress rows; see raftdiag explain logging")
+	}
+	return "add " + strings.Join(missing[:min(len(missing), 3)], ", or ")
+}

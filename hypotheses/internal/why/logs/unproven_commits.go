@@ -1,0 +1,190 @@
+package logs
+
+import (
+	"fmt"
+	"slices"
+
+	"go.etcd.io/raft/v3/quorum"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/catalogue"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
+	"github.com/raftdiag/raftdiag/internal/phrase"
+	"github.com/raftdiag/raftdiag/timeline"
+)
+
+// isProbingMajority reports whether the newest leader's last Progress rows have too many followers in state Probe or
+// Snapshot to leave a quorum. Such a leader commits nothing, and a single status dump shows it. Longer logs are skipped,
+// since they show whether the state persists. A match index of 0 does not count: all followers are probed right after an
+// election.
+func (in *input) isProbingMajority() bool {
+	tenures := in.t.Tenures()
+	if len(tenures) == 0 || tenures[len(tenures)-1].Lane == nil {
+		return false
+	}
+	ten := tenures[len(tenures)-1]
+	lo, hi := ten.Lane.Bounds()
+	if ten.Lane.Rounds(lo, hi) >= in.pat.Rounds {
+		return false
+	}
+	voters := in.allVoters()
+	follow := map[raftdiag.NodeID]bool{}
+	for _, n := range voters.All() {
+		follow[n] = true
+		if rows := ten.Lane.Rows(n, lo, hi); n != ten.Leader && len(rows) > 0 {
+			e := rows[len(rows)-1].Event()
+			follow[n] = e.Match == 0 || e.State == raftdiag.Replicate || e.State == raftdiag.UnknownProgress
+		}
+	}
+	return voters.Vote(follow) != quorum.VoteWon
+}
+
+// findEarlyStall follows an entry of the newest leader that is pending but not yet overdue. How far it has got is useful to
+// know, but confirms nothing.
+func (in *input) findEarlyStall() []*result {
+	tenures := in.t.Tenures()
+	if len(tenures) == 0 || !in.hasRoutineLines() {
+		return nil
+	}
+	if in.hasCommit() && !in.isProbingMajority() && in.test != raftdiag.TestFailed {
+		return nil
+	}
+	stall, ok := tenures[len(tenures)-1].Waiting()
+	if !ok {
+		return nil
+	}
+	isStillInFlight := stall.Tenure.Lane.BeginsWithBoot() && stall.Rounds < in.pat.Rounds-1 && in.pat.InfersTypes
+	if isStillInFlight && !in.isProbingMajority() {
+		return nil // normal at the end of a log that begins at boot
+	}
+	r, ruling, lines := in.followEntry(&stall)
+	r.IsTentative = len(r.Causes) == 0 && !in.isProbingMajority()
+	r.Says = fmt.Sprintf("entry %d of leader %s in term %d is uncommitted when the log ends, too briefly to count as stuck",
+		stall.Index, stall.Tenure.Leader, stall.Tenure.Term)
+	ask := "add more of the log, or pass --complete if nothing follows its end"
+	if missing := in.votersWithoutLog(); len(missing) > 0 {
+		ask += "; add the log of " + phrase.NodeIDs(missing)
+	}
+	r.Ask(ask)
+	if h := ruling.Point; h != nil {
+		r.Suspect(h, lines, ask, "more of the log")
+		r.Finding(h).Says = "the entry has got this far, and has not waited long enough to count as stuck"
+	}
+	return one(r)
+}
+
+// findUncommitted looks for proposals or appends whose outcome no log shows.
+func (in *input) findUncommitted() []*result {
+	if !in.hasRoutineLines() {
+		return nil
+	}
+	committed := in.hasCommit()
+	for _, l := range in.t.Lanes {
+		if !committed {
+			if at, what, ok := l.FirstEntry(); ok {
+				return one(in.judgeUncommitted(l, at, what, catalogue.NoLeader, catalogue.ProposalDropped, catalogue.ApplyStalled))
+			}
+		} else if at, n, ok := l.Unanswered(in.pat); ok && !in.isForwardedAndCommitted(l, at.I) && !in.isLagging(l.Node) {
+			return one(in.judgeUncommitted(l, at, phrase.CountOf(n, "proposal")+" after its last commit", catalogue.ApplyStalled))
+		}
+	}
+	return nil
+}
+
+// judgeUncommitted returns the result for proposals or entries that are not known to have committed. All failure points
+// except ruledOut stay open.
+func (in *input) judgeUncommitted(l *timeline.Lane, at timeline.Proof, what string, ruledOut ...*catalogue.Hypothesis) *result {
+	role, _ := l.RoleAt(at.I + 1)
+	lack, note := "nothing in these logs shows a commit", "no commit follows"
+	if in.isAllHeuristic() { // the commit may be in a line that was not understood
+		lack, note = "no later line was recognised as a commit", "no commit recognised after it"
+	}
+	r := in.newResult(check.Down, at, role.Term, fmt.Sprintf("%s shows %s, but %s", phrase.NodeID(l.Node), what, lack))
+	r.setLeader(role.Lead)
+	ask := "add more of the logs, and log the result of each proposal"
+	if !in.hasCommit() {
+		ask = "log the leader's commit index with every append, and each entry as it commits (see raftdiag explain logging)"
+	}
+	if missing := in.votersWithoutLog(); len(missing) > 0 {
+		ask = "add the log of " + phrase.NodeIDs(missing)
+	}
+	r.Ask(ask)
+	for _, h := range catalogue.Points {
+		if slices.Contains(ruledOut, h) {
+			r.RuleOut(h, "an entry was appended but not committed")
+			continue
+		}
+		*r.Finding(h) = check.Finding{Says: "the log ends too early, or has too little detail, to show a stall",
+			Proof: in.cite(at, note), Missing: slices.Clone(h.Lines), Ask: ask}
+		r.AddSuspect(h, 0.2)
+	}
+	return r
+}
+
+func (in *input) hasRoutineLines() bool { return slices.ContainsFunc(in.t.Lanes, printsRoutineLines) }
+
+// hasCommit reports whether an entry has committed. Those that a node bootstraps with do not count.
+func (in *input) hasCommit() bool {
+	return slices.ContainsFunc(in.t.Lanes, func(l *timeline.Lane) bool {
+		if !l.Committed() || !l.BeginsWithBoot() {
+			return l.Committed()
+		}
+		lo, hi := l.Bounds()
+		first, hasSent := l.First(raftdiag.Sent, lo, hi)
+		if commits := l.CommitRange(); !hasSent {
+			return commits[0] < commits[1] || l.Shows(raftdiag.Committed)+l.Shows(raftdiag.EntryCommitted) > 0
+		}
+		asLeader, asFollower := l.Replicated()
+		return asLeader || asFollower || l.Count(raftdiag.Committed, first.I, hi) > 0
+	})
+}
+
+// findTooLittleRead prevents a healthy verdict for heuristically parsed logs in which no commit index rises.
+func (in *input) findTooLittleRead() []*result {
+	if !in.isAllHeuristic() {
+		return nil
+	}
+	n := 0
+	for _, l := range in.t.Lanes {
+		n += l.Len()
+		if r := l.CommitRange(); len(r) > 1 && r[0] < r[len(r)-1] {
+			return nil
+		}
+	}
+	const ask = "describe the log in a format file (raftdiag explain format-files), or log more (raftdiag explain logging)"
+	r := in.newResult(check.Open, timeline.Proof{}, 0,
+		fmt.Sprintf("heuristic parsing recognised %s in these logs, too few to tell whether entries commit", phrase.CountOf(n, "event")))
+	r.Ask(ask)
+	for _, h := range catalogue.Points {
+		*r.Finding(h) = check.Finding{Says: "too little of these logs was recognised", Missing: slices.Clone(h.Lines), Ask: ask}
+	}
+	return one(r)
+}
+
+// isForwardedAndCommitted reports whether every proposal that l forwards, starting at position from, reaches a node whose
+// commit index then rises. If so, the group makes progress and only this node does not see it.
+func (in *input) isForwardedAndCommitted(l *timeline.Lane, from int) bool {
+	some := false
+	for _, c := range l.Channels(timeline.Out) {
+		if c.Type != raftdiag.MsgProp {
+			continue
+		}
+		p := in.t.Pair(c)
+		for k, i := range p.Sends {
+			if int(i) < from {
+				continue
+			}
+			r := p.ReceiveOf[k]
+			if r < 0 {
+				return false
+			}
+			_, hi := p.To.Bounds()
+			before, _ := p.To.CommitAt(int(p.Receives[r]))
+			if after, ok := p.To.CommitAt(hi); !ok || after <= before {
+				return false
+			}
+			some = true
+		}
+	}
+	return some
+}

@@ -1,0 +1,131 @@
+package logs
+
+import (
+	"fmt"
+	"slices"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/catalogue"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
+	"github.com/raftdiag/raftdiag/internal/phrase"
+	"github.com/raftdiag/raftdiag/timeline"
+)
+
+// These mistakes are common in a hand-written Raft. Each also has a harmless explanation, so none is ever confirmed.
+
+// eachFollower turns a function of one follower's Progress rows into a check of all followers in each node's last tenure.
+// The check applies only to heuristically parsed logs.
+func eachFollower(find func(*input, []timeline.Proof, raftdiag.Term) []*result) func(*input) []*result {
+	return eachLane(func(in *input, l *timeline.Lane) (results []*result) {
+		if !in.isAllHeuristic() || len(l.Tenures()) == 0 {
+			return nil
+		}
+		last := l.Tenures()[len(l.Tenures())-1]
+		rows := map[raftdiag.NodeID][]timeline.Proof{}
+		for _, p := range l.All(raftdiag.ProgressRow, last.Begin, last.End) {
+			rows[p.Event().Peer] = append(rows[p.Event().Peer], p)
+		}
+		for _, peer := range generic.SortedKeys(rows) {
+			results = append(results, find(in, rows[peer], last.Term)...)
+		}
+		return results
+	})
+}
+
+// newSuspicion returns the result for a cause that the lines suggest and do not prove.
+func (in *input) newSuspicion(h *catalogue.Hypothesis, at timeline.Proof, c cause, ask string) *result {
+	r := in.newResult(check.Open, at, termAt(at), c.summary, c)
+	r.SuspectAny([]*catalogue.Hypothesis{h}, c.evidence, ask)
+	return r
+}
+
+// findOscillatingNext looks for a follower whose next index repeatedly falls back to the same value, while its match index
+// does not advance again.
+func (in *input) findOscillatingNext(rows []timeline.Proof, _ raftdiag.Term) []*result {
+	falls := map[raftdiag.Index][]timeline.Proof{}
+	var next, match, newest raftdiag.Index
+	for _, p := range rows {
+		e := p.Event()
+		if e.Match > match {
+			match = e.Match
+			clear(falls)
+		}
+		if !e.Has(raftdiag.HasNext) {
+			continue
+		}
+		if e.Next < next {
+			newest, falls[e.Next] = e.Next, append(falls[e.Next], p)
+		}
+		next = e.Next
+	}
+	if list := falls[newest]; len(list) > in.pat.Rounds {
+		first, peer := list[0], list[0].Event().Peer
+		return one(in.newSuspicion(catalogue.NoQuorum, first, cause{"rejected", []raftdiag.NodeID{peer},
+			fmt.Sprintf("the next index of node %s oscillates: it rises and falls back to %d (%s), and its match index does not advance",
+				peer, newest, phrase.Times(len(list))),
+			check.AddQuotes(in.quote(first, "next falls to %d", newest), in.quote(list[len(list)-1], "next falls to %d again", newest)...)},
+			"log the term, index and result of each append and response to show what resets the next index"))
+	}
+	return nil
+}
+
+// findRejectBelowMatch looks for a follower whose last response rejects an entry at or below its match index.
+func (in *input) findRejectBelowMatch(rows []timeline.Proof, term raftdiag.Term) []*result {
+	l, peer := rows[0].Lane, rows[0].Event().Peer
+	heard := l.Receives(timeline.Channel{From: peer, To: l.Node, Type: raftdiag.MsgAppResp})
+	if len(heard) == 0 {
+		return nil
+	}
+	answer := l.Proof(int(heard[len(heard)-1]))
+	e := answer.Event()
+	if !e.Reject || e.Term != term || !e.Has(raftdiag.HasIndex|raftdiag.HasHint) {
+		return nil
+	}
+	if i := slices.IndexFunc(rows, func(p timeline.Proof) bool {
+		return p.I < answer.I && p.Event().Match >= max(e.Index, e.Hint+1)
+	}); i >= 0 {
+		match := rows[i].Event().Match
+		return one(in.newSuspicion(catalogue.NoQuorum, answer, cause{"log-lost", []raftdiag.NodeID{peer},
+			fmt.Sprintf("node %s reports that its log ends at %d, below its match index %d, unless that response is stale", peer, e.Hint, match),
+			check.AddQuotes(in.quote(rows[i], "match is %d", match), in.quote(answer, "entry %d is rejected", e.Index)...)},
+			fmt.Sprintf("log the accepted appends of node %s, and its last index after each", peer)))
+	}
+	return nil
+}
+
+// findAppliedAgain finds an applied index that falls, or repeats in a log that prints each
+// entry once. A fall to the first index is a restart that was not logged.
+func (in *input) findAppliedAgain(l *timeline.Lane) []*result {
+	if !in.isAllHeuristic() {
+		return nil
+	}
+	lo, hi := l.Bounds()
+	list := l.All(raftdiag.Applied, lo, hi)
+	var single, odd, at int
+	for i := 1; i < len(list); i++ {
+		before, now := list[i-1].Event().Index, list[i].Event().Index
+		switch {
+		case now == before+1:
+			single++
+		case now <= before && now > list[0].Event().Index && !l.RestartBetween(list[i-1].I, list[i].I):
+			if odd++; at == 0 || now < before {
+				at = i
+			}
+		}
+	}
+	if at == 0 {
+		return nil
+	}
+	before, now := list[at-1].Event().Index, list[at].Event().Index
+	summary := fmt.Sprintf("node %s applies entry %d after entry %d", l.Node, now, before)
+	if now == before {
+		if single < 3*odd {
+			return nil // the lines are samples of the applied index
+		}
+		summary = fmt.Sprintf("node %s applies entry %d twice", l.Node, now)
+	}
+	return one(in.newSuspicion(catalogue.ApplyStalled, list[at], cause{"applied-out-of-order", []raftdiag.NodeID{l.Node}, summary,
+		check.AddQuotes(in.quote(list[at-1], "entry %d is applied", before), in.quote(list[at], "then entry %d is applied", now)...)},
+		"log each start of the node, and log each entry once, while holding the lock under which it is applied"))
+}

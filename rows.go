@@ -1,0 +1,26 @@
+package raftdiag
+
+// A HypothesisRow is one step of a write, with the counts that decide whether writes stop there.
+type HypothesisRow struct {
+	ID     string `json:"id"`            // H1 to H5; empty for a step before or after them, which is listed only if it is broken
+	Step   string `json:"step"`          // broadcast, response, delivery, quorum or commit; proposal, election or apply
+	Point  string `json:"failure_point"` // the name of the hypothesis that writes stop here
+	Mark   Mark   `json:"mark"`
+	Counts string `json:"counts"` // a fragment of a sentence
+
+	// Count is the figure that decides the row: the messages that were sent (H1, H2) or received (H3), the voters that
+	// acknowledged the entry (H4), or the commit index (H5). Total is what it is out of. Each is nil if Counts lacks it.
+	Count *int64 `json:"count,omitempty"`
+	Total *int64 `json:"total,omitempty"`
+}
+
+// A Mark is what the lines show of one step of a write.
+type Mark string
+
+// The marks.
+const (
+	MarkShown      Mark = "shown"       // the step works, which rules its hypothesis out
+	MarkBroken     Mark = "broken"      // writes stop here
+	MarkUndecided  Mark = "undecided"   // the lines do not decide it
+	MarkNotReached Mark = "not_reached" // writes stop before it
+)
