@@ -51,7 +51,7 @@ func MarkOf(g *raftdiag.Group, e *raftdiag.Episode, f *raftdiag.Finding) raftdia
 		return raftdiag.MarkUndecided
 	case IsConsequence(e, f), (point == "no-leader" || point == "no-quorum") && !FollowsEntry(e):
 		return raftdiag.MarkNotReached
-	case causes.Get(f.Name).ID == "":
+	case causes.Get(f.Name).ID == "", e != nil && len(e.Followers) > 0 && len(f.Evidence) > 0:
 		return raftdiag.MarkShown
 	case point != "" && point != "apply-stalled":
 		return raftdiag.MarkUndecided
