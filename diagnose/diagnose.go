@@ -60,6 +60,7 @@ type Options struct {
 	// Complete marks the logs as complete, so an entry still pending at their end is stuck.
 	Complete bool
 	// Test is the run of a Go test that wrote the logs. The answer is then for its author.
+	// The default is the run that the logs record; see [Logs.Test].
 	Test raftdiag.TestRun
 	// Workers is how many processors to use; 0 means all.
 	Workers int
@@ -165,7 +166,7 @@ func (l *Logs) judgeOptions(o Options) hypotheses.Options {
 		Calls:     l.Calls,
 		Patience:  o.Patience,
 		Complete:  o.Complete,
-		Test:      o.Test,
+		Test:      l.Test(o.Test),
 		Text:      l.Text,
 		Groups:    o.Groups,
 		Workers:   o.Workers,
@@ -188,6 +189,9 @@ func (l *Logs) addInputs(r *raftdiag.Report) *raftdiag.Report {
 	r.Inputs = append(append(r.Inputs, l.Inputs...), l.PassedOver...)
 	nameWriters(r)
 	r.Notes = append(r.Notes, l.Notes...)
+	if len(l.Tests()) > 1 {
+		r.Notes = append(r.Notes, severalTestsNote)
+	}
 	if names := l.Timelines.Names; len(names) > 0 {
 		nodenames.Restorer(names).Report(r)
 	}

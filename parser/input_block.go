@@ -49,6 +49,7 @@ type block struct {
 
 	versions     rules.Versions
 	errorTallies []errorTally
+	tests        []TestLine
 }
 
 // A blockReader reads the sources of a stream in order, cut into blocks at the ends
@@ -342,7 +343,9 @@ func (b *block) parse(p *reader) {
 				p.IsCut = b.cut
 			}
 		}
-		if s := p.trimLine(line); p.readMessageLine(s, it) {
+		if s := p.trimLine(line); b.readTestLine(s, len(rest) == 0) {
+			b.items = b.items[:n]
+		} else if p.readMessageLine(s, it) {
 			it.Style = p.Clock.Style
 			b.keepItems(p, item.Raft, line, it, n)
 		} else {

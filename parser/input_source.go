@@ -68,6 +68,7 @@ type source struct {
 	alarms                 map[uint16]*alarmCount
 	versions               rules.Versions
 	errorTallies           []errorTally
+	tests                  []TestLine
 	hasServerText          bool            // see guess.Reader.IsServerText
 	markers                []int32         // sorted IDs of the system markers found in it
 	described              *Described      // the formats by which it is read

@@ -338,6 +338,9 @@ func (f *streamJob) resolve(b *block) []*block {
 		t.last += b.src.lines
 		b.src.errorTallies = addTally(b.src.errorTallies, t)
 	}
+	for _, t := range b.tests {
+		b.src.tests = append(b.src.tests, TestLine{b.src.lines + t.Line, t.Text})
+	}
 	b.src.versions.AddAll(b.versions)
 	b.src.lines += b.lines
 	b.src.capped += b.capped

@@ -4,6 +4,7 @@ import (
 	"bytes"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/testrecord"
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 	"github.com/raftdiag/raftdiag/parser/internal/dialect"
 	"github.com/raftdiag/raftdiag/parser/internal/envelope"
@@ -137,7 +138,7 @@ func (p *reader) readAnyLine(s []byte, it *item.Item) item.Outcome {
 		}
 		return item.NotRaft
 	}
-	if ascii.HasPrefix(s, `{"raftdiag_test":`) { // ends a trace of run --trace, and may quote any error
+	if ascii.HasPrefix(s, "{"+testrecord.Key) { // it may quote any error; see readTestLine
 		return item.NotRaft
 	}
 	if !ascii.IsDigit(s[0]) && s[0] != '{' && p.readHeading(s, it) {

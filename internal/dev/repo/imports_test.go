@@ -21,7 +21,7 @@ var stacks = map[string]stack{
 		{"internal/abort", "internal/causes", "internal/logpath", "internal/logtext", "internal/moment", "internal/phrase",
 			"internal/godump", "internal/secrets", "internal/shell", "internal/shim", "internal/testfail",
 			"systems", "status", "diff", "raftlog", "examples"},
-		{"internal/tested"},
+		{"internal/tested", "internal/testrecord"},
 		{"internal/calltrace", "internal/errclass", "internal/redact", "internal/mistakes", "internal/nodenames",
 			"internal/inpod", "internal/stacks", "cluster"},
 		// Input. The lab cannot import the parser or the judges that it grades.
@@ -101,6 +101,7 @@ var thirdParty = map[string][]string{
 	"internal/lab":        {"github.com/tidwall/gjson", "go.etcd.io/raft/v3"},
 	"internal/libtrace":   {"golang.org/x/mod/", "go.etcd.io/raft/v3/raftpb"},
 	"internal/locktrace":  {"golang.org/x/tools/go/cfg"},
+	"internal/testrecord": {"github.com/tidwall/gjson"},
 	"internal/mcpserver":  {"github.com/modelcontextprotocol/go-sdk/"},
 	"cmd":                 {"github.com/spf13/", "github.com/charmbracelet/", "github.com/modelcontextprotocol/go-sdk/", "golang.org/x/"},
 }
