@@ -6,6 +6,7 @@ import (
 	"context"
 	"encoding/json"
 	"errors"
+	"fmt"
 	"io"
 	"net"
 	"os"
@@ -44,6 +45,7 @@ type Session struct {
 	printed           map[string]bool
 	outputs           []string // where the traced calls may have put programs
 	hasCall, hasTrace bool
+	hasFailedWrite    bool
 	hasRefused        bool // a call ran untraced, and the user was told why
 }
 
@@ -167,6 +169,7 @@ func (s *Session) Finish(top *Test) {
 		for _, tracer := range s.Tracers {
 			tracer.Finish(t)
 		}
+		s.hasFailedWrite = s.hasFailedWrite || t.HasFailedWrite
 		s.hasTrace = s.hasTrace || t.Trace() != "" || t.IsDiscarded && len(raw) > 0
 	}
 }
@@ -177,19 +180,36 @@ func (s *Session) IsTracing() bool { return s.isTracing.Load() }
 // RanGo reports whether the command has built anything with go, or run a traced program. Call it after Stop.
 func (s *Session) RanGo() bool { return s.hasCall || s.hasTrace || len(s.binaries) > 0 }
 
+// WriteError returns an error if a trace could not be written in full. Call it after the last Finish.
+func (s *Session) WriteError() error {
+	reason := s.failure
+	if s.hasFailedWrite {
+		reason = "a write failed"
+	}
+
+	// Traced code cannot report that it failed to create its file.
+	check := filepath.Join(s.Artifacts, "write-check")
+	defer os.Remove(check)
+	if err := os.WriteFile(check, make([]byte, 64<<10), 0o666); err != nil {
+		reason = errors.Unwrap(err).Error()
+	}
+
+	if reason == "" {
+		return nil
+	}
+	return fmt.Errorf("traces cannot be written to %s: %s (hint: set RAFTDIAG_ARTIFACTS to a directory with free space)", s.Artifacts, reason)
+}
+
 // Warnings explains what was not traced. Call it after the last Finish.
 func (s *Session) Warnings() (lines []string) {
 	for _, tracer := range s.Tracers {
 		lines = append(lines, tracer.Warnings()...)
 	}
-	// Traced code cannot report a failed write.
-	check := filepath.Join(s.Artifacts, "write-check")
-	if err := os.WriteFile(check, make([]byte, 64<<10), 0o666); err != nil {
-		s.failure = errors.Unwrap(err).Error()
+	if err := s.WriteError(); err != nil {
+		return append(lines, err.Error())
 	}
-	switch _ = os.Remove(check); {
-	case s.failure != "":
-		return []string{"traces cannot be written to " + s.Artifacts + ": " + s.failure + " (hint: set RAFTDIAG_ARTIFACTS to another directory)"}
+
+	switch {
 	case s.hasTrace || s.hasRefused || len(lines) > 0:
 		return lines
 	case !s.RanGo():

@@ -10,6 +10,7 @@ import (
 	"context"
 	"os"
 	"path/filepath"
+	"strconv"
 	"time"
 
 	"github.com/raftdiag/raftdiag"
@@ -21,6 +22,17 @@ const (
 	DirLabel    = "raftdiag"
 	DirVariable = "RAFTDIAG_TEST_DIR"
 )
+
+// LimitVariable sets how many MiB of trace each process may write for one test.
+const LimitVariable = "RAFTDIAG_TRACE_MIB"
+
+// LimitMiB returns the limit that traced code applies.
+func LimitMiB() int {
+	if mib, _ := strconv.Atoi(os.Getenv(LimitVariable)); mib > 0 {
+		return mib
+	}
+	return 256
+}
 
 // TraceFile is the name of the trace in a test's directory.
 const TraceFile = "trace.log"
@@ -50,6 +62,8 @@ type Test struct {
 	Overlaps    bool   // its process ran an unrelated test at the same time
 	IsPaused    bool   // in t.Parallel
 	IsDiscarded bool   // nobody will read its trace
+
+	HasFailedWrite bool // its trace lacks what could not be written, as on a full disk; set by a tracer
 
 	Binary, Parent *Test
 	Subtests       []*Test

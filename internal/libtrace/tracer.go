@@ -1,25 +1,22 @@
 package libtrace
 
 import (
-	"bufio"
-	"bytes"
 	"cmp"
 	"context"
 	"fmt"
-	"io"
-	"io/fs"
-	"os"
 	"path/filepath"
 	"slices"
 	"strconv"
 	"strings"
-	"time"
 
 	"github.com/raftdiag/raftdiag/internal/goshim"
 )
 
 // A Tracer is the [goshim.Tracer] for Raft libraries. The zero value is ready to use.
-type Tracer struct{ warnings []string }
+type Tracer struct {
+	warnings []string
+	unusable []*goshim.Test // their traces could not be copied
+}
 
 // Rewrite hooks the libraries that a build imports.
 func (*Tracer) Rewrite(ctx context.Context, c *goshim.Call, o *goshim.Overlay) error {
@@ -84,61 +81,3 @@ func settings(c *goshim.Call, p *goshim.Package) string {
 		func raftdiagReveal() {%s}`, filepath.ToSlash(root)+"/", modulePath+"/", rawPrefix+strings.ReplaceAll(p.ImportPath, "/", "_")+"-",
 		goshim.DirLabel, goshim.DirVariable, goshim.TraceFile, hide, reveal)
 }
-
-// rawPrefix starts the name of the file that each process writes.
-const rawPrefix = "calls-"
-
-func listRaw(t *goshim.Test) []string {
-	names, _ := fs.Glob(os.DirFS(t.Dir), rawPrefix+"*") // the pattern is valid
-	return names
-}
-
-// Finish joins the files of a test's processes. If an outer test has nodes, it gets them, because they may belong to its cluster.
-func (tr *Tracer) Finish(t *goshim.Test) {
-	if t.IsDiscarded {
-		return
-	}
-	for _, name := range listRaw(t) {
-		owner := t
-		for outer := t.Parent; outer != nil && outer.Name != ""; outer = outer.Parent {
-			if listRaw(outer) != nil {
-				owner = outer
-			}
-		}
-		if err := appendRaw(owner, filepath.Join(t.Dir, name)); err != nil {
-			tr.warnings = append(tr.warnings, fmt.Sprintf("the trace of %s is incomplete: %v", cmp.Or(t.Name, "the command"), err))
-		}
-	}
-}
-
-// appendRaw moves the whole lines of a file to the trace of a test. What follows the test's return is its teardown.
-func appendRaw(t *goshim.Test, path string) error {
-	from, err := os.Open(path)
-	if err != nil {
-		return err
-	}
-	defer os.Remove(path)
-	defer from.Close()
-	to, err := os.OpenFile(filepath.Join(t.Dir, goshim.TraceFile), os.O_WRONLY|os.O_APPEND|os.O_CREATE, 0o666)
-	if err != nil {
-		return err
-	}
-	end := t.Returned
-	if len(t.Subtests) > 0 { // parallel ones run after their parent has returned
-		end = t.Ended
-	}
-	for r, w := bufio.NewReader(from), bufio.NewWriter(to); ; {
-		line, err := r.ReadBytes('\n')
-		stamp, _, _ := bytes.Cut(bytes.TrimPrefix(line, []byte(`{"time":"`)), []byte(`"`))
-		if at, _ := time.Parse(time.RFC3339Nano, string(stamp)); err != nil || !end.IsZero() && at.After(end) {
-			if err == io.EOF {
-				err = nil // a killed process may leave half a line
-			}
-			return cmp.Or(err, w.Flush(), to.Close())
-		}
-		_, _ = w.Write(line) // Flush returns the error
-	}
-}
-
-// Warnings returns the traces that could not be written.
-func (tr *Tracer) Warnings() []string { return tr.warnings }

@@ -74,6 +74,8 @@ func TestCargo(t *testing.T) {
 		{"script and kill", `trace sh -c '` + build + `; "$0" 3 kill; exit 7' "$server"`, "exit 7", `"state":\["Follower",1,1,1,4,4,`},
 		{"library panic", "trace " + run + "apply-too-far", `panicked at .*raft-0[\d.]+/src/raft_log.rs`, `"panic":"applied\(1000\)`},
 		{"size cap", "export RAFTDIAG_TRACE_MIB=1; trace " + run + "500 kill", "cut at 1 MiB", `"op":"cut"`},
+		{"failed write", `trace ` + build + `; trace --fail-on unsafe sh -c 'trap "" XFSZ; ulimit -f 100; exec "$0" 100' "$server"`,
+			"exit 70; safety was not checked; TMPDIR; !no safety violation", ""},
 		{"bad size cap", "export RAFTDIAG_TRACE_MIB=big; trace " + run, "exit 64; positive number", "^$"},
 		{"own wrapper", "export RUSTC_WRAPPER=/no/wrapper; trace " + build, "exit 101; /no/wrapper", "^$"},
 		{"parallel tests", "trace " + test, "exit 101; run the failed test alone",

@@ -19,6 +19,9 @@ const (
 	logExtension   = ".openraft"
 )
 
+// logsDir is the base name of a part that has openraft's logs.
+const logsDir = "logs"
+
 // Tests says which test each node belongs to. The zero value knows no tests.
 type Tests struct {
 	byKey map[string]string // by the name of a thread, or by "PID-INSTANCE"
@@ -131,8 +134,16 @@ func collect(calls, logs []string, prefix string, tests *Tests, keepAs func(Owne
 	if _, err := calltrace.Split(calls, tests.of, pathsOf("trace.log")); err != nil {
 		return nil, err
 	}
-	err = splitLogs(logs, tests, pathsOf("logs"))
+	err = splitLogs(logs, tests, pathsOf(logsDir))
 	return parts, err
+}
+
+// LastFile returns the part's trace, or the last of its logs.
+func (p Part) LastFile() string {
+	if logs := filesIn(p.Path, ".log"); len(logs) > 0 {
+		return logs[len(logs)-1]
+	}
+	return p.Path
 }
 
 // Remove deletes the part's directory.

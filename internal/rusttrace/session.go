@@ -49,8 +49,9 @@ type Session struct {
 	Args []string // the command to run
 	Env  []string // to add to its environment
 
-	dir        string
-	onlyBuilds bool // the command is not meant to write a trace
+	dir            string
+	onlyBuilds     bool // the command is not meant to write a trace
+	hasFailedWrite bool
 }
 
 // ErrLimit is the error of Prepare for an invalid size cap.
@@ -168,6 +169,8 @@ func (s *Session) TracedPrograms() (paths []string) {
 func (s *Session) Warnings() []string {
 	warnings := s.notes(warningNotes)
 	switch {
+	case s.hasFailedWrite: // MarkGaps has said so
+		return warnings
 	case slices.ContainsFunc(s.files(callsExtension, logExtension), func(path string) bool { return cutLine(path) != "" }):
 		return append(warnings, fmt.Sprintf("a trace was cut at %s MiB, so later events are missing (hint: run fewer tests, or raise %s)",
 			cmp.Or(os.Getenv(limitVariable), defaultLimit), limitVariable))

@@ -169,9 +169,20 @@ func (f *raftdiagFile) writeCall(id uint64, rest raftdiagJSON) {
 func (f *raftdiagFile) write(p []byte) {
 	fd := syscall.Stdin // for its type, which depends on the system
 	*(*uintptr)(unsafe.Pointer(&fd)) = f.fd
-	if !f.isEnded {
-		n, _ := syscall.Write(fd, p)
-		f.room, f.isEnded = f.room-int64(n), n != len(p) // a trace may end early, but must have no gap
+	if f.isEnded {
+		return
+	}
+
+	n, _ := syscall.Write(fd, p)
+	f.room -= int64(n)
+	if n == len(p) {
+		return
+	}
+
+	// A trace may end early, but must have no gap. An empty file says so, since that needs no room on a full disk.
+	f.isEnded = true
+	if mark, err := syscall.Open(f.path+".failed", syscall.O_WRONLY|syscall.O_CREAT|syscall.O_CLOEXEC, 0666); err == nil {
+		_ = syscall.Close(mark)
 	}
 }
 

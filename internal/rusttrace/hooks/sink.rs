@@ -10,6 +10,7 @@ use std::{env, process, thread};
 pub struct Sink {
     /// None after the last line.
     file: Option<File>,
+    path: PathBuf,
     /// Bytes left below the size cap.
     room: usize,
     second: u64,
@@ -23,9 +24,10 @@ impl Sink {
         let mib: usize = env::var("RAFTDIAG_TRACE_MIB").ok()?.parse().ok()?;
         let name = format!("{}-{}.{}", now().as_nanos(), process::id(), extension);
         let path = dir.join(name);
-        let file = OpenOptions::new().create_new(true).append(true).open(path);
+        let file = OpenOptions::new().create_new(true).append(true).open(&path);
         Some(Sink {
             file: Some(file.ok()?),
+            path,
             room: mib.saturating_mul(1 << 20),
             second: u64::MAX,
             second_text: String::new(),
@@ -44,11 +46,13 @@ impl Sink {
         line.push('Z');
     }
 
-    /// Writes a line. After a failed write the file ends, so that it never has a gap.
+    /// Writes a line. After a failed write the file ends, so that it never has a gap, and an
+    /// empty file beside it says so: that needs no room on a full disk.
     pub fn write(&mut self, line: &str) {
         if let Some(file) = &mut self.file {
             self.room = self.room.saturating_sub(line.len());
             if file.write_all(line.as_bytes()).is_err() {
+                let _ = File::create(format!("{}.failed", self.path.display()));
                 self.close();
             }
         }
