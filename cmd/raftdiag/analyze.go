@@ -110,7 +110,7 @@ interrupt during the analysis terminates it.`,
 			if q.patience < 0 || q.jobs < 0 {
 				return usagef("--patience and --jobs must be at least 1 (hint: omit them to use the defaults)")
 			}
-			if o := string(q.test.Outcome); o != "" && !slices.Contains(testOutcomes, o) {
+			if o := string(q.givenOutcome); o != "" && !slices.Contains(testOutcomes, o) {
 				return usagef("--test-outcome %s: unknown outcome (hint: %s)", o, strings.Join(testOutcomes, ", "))
 			}
 			if q.formats, err = formatFiles(formats); err != nil {
@@ -128,6 +128,7 @@ interrupt during the analysis terminates it.`,
 				return err
 			}
 			q.stdin, q.formatFiles, q.module = cmd.InOrStdin(), formats, gotest.FindModule(".")
+			q.test.Outcome = q.givenOutcome
 			if err := q.takeTestOutput(); err != nil {
 				return err
 			}
@@ -140,7 +141,7 @@ interrupt during the analysis terminates it.`,
 	flags.StringArrayVar(&q.groups, "group", nil, "analyze only this `GROUP` (repeatable)")
 	flags.IntVar(&q.patience, "patience", 0, "`ROUNDS` of heartbeats, retries or elections before a wait counts as stuck (default 3)")
 	flags.BoolVar(&q.complete, "complete", false, "treat the logs as complete: anything pending at their end is stuck")
-	flags.StringVar((*string)(&q.test.Outcome), "test-outcome", "",
+	flags.StringVar((*string)(&q.givenOutcome), "test-outcome", "",
 		"the logs are from one Go test run with this `OUTCOME`: "+strings.Join(testOutcomes, ", "))
 	complete(cmd, "test-outcome", testOutcomes)
 	flags.StringVar(&w.since, "since", "", "ignore incidents that ended before `TIME` (12:00:00, RFC 3339, or 5m before the end of the logs)")
@@ -194,6 +195,12 @@ func runAnalyze(ctx context.Context, q query, w window, outs []output, evidenceO
 	var r *raftdiag.Report
 	tests, release, err := diagnoseTests(ctx, &q, evidenceOut)
 	defer release()
+
+	var logs *openedLogs
+	judged := q
+	if err == nil && tests == nil {
+		logs, tests, err = readRuns(ctx, &judged, evidenceOut)
+	}
 	switch {
 	case err != nil:
 	case tests != nil:
@@ -202,15 +209,16 @@ func runAnalyze(ctx context.Context, q query, w window, outs []output, evidenceO
 			fmt.Fprint(stderr, tests.evidenceNotes)
 		}
 	default:
-		r, err = diagnoseThen(ctx, q, func(r *openedLogs, rep *raftdiag.Report) error {
+		defer logs.Close()
+		r, err = logs.diagnoseThen(ctx, judged, func(r *openedLogs, rep *raftdiag.Report) error {
 			if q.unreadFailure != "" {
 				rep.Notes = slices.Insert(rep.Notes, 0, q.unreadFailure)
 			}
 			if evidenceOut != "" && rep.Verdict != nil {
-				minimal, minimalErr = r.evidence(ctx, q, rep, evidenceOut, evidence.Usual)
+				minimal, minimalErr = r.evidence(ctx, judged, rep, evidenceOut, evidence.Usual)
 			}
 			if lanes {
-				r.Lanes(rep, q.recorder)
+				r.Lanes(rep, judged.recorder)
 				r.Messages(rep)
 			}
 			if draws {
@@ -220,7 +228,7 @@ func runAnalyze(ctx context.Context, q query, w window, outs []output, evidenceO
 				}
 				library.Between(rep, since, until) // the page must show the same answer as the report
 				pods.Rewrite(rep)
-				drawn = r.Picture(rep, q.recorder)
+				drawn = r.Picture(rep, judged.recorder)
 				traffic = r.traffic(q.groups, since, until)
 			}
 			return nil
@@ -245,7 +253,7 @@ func runAnalyze(ctx context.Context, q query, w window, outs []output, evidenceO
 	case minimalErr != nil:
 		fmt.Fprintf(stderr, "raftdiag: warning: --evidence-out: %s\n", report.Safe(minimalErr.Error()))
 	case minimal != nil && !quiet:
-		fmt.Fprintf(stderr, "raftdiag: %s\n", report.Safe(reproduce(minimal, q, evidenceOut)))
+		fmt.Fprintf(stderr, "raftdiag: %s\n", report.Safe(reproduce(minimal, judged, evidenceOut)))
 	}
 	absent := r.Verdict == nil && allAbsent(q.inputs)
 	switch {

@@ -30,7 +30,7 @@ func (q query) arguments(w window) string {
 	add("--group", q.groups...)
 	add("--since", w.since)
 	add("--until", w.until)
-	add("--test-outcome", string(q.test.Outcome))
+	add("--test-outcome", string(q.givenOutcome))
 	if q.patience > 0 {
 		add("--patience", strconv.Itoa(q.patience))
 	}

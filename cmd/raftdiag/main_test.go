@@ -1,6 +1,7 @@
 package main
 
 import (
+	"archive/zip"
 	"bytes"
 	"compress/gzip"
 	"errors"
@@ -66,10 +67,20 @@ func TestScripts(t *testing.T) {
 			"interrupt": interrupt,
 			"gzip":      gzipFile,
 			"zstd":      zstdFile,
+			"zip":       zipFiles,
 			"edit":      edit,
 			"equal":     equal,
 		},
 	})
+}
+
+// zipFiles writes an archive of a directory: zip ARCHIVE DIR.
+func zipFiles(ts *testscript.TestScript, _ bool, args []string) {
+	var archive bytes.Buffer
+	w := zip.NewWriter(&archive)
+	ts.Check(w.AddFS(os.DirFS(ts.MkAbs(args[1]))))
+	ts.Check(w.Close())
+	ts.Check(os.WriteFile(ts.MkAbs(args[0]), archive.Bytes(), 0o666))
 }
 
 // code runs the program and wants an exit code: code 65 raftdiag analyze x.log.

@@ -34,6 +34,8 @@ type query struct {
 	recorder    *picture.Recorder // observes all events; may be nil
 	redactor    *redact.Redactor  // learns the names in all events; may be nil
 
+	givenOutcome raftdiag.TestOutcome // by --test-outcome
+
 	testOutput string        // the file that test was read from; may be empty
 	output     commandOutput // of the traced program; may be zero
 	module     gotest.Module // under test; the only source that is quoted
@@ -74,6 +76,15 @@ func (q query) options() library.Options {
 type openedLogs struct {
 	*library.Logs
 	timelines *timeline.Timelines
+	release   func() // frees the text of held logs; may be nil
+}
+
+// Close releases the inputs.
+func (r *openedLogs) Close() error {
+	if r.release != nil {
+		defer r.release()
+	}
+	return r.Logs.Close()
 }
 
 // read parses the inputs. If ctx is cancelled, it returns the part read so far. The caller must close the result.
@@ -90,10 +101,10 @@ func read(ctx context.Context, q query) (*openedLogs, error) {
 		return nil, err
 	}
 	l.Notes = slices.Concat(l.Notes, notes, q.notes)
-	return &openedLogs{l, l.Timelines}, nil
+	return &openedLogs{Logs: l, timelines: l.Timelines}, nil
 }
 
-func (r *openedLogs) judge(q query) *raftdiag.Report { return r.Judge(q.options()) }
+func (r *openedLogs) judge(q query) *raftdiag.Report { return r.Judge(r.withRecordedTest(q).options()) }
 
 // diagnose reads the inputs and returns the report.
 func diagnose(ctx context.Context, q query) (*raftdiag.Report, error) {
@@ -107,7 +118,13 @@ func diagnoseThen(ctx context.Context, q query, then func(*openedLogs, *raftdiag
 		return nil, err
 	}
 	defer r.Close()
+	return r.diagnoseThen(ctx, q, then)
+}
+
+func (r *openedLogs) diagnoseThen(ctx context.Context, q query, then func(*openedLogs, *raftdiag.Report) error) (*raftdiag.Report, error) {
 	defer killOnInterrupt(ctx)()
+
+	q = r.withRecordedTest(q)
 	rep, err := r.Report(q.options())
 	unknown := (*library.GroupError)(nil)
 	switch {

@@ -3,12 +3,14 @@ package main
 import (
 	"archive/zip"
 	"bytes"
+	"io"
 	"os"
 	"os/exec"
 	"path/filepath"
 	"testing"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/stacks"
 )
 
 // TestReleasedTraces checks that the traces of each release keep their answers, also as the logs of a test. It reads them
@@ -67,4 +69,45 @@ func checkOutReleased(t *testing.T, release, dir string) string {
 		t.Fatal(err)
 	}
 	return copied
+}
+
+// Release bc2cb757 stored no call or lock trace, so these files are what its binary recorded. Never record them again.
+const releasedCalls = "testdata/released/bc2cb757"
+
+// TestReleasedCallTraces checks that each trace, which is named after its broken rule, is read whole and keeps its answer.
+func TestReleasedCallTraces(t *testing.T) {
+	for _, rule := range []string{"no-advance", "store-failed", "lock-not-released"} {
+		r, err := diagnose(t.Context(), query{inputs: []string{filepath.Join(releasedCalls, rule+".log.gz")}})
+		if err != nil {
+			t.Fatal(err)
+		}
+
+		g := r.Groups[0]
+		if g.TestRun.Outcome != raftdiag.TestFailed || r.Inputs[0].Garbled > 0 || g.Replay == nil || g.Replay.IsIncomplete {
+			t.Errorf("%s was not read whole: %+v, %+v", rule, r.Inputs[0], g.TestRun)
+		}
+		if found := r.Answer.Deviations; len(found) == 0 || found[0].Rule != rule {
+			t.Errorf("%s: got %s", rule, r.Answer.Headline)
+		}
+	}
+}
+
+func TestReleasedLockTrace(t *testing.T) {
+	file, release, err := openUnpacked(filepath.Join(releasedCalls, "locks.trace.gz"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer release()
+	text, err := io.ReadAll(file)
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	record, err := stacks.ParseRecord(stacks.RecordFile, string(text))
+	if err != nil {
+		t.Fatal(err)
+	}
+	if len(record.Holds) != 1 || record.Holds[0].Lock.Line != 29 || len(record.Goroutines) == 0 {
+		t.Errorf("got %+v, want the mutex of line 29 and the stacks", record)
+	}
 }

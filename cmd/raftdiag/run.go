@@ -66,8 +66,9 @@ script that calls go, wherever its output goes. Your files are not changed.
 
 In Rust, --trace compiles a copy of raft-rs or openraft with hooks, under cargo
 test, cargo run, nextest or a script. For raft-rs the report names the call that
-broke the Ready contract; for openraft it reads the debug log. Each process
-writes up to $RAFTDIAG_TRACE_MIB (256) MiB.
+broke the Ready contract; for openraft it reads the debug log.
+
+Each traced process writes up to $RAFTDIAG_TRACE_MIB (256) MiB.
 
 If the command succeeds, --trace prints one line with the state of the nodes that
 ran outside of tests, as under go run or in a script. If writes were stuck at the
@@ -334,34 +335,6 @@ func (d *runDiagnosis) files(ctx context.Context, logs []string) error {
 		d.report = r
 	}
 	return err
-}
-
-// writePassed reports which checks ran for a command that succeeded.
-func (r *runner) writePassed(code int) {
-	w := r.watcher
-	switch {
-	case code != 0:
-	case !r.checksSafety:
-		if w != nil && w.progress.isRepeated {
-			fmt.Fprintf(r.stderr, "raftdiag: %s passed\n", phrase.CountOf(w.total, "run"))
-		}
-	case r.rust != nil && r.rust.checked > 0:
-		fmt.Fprintf(r.stderr, "raftdiag: no safety violation in %s\n", phrase.CountOf(r.rust.checked, "trace"))
-	case w != nil && w.traces != nil && w.checker.checked > 0:
-		fmt.Fprintf(r.stderr, "raftdiag: %s passed; no safety violation in the %s with a trace\n",
-			phrase.CountOf(w.total, "run"), phrase.Count(w.checker.checked))
-	case w != nil && w.total > 0 && w.checker.checked > 0:
-		fmt.Fprintf(r.stderr, "raftdiag: %s passed; no safety violation in the %s with Raft logs in the output\n",
-			phrase.CountOf(w.total, "run"), phrase.Count(w.checker.checked))
-	case w != nil && w.total > 0:
-		fmt.Fprintf(r.stderr, "raftdiag: %s passed; no run has Raft logs of its own in the output, so only tests that use "+
-			"rafttrace or raftdiagtest were checked\n", phrase.CountOf(w.total, "run"))
-	case r.report != nil:
-		fmt.Fprintln(r.stderr, "raftdiag: no safety violation in the Raft logs")
-	default:
-		fmt.Fprintln(r.stderr, "raftdiag: warning: safety was not checked: no Raft logs could be attributed to a run "+
-			"(hint: go test -json, or --logs FILES if the nodes log to files)")
-	}
 }
 
 // hasSummary reports whether the failed test runs are worth a summary: they have Raft logs or a message, timed out, or were repeated.

@@ -13,6 +13,7 @@ import (
 	"github.com/raftdiag/raftdiag/internal/abort"
 	"github.com/raftdiag/raftdiag/internal/goshim"
 	"github.com/raftdiag/raftdiag/internal/gotest"
+	"github.com/raftdiag/raftdiag/internal/testrecord"
 )
 
 // A goTrace is the state of run --trace for Go. It joins the tests that recorded themselves with the output of their own process,
@@ -173,11 +174,12 @@ func (g *goTrace) attach(top *goshim.Test, saved savedRun) {
 		} else {
 			saved.Subtests = append(saved.Subtests, r)
 		}
-		record := testRecord{Test: raftdiag.TestRun{Name: t.Name, Package: t.Package, Outcome: r.Outcome}, Process: t.Process}
+		record := raftdiag.TestRun{Name: t.Name, Package: t.Package, Outcome: r.Outcome}
 		if r.Outcome == raftdiag.TestFailed {
-			record.Test.Failure = g.q.readFailure(commandOutput{saved.path, text}, r, t.Trace())
+			record.Failure = g.q.readFailure(commandOutput{saved.path, text}, r, t.Trace())
 		}
-		r.Logs, g.err = append(r.Logs, t.Trace()), cmp.Or(g.err, record.appendTo(t.Trace()))
+		r.Logs = append(r.Logs, t.Trace())
+		g.err = cmp.Or(g.err, testrecord.Append(t.Trace(), record, t.Process))
 	}
 }
 

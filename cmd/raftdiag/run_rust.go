@@ -12,6 +12,7 @@ import (
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/gotest"
 	"github.com/raftdiag/raftdiag/internal/rusttrace"
+	"github.com/raftdiag/raftdiag/internal/testrecord"
 	"github.com/raftdiag/raftdiag/report"
 )
 
@@ -19,7 +20,7 @@ import (
 type rustTrace struct {
 	*rusttrace.Session
 	tests   rusttrace.Tests
-	checked int // traces that --fail-on unsafe has judged
+	checked checkTally // by --fail-on unsafe
 }
 
 // runRust runs the command so that cargo compiles its Raft library with hooks.
@@ -48,6 +49,12 @@ func (r *runner) runRust(c *child) error {
 // warnOfRust says what was not traced, and which programs now have hooks. That comes before the diagnosis, which must stay on
 // the screen.
 func (r *runner) warnOfRust() {
+	if err := r.rust.MarkGaps(); err != nil && r.checksSafety {
+		r.watcher.err = cmp.Or(r.watcher.err, err)
+	} else if err != nil {
+		r.warn(err.Error())
+	}
+
 	warnings := r.rust.Warnings()
 	if !r.isRustCommand() {
 		warnings = nil
@@ -108,6 +115,7 @@ func (r *runner) attachRustTraces(ctx context.Context, hasFailed bool) (whole []
 				"say which one failed (hint: omit -q)", p.Test, p.Crate))
 		case run != nil:
 			run.Logs = append(run.Logs, p.Path)
+			err = cmp.Or(err, r.recordRustTest(run, p))
 		case isWhole(p.Owner):
 			whole = append(whole, p)
 		case r.checksSafety:
@@ -122,6 +130,24 @@ func (r *runner) attachRustTraces(ctx context.Context, hasFailed bool) (whole []
 		r.attachUnowned(failed.runs)
 	}
 	return whole, err
+}
+
+// recordRustTest ends a trace with the outcome of its test, so that it gives the same answer when it is read alone.
+func (r *runner) recordRustTest(run *gotest.Run, p rusttrace.Part) error {
+	record := raftdiag.TestRun{Name: run.Name, Package: run.Package, Outcome: run.Outcome}
+
+	i := slices.IndexFunc(r.watcher.kept, func(saved savedRun) bool { return saved.Run == run })
+	if i >= 0 {
+		path := r.watcher.kept[i].path
+		text, release, err := openUnpacked(path)
+		if err != nil {
+			return err
+		}
+		defer release()
+		record.Failure = r.q.readFailure(commandOutput{path, text}, run, "")
+	}
+
+	return testrecord.Append(p.LastFile(), record, 0)
 }
 
 // attachUnowned gives the failed tests that have no nodes of their own the trace of the servers that a script has started.
@@ -154,7 +180,12 @@ func (r *runner) checkPassed(ctx context.Context, p rusttrace.Part) error {
 	if err := d.saved(ctx, run); err != nil {
 		return err
 	}
-	r.rust.checked += len(d.runs)
+	if r.rust.IsLogCut(p) {
+		r.rust.checked.cut++
+	} else {
+		r.rust.checked.add(d.runs)
+	}
+
 	if slices.ContainsFunc(d.runs, judgedRun.isUnsafe) {
 		r.watcher.kept = append(r.watcher.kept, run)
 	} else if os.Getenv(keepVariable) == "" {

@@ -2,6 +2,7 @@ package main
 
 import (
 	"cmp"
+	"errors"
 	"fmt"
 	"os"
 	"slices"
@@ -74,6 +75,10 @@ func (r *runner) closeGo() {
 			r.warn(text)
 		}
 	}
+	if r.checksSafety && g.WriteError() != nil {
+		r.watcher.err = cmp.Or(r.watcher.err, errors.New("a trace could not be written"))
+	}
+
 	removed, err := g.Close()
 	for _, path := range removed {
 		fmt.Fprintf(r.stderr, "raftdiag: removed %s, which was built with tracing\n", report.Safe(path))

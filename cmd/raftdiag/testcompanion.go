@@ -19,7 +19,6 @@ import (
 func (q *query) takeTestOutput() error {
 	traces, output := splitTestOutput(q.inputs)
 	if len(traces) == 0 || output == "" {
-		q.takeTestRecord()
 		return nil
 	}
 	text, release, err := openUnpacked(output)

@@ -10,6 +10,7 @@ import (
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/gotest"
 	"github.com/raftdiag/raftdiag/internal/shell"
+	"github.com/raftdiag/raftdiag/internal/testrecord"
 	"github.com/raftdiag/raftdiag/report"
 )
 
@@ -96,7 +97,7 @@ func resultOf(r savedRun, judged []judgedRun) report.FailedRun {
 	if r.Cut {
 		j.report.Notes = append(j.report.Notes, cutNote)
 	}
-	if readTestRecord(j.trace) != nil {
+	if testrecord.IsAppended(j.trace) && !r.IsRust { // the errors that a Rust program logs are only in its output
 		result.Logs, result.Arguments = j.trace, shell.Files(j.trace)
 	} else if j.trace != "" {
 		result.Logs, result.Arguments = j.trace, "--test-outcome "+string(j.Outcome)+" "+shell.Files(j.trace)

@@ -10,6 +10,7 @@ import (
 
 	"github.com/raftdiag/raftdiag/internal/goshim"
 	"github.com/raftdiag/raftdiag/internal/gotest"
+	"github.com/raftdiag/raftdiag/internal/testrecord"
 )
 
 const keepVariable = "RAFTDIAG_KEEP" // keeps the traces of passing runs
@@ -74,7 +75,7 @@ func adoptTraces(dir string, runs []*gotest.Run) {
 			continue
 		}
 		found := listTraceDirs(dir, func(d traceDir) bool {
-			return d.mayBelongTo(r) && !isClaimed(d.path) && readTestRecord(filepath.Join(d.path, goshim.TraceFile)) == nil
+			return d.mayBelongTo(r) && !isClaimed(d.path) && !testrecord.IsAppended(filepath.Join(d.path, goshim.TraceFile))
 		})
 		if len(found) == 1 {
 			r.Logs, r.Name, r.Aborted = []string{found[0].path}, cmp.Or(r.Name, found[0].test), true

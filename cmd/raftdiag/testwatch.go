@@ -183,9 +183,9 @@ type safetyChecker struct {
 	queue chan savedRun // when it is full, the command waits
 	done  sync.WaitGroup
 
-	checked int // runs that had Raft lines
-	unsafe  []savedRun
-	err     error
+	checkTally
+	unsafe []savedRun
+	err    error
 }
 
 func newSafetyChecker(q query) *safetyChecker {
@@ -196,9 +196,9 @@ func newSafetyChecker(q query) *safetyChecker {
 		for r := range c.queue {
 			d := runDiagnosis{q: q, names: map[string]bool{}, readsTraces: r.test != nil}
 			err := d.saved(context.Background(), r)
-			if c.err = cmp.Or(c.err, err); len(d.runs) > 0 {
-				c.checked++
-			}
+			c.err = cmp.Or(c.err, err)
+			c.add(d.runs)
+
 			if slices.ContainsFunc(d.runs, judgedRun.isUnsafe) {
 				c.unsafe = append(c.unsafe, r)
 			} else if err == nil {
