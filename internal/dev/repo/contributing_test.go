@@ -23,7 +23,7 @@ func TestContributingNamesExistingFiles(t *testing.T) {
 	}
 	for _, path := range paths {
 		exists := false
-		for _, folders := range []string{".", "*", "*/*", "*/*/*"} {
+		for _, folders := range []string{".", "*", "*/*", "*/*/*", "*/*/*/*", "*/*/*/*/*"} {
 			matches, _ := filepath.Glob(filepath.Join(folders, string(path[1]))) // the pattern is well-formed
 			exists = exists || len(matches) > 0
 		}

@@ -2,7 +2,6 @@
 package repo
 
 import (
-	"bytes"
 	"go/ast"
 	"go/parser"
 	"go/token"
@@ -25,8 +24,7 @@ func TestMain(m *testing.M) {
 // A source is a Go file that is not a test, parsed up to its imports.
 type source struct {
 	*ast.File
-	path  string // with slashes
-	lines int
+	path string // with slashes
 }
 
 // readSources returns the sources of all modules in the repository.
@@ -48,7 +46,7 @@ func readSources(t *testing.T) (sources []source) {
 			return err
 		}
 		file, err := parser.ParseFile(token.NewFileSet(), name, text, parser.ImportsOnly|parser.ParseComments)
-		sources = append(sources, source{file, name, bytes.Count(text, []byte("\n"))})
+		sources = append(sources, source{file, name})
 		return err
 	})
 	if err != nil || len(sources) == 0 {

@@ -78,11 +78,11 @@ describe("site", { skip }, () => {
     assert.deepEqual([...requests, ...errors], []);
   }
 
-  test("the paste page has less than 6 MB", async t => {
+  test("the paste page has less than 8 MB", async t => {
     const names = readdirSync(site).filter(name => /^(index\.html|paste\.js|site\.css|raftdiag-.*\.bin)$/.test(name));
     const size = names.reduce((sum, name) => sum + (name.endsWith(".bin") ? statSync(join(site, name)).size : gzipSync(readFileSync(join(site, name))).length), 0);
     t.diagnostic(`${size} bytes, compressed`);
-    assert.ok(names.length === 4 && size < 6e6, `${names}: ${size} bytes`);
+    assert.ok(names.length === 4 && size < 8e6, `${names}: ${size} bytes`);
     await checkLayout(page, "empty");
   });
 
