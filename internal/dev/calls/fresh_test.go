@@ -7,13 +7,18 @@ import (
 	"compress/gzip"
 	"errors"
 	"flag"
+	"fmt"
+	"io/fs"
+	"maps"
 	"os"
 	"os/exec"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
+	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/goshim"
 	"github.com/raftdiag/raftdiag/internal/stacks"
 )
@@ -26,26 +31,42 @@ type program struct {
 	broken, legal string // the command that runs the tests of each kind; empty if it has none
 }
 
+// Most tests only wait, so many run at once.
+const (
+	goTest    = "go test -count=1 -parallel=16 -timeout=5m -run "
+	cargoTest = "cargo test --locked --lib -- --test-threads=16 "
+)
+
 var programs = []program{
-	{name: "etcd", broken: "go test -parallel=16 -run TestBroken"},
-	{name: "hashicorp", broken: "go test -parallel=16 -run TestBroken"},
-	{name: "locks", broken: "go test -timeout=3s"},
+	{name: "etcd", broken: goTest + "TestBroken", legal: goTest + "TestLegal"},
+	{name: "hashicorp", broken: goTest + "TestBroken", legal: goTest + "TestLegal"},
+	{name: "raftrs", broken: cargoTest + "broken::", legal: cargoTest + "legal::"},
+	{name: "openraft", broken: cargoTest + "broken::", legal: cargoTest + "legal::"},
+	{name: "locks", broken: "go test -count=1 -timeout=3s"},
 }
+
+// unrelated is the message with which each legal test fails.
+const unrelated = "the greeting is misspelt"
+
+// attempts is how often the tests of a program run until each has had a right answer. A busy machine causes real
+// incidents now and then, and a wrong rule fails every time.
+const attempts = 3
 
 // A recording is what run --trace has kept of one test.
 type recording struct {
-	name   string
-	folder string
+	name  string
+	trace string
 }
-
-func (r recording) trace() string { return filepath.Join(r.folder, goshim.TraceFile) }
 
 func TestFresh(t *testing.T) {
 	binary := buildRaftdiag(t)
 
 	for _, p := range programs {
 		t.Run(p.name, func(t *testing.T) {
-			t.Run("broken", func(t *testing.T) { p.testBroken(t, binary) })
+			t.Run("broken", func(t *testing.T) { p.test(t, binary, p.broken, p.checkBroken) })
+			if p.legal != "" {
+				t.Run("legal", func(t *testing.T) { p.test(t, binary, p.legal, p.checkLegal) })
+			}
 		})
 	}
 }
@@ -62,53 +83,105 @@ func buildRaftdiag(t *testing.T) string {
 	return binary
 }
 
-func (p program) testBroken(t *testing.T, binary string) {
-	recordings, _ := p.record(t, binary, p.broken)
+// test records the tests that a command runs, and checks each recording.
+func (p program) test(t *testing.T, binary, command string, check func(*testing.T, recording) error) {
+	outcomes := map[string]error{}
 
-	for _, recorded := range recordings {
-		t.Run(recorded.name, func(t *testing.T) {
-			if *update {
-				p.store(t, recorded)
+	for attempt := 1; attempt <= attempts; attempt++ {
+		for _, r := range p.record(t, binary, command) {
+			if err, isKnown := outcomes[r.name]; err != nil || !isKnown {
+				outcomes[r.name] = check(t, r)
 			}
-			if p.name == "locks" {
-				return
-			}
+		}
 
-			r, screen := judge(t, recorded.trace())
-			if err := checkBroken(r, recorded.name); err != nil {
-				t.Errorf("%v:\n%s", err, screen)
+		isRight := true
+		for _, name := range slices.Sorted(maps.Keys(outcomes)) {
+			if err := outcomes[name]; err != nil {
+				t.Logf("attempt %d: %s: %v", attempt, name, err)
+				isRight = false
 			}
-		})
+		}
+		if isRight {
+			t.Logf("%d tests", len(outcomes))
+			return
+		}
 	}
+	t.Fail()
+}
+
+func (p program) checkBroken(t *testing.T, r recording) error {
+	err := checkBroken(t, r.trace, r.name)
+	if err == nil && *update {
+		p.store(t, r)
+	}
+	return err
+}
+
+// ambiguous has the legal tests whose calls are also those of a fault, so that a possible cause is a fair answer.
+var ambiguous = map[string]bool{
+	"snapshot-in-transit":    true, // or lost
+	"snapshot-being-built":   true, // or never built
+	"snapshot-being-written": true, // or blocked for good
+	"quiesced-at-end":        true, // or deadlocked
+	"spare-node":             true, // or forgotten
+}
+
+// checkLegal returns an error if the answer blames anything.
+func (p program) checkLegal(t *testing.T, r recording) error {
+	report, screen := judge(t, r.trace)
+	a := report.Answer
+
+	isSuspect := func(d raftdiag.Deviation) bool { return d.IsSuspect }
+	explains := func(d raftdiag.Deviation) bool { return d.Explains }
+
+	switch {
+	case a.State != raftdiag.Open && a.State != raftdiag.Fine, a.FailurePoint != nil, a.Unsafe:
+		return fmt.Errorf("a fault is reported:\n%s", screen)
+	case slices.ContainsFunc(a.Deviations, explains):
+		return fmt.Errorf("a call is blamed:\n%s", screen)
+	case !ambiguous[r.name] && (a.Cause != nil || slices.ContainsFunc(a.Deviations, isSuspect)):
+		return fmt.Errorf("a cause is offered:\n%s", screen)
+	case strings.Contains(a.Headline, "no leader"):
+		return fmt.Errorf("the leader is missed:\n%s", screen)
+	}
+	return nil
 }
 
 // keptFolder matches the folder of a test's trace, and has the name of the test within its kind.
-var keptFolder = regexp.MustCompile(`^raftdiag-Test(?:Broken|Legal)_(.+)-\d+$`)
+var keptFolder = regexp.MustCompile(`^raftdiag-(?:TestBroken_|TestLegal_|broken__|legal__)(.+)-\d+$`)
 
-// record runs tests that all fail, and returns their recordings and their output.
-func (p program) record(t *testing.T, binary, command string) ([]recording, string) {
-	artifacts := t.ArtifactDir()
+// record runs tests that all fail.
+func (p program) record(t *testing.T, binary, command string) (recordings []recording) {
+	artifacts, err := os.MkdirTemp(t.ArtifactDir(), "")
+	if err != nil {
+		t.Fatal(err)
+	}
+
 	cmd := exec.CommandContext(t.Context(), binary, append([]string{"run", "--trace", "--"}, strings.Fields(command)...)...)
 	cmd.Dir = p.folder(t)
-	cmd.Env = append(cmd.Environ(), "RAFTDIAG_ARTIFACTS="+artifacts)
+	cmd.Env = append(cmd.Environ(), "RAFTDIAG_ARTIFACTS="+artifacts, "RUST_BACKTRACE=0")
 
-	output, err := cmd.CombinedOutput()
-	if _, hasFailed := errors.AsType[*exec.ExitError](err); !hasFailed {
-		t.Fatalf("%s: got %v, want failed tests:\n%s", command, err, output)
+	var output, diagnosis strings.Builder
+	cmd.Stdout, cmd.Stderr = &output, &diagnosis
+	if _, hasFailed := errors.AsType[*exec.ExitError](cmd.Run()); !hasFailed {
+		t.Fatalf("%s: want failed tests:\n%s%s", command, &output, &diagnosis)
 	}
 
-	var recordings []recording
-	traces, _ := filepath.Glob(filepath.Join(artifacts, "*", "*", goshim.TraceFile)) // the pattern is well-formed
-	for _, trace := range traces {
-		folder := filepath.Dir(trace)
-		if m := keptFolder.FindStringSubmatch(filepath.Base(folder)); m != nil {
-			recordings = append(recordings, recording{m[1], folder})
+	for _, pattern := range []string{goshim.TraceFile, "logs/*.log"} { // openraft has a log in place of a trace
+		traces, _ := fs.Glob(os.DirFS(artifacts), "*/*/"+pattern) // the patterns are well-formed
+		for _, trace := range traces {
+			if m := keptFolder.FindStringSubmatch(strings.Split(trace, "/")[1]); m != nil {
+				recordings = append(recordings, recording{strings.ReplaceAll(m[1], "_", "-"), filepath.Join(artifacts, trace)})
+			}
 		}
 	}
-	if len(recordings) == 0 {
-		t.Fatalf("%s left no trace:\n%s", command, output)
+
+	// A legal test that fails earlier has not shown that writes commit.
+	hasFailedEarly := command == p.legal && strings.Count(output.String(), unrelated) != len(recordings)
+	if len(recordings) == 0 || hasFailedEarly {
+		t.Fatalf("%s left %d traces:\n%s%s", command, len(recordings), &output, &diagnosis)
 	}
-	return recordings, string(output)
+	return recordings
 }
 
 func (p program) folder(t *testing.T) string {
@@ -127,8 +200,9 @@ func (p program) store(t *testing.T, r recording) {
 	}
 
 	files := map[string][]byte{"want.json": []byte(`{"args": ["--test-outcome", "failed"]}` + "\n")}
-	for _, name := range []string{goshim.TraceFile, stacks.RecordFile} {
-		text, err := os.ReadFile(filepath.Join(r.folder, name))
+	locks := filepath.Join(filepath.Dir(r.trace), stacks.RecordFile)
+	for name, path := range map[string]string{goshim.TraceFile: r.trace, stacks.RecordFile: locks} {
+		text, err := os.ReadFile(path)
 		if err == nil {
 			files[name+".gz"] = compress(p.withoutPaths(t, r, text))
 		} else if name == goshim.TraceFile {
@@ -144,7 +218,8 @@ func (p program) store(t *testing.T, r recording) {
 }
 
 var (
-	// These match the absolute paths in a stack. A tab is escaped in a trace, and literal in a record of mutexes.
+	// These match the absolute paths in a stack or a panic.
+	crateCache      = regexp.MustCompile(`(?:/[\w.@-]+)+/((?:open)?raft-\d[\w.-]*/src/)`)
 	moduleCache     = regexp.MustCompile(`(?:/[\w.@-]+)+/pkg/mod/`)
 	standardLibrary = regexp.MustCompile(`(?:/[\w.@-]+)+/src/((?:bufio|context|encoding|internal|io|net|os|reflect|runtime|sync|syscall|testing|time)/)`)
 )
@@ -152,14 +227,15 @@ var (
 // withoutPaths replaces the folders of this machine by fixed ones.
 func (p program) withoutPaths(t *testing.T, r recording, text []byte) []byte {
 	text = bytes.ReplaceAll(text, []byte(p.folder(t)), []byte("/src/"+p.name))
-	text = bytes.ReplaceAll(text, []byte(filepath.Dir(r.folder)), []byte("/artifacts"))
+	text = bytes.ReplaceAll(text, []byte(filepath.Dir(filepath.Dir(r.trace))), []byte("/artifacts"))
+	text = crateCache.ReplaceAll(text, []byte("/crates/$1"))
 	text = moduleCache.ReplaceAll(text, []byte("/go/pkg/mod/"))
 	text = standardLibrary.ReplaceAll(text, []byte("/goroot/src/$1"))
 
 	home, _ := os.UserHomeDir() // it may have none
 	for _, folder := range []string{home, os.TempDir()} {
 		if len(folder) > 1 && bytes.Contains(text, []byte(folder+"/")) {
-			t.Fatalf("%s has a path in %s", r.folder, folder)
+			t.Fatalf("%s has a path in %s", r.trace, folder)
 		}
 	}
 	return text

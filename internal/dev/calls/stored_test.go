@@ -33,41 +33,41 @@ func judge(t *testing.T, trace string) (*raftdiag.Report, string) {
 	return r, screen.String()
 }
 
-func deviationsOf(r *raftdiag.Report) (all []raftdiag.Deviation) {
-	for _, g := range r.Groups {
-		if g.Replay != nil {
-			all = append(all, g.Replay.Deviations...)
-		}
-	}
-	return all
-}
+// checkBroken returns an error unless the report names the rule, as a deviation at a line of the program or as a mistake.
+func checkBroken(t *testing.T, trace, rule string) error {
+	r, screen := judge(t, trace)
 
-// checkBroken returns an error unless the report names the rule, at a line of the program.
-func checkBroken(r *raftdiag.Report, rule string) error {
 	var named []string
-	for _, d := range deviationsOf(r) {
-		if d.Location != nil {
-			named = append(named, d.Rule)
+	for _, g := range r.Groups {
+		for _, e := range g.Episodes {
+			named = append(named, e.Mistake)
+		}
+		if g.Replay == nil {
+			continue
+		}
+		for _, d := range g.Replay.Deviations {
+			if d.Location != nil {
+				named = append(named, d.Rule)
+			}
 		}
 	}
 
 	if !slices.Contains(named, rule) {
-		return fmt.Errorf("got the rules %q, want %s", named, rule)
+		return fmt.Errorf("got the rules %q, want %s:\n%s", named, rule, screen)
 	}
 	return nil
 }
 
 func TestStored(t *testing.T) {
-	for _, trace := range corpus.Glob(t, "testdata/traces/[ehr]*/*/trace.log.gz") {
+	for _, trace := range corpus.Glob(t, "testdata/traces/*/*/trace.log.gz") {
 		folder := filepath.Dir(trace)
 		library, rule := filepath.Base(filepath.Dir(folder)), filepath.Base(folder)
 
 		t.Run(library+"/"+rule, func(t *testing.T) {
 			t.Parallel()
 
-			r, screen := judge(t, trace)
-			if err := checkBroken(r, rule); err != nil {
-				t.Errorf("%v:\n%s", err, screen)
+			if err := checkBroken(t, trace, rule); err != nil {
+				t.Error(err)
 			}
 		})
 	}

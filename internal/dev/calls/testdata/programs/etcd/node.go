@@ -24,6 +24,7 @@ type node struct {
 	isDown     bool
 	isQuiesced bool // it is not ticked
 	isAsync    bool
+	isDiskBusy bool         // no asynchronous write completes
 	unsynced   []pb.Message // of the type MsgStorageAppend
 	unapplied  []pb.Entry
 	applyAcks  []pb.Message
@@ -59,7 +60,7 @@ func (n *node) isLeader() bool { return n.BasicStatus().RaftState == raft.StateL
 
 // work does what the node's goroutines would do side by side.
 func (n *node) work() {
-	if n.now%(n.diskTicks+1) == 0 {
+	if n.now%(n.diskTicks+1) == 0 && !n.isDiskBusy {
 		n.sync()
 	}
 	if n.now%(n.applyTicks+1) == 0 {
