@@ -49,7 +49,7 @@ callback-dropped:
   rank: 98
   says: RaftLogStorage::append dropped its callback without calling it.
   step:
-    says: Call callback.log_io_completed on every path of RaftLogStorage::append, once the entries are on disk.
+    says: Call the callback (log_io_completed, or io_completed in 0.10) on every path of RaftLogStorage::append, once the entries are on disk.
 entries-unreadable:
   like: fatal
   rank: 97
@@ -174,6 +174,14 @@ apply-waits:
   says: On {node}, RaftStateMachine::apply has not returned[[ for {took}]].
   step:
     says: Check whether apply waits for a lock that a caller of client_write or a snapshot holds, or calls Raft itself.
+apply-blocks-log:
+  like: apply-waits
+  rank: 79
+  says: On {node}, an apply has not returned[[ for {took}]], and RaftCore has since been waiting for the storage.
+  step:
+    says: >-
+      Check what RaftStorage::apply_to_state_machine waits for: the Adaptor holds its one lock meanwhile. If you implement
+      RaftStateMachine::apply instead, check whether it holds a lock of the log.
 metrics-borrowed:
   like: append-waits
   rank: 74
@@ -186,7 +194,9 @@ core-blocked:
   rank: 55
   says: RaftCore on {node} has been blocked[[ for {took}]], while its process runs.
   step:
-    says: Check the calls that RaftCore awaits, which are RaftLogStorage::save_vote, save_committed, truncate, purge, log reads and new_client.
+    says: >-
+      Check the calls that RaftCore awaits, which are RaftLogStorage::save_vote, save_committed, truncate (truncate_after in 0.10),
+      purge, log reads and new_client.
 rpc-fails:
   layer: link
   effect: impaired
@@ -196,8 +206,8 @@ rpc-fails:
   says: Calls to {node} keep failing with the quoted error.
   step:
     says: >-
-      Check that {node} {runs|run} at the address in the membership, and that RaftNetwork::append_entries reconnects after an error.
-      openraft reuses the client from new_client.
+      Check that {node} {runs|run} at the address in the membership, and that RaftNetwork::append_entries (RaftNetworkV2 in 0.10)
+      reconnects after an error. openraft reuses the client from new_client.
 batch-fails:
   like: rpc-fails
   rank: 46
@@ -205,7 +215,8 @@ batch-fails:
   says: One batch of entries keeps failing to {node}, and may exceed a size limit of the transport.
   step:
     says: >-
-      Read the quoted error of RaftNetwork::append_entries. If it is a size limit, raise that limit or lower Config::max_payload_entries.
+      Read the quoted error of RaftNetwork::append_entries (RaftNetworkV2 in 0.10).
+      If it is a size limit, raise that limit or lower Config::max_payload_entries.
 rpc-times-out:
   like: rpc-fails
   rank: 44

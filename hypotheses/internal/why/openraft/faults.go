@@ -96,6 +96,8 @@ func (c *cluster) findWaits(n node) (faults []fault) {
 	wasSlow := n.Metrics.Time > n.Blocked.Last.Time && n.Blocked.Length() <= stagger
 	switch last := n.Blocked.First.Symptom; {
 	case last == nil, hasEnded, wasSlow:
+	case last.What != "openraft metrics" && n.wasApplyingBefore() && c.isWaiting(n, &n.Blocked):
+		faults = append(faults, c.blameApply(n))
 	case last.What == "openraft storing":
 		add("append-waits", &n.Blocked)
 	case !n.HasTicks && !isCalled: // the backlog may be another node's

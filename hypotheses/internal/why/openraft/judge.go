@@ -1,7 +1,8 @@
 // Package openraft finds, in openraft's own log, the trait method or setting with which a program breaks its cluster.
 //
 // It reads the final state of each node ([timeline.OpenraftLog]). cluster.go combines those states, faults.go finds the
-// conditions of systems/openraft/conditions.yaml, and judge.go reports the one with the highest rank.
+// conditions of systems/openraft/conditions.yaml, and judge.go reports the one with the highest rank. adaptor.go allows for
+// programs that implement RaftStorage.
 package openraft
 
 import (
@@ -142,7 +143,7 @@ func (c *cluster) explain(faults []fault) raftdiag.Answer {
 	values := phrase.Values{Nodes: listNodes(faults, isSame), Took: time.Duration(top.took)}
 	a := raftdiag.Answer{Nodes: values.Nodes, CauseNodes: values.Nodes, Cause: new(top.Cause), Certainty: top.Certainty,
 		Because: values.Fill(top.Says), Since: phrase.Stamp(top.since),
-		Steps: []raftdiag.AnswerStep{{Says: values.Fill(top.Step.Says), Run: []string{}}}}
+		Steps: []raftdiag.AnswerStep{{Says: values.Fill(top.Step.Says) + nameForAdaptor(top), Run: []string{}}}}
 	var lines []raftdiag.Position
 	for _, f := range generic.Filter(faults, isSame) {
 		lines = append(lines, f.proof...)

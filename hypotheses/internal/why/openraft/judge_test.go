@@ -226,6 +226,18 @@ func TestMistakes(t *testing.T) {
 		}},
 		{"apply waits", "down apply-waits", "RaftStateMachine::apply",
 			func(l logs) { l.at(900, 1, core+"about to apply"); l.until(3000, 1, metrics) }},
+		{"append waits behind an apply", "down apply-blocks-log", "RaftStorage::apply_to_state_machine", func(l logs) {
+			l.at(700, 1, core+"about to apply")
+			l.at(800, 1, metrics)
+			l.at(900, 1, core+"append_to_log")
+			l.until(3000, 1, tick)
+		}},
+		{"append waits just after an apply began", "down append-waits", "RaftStorage::append_to_log", func(l logs) {
+			l.at(898, 1, core+"about to apply")
+			l.at(899, 1, metrics)
+			l.at(900, 1, core+"append_to_log")
+			l.until(3000, 1, tick)
+		}},
 		{"metrics borrowed", "down metrics-borrowed", "Raft::metrics", func(l logs) {
 			l.until(1000, 1, core+"received tick: 1", metrics)
 			l.until(3000, 1, tick)
