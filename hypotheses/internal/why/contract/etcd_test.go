@@ -62,3 +62,11 @@ func TestRestartWithoutHardStateIsDown(t *testing.T) {
 		2b new conf=[[],[],[]] last=19 last_term=1 Last=19; 9x 1b tick; 9x 2b tick`
 	expectReport(t, script, "DOWN", "Storage kept term 0", "!grows by only", "!1 Leader")
 }
+
+func TestAsyncAdviceNamesResponses(t *testing.T) {
+	expectReport(t, `etcd: 1 new async=true; 2 new async=true
+		2 ready number=1 entries=[[1,1,0,5,0]] persisted_messages=[MsgAppResp(2,1,1,1)] Term=1 Last=1
+		1 step message=MsgAppResp(2,1,1,1); 2b new async=true Term=1
+		1 ready number=1 messages=[MsgHeartbeat(1,2,1,0)]; 2b step message=MsgHeartbeat(1,2,1,0)`,
+		"the Responses of a MsgStorageAppend only after", "!Ready.Messages")
+}

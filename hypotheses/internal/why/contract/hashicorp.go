@@ -198,6 +198,14 @@ func (n *node) reportBlocked(c *call) {
 		isWorking := w.IsRunning() || slices.Contains([]string{"syscall", "IO wait", "sleep"}, w.State)
 		how, isStuck = ": it is "+b.describe(), !isWorking && c.Waited >= lasting
 	}
+
+	// Persist runs beside the FSM, so it delays only the next snapshot. If it holds a lock that Apply needs, Apply is reported.
+	if c.Method == calltrace.Persist {
+		rule = rule.advising("Unless the snapshot is only slow, find what this line waits for: Raft takes no other until then")
+		rule.cause, rule.source, rule.Part = "snapshot-failed", "FSMSnapshot", "snapshot"
+		isStuck = false
+	}
+
 	o := n.deviate(rule, faultIf(isStuck, hint), n.atCreation(c), what, waited, how)
 	o.blockage = b
 	o.because(entered)
@@ -214,8 +222,9 @@ func (n *node) reportFailing(s *streak) {
 		}
 	case c.Method == calltrace.FSMRestore:
 		n.deviate(restoreFailed, fault, c, c.Index, c.Size, c.Error)
-	case c.Method == calltrace.FSMSnapshot: // an FSM also declines a snapshot with an error
-		n.deviate(snapshotNotWritten, hint, c, c.Method, c.Error)
+	case c.Method == calltrace.FSMSnapshot:
+		// An FSM also declines a snapshot with an error. The log is then kept, so no follower needs that snapshot.
+		n.deviate(snapshotDeclined, hint, c, c.Method, c.Error)
 	case strings.Contains(c.Method, "Snapshot"):
 		n.deviate(snapshotNotWritten, l, c, c.Method, c.Error)
 	default:

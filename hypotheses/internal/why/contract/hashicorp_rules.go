@@ -49,6 +49,8 @@ var (
 		source: "FSMSnapshot, SnapshotStore", cause: "snapshot-failed", mayStall: true,
 		says: "got an error from %s: %s",
 		step: "Fix this error: without snapshots the log grows, and a follower that needs one cannot catch up"}
+	snapshotDeclined = snapshotNotWritten.inPast().
+				advising("Unless the FSM declines on purpose, fix this error: without snapshots the log grows")
 	snapshotNotKept = &Rule{Name: "snapshot-not-kept", Part: "snapshot", Title: "keep each snapshot that Persist completes", IsMust: true,
 		source: "FSMSnapshot", cause: "snapshot-failed", mayStall: true,
 		says: "persisted snapshot %d without an error, but the SnapshotStore does not have it",

@@ -141,7 +141,7 @@ func (n *node) checkPanic(c *call) {
 	case c.Op == calltrace.AdvanceApply && strings.HasPrefix(text, "applied("):
 		n.deviate(applyOutOfRange, fault, c, text)
 	case strings.Contains(text, "need non-empty snapshot"):
-		n.deviate(emptySnapshot, fault, c)
+		n.deviate(badSnapshot, fault, c)
 	default:
 		n.deviate(libraryPanic, fault, c, method(c), text)
 	}

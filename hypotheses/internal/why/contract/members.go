@@ -172,14 +172,35 @@ func (n *node) checkSnapshots() {
 			n.deviate(foreignSnapshot, faultIf(n.timeoutsSince(m.batch.moment) > 0, hint), m.batch.call, m.Metadata.Index, id).because(m.step)
 		}
 	}
+
 	for _, id := range generic.SortedKeys(n.waits) {
-		w, m := n.waits[id], n.snapshots[id]
-		isStuck := n.timeoutsSince(w.moment) >= snapshotTimeouts && n.heard[id]-w.heard >= manyResponses
-		switch {
-		case !w.isSent && isStuck:
-			n.deviate(badSnapshot, fault, w.call, id)
-		case w.isSent && m != nil && (isStuck || n.counts[calltrace.ReportSnapshot] == 0):
-			n.deviate(noSnapshotReport, faultIf(isStuck, hint), n.locate(m.batch, m.part), id).because(m.batch.call)
+		n.checkSnapshotWait(id)
+	}
+}
+
+// checkSnapshotWait reports a peer that still needs a snapshot. Building and sending one have no deadline, so a long wait
+// is a fault only if the transfer has provably ended.
+func (n *node) checkSnapshotWait(id nodeID) {
+	w, m := n.waits[id], n.snapshots[id]
+	isLong := n.timeoutsSince(w.moment) >= snapshotTimeouts && n.heard[id]-w.heard >= manyResponses
+
+	if !w.isSent {
+		if isLong {
+			n.deviate(snapshotPending, hint, w.call, phrase.CountOf(n.counts[calltrace.Tick]-w.ticks, "tick"), id)
 		}
+		return
+	}
+	if m == nil || !isLong && n.counts[calltrace.ReportSnapshot] > 0 {
+		return
+	}
+
+	// A transfer does not survive a restart of its recipient.
+	recipient := n.cluster.find(id, m.batch.Time)
+	hasEnded := m.step != nil || recipient != nil && recipient.Next != nil
+
+	if at := n.locate(m.batch, m.part); hasEnded {
+		n.deviate(noSnapshotReport, faultIf(isLong, hint), at, id).because(m.batch.call, m.step)
+	} else {
+		n.deviate(snapshotInTransit, hint, at, m.Metadata.Index, id).because(m.batch.call)
 	}
 }

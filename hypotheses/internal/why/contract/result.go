@@ -66,7 +66,7 @@ type occurrence struct {
 
 // deviate records that n broke a rule. at gives the location, and args fill in the rule's sentence.
 func (n *node) deviate(rule *Rule, l level, at *call, args ...any) *occurrence {
-	g, o := n.cluster, occurrence{rule: rule, level: l, node: n.ID, at: at, args: args, proof: []*call{at}}
+	g, o := n.cluster, occurrence{rule: n.worded(rule), level: l, node: n.ID, at: at, args: args, proof: []*call{at}}
 	// Without the start of the trace, the call that seems to be missing may have come before it.
 	if g.IsHeadless && !rule.isDirect {
 		return &o

@@ -20,6 +20,8 @@ type Rule struct {
 	source string // the item or section of the library's documentation
 	cause  string // the matching cause in the catalogue; may be empty
 
+	hasOwnStep bool // its step holds for every library
+
 	isNear    bool // the mistake may be in code that is not traced
 	mayStall  bool // a hint or a latent deviation can be why writes stop
 	isDirect  bool // one Ready proves it, so the trace need not have its beginning
@@ -29,12 +31,19 @@ type Rule struct {
 // NextStep returns the step as a sentence that cites the documentation of a known library.
 func (r *Rule) NextStep(library raftdiag.System) string {
 	step, source := r.step, r.source
-	if own, ok := etcdSteps[r.Name]; ok && library == raftdiag.EtcdRaft {
+	if own, ok := etcdSteps[r.Name]; ok && library == raftdiag.EtcdRaft && !r.hasOwnStep {
 		step, source = own[0], own[1]
 	} else if r.IsUnsafe && library == raftdiag.HashicorpRaft {
 		step, source = "Check that only one configuration is bootstrapped, and that a restarted node keeps its stores", "BootstrapCluster"
 	}
 	return libraries[library].Replace(fmt.Sprintf("%s (%s docs: %s).", step, library, source))
+}
+
+// advising returns r with another step.
+func (r Rule) advising(step string) *Rule {
+	r.step = step
+	r.hasOwnStep = true
+	return &r
 }
 
 // variant returns another way to break r.

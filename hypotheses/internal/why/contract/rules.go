@@ -146,14 +146,19 @@ var (
 		step: "If these nodes are meant to form one cluster, list all of them in the initial ConfState"}
 	badSnapshot = &Rule{Name: "bad-snapshot", Part: "snapshot", Title: "provide a snapshot that the peer can use",
 		call: "{Storage.snapshot}", source: "{Storage.snapshot}", isNear: true,
-		says: "got no snapshot from {Storage.snapshot} for node %v, which needs compacted entries",
+		says: "got a snapshot with index 0 from {Storage.snapshot}",
 		step: "Make {Storage.snapshot} return the applied index, its term and the current ConfState"}
-	emptySnapshot    = badSnapshot.variant("{Storage.snapshot}", "got a snapshot with index 0 from {Storage.snapshot}")
-	foreignSnapshot  = badSnapshot.variant("{Storage.snapshot}", "sent snapshot %d to node %v, which is not in its ConfState and ignores it")
+	foreignSnapshot = badSnapshot.variant("{Storage.snapshot}", "sent snapshot %d to node %v, which is not in its ConfState and ignores it")
+	snapshotPending = badSnapshot.variant("{Storage.snapshot}",
+		"has had no snapshot from {Storage.snapshot} for %s, although node %v needs compacted entries").stalling().
+		advising("Unless a snapshot is still being built, create one with the current ConfState before compacting the log")
 	noSnapshotReport = &Rule{Name: "no-snapshot-report", Part: "snapshot", Title: "report the outcome of each snapshot",
 		call: "{report_snapshot}", source: "{RawNode.}{report_snapshot}", cause: "snapshot-pending", isNear: true, mayStall: true,
 		says: "did not call {report_snapshot}() for node %v, so replication to it stays paused",
 		step: "Call {report_snapshot}() when a snapshot transfer ends or fails, and check why this one was not acknowledged"}
+	snapshotInTransit = noSnapshotReport.variant("{report_snapshot}",
+		"has not called {report_snapshot}() for snapshot %d, which node %v has not received").
+		advising("Unless the transfer is still running, check why it failed, and call {report_snapshot}() then: replication waits for that")
 	forcedLeader = &Rule{Name: "forced-leader", Part: "membership", Title: "become leader only by an election", IsMust: true,
 		source: "{RawNode.}{campaign}", mayStall: true,
 		says: "called {become_leader}() as one of %d voters",

@@ -237,12 +237,31 @@ func compare(a, b *message) (changes []string, worst level) {
 	}
 	for i, e := range a.Log[:min(len(a.Log), len(b.Log))] {
 		if e != b.Log[i] {
-			name := differingField(e, b.Log[i])
-			note(true, faultIf(name != "context", latent), fmt.Sprintf("the %s of entry %d differs", name, e.Index))
+			note(true, levelOfChange(a.Type, e, b.Log[i]), fmt.Sprintf("the %s of %s differs", differingField(e, b.Log[i]), nameEntry(e)))
 			break
 		}
 	}
 	return changes, worst
+}
+
+// levelOfChange says how grave it is that an entry of a message was sent as a, and stepped as b.
+func levelOfChange(kind raftdiag.MessageType, a, b calltrace.Entry) level {
+	switch field := differingField(a, b); {
+	case field == "context":
+		return latent
+	case field == "data" && b.Data != 0 && kind != raftdiag.MsgApp:
+		// The payload of a read or a proposal is in no log yet. It is the program's own, and the receiver may rewrite it.
+		return hint
+	}
+	return fault
+}
+
+// nameEntry allows for the entry of a read or a proposal, which has no index.
+func nameEntry(e calltrace.Entry) string {
+	if e.Index == 0 {
+		return "its entry"
+	}
+	return fmt.Sprint("entry ", e.Index)
 }
 
 func (n *node) checkDeliveries() {
