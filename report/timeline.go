@@ -348,11 +348,15 @@ func (p *page) writeSteps(who string, names int, steps []raftdiag.Step) {
 }
 
 func (p *page) writeClocks(rows []raftdiag.ClockRow) {
+	// Nodes of one process have no offset to report.
+	rows = slices.DeleteFunc(slices.Clone(rows), func(r raftdiag.ClockRow) bool {
+		return r.Low != nil && r.High != nil && *r.Low == 0 && *r.High == 0
+	})
 	if len(rows) == 0 {
 		return
 	}
+
 	p.section("Clock offsets")
-	rows = slices.Clone(rows)
 	for _, r := range rows {
 		line := []span{styled(strong, "node "+r.To)}
 		low, high := toDuration(r.Low), toDuration(r.High)

@@ -35,6 +35,8 @@ const (
 // received at x, implies o(x) >= y-x. Between clock steps o is linear, and the lines that satisfy every bound give the
 // interval (Duda et al. 1987; Jezequel 1989). Coarse timestamps widen the bounds by their resolution.
 //
+// Nodes of one traced process have one clock, so nothing is estimated for them: Low and High are 0.
+//
 // A Clock is used for diagrams and latencies, never to order events.
 type Clock struct {
 	From, To raftdiag.NodeID
@@ -80,6 +82,10 @@ func (t *Timeline) Clock(from, to raftdiag.NodeID) *Clock {
 	defer clockMemories.Put(mem)
 	uppers, lowers, x0, d0 := t.offsetBounds(a, b, mem)
 	c.Pairs = len(uppers) + len(lowers)
+	if a.sharesClock(b) {
+		c.Grade, c.Low, c.High = accurate, new(time.Duration), new(time.Duration)
+		return c
+	}
 	if c.Pairs == 0 {
 		return c
 	}

@@ -300,6 +300,8 @@ type column struct {
 	forwards int
 	// tick is the timestamp resolution if every row was examined, and otherwise 0. See resolutionFinder.
 	tick int64
+
+	provenance
 }
 
 // appendRow appends a record and returns it.

@@ -56,6 +56,7 @@ const (
 	logsEnd
 	receiverContinues
 	receiverEnds
+	neverReceived
 	cameBefore
 	cameLate
 	noSender
@@ -99,13 +100,15 @@ func (v messageFate) explain(c Channel, l *Lane, lanes []*Lane) string {
 	case laterOthersShow:
 		return b + "'s log shows later messages from " + a + " but not this one"
 	case senderEnds:
-		return a + "'s log ends with it"
+		return a + "'s log ends soon after it"
 	case logsEnd:
 		return "the logs end before it could have arrived"
 	case receiverContinues:
 		return b + "'s log continues without showing it"
 	case receiverEnds:
 		return b + "'s log ends too soon"
+	case neverReceived:
+		return b + " never received it"
 	case cameBefore:
 		return "it was received before"
 	case cameLate:
@@ -135,6 +138,8 @@ type directedLink struct {
 	memory    [8]*Pairing
 	heard     int  // position in from of the first paired message from b, or -1
 	continues bool // to continues for the patience after its last message from a
+
+	tracesReceipts bool // to has every message that b received while it was traced
 }
 
 // pairLink pairs all messages from a to b.
@@ -178,6 +183,7 @@ func (t *Timeline) pairLink(a, b raftdiag.NodeID) *directedLink {
 	if r.from == nil || r.to == nil {
 		return r
 	}
+	r.tracesReceipts = r.to.traces("messages")
 	for _, c := range r.from.receives.channels {
 		if c.From != b || c.To != a {
 			continue
@@ -228,7 +234,7 @@ func (r *directedLink) noteArrivals(p *Pairing) {
 // message was delivered in either direction, or the log starts in a lower term, which this message would have ended.
 func (r *directedLink) receiverLogHadStarted(s int, rec *record) bool {
 	hadDelivered, hadHeard := r.first >= 0 && int(r.first) < s, r.heard >= 0 && r.heard < s
-	if hadDelivered || hadHeard {
+	if hadDelivered || hadHeard || r.tracesReceiverAt(rec.time) {
 		return true
 	}
 	term := rec.term()
@@ -295,6 +301,7 @@ func (r *directedLink) decideUnpairedFates(p *Pairing, sends []messageFate) {
 		ok    bool
 	}
 	handed := r.from.handed.has(mt)
+	overdueBefore := r.overdueBefore()
 	for k := len(p.Sends) - 1; k >= 0; k-- {
 		s := int(p.Sends[k])
 		rec := r.from.rec(s)
@@ -319,6 +326,7 @@ func (r *directedLink) decideUnpairedFates(p *Pairing, sends []messageFate) {
 			continue
 		}
 		isCoveredLater := later.ok && later.term == term && later.index >= index
+		isOverdue := rec.time != 0 && rec.time < overdueBefore && r.tracesReceiverAt(rec.time)
 		switch {
 		case handed && r.from.handOver(s, DefaultPatience) == No:
 			*v = messageFate{fate: notSent, reason: heldBackHere}
@@ -328,9 +336,9 @@ func (r *directedLink) decideUnpairedFates(p *Pairing, sends []messageFate) {
 			*v = messageFate{fate: undetermined, reason: noReceiverLog}
 		case accept && isCoveredLater:
 			*v = messageFate{fate: superseded, reason: coveredLater}
-		case r.to.Prints(In, mt) == 0:
+		case r.to.Prints(In, mt) == 0 && !r.tracesReceipts:
 			*v = messageFate{fate: undetermined, reason: receiverPrintsNone}
-		case p.Vague(k) && r.isBetweenArrivals(p, k, firstSure, lastSure):
+		case p.Vague(k) && (isOverdue || r.isBetweenArrivals(p, k, firstSure, lastSure)):
 			*v = messageFate{fate: lost, reason: fewerArrived, ambiguous: true}
 		case p.Vague(k):
 			*v = messageFate{fate: undetermined, reason: ambiguousHeader, ambiguous: true}
@@ -340,7 +348,9 @@ func (r *directedLink) decideUnpairedFates(p *Pairing, sends []messageFate) {
 			*v = messageFate{fate: lost, reason: laterOnesShow}
 		case int(r.newest[2]) > s:
 			*v = messageFate{fate: lost, reason: laterOthersShow}
-		case r.from.Rounds(s, r.from.hi) < DefaultPatience.Rounds && r.continues:
+		case isOverdue:
+			*v = messageFate{fate: lost, reason: neverReceived}
+		case r.from.Rounds(s, r.from.hi) < DefaultPatience.Rounds && r.continues && !r.from.sharesClock(r.to):
 			*v = messageFate{fate: undetermined, reason: senderEnds}
 		case r.from.Rounds(s, r.from.hi) < DefaultPatience.Rounds:
 			*v = messageFate{fate: inFlight, reason: logsEnd}
@@ -399,7 +409,8 @@ func (r *directedLink) findTransportError(p *Pairing, k int) int32 {
 	for _, f := range near {
 		e := r.from.Event(int(f))
 		switch {
-		case e.Has(raftdiag.HasType) && e.Type != sent.Type,
+		case e.Trace.Request != 0 && sent.Trace.Request != 0 && e.Trace.Request != sent.Trace.Request,
+			e.Has(raftdiag.HasType) && e.Type != sent.Type,
 			e.Has(raftdiag.HasIndex) && sent.Has(raftdiag.HasIndex) && e.Index != sent.Index,
 			e.Has(raftdiag.HasTerm) && sent.Has(raftdiag.HasTerm) && e.Term != sent.Term,
 			!e.Has(raftdiag.HasType) && f >= next:

@@ -292,6 +292,7 @@ func (t *Timelines) buildGroup(group string, from *columnPool) []*Timeline {
 				segments = slices.Concat(segments, common)
 			}
 			st.col = t.store.mergeSegments(segments, from)
+			st.col.provenance = t.store.findProvenance(st.col, segments)
 			if from == nil {
 				st.segments = nil
 			}

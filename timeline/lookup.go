@@ -249,6 +249,11 @@ func (l *Lane) Turn(i int) int {
 
 // Tracer returns the name of the tracer that wrote the lane, or the empty string.
 func (l *Lane) Tracer() string {
+	if l.col.tracer != nil {
+		return l.col.tracer.Name
+	}
+
+	// Lines without a group are copied into each group, and only their boot names the tracer.
 	boots := l.byKind[raftdiag.Booted]
 	for _, i := range boots[:min(len(boots), blockRows)] { // a library may log its own start first
 		if tracer := l.Event(int(i)).Trace.Tracer; tracer != nil {

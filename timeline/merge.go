@@ -56,7 +56,12 @@ func (s *Store) mergeSegments(segments []segment, from *columnPool) *column {
 			j++
 		}
 		col := oneSource(segments[i:j], from)
-		forwards += s.dedupe(col)
+		if s.isNumbered(col) {
+			s.dropRepeatedNumbers(col)
+			s.restoreNumberedOrder(col)
+		} else {
+			forwards += s.dedupe(col)
+		}
 		// Concatenate the files of a rotated log even if their timestamps overlap. A file is out of order only if it starts
 		// before both ends of its predecessor: if the clock was set back there, the predecessor ends early too.
 		next := source{feed: segments[i].feed, col: col, time: col.firstTime()}

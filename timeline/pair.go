@@ -84,11 +84,16 @@ func (t *Timeline) pairChannel(c Channel) *Pairing {
 	}
 	// Fast path: everything arrived, in order, with the same fields.
 	mask := raftdiag.Field(p.From.rec(int(p.Sends[0])).set&p.To.rec(int(p.Receives[0])).set) & headerFields
+	numbers := raftdiag.Field(0)
+	if p.hasRequestNumbers() {
+		numbers = byRequest
+	}
+	mask |= numbers
 	n := p.inOrder(mask)
 	if n == len(p.Sends) && n == len(p.Receives) {
 		return p
 	}
-	if all := p.commonFields(); all != mask {
+	if all := p.commonFields() | numbers; all != mask {
 		mask = all
 		n = p.inOrder(mask)
 	}
@@ -161,7 +166,10 @@ func (p *Pairing) inOrder(f raftdiag.Field) int {
 	n := 0
 	for ; n < len(p.Sends) && n < len(p.Receives); n++ {
 		s, r := p.From.rec(int(p.Sends[n])), p.To.rec(int(p.Receives[n]))
-		if !s.has(f) || !r.has(f) || !sameHeader(s, r, f) {
+		if !s.has(f&headerFields) || !r.has(f&headerFields) || !sameHeader(s, r, f) {
+			break
+		}
+		if f&byRequest != 0 && p.From.requestOf(s) != p.To.requestOf(r) {
 			break
 		}
 		p.ReceiveOf[n], p.SendOf[n] = int32(n), int32(n)
@@ -171,6 +179,9 @@ func (p *Pairing) inOrder(f raftdiag.Field) int {
 
 const headerFields = raftdiag.HasTerm | raftdiag.HasLogTerm | raftdiag.HasIndex | raftdiag.HasCommit | raftdiag.HasEntries |
 	raftdiag.HasEntryTerm | raftdiag.HasReject | raftdiag.HasHint | raftdiag.HasSnapshot
+
+// byRequest joins the header fields where a tracer has numbered the requests. It tells equal headers apart.
+const byRequest raftdiag.Field = 1 << 63
 
 // commonFields returns the header fields that every line on both sides has.
 func (p *Pairing) commonFields() raftdiag.Field {
@@ -378,6 +389,9 @@ func appendHeaderKeys(out []uint64, l *Lane, positions []int32, f raftdiag.Field
 		}
 		if f&raftdiag.HasReject != 0 && r.isReject() {
 			add(1)
+		}
+		if f&byRequest != 0 {
+			add(l.requestOf(r))
 		}
 		out = append(out, h)
 	}

@@ -12,7 +12,7 @@ import (
 func (p *Pairing) findFailedSends(a, b []uint64, mask raftdiag.Field) (failed []int) {
 	failures := slices.DeleteFunc(slices.Clone(p.From.failures[p.Channel.To]), func(i int32) bool {
 		r := p.From.rec(int(i))
-		return r.mtype != p.Channel.Type || r.isWide() || !r.has(mask)
+		return r.mtype != p.Channel.Type || r.isWide() || !r.has(mask&headerFields)
 	})
 	if len(failures) == 0 {
 		return nil

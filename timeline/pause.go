@@ -48,6 +48,11 @@ func (t *Timeline) Pause(l *Lane, p Patience) (Gap, bool) {
 		if o == l {
 			continue
 		}
+		// A paused node resumes with the messages that have queued up. One that was cut off from its leader was only idle.
+		if l.traces("messages") && !l.hearsLeaderSoonAfter(best.Last, ten) {
+			continue
+		}
+
 		var heard []int32
 		for c, positions := range o.receives.all() {
 			if c.From == l.Node {
@@ -70,6 +75,14 @@ func (t *Timeline) Pause(l *Lane, p Patience) (Gap, bool) {
 		}
 	}
 	return Gap{}, false
+}
+
+// hearsLeaderSoonAfter reports whether a message of a tenure's leader is among the first rows after position i.
+func (l *Lane) hearsLeaderSoonAfter(i int, ten *Tenure) bool {
+	return slices.ContainsFunc(l.positionsOf(raftdiag.Received, i+1, i+4*blockRows), func(k int32) bool {
+		r := l.rec(int(k))
+		return isLeaderMessage(r.mtype) && r.hasTerm(ten.Term)
+	})
 }
 
 // electionBeats is the usual election timeout, in heartbeats.

@@ -25,8 +25,9 @@ type scan struct {
 	silence  Gap     // the longest between two rows of one incarnation
 	group    groupLogging
 
-	emptyHandOvers int32    // lines that report an empty batch of messages
-	scratch        *scratch // backs the lists; nil once they are detached
+	hasLoggedMessages bool     // some message comes from a log, and not from a tracer
+	emptyHandOvers    int32    // lines that report an empty batch of messages
+	scratch           *scratch // backs the lists; nil once they are detached
 }
 
 // A laneLists holds the lists of a lane that grow with its rows.

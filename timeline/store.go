@@ -252,6 +252,9 @@ func (f *sourceFeed) add(e *raftdiag.Event) {
 	if e.Trace.Names != nil {
 		f.noteNames(*e.Trace.Names)
 	}
+	if e.Trace.Tracer != nil {
+		f.noteTracer(e)
+	}
 	if e.Config != nil {
 		f.noteMembers(e)
 	}

@@ -31,6 +31,9 @@ type strip struct {
 	parts   [][]byte // those in memory
 
 	first, peak uint32 // the lowest line number, and the highest that a lower one followed
+
+	tracer       *raftdiag.Tracer // the latest; nil in a log
+	hasTwoClocks bool             // see noteTracer
 }
 
 // holdsLaneOf reports whether the event belongs to the lane.

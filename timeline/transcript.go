@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"time"
 
 	"github.com/raftdiag/raftdiag"
 )
@@ -175,6 +176,13 @@ func (s *messageSequence) sortCausally(lanes []*Lane) {
 	for n := range lanes {
 		look(n)
 	}
+	// One process writes its lines in order, also while its simulated clock stands still.
+	precedes := func(a, b int) bool {
+		if now[a] != now[b] || !lanes[a].sharesClock(lanes[b]) {
+			return now[a] < now[b]
+		}
+		return lanes[a].rec(int(ends[a][next[a]].at)).line < lanes[b].rec(int(ends[b][next[b]].at)).line
+	}
 	for {
 		best, waiting, unsure := -1, -1, -1
 		for n := range lanes {
@@ -192,7 +200,7 @@ func (s *messageSequence) sortCausally(lanes []*Lane) {
 				}
 				continue
 			}
-			if best < 0 || now[n] < now[best] {
+			if best < 0 || precedes(n, best) {
 				best = n
 			}
 		}
@@ -320,8 +328,14 @@ func (m *tracedMessage) toPassage(lanes []*Lane, clocks map[nodePair]*Clock, tic
 	if !isPaired || p.Sent.Time == raftdiag.NoStamp || p.Received.Time == raftdiag.NoStamp {
 		return p
 	}
-	ticked := max(ticks[m.sender], ticks[m.receiver])
 	sent, received := int64(p.Sent.Time), int64(p.Received.Time)
+	if m.sender.sharesClock(m.receiver) {
+		if received >= sent { // otherwise the clock was set back in between
+			p.Low, p.High = new(time.Duration(received-sent)), new(time.Duration(received-sent))
+		}
+		return p
+	}
+	ticked := max(ticks[m.sender], ticks[m.receiver])
 	if c := clocks[nodePair{m.channel.From, m.channel.To}]; c != nil {
 		p.Low, p.High = c.latency(sent, sent, received, m.sent, m.received, true, ticked)
 	} else if c := clocks[nodePair{m.channel.To, m.channel.From}]; c != nil {

@@ -17,6 +17,9 @@ type walker struct {
 	acked raftdiag.Index // the highest index that a peer acknowledged in the tenure
 	then  int64          // the timestamp of the previous row in this incarnation
 
+	tracesRoles bool          // the lane states every change of role
+	stated      raftdiag.Role // the latest in this incarnation
+
 	// The last index according to the latest log row and the latest vote request.
 	rowLast, voteLast raftdiag.Index
 	rowKnown          bool
@@ -48,7 +51,7 @@ type resend struct{ index, entries uint64 }
 func (l *Lane) walk() {
 	from := scratches.Get().(*scratch)
 	from.reset()
-	w := walker{l: l, begin: l.lo, scratch: from}
+	w := walker{l: l, begin: l.lo, scratch: from, tracesRoles: l.traces("role")}
 	l.laneLists = from.lane
 	for i := l.lo; i < l.hi; i++ {
 		if w.inc+1 < len(l.Incarnations) && i >= l.Incarnations[w.inc+1].Begin {
@@ -71,11 +74,13 @@ func (l *Lane) walk() {
 		case raftdiag.Sent:
 			p := w.scanOf(w.channelOf(r))
 			l.printed[Out][r.mtype&31]++
+			l.hasLoggedMessages = l.hasLoggedMessages || !r.isExtended()
 			w.appendPosition(&p.sends, i)
 			w.visitSend(i, r, p)
 		case raftdiag.Received:
 			p := w.scanOf(w.channelOf(r))
 			l.printed[In][r.mtype&31]++
+			l.hasLoggedMessages = l.hasLoggedMessages || !r.isExtended()
 			w.appendPosition(&p.receives, i)
 			w.visitReceive(i, r, p)
 		default:
@@ -103,6 +108,9 @@ func (w *walker) visitWide(i int, r *record) {
 	e := w.l.store.wide.at(r.a)
 	switch e.Kind {
 	case raftdiag.Booted, raftdiag.ConfigChanged:
+		if tracer := e.Trace.Tracer; e.Kind == raftdiag.Booted && tracer != nil && slices.Contains(hookTracers, tracer.Name) {
+			w.stated = raftdiag.Follower // as every node of a library starts
+		}
 		if e.Config != nil {
 			w.l.configs = append(w.l.configs, int32(i))
 		}
@@ -152,7 +160,7 @@ func (w *walker) noteRestart(i int) {
 	w.endTenure(i, w.l.Incarnations[w.inc].Opened, Proof{w.l, i})
 	w.commit, w.last, w.applied, w.top, w.begin = 0, 0, 0, 0, i
 	w.rowKnown, w.voteTerm, w.then = false, 0, 0
-	w.role = RoleStep{}
+	w.role, w.stated = RoleStep{}, raftdiag.UnknownRole
 	w.forgetSends()
 }
 
@@ -192,7 +200,12 @@ func (w *walker) noteRound(sort, i int) {
 // noteTerm records that the node is at least in term t.
 func (w *walker) noteTerm(i int, t raftdiag.Term) {
 	if t > w.role.Term {
-		w.setRole(i, raftdiag.UnknownRole, t, 0)
+		// A follower that changes its term states no role, because it keeps the one that it has.
+		role := raftdiag.UnknownRole
+		if w.tracesRoles && w.stated == raftdiag.Follower {
+			role = raftdiag.Follower
+		}
+		w.setRole(i, role, t, 0)
 	}
 	w.l.lastTerm = max(w.l.lastTerm, t)
 }
@@ -259,8 +272,22 @@ func (w *walker) endTenure(i int, how string, by Proof) {
 	}
 }
 
-func (w *walker) hasLed(term raftdiag.Term) bool {
-	return len(w.l.tenures) > 0 && w.l.tenures[len(w.l.tenures)-1].Term == term
+// mayInfer reports whether a message may show that its sender has a role. A message can leave long after it was created,
+// from a queue or from a goroutine that outlives the role, so it never overrules a trace that states every role.
+func (w *walker) mayInfer(role raftdiag.Role) bool {
+	if !w.tracesRoles || w.stated == raftdiag.UnknownRole || w.stated == role {
+		return true
+	}
+
+	// hashicorp/raft has one state for both phases of an election.
+	return w.stated == raftdiag.Candidate && role == raftdiag.PreCandidate && w.l.Tracer() == "hashicorptrace"
+}
+
+// hasLedOnHashicorp reports whether the node has already led a term on hashicorp/raft, which replicates from goroutines that
+// outlive the leadership. That also holds in a trace with gaps.
+func (w *walker) hasLedOnHashicorp(term raftdiag.Term) bool {
+	n := len(w.l.tenures)
+	return n > 0 && w.l.tenures[n-1].Term == term && w.l.Tracer() == "hashicorptrace"
 }
 
 func (w *walker) visitSend(i int, r *record, c *channelScan) {
@@ -273,8 +300,7 @@ func (w *walker) visitSend(i int, r *record, c *channelScan) {
 		}
 		// A queued message of an older term may be logged after its sender stepped down.
 		isNewLeadership := w.role.Term < term || w.role.Term == term && w.role.Role != raftdiag.Leader
-		// hashicorp/raft replicates from goroutines that outlive the leadership, and its tracer logs every change of role.
-		if own && isNewLeadership && !(w.hasLed(term) && w.l.Tracer() == "hashicorptrace") {
+		if own && isNewLeadership && w.mayInfer(raftdiag.Leader) && !w.hasLedOnHashicorp(term) {
 			w.setRole(i, raftdiag.Leader, term, w.l.Node)
 		}
 		if r.has(raftdiag.HasCommit) {
@@ -297,21 +323,14 @@ func (w *walker) visitSend(i int, r *record, c *channelScan) {
 		}
 	case raftdiag.MsgVote:
 		hasCampaigned := term == w.role.Term && (w.role.Role == raftdiag.Candidate || w.role.Role == raftdiag.Leader)
-		if own && term >= w.role.Term && !hasCampaigned {
+		if own && term >= w.role.Term && !hasCampaigned && w.mayInfer(raftdiag.Candidate) {
 			w.setRole(i, raftdiag.Candidate, term, 0)
 		}
 		if own && r.has(raftdiag.HasIndex) {
 			w.voteLast, w.voteTerm = raftdiag.Index(r.b), term
 		}
 	case raftdiag.MsgPreVote:
-		if c.known && w.role.Role == raftdiag.PreCandidate {
-			w.noteRound(electionRound, i)
-			w.forgetPreVotes()
-		}
-		if w.role.Role != raftdiag.PreCandidate {
-			w.setRole(i, raftdiag.PreCandidate, w.role.Term, 0)
-		}
-		c.newest, c.known = resend{}, true
+		w.visitPreVote(i, term, c)
 	case raftdiag.MsgAppResp:
 		w.l.rejected[Out] = w.l.rejected[Out] || r.isReject()
 		if own {
@@ -328,6 +347,31 @@ func (w *walker) visitSend(i int, r *record, c *channelScan) {
 			w.noteTerm(i, term)
 		}
 	}
+}
+
+// visitPreVote notes a pre-vote request for a term. The second one to any peer begins a campaign.
+func (w *walker) visitPreVote(i int, term raftdiag.Term, c *channelScan) {
+	// A library asks for the next term, so a request for the current one belongs to an election that is past its pre-vote.
+	isLate := w.stated == raftdiag.Leader || w.stated == raftdiag.Candidate && term <= w.role.Term && w.l.Tracer() != "overlay"
+	if w.tracesRoles && isLate {
+		return
+	}
+
+	// A hand-written Raft may ask for pre-votes without leaving the role of follower.
+	mayInfer := w.mayInfer(raftdiag.PreCandidate)
+	if c.known && w.role.Role == raftdiag.PreCandidate || !mayInfer && w.l.Tracer() == "overlay" && (c.known || !w.hasPreVotes()) {
+		w.noteRound(electionRound, i)
+		w.forgetPreVotes()
+	}
+	if mayInfer && w.role.Role != raftdiag.PreCandidate {
+		w.setRole(i, raftdiag.PreCandidate, w.role.Term, 0)
+	}
+	c.newest, c.known = resend{}, true
+}
+
+// hasPreVotes reports whether a pre-vote request was sent in the current campaign.
+func (w *walker) hasPreVotes() bool {
+	return slices.ContainsFunc(w.scans, func(c channelScan) bool { return c.Type == raftdiag.MsgPreVote && c.known })
 }
 
 // noteHeartbeat notes a heartbeat to a peer. The second one to any peer begins a round.
@@ -481,7 +525,7 @@ func (w *walker) visitRow(i int, r *record) {
 			term = raftdiag.Term(r.a)
 		}
 		if r.has(raftdiag.HasRole) {
-			role = r.role()
+			role, w.stated = r.role(), r.role()
 		} else if term != w.role.Term {
 			role = raftdiag.UnknownRole
 		}

@@ -99,6 +99,7 @@ type Call struct {
 	IsPolling bool // the goroutine still asks for work
 
 	written       raftdiag.Stamp // after Time if it is late
+	number        uint64         // of its line within its process
 	isLate        bool           // the program got its result before the line was written
 	pid, instance uint64
 	node          raftdiag.NodeID

@@ -64,6 +64,8 @@ type converter struct {
 	writes  []*Call // asynchronous Readys that are not yet stored
 	unsent  Recent[access, []Message]
 	event   raftdiag.Event
+	seq     uint64 // of the last event, also if it was muted
+	isNamed bool   // an event has named the tracer
 	hashicorpState
 }
 
@@ -78,11 +80,33 @@ const (
 )
 
 func (v *converter) emit(kind raftdiag.Kind, set raftdiag.Field, e event) {
-	if c := v.call; !v.isMuted {
-		e.Kind, e.Set, e.Pos, e.Time, e.Node, e.Group = kind, set, c.Pos, c.Time, c.Instance.ID, c.Instance.Cluster.Name
-		v.event = e
-		c.process.emit(&v.event)
+	v.seq++
+	if v.isMuted {
+		return
 	}
+
+	c := v.call
+	e.Kind, e.Set = kind, set
+	e.Pos, e.Time = c.Pos, c.Time
+	e.Node, e.Group = c.Instance.ID, c.Instance.Cluster.Name
+	e.Trace.Seq = v.seq
+
+	// The first event is the boot, unless that is muted, has failed or is missing.
+	if !v.isNamed {
+		e.Trace.Tracer = c.Instance.tracer()
+		v.isNamed = true
+	}
+
+	v.event = e
+	c.process.emit(&v.event)
+}
+
+// tracer describes the events of n. Those of hashicorp/raft are the ones that its adapter would write.
+func (n *Instance) tracer() *raftdiag.Tracer {
+	if n.IsHashicorp() {
+		return &raftdiag.Tracer{Name: "hashicorptrace", Process: n.process.number}
+	}
+	return &raftdiag.Tracer{Name: TracerName, Process: n.process.number}
 }
 
 func (v *converter) emitMessage(kind raftdiag.Kind, m *Message) {
@@ -112,7 +136,7 @@ func (v *converter) convert() {
 		v.convertCreation()
 	case Drop:
 		// Nodes that are dropped together are a shutdown of the test, and the drop of a replaced one follows its successor's boot.
-		if isReplaced := c.Time > c.Instance.End; c.IsOutlived && !isReplaced && !c.IsPanicking {
+		if isReplaced := c.Instance.ended.isBefore(c.moment()); c.IsOutlived && !isReplaced && !c.IsPanicking {
 			v.emit(raftdiag.Stopped, 0, event{})
 		}
 	case Step:
@@ -158,7 +182,7 @@ func (v *converter) convertCreation() {
 		v.state = *s
 		v.emit(raftdiag.Booted, hardFields|raftdiag.HasApplied|raftdiag.HasFirst|raftdiag.HasLast|raftdiag.HasConfig,
 			event{Message: header{Term: s.Term, Commit: s.Commit}, Vote: s.Vote, Applied: s.Applied, First: c.First, Last: c.Boot.Last,
-				Config: c.Conf.Config(), Trace: raftdiag.EventTrace{Tracer: &raftdiag.Tracer{Name: TracerName}}})
+				Config: c.Conf.Config()})
 	} else if c.Error != "" {
 		v.emit(raftdiag.Misconfigured, raftdiag.HasText, event{Text: c.Error})
 	}

@@ -121,12 +121,9 @@ func (known requesters) resolve(c *Call) {
 	m.Key = t.hash
 }
 
-// noteHashicorp adds to the census what identifies an instance of hashicorp/raft, and the end of its test.
+// noteHashicorp adds to the census the last work of an instance of hashicorp/raft, and the end of its test.
 func (n *Instance) noteHashicorp(c *Call) {
 	switch {
-	case c.Op == Send:
-		n.peers[c.Message.To] = true
-		n.created.Put(c.Message.Key, true)
 	case c.isTeardown:
 		n.teardown = c.Time
 	case c.Op == Start, len(c.Entries) > 0 && c.Entries[len(c.Entries)-1].Data != 0:
@@ -138,8 +135,8 @@ func (n *Instance) noteHashicorp(c *Call) {
 // form a cluster, and each would look healthy alone.
 func (s *census) joinLoneServers() {
 	lone := filter(s.instances, func(n *Instance) bool {
-		hasPeer := slices.ContainsFunc(n.Cluster.Instances, func(o *Instance) bool { return o.ID != n.ID || len(o.peers) > 1 })
-		return n.IsHashicorp() && !hasPeer && n.process.hasOneID()
+		isPeer := func(o *Instance) bool { return o.ID != n.ID || len(o.peers) > 1 }
+		return n.IsHashicorp() && !n.process.hasManyIDs && !slices.ContainsFunc(n.Cluster.Instances, isPeer)
 	})
 	for i, n := range lone {
 		if k := slices.IndexFunc(lone[:i], func(o *Instance) bool { return o.ID != n.ID && o.Program == n.Program && o.Overlaps(n) }); k >= 0 {

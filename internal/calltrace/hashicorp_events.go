@@ -50,7 +50,7 @@ func (v *converter) convertStart() {
 		v.emit(raftdiag.Misconfigured, raftdiag.HasText, event{Text: strings.TrimSuffix("NewRaft failed: "+c.Error, ": "), Trace: trace})
 		return
 	}
-	v.hasStarted, v.members, s.Applied, trace.Tracer = true, c, c.Index, &raftdiag.Tracer{Name: "hashicorptrace"}
+	v.hasStarted, v.members, s.Applied = true, c, c.Index
 	v.emit(raftdiag.Booted, raftdiag.HasTerm|raftdiag.HasLast|raftdiag.HasApplied,
 		event{Message: header{Term: s.Term}, Last: max(s.Last, c.Index), Applied: c.Index, Trace: trace})
 	if s.Role == raftdiag.Leader { // Config.StartAsLeader

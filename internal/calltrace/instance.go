@@ -21,6 +21,9 @@ type Instance struct {
 	Previous, Next *Instance      // with its ID in its cluster; may be nil
 	TakesMessages  bool           // it moves messages out of a Ready, so where it only borrows them it may not send them
 
+	started, used, ended moment // as Start, LastUse and End
+
+	number             int // how many instances the trace had created before
 	process            *process
 	core               *Cluster // its cluster by unambiguous messages alone
 	rank               int      // how many instances with its ID its test had created before
@@ -44,14 +47,6 @@ const (
 // IsProvenPeer reports whether messages that no other instance could have sent connect n and o.
 func (n *Instance) IsProvenPeer(o *Instance) bool { return n.core == o.core }
 
-// Overlaps reports whether both existed at the same time.
-func (n *Instance) Overlaps(o *Instance) bool { return n.Start <= o.End && o.Start <= n.End }
-
-// precedes reports whether o can be the restart of n. An assignment drops the old value after it has created the new one.
-func (n *Instance) precedes(o *Instance) bool {
-	return n.End < o.Start || n.hasReadys && n.LastUse < o.Start
-}
-
 func (n *Instance) isOfOtherTest(o *Instance) bool {
 	return n.Test != "" && o.Test != "" && n.Test != o.Test
 }
@@ -68,7 +63,27 @@ type census struct {
 	testOf    TestOf
 	instances []*Instance
 	byID      map[raftdiag.NodeID][]*Instance
+	byRank    map[rankedID][]*Instance
+	ranks     map[testedID]int            // the next
+	creators  Recent[uint64, []*Instance] // by Message.Key; see noteCreated
 	links     []*link
+}
+
+// A testedID is an ID within one test of one process.
+type testedID struct {
+	id      raftdiag.NodeID
+	process *process
+	test    string
+}
+
+func newCensus(testOf TestOf) *census {
+	return &census{
+		testOf:   testOf,
+		byID:     map[raftdiag.NodeID][]*Instance{},
+		byRank:   map[rankedID][]*Instance{},
+		ranks:    map[testedID]int{},
+		creators: Recent[uint64, []*Instance]{Size: mostIndexed},
+	}
 }
 
 func (s *census) add(c *Call) {
@@ -80,13 +95,22 @@ func (s *census) add(c *Call) {
 		n = s.newInstance(c)
 	}
 	n.noteHashicorp(c)
-	if n.calls++; c.Op == Drop {
-		n.End = c.Time
-		return
-	} else if c.Op == Overdue {
+	n.calls++
+
+	if c.Op == Drop {
+		n.ended, n.End = c.moment(), c.Time
 		return
 	}
+	if c.Op == Overdue {
+		return
+	}
+
+	// A late line is read before those that were written ahead of it.
 	n.LastUse = c.written
+	if n.used.isBefore(c.moment()) {
+		n.used = c.moment()
+	}
+
 	switch c.Op {
 	case Tick:
 		n.ticks++
@@ -98,6 +122,8 @@ func (s *census) add(c *Call) {
 		n.reportsApplied = true
 	case Take:
 		n.TakesMessages = n.TakesMessages || c.Part == Messages || c.Part == PersistedMessages
+	case Send:
+		s.noteCreated(n, c.Message)
 	case Step:
 		s.narrowSenders(n, c.Message)
 	}
@@ -108,8 +134,7 @@ func (s *census) add(c *Call) {
 		}
 	}
 	for _, m := range slices.Concat(c.Messages, c.PersistedMessages) {
-		n.peers[m.To] = true
-		n.created.Put(m.Key, true)
+		s.noteCreated(n, &m)
 	}
 	if c.Snapshot != nil {
 		n.noteWritten(c.Snapshot.Index, c.Snapshot.Term)
@@ -124,24 +149,45 @@ func (n *Instance) noteWritten(i raftdiag.Index, t raftdiag.Term) {
 }
 
 func (s *census) newInstance(c *Call) *Instance {
-	n := &Instance{ID: c.node, Start: c.Time, process: c.process, peers: map[raftdiag.NodeID]bool{},
-		written: map[raftdiag.Term][2]raftdiag.Index{}, created: Recent[uint64, bool]{Size: mostCreated}, senders: map[raftdiag.NodeID]*link{}}
-	if c.Op == New {
-		if n.Creation, n.Boot, c.Instance = c, *c.Boot, n; c.State == nil {
-			n.End = c.Time
-		}
-	}
-	if n.ElectionTick = cmp.Or(n.ElectionTick, usualElectionTick); n.Test == "" {
-		n.Test = s.testOf(int(c.pid), int(c.instance), n.Thread)
-	}
-	for _, o := range slices.Backward(s.byID[n.ID]) {
-		if o.process == n.process && o.Test == n.Test {
-			n.rank = o.rank + 1
-			break
-		}
+	p := c.process
+	n := &Instance{
+		ID:      c.node,
+		Start:   c.Time,
+		started: c.moment(),
+		used:    c.moment(),
+		number:  len(s.instances),
+		process: p,
+		peers:   map[raftdiag.NodeID]bool{},
+		written: map[raftdiag.Term][2]raftdiag.Index{},
+		created: Recent[uint64, bool]{Size: mostCreated},
+		senders: map[raftdiag.NodeID]*link{},
 	}
 	n.Cluster = &Cluster{Instances: []*Instance{n}}
-	c.process.instances[c.instance], s.instances, s.byID[n.ID] = n, append(s.instances, n), append(s.byID[n.ID], n)
+
+	if c.Op == New {
+		c.Instance = n
+		n.Creation, n.Boot = c, *c.Boot
+		if c.State == nil { // the creation failed
+			n.endAt(c.moment())
+		}
+	}
+	n.ElectionTick = cmp.Or(n.ElectionTick, usualElectionTick)
+	if n.Test == "" {
+		n.Test = s.testOf(int(c.pid), int(c.instance), n.Thread)
+	}
+
+	tested := testedID{n.ID, p, n.Test}
+	n.rank = s.ranks[tested]
+	s.ranks[tested]++
+
+	p.instances[c.instance] = n
+	p.firstID = cmp.Or(p.firstID, n.ID)
+	p.hasManyIDs = p.hasManyIDs || n.ID != p.firstID
+
+	ranked := rankedID{n.ID, n.rank}
+	s.instances = append(s.instances, n)
+	s.byID[n.ID] = append(s.byID[n.ID], n)
+	s.byRank[ranked] = append(s.byRank[ranked], n)
 	return n
 }
 
@@ -170,13 +216,17 @@ func (s *census) narrowSenders(n *Instance, m *Message) {
 	isSender := func(o *Instance) bool { return o.created.Get(m.Key) && !o.isOfOtherTest(n) }
 	l := n.senders[m.From]
 	if l == nil || !slices.ContainsFunc(l.candidates, isSender) {
-		if !slices.ContainsFunc(s.byID[m.From], isSender) || len(s.links) > mostLinks*len(s.instances) {
+		senders := filter(s.findCreators(m, n), isSender)
+		if senders == nil || len(s.links) > mostLinks*len(s.instances) {
 			return
 		}
-		l = &link{to: n, candidates: slices.Clone(s.byID[m.From])}
-		n.senders[m.From], s.links = l, append(s.links, l)
+		l = &link{to: n, candidates: senders}
+		n.senders[m.From] = l
+		s.links = append(s.links, l)
 	}
-	if l.messages++; slices.ContainsFunc(l.candidates, func(o *Instance) bool { return !isSender(o) }) {
+
+	l.messages++
+	if slices.ContainsFunc(l.candidates, func(o *Instance) bool { return !isSender(o) }) {
 		l.candidates = filter(l.candidates, isSender)
 	}
 }

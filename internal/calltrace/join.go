@@ -23,19 +23,26 @@ type Cluster struct {
 	IsAmongTests bool // it belongs to a test, and the trace has others
 	Gap          *Gap // nil if its later calls are complete
 
+	// IsRestartedEmpty is set if all its servers were replaced by processes without their logs. That may be a new cluster.
+	IsRestartedEmpty bool
+	// IsFinished is set if its test went on to create another cluster, and did not use this one again.
+	IsFinished bool
+
 	Teardown raftdiag.Stamp // when its test, having ended, began to shut it down; 0 if unknown
 }
 
 // Join finds the clusters, by the strongest evidence first.
 func (t *Trace) Join(testOf TestOf) {
 	t.sortProcesses()
-	s := &census{testOf: testOf, byID: map[raftdiag.NodeID][]*Instance{}}
+	s := newCensus(testOf)
 	for c := range t.merged {
 		s.add(c)
 	}
 	for _, n := range s.instances {
-		n.End, n.created = cmp.Or(n.End, n.process.end), Recent[uint64, bool]{}
+		n.endAt(n.process.exit())
+		n.created = Recent[uint64, bool]{}
 	}
+
 	s.joinByMessages()
 	for _, n := range s.instances {
 		s.joinByLog(n)
@@ -44,6 +51,8 @@ func (t *Trace) Join(testOf TestOf) {
 		s.joinByPeerIDs(n)
 	}
 	s.joinLoneServers()
+	s.joinRestartedServers()
+
 	for _, n := range s.instances {
 		if n.Cluster.Calls == 0 {
 			n.Cluster.complete()
@@ -68,7 +77,7 @@ func (t *Trace) recount() {
 
 func (s *census) joinByMessages() {
 	for _, l := range s.links { // an earlier cluster with the same IDs has created the same messages
-		l.candidates = preferOwnProcess(l.to, filter(l.candidates, func(o *Instance) bool { return o.LastUse >= l.to.Start }))
+		l.candidates = preferOwnProcess(l.to, filter(l.candidates, func(o *Instance) bool { return !o.used.isBefore(l.to.started) }))
 	}
 	slices.SortStableFunc(s.links, func(a, b *link) int { return cmp.Or(len(a.candidates)-len(b.candidates), b.messages-a.messages) })
 	for _, l := range s.links {
@@ -90,38 +99,37 @@ func (s *census) joinByLog(n *Instance) {
 		return
 	}
 	hasFailed := n.Creation != nil && n.Creation.State == nil // it shows no log
-	joinNearest(n, preferOwnProcess(n, filter(s.byID[n.ID], func(o *Instance) bool {
+	writers := filter(s.findCandidates(n.ID, n), func(o *Instance) bool {
 		written, ok := o.written[n.LastTerm]
 		hasWritten := ok && written[0] <= n.Last && n.Last <= written[1]
 		return (hasWritten || hasFailed) && o.precedes(n) && !o.isOfOtherTest(n)
-	})))
+	})
+
+	// In a crowd, the real predecessor may be one that was not compared.
+	if added := joinNearest(n, preferOwnProcess(n, writers)); added != nil && s.isCrowded(n.ID) {
+		n.Cluster.IsGuessed = true
+	}
 }
 
 // joinByPeerIDs joins n to the instances that it names. That covers a transport that delivers nothing.
 func (s *census) joinByPeerIDs(n *Instance) {
 	for _, id := range slices.Sorted(maps.Keys(n.peers)) {
-		candidates := filter(s.byID[id], func(o *Instance) bool {
+		candidates := filter(s.findCandidates(id, n), func(o *Instance) bool {
 			// A process with several IDs runs a whole cluster, as a test does. Only single servers have their peers elsewhere.
-			isNear := o.process == n.process || o.process.hasOneID() && n.process.hasOneID()
+			isNear := o.process == n.process || !o.process.hasManyIDs && !n.process.hasManyIDs
 			return isNear && o.Overlaps(n) && !o.isOfOtherTest(n)
 		})
 		before := n.Cluster.Instances
-		if added := joinNearest(n, preferOwnProcess(n, candidates)); slices.ContainsFunc(added, func(o *Instance) bool {
-			return slices.ContainsFunc(before, func(p *Instance) bool { return p.ID == o.ID })
-		}) {
-			n.Cluster.IsGuessed = true // an ID alone does not tell a restart from a new cluster
-		}
-	}
-}
+		added := joinNearest(n, preferOwnProcess(n, candidates))
 
-func (p *process) hasOneID() bool {
-	var id raftdiag.NodeID
-	for _, n := range p.instances {
-		if id = cmp.Or(id, n.ID); id != n.ID {
-			return false
+		// An ID alone does not tell a restart from a new cluster, or one instance of a crowd from the others.
+		isRestart := slices.ContainsFunc(added, func(o *Instance) bool {
+			return slices.ContainsFunc(before, func(p *Instance) bool { return p.ID == o.ID })
+		})
+		if isRestart || added != nil && s.isCrowded(id) && len(candidates) > 1 {
+			n.Cluster.IsGuessed = true
 		}
 	}
-	return true
 }
 
 func preferOwnProcess(n *Instance, candidates []*Instance) []*Instance {
@@ -143,10 +151,12 @@ func joinNearest(n *Instance, candidates []*Instance) (added []*Instance) {
 		return nil
 	}
 	other := slices.MinFunc(fitting, func(a, b *Instance) int {
-		return cmp.Or(distance(a.rank, n.rank)-distance(b.rank, n.rank), cmp.Compare(distance(a.Start, n.Start), distance(b.Start, n.Start)))
+		return cmp.Or(distance(a.rank, n.rank)-distance(b.rank, n.rank), cmp.Compare(distance(a.Start, n.Start), distance(b.Start, n.Start)),
+			distance(a.number, n.number)-distance(b.number, n.number))
 	}).Cluster
 	isRival := func(o *Instance) bool { return o.Cluster != other && (o.Cluster.IsGuessed || own.fits(o.Cluster)) }
 	own.IsGuessed = own.IsGuessed || other.IsGuessed || slices.ContainsFunc(candidates, isRival)
+	own.IsRestartedEmpty = own.IsRestartedEmpty || other.IsRestartedEmpty
 	for _, o := range other.Instances {
 		o.Cluster, own.Instances = own, append(own.Instances, o)
 	}
@@ -170,12 +180,13 @@ func (c *Cluster) fits(o *Cluster) bool {
 
 // complete derives the fields of a cluster from its instances.
 func (c *Cluster) complete() {
-	slices.SortStableFunc(c.Instances, func(a, b *Instance) int { return cmp.Compare(a.Start, b.Start) })
+	slices.SortFunc(c.Instances, compareCreation)
 	c.Teardown = c.findTeardown()
 	latest := map[raftdiag.NodeID]*Instance{}
 	for _, n := range c.Instances {
 		if old := latest[n.ID]; old != nil {
-			n.Previous, old.Next, old.End = old, n, min(old.End, n.Start)
+			n.Previous, old.Next = old, n
+			old.endAt(n.started)
 		}
 		latest[n.ID] = n
 		c.Library, c.Program, c.Test = cmp.Or(c.Library, n.Library), cmp.Or(c.Program, n.Program), cmp.Or(c.Test, n.Test)
@@ -192,6 +203,9 @@ func (t *Trace) nameClusters() {
 	for _, c := range t.Clusters {
 		key := [2]string{c.Program, c.Test}
 		byTest[c.Test], siblings[key] = append(byTest[c.Test], c), append(siblings[key], c)
+	}
+	for _, clusters := range siblings {
+		markFinished(clusters)
 	}
 	for test, clusters := range byTest {
 		for i, c := range clusters {

@@ -33,10 +33,13 @@ type siteKey struct {
 type process struct {
 	source     string
 	emit       func(*raftdiag.Event) // takes the ordinary events of the source
+	number     int                   // from 1, in the order of the starts
 	pid, seq   uint64
 	start, end raftdiag.Stamp
 	isHeadless bool
 	hasLate    bool
+	hasManyIDs bool            // it runs nodes with different IDs, as a test does
+	firstID    raftdiag.NodeID // of its first instance
 	cut        *Gap
 	chunks     []chunk
 	tail       []byte // not yet in a chunk
@@ -119,6 +122,9 @@ func (t *Trace) sortProcesses() {
 		return cmp.Or(cmp.Compare(a.start, b.start), cmp.Compare(a.pid, b.pid), cmp.Compare(b.seq, a.seq), cmp.Compare(a.source, b.source))
 	})
 	t.processes = slices.CompactFunc(t.processes, func(a, b *process) bool { return a.start == b.start && a.pid == b.pid })
+	for i, p := range t.processes {
+		p.number = i + 1
+	}
 }
 
 // A cursor reads the calls of one process.
@@ -128,6 +134,7 @@ type cursor struct {
 	data  []byte
 	call  *Call
 	ahead []*Call // read, and after call
+	lines uint64  // read so far
 }
 
 func (r *cursor) number() uint64 {
@@ -186,7 +193,9 @@ func (r *cursor) read(t *Trace) *Call {
 		r.data, r.rest = nil, nil
 		return nil
 	}
-	r.data, c.written = r.data[size:], c.Time
+	r.data = r.data[size:]
+	r.lines++
+	c.written, c.number = c.Time, r.lines
 	return c
 }
 

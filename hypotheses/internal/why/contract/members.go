@@ -141,7 +141,14 @@ func (n *node) checkVoters() {
 	isAlone := func(o *calltrace.Instance) bool {
 		return slices.Equal(o.Conf.Members(), []nodeID{o.ID}) && len(o.Cluster.Instances) == 1
 	}
-	missing, twins := slices.Clone(n.conf.Voters), ""
+	missing := slices.DeleteFunc(slices.Clone(n.conf.Voters), func(id nodeID) bool {
+		return slices.ContainsFunc(n.cluster.nodes, func(p *node) bool { return p.ID == id })
+	})
+	if len(missing) == 0 && !isAlone(n.Instance) {
+		return
+	}
+
+	twins := ""
 	for _, c := range n.cluster.Siblings {
 		for _, o := range c.Instances {
 			missing = slices.DeleteFunc(missing, func(id nodeID) bool { return id == o.ID })
