@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"io"
 	"regexp"
+	"slices"
 	"strings"
 	"unsafe"
 
@@ -101,6 +102,9 @@ func jsonOf(s []byte) *document {
 			if depth == 0 && (unit[0] == '[' || wrapsRecords(unit)) {
 				return io.EOF
 			}
+			if isTraceRecord(unit) {
+				return errFound
+			}
 			for _, r := range recordsOf(unit) {
 				if found++; found >= 1 && isLogRecord(r) {
 					return errFound
@@ -168,11 +172,9 @@ func wrapsRecords(unit []byte) bool {
 			if inner[0] != '{' && inner[0] != '[' {
 				return nil
 			}
-			for _, r := range recordsOf(inner) {
-				if isLogRecord(r) {
-					many = true
-					return io.EOF
-				}
+			if isTraceRecord(inner) || slices.ContainsFunc(recordsOf(inner), isLogRecord) {
+				many = true
+				return io.EOF
 			}
 			return nil
 		})
@@ -306,6 +308,9 @@ func (d *Desk) readDocument(s *logWriter, doc *document, r *bufio.Reader) (form 
 		if unit[0] == '{' && !gjson.Valid(text) { // the parser repairs it or counts it as garbled
 			s.records++
 			return s.writeLine(bytes.Join(bytes.Fields(unit), []byte{' '}), line+above, false)
+		}
+		if isTraceRecord(unit) {
+			return s.writeTraceRecord(unit, line+above)
 		}
 		lines := &lineCounter{text: text, line: line + above}
 		for _, cells := range recordsOf(unit) {

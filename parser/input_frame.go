@@ -39,3 +39,52 @@ func trimFrame(s []byte) []byte {
 	}
 	return bytes.TrimRight(s, " \n")
 }
+
+// escape begins the control sequences of a terminal.
+const escape = 0x1b
+
+// trimCursorMoves strips what a terminal recording has before a line: carriage returns, and sequences that erase the line or
+// move the cursor. Colours that follow the last of them stay.
+func trimCursorMoves(s []byte) []byte {
+	start := 0
+	for i := 0; i < len(s); {
+		if s[i] == '\r' {
+			i++
+			start = i
+			continue
+		}
+		if !ascii.HasPrefix(s[i:], "\x1b[") {
+			break
+		}
+
+		// A sequence has parameters, and ends with a letter.
+		end := i + 2
+		for end < len(s) && s[end] < '@' {
+			end++
+		}
+		if end == len(s) {
+			break
+		}
+		i = end + 1
+		if s[end] != 'm' {
+			start = i
+		}
+	}
+	return s[start:]
+}
+
+// trimErased strips a status line that a terminal has erased to print a log line in its place, as docker compose does.
+func trimErased(s []byte) []byte {
+	if bytes.IndexByte(s, '\r') < 0 {
+		return s
+	}
+
+	at := max(bytes.LastIndex(s, []byte("\r\x1b[2K")), bytes.LastIndex(s, []byte("\r\x1b[K")), bytes.LastIndex(s, []byte("\x1b[2K\r")))
+	if at < 0 {
+		return s
+	}
+	if rest := trimCursorMoves(s[at:]); len(rest) > 0 {
+		return rest
+	}
+	return s
+}

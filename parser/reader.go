@@ -87,6 +87,9 @@ func (p *reader) trimLine(s []byte) []byte {
 	for n := len(s); n > 0 && isPadding(s[n-1]); n-- {
 		s = s[:n-1]
 	}
+	if len(s) > 0 && (s[0] == '\r' || s[0] == escape) {
+		s = trimCursorMoves(s)
+	}
 	mayHaveFrame := len(s) > 0 && (frameEnds[s[len(s)-1]] || s[0] == '>')
 	if mayHaveFrame && p.custom == nil {
 		s = trimFrame(s)
@@ -129,6 +132,7 @@ func (p *reader) readAndGuess(s []byte, it *item.Item) verdict {
 // readAnyLine is the general path for a trimmed line that readMessageLine rejected.
 func (p *reader) readAnyLine(s []byte, it *item.Item) item.Outcome {
 	p.envelopes.Walked = nil
+	s = trimErased(s)
 	if len(s) < 8 {
 		if len(s) > 0 && (s[len(s)-1] == ']' || s[len(s)-1] == '-') {
 			return p.messages.ReadShortPart(s, it)

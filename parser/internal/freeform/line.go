@@ -68,9 +68,7 @@ func (l *Line) Read(s []byte, level raftdiag.Level, e *raftdiag.Event) (row int,
 	l.findFields()
 	l.self, l.afterSelf = l.findSelf()
 	if l.self == 0 {
-		if v := &l.values[selfKey]; v.isExplicit() && !v.isNested && v.isNum {
-			l.self = NodeID(v.num)
-		}
+		l.self = l.findSelfField()
 	}
 	if v := &l.values[groupKey]; v.isExplicit() {
 		e.Group = string(l.groupNameAt(v.token))

@@ -125,6 +125,23 @@ func (l *Line) findSelf() (n raftdiag.NodeID, after int) {
 	return 0, 0
 }
 
+// findSelfField returns the node that a field names as the logging one, as in id=2, id=n2 or node_id=node-2, or 0.
+func (l *Line) findSelfField() raftdiag.NodeID {
+	v := &l.values[selfKey]
+	if !v.isExplicit() || v.isNested {
+		return 0
+	}
+	if v.isNum {
+		return NodeID(v.num)
+	}
+
+	// Without a noun for a node, the value may be the ID of a request, such as req17.
+	if !NodeNouns[l.firstSubword(v.token)] {
+		return 0
+	}
+	return l.nodeOf(v)
+}
+
 // isTopic reports whether token i is a short upper-case tag before a node, as in "VOTE S2".
 func (l *Line) isTopic(i int) bool {
 	if l.kind(i) != 'w' || l.kind(i+1) != 'w' {
