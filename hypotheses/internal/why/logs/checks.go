@@ -164,6 +164,8 @@ var (
 		Doc: "A follower's next index repeatedly falls back to the same value."}
 	rejectBelowMatch = &messageCheck{Name: "reject-below-match", Run: eachFollower((*input).findRejectBelowMatch), Fallback: true,
 		Doc: "A follower's last response rejects an entry at or below its match index."}
+	voterlessNode = &messageCheck{Name: "voterless-node", Run: eachLane((*input).findVoterlessNode), Fallback: true,
+		Doc: "A node reports that its configuration has no voters, and then stays idle."}
 	tooLittleRead = &messageCheck{Name: "too-little-read", Run: (*input).findTooLittleRead, Fallback: true,
 		Doc: "Logs are parsed heuristically, and nothing in them shows a commit."}
 )

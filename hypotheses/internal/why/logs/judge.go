@@ -87,6 +87,7 @@ var gateSteps = []gateStep{
 	run(unservedClients, unlessWritesWereBlocked, unlessStateIsImpossible),
 	run(finalPanic, unlessNodeIsNamed),
 	byNode(run(appliedAgain), run(oscillatingNext), run(rejectBelowMatch)),
+	run(voterlessNode),
 	run(tooLittleRead),
 	{edit: dropFinalShutdown},
 	{edit: joinStalls},
