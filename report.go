@@ -627,11 +627,12 @@ const (
 // IsFinished reports whether the run has ended, so that its output is complete.
 func (o TestOutcome) IsFinished() bool { return o == TestPassed || o == TestFailed }
 
-// A TestRun is one run of a Go test. The zero value means that the logs do not come from a test.
+// A TestRun is one run of a Go or Rust test. The zero value means that the logs do not come from a test.
 type TestRun struct {
 	Outcome TestOutcome `json:"outcome"`
 	Package string      `json:"package,omitempty"`
 	Name    string      `json:"name,omitempty"` // TestA or TestA/case; empty if unknown
+	IsRust  bool        `json:"rust,omitempty"` // Package is then the crate name of a cargo target, or nextest's ID for that
 
 	// These are set where the output shows several runs of the test, as with go test -count.
 	Number   int `json:"number,omitempty"` // of this run, from 1

@@ -46,6 +46,7 @@ type block struct {
 	markers       []int32     // IDs of the system markers found in it
 	hasServerText bool        // see guess.Reader.IsServerText
 	outputs       []lineRange // of status commands
+	diagnostics   []lineRange // of the Rust compiler
 
 	versions     rules.Versions
 	errorTallies []errorTally
@@ -319,6 +320,9 @@ func (b *block) parse(p *reader) {
 			}
 		}
 		if status.Opens(line) && b.readStatusOutput(p, len(b.data)-len(rest), &rest) {
+			continue
+		}
+		if isRustcHead(line) && b.skipRustcDiagnostic(&rest) || isOfLibtest(line) {
 			continue
 		}
 		if b.damage != NoDamage || ascii.HasSuffix(line, "…") {

@@ -137,6 +137,7 @@ func lastRecordEnd(data []byte, export bool) int {
 		}
 		return end
 	}
+	end = openRustcDiagnostic(data)
 	for end > 0 {
 		start := bytes.LastIndexByte(data[:end-1], '\n') + 1
 		if !isContinued(data[start : end-1]) {

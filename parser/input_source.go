@@ -74,6 +74,7 @@ type source struct {
 	described              *Described      // the formats by which it is read
 	statusSystem           raftdiag.System // the system of its status outputs
 	outputs                []lineRange     // the lines of its status outputs
+	diagnostics            []lineRange     // those of the Rust compiler, as far as a survey reads
 	err                    error
 	coverage               *Coverage // of its first lines; set if few lines were recognised
 

@@ -334,6 +334,7 @@ func (f *streamJob) resolve(b *block) []*block {
 			b.src.outputs = append(b.src.outputs, lineRange{b.src.lines + o.from, b.src.lines + o.to})
 		}
 	}
+	b.src.addDiagnostics(b.diagnostics)
 	for _, t := range b.errorTallies {
 		t.last += b.src.lines
 		b.src.errorTallies = addTally(b.src.errorTallies, t)

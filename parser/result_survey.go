@@ -29,7 +29,7 @@ func (r *Result) survey(s *source) *Coverage {
 		if s.events == 0 && line == s.lines && guess.NamesFailure(p.openRecord(raw).Msg) {
 			lastError = line
 		}
-		if s.isStatusLine(line) || !p.guess.MayBeAboutRaft(raw) {
+		if s.isStatusLine(line) || s.isDiagnosticLine(line) || !p.guess.MayBeAboutRaft(raw) {
 			c.c.Lines++
 			return line < maxSurveyLines
 		}

@@ -260,7 +260,11 @@ func summarizeRuns(total int, runs []FailedRun, kinds []*failureKind) string {
 		}
 	}
 	if passed > 0 {
-		text += " go test passed " + phrase.Count(passed) + " of them."
+		tool := "go test"
+		if runs[0].IsRust {
+			tool = "cargo test"
+		}
+		text += " " + tool + " passed " + phrase.Count(passed) + " of them."
 	}
 	return text
 }

@@ -171,7 +171,7 @@ func (r *runner) attachUnowned(failed []*gotest.Run) {
 
 // checkPassed judges a trace that belongs to no failed test, and keeps it as a run only if it is unsafe.
 func (r *runner) checkPassed(ctx context.Context, p rusttrace.Part) error {
-	test := raftdiag.TestRun{Name: p.Test, Package: p.Crate, Outcome: raftdiag.TestPassed}
+	test := raftdiag.TestRun{Name: p.Test, Package: p.Crate, Outcome: raftdiag.TestPassed, IsRust: true}
 	run := savedRun{Run: &gotest.Run{TestRun: test, Logs: []string{p.Path}}, path: filepath.Join(filepath.Dir(p.Path), "output.log")}
 	if err := os.WriteFile(run.path, nil, 0o666); err != nil { // cargo does not show the output of a passing test
 		return err
@@ -205,7 +205,7 @@ func (r *runner) commandTraces(ctx context.Context, traces []rusttrace.Part) err
 	fmt.Fprintf(r.stderr, "raftdiag: the traces are in %s\n", report.Safe(r.watcher.dir))
 	r.names = map[string]bool{}
 	for _, p := range traces {
-		run := judgedRun{TestRun: raftdiag.TestRun{Name: p.Test, Package: p.Crate}, trace: p.Path}
+		run := judgedRun{TestRun: raftdiag.TestRun{Name: p.Test, Package: p.Crate, IsRust: true}, trace: p.Path}
 		if err := r.judge(ctx, run, []string{p.Path}, nil); err != nil {
 			return err
 		}

@@ -91,5 +91,5 @@ func (c *cargoReader) flush() {
 }
 
 func newRustRun(crate, name string) *Run {
-	return &Run{TestRun: raftdiag.TestRun{Package: crate, Name: name, Outcome: raftdiag.TestUnfinished}, IsRust: true}
+	return &Run{TestRun: raftdiag.TestRun{Package: crate, Name: name, Outcome: raftdiag.TestUnfinished, IsRust: true}}
 }

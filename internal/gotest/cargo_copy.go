@@ -44,7 +44,7 @@ func (s *saver) saveRust(r *Run, parts []part, output io.ReaderAt, kept int64) {
 	}
 	for _, p := range parts {
 		r.Cut, p.from = r.Cut || p.from < kept, min(max(p.from, kept), p.to)
-		original := Run{IsRust: true, isIndented: r.isIndented, spans: []span{p.span}}
+		original := Run{TestRun: r.TestRun, isIndented: r.isIndented, spans: []span{p.span}}
 		original.eachLine(output, func(_ int64, text string) {
 			if isFrame := harnessLine.MatchString(text) && text[0] != ' ' || text == "    "+r.Name; !isFrame {
 				from := s.size

@@ -51,6 +51,8 @@ shared
 b --- FAILED
 .
 ` + totals + "thread 'b' panicked at src/lib.rs:8:34:\nlate\nerror: test failed\n", "b failed = src/lib.rs:8: late|passed"},
+	{"quiet, with the target in cargo's hint", "running 1 test\nb --- FAILED\ntest result: FAILED. 0 passed\n" +
+		"error: test failed, to rerun pass `-p kv --test slow-net`\n", "slow_net b failed"},
 	{"a panic of the library", "running 1 test\nthread 'b' panicked at /c/raft-0.7.0/src/log.rs:2:1:\nrange\ntest b ... FAILED\n",
 		"b failed 2:thread 'b' panicked at /c/raft-0.7.0/src/log.rs:2:1: 3:range = raft-0.7.0/src/log.rs:2: range (crash)"},
 	{"an abort, and a second binary", target + `running 2 tests

@@ -34,7 +34,6 @@ type Run struct {
 	Aborted     bool // the test binary or its output ended during it
 	Cut         bool // Save could not write its first lines
 
-	IsRust bool // Package is then the crate name of its binary, or nextest's ID for that
 	Shared *Run // the uncaptured lines that any parallel Rust test of its binary may have printed; may be nil
 
 	Logs []string // the paths of the logs that rafttrace or raftdiagtest kept for it

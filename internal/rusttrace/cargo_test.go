@@ -4,6 +4,7 @@ package rusttrace
 
 import (
 	"cmp"
+	"encoding/json"
 	"fmt"
 	"os"
 	"os/exec"
@@ -12,9 +13,11 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"github.com/raftdiag/raftdiag"
 )
 
-// These tests build testdata/programs, and need cargo and protoc. RAFTDIAG names a prebuilt binary.
+// These tests build testdata/programs, and need cargo, nextest and protoc. RAFTDIAG names a prebuilt binary.
 func TestMain(m *testing.M) {
 	target, _ := filepath.Abs(cmp.Or(os.Getenv("CARGO_TARGET_DIR"), "testdata/programs/target"))
 	os.Setenv("CARGO_TARGET_DIR", target)
@@ -70,6 +73,14 @@ func TestCargo(t *testing.T) {
 			"exit 101; take_persisted_messages; in handle_ready; onraft was built with tracing; !Compiling (raft-proto|slog)",
 			`"at":"onraft/src/lib.rs:\d+"; !secret`},
 		{"switch", build + " -q; trace " + build + " -q; " + build + "; trace " + run + "1", "exit 0; !Compiling", "^$"},
+		{"only a build", build + " -q; trace " + build, "exit 0; built with tracing; !warning", "^$"},
+		{"later run", "trace " + build + " -q 2>/dev/null; trace " + run + "1", "exit 0; raftdiag: OK  Writes commit; !built with tracing", "^$"},
+		{"stuck script", `trace sh -c '` + run + `drop-replies 1; true'`, "exit 0; writes were stuck; DOWN  H2; in handle_ready", `"op":"ready"`},
+		{"passing script", `trace sh -c '` + test + `passes >/dev/null 2>&1'`, "^exit 0", "^$"},
+		{"server of a hidden test", `trace sh -c '` + test + `other_process >/dev/null 2>&1; true'`, "^exit 0", "^$"},
+		{"server of a script", `trace sh -c '` + run + `drop-replies 1; ` + test + `-- passes without_raft'`, "exit 101; DOWN  H2; !alone",
+			`"program":"onraft"; !"passes"`},
+		{"wrapper option", `trace ` + build + ` --config 'build.rustc-wrapper="/no/wrapper"'`, "exit 101; /no/wrapper", "^$"},
 		{"plain build", "trace " + build + " -q 2>/dev/null; " + build + `; trace "$server" 1`, "exit 0; no trace was written", "^$"},
 		{"script and kill", `trace sh -c '` + build + `; "$0" 3 kill; exit 7' "$server"`, "exit 7", `"state":\["Follower",1,1,1,4,4,`},
 		{"library panic", "trace " + run + "apply-too-far", `panicked at .*raft-0[\d.]+/src/raft_log.rs`, `"panic":"applied\(1000\)`},
@@ -78,13 +89,15 @@ func TestCargo(t *testing.T) {
 			"exit 70; safety was not checked; TMPDIR; !no safety violation", ""},
 		{"bad size cap", "export RAFTDIAG_TRACE_MIB=big; trace " + run, "exit 64; positive number", "^$"},
 		{"own wrapper", "export RUSTC_WRAPPER=/no/wrapper; trace " + build, "exit 101; /no/wrapper", "^$"},
-		{"parallel tests", "trace " + test, "exit 101; run the failed test alone",
+		{"parallel tests", "trace " + test, "exit 101; run the failed test alone; in target cluster; !raftdiag: trace",
 			`"test":"fails_on_own_thread"; "test":"fails_on_other_thread"; !"passes"; !"program":"onraft"`},
 		{"killed tests", "trace " + test + "-- --ignored --test-threads=2", "exit 101", `"test":"hangs"`},
 		{"test with a server", "trace " + test + "other_process", "exit 101; !alone", `"program":"onraft"`},
-		{"passing test", "trace --fail-on unsafe " + test + "passes", "exit 0; no safety violation in 1 trace", "^$"},
+		{"passing test", "trace --fail-on unsafe " + test + "passes", "exit 0; no safety violation in 2 traces", "^$"},
 		{"cargo outside PATH", build + ` -q; trace sh -c '"$0" run -p onraft kill' "$(command -v cargo)"; ` + build + `; trace "$server"`,
 			"no trace was written", `"op":"ready"`},
+		{"profile override", "trace cargo --config 'profile.dev.package.\"raft@0.7.0\".opt-level=0' run --locked -p onraft 1",
+			"exit 0; raftdiag: OK", "^$"},
 		{"no subscriber", openraft + "never", "no quorum; !the write is committed", debugLog},
 		{"earlier subscriber", openraft + "before", "no quorum; the write is committed; INFO.*openraft::", debugLog},
 		{"later subscriber", openraft + "after", "no quorum; the write is committed", debugLog},
@@ -94,6 +107,36 @@ func TestCargo(t *testing.T) {
 			output, trace, _ := shell(t, c.script)
 			expect(t, output, c.output)
 			expect(t, trace, c.trace)
+		})
+	}
+}
+
+// One test fails among several that pass. Each way to run them must find the same trace, and no other.
+func TestSameDiagnosis(t *testing.T) {
+	for _, c := range []struct{ name, tests, output, trace string }{
+		{"own thread", "-p onraft --test cluster -- passes own_thread", "DOWN  H2", `"fails_on_own_thread"; !"passes`},
+		{"other thread", "-p onraft --test cluster -- passes other_thread", "DOWN  H2", `"fails_on_other_thread"; !"passes`},
+		{"no nodes", "-p onraft --test cluster -- passes without_raft", "1 without Raft logs; !DOWN", "^$"},
+		{"namesake", "-p onraft --test another --test cluster -- own_thread", "DOWN  H2", `"program":"cluster-; !"program":"another-`},
+		{"openraft", "-p onopenraft --bins", "DOWN; !UNSAFE", `RaftCore\{id=1; !RaftCore\{id=[78]`},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			var first string
+			for _, command := range []string{"test", "test -q", "nextest run --no-fail-fast"} {
+				file := filepath.Join(t.TempDir(), "report.json")
+				output, trace, _ := shell(t, fmt.Sprintf("trace -o json=%s -- cargo %s --locked %s", file, command, c.tests))
+				expect(t, output, c.output+"; !raftdiag: warning")
+				expect(t, trace, c.trace)
+
+				var r raftdiag.Report
+				if err := json.Unmarshal([]byte(readText(file)), &r); err != nil || r.Answer == nil {
+					t.Fatalf("cargo %s: no answer (%v):\n%s", command, err, output)
+				}
+				got := fmt.Sprintln(len(r.Groups), r.Answer.Group, r.Answer.State, r.Answer.Headline, r.Answer.Because)
+				if first = cmp.Or(first, got); got != first {
+					t.Errorf("cargo %s: %scargo test: %s", command, got, first)
+				}
+			}
 		})
 	}
 }

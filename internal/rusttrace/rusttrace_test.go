@@ -43,13 +43,93 @@ func TestLockedLibraries(t *testing.T) {
 	}
 }
 
-func TestConfiguredWrapper(t *testing.T) {
+// inProject runs the test in a member of a workspace whose .cargo/config.toml has this text, and returns the workspace.
+func inProject(t *testing.T, config string) string {
 	dir := t.TempDir()
-	writeFile(t, "[build]\nrustc-wrapper = 'tools/cache'\n", dir, ".cargo/config.toml")
+	writeFile(t, config, dir, ".cargo/config.toml")
 	writeFile(t, "[build]\n# rustc-wrapper = \"off\"\n", dir, "member/.cargo/config.toml")
 	t.Chdir(filepath.Join(dir, "member"))
-	if got := (cargoCommand{}).configuredWrapper(); got != filepath.Join(dir, "tools/cache") {
-		t.Errorf("got %q", got)
+
+	t.Setenv("CARGO_HOME", t.TempDir())
+	for _, name := range []string{"RUSTC_WRAPPER", "CARGO_BUILD_RUSTC_WRAPPER", "CARGO_TERM_COLOR", ownWrapperVariable} {
+		t.Setenv(name, "") // restores it
+		os.Unsetenv(name)
+	}
+	return dir
+}
+
+func TestNextWrapper(t *testing.T) {
+	dir := inProject(t, "[build]\nrustc-wrapper = 'tools/cache'\n")
+	writeFile(t, "build.rustc-wrapper = 'from-file'", "extra.toml")
+	for _, c := range []struct{ name, own, args, want string }{
+		{"a file", "", "build", filepath.Join(dir, "tools/cache")},
+		{"the last option", "", "--config build.rustc-wrapper='a' build --config=build.rustc-wrapper='b'", "b"},
+		{"an option that turns it off", "", "build --config build.rustc-wrapper=''", ""},
+		{"an option that names a file", "", "build --config extra.toml", "from-file"},
+		{"the variable", "own", "build --config build.rustc-wrapper='a'", "own"},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			if c.own != "" {
+				t.Setenv("RUSTC_WRAPPER", c.own)
+			}
+
+			// A script's cargo starts with the environment of the session.
+			for _, command := range []cargoCommand{{}, parseCargo(strings.Fields(c.args))} {
+				for _, setting := range command.wrapperEnv(dir) {
+					name, value, _ := strings.Cut(setting, "=")
+					t.Setenv(name, value)
+				}
+			}
+			if got := os.Getenv(nextWrapperVariable); got != c.want {
+				t.Errorf("got %q, want %q", got, c.want)
+			}
+		})
+	}
+}
+
+func TestQualifiedOverride(t *testing.T) {
+	for config, want := range map[string]bool{
+		`[profile.dev.package."raft@0.7.0"]`:                         true,
+		`[profile.dev.package.'raft:0.7.0']`:                         true,
+		`[profile.dev.package."https://example.com/raft-rs#raft"]`:   true,
+		`[profile.dev.package."https://example.com/raft#0.7.0"]`:     true,
+		`[profile.dev.package.raft]`:                                 false,
+		`[profile.dev.package."raft-proto@0.7.0"]`:                   false,
+		`raft = { git = "https://example.com/raft", path = "raft" }`: false,
+	} {
+		w := workspace{Root: inProject(t, config)}
+		if got := (cargoCommand{}).hasQualifiedOverride(w, "raft"); got != want {
+			t.Errorf("%s: got %t", config, got)
+		}
+	}
+}
+
+func TestWithColor(t *testing.T) {
+	for _, c := range []struct{ config, command, want string }{
+		{"", "cargo test -- --color never", "cargo test --color=always -- --color never"},
+		{"", "cargo nextest run", "cargo nextest run --color=always"},
+		{"", "cargo --color never test", "cargo --color never test"},
+		{"[term]\ncolor = 'never'", "cargo test", "cargo test"},
+		{"", "cargo xtask test", "cargo xtask test"},
+		{"", "go test", "go test"},
+	} {
+		inProject(t, c.config)
+		if got := strings.Join(WithColor(strings.Fields(c.command)), " "); got != c.want {
+			t.Errorf("got %q, want %q", got, c.want)
+		}
+	}
+}
+
+// With cargo test -q, only failed tests are named. A thread that one of them started is no test, whatever its name.
+func TestUnnamedTests(t *testing.T) {
+	tests := &Tests{}
+	tests.Add("")
+	tests.Add("fails")
+	tests.ReadOutput("fails", strings.NewReader("raftdiag: trace 7-2\n"))
+
+	got := []string{tests.of(7, 1, "passes"), tests.of(7, 2, "event_loop"), tests.of(7, 3, "event_loop")}
+	if want := []string{"passes", "fails", ""}; !slices.Equal(got, want) {
+		t.Errorf("got %q, want %q", got, want)
 	}
 }
 

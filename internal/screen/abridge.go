@@ -1,6 +1,10 @@
 package screen
 
-import "strings"
+import (
+	"strings"
+
+	"github.com/raftdiag/raftdiag"
+)
 
 // Abridge returns a shorter form of one of s.Lines, for a screen that is short of rows. The line with a test's failure loses
 // the message if the first evidence quotes it, and otherwise the package.
@@ -17,5 +21,16 @@ func (s *Screen) Abridge(line string) string {
 	case isEvidenceShown && strings.TrimSpace(s.Evidence[0].Text) == failure.Message:
 		return test + "."
 	}
-	return strings.TrimSuffix(test, ", in package "+s.testRun.Package) + ": " + failure.Message
+	return strings.TrimSuffix(test, describePackage(s.testRun)) + ": " + failure.Message
+}
+
+// describePackage returns the words that say where a test is, after its outcome.
+func describePackage(run raftdiag.TestRun) string {
+	switch {
+	case run.Name == "" || run.Package == "":
+		return ""
+	case run.IsRust:
+		return ", in target " + run.Package
+	}
+	return ", in package " + run.Package
 }

@@ -178,9 +178,7 @@ func (b *builder) describeTest() string {
 	if run.Failures > 1 {
 		text += fmt.Sprintf(" (%d of its runs failed)", run.Failures)
 	}
-	if run.Name != "" && run.Package != "" {
-		text += ", in package " + run.Package
-	}
+	text += describePackage(run)
 	isOfDeviation := b.deviation != nil && b.deviation.Summary == b.answer.Headline && !b.isOfCalls()
 	if f := run.Failure; f != nil && !(f.IsPanic && isOfDeviation) { // a panic is in the headline
 		return text + ": " + f.Message

@@ -28,3 +28,22 @@ async fn main() {
 fn fails_without_quorum() {
     main();
 }
+
+#[cfg(test)]
+#[tokio::main]
+async fn write_alone(id: u64) {
+    let raft = start(id, Machine::new(None), None).await.unwrap();
+    raft.initialize(BTreeMap::from([(id, BasicNode::default())])).await.unwrap();
+    raft.wait(None).current_leader(id, "election").await.unwrap();
+    raft.client_write("x".into()).await.unwrap();
+}
+
+#[test]
+fn passes() {
+    write_alone(7);
+}
+
+#[test]
+fn passes_too() {
+    write_alone(8);
+}

@@ -8,6 +8,11 @@ fn passes() {
 }
 
 #[test]
+fn passes_too() {
+    passes();
+}
+
+#[test]
 fn fails_on_own_thread() {
     let mut cluster = Cluster::elect();
     cluster.drops_replies = true;
