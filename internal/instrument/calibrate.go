@@ -45,8 +45,17 @@ const (
 	byCompaction
 )
 
+// emptyState returns the state of the first node at its boot. In an untagged program, that is before a bootstrap adds entries.
+func (r *run) emptyState() probe.State {
+	boot := r.nodes[0].boot
+	if r.program.isUntagged {
+		return probe.State(boot.values)
+	}
+	return *boot.state
+}
+
 func (r *run) calibrate() {
-	r.empty, r.compactedFrom = *r.nodes[0].boot.state, len(r.records)
+	r.empty, r.compactedFrom = r.emptyState(), len(r.records)
 	r.commitShift = probe.Flag(r.empty[probe.SlotCommit] == -1)
 	if !r.program.isCourseLab() { // the course's tests require commands to count from 1
 		r.applyShift = r.commitShift

@@ -53,7 +53,7 @@ func (r *run) covers(word string) bool {
 func (r *run) checkMessages() error {
 	first := r.nodes[0].boot
 	// An empty log may hold one dummy entry. Terms that start at -1 have been shifted by now.
-	if first.state[probe.SlotTerm] < 0 || first.state[probe.SlotLength] > 1 {
+	if empty := r.emptyState(); empty[probe.SlotTerm] < 0 || empty[probe.SlotLength] > 1 {
 		return errors.New("the first node does not start with an empty log and a term of at least -1")
 	}
 	for id := range first.peerCount() {

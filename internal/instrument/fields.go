@@ -7,6 +7,7 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"sync"
 )
 
 // A field is a path from a struct to one of its fields, through nested structs. nil is a field that was not recognised.
@@ -25,7 +26,9 @@ func (f field) String() string {
 // guarded wraps a statement that uses the field of x in checks of the pointers on its path.
 func (f field) guarded(statement string) string {
 	for i := len(f) - 1; i >= 0; i-- {
-		if isPointer(f[i].Type()) {
+		if isAsserted(f[i]) { // a test may use another implementation
+			statement = fmt.Sprintf("if held, _ := x.%s; held != nil { %s }", f[:i+1], statement)
+		} else if isPointer(f[i].Type()) {
 			statement = fmt.Sprintf("if x.%s != nil { %s }", f[:i+1], statement)
 		}
 	}
@@ -61,6 +64,7 @@ func (p *program) fieldsOf(root types.Type) *fieldSet {
 			if !isVisible || deref(v.Type()) == deref(root) || p.requests[deref(v.Type())] != nil {
 				continue
 			}
+			v = p.concrete(v)
 			f := append(slices.Clone(prefix), v)
 			// The limit on depth ends recursive types. The Persister holds the saved copy of the state.
 			if set.fields = append(set.fields, f); len(f) < 3 && typeName(v.Type()) != "Persister" {
@@ -90,8 +94,15 @@ func (s *fieldSet) take(label string, fits func(types.Type) bool, patterns ...st
 	return f
 }
 
+// compiled caches the patterns of matches, which is called for each field of each argument in a package.
+var compiled sync.Map
+
 func matches(pattern, name string) bool {
-	return regexp.MustCompile("(?i)" + pattern).MatchString(name)
+	re, ok := compiled.Load(pattern)
+	if !ok {
+		re, _ = compiled.LoadOrStore(pattern, regexp.MustCompile("(?i)"+pattern))
+	}
+	return re.(*regexp.Regexp).MatchString(name)
 }
 
 func deref(t types.Type) types.Type {

@@ -2,6 +2,7 @@ package instrument
 
 import (
 	"bytes"
+	"crypto/sha256"
 	"embed"
 	"fmt"
 	"go/ast"
@@ -18,7 +19,7 @@ import (
 	"github.com/raftdiag/raftdiag/internal/instrument/probe"
 )
 
-//go:embed probe/record.go probe/node.go probe/message.go probe/value.go
+//go:embed probe/record.go probe/node.go probe/message.go probe/untagged.go probe/value.go
 var probeSource embed.FS
 
 // roles are the values of probe.SlotRole.
@@ -83,10 +84,13 @@ func (w *rewriter) qualify(p *types.Package) string {
 	if p == w.Types {
 		return ""
 	}
-	if spec := fmt.Sprintf("raftdiag_%s %q", p.Name(), p.Path()); !slices.Contains(w.imports, spec) {
+
+	// Packages of generated code often share a name, so the path decides.
+	name := fmt.Sprintf("raftdiag_%s_%.4x", p.Name(), sha256.Sum256([]byte(p.Path())))
+	if spec := fmt.Sprintf("%s %q", name, p.Path()); !slices.Contains(w.imports, spec) {
 		w.imports = append(w.imports, spec)
 	}
-	return "raftdiag_" + p.Name()
+	return name
 }
 
 // store generates the statement that copies a field of x to a slot of out.
@@ -110,6 +114,26 @@ func (w *rewriter) store(slot int, f field) {
 func (w *rewriter) generate() []byte {
 	w.generateState()
 	w.generateIdentity()
+	if w.isUntagged {
+		w.generateReaders()
+		w.generateHintReaders()
+	} else {
+		w.generateDescribers()
+	}
+
+	if w.applyMessage != nil {
+		w.printf("func raftdiagApply(what, site int, ch interface{}, x %s) %[1]s {", w.typeText(w.applyMessage))
+		w.printf("out := raftdiagDelivery{raftdiagDeliveryIsCommand: 1}")
+		for slot, f := range w.delivery {
+			w.store(slot, f)
+		}
+		w.printf("raftdiagDeliver(what, site, ch, out)\nreturn x\n}")
+	}
+	return fmt.Appendf(nil, "package %s\nimport (raftdiagpath \"path\"; %s)\n%s", w.Name, strings.Join(w.imports, ";"), &w.generated)
+}
+
+// generateDescribers gives the messages of a tagged program the method by which the probes read them.
+func (w *rewriter) generateDescribers() {
 	for _, t := range w.structs() {
 		if q := w.requests[t]; q != nil {
 			w.printf("func (x %s) raftdiagDescribe(out *raftdiagHeader) {", typeName(t))
@@ -120,23 +144,18 @@ func (w *rewriter) generate() []byte {
 			w.printf("}")
 		} else if r := w.replies[t]; r != nil {
 			w.printf("func (x %s) raftdiagDescribe(out *raftdiagResponse) {", typeName(t))
-			w.store(probe.ResponseTerm, r.response[probe.ResponseTerm])
-			w.store(probe.ResponseHint, r.response[probe.ResponseHint])
-			if ok := r.response[probe.ResponseOK]; ok != nil {
-				w.printf("%s", ok.guarded("out[raftdiagResponseOK] = raftdiagFlag(bool("+ok.value()+r.success+"))"))
-			}
+			w.storeResponse(r)
 			w.printf("}")
 		}
 	}
-	if w.applyMessage != nil {
-		w.printf("func raftdiagApply(what, site int, ch interface{}, x %s) %[1]s {", w.typeText(w.applyMessage))
-		w.printf("out := raftdiagDelivery{raftdiagDeliveryIsCommand: 1}")
-		for slot, f := range w.delivery {
-			w.store(slot, f)
-		}
-		w.printf("raftdiagDeliver(what, site, ch, out)\nreturn x\n}")
+}
+
+func (w *rewriter) storeResponse(r *reply) {
+	w.store(probe.ResponseTerm, r.response[probe.ResponseTerm])
+	w.store(probe.ResponseHint, r.response[probe.ResponseHint])
+	if ok := r.response[probe.ResponseOK]; ok != nil {
+		w.printf("%s", ok.guarded("out[raftdiagResponseOK] = raftdiagFlag(bool("+ok.value()+r.success+"))"))
 	}
-	return fmt.Appendf(nil, "package %s\nimport (raftdiagpath \"path\"; %s)\n%s", w.Name, strings.Join(w.imports, ";"), &w.generated)
 }
 
 func (w *rewriter) method(signature string) {
@@ -151,9 +170,10 @@ func (w *rewriter) generateState() {
 			if isPointer(element(log.last().Type())) {
 				condition = "x != nil"
 			}
-			w.printf("if log := %s; len(log) > 0 { if x := log[%s]; %s {", log.value(), position, condition)
+			opening, closing, _ := strings.Cut(log.guarded("\x00"), "\x00")
+			w.printf("%sif log := %s; len(log) > 0 { if x := log[%s]; %s {", opening, log.value(), position, condition)
 			body()
-			w.printf("}}")
+			w.printf("}}%s", closing)
 		}
 	}
 	w.method("Read(out *raftdiagState)")
@@ -235,7 +255,8 @@ func (w *rewriter) generateIdentity() {
 		id = "string(" + id + ")"
 	}
 	w.method("Identity() (interface{}, int)")
-	w.printf("return %s, len(%s)\n}", id, ends)
+	w.printf("%s", w.id.guarded(fmt.Sprintf("if true { return %s, len(%s) }", id, ends)))
+	w.printf("return nil, 0\n}")
 	w.method("Peer(connection interface{}) int64")
 	w.printf("for i, end := range %s { if connection == end { return int64(i) } }\nreturn -1\n}", ends)
 	w.method("Owns(part interface{}) bool")

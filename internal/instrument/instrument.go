@@ -5,6 +5,9 @@
 // After each test, [Tracer.Finish] works out the program's conventions from its records (calibrate.go), checks them (check.go),
 // and writes the trace (events*.go).
 //
+// The requests of net/rpc and the labs get a tag, which pairs the two ends of a call. Any other program is untagged: its handlers
+// and sends are found by their types (recognise_untagged.go), and the ends are paired by content (destinations.go, pair.go).
+//
 // A wrong trace would accuse correct code, so whatever fails a check is left out, with a warning.
 package instrument
 
@@ -16,6 +19,7 @@ import (
 	"fmt"
 	"go/parser"
 	"go/token"
+	"go/types"
 	"io/fs"
 	"maps"
 	"os"
@@ -23,7 +27,10 @@ import (
 	"slices"
 	"strings"
 
+	"golang.org/x/tools/go/packages"
+
 	"github.com/raftdiag/raftdiag/internal/goshim"
+	"github.com/raftdiag/raftdiag/internal/instrument/probe"
 )
 
 // A Tracer is the [goshim.Tracer] of hand-written Rafts.
@@ -48,7 +55,7 @@ type Overlay struct {
 // Rewrite adds probes to each package that implements Raft, and to the course's harness.
 func (t *Tracer) Rewrite(ctx context.Context, c *goshim.Call, out *goshim.Overlay) error {
 	var found []*Overlay
-	var first error
+	var refusals []refusal
 	hasLibrary := slices.ContainsFunc(c.Packages, func(p *goshim.Package) bool { return t.IsLibrary(p.ImportPath) })
 	for _, p := range c.Packages {
 		if !p.IsLocal() || t.IsLibrary(p.ImportPath) {
@@ -63,11 +70,25 @@ func (t *Tracer) Rewrite(ctx context.Context, c *goshim.Call, out *goshim.Overla
 		o, err := t.load(ctx, c, p, source)
 		if err == nil {
 			found = append(found, o)
-		} else if err = fmt.Errorf("package %s: %w", filepath.Base(p.Dir), err); isLikely {
-			out.Warnings = append(out.Warnings, err.Error())
+			continue
 		}
-		first = cmp.Or(first, err)
+
+		err = fmt.Errorf("package %s: %w", filepath.Base(p.Dir), err)
+		refusals = append(refusals, refusal{err, isLikely, errors.As(err, new(noNodeError)) && !has("//raftdiag:")})
 	}
+
+	// The packages around a Raft, such as its storage, are worth a warning only if the node is in none.
+	if len(found) > 0 || slices.ContainsFunc(refusals, func(r refusal) bool { return r.isLikely && !r.lacksNode }) {
+		refusals = slices.DeleteFunc(refusals, func(r refusal) bool { return r.lacksNode })
+	}
+	var first error
+	for _, r := range refusals {
+		first = cmp.Or(first, r.err)
+		if r.isLikely {
+			out.Warnings = append(out.Warnings, r.err.Error())
+		}
+	}
+
 	switch {
 	case len(found) > 0 && c.Covers:
 		return errors.New("go cannot measure the coverage of rewritten source (hint: omit -cover, -coverprofile and -coverpkg)")
@@ -78,6 +99,15 @@ func (t *Tracer) Rewrite(ctx context.Context, c *goshim.Call, out *goshim.Overla
 	}
 	return first
 }
+
+// A refusal is the reason why a package that mentions votes and terms is not traced.
+type refusal struct {
+	err                 error
+	isLikely, lacksNode bool
+}
+
+// A noNodeError is the refusal of a package that does not hold the logic of a Raft.
+type noNodeError struct{ error }
 
 // sourceOf returns the text of a package in lower case.
 func sourceOf(p *goshim.Package) string {
@@ -97,24 +127,72 @@ func (t *Tracer) load(ctx context.Context, c *goshim.Call, l *goshim.Package, so
 	if err != nil {
 		return nil, err
 	}
-	p := &program{Package: checked, root: l.Dir}
+
+	root := l.Dir
 	if l.Module != nil {
-		p.root = l.Module.Dir
+		root = l.Module.Dir
 	}
-	p.root = cmp.Or(t.root, p.root) // a report has one root for all its locations
+	root = cmp.Or(t.root, root) // a report has one root for all its locations
+
+	w, err := rewritePackage(checked, root)
+	if err != nil {
+		return nil, err
+	}
+
+	t.root = root
+	within, _ := filepath.Rel(root, l.Dir) // both are absolute
+	id := fmt.Sprintf("%.6x", sha256.Sum256([]byte(within+source)))
+	return &Overlay{Tracer: t, id: id, program: w, places: w.findPlaces()}, nil
+}
+
+// rewritePackage tags the requests where it can, because a tag pairs the ends of a call exactly.
+func rewritePackage(checked *packages.Package, root string) (*rewriter, error) {
+	imports := func(name string) bool {
+		return slices.ContainsFunc(checked.Types.Imports(), func(p *types.Package) bool { return p.Name() == name })
+	}
+
+	p := &program{Package: checked, root: root}
+	tagged, err := rewriteProgram(p)
+	if imports("labrpc") || err == nil && (tagged.state[probe.SlotLength] != nil || imports("rpc")) {
+		return tagged, explainRefusal(p, err)
+	}
+
+	untagged, otherErr := rewriteProgram(&program{Package: checked, root: root, isUntagged: true})
+	switch {
+	case otherErr == nil && (err != nil || untagged.state[probe.SlotLength] != nil):
+		return untagged, nil
+	case errors.Is(err, errNoHandler), errors.Is(err, errNoCall), err != nil && len(p.requests) == 0 && !errors.Is(otherErr, errNoTypedHandler):
+		return nil, explainRefusal(p, otherErr) // the package has another form than that of net/rpc
+	}
+	return tagged, explainRefusal(p, err)
+}
+
+var errNoCall = errors.New("no RPC call has the form Call(method, args, &reply) of net/rpc and labrpc")
+
+func rewriteProgram(p *program) (*rewriter, error) {
 	if err := p.recognise(); err != nil {
 		return nil, err
 	}
+
 	w := &rewriter{program: p, editor: &editor{p.Fset, map[string][]goshim.Edit{}}}
-	if w.rewrite(); w.boots == 0 {
-		return nil, withRafttraceHint(fmt.Errorf("no function creates and returns a *%s", typeName(p.raft)))
-	} else if w.senders == 0 {
-		return nil, withRafttraceHint(errors.New("no RPC call has the form Call(method, args, &reply) of net/rpc and labrpc"))
+	w.rewrite()
+	switch {
+	case w.boots == 0:
+		return nil, fmt.Errorf("no function creates and returns a *%s", typeName(p.raft))
+	case w.senders == 0:
+		return nil, errNoCall
 	}
-	t.root = p.root
-	within, _ := filepath.Rel(p.root, l.Dir) // both are absolute
-	id := fmt.Sprintf("%.6x", sha256.Sum256([]byte(within+source)))
-	return &Overlay{Tracer: t, id: id, program: w, places: p.findPlaces()}, nil
+	return w, nil
+}
+
+func explainRefusal(p *program, err error) error {
+	switch {
+	case err == nil:
+		return nil
+	case p.holdsNode():
+		return withRafttraceHint(err)
+	}
+	return noNodeError{withRafttraceHint(err)}
 }
 
 // write adds the rewritten packages, the probes of the harness and the files of package probe to the overlay.
@@ -130,7 +208,7 @@ func (t *Tracer) write(c *goshim.Call, found []*Overlay, out *goshim.Overlay) (e
 	}
 	for _, o := range found {
 		w := o.program
-		inject(w.Dir, w.Name, ".go", "record", "node", "message", "value")
+		inject(w.Dir, w.Name, ".go", "record", "node", "message", "untagged", "value")
 		out.Files[filepath.Join(w.Dir, "raftdiag_types.go")] = fmt.Appendf(w.generate(), "\nfunc init() { raftdiagBuildID = %q }\n", o.id)
 		maps.Copy(out.Edits, w.edits)
 		relative, _ := filepath.Rel(c.Dir, w.Dir) // both are absolute

@@ -1,10 +1,12 @@
 package instrument
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"go/ast"
 	"go/types"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -33,6 +35,11 @@ type program struct {
 	applyMessage types.Type // nil without an apply channel
 	delivery     [probe.DeliveryHash + 1]field
 	missed       []string // labels
+
+	// The requests of an untagged program may be of any package and may be converted on their way, so they cannot carry a tag.
+	isUntagged bool
+	edge
+	asserted map[*types.Var]*types.Var // see concrete
 }
 
 // A raftStruct is the struct that holds a node's state.
@@ -64,8 +71,13 @@ type reply struct {
 // recognise finds Raft's state and messages by their types and field names.
 func (p *program) recognise() error {
 	p.index()
-	if err := p.findRaft(); err != nil {
-		return withRafttraceHint(err)
+
+	find := p.findRaft
+	if p.isUntagged {
+		find = p.findEdge
+	}
+	if err := find(); err != nil {
+		return err
 	}
 	p.findMethods()
 	p.findApplyMessage()
@@ -74,22 +86,14 @@ func (p *program) recognise() error {
 
 func (p *program) findRaft() error {
 	candidates := p.findHandlers()
-	best := 0
-	for _, t := range p.structs() {
-		if s, score := p.asRaft(t); score > best && p.requests[t] == nil {
-			p.raftStruct, best = s, score
-		}
-	}
-	switch {
-	case !slices.ContainsFunc(p.functions, (*function).hasHandlerShape): // first, because no label would help
+	p.findNode()
+	if !slices.ContainsFunc(p.functions, (*function).hasHandlerShape) { // first, because no label would help
 		return errNoHandler
-	case p.raft == nil:
-		return errors.New("no struct has Raft's state (hint: mark its integer fields with //raftdiag:currentTerm and //raftdiag:votedFor)")
-	case p.id == nil:
-		return fmt.Errorf("%s has no node ID (hint: if %s holds it, mark that with //raftdiag:me)", typeName(p.raft), anID)
-	case len(p.missed) > 0:
-		return fmt.Errorf("RPC fields were not recognised (hint: mark %s)", strings.Join(p.missed, ", "))
 	}
+	if err := cmp.Or(p.checkNode(), p.checkMessageFields()); err != nil {
+		return err
+	}
+
 	for _, f := range candidates {
 		// A server type may forward each RPC to the node's own handler. Tracing both would record it twice.
 		isProxy := !p.isMethod(f) && slices.ContainsFunc(candidates, p.isMethod)
@@ -103,6 +107,51 @@ func (p *program) findRaft() error {
 	return nil
 }
 
+// findNode chooses the struct that has most of Raft's state.
+func (p *program) findNode() {
+	best := 0
+	for _, t := range p.structs() {
+		if s, score := p.asRaft(t); score > best && p.requests[t] == nil {
+			p.raftStruct, best = s, score
+		}
+	}
+}
+
+func (p *program) checkNode() error {
+	switch {
+	case p.raft == nil:
+		return errors.New("no struct has Raft's state (hint: mark its integer fields with //raftdiag:currentTerm and //raftdiag:votedFor)")
+	case p.id == nil:
+		return fmt.Errorf("%s has no node ID (hint: if %s holds it, mark that with //raftdiag:me)", typeName(p.raft), anID)
+	}
+	return nil
+}
+
+func (p *program) checkMessageFields() error {
+	if len(p.missed) > 0 {
+		return fmt.Errorf("RPC fields were not recognised (hint: mark %s)", strings.Join(p.missed, ", "))
+	}
+	return nil
+}
+
+// holdsNode reports whether the package has a Raft's logic. Those with its storage or its messages have a term and a vote too,
+// but never start a new term.
+func (p *program) holdsNode() bool {
+	for c := range p.syntax.Preorder((*ast.IncDecStmt)(nil), (*ast.AssignStmt)(nil)) {
+		target := ast.Expr(nil)
+		switch s := c.Node().(type) {
+		case *ast.IncDecStmt:
+			target = s.X
+		case *ast.AssignStmt:
+			target = s.Lhs[0]
+		}
+		if p.selects(target, p.state[probe.SlotTerm]) && increments(c.Node()) && p.functionAt(c) != nil {
+			return true
+		}
+	}
+	return false
+}
+
 var errNoHandler = errors.New("no RPC handler has the form RequestVote(args, *reply) of net/rpc and labrpc")
 
 // findMethods finds the methods that take commands and stop the node.
@@ -112,7 +161,8 @@ func (p *program) findMethods() {
 		switch name := f.Name.Name; {
 		case !p.isMethod(f):
 		case f.returnsIndex() && (name == "Start" || p.propose == nil && strings.HasPrefix(name, "Start")),
-			p.propose == nil && f.param(0) != nil && matches(`^(submit|propose)$`, name):
+			p.propose == nil && f.param(0) != nil && matches(`^(submit|propose)$`, name),
+			p.propose == nil && f.param(0) != nil && p.isUntagged && matches(`^(submit|propose)(operation|command|entry)$`, name):
 			p.propose = f
 		case name == "Kill", mayStop && matches(`^(stop|shutdown|close)$`, name):
 			p.stop = f
@@ -147,10 +197,10 @@ func (p *program) asRaft(t types.Type) (r raftStruct, score int) {
 		s[probe.SlotRole] = set.take("role", isBool, `\b(is)?lead(er|ing)$`)
 	}
 	r.id = set.take("me", isID, `\bme$`, `\b(my|self|node|server|local)?id$`, `^(self|name|addr|address)$`, `^(my|self)(idx|index)$`)
-	r.mutex = set.take("mu", isMutex, `^mu$`, ``)
+	r.mutex = set.take("mu", isMutex, `^mu$`, p.besideTerm(s[probe.SlotTerm]), ``)
 	r.hasOneMutex = r.mutex != nil && set.take("mu", isMutex, `^\w+$|log\.|state\.`) == nil
 	r.ends = set.take("peers", func(t types.Type) bool { return isEntries(t) && typeName(element(t)) == "ClientEnd" }, ``)
-	r.persister = set.take("persister", func(t types.Type) bool { return typeName(t) == "Persister" && isPointer(t) }, ``)
+	r.persister = set.take("persister", isLabPersister, ``)
 	isByPeer := func(t types.Type) bool { return isBasic(element(t), types.IsInteger) && !is[*types.Chan](t) }
 	r.next, r.match = set.take("nextIndex", isByPeer, `next`), set.take("matchIndex", isByPeer, `match|replicated`)
 	if log := s[probe.SlotLength]; log != nil {
@@ -176,6 +226,14 @@ func (p *program) asRaft(t types.Type) (r raftStruct, score int) {
 		score += 100
 	}
 	return r, score
+}
+
+// besideTerm returns a pattern for the fields of the struct that has the term, where its mutex is.
+func (p *program) besideTerm(term field) string {
+	if !p.isUntagged || len(term) == 1 {
+		return ``
+	}
+	return `^` + regexp.QuoteMeta(term[:len(term)-1].String()) + `\.\w+$`
 }
 
 // findHandlers returns the methods that may serve RPCs, and recognises their messages.

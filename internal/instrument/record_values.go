@@ -27,6 +27,7 @@ func (e *record) progress() int64  { return e.values[2] }
 func (e *record) builtTag() int64     { return e.values[0] }
 func (e *record) sentBuiltTag() int64 { return e.values[probe.HeaderSlots] }
 func (e *record) destination() int64  { return e.values[probe.HeaderSlots+1] }
+func (e *record) hints() []int64      { return e.values[probe.HeaderSlots+2:] }
 func (e *record) returnedTag() int64  { return e.values[probe.ResponseSlots] }
 func (e *record) hasSucceeded() bool  { return e.values[probe.ResponseSlots+1] == 1 }
 func (e *record) returnsError() bool  { return e.values[probe.ResponseSlots] == 1 }

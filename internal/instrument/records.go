@@ -119,6 +119,15 @@ func (r *run) endAt(ended time.Time) {
 }
 
 func (r *run) convert(path string) error {
+	if r.program.isUntagged {
+		if err := r.checkLimits(); err != nil {
+			return err
+		}
+		if err := r.pairByContent(); err != nil {
+			return err
+		}
+	}
+
 	r.countTermsFromZero()
 	for _, g := range splitGroups(r.records) {
 		for i, e := range g.records {
@@ -166,7 +175,7 @@ var leastValues = [probe.Overflowed + 1]int{
 	probe.Booted: probe.Slots + 2, probe.Assigned: probe.Slots + 1, probe.Unlocked: probe.Slots, probe.Saved: probe.Slots + 1,
 	probe.Called: probe.HeaderSlots + 2, probe.Entered: probe.HeaderSlots, probe.Returned: probe.ResponseSlots + 2,
 	probe.Answered: probe.ResponseSlots + 1, probe.Offered: len(probe.Delivery{}), probe.Taken: len(probe.Delivery{}), probe.Progressed: 3,
-	probe.Built: 1, probe.Proposing: 1, probe.Declined: 1, probe.Compacted: 1,
+	probe.Built: 1, probe.Proposing: 1, probe.Declined: 1, probe.Compacted: 1, probe.Limited: 1,
 	probe.Starting: 4, probe.Connected: 4, probe.Disconnected: 4, probe.Crashed: 4,
 }
 
@@ -265,7 +274,7 @@ func (r *run) add(n *incarnation, e *record) {
 	}
 	switch e.what {
 	case probe.Assigned:
-		if at := r.places[e.site]; !n.isActive && at != nil && r.program.restores(at.in) { // after the constructor has returned
+		if !n.isActive && r.isPartOfBoot(n, e) { // after the constructor has returned
 			n.boot.state, n.records = e.state, n.records[:1]
 		}
 	case probe.Called, probe.Entered:

@@ -25,6 +25,8 @@ import (
 func (w *rewriter) traceEntry(f *function) {
 	site, node := w.siteOf(f.Pos()), w.nodeIn(f)
 	switch name := f.Name.Name; {
+	case w.handlers[f] != nil && w.isUntagged:
+		w.traceServed(f)
 	case node == "":
 	case w.handlers[f] != nil:
 		params := w.names(f.Type.Params)
@@ -153,13 +155,16 @@ func (w *rewriter) traceMessageField(f *function, c inspector.Cursor, target ast
 		w.nominateBuilder(c, q)
 	}
 	if r := w.replies[t]; r != nil && w.selects(target, r.response[probe.ResponseOK]) {
-		// After a default of false, the return shows which check rejected the request.
-		a, ok := c.Node().(*ast.AssignStmt)
-		isDefault := ok && c.Parent().Node() == f.Body && types.ExprString(a.Rhs[len(a.Rhs)-1]) == "false"
-		if !isDefault {
+		if !isDefault(f, c) {
 			w.after(c.Node(), "raftdiagDecide(%d, %s)", site, w.pointerTo(message))
 		}
 	}
+}
+
+// isDefault reports whether c sets the success of a reply to false before any check. The return then shows which one failed.
+func isDefault(f *function, c inspector.Cursor) bool {
+	a, ok := c.Node().(*ast.AssignStmt)
+	return ok && c.Parent().Node() == f.Body && types.ExprString(a.Rhs[len(a.Rhs)-1]) == "false"
 }
 
 // isRPC reports whether a call hands a request and a reply to the transport.

@@ -31,15 +31,16 @@ type rewriter struct {
 	holders map[types.Type]int // the same for the types of those fields, such as a wrapper of the log
 	conds   map[*types.Var]bool
 
-	generated  strings.Builder
-	imports    []string
-	unreadRole field // the role field, if its values were not recognised
-	senders    int
-	boots      int
-	saved      int // mask
-	parts      map[string]rankedSite
-	readers    [probe.TypeSnapshot + 1]int
-	worksAlone map[int]bool // by the site of a handler: it does all its work itself, under the one lock
+	generated   strings.Builder
+	imports     []string
+	unreadRole  field // the role field, if its values were not recognised
+	senders     int
+	hintReaders []string // see readField
+	boots       int
+	saved       int // mask
+	parts       map[string]rankedSite
+	readers     [probe.TypeSnapshot + 1]int
+	worksAlone  map[int]bool // by the site of a handler: it does all its work itself, under the one lock
 }
 
 func (w *rewriter) rewrite() {
@@ -64,24 +65,43 @@ func (w *rewriter) rewrite() {
 			w.conds[v] = w.reaches(a.Rhs[0], func(n ast.Node) bool { return w.selects(n, w.mutex) })
 		}
 	}
+
+	traceField := w.traceMessageField
+	if w.isUntagged {
+		traceField = w.traceUntaggedField
+	}
+	tracesSaves := !w.isUntagged || w.savesInOnePlace()
+
 	for _, f := range w.functions {
 		w.traceEntry(f)
+		w.traceLimit(f)
 		w.traceBoot(f)
-		w.traceSaveMethod(f)
+		if tracesSaves {
+			w.traceSaveMethod(f)
+		}
 		for c := range f.cursor.Preorder() {
 			for _, target := range w.targets(c.Node()) {
 				w.traceWrite(f, c, target)
-				w.traceMessageField(f, c, target)
+				traceField(f, c, target)
 			}
 			w.traceApply(c)
 			if call, ok := c.Node().(*ast.CallExpr); ok {
 				w.traceLock(c, call)
 				w.traceSave(f, call)
-				w.traceCall(f, call)
+				if w.isUntagged {
+					w.traceSend(c, call)
+				} else {
+					w.traceCall(f, call)
+				}
 			}
 		}
 	}
-	w.tagRequests()
+
+	if w.isUntagged {
+		w.traceBuilds()
+	} else {
+		w.tagRequests()
+	}
 	w.findReaders()
 }
 
@@ -287,7 +307,7 @@ func (w *rewriter) traceLock(c inspector.Cursor, call *ast.CallExpr) {
 //
 //	rf.persister.Save(data, nil)  =>  rf.persister.Save(raftdiagSaving(site, rf, mask, data), nil)
 func (w *rewriter) traceSave(f *function, call *ast.CallExpr) {
-	if w.persister == nil || len(call.Args) == 0 || !calls("Save", "SaveRaftState", "SaveStateAndSnapshot")(call) {
+	if w.persister == nil || len(call.Args) == 0 || !calls(labSaves...)(call) {
 		return
 	}
 	_, persister := called(call)

@@ -124,12 +124,30 @@ func (w *rewriter) readerOf(c *call, site int) int {
 	return cmp.Or(w.readers[c.sent.values[probe.HeaderType]], site)
 }
 
+// replyTo returns the reply that the callers of a handler get. In an untagged program it may have another type than the handler's.
+func (w *rewriter) replyTo(handler *function) *reply {
+	if !w.isUntagged {
+		return w.replies[deref(handler.param(1).Type())]
+	}
+
+	var first *ast.CallExpr
+	for call, s := range w.sends {
+		if w.requests[s.requestType].kind == w.handlers[handler].kind && (first == nil || call.Pos() < first.Pos()) {
+			first = call
+		}
+	}
+	if first == nil {
+		return w.replies[w.served[handler].replyType]
+	}
+	return w.replies[w.sends[first].replyType]
+}
+
 // findReaders finds, for each type of request, where the caller first reads the reply. The call itself is usually in a wrapper.
 func (w *rewriter) findReaders() {
 	for handler, q := range w.handlers {
-		response := w.replies[deref(handler.param(1).Type())].response
+		response := w.replyTo(handler).response
 		for _, f := range w.functions {
-			if f == handler || w.reaches(handler.Body, func(n ast.Node) bool { return n == f.Body }) {
+			if f == handler || w.isUntagged && (w.handlers[f] != nil || w.ownerIn(f) == "") || w.reaches(handler.Body, func(n ast.Node) bool { return n == f.Body }) {
 				continue
 			}
 			for c := range f.cursor.Preorder((*ast.IfStmt)(nil)) {

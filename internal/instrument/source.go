@@ -42,13 +42,14 @@ func (f *function) hasHandlerShape() bool {
 // returnsIndex reports whether f has the form of the course's Start: a command in; index, term and isLeader out.
 func (f *function) returnsIndex() bool {
 	results := f.signature.Results()
-	return f.signature.Params().Len() == 1 && results.Len() == 3 && isBool(results.At(2).Type())
+	return f.signature.Params().Len() == 1 && results.Len() == 3 && isBool(results.At(2).Type()) && isInteger(results.At(0).Type())
 }
 
 // index collects the functions, their callers and the labelled fields.
 func (p *program) index() {
 	p.syntax, p.byObject = inspector.New(p.Syntax).Root(), map[types.Object]*function{}
 	p.requests, p.replies, p.handlers = map[types.Type]*request{}, map[types.Type]*reply{}, map[*function]*request{}
+	p.asserted = map[*types.Var]*types.Var{}
 	for c := range p.syntax.Preorder((*ast.FuncDecl)(nil)) {
 		if d := c.Node().(*ast.FuncDecl); d.Body != nil && !strings.HasSuffix(p.Fset.File(d.Pos()).Name(), "_test.go") {
 			f := &function{FuncDecl: d, cursor: c, signature: p.TypesInfo.Defs[d.Name].Type().(*types.Signature)}

@@ -143,6 +143,8 @@ type Handling struct {
 	goroutine int64
 	decision  int // the site that last set the reply's success
 	other     *Handling
+	isHandler bool      // of an untagged request
+	outer     *Handling // the handler that has called this one, and records for both
 }
 
 // Handle records the arrival of a request.

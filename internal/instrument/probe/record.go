@@ -28,8 +28,8 @@ const (
 	Unlocked            // state
 	Saved               // state, mask of the saved slots
 	Progressed          // peer, whether it is matchIndex, value
-	Built               // tag
-	Called              // header, tag of the Built record, destination
+	Built               // tag; 0 and the header if the request has none
+	Called              // header, tag of the Built record, destination, hints at it if the request has no tag
 	Returned            // response, tag, whether the call succeeded
 	Entered             // header
 	Answered            // response, whether the handler returned an error
@@ -41,6 +41,7 @@ const (
 	Declined            // index of the snapshot
 	Compacted           // index
 	Stopped             //
+	Limited             // the limit of the tracer that the call may reach
 	Starting            // ID, harness, group, process
 	Connected           // likewise
 	Disconnected        // likewise

@@ -1,0 +1,163 @@
+package instrument
+
+import (
+	"errors"
+	"slices"
+)
+
+// findDestinations chooses, for each send in the source, the hint that names the peer. It fails rather than guess.
+func (p *pairing) findDestinations() error {
+	var sites [][]*half
+	index := map[[2]int]int{} // by site and number of hints, since a line may have two sends
+	for _, c := range p.calls {
+		key := [2]int{c.begin.site, len(c.begin.hints())}
+		if _, ok := index[key]; !ok {
+			index[key] = len(sites)
+			sites = append(sites, nil)
+		}
+		sites[index[key]] = append(sites[index[key]], c)
+	}
+
+	receivers := p.findReceivers()
+	addresses := p.learnAddresses(receivers)
+	for _, calls := range sites {
+		to := p.chooseIDs(calls, receivers)
+		if to == nil {
+			to = p.chooseAddresses(calls, receivers, addresses)
+		}
+		if to == nil {
+			return errors.New("the destination of the RPC at " + p.where(calls[0].begin) + " is unknown, or is no node of the test")
+		}
+
+		for i, c := range calls {
+			c.to = to[i]
+		}
+	}
+	return nil
+}
+
+// findReceivers returns, for each call with a reply, the nodes that handled an equal request meanwhile. One is its destination.
+func (p *pairing) findReceivers() map[*half][]int64 {
+	receivers := map[*half][]int64{}
+	for _, c := range p.calls {
+		if !c.isAnswered() || c.hasEmptyReply() {
+			continue
+		}
+		for _, h := range during(p.byContent[c.content()], c) {
+			if !slices.Contains(receivers[c], h.node) {
+				receivers[c] = append(receivers[c], h.node)
+			}
+		}
+	}
+	return receivers
+}
+
+// chooseIDs returns the destinations of the calls at one site if a hint is always the ID of a node that may have got the
+// request. Otherwise, or if two such hints differ, it returns nil.
+func (p *pairing) chooseIDs(calls []*half, receivers map[*half][]int64) (best []int64) {
+	bestRank, isTied := 0, false
+	for slot := range calls[0].begin.hints() {
+		var to []int64
+		for _, c := range calls {
+			to = append(to, c.begin.hints()[slot])
+		}
+
+		switch rank := p.rankIDs(calls, to, receivers); {
+		case rank > bestRank:
+			best, bestRank, isTied = to, rank, false
+		case rank == bestRank && !slices.Equal(to, best):
+			isTied = true
+		}
+	}
+
+	if isTied {
+		return nil
+	}
+	return best
+}
+
+// rankIDs returns 0 if the values cannot be the destinations of the calls. A position in the list of peers may pass for an ID,
+// but then it has fewer values, or is sometimes the sender's.
+func (p *pairing) rankIDs(calls []*half, to []int64, receivers map[*half][]int64) int {
+	toSelf := 0
+	for i, c := range calls {
+		if !p.ids[to[i]] || receivers[c] != nil && !slices.Contains(receivers[c], to[i]) {
+			return 0
+		}
+		if to[i] == c.node {
+			toSelf++
+		}
+	}
+
+	switch {
+	case toSelf == len(calls):
+		return 0
+	case toSelf > 0: // a program may call itself like any other peer, but then it gets a reply
+		isProven := slices.ContainsFunc(calls, func(c *half) bool { return slices.Contains(receivers[c], c.node) })
+		if !isProven {
+			return 0
+		}
+		return countDistinct(to)
+	}
+	return len(p.ids) + countDistinct(to)
+}
+
+func countDistinct(values []int64) int {
+	return len(slices.Compact(slices.Sorted(slices.Values(values))))
+}
+
+// An address is a hint that is no ID.
+type address struct{ sender, value int64 }
+
+func addressOf(c *half, hint int64) address {
+	// A small number may be a position in the sender's own list. A hash or a pointer means the same to all nodes.
+	if 0 <= hint && hint < 1<<10 {
+		return address{c.node, hint}
+	}
+	return address{value: hint}
+}
+
+// learnAddresses returns, for each hint, the nodes that handled the request during every answered call with that hint.
+func (p *pairing) learnAddresses(receivers map[*half][]int64) map[address][]int64 {
+	learned := map[address][]int64{}
+	for _, c := range p.calls {
+		if receivers[c] == nil {
+			continue
+		}
+		for _, hint := range c.begin.hints() {
+			key := addressOf(c, hint)
+			if _, ok := learned[key]; !ok {
+				learned[key] = slices.Clone(receivers[c])
+			}
+			learned[key] = slices.DeleteFunc(learned[key], func(id int64) bool { return !slices.Contains(receivers[c], id) })
+		}
+	}
+	return learned
+}
+
+// chooseAddresses returns the destinations of the calls at one site by the first hint that always leads to one node, or nil.
+func (p *pairing) chooseAddresses(calls []*half, receivers map[*half][]int64, learned map[address][]int64) []int64 {
+	areAllAnswered := !slices.ContainsFunc(calls, func(c *half) bool { return receivers[c] == nil })
+
+	for slot := range calls[0].begin.hints() {
+		var to []int64
+		bySender, varies := map[int64]int64{}, false
+		for _, c := range calls {
+			nodes := learned[addressOf(c, c.begin.hints()[slot])]
+			if len(nodes) != 1 {
+				break
+			}
+
+			before, ok := bySender[c.node]
+			varies = varies || ok && before != nodes[0]
+			bySender[c.node] = nodes[0]
+			to = append(to, nodes[0])
+		}
+
+		// If only one peer ever answers, any constant leads to that peer, also in the failed calls to the others.
+		if len(to) == len(calls) && (varies || areAllAnswered || len(p.ids) == 2) {
+			return to
+		}
+	}
+	return nil
+}
