@@ -115,7 +115,7 @@ func (w *rewriter) builtBy(c inspector.Cursor) ast.Expr {
 // traceUntaggedField traces an assignment to a field of a request, or to the success of a reply.
 //
 //	args.Term = t         =>  args.Term = t; raftdiagBuildHeader(site, raftdiagReadRequest(&args))
-//	reply.Success = true  =>  reply.Success = true; raftdiagCall.Decide(site)
+//	reply.Success = true  =>  reply.Success = true; raftdiagCall.DecideAt(site)
 func (w *rewriter) traceUntaggedField(f *function, c inspector.Cursor, target ast.Expr) {
 	message, site := operand(target), w.siteOf(target.Pos())
 	_, isAssignment := c.Node().(*ast.AssignStmt)
@@ -129,7 +129,7 @@ func (w *rewriter) traceUntaggedField(f *function, c inspector.Cursor, target as
 		w.nominateBuilder(c, q)
 	}
 	if r := w.replies[t]; r != nil && w.handlers[f] != nil && w.selects(target, r.response[probe.ResponseOK]) && !isDefault(f, c) {
-		w.after(c.Node(), "raftdiagCall.Decide(%d)", site)
+		w.after(c.Node(), "raftdiagCall.DecideAt(%d)", site)
 	}
 }
 

@@ -103,10 +103,10 @@ func runningHandler(owner interface{}, goroutine int64) *Handling {
 	return nil
 }
 
-// Decide notes where the success of the reply is set.
+// DecideAt notes where the success of the reply is set.
 //
 //go:norace
-func (c *Handling) Decide(site int) {
+func (c *Handling) DecideAt(site int) {
 	acquire()
 	defer release()
 	if c.outer != nil {
@@ -126,7 +126,7 @@ func (c *Handling) Reply(read ReplyReader, reply interface{}, err *error) {
 
 	if c.outer != nil {
 		if c.outer.decision == 0 {
-			c.Decide(c.Exit)
+			c.DecideAt(c.Exit)
 		}
 		return
 	}
