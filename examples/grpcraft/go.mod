@@ -1,0 +1,3 @@
+module grpcraft
+
+go 1.19
