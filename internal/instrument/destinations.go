@@ -55,11 +55,21 @@ func (p *pairing) findReceivers() map[*half][]int64 {
 // chooseIDs returns the destinations of the calls at one site if a hint is always the ID of a node that may have got the
 // request. Otherwise, or if two such hints differ, it returns nil.
 func (p *pairing) chooseIDs(calls []*half, receivers map[*half][]int64) (best []int64) {
+	columns := make([][]int64, len(calls[0].begin.hints()))
+	for _, c := range calls {
+		for slot, hint := range c.begin.hints() {
+			columns[slot] = append(columns[slot], hint)
+		}
+	}
+
+	// A constant, such as the term, may equal the ID of the only peer that answers. The failed calls may have gone elsewhere.
+	hasFailures := slices.ContainsFunc(calls, func(c *half) bool { return receivers[c] == nil })
+	mustVary := hasFailures && len(p.ids) > 2 && slices.ContainsFunc(columns, func(values []int64) bool { return varies(calls, values) })
+
 	bestRank, isTied := 0, false
-	for slot := range calls[0].begin.hints() {
-		var to []int64
-		for _, c := range calls {
-			to = append(to, c.begin.hints()[slot])
+	for _, to := range columns {
+		if mustVary && !varies(calls, to) {
+			continue
 		}
 
 		switch rank := p.rankIDs(calls, to, receivers); {
@@ -102,6 +112,18 @@ func (p *pairing) rankIDs(calls []*half, to []int64, receivers map[*half][]int64
 	return len(p.ids) + countDistinct(to)
 }
 
+// varies reports whether two calls of one node have different values.
+func varies(calls []*half, values []int64) bool {
+	bySender := map[int64]int64{}
+	for i, c := range calls {
+		if before, ok := bySender[c.node]; ok && before != values[i] {
+			return true
+		}
+		bySender[c.node] = values[i]
+	}
+	return false
+}
+
 func countDistinct(values []int64) int {
 	return len(slices.Compact(slices.Sorted(slices.Values(values))))
 }
@@ -141,21 +163,16 @@ func (p *pairing) chooseAddresses(calls []*half, receivers map[*half][]int64, le
 
 	for slot := range calls[0].begin.hints() {
 		var to []int64
-		bySender, varies := map[int64]int64{}, false
 		for _, c := range calls {
 			nodes := learned[addressOf(c, c.begin.hints()[slot])]
 			if len(nodes) != 1 {
 				break
 			}
-
-			before, ok := bySender[c.node]
-			varies = varies || ok && before != nodes[0]
-			bySender[c.node] = nodes[0]
 			to = append(to, nodes[0])
 		}
 
 		// If only one peer ever answers, any constant leads to that peer, also in the failed calls to the others.
-		if len(to) == len(calls) && (varies || areAllAnswered || len(p.ids) == 2) {
+		if len(to) == len(calls) && (varies(calls, to) || areAllAnswered || len(p.ids) == 2) {
 			return to
 		}
 	}

@@ -161,8 +161,10 @@ func rewritePackage(checked *packages.Package, root string) (*rewriter, error) {
 	switch {
 	case otherErr == nil && (err != nil || untagged.state[probe.SlotLength] != nil):
 		return untagged, nil
-	case errors.Is(err, errNoHandler), errors.Is(err, errNoCall), err != nil && len(p.requests) == 0 && !errors.Is(otherErr, errNoTypedHandler):
-		return nil, explainRefusal(p, otherErr) // the package has another form than that of net/rpc
+	case errors.Is(err, errNoHandler), errors.Is(err, errNoCall): // the package has another form than that of net/rpc
+		return nil, explainRefusal(p, otherErr)
+	case err != nil && len(p.requests) == 0 && !errors.Is(otherErr, errNoTypedHandler): // likewise, despite a similar method
+		return nil, explainRefusal(p, otherErr)
 	}
 	return tagged, explainRefusal(p, err)
 }

@@ -68,7 +68,7 @@ func (r *run) checkLimits() error {
 
 		case probe.Entered:
 			hasMessages = true
-			if e.values[probe.HeaderType] == probe.TypeSnapshot && e.values[chunkOffsetSlot] > 0 {
+			if r.program.isUntagged && e.values[probe.HeaderType] == probe.TypeSnapshot && e.values[chunkOffsetSlot] > 0 {
 				return errors.New("a snapshot is sent in several chunks, which are not traced (hint: use rafttrace)")
 			}
 

@@ -62,11 +62,23 @@ type pairing struct {
 	byContent       map[content][]*half // the handlers
 }
 
+// hasLostTags reports whether requests were tagged and none arrived with its tag, as when a transport converts them to protobuf.
+func (r *run) hasLostTags() bool {
+	isSent, isHandled := false, false
+	for _, e := range r.records {
+		if e.what == probe.Entered && e.values[probe.HeaderTag] != 0 {
+			return false
+		}
+		isSent = isSent || e.what == probe.Called
+		isHandled = isHandled || e.what == probe.Entered
+	}
+	return isSent && isHandled && !r.program.isCourseLab()
+}
+
 // pairByContent gives each call its destination and each handler the tag of a call, as if the request had carried it.
 // Equal requests between the same nodes may be swapped, which changes nothing that Raft's rules can see.
 func (r *run) pairByContent() error {
-	p := &pairing{run: r, ids: map[int64]bool{}, byContent: map[content][]*half{}}
-	p.collect()
+	p := r.collectHalves()
 	if err := p.findDestinations(); err != nil {
 		return err
 	}
@@ -93,8 +105,9 @@ func (r *run) pairByContent() error {
 	return nil
 }
 
-// collect joins the records of each half, and links each call to the latest record that built an equal request.
-func (p *pairing) collect() {
+// collectHalves joins the records of each half, and links each call to the latest record that built an equal request.
+func (r *run) collectHalves() *pairing {
+	p := &pairing{run: r, ids: map[int64]bool{}, byContent: map[content][]*half{}}
 	ids, built := map[int64]int64{}, map[content]*record{}
 	byTag, calling, serving := map[int64]*half{}, map[[2]int64]*half{}, map[[2]int64]*half{}
 
@@ -120,6 +133,10 @@ func (p *pairing) collect() {
 				e.values[probe.HeaderSlots] = b.builtTag()
 			}
 
+			if !r.program.isUntagged { // the probe of a tagged call has only one hint
+				e.values = append(slices.Clone(e.values), e.destination())
+			}
+
 			c := &half{begin: e, node: ids[e.incarnation]}
 			byTag[e.values[probe.HeaderTag]], calling[goroutine] = c, c
 			p.calls = append(p.calls, c)
@@ -143,6 +160,7 @@ func (p *pairing) collect() {
 	}
 
 	p.calls = slices.DeleteFunc(p.calls, func(c *half) bool { return c.begin.values[probe.HeaderType] == 0 })
+	return p
 }
 
 // builtContent leaves out what only the name of the RPC may tell.

@@ -119,10 +119,10 @@ func (r *run) endAt(ended time.Time) {
 }
 
 func (r *run) convert(path string) error {
-	if r.program.isUntagged {
-		if err := r.checkLimits(); err != nil {
-			return err
-		}
+	if err := r.checkLimits(); err != nil {
+		return err
+	}
+	if r.program.isUntagged || r.hasLostTags() {
 		if err := r.pairByContent(); err != nil {
 			return err
 		}
@@ -166,6 +166,12 @@ func (r *run) convertGroup() error {
 	r.findPreVotes()
 	r.calibrate()
 	r.check()
+
+	// A test that sets the term starts from a state that Raft did not reach, and then even the way of counting is in doubt.
+	if reason := r.untraced["term"]; reason != "" && r.program.isUntagged {
+		return errors.New(reason)
+	}
+
 	r.addEvents()
 	return nil
 }

@@ -48,10 +48,13 @@ func isPlainError(t types.Type) bool {
 
 // buildsRequests reports whether the requests that f makes are the node's own. An adapter or a handler converts those of others.
 func (w *rewriter) buildsRequests(f *function) bool {
-	isConverter := w.isAdapter(f) && w.hasShape(f)
-	return w.ownerIn(f) != "" && !isConverter && !w.reaches(f.Body, func(n ast.Node) bool {
-		return w.handlers[w.callee(n)] != nil && !w.isSend(n) && w.isAdapter(f)
-	}) && w.handlers[f] == nil
+	if w.ownerIn(f) == "" || w.handlers[f] != nil {
+		return false
+	}
+	if !w.isAdapter(f) {
+		return true
+	}
+	return !w.hasShape(f) && !w.reaches(f.Body, func(n ast.Node) bool { return w.handlers[w.callee(n)] != nil })
 }
 
 func (w *rewriter) isSend(n ast.Node) bool {
@@ -101,11 +104,11 @@ func (w *rewriter) builtBy(c inspector.Cursor) ast.Expr {
 			return address
 		}
 	case *ast.CallExpr:
-		callee := w.callee(e)
-		_, isDiscarded := c.Parent().Node().(ast.Stmt)
-		_, isAssigned := c.Parent().Node().(*ast.AssignStmt)
-		_, isReturned := c.Parent().Node().(*ast.ReturnStmt)
-		if callee != nil && w.buildsRequests(callee) || isDiscarded && !isAssigned && !isReturned {
+		switch c.Parent().Node().(type) {
+		case *ast.GoStmt, *ast.DeferStmt: // the call runs later
+			return nil
+		}
+		if callee := w.callee(e); callee != nil && w.buildsRequests(callee) {
 			return nil
 		}
 	}

@@ -2,6 +2,7 @@ package instrument
 
 import (
 	"fmt"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -60,14 +61,19 @@ func (o *Overlay) Summary() []string {
 	return lines
 }
 
-// A warning is a failed check, with the first reason that was found for it.
+// A warning is a failed check, with the first place at which it failed.
 type warning struct {
 	subject, reason string
 	runs            int
 }
 
+var fileAndLine = regexp.MustCompile(`\S+:\d+`)
+
 func (t *Tracer) warn(subject, reason string) {
-	i := slices.IndexFunc(t.warnings, func(w warning) bool { return w.subject == subject })
+	// Tests that lack a trace for different reasons are counted apart, but not those that differ only in a line.
+	i := slices.IndexFunc(t.warnings, func(w warning) bool {
+		return w.subject == subject && fileAndLine.ReplaceAllString(w.reason, "") == fileAndLine.ReplaceAllString(reason, "")
+	})
 	if i < 0 {
 		i, t.warnings = len(t.warnings), append(t.warnings, warning{subject, reason, 0})
 	}

@@ -1,0 +1,160 @@
+//go:build long
+
+package instrument
+
+import (
+	"os/exec"
+	"slices"
+	"strings"
+	"testing"
+)
+
+// inNode returns edits of testdata/typed, from pairs of a text and its replacement.
+func inNode(pairs ...string) (edits [][3]string) {
+	for pair := range slices.Chunk(pairs, 2) {
+		edits = append(edits, [3]string{"node.go", pair[0], pair[1]})
+	}
+	return edits
+}
+
+func withHelper(text string, edits [][3]string) [][3]string {
+	return append(edits, newFile("helper.go", "package typed\n"+text))
+}
+
+const importWire = "import \"typed/wire\"\n"
+
+// untaggedForms are other ways to write testdata/typed.
+var untaggedForms = []struct {
+	name    string
+	edits   [][3]string
+	summary string
+}{
+	{name: "peers known by address", edits: withHelper(importWire+`
+type book struct{ Transport }
+func (b book) Append(url string, req wire.AppendRequest) (wire.AppendReply, error) { return b.Transport.Append(url[2:], req) }`,
+		inNode("transport: transport", "transport: book{transport}",
+			"for _, peer := range n.peers {\n\t\tn.mu.Lock()", "for _, k := range n.peers {\n\t\tn.mu.Lock()",
+			"n.nextIndex[peer] - 1\n\t\treq", "n.nextIndex[k] - 1\n\t\treq", "Append(peer, req)", `Append("//"+k, req)`, "process(peer, &", "process(k, &"))},
+
+	{name: "helper that encodes", edits: withHelper(`import ("encoding/json"; "typed/wire")
+func (n *Node) post(to, path string, in, out interface{}) error {
+	var req wire.AppendRequest
+	text, _ := json.Marshal(in)
+	_ = json.Unmarshal(text, &req)
+	reply, err := deliver(n.transport, to, req)
+	text, _ = json.Marshal(reply)
+	_ = json.Unmarshal(text, out)
+	return err
+}
+func deliver(t Transport, to string, req interface{}) (interface{}, error) { return t.Append(to, req.(wire.AppendRequest)) }`,
+		inNode("if reply, err := n.transport.Append(peer, req);", `var reply wire.AppendReply; if err := n.post(peer, "/append", req, &reply);`))},
+
+	{name: "wrapper without an error", edits: withHelper(importWire+`
+func exchange(t Transport, to string, req wire.AppendRequest) wire.AppendReply { reply, _ := t.Append(to, req); return reply }`,
+		inNode("reply, err := n.transport.Append(peer, req); err == nil", "reply := exchange(n.transport, peer, req); reply.Term > 0"))},
+
+	{name: "send within a closure", summary: "3 RPC calls", edits: inNode("if reply, err := n.transport.Append(peer, req);",
+		"send := func(r wire.AppendRequest) (wire.AppendReply, error) { return n.transport.Append(peer, r) }; if reply, err := send(req);")},
+
+	{name: "send in a struct for each peer", edits: withHelper(importWire+`
+type link struct { node *Node; id string }
+func (l *link) push(req wire.AppendRequest) { if reply, err := l.node.transport.Append(l.id, req); err == nil { l.node.process(l.id, &req, &reply) } }`,
+		inNode("if reply, err := n.transport.Append(peer, req); err == nil {\n\t\t\tn.process(peer, &req, &reply)\n\t\t}", "(&link{n, peer}).push(req)"))},
+
+	{name: "event loop", summary: "HandleVote, appendLocked", edits: withHelper(importWire+`
+type rpc struct { req wire.AppendRequest; reply chan wire.AppendReply }
+func (n *Node) loop(calls chan rpc) {
+	for c := range calls { n.mu.Lock(); reply := n.appendLocked(c.req); n.mu.Unlock(); c.reply <- reply }
+}`, inNode("n.mu.Lock()\n\tdefer n.mu.Unlock()\n\treturn n.appendLocked(req)",
+		"calls, reply := make(chan rpc), make(chan wire.AppendReply); go n.loop(calls); calls <- rpc{req, reply}; return <-reply"))},
+
+	{name: "handlers on the state", summary: "currentTerm=core.currentTerm", edits: inNode(
+		"type Node struct {\n\tmu        sync.Mutex\n\tid        string\n", "type Node struct { id string; *core }\ntype core struct {\n\tmu sync.Mutex\n",
+		"{id: id, peers", "{id: id, core: &core{peers", "int64{}}\n", "int64{}}}\n",
+		"*Node) last", "*core) last", "*Node) observe", "*core) observe", "*Node) Handle", "*core) Handle",
+		"*Node) appendLocked", "*core) appendLocked", "*Node) reject", "*core) reject")},
+
+	{name: "log behind an interface", summary: "log=log.(*memory).entries", edits: withHelper(importWire+`
+type Log interface { All() []wire.Entry; Put(from int64, entries ...wire.Entry) }
+type memory struct{ entries []wire.Entry }
+func (m *memory) All() []wire.Entry { return m.entries }
+func (m *memory) Put(from int64, entries ...wire.Entry) { m.entries = append(m.entries[:from], entries...) }`,
+		inNode("log                      []wire.Entry", "log Log", "log: []wire.Entry{{}}", "log: &memory{[]wire.Entry{{}}}",
+			"n.log = append(n.log[:req.PrevLogIndex+1],", "n.log.Put(req.PrevLogIndex+1,", "n.log = append(n.log,", "n.log.Put(n.last()+1,",
+			"n.log[", "n.log.All()[", "len(n.log)", "len(n.log.All())"))},
+
+	// Neither the name nor the method that saves only a part may promise that saves are traced.
+	{name: "other storage", summary: "events:  2 RPC calls\n", edits: withHelper(`
+type Persister struct{}
+func (*Persister) Save(term int64, vote string, length int) {}
+func (n *Node) persist() { n.disk.Save(n.currentTerm, n.votedFor, len(n.log)) }`,
+		inNode("role      int", "role int; disk *Persister", "reply.Term = n.currentTerm", "reply.Term = n.currentTerm; n.persist()"))},
+}
+
+func TestUntaggedForms(t *testing.T) {
+	for _, form := range untaggedForms {
+		t.Run(form.name, func(t *testing.T) {
+			t.Parallel()
+			out := runTraced(t, copyProgram(t, "typed", form.edits...), "go", "test", "-trimpath", "-run", "Failover")
+			expectText(t, out.summary, form.summary)
+			expectFailover(t, out.traces["TestFailover"])
+			out.traces["TestFailover"].expect(t, [3]string{"kind=boot node=a", "covers", "[term vote log commit propose role messages]"})
+		})
+	}
+}
+
+func TestUntaggedRefusals(t *testing.T) {
+	for want, edits := range map[string][][3]string{
+		"no call in a method of Node passes the request of RequestVote": inNode(
+			"reply, err := n.transport.Vote(to, req)", "reply, err := &wire.VoteReply{}, error(nil); _ = req"),
+		"the RPC at helper.go:4 is not RequestVote": withHelper(`
+type HeartbeatRequest struct{ Term int64 }
+func (n *Node) Heartbeat(req HeartbeatRequest) { n.observe(req.Term) }`, inNode("func (n *Node) Start() {", "func (n *Node) Start() { n.Heartbeat(HeartbeatRequest{})")),
+	} {
+		out := runTraced(t, copyProgram(t, "typed", edits...), "go", "test", "-trimpath", "-run", "Failover", "./...")
+		expectText(t, out.summary+out.warnings, want)
+		if len(out.traces) > 0 || strings.Contains(out.output, "FAIL") || strings.Contains(out.summary, "package wire") {
+			t.Errorf("%s: want a passing test, no trace and one reason", want)
+		}
+	}
+}
+
+// The module's Go version shares the variable of a loop among its goroutines, so a probe that read it would race.
+func TestUntaggedRaces(t *testing.T) {
+	if strings.TrimSpace(string(must(exec.Command("go", "env", "CGO_ENABLED").Output()))) != "1" {
+		t.Skip("the race detector needs a C compiler")
+	}
+
+	dir := copyProgram(t, "typed", newFile("race_test.go", `package typed
+import ("testing"; "time")
+func TestRace(t *testing.T) {
+	_, a, b, _ := start()
+	shared := 0
+	go func() { shared++; a.Campaign() }()
+	time.Sleep(200 * time.Millisecond)
+	other := New("d", []string{"b", "c"}, &network{nodes: map[string]*Node{"b": New("e", nil, nil), "c": New("f", nil, nil)}})
+	other.Campaign()
+	t.Log(shared, b.id)
+}`))
+	out := runTraced(t, dir, "go", "test", "-race", "-v", "-run", "Failover|Race")
+	expectText(t, out.output, "--- PASS: TestFailover", "--- FAIL: TestRace", "race_test.go:6")
+	if strings.Count(out.output, "DATA RACE") != 1 {
+		t.Error("want only the race of the test")
+	}
+	expectFailover(t, out.traces["TestFailover"])
+}
+
+// A transport that copies a request field by field loses its tag.
+func TestLostTag(t *testing.T) {
+	dir := copyProgram(t, "netrpc", newFile("link/link.go", `package link
+import ("net/rpc"; "reflect")
+func Send(c *rpc.Client, to, method string, args, reply any) error {
+	plain := reflect.New(reflect.TypeOf(args)).Elem()
+	for i := 0; i < plain.NumField()-1; i++ { plain.Field(i).Set(reflect.ValueOf(args).Field(i)) }
+	return c.Call(method, plain.Interface(), reply)
+}`), [3]string{"node.go", "n.clients[id].Call(", "link.Send(n.clients[id], id, "}, [3]string{"node.go", `"sync"`, `"sync"; "netrpc/link"`})
+
+	tr := runTraced(t, dir, "go", "test", "-trimpath", "-run", "Commit").traces["TestCommit"]
+	tr.expectWellFormed(t)
+	tr.expect(t, [3]string{"kind=received type=MsgApp node=c", "commit", "0 1 2"})
+}
