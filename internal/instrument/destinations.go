@@ -2,6 +2,7 @@ package instrument
 
 import (
 	"errors"
+	"maps"
 	"slices"
 )
 
@@ -63,8 +64,8 @@ func (p *pairing) chooseIDs(calls []*half, receivers map[*half][]int64) (best []
 	}
 
 	// A constant, such as the term, may equal the ID of the only peer that answers. The failed calls may have gone elsewhere.
-	hasFailures := slices.ContainsFunc(calls, func(c *half) bool { return receivers[c] == nil })
-	mustVary := hasFailures && len(p.ids) > 2 && slices.ContainsFunc(columns, func(values []int64) bool { return varies(calls, values) })
+	anyVaries := slices.ContainsFunc(columns, func(values []int64) bool { return varies(calls, values) })
+	mustVary := anyVaries && hasFailures(calls, receivers) && len(p.ids) > 2
 
 	bestRank, isTied := 0, false
 	for _, to := range columns {
@@ -131,9 +132,11 @@ func countDistinct(values []int64) int {
 // An address is a hint that is no ID.
 type address struct{ sender, value int64 }
 
+func isSmall(hint int64) bool { return -1 <= hint && hint < 1<<10 }
+
 func addressOf(c *half, hint int64) address {
 	// A small number may be a position in the sender's own list. A hash or a pointer means the same to all nodes.
-	if 0 <= hint && hint < 1<<10 {
+	if isSmall(hint) {
 		return address{c.node, hint}
 	}
 	return address{value: hint}
@@ -159,22 +162,52 @@ func (p *pairing) learnAddresses(receivers map[*half][]int64) map[address][]int6
 
 // chooseAddresses returns the destinations of the calls at one site by the first hint that always leads to one node, or nil.
 func (p *pairing) chooseAddresses(calls []*half, receivers map[*half][]int64, learned map[address][]int64) []int64 {
-	areAllAnswered := !slices.ContainsFunc(calls, func(c *half) bool { return receivers[c] == nil })
-
 	for slot := range calls[0].begin.hints() {
+		books := p.addressBooks(calls, slot, learned)
+
 		var to []int64
 		for _, c := range calls {
-			nodes := learned[addressOf(c, c.begin.hints()[slot])]
-			if len(nodes) != 1 {
-				break
+			if id, ok := books[c.node][c.begin.hints()[slot]]; ok {
+				to = append(to, id)
 			}
-			to = append(to, nodes[0])
 		}
 
 		// If only one peer ever answers, any constant leads to that peer, also in the failed calls to the others.
-		if len(to) == len(calls) && (varies(calls, to) || areAllAnswered || len(p.ids) == 2) {
+		if len(to) == len(calls) && (varies(calls, to) || !hasFailures(calls, receivers) || len(p.ids) == 2) {
 			return to
 		}
 	}
 	return nil
+}
+
+// addressBooks returns, by sender, the node that each value of one hint stands for. It omits those that are not known.
+func (p *pairing) addressBooks(calls []*half, slot int, learned map[address][]int64) map[int64]map[int64]int64 {
+	books, unknown := map[int64]map[int64]int64{}, map[int64][]int64{}
+	for _, c := range calls {
+		if books[c.node] == nil {
+			books[c.node] = map[int64]int64{}
+		}
+
+		hint := c.begin.hints()[slot]
+		if nodes := learned[addressOf(c, hint)]; len(nodes) == 1 {
+			books[c.node][hint] = nodes[0]
+		} else if len(unknown[c.node]) < 2 && !slices.Contains(unknown[c.node], hint) {
+			unknown[c.node] = append(unknown[c.node], hint)
+		}
+	}
+
+	// Nobody calls the first leader until it has failed. If a node has one value for each peer, the last is known from the others.
+	for sender, book := range books {
+		known := append(slices.Collect(maps.Values(book)), sender)
+		rest := slices.DeleteFunc(slices.Collect(maps.Keys(p.ids)), func(id int64) bool { return slices.Contains(known, id) })
+		hasOneForEach := len(book) > 0 && len(known) == len(p.ids)-1 && len(unknown[sender]) == 1 && len(rest) == 1
+		if hasOneForEach && !isSmall(unknown[sender][0]) { // a small number may be anything, such as a term
+			book[unknown[sender][0]] = rest[0]
+		}
+	}
+	return books
+}
+
+func hasFailures(calls []*half, receivers map[*half][]int64) bool {
+	return slices.ContainsFunc(calls, func(c *half) bool { return receivers[c] == nil })
 }

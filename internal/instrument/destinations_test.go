@@ -12,7 +12,7 @@ import (
 type sketch struct{ hints, handlers []int64 }
 
 func destinationsOf(calls []sketch) string {
-	r := &run{Overlay: &Overlay{program: &rewriter{program: &program{isUntagged: true}}}}
+	r := untaggedRun()
 	add := func(what int, node int64, values ...int64) {
 		r.records = append(r.records, &record{what: what, incarnation: node + 1, values: values, position: len(r.records)})
 	}
@@ -58,7 +58,9 @@ func TestFindDestinations(t *testing.T) {
 		{"only a position", []sketch{{n{0}, n{1}}, {n{1}, n{2}}, {n{1}, nil}}, "[1 2 2]"},
 		{"addresses", []sketch{{n{x}, n{1, 2}}, {n{y}, n{2}}, {n{x}, n{1}}, {n{y}, nil}}, "[1 2 1 2]"},
 		{"addresses that are always called together", []sketch{{n{x}, n{1, 2}}, {n{y}, n{1, 2}}}, "unknown"},
-		{"an address that never answers", []sketch{{n{constant, x}, n{1}}, {n{constant, y}, nil}}, "unknown"},
+		{"an address that never answers", []sketch{{n{constant, x}, n{1}}, {n{constant, y}, nil}}, "[1 2]"},
+		{"two addresses that never answer", []sketch{{n{x}, n{1}}, {n{y}, nil}, {n{y + 1}, nil}}, "unknown"},
+		{"only a constant", []sketch{{n{constant}, n{1}}, {n{constant}, nil}}, "unknown"},
 		{"a peer that never starts", []sketch{{n{1, 1}, n{1}}, {n{1, 3}, nil}}, "unknown"},
 		{"no hint", []sketch{{nil, n{1}}}, "unknown"},
 	} {

@@ -19,9 +19,6 @@ const (
 	starts // a limit only after the node has stopped
 )
 
-// chunkOffsetSlot is the slot of a snapshot's header that has the offset of its chunk.
-const chunkOffsetSlot = probe.HeaderVariant
-
 const membershipName = `^(propose)?(add|remove|promote|demote)(non)?(server|peer|node|member|voter|learner)s?$|` +
 	`^(propose|submit)?(change(conf|member|peer|voter)\w*|(conf|config|configuration|membership)change|reconfigure)$`
 
@@ -68,9 +65,6 @@ func (r *run) checkLimits() error {
 
 		case probe.Entered:
 			hasMessages = true
-			if r.program.isUntagged && e.values[probe.HeaderType] == probe.TypeSnapshot && e.values[chunkOffsetSlot] > 0 {
-				return errors.New("a snapshot is sent in several chunks, which are not traced (hint: use rafttrace)")
-			}
 
 		case probe.Limited:
 			switch l := limit(e.values[0]); {

@@ -85,6 +85,7 @@ func (t *Tracer) Finish(test *goshim.Test) {
 	data, err := os.ReadFile(path)
 	switch {
 	case errors.Is(err, fs.ErrNotExist):
+		test.HasFailedWrite = true
 		err = errors.New("a write to " + filepath.Dir(test.Dir) + " failed (hint: if its disk is full, set RAFTDIAG_ARTIFACTS)")
 	case test.Overlaps:
 		err = errors.New("tests ran in parallel (hint: go test -parallel=1)")
@@ -120,6 +121,9 @@ func (r *run) endAt(ended time.Time) {
 
 func (r *run) convert(path string) error {
 	if err := r.checkLimits(); err != nil {
+		return err
+	}
+	if err := r.dropEarlyChunks(); err != nil {
 		return err
 	}
 	if r.program.isUntagged || r.hasLostTags() {
@@ -200,7 +204,7 @@ func (r *run) decode(data []byte) error {
 		e := &record{what: int(v[0]), site: int(v[1]), incarnation: v[2], goroutine: v[3], time: v[4], values: v[5:]}
 		switch {
 		case e.what == probe.Overflowed && isRunning:
-			return errors.New("a process wrote two million records (hint: look for a loop that sends RPCs without waiting)")
+			return errors.New("a process reached the size limit (hint: look for a loop that sends RPCs without waiting, or raise RAFTDIAG_TRACE_MIB)")
 		case e.what == probe.Starting:
 			starts = append(starts, e)
 		case e.what == probe.Booted:

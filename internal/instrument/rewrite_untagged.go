@@ -226,7 +226,7 @@ func (w *rewriter) generateReaders() {
 			w.store(slot, f)
 		}
 		if q.kind == probe.TypeSnapshot {
-			w.store(chunkOffsetSlot, w.fieldsOf(t).take("", isInteger, `^(chunk)?offset$`))
+			w.storeLastChunk(t)
 		}
 	})
 

@@ -6,6 +6,8 @@ import (
 	"slices"
 	"strings"
 
+	"golang.org/x/tools/go/ast/inspector"
+
 	"github.com/raftdiag/raftdiag/internal/instrument/probe"
 	"github.com/raftdiag/raftdiag/internal/phrase"
 )
@@ -32,7 +34,7 @@ func (o *Overlay) Summary() []string {
 	note("nextIndex", w.next)
 	note("matchIndex", w.match)
 	for _, f := range w.functions {
-		if w.handlers[f] != nil || f == w.propose || f == w.stop {
+		if w.handlers[f] != nil && !w.isInnerHandler(f) || f == w.propose || f == w.stop {
 			methods = append(methods, f.Name.Name)
 		}
 	}
@@ -59,6 +61,12 @@ func (o *Overlay) Summary() []string {
 		lines = append(lines, "  unused:  "+text)
 	}
 	return lines
+}
+
+// isInnerHandler reports whether only other handlers call f, to do a part of their work.
+func (p *program) isInnerHandler(f *function) bool {
+	isOutside := func(c inspector.Cursor) bool { return p.handlers[p.functionAt(c)] == nil }
+	return p.isUntagged && !f.Name.IsExported() && len(f.callers) > 0 && !slices.ContainsFunc(f.callers, isOutside)
 }
 
 // A warning is a failed check, with the first place at which it failed.

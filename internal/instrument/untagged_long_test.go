@@ -106,7 +106,7 @@ func TestUntaggedForms(t *testing.T) {
 func TestUntaggedRefusals(t *testing.T) {
 	for want, edits := range map[string][][3]string{
 		"no call in a method of Node passes the request of RequestVote": inNode(
-			"reply, err := n.transport.Vote(to, req)", "reply, err := &wire.VoteReply{}, error(nil); _ = req"),
+			"reply, err := n.transport.Vote(to, req)", "reply, err := &wire.VoteReply{VoteGranted: true}, error(nil); _ = req"),
 		"the RPC at helper.go:4 is not RequestVote": withHelper(`
 type HeartbeatRequest struct{ Term int64 }
 func (n *Node) Heartbeat(req HeartbeatRequest) { n.observe(req.Term) }`, inNode("func (n *Node) Start() {", "func (n *Node) Start() { n.Heartbeat(HeartbeatRequest{})")),
@@ -141,6 +141,15 @@ func TestRace(t *testing.T) {
 	if strings.Count(out.output, "DATA RACE") != 1 {
 		t.Error("want only the race of the test")
 	}
+	expectFailover(t, out.traces["TestFailover"])
+}
+
+func TestSizeLimit(t *testing.T) {
+	t.Setenv("RAFTDIAG_TRACE_MIB", "1")
+	dir := copyProgram(t, "typed", [3]string{"node_test.go", "net.deaf, net.twice = ", "for i := 0; i < 1000; i++ { a.Replicate() }; net.deaf, net.twice = "})
+
+	out := runTraced(t, dir, "go", "test", "-trimpath", "-run", "Failover|Unreliable")
+	expectText(t, out.warnings, "no trace was written in 1 test run: a process reached the size limit")
 	expectFailover(t, out.traces["TestFailover"])
 }
 

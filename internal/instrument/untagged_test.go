@@ -2,8 +2,11 @@ package instrument
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
+
+	"github.com/raftdiag/raftdiag/internal/instrument/probe"
 )
 
 // expectFailover checks the trace of TestFailover in testdata/typed, which every form of that program must give.
@@ -12,13 +15,45 @@ func expectFailover(t *testing.T, tr trace) {
 	tr.expectWellFormed(t)
 	tr.expect(t, [][3]string{
 		{"kind=role node=b", "role", "Candidate Leader"},
-		{"kind=sent type=MsgApp", "to", "b c b c a c a c b c"},
+		{"kind=sent type=MsgApp", "to", "b c b c a c a c b"},
 		{"kind=send_failed", "to", "c a a a"},
-		{"kind=received type=MsgApp node=c", "index", "0 2 1 1"},
-		{"kind=sent type=MsgAppResp node=c", "reject", "false true false true"},
-		{"kind=received type=MsgAppResp node=a", "from", "b c b b c"},
+		{"kind=received type=MsgApp node=c", "index", "0 2 1"},
+		{"kind=sent type=MsgAppResp node=c", "reject", "false true false"},
+		{"kind=received type=MsgAppResp node=a", "from", "b c b b"},
 		{"kind=entry node=b", "index", "1 3"},
 	}...)
+}
+
+func TestEarlyChunksAreDropped(t *testing.T) {
+	chunk := func(what int, isLast int64) *record {
+		header := probe.Header{probe.HeaderType: probe.TypeSnapshot, lastChunkSlot: isLast}
+		return &record{what: what, values: header[:]}
+	}
+	transfer := func(isLast int64, work ...*record) []*record {
+		return slices.Concat([]*record{chunk(probe.Called, isLast), chunk(probe.Entered, isLast)}, work, []*record{{what: probe.Answered}})
+	}
+	install := &record{what: probe.Assigned}
+
+	for _, c := range []struct {
+		name    string
+		records []*record
+		kept    int // 0 if it is refused
+	}{
+		{"two chunks", slices.Concat(transfer(0), transfer(1, install)), 4},
+		{"no chunk is marked", transfer(0, install), 4},
+		{"an early chunk changes the state", slices.Concat(transfer(0, install), transfer(1)), 0},
+	} {
+		r := untaggedRun()
+		r.records = c.records
+		err := r.dropEarlyChunks()
+		if (err != nil) != (c.kept == 0) || err == nil && len(r.records) != c.kept {
+			t.Errorf("%s: got %d records and error %v, want %d", c.name, len(r.records), err, c.kept)
+		}
+	}
+}
+
+func untaggedRun() *run {
+	return &run{Overlay: &Overlay{program: &rewriter{program: &program{isUntagged: true}}}}
 }
 
 func TestUntagged(t *testing.T) {
@@ -34,7 +69,7 @@ func TestUntagged(t *testing.T) {
 	tr.expect(t, [][3]string{
 		{"kind=boot node=a", "covers", "[term vote log commit propose role messages]"},
 		{"kind=sent type=MsgVoteResp node=b", "source", "reply.VoteGranted = true"},
-		{"kind=sent type=MsgAppResp node=c reject=true", "source", "return n.reject(req) // gap return n.reject(req) // stale"},
+		{"kind=sent type=MsgAppResp reject=true", "source", "return n.reject(req) // gap return n.reject(req) // stale"},
 		{"kind=sent type=MsgApp request=3", "func", "Replicate"},
 	}...)
 	expectText(t, fmt.Sprint(tr[0]["sites"].(map[string]any)["append"]), "func:appendLocked")

@@ -14,6 +14,7 @@ import (
 	"path/filepath"
 	"reflect"
 	"runtime"
+	"strconv"
 	"sync"
 	"syscall"
 	"time"
@@ -54,14 +55,25 @@ const (
 	// FileName is the file of records in the directory of a test run. An empty file with the suffix .BuildID says how to read it.
 	FileName     = "records"
 	pathVariable = "RAFTDIAG_TEST_DIR" // see goshim.DirVariable
-	mostRecords  = 2000000             // for each process and test
 )
+
+// mostRecords is the limit for each process and test. A record becomes a line of about 128 bytes.
+var mostRecords = sizeLimit() << 20 / 128
+
+// sizeLimit returns the limit of a trace in MiB.
+func sizeLimit() int64 {
+	text, _ := syscall.Getenv("RAFTDIAG_TRACE_MIB")
+	if mib, err := strconv.ParseInt(text, 10, 32); err == nil && mib > 0 {
+		return mib
+	}
+	return 256
+}
 
 var (
 	guard    sync.Mutex
 	file     = syscall.Stdin // for its type, which depends on the system
 	filePath string
-	written  int
+	written  int64
 
 	// BuildID identifies the rewritten source. Only a Raft package has one.
 	BuildID string

@@ -130,6 +130,10 @@ func (n *Node) Propose(command string) error {
 func (n *Node) Replicate() {
 	for _, peer := range n.peers {
 		n.mu.Lock()
+		if n.role != Leader {
+			n.mu.Unlock()
+			return
+		}
 		prev := n.nextIndex[peer] - 1
 		req := wire.AppendRequest{Term: n.currentTerm, LeaderID: n.id, PrevLogIndex: prev, PrevLogTerm: n.log[prev].Term}
 		req.Entries, req.LeaderCommit = append(req.Entries, n.log[prev+1:]...), n.commitIndex
