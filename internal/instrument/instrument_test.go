@@ -260,7 +260,7 @@ func TestRefusals(t *testing.T) {
 		{"./missing", "", "", "missing"},
 		{".", "//raftdiag:currentTerm", "", "//raftdiag:currentTerm"},
 		{".", "PrevIndex", "After", "an integer field of Batch with //raftdiag:prevLogIndex"},
-		{".", "a *Answer) ", "_ int, a *Answer) ", "fills in its reply; to trace any other Raft, add calls of package rafttrace"},
+		{".", "(b Ba", "(_ int, b Ba", "RequestVote and gets its reply; to trace any other Raft, add calls of package rafttrace"},
 		{".", "n.commit++", "n.comit++", "it does not compile"},
 		{".", "func New(", "var _ = struct{ Candidate string; Term, LastIndex, LastTerm int }(Ballot{})\nfunc New(", "the rewritten package does not compile"},
 	} {
