@@ -38,6 +38,8 @@ type child struct {
 	dumps          string               // the file for the goroutine dumps that are folded on a terminal; may be empty
 	betweenLines   func()               // called when the forwarded output is at a line boundary; may be nil
 	filter         func([]byte) []byte  // edits each piece of the forwarded output, but not the copy; may be nil
+
+	isInterrupted atomic.Bool // we got a signal to end while it ran
 }
 
 // run runs the command and returns the exit code that a shell would.
@@ -109,6 +111,9 @@ func (c *child) run() (code int, err error) {
 		for {
 			select {
 			case s := <-signals:
+				if s == os.Interrupt || s == syscall.SIGTERM {
+					c.isInterrupted.Store(true)
+				}
 				if !fromTerminal(s) { // the terminal signals the child itself
 					_ = cmd.Process.Signal(s)
 				}

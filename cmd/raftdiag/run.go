@@ -16,6 +16,7 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses"
+	"github.com/raftdiag/raftdiag/internal/abort"
 	"github.com/raftdiag/raftdiag/internal/gotest"
 	"github.com/raftdiag/raftdiag/internal/phrase"
 	"github.com/raftdiag/raftdiag/internal/redact"
@@ -192,6 +193,7 @@ func (r *runner) run(c *child) error {
 		r.watcher.finish()
 	}
 	if r.goTrace != nil {
+		r.goTrace.IsInterrupted = c.isInterrupted.Load()
 		r.closeGo()
 		defer r.goTrace.release()
 	}
@@ -265,6 +267,13 @@ func (r *runner) watch(c *child) (release func(), err error) {
 		c.copy.close()
 		return nil, err
 	}
+
+	// What a killed run leaves is removed, unless the user has asked for it.
+	abort.RemoveAbandoned()
+	if os.Getenv(artifactsVariable) == "" && os.Getenv(keepVariable) == "" {
+		abort.Claim(dir)
+	}
+
 	var echo io.Writer
 	if c.args, c.isCaptured = withJSON(c.args, r.checksSafety || r.tracesGo); c.isCaptured {
 		echo = c.stdout
@@ -290,6 +299,7 @@ func (r *runner) watch(c *child) (release func(), err error) {
 			_ = os.Remove(run.path)
 		}
 		_ = os.Remove(dir) // fails if it still contains logs
+		abort.Release(dir)
 	}, nil
 }
 

@@ -45,6 +45,9 @@ func RemoveTemporary() {
 		for tries := 0; os.RemoveAll(path.(string)) != nil && tries < 10; tries++ {
 		}
 	}
+	for path := range claims.Range {
+		Release(path.(string))
+	}
 }
 
 // Delay runs create and blocks an abort until it returns. It is for short operations that would recreate a removed folder,
@@ -74,5 +77,6 @@ func MkdirTemp(pattern string) (string, error) {
 // RemoveAll removes a path of [Track] or [MkdirTemp], if it is still there.
 func RemoveAll(path string) error {
 	defer temporary.Delete(path)
+	defer Release(path)
 	return os.RemoveAll(path)
 }

@@ -33,6 +33,8 @@ type Session struct {
 	Command *Test  // what ran outside of test binaries
 	Root    string // the directory that the locations in traces are relative to; valid after Stop
 
+	IsInterrupted bool // a signal has ended the command, which explains a missing trace; set it before Warnings
+
 	journal
 	dir       string
 	listener  net.Listener
@@ -97,6 +99,7 @@ func (s *Session) listen() error {
 	if s.dir, err = filepath.Abs(s.dir); err != nil {
 		return err
 	}
+	abort.Claim(s.dir)
 	s.file, err = os.Create(filepath.Join(s.dir, "journal"))
 	if err = cmp.Or(err, shim.Link(self, shim.Path(s.dir, "go"))); s.Output != nil {
 		err = cmp.Or(err, shim.Link(self, shim.Path(s.dir, WrapperName)))
@@ -210,7 +213,7 @@ func (s *Session) Warnings() (lines []string) {
 	}
 
 	switch {
-	case s.hasTrace || s.hasRefused || len(lines) > 0:
+	case s.hasTrace || s.hasRefused || s.IsInterrupted || len(lines) > 0:
 		return lines
 	case !s.RanGo():
 		return []string{"the command ran untraced: it built nothing with the go or cargo in PATH " +

@@ -73,6 +73,7 @@ func Prepare(self string, args []string) (*Session, error) {
 	if err != nil {
 		return nil, err
 	}
+	abort.Claim(dir)
 	s, tools := &Session{Args: slices.Clone(args), dir: dir}, filepath.Join(dir, toolDir)
 	s.onlyBuilds = shim.Name(args[0]) == shimName && parseCargo(args[1:]).onlyBuilds()
 	err = errors.Join(os.Mkdir(tools, 0o777), os.Mkdir(filepath.Join(dir, testsDir), 0o777), shim.Link(self, shim.Path(tools, wrapperName)))
