@@ -660,6 +660,7 @@ type TestFailure struct {
 type FailureContext struct {
 	Package    string      // the import path of the test; empty if unknown
 	Deviations []Deviation // the panic, hang or data race in its stacks, best first
+	Goroutines []Stack     // those of the test when it failed, if run --trace took their stacks
 }
 
 // A TestTimeout describes a test binary that exceeded the -timeout of go test.

@@ -161,9 +161,12 @@ func (g *goTrace) attach(top *goshim.Test, saved savedRun) {
 	}
 	defer release()
 	runs := gotest.All([]*gotest.Run{saved.Run})
+	attachStacks(top, runs)
 	for _, t := range top.All() {
 		if t.Trace() == "" {
-			_ = os.RemoveAll(t.Dir) // a leftover does no harm
+			if !hasStacks(t) {
+				_ = os.RemoveAll(t.Dir) // a leftover does no harm
+			}
 			continue
 		}
 		r := &gotest.Run{TestRun: raftdiag.TestRun{Name: t.Name, Package: t.Package, Outcome: t.Outcome}}

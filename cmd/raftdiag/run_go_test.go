@@ -3,9 +3,12 @@
 package main
 
 import (
+	"fmt"
+	goversion "go/version"
 	"os"
 	"os/exec"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -87,4 +90,77 @@ func BenchmarkGoTrace(b *testing.B) {
 			}
 		})
 	}
+}
+
+// outcomeLine matches what a test run does, without times, addresses and paths.
+var outcomeLine = regexp.MustCompile(`--- (PASS|FAIL|SKIP): \S+|\w+_test\.go:\d+: .*|^panic: [^[]*|^WARNING: DATA RACE|coverage: \S+`)
+
+// TestGoTraceKeepsOutcome runs correct and faulty programs with and without tracing, under the same go as TestGoTrace.
+func TestGoTraceKeepsOutcome(t *testing.T) {
+	isolateGo(t)
+	t.Setenv(artifactsVariable, t.TempDir())
+	if dir := os.Getenv("RAFTDIAG_TEST_GO"); dir != "" {
+		t.Setenv("PATH", dir+string(os.PathListSeparator)+os.Getenv("PATH"))
+	}
+	toolchain, err := exec.Command("go", "env", "GOVERSION").Output()
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	const basics = "-run=Correct|Loop|Recover|GoesOn|TestPanic"
+	for _, c := range []struct {
+		name, language, args string
+		wanted               string // among the outcomes, to show that the case tests what it names
+		notice               string // from raftdiag
+	}{
+		{"old loops", "1.19", basics, "--- FAIL: TestLoopVariable", "tracing faults.Node"},
+		{"new loops", "1.22", basics, "--- PASS: TestLoopVariable", "tracing faults.Node"},
+		{"race", "1.19", "-race -run=Correct|Race", "WARNING: DATA RACE", "tracing faults.Node"},
+		{"synctest", "1.25", "-run=Bubble", "panic: deadlock: all goroutines in bubble are blocked", "Deadlock: the test is blocked"},
+		{"cover", "1.19", "-cover -run=Correct|Loop", "coverage: ", "go cannot measure the coverage"},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			if goversion.Compare(strings.Fields(string(toolchain))[0], "go"+c.language) < 0 {
+				t.Skip("it needs Go " + c.language)
+			}
+			if _, err := exec.LookPath("gcc"); err != nil && c.name == "race" {
+				t.Skip("the race detector needs a C compiler")
+			}
+			t.Parallel()
+
+			dir := t.TempDir()
+			if err := os.CopyFS(dir, os.DirFS("testdata/gotrace/faults")); err != nil {
+				t.Fatal(err)
+			}
+			if err := os.WriteFile(filepath.Join(dir, "go.mod"), []byte("module faults\ngo "+c.language+"\n"), 0o666); err != nil {
+				t.Fatal(err)
+			}
+
+			plain, _ := runForOutcome(dir, "go test -v "+c.args)
+			traced, notices := runForOutcome(dir, "raftdiag run --trace -- go test -v "+c.args)
+			if traced != plain || !strings.Contains(plain, c.wanted) || !strings.Contains(notices, c.notice) {
+				t.Errorf("want the same outcome with %q, and the notice %q\nuntraced:\n%s\ntraced:\n%s\n%s", c.wanted, c.notice, plain, traced, notices)
+			}
+		})
+	}
+}
+
+// runForOutcome returns the exit code and the outcome lines of a command, and its standard error.
+func runForOutcome(dir, command string) (outcome, stderr string) {
+	var errors strings.Builder
+	args := strings.Fields(command)
+	cmd := exec.Command(args[0], args[1:]...)
+	cmd.Dir, cmd.Stderr = dir, &errors
+	if slices.Contains(args, "-race") { // conda's Go 1.19 has cgo off, and names a compiler of its own
+		cmd.Env = append(cmd.Environ(), "CGO_ENABLED=1", "CC=gcc")
+	}
+
+	out, err := cmd.Output()
+	outcome = fmt.Sprintln(err)
+	for line := range strings.Lines(string(out)) {
+		if found := outcomeLine.FindString(line); found != "" {
+			outcome += found + "\n"
+		}
+	}
+	return outcome, errors.String()
 }

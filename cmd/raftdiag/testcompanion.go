@@ -45,7 +45,9 @@ func (q *query) takeTestOutput() error {
 
 // splitTestOutput returns nothing unless each input is a trace, or the only output of go test.
 func splitTestOutput(inputs []string) (traces []string, output string) {
-	files := slices.DeleteFunc(parser.Find(inputs), func(f parser.File) bool { return filepath.Base(f.Name) == stacks.RecordFile })
+	files := slices.DeleteFunc(parser.Find(inputs), func(f parser.File) bool {
+		return filepath.Base(f.Name) == stacks.RecordFile || filepath.Base(f.Name) == stacks.FailureFile
+	})
 	if len(files) < 2 {
 		return nil, ""
 	}

@@ -5,9 +5,11 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/goshim"
 	"github.com/raftdiag/raftdiag/internal/gotest"
 	"github.com/raftdiag/raftdiag/internal/locktrace"
 	"github.com/raftdiag/raftdiag/internal/stacks"
@@ -16,21 +18,24 @@ import (
 
 // readFailure returns why a run failed, or nil. trace is the path of its trace, and may be empty.
 func (q *query) readFailure(o commandOutput, r *gotest.Run, trace string) *raftdiag.TestFailure {
-	p := stacks.Program{Sections: func(at raftdiag.Location) []stacks.Section {
-		file := at.File
-		at.File = q.module.Relative(file)
-		return locktrace.Sections(file, q.module.Source(&at, q.tracedAt(raftdiag.Quote{Source: o.name})))
-	}}
-	if trace != "" {
-		path := filepath.Join(filepath.Dir(trace), stacks.RecordFile)
-		text, err := os.ReadFile(path)
-		if err == nil {
-			p.Record, err = stacks.ParseRecord(path, string(text))
-		}
-		if err != nil && !errors.Is(err, fs.ErrNotExist) {
-			q.notes = append(q.notes, "the record of held mutexes was ignored: "+err.Error())
-		}
+	source := func(at raftdiag.Location) (path string, text []byte) {
+		at.File = q.module.Relative(at.File)
+		return filepath.Join(q.module.Root, at.File), q.module.Source(&at, q.tracedAt(raftdiag.Quote{Source: o.name}))
 	}
+	p := stacks.Program{
+		Sections: func(at raftdiag.Location) []stacks.Section {
+			_, text := source(at)
+			return locktrace.Sections(at.File, text)
+		},
+		Channel: func(at raftdiag.Location) *stacks.Channel {
+			if path, text := source(at); text != nil {
+				return locktrace.Channel(path, at.Line)
+			}
+			return nil
+		},
+	}
+	q.readStacks(&p, r, trace)
+
 	f := r.ExplainFailure(o.text, o.name, p)
 	if f != nil && f.Location != nil {
 		f.Location.File = q.module.Relative(f.Location.File)
@@ -45,7 +50,61 @@ func (q *query) readFailure(o commandOutput, r *gotest.Run, trace string) *raftd
 	for i := range c.Deviations {
 		q.shortenPaths(&c.Deviations[i])
 	}
+	q.shortenPaths(&raftdiag.Deviation{Stacks: c.Goroutines})
 	return f
+}
+
+// readStacks adds what run --trace has recorded about a failed run. A failed subtest has the stacks of the earlier moment.
+func (q *query) readStacks(p *stacks.Program, r *gotest.Run, trace string) {
+	var dirs []string
+	for _, run := range append(gotest.Failed(r.Subtests), r) {
+		if run.StacksDir != "" {
+			dirs = append(dirs, run.StacksDir)
+		}
+	}
+	if trace != "" {
+		dirs = append(dirs, filepath.Dir(trace))
+	}
+
+	path, text, err := readFirst(dirs, stacks.RecordFile)
+	if text != "" {
+		p.Record, err = stacks.ParseRecord(path, text)
+	}
+	if err != nil {
+		q.notes = append(q.notes, "the record of held mutexes was ignored: "+err.Error())
+	}
+
+	path, text, err = readFirst(dirs, stacks.FailureFile)
+	if err != nil {
+		q.notes = append(q.notes, "the stacks of the failed test were ignored: "+err.Error())
+	}
+	p.AtFailure = stacks.ParseFailure(path, text)
+}
+
+// readFirst returns a file from the first directory that has it. Its absence is no error.
+func readFirst(dirs []string, name string) (path, text string, err error) {
+	for _, dir := range dirs {
+		path = filepath.Join(dir, name)
+		if content, err := os.ReadFile(path); !errors.Is(err, fs.ErrNotExist) {
+			return path, string(content), err
+		}
+	}
+	return "", "", nil
+}
+
+// hasStacks reports whether a test failed, and its directory has stacks. These can explain the failure without a trace.
+func hasStacks(t *goshim.Test) bool {
+	return t.Outcome == raftdiag.TestFailed && t.Dir != "" &&
+		(isPresent(filepath.Join(t.Dir, stacks.RecordFile)) || isPresent(filepath.Join(t.Dir, stacks.FailureFile)))
+}
+
+// attachStacks tells the runs of a test and its subtests where their stacks are.
+func attachStacks(top *goshim.Test, runs []*gotest.Run) {
+	for _, t := range top.All() {
+		if i := slices.IndexFunc(runs, func(r *gotest.Run) bool { return r.Name == t.Name }); i >= 0 && hasStacks(t) {
+			runs[i].StacksDir = t.Dir
+		}
+	}
 }
 
 // shortenPaths makes the paths of stack frames relative to the module.

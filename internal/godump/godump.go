@@ -23,12 +23,15 @@ const (
 
 // A Goroutine is one stack of a dump, or one access of a data race.
 type Goroutine struct {
-	ID      int
-	State   string         // such as "chan send"; for an access, "read" or "write"
-	Minutes int            // for which it has been blocked; the runtime prints no shorter wait
-	Frames  []Frame        // innermost first; after a panic, from the call that panicked
-	Creator *Frame         // the go statement; may be nil
-	Shown   raftdiag.Quote // its first line
+	ID       int
+	State    string         // such as "chan send"; for an access, "read" or "write"
+	Minutes  int            // for which it has been blocked; the runtime prints no shorter wait
+	Frames   []Frame        // innermost first; after a panic, from the call that panicked
+	Deferred []Frame        // after a panic, the user's frames of the deferred call that is running
+	Creator  *Frame         // the go statement; may be nil
+	Shown    raftdiag.Quote // its first line
+
+	IsInBubble bool // of testing/synctest
 }
 
 // A Race is the two accesses of a data race, the later one first. An access whose stack was lost has no frames.
@@ -78,6 +81,7 @@ func (r *Reader) Read(q raftdiag.Quote) {
 func (r *Reader) readHead(q raftdiag.Quote) {
 	if m := goroutineHead.FindStringSubmatch(q.Text); m != nil {
 		r.current = &Goroutine{ID: number(m[1]), State: strings.TrimSuffix(m[2], " (durable)"), Minutes: number(m[3]), Shown: q}
+		r.current.IsInBubble = strings.Contains(q.Text, ", synctest ")
 		if len(r.Goroutines) < mostGoroutines {
 			r.Goroutines = append(r.Goroutines, r.current)
 		}
@@ -103,8 +107,8 @@ func (g *Goroutine) add(call string, f Frame) {
 		f.Name, _, _ = strings.Cut(creator, " ")
 		g.Creator = &f
 	case open <= 0 || !strings.HasSuffix(call, ")") || g.Creator != nil:
-	case call[:open] == "panic": // the frames above it are deferred calls that passed the panic on
-		g.Frames = nil
+	case call[:open] == "panic": // the frames above it are deferred calls, which pass the panic on unless they block
+		g.Deferred, g.Frames = append(g.Deferred, g.Own()...), nil
 	case len(g.Frames) < mostFrames:
 		f.Name = call[:open]
 		first, _, _ := strings.Cut(call[open+1:len(call)-1], ",")

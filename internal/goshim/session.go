@@ -169,6 +169,7 @@ func (s *Session) Finish(top *Test) {
 	for _, t := range slices.Backward(top.All()) {
 		t.Output, t.IsDiscarded = top.Output, top.IsDiscarded
 		raw, _ := os.ReadDir(t.Dir) // without entries there is no trace
+		_ = t.finishStacks()        // Warnings reports a directory that cannot be written
 		for _, tracer := range s.Tracers {
 			tracer.Finish(t)
 		}

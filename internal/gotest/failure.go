@@ -206,7 +206,8 @@ func (f *failureReader) explain(pkg string, p stacks.Program) *raftdiag.TestFail
 	if failure.IsPanic && len(found) > 0 && found[0].Explains {
 		failure.Location = new(*found[0].Location)
 	}
-	failure.Context = &raftdiag.FailureContext{Package: strings.TrimPrefix(pkg, "command-line-arguments"), Deviations: found}
+	failure.Context = &raftdiag.FailureContext{Package: strings.TrimPrefix(pkg, "command-line-arguments"), Deviations: found,
+		Goroutines: stacks.Summarize(p.AtFailure)}
 	return failure
 }
 

@@ -36,7 +36,8 @@ type Run struct {
 
 	Shared *Run // the uncaptured lines that any parallel Rust test of its binary may have printed; may be nil
 
-	Logs []string // the paths of the logs that rafttrace or raftdiagtest kept for it
+	Logs      []string // the paths of the logs that rafttrace or raftdiagtest kept for it
+	StacksDir string   // where run --trace has kept the stacks of a failed Go test; may be empty
 
 	tally   *tally // nil unless it was passed to Splitter.Ended
 	seconds string // how long it took, as go test prints it

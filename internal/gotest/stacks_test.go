@@ -27,6 +27,9 @@ func TestStacksOfFailure(t *testing.T) {
 	old := func(state string, calls ...string) string {
 		return stack("goroutine 9 ["+state+", 1 minutes]:", calls...)
 	}
+	bubbled := func(state string, calls ...string) string {
+		return stack("goroutine 9 ["+state+" (durable), synctest bubble 1]:", calls...)
+	}
 	waiter := old("semacquire", lock, start, test, runner)
 	sender := old("chan send", "kv/raft.(*Raft).deliver(0x1000)", "kv/raft.(*Raft).commit(0x1000)")
 	race := func(reader, writer string) string {
@@ -46,6 +49,15 @@ func TestStacksOfFailure(t *testing.T) {
 			"locks-twice possible: Start tick"},
 		{"a logger's mutex", timeout + old("semacquire", lock, "log.Print()", "kv/raft.(*Raft).tick(0x1000)") + sender + died, ""},
 		{"cut off", timeout + "\trunning tests:\n\t\tTestA (1s)\n\n" + waiter + sender + died, ""},
+		{"standard library", "panic: boom\n\ngoroutine 9 [running]:\nhash/crc32.update()\n\t/go/src/hash/crc32/crc32.go:1\n" +
+			"index.Sum()\n\t/kv/sum.go:2\n\n" + died, "panic explains: Sum"},
+		{"hidden panic", timeout + old("chan send", "kv.stop()", "panic({0x1})", "kv.apply()", test, runner) + died,
+			"blocks-in-panic explains: apply TestA stop"},
+		{"recovered panic", timeout + old("sleep", "kv.retry()", "panic({0x1})", "kv.apply()") + died, ""},
+		{"bubble", "panic: deadlock: all goroutines in bubble are blocked\n\n" + old("chan send", "kv.outside()") +
+			bubbled("chan send", "kv.put()") + bubbled("chan receive", "kv.get()", test, runner) + died, "blocks-the-test: get TestA put"},
+		{"end of a bubble", "panic: deadlock: main bubble goroutine has exited but blocked goroutines remain\n\n" +
+			stack("goroutine 2 [running]:", test, runner) + bubbled("select", "kv.tick()") + died, "outlives-the-bubble possible: tick"},
 		{"race", race("kv.get()", "kv.put()") + raced + failed, "data-race explains: get put"},
 		{"most reports", race("kv.get()", "kv.put()") + race("kv.list()", "kv.put()") + raced + failed, "data-race explains: put get"},
 		{"race and assertion", race("kv.get()", "kv.put()") + "    a_test.go:9: no leader\n" + raced + failed, "data-race possible: get put"},

@@ -57,7 +57,8 @@ func readTimeoutLine(t *raftdiag.TestTimeout, line string) *raftdiag.TestTimeout
 // come first, then those that wait for a lock or to send: in a healthy program these waits are short.
 func groupBlocked(all []*godump.Goroutine) (calls []raftdiag.BlockedCall) {
 	for _, g := range all {
-		frames := slices.DeleteFunc(slices.Clone(g.Frames),
+		// After a panic, it is the deferred call that waits.
+		frames := slices.DeleteFunc(slices.Concat(g.Deferred, g.Frames),
 			func(f godump.Frame) bool { return strings.HasPrefix(path.Base(f.File), "raftdiag_") })
 		k := slices.IndexFunc(frames, func(f godump.Frame) bool { return !f.IsStandard() })
 		if k < 0 || g.IsRunning() || g.Calls("testing.(*M).Run") {

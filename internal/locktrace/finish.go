@@ -3,7 +3,6 @@ package locktrace
 import (
 	"cmp"
 	"encoding/json"
-	"errors"
 	"fmt"
 	"io/fs"
 	"maps"
@@ -37,7 +36,7 @@ func (t *Tracer) Finish(test *goshim.Test) {
 		if test.Outcome != raftdiag.TestPassed && !strings.HasSuffix(name, ".new") {
 			text, err := os.ReadFile(file)
 			t.warn(err)
-			if s := t.readSnapshot(string(text), test.Returned); len(s.holds) > 0 {
+			if s := t.readSnapshot(string(text), test); len(s.holds) > 0 {
 				s.process = strings.Split(name, "-")[1]
 				all = append(all, s)
 			}
@@ -45,9 +44,6 @@ func (t *Tracer) Finish(test *goshim.Test) {
 		_ = os.Remove(file) // the watchdog may just have renamed it
 	}
 	if len(all) == 0 {
-		return
-	} else if test.Overlaps { // the watchdog sees the whole process, so a hold may be another test's
-		t.warn(errors.New("tests ran in parallel (hint: go test -parallel=1)"))
 		return
 	}
 	newest := slices.MaxFunc(all, func(a, b snapshot) int { return cmp.Compare(a.taken, b.taken) })
@@ -67,9 +63,25 @@ func (t *Tracer) Finish(test *goshim.Test) {
 	}
 }
 
-// readSnapshot omits the holds that ended before the test returned, which is zero if it never did.
-func (t *Tracer) readSnapshot(text string, returned time.Time) (s snapshot) {
+// lastReturn returns when a test and its subtests had all returned, or zero if one never did. Parallel ones outlast their parent.
+func lastReturn(test *goshim.Test) (last time.Time) {
+	for _, t := range test.All() {
+		if t.Returned.IsZero() && t.Ended.IsZero() {
+			return time.Time{}
+		}
+		if t.Returned.After(last) {
+			last = t.Returned
+		}
+	}
+	return last
+}
+
+// readSnapshot omits the holds that ended before the test returned, and those of the tests that ran beside it.
+func (t *Tracer) readSnapshot(text string, test *goshim.Test) (s snapshot) {
 	const teardown = 500 * time.Millisecond // its deferred calls may have released the holder
+
+	returned := lastReturn(test)
+	isParallel := slices.ContainsFunc(test.All(), func(t *goshim.Test) bool { return t.Overlaps })
 	s.stacks, text, _ = strings.Cut(text, "\ntaken ")
 	_, _ = fmt.Sscan(text, &s.taken)
 	holds := map[int]stacks.Hold{}
@@ -77,8 +89,11 @@ func (t *Tracer) readSnapshot(text string, returned time.Time) (s snapshot) {
 		var number int
 		var h stacks.Hold
 		var at int64
-		if _, err := fmt.Sscanf(line, "held %d %d %d %q %d", &number, &h.Mutex, &h.Millis, &h.Lock.File, &h.Lock.Line); err == nil {
-			holds[number] = h
+		var owner string
+		if _, err := fmt.Sscanf(line, "held %d %d %d %q %d %q", &number, &h.Mutex, &h.Millis, &h.Lock.File, &h.Lock.Line, &owner); err == nil {
+			if !isParallel || slices.Contains(test.RelatedDirs(), owner) {
+				holds[number] = h
+			}
 		} else if _, err := fmt.Sscanf(line, "released %d %d", &number, &at); err == nil {
 			if returned.IsZero() || returned.Sub(time.Unix(0, at)) > teardown {
 				delete(holds, number)
@@ -95,7 +110,7 @@ func (t *Tracer) readSnapshot(text string, returned time.Time) (s snapshot) {
 		t.warn(err)
 		for _, section := range Sections(h.Lock.File, source) {
 			if section.Lock.Line == h.Lock.Line {
-				s.holds = append(s.holds, stacks.Hold{Mutex: h.Mutex, Millis: h.Millis, Section: section})
+				s.holds = append(s.holds, stacks.Hold{Mutex: h.Mutex, Millis: h.Millis, Section: section, IsParallel: isParallel})
 			}
 		}
 	}

@@ -93,7 +93,7 @@ func testHolders(t *testing.T, flags ...string) {
 		}
 		// The source alone finds the others.
 		p := stacks.Program{Sections: func(at raftdiag.Location) []stacks.Section { return Sections(at.File, []byte(program)) }}
-		if got := describe(stacks.Explain(nil, testfail.Hang, &godump.Reader{Goroutines: record.Goroutines}, p)); got != want {
+		if got := describe(stacks.Explain(new(raftdiag.TestFailure), testfail.Hang, &godump.Reader{Goroutines: record.Goroutines}, p)); got != want {
 			t.Errorf("%s, without the record: got %q, want %q", name, got, want)
 		}
 	}
@@ -101,9 +101,9 @@ func testHolders(t *testing.T, flags ...string) {
 
 func TestReleasedHold(t *testing.T) {
 	tracer := Tracer{dirs: map[string]string{"kv": "testdata"}}
-	text := fmt.Sprintf("\ntaken 1\nheld 7 16 1000 \"kv/main.go\" 22\nreleased 7 %d\n", 10*time.Second)
+	text := fmt.Sprintf("\ntaken 1\nheld 7 16 1000 \"kv/main.go\" 22 \"\"\nreleased 7 %d\n", 10*time.Second)
 	for returned, want := range map[time.Time]int{time.Unix(10, 1e6): 1, time.Unix(20, 0): 0, {}: 0} {
-		if got := tracer.readSnapshot(text, returned).holds; len(got) != want {
+		if got := tracer.readSnapshot(text, &goshim.Test{Returned: returned}).holds; len(got) != want {
 			t.Errorf("for a test that returned at %v: %v, want %d holds", returned, got, want)
 		}
 	}

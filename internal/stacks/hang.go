@@ -57,6 +57,12 @@ func newDump(all []*godump.Goroutine, p Program, isOfHang bool) *dump {
 		g.awaits = byKey[key]
 		g.awaits.waiters, g.awaits.owner = append(g.awaits.waiters, g), cmp.Or(g.awaits.owner, owner)
 	}
+
+	if holds := p.Record.Holds; len(holds) > 0 && holds[0].IsParallel {
+		d.mutexes = slices.DeleteFunc(d.mutexes, func(m *mutex) bool {
+			return !slices.ContainsFunc(holds, func(h Hold) bool { return h.Mutex == m.address })
+		})
+	}
 	slices.SortStableFunc(d.mutexes, func(b, a *mutex) int {
 		return cmp.Or(prefer(a.blocksTest(), b.blocksTest()), len(a.waiters)-len(b.waiters))
 	})

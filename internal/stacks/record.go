@@ -26,6 +26,9 @@ type Hold struct {
 	Mutex  uint64 `json:"mutex"`
 	Millis int    `json:"ms"` // for which it had been held, roughly
 	Section
+
+	// IsParallel is set if the stacks also have the goroutines of other tests, whose mutexes are not recorded.
+	IsParallel bool `json:"parallel,omitempty"`
 }
 
 // A Record is the mutexes that were held when a test failed, and the stacks while they were.

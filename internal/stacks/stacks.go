@@ -15,8 +15,10 @@ import (
 
 // A Program is what is known beyond a test's output. The zero value is nothing.
 type Program struct {
-	Record   Record
-	Sections func(raftdiag.Location) []Section // those of the location's file, if its source is available; may be nil
+	Record    Record
+	AtFailure []*godump.Goroutine               // see ParseFailure
+	Channel   func(raftdiag.Location) *Channel  // that of the send at the location, or nil if it is unknown; may be nil
+	Sections  func(raftdiag.Location) []Section // those of the location's file, if its source is available; may be nil
 }
 
 // Explain returns what the stacks in a test's output show about a failure of some kind, best first.
@@ -26,11 +28,15 @@ func Explain(f *raftdiag.TestFailure, kind testfail.Kind, output *godump.Reader,
 	case kind == testfail.Panic:
 		d = explainPanic(f, output.Goroutines)
 	case kind == testfail.Hang && len(output.Goroutines) > 0:
-		d = newDump(output.Goroutines, p, true).explain()
+		d = cmp.Or(explainHiddenPanic(output.Goroutines, true),
+			preferCertain(newDump(output.Goroutines, p, true).explain(), explainDeadlock(f.Message, output.Goroutines)))
 	case len(output.Goroutines) > 0 && len(p.Record.Holds) == 0: // the cleanup hung after an assertion failed
-		d = newDump(output.Goroutines, p, false).explain()
+		d = cmp.Or(explainHiddenPanic(output.Goroutines, false), newDump(output.Goroutines, p, false).explain())
 	default:
-		d = newDump(p.Record.Goroutines, p, false).explain()
+		d = cmp.Or(explainHiddenPanic(p.AtFailure, false), newDump(p.Record.Goroutines, p, false).explain())
+	}
+	if d == nil && kind != testfail.Panic {
+		d = explainUnreadSend(p.AtFailure, p)
 	}
 	if d != nil {
 		// A held mutex can make a test wait, but cannot give it a wrong result.
@@ -47,6 +53,14 @@ func Explain(f *raftdiag.TestFailure, kind testfail.Kind, output *godump.Reader,
 		found = append(found, *race)
 	}
 	return found
+}
+
+// preferCertain returns a, unless that is nil or a guess and there is b.
+func preferCertain(a, b *raftdiag.Deviation) *raftdiag.Deviation {
+	if a != nil && a.Certainty == raftdiag.Possible {
+		return cmp.Or(b, a)
+	}
+	return cmp.Or(a, b)
 }
 
 func isHarness(f godump.Frame) bool { return testfail.Harness.MatchString(f.Name + " " + f.File) }

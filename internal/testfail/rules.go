@@ -26,10 +26,16 @@ var (
 		"Unlock before an RPC, a sleep, a receive or a long loop, and check the state again after locking."}
 	BlocksTest = Rule{"blocks-the-test", "return to the caller without blocking",
 		"Move the blocking operation to a goroutine, or check that its other end is running."}
+	BlocksTimer = Rule{"blocks-the-timer", "do not block the goroutine of the election timer",
+		"Check what should end this wait, and that it is running. Move the wait to another goroutine if it can be long."}
+	BlocksPanic = Rule{"blocks-in-panic", "do not block in a deferred call during a panic",
+		"Fix the panic at this line. To see its message, remove the deferred call or let it return."}
+	OutlivesBubble = Rule{"outlives-the-bubble", "stop all goroutines before a synctest bubble ends",
+		"Stop every node, and let each of its goroutines return, before the function of synctest.Test returns."}
 	DataRace = Rule{"data-race", "synchronize access to shared memory",
 		"Hold the same mutex at both accesses, or copy the data while it is held."}
 
-	Rules = []Rule{LocksTwice, NotReleased, LockOrder, SendsLocked, WaitsLocked, BlocksTest, DataRace}
+	Rules = []Rule{LocksTwice, NotReleased, LockOrder, SendsLocked, WaitsLocked, BlocksTest, BlocksTimer, BlocksPanic, OutlivesBubble, DataRace}
 )
 
 // IsFromStacks reports whether d is a hang, a data race or a panic that the stacks in a test's output show.
@@ -43,6 +49,17 @@ func Deviations(f *raftdiag.TestFailure) []raftdiag.Deviation {
 		return nil
 	}
 	return slices.Clone(f.Context.Deviations)
+}
+
+// BlockedLabel marks those of [Goroutines] whose wait is not an ordinary one.
+const BlockedLabel = "blocked when the test failed"
+
+// Goroutines returns the stacks of all goroutines of a test when it failed, or nil if they were not taken. f may be nil.
+func Goroutines(f *raftdiag.TestFailure) []raftdiag.Stack {
+	if f == nil || f.Context == nil {
+		return nil
+	}
+	return f.Context.Goroutines
 }
 
 // Merge orders the deviations from stacks and from a trace. It may change both lists.

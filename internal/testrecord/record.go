@@ -24,8 +24,9 @@ type record struct {
 	Process int              `json:"process"`
 
 	// The context of the failure, which a report's JSON omits.
-	Folder string               `json:"folder,omitempty"`
-	Stacks []raftdiag.Deviation `json:"stacks,omitempty"`
+	Folder     string               `json:"folder,omitempty"`
+	Stacks     []raftdiag.Deviation `json:"stacks,omitempty"`
+	Goroutines []raftdiag.Stack     `json:"goroutines,omitempty"`
 }
 
 // Append ends the trace at path with the record of a test that ran in a process.
@@ -34,6 +35,7 @@ func Append(path string, test raftdiag.TestRun, process int) error {
 	if f := test.Failure; f != nil && f.Context != nil {
 		r.Folder = f.Context.Package
 		r.Stacks = f.Context.Deviations
+		r.Goroutines = f.Context.Goroutines
 	}
 
 	f, err := os.OpenFile(path, os.O_WRONLY|os.O_APPEND, 0)
@@ -74,14 +76,20 @@ func Decode(line string) (raftdiag.TestRun, bool) {
 	if f == nil {
 		return r.Test, true
 	}
-	f.Context = &raftdiag.FailureContext{Package: r.Folder}
+	f.Context = &raftdiag.FailureContext{Package: r.Folder, Goroutines: r.Goroutines}
+	dropSource(&raftdiag.Deviation{Stacks: r.Goroutines})
 	for _, d := range r.Stacks {
-		for _, at := range d.Locations() { // source is never taken from a trace
-			*at = raftdiag.Location{File: at.File, Line: at.Line, Function: at.Function}
-		}
+		dropSource(&d)
 		if testfail.IsFromStacks(d) {
 			f.Context.Deviations = append(f.Context.Deviations, d)
 		}
 	}
 	return r.Test, true
+}
+
+// dropSource reduces the locations of d to their positions, because source is never taken from a trace.
+func dropSource(d *raftdiag.Deviation) {
+	for _, at := range d.Locations() {
+		*at = raftdiag.Location{File: at.File, Line: at.Line, Function: at.Function}
+	}
 }

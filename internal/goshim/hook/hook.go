@@ -10,6 +10,7 @@ import (
 	raftdiagtestfmt "fmt"
 	raftdiagtestos "os"
 	raftdiagtestpath "path/filepath"
+	raftdiagtestreflect "reflect"
 	raftdiagtestregexp "regexp"
 	raftdiagtestruntime "runtime"
 	raftdiagtestpprof "runtime/pprof"
@@ -28,6 +29,7 @@ type raftdiagTestHook struct {
 	mu      raftdiagtestsync.Mutex
 	dirs    map[string]string // by test
 	running []string          // directories, oldest first
+	moments map[string]string // the latest at which the stacks were taken, by directory
 }
 
 // raftdiagTests is nil if the tests of this process are not recorded.
@@ -47,7 +49,7 @@ var raftdiagTests = func() *raftdiagTestHook {
 		return nil
 	}
 	h := &raftdiagTestHook{journal: journal, binary: raftdiagtestos.Getenv("RAFTDIAG_TEST_DIR"), dirs: map[string]string{},
-		unsafe: raftdiagtestregexp.MustCompile(`[^\w.-]`)}
+		moments: map[string]string{}, unsafe: raftdiagtestregexp.MustCompile(`[^\w.-]`)}
 	h.note("binary", h.binary, "IMPORT PATH")
 	return h
 }()
@@ -90,20 +92,22 @@ func (*raftdiagTestHook) calledBy(function string, depth int) bool {
 	}
 }
 
-// enter starts each function that may be a test. The function defers the result.
-func (h *raftdiagTestHook) enter(t *raftdiagtesting.T) func() {
+// enter starts each function that may be a test. The function defers leave.
+func (h *raftdiagTestHook) enter(t *raftdiagtesting.T) raftdiagTestScope {
 	if h == nil || !h.calledBy("testing.tRunner", 2) {
-		return func() {}
+		return h.watch(t)
 	}
-	dir := h.begin(t)
-	return func() { h.note("returned", dir, "") }
+	return raftdiagTestScope{t: t, isTest: true, dir: h.begin(t)}
 }
 
 // enterSuite starts the methods that testify calls in a subtest.
-func (h *raftdiagTestHook) enterSuite(suite interface{}) {
-	if s, ok := suite.(interface{ T() *raftdiagtesting.T }); ok && h != nil && s.T() != nil {
-		h.begin(s.T())
+func (h *raftdiagTestHook) enterSuite(suite interface{}, isTest bool) raftdiagTestScope {
+	s, ok := suite.(interface{ T() *raftdiagtesting.T })
+	if !ok || h == nil || s.T() == nil {
+		return raftdiagTestScope{}
 	}
+	h.begin(s.T())
+	return raftdiagTestScope{t: s.T(), isTest: isTest}
 }
 
 // begin returns the new directory of a test, or "" if it has one.
@@ -123,9 +127,11 @@ func (h *raftdiagTestHook) begin(t *raftdiagtesting.T) string {
 		return ""
 	}
 	h.update("began", name)
-	labels := raftdiagtestpprof.Labels("raftdiag", dir)
-	raftdiagtestpprof.SetGoroutineLabels(raftdiagtestpprof.WithLabels(raftdiagtestcontext.Background(), labels))
+	labels := raftdiagtestpprof.WithLabels(raftdiagtestcontext.Background(), raftdiagtestpprof.Labels("raftdiag", dir))
+	raftdiagtestpprof.SetGoroutineLabels(labels)
+	_ = raftdiagtestos.WriteFile(h.ownerFile(labels), []byte(dir), 0666) // without it, its mutexes have no known owner
 	t.Cleanup(func() {
+		_ = raftdiagtestos.Remove(h.ownerFile(labels))
 		switch {
 		case t.Failed() || h.calledBy("runtime.gopanic", 32): // a panic fails the test only after its cleanups
 			h.update("failed", name)
@@ -136,6 +142,15 @@ func (h *raftdiagTestHook) begin(t *raftdiagtesting.T) string {
 		}
 	})
 	return dir
+}
+
+// ownerFile returns the path at which the watchdog of package locktrace looks up the test that has these labels. It knows only their
+// address, because reading them would be a data race.
+func (h *raftdiagTestHook) ownerFile(labels raftdiagtestcontext.Context) (path string) {
+	defer func() { _ = recover() }() // an unknown layout means no file
+	address := raftdiagtestreflect.ValueOf(labels).Elem().FieldByName("val").Elem().Pointer()
+	name := raftdiagtestfmt.Sprint("owner-", raftdiagtestos.Getpid(), "-", address)
+	return raftdiagtestpath.Join(raftdiagtestpath.Dir(h.journal.Name()), name)
 }
 
 // parallel replaces t.Parallel, during which other tests run.

@@ -33,7 +33,11 @@ type raftdiagHold struct {
 	at     raftdiagLocker
 	mutex  *raftdiagMutex
 	number int
+	labels raftdiagUnsafe.Pointer // of the goroutine that locked, which it has from its test
 }
+
+//go:linkname raftdiagGoroutineLabels runtime/pprof.runtime_getProfLabel
+func raftdiagGoroutineLabels() raftdiagUnsafe.Pointer
 
 type raftdiagHoldTable struct {
 	list        [256]raftdiagHold // oldest first
@@ -102,7 +106,7 @@ func (m *raftdiagMutex) add(at raftdiagLocker, isShared bool) {
 			t.drop(i)
 		}
 	}
-	t.list[t.size] = raftdiagHold{at, m, t.count}
+	t.list[t.size] = raftdiagHold{at, m, t.count, raftdiagGoroutineLabels()}
 	t.size, t.count = t.size+1, t.count+1
 	raftdiagShow()
 }
@@ -142,12 +146,13 @@ func (t *raftdiagHoldTable) refresh() {
 	raftdiagShow()
 }
 
-// A raftdiagLockWatchdog writes the lasting holds and all stacks to the directory of the running test.
+// A raftdiagLockWatchdog writes the lasting holds and all stacks to the directory of the running test, and to those of the
+// tests whose goroutines hold them.
 type raftdiagLockWatchdog struct {
 	holds    raftdiagHoldTable
 	ticks    map[int]int // by the number of a hold
 	written  map[int]bool
-	file     string
+	files    map[string]bool // of the latest dump
 	isDue    bool
 	earliest raftdiagTime.Time // for the next dump
 }
@@ -187,10 +192,23 @@ func (*raftdiagLockWatchdog) now() string {
 
 // noteRelease and dump ignore write errors, because the directory of a test that has passed is deleted.
 func (w *raftdiagLockWatchdog) noteRelease(number int) {
-	if f, err := raftdiagOS.OpenFile(w.file, raftdiagOS.O_WRONLY|raftdiagOS.O_APPEND, 0); err == nil {
-		_, _ = f.WriteString("released " + raftdiagStrconv.Itoa(number) + " " + w.now() + "\n")
-		_ = f.Close()
+	for file := range w.files {
+		if f, err := raftdiagOS.OpenFile(file, raftdiagOS.O_WRONLY|raftdiagOS.O_APPEND, 0); err == nil {
+			_, _ = f.WriteString("released " + raftdiagStrconv.Itoa(number) + " " + w.now() + "\n")
+			_ = f.Close()
+		}
 	}
+}
+
+func (*raftdiagLockWatchdog) address(p raftdiagUnsafe.Pointer) string {
+	return raftdiagStrconv.FormatUint(uint64(uintptr(p)), 10)
+}
+
+// owner returns the directory of the running test that a hold belongs to, or "". The hook of package goshim writes that file.
+func (w *raftdiagLockWatchdog) owner(h raftdiagHold) string {
+	name := "owner-" + raftdiagStrconv.Itoa(raftdiagOS.Getpid()) + "-" + w.address(h.labels)
+	dir, _ := raftdiagOS.ReadFile(raftdiagOS.Getenv("RAFTDIAG_GO_SESSION") + "/" + name)
+	return string(dir)
 }
 
 func (w *raftdiagLockWatchdog) dump() {
@@ -206,23 +224,28 @@ func (w *raftdiagLockWatchdog) dump() {
 	}
 	w.holds.refresh() // a hold that is still there has lasted throughout the dump
 	itoa := raftdiagStrconv.Itoa
-	address := func(p raftdiagUnsafe.Pointer) string { return raftdiagStrconv.FormatUint(uint64(uintptr(p)), 10) }
+	name := "/locks-" + itoa(raftdiagOS.Getpid()) + "-" + w.address(raftdiagUnsafe.Pointer(w))
 	_, self, _, _ := raftdiagRuntime.Caller(0)
 	text := string(stacks) + "\ntaken " + w.now() + "\n"
-	w.written = map[int]bool{}
+	w.written, w.files = map[int]bool{}, map[string]bool{dir + name: true}
 	for _, h := range w.holds.list[:w.holds.size] {
 		if raftdiagPath.Dir(h.at.File) == "." {
 			h.at.File = raftdiagPath.Join(raftdiagPath.Dir(self), h.at.File)
 		}
 		// A hold that only one tick has seen may have lasted for an instant.
 		if ticks := w.ticks[h.number]; ticks > 1 {
+			owner := w.owner(h)
+			if owner != "" {
+				w.files[owner+name] = true
+			}
 			w.written[h.number] = true
-			text += "held " + itoa(h.number) + " " + address(raftdiagUnsafe.Pointer(h.mutex)) + " " + itoa(ticks*raftdiagTickMillis) + " " +
-				raftdiagStrconv.Quote(h.at.File) + " " + itoa(h.at.Line) + "\n"
+			text += "held " + itoa(h.number) + " " + w.address(raftdiagUnsafe.Pointer(h.mutex)) + " " + itoa(ticks*raftdiagTickMillis) + " " +
+				raftdiagStrconv.Quote(h.at.File) + " " + itoa(h.at.Line) + " " + raftdiagStrconv.Quote(owner) + "\n"
 		}
 	}
-	w.file = dir + "/locks-" + itoa(raftdiagOS.Getpid()) + "-" + address(raftdiagUnsafe.Pointer(w))
-	if raftdiagOS.WriteFile(w.file+".new", []byte(text), 0666) == nil {
-		_ = raftdiagOS.Rename(w.file+".new", w.file)
+	for file := range w.files {
+		if raftdiagOS.WriteFile(file+".new", []byte(text), 0666) == nil {
+			_ = raftdiagOS.Rename(file+".new", file)
+		}
 	}
 }

@@ -158,7 +158,7 @@ func (r *replay) findStuckWrite(all []*deviation) *deviation {
 
 // addStacks merges the panic, hang or data race in the test's output with the deviations of the trace.
 func (result *Result) addStacks(r *replay, p *progress) {
-	found := testfail.Deviations(r.options.Failure)
+	found := result.blameBlockedTimer(r, testfail.Deviations(r.options.Failure))
 	if len(found) == 0 {
 		return
 	}

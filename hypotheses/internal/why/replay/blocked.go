@@ -1,0 +1,83 @@
+package replay
+
+import (
+	"fmt"
+	"path"
+	"slices"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/testfail"
+)
+
+// blameBlockedTimer adds a deviation to those from stacks, if nodes start no election because their timer's goroutine is blocked.
+//
+// Neither kind of evidence is enough. The trace does not show why a timer is silent. The stacks are of one instant, and do not say
+// which node a goroutine belongs to: a stopped node often leaves one blocked.
+func (result *Result) blameBlockedTimer(r *replay, found []raftdiag.Deviation) []raftdiag.Deviation {
+	hasCause := len(found) > 0 && found[0].Certainty != raftdiag.Possible // a held mutex or a panic explains more
+	if hasCause || !result.IsExplained() || result.Deviations[0].Rule != noCampaign.Name || result.Deviations[0].Location == nil {
+		return found
+	}
+	symptom := result.Deviations[0]
+
+	var blocked []raftdiag.Stack
+	blockedCount, otherCount := 0, 0
+	for _, s := range testfail.Goroutines(r.options.Failure) {
+		switch {
+		case !slices.ContainsFunc(s.Frames, func(at raftdiag.Location) bool { return isSameFunction(at, *symptom.Location) }):
+		case s.Label == testfail.BlockedLabel:
+			blocked = append(blocked, s)
+			blockedCount += s.Count
+		default:
+			otherCount += s.Count
+		}
+	}
+
+	// If the timers that are not blocked suffice for the silent nodes too, the blocked ones may be leftovers.
+	silent, running := r.countSilentTimers()
+	if silent == 0 || blockedCount < silent || otherCount > running-silent {
+		return found
+	}
+
+	s, rule := slices.MaxFunc(blocked, func(a, b raftdiag.Stack) int { return a.Count - b.Count }), testfail.BlocksTimer
+	return slices.Insert(found, 0, raftdiag.Deviation{
+		Rule: rule.Name, Parts: []string{testfail.Part}, Node: symptom.Node, Nodes: symptom.Nodes, Count: 1,
+		Location: new(s.Frames[0]), Callers: slices.Clone(s.Frames[1:]), Stacks: blocked, Proof: symptom.Proof,
+		Explains: true, Certainty: raftdiag.Likely, NextStep: rule.NextStep,
+		Summary: fmt.Sprintf("The goroutine of the election timer is blocked %s in %s.", describeWait(s.State), s.Frames[0].Function),
+	})
+}
+
+// countSilentTimers counts the running nodes at the end of the trace, and those of them that are overdue to campaign.
+func (r *replay) countSilentTimers() (silent, running int) {
+	for _, n := range r.nodes {
+		isRunning := n.isUp || r.now-n.stoppedAt < minPatience // the cleanup stops them all
+		if !isRunning || !n.isTraced {
+			continue
+		}
+		running++
+
+		isOngoing := func(d *deviation) bool { return d.node == n && r.now-d.until < minPatience }
+		if slices.ContainsFunc(r.found[noCampaign], isOngoing) {
+			silent++
+		}
+	}
+	return silent, running
+}
+
+// isSameFunction ignores the directories, which a dump and a trace may give differently.
+func isSameFunction(a, b raftdiag.Location) bool {
+	return a.Function == b.Function && path.Base(a.File) == path.Base(b.File)
+}
+
+func describeWait(state string) string {
+	switch state {
+	case "chan send":
+		return "on a channel send"
+	case "sync.WaitGroup.Wait":
+		return "on a WaitGroup"
+	case "select (no cases)":
+		return "on an empty select"
+	}
+	return "on a nil channel"
+}
