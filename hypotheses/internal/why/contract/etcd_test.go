@@ -70,3 +70,29 @@ func TestAsyncAdviceNamesResponses(t *testing.T) {
 		1 ready number=1 messages=[MsgHeartbeat(1,2,1,0)]; 2b step message=MsgHeartbeat(1,2,1,0)`,
 		"the Responses of a MsgStorageAppend only after", "!Ready.Messages")
 }
+
+// Node 3 responds to every heartbeat, and stays behind while the others commit.
+func TestAwaitedSnapshotIsUndecided(t *testing.T) {
+	const (
+		snapshot = `["MsgSnap",1,3,1,0,0,0,0,false,0,0,[],[5,1,[[1,2,3],[],[]]]]`
+		started  = `etcd: 1 new conf=[[1,2,3],[],[]] last=5 Last=5 Commit=5 Applied=5; 2 new conf=[[1,2,3],[],[]] last=5 Last=5 Commit=5 Applied=5
+			3 new conf=[[1,2,3],[],[]]; 1 campaign Role="Leader" Term=1 Lead=1; 1 ready first=6 messages=[%s]; 1 advance;`
+		round = `1 propose Last=%[1]d; 1 ready first=6 entries=[[%[1]d,1,0,5,0]] progress=[[2,%[2]d,%[1]d,"Replicate",false],[3,0,1,%[3]q,true]] ` +
+			`messages=[["MsgApp",1,2,1,1,%[2]d,0,0,false,0,0,[[%[1]d,1,0,5,0]],null],MsgHeartbeat(1,3,1,0)]; 1 advance
+			2 step message=["MsgApp",1,2,1,1,%[2]d,0,0,false,0,0,[[%[1]d,1,0,5,0]],null] Term=1 Lead=1 Last=%[1]d Commit=%[2]d Applied=%[2]d
+			2 ready entries=[[%[1]d,1,0,5,0]] persisted_messages=[MsgAppResp(2,1,1,%[1]d)]; 2 advance
+			3 step message=MsgHeartbeat(1,3,1,0) Term=1 Lead=1; 3 ready messages=[MsgHeartbeatResp(3,1,1,0)]; 3 advance
+			1 step message=MsgAppResp(2,1,1,%[1]d) Commit=%[1]d Applied=%[1]d; 1 step message=MsgHeartbeatResp(3,1,1,0); wait; 1 tick; 2 tick; 3 tick;`
+	)
+
+	for _, c := range []struct{ state, lastMessage, says string }{
+		{"Snapshot", snapshot, "still waits for snapshot 5 to arrive"},
+		{"Probe", "MsgApp(1,3,1,0)", "still waits for Storage"},
+	} {
+		script := fmt.Sprintf(started, c.lastMessage)
+		for i := 6; i < 40; i++ {
+			script += fmt.Sprintf(round, i, i-1, c.state)
+		}
+		expectReport(t, script, "UNKNOWN", c.says, "!IMPAIRED", "!did not reach")
+	}
+}

@@ -93,7 +93,7 @@ type transfer struct {
 func (in *input) findStuckSnapshot(l *timeline.Lane) []*result {
 	x := transfer{in, l, in.lastTenure()}
 	r := cmp.Or(x.checkStored(), x.checkRestored())
-	if r == nil && x.tenure != nil && x.tenure.Lane != l {
+	if r == nil && x.tenure != nil && x.tenure.Lane != l && in.findAwaitedTransfer(l.Node) == nil {
 		r = x.checkSent()
 	}
 	if r == nil || in.isRemoved(l.Node) {

@@ -70,6 +70,9 @@ func (in *input) findLaggingVoter(n raftdiag.NodeID) []*result {
 	if !ok {
 		return nil
 	}
+	if r := in.findAwaitedTransfer(n); r != nil {
+		return one(r)
+	}
 	entry := &where.Entry{Timeline: in.t, Patience: in.pat, Stall: &s, Voters: voters, Places: []timeline.Place{in.t.Place(&s, n, in.pat)}}
 	c := &stalledEntry{Entry: entry, in: in, isOfOneVoter: true}
 	p := &c.Places[0]
