@@ -11,6 +11,7 @@ type hashicorpState struct {
 	hasStarted bool
 	members    *Call // not yet emitted
 	storing    []Entry
+	declined   int // errors of FSM.Snapshot since the last snapshot
 	applying   raftdiag.Index
 	dispatch   Details // the last
 }
@@ -178,6 +179,12 @@ func (v *converter) convertReturn() {
 	case c.Error != "" && c.Method == FSMRestore:
 		e.Index = c.Index
 		v.emit(raftdiag.ApplyFailed, raftdiag.HasIndex|raftdiag.HasText, e)
+	case c.Error != "" && c.Method == FSMSnapshot:
+		// An FSM may decline a snapshot with an error, so only a repeated one is a failure.
+		v.declined++
+		if v.declined > 1 {
+			v.emit(raftdiag.SnapshotFailed, raftdiag.HasText, e)
+		}
 	case c.Error != "" && strings.Contains(c.Method, "Snapshot"):
 		v.emit(raftdiag.SnapshotFailed, raftdiag.HasText, e)
 	case c.Error != "":
@@ -192,6 +199,7 @@ func (v *converter) convertReturn() {
 		e.Index, e.Snapshot, v.state.Applied, v.dispatch = c.Index, c.Index, c.Index, Details{}
 		v.emit(raftdiag.Applied, raftdiag.HasIndex|raftdiag.HasSnapshot, e)
 	case c.Method == Persist:
+		v.declined = 0
 		e.Index = c.Index
 		v.emit(raftdiag.SnapshotCreated, raftdiag.HasIndex, e)
 	}
