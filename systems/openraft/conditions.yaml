@@ -233,6 +233,11 @@ peer-silent:
     says: >-
       Check whether {node} {is|are} paused, cut off, or blocked in RaftLogStorage or by a borrow of Raft::metrics.
       With RUST_LOG=openraft=debug, a running node logs every tick.
+vote-fails:
+  like: rpc-fails
+  says: Vote requests to {node} keep failing with the quoted error.
+  step:
+    says: Check that RaftNetwork::vote reaches the handler that calls Raft::vote on {node}, at the address in the membership.
 peer-down:
   like: rpc-fails
   rank: 42

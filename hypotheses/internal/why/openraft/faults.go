@@ -211,6 +211,8 @@ func (c *cluster) judgeLink(n node, id string) (fault, bool) {
 		name = "rpc-times-out"
 	case class == raftdiag.TooLarge, link.Batch > 1 && isRunning && !hasRestarted && class == raftdiag.UnclearTrouble:
 		name = "batch-fails"
+	case last.Symptom.What == "openraft vote" && isRunning:
+		name = "vote-fails"
 	}
 	f := c.newFault(name, id, last)
 	f.caller, f.since, f.took = n.ID, first.Time, raftdiag.Stamp(last.Duration)

@@ -93,7 +93,7 @@ func (c *cluster) findFaults() []fault {
 		return nil // tests stop a minority on purpose
 	}
 	slices.SortStableFunc(faults, func(a, b fault) int { return cmp.Compare(b.Rank, a.Rank) })
-	return faults
+	return c.deferAbsences(faults)
 }
 
 func listNodes(faults []fault, is func(fault) bool) (ids []string) {
