@@ -46,6 +46,8 @@ type Answer struct {
 
 	// Deviations are the rules that a traced program broke, best first. It is nil for other logs.
 	Deviations []Deviation `json:"deviations,omitzero"`
+	// Pending is the oldest work that was still open when a traced test failed, if nothing explains that.
+	Pending []Obligation `json:"pending,omitzero"`
 
 	// IsStartUnknown is set if the logs do not show the state before Since, so the incident may be older.
 	IsStartUnknown bool `json:"start_unknown,omitempty"`
@@ -373,10 +375,13 @@ type Replay struct {
 	// trace shows the same commands committed and applied in order.
 	Agreed uint64 `json:"agreed,omitempty"`
 
+	Ending *Ending `json:"ending,omitempty"` // of a run that has failed; may be nil
+
 	// These are set for a trace of calls.
-	Contract string  `json:"contract,omitempty"` // the library whose contract was checked
-	Cut      *Where  `json:"cut,omitempty"`      // the line from which calls are missing; nothing after it was judged
-	Errors   []Quote `json:"errors,omitzero"`    // the program's own panics and most frequent errors, from its output
+	Contract  string  `json:"contract,omitempty"` // the library whose contract was checked
+	Cut       *Where  `json:"cut,omitempty"`      // the line from which calls are missing; nothing after it was judged
+	IsAtLimit bool    `json:"at_limit,omitempty"` // the cut is where the tracer reached its size limit
+	Errors    []Quote `json:"errors,omitzero"`    // the program's panics, and its errors from the last write to the failure
 }
 
 // IsExplained reports whether the first deviation leads to the failure at the end of the trace. r may be nil.

@@ -73,6 +73,7 @@ func (n Restorer) answer(a *raftdiag.Answer) {
 	each(a.Proof, n.quote)
 	each(a.Harmless, n.harmless)
 	each(a.Deviations, n.deviation)
+	each(a.Pending, n.obligation)
 	each(a.Members, n.member)
 	each(a.Bugs, func(b *raftdiag.KnownBug) { n.quote(&b.Shown) })
 	each(a.Steps, func(s *raftdiag.AnswerStep) {
@@ -130,10 +131,22 @@ func (n Restorer) replay(r *raftdiag.Replay) {
 	}
 	each(r.Deviations, n.deviation)
 	each(r.Errors, n.quote)
+	if r.Ending != nil {
+		each(r.Ending.Pending, n.obligation)
+		if r.Ending.SendError != nil {
+			n.quote(r.Ending.SendError)
+		}
+	}
 	if r.Scene != nil {
 		each(r.Scene.Nodes, func(s *raftdiag.SceneNode) { n.texts(&s.Node) })
 		each(r.Scene.Steps, func(s *raftdiag.SceneStep) { n.texts(&s.From, &s.To) })
 	}
+}
+
+func (n Restorer) obligation(o *raftdiag.Obligation) {
+	n.texts(&o.Summary)
+	n.lists(&o.Nodes)
+	each(o.Proof, n.quote)
 }
 
 func (n Restorer) deviation(d *raftdiag.Deviation) {

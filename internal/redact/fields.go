@@ -33,6 +33,8 @@ var rules = map[string]rule{
 	"raftdiag.HypothesisRow.ID":     fixed,
 	"raftdiag.HypothesisRow.Step":   fixed,
 	"raftdiag.HypothesisRow.Point":  fixed,
+	"raftdiag.Ending.Time":          fixed,
+	"raftdiag.Ending.LastWrite":     fixed,
 	"raftdiag.KnownBug.*":           fixed,
 	"raftdiag.WithoutRaft.*":        fixed,
 	"raftdiag.AnswerStep.*":         advice,

@@ -29,6 +29,7 @@ const (
 	BugNote      NoteKind = "Known bug"
 	AlsoNote     NoteKind = "Also"
 	OutputNote   NoteKind = "Program output"
+	PendingNote  NoteKind = "Pending"
 	HintNote     NoteKind = "Hint"
 	MeaningNote  NoteKind = "Meaning"
 	RuleNote     NoteKind = "Raft rule"
@@ -75,6 +76,9 @@ func (b *builder) notes(s *Screen) (notes, details []Note) {
 		add(true, BugNote, describeBug(bug))
 	}
 	add(true, UntestedNote, cmp.Or(a.Untested, answer.SayUntested(b.report, a, b.group, raftdiag.System.Info)))
+	for _, o := range a.Pending {
+		add(true, PendingNote, o.Summary)
+	}
 	add(true, OutputNote, b.ownErrors()...)
 	others, otherKind := b.otherDeviations()
 	add(true, AlsoNote, slices.DeleteFunc(slices.Clone(a.Also), func(text string) bool { return slices.Contains(others, text) })...)

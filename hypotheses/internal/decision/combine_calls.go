@@ -17,11 +17,12 @@ func combineCalls(ev *Evidence) raftdiag.Group {
 	isOngoing := func(e raftdiag.Episode) bool { return e.IsOngoing() }
 	isStalled := test != raftdiag.TestPassed && calls.Gap == nil && slices.ContainsFunc(g.Episodes, isOngoing)
 	isSilentlyStalled := test == raftdiag.NoTest && calls.HasSilentStall()
-	g.Replay = calls.Report(ev.Options, test == raftdiag.TestFailed || isStalled || isSilentlyStalled)
-	if g.Replay == nil { // the library's contract is not known
+	facts := calls.Describe(ev.Options)
+	if facts == nil { // the library's contract is not known
 		ev.sumUp(&g)
 		return g
 	}
+	g.Replay = rankCalls(facts, g.Episodes, test, test == raftdiag.TestFailed || isStalled || isSilentlyStalled)
 	g.IsInstrumented = true
 
 	// The calls of one node prove a shrunk log, so that does not rest on a guessed cluster.
@@ -54,6 +55,9 @@ func combineCalls(ev *Evidence) raftdiag.Group {
 	case calls.IsLeaderless && g.Verdict == raftdiag.Healthy: // the entries of a bootstrap count as committed
 		g.Verdict = raftdiag.Undecided
 		leaveUnchecked(&g, "the trace ends before any node has a leader")
+	case findLongWait(g.Replay) != nil && g.Verdict == raftdiag.Healthy:
+		g.Verdict = raftdiag.Undecided
+		leaveUnchecked(&g, "work is overdue, but no entry is stuck on its way to a quorum")
 	case isSilentlyStalled && g.Verdict == raftdiag.Healthy:
 		g.Verdict = raftdiag.Undecided
 		leaveUnchecked(&g, "the program may have broken the rule "+g.Replay.Deviations[0].Rule)

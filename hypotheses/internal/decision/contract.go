@@ -1,15 +1,18 @@
 package decision
 
 import (
+	"cmp"
 	"fmt"
 	"path"
 	"slices"
+	"strings"
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/verify"
 	"github.com/raftdiag/raftdiag/internal/answer"
+	"github.com/raftdiag/raftdiag/internal/phrase"
 )
 
 // deriveFromContract makes the answer for a trace of the calls into a library.
@@ -23,31 +26,44 @@ func (dc *Decider) deriveFromContract(g *raftdiag.Group) (a raftdiag.Answer) {
 		}
 	case len(others) > 0 && others[0].IsSuspect:
 		a, others = dc.ofSuspectCall(g, &others[0]), others[1:]
+	case r.Cut != nil && r.IsAtLimit:
+		a = raftdiag.Answer{State: raftdiag.Open, Certainty: raftdiag.Proven,
+			Headline: "The trace reached its size limit before the run ended, and shows no fault up to there.",
+			Steps:    []raftdiag.AnswerStep{{Says: "Raise RAFTDIAG_TRACE_MIB (default 256), and run the test again."}}}
 	case r.Cut != nil:
 		a = raftdiag.Answer{State: raftdiag.Open, Certainty: raftdiag.Proven, Headline: "The trace is cut, and shows no fault up to there.",
 			Steps: []raftdiag.AnswerStep{{Says: "Trace a shorter run, such as a single test, and pass its files unchanged."}}}
-	case g.TestRun.Outcome == raftdiag.TestFailed && len(g.Episodes) == 0:
+	case g.TestRun.Outcome == raftdiag.TestFailed && (len(g.Episodes) == 0 || dc.decidesNothing(g)):
 		a = ofUnexplainedFailure(g)
 		a.Headline = "No call into " + r.Contract + " explains the failure."
 		if applied := findCommonApplied(g); applied > 0 { // the state machine is not traced
 			a.Detail = fmt.Sprintf("All nodes were given the committed entries up to index %d.", applied)
 		}
+		a.Detail = strings.TrimSpace(a.Detail + " " + sayLastWrite(g))
 	case g.TestRun.Outcome == raftdiag.TestPassed && (len(g.Members.AbsentVoters()) > 0 || g.Verdict == raftdiag.Undecided):
 		// It stopped its nodes, or never let them run.
 		a = raftdiag.Answer{State: raftdiag.Open, Certainty: raftdiag.Proven, Headline: "The trace shows no safety violation."}
 	default:
 		a = dc.deriveFromFindings(g)
+		askForLongerTrace(&a, g)
 	}
 	if r.Contract == string(raftdiag.EtcdRaft) && !r.IsExplained() {
 		limitToCalls(&a, g)
 	}
+	preferSendError(&a, g)
+	addPending(&a, g)
+
 	a.Deviations = r.Deviations
 	for _, d := range others[:min(len(others), mostOtherDeviations)] {
-		if !r.IsExplained() || d.Level == raftdiag.FaultLevel { // beside a fault, a hint is usually its effect
+		// Beside a fault, a hint is usually its effect. Beside a panic, it may be the reason.
+		if !r.IsExplained() || d.Level == raftdiag.FaultLevel || d.Must && r.Deviations[0].Parts[0] == "panic" {
 			a.Also = append(a.Also, answer.SayDeviation(&d))
 		}
 	}
-	if r.Cut != nil {
+	if r.Cut != nil && r.IsAtLimit {
+		a.Unknown = append(a.Unknown, fmt.Sprintf("The trace reached its size limit (RAFTDIAG_TRACE_MIB) at %s:%d; later calls are missing.",
+			path.Base(r.Cut.Source), r.Cut.Line))
+	} else if r.Cut != nil {
 		a.Unknown = append(a.Unknown, fmt.Sprintf("The trace is cut at %s:%d; later calls were not judged.", path.Base(r.Cut.Source), r.Cut.Line))
 	} else if r.IsIncomplete {
 		a.Unknown = append(a.Unknown, "The start of the trace is missing, so most rules of the Ready contract were not checked.")
@@ -98,25 +114,28 @@ func (dc *Decider) ofBrokenCall(g *raftdiag.Group, d *raftdiag.Deviation) raftdi
 			a.Because = "Cause: " + answer.Uncapitalize(d.Summary, d.Nodes)
 		}
 	} else {
-		hasPanicked := slices.ContainsFunc(g.Replay.Deviations,
-			func(o raftdiag.Deviation) bool { return o.Explains && slices.Contains(o.Parts, "panic") })
-		// Half of the nodes suffice: the others are then no majority.
-		isQuorumBlocked := isLoopStuck && 2*len(d.Nodes) >= len(g.Nodes)
-		lacksVoters := slices.ContainsFunc(g.Replay.Deviations, func(o raftdiag.Deviation) bool { return o.IsSuspect && o.Rule == "no-voters" })
-		isDown := a.State == raftdiag.Down || hasPanicked || isQuorumBlocked || lacksVoters ||
-			g.TestRun.Outcome == raftdiag.TestFailed && !slices.ContainsFunc(g.Nodes, commitsAll)
-		if a = (raftdiag.Answer{State: raftdiag.Impaired, Scope: raftdiag.NodeScope, Nodes: d.Nodes, Headline: d.Summary}); isDown {
+		isDown := a.State == raftdiag.Down
+		a = raftdiag.Answer{State: raftdiag.Impaired, Scope: raftdiag.NodeScope, Nodes: d.Nodes, Headline: d.Summary, Detail: sayOtherNodes(d)}
+		if isDown {
 			a.State = raftdiag.Down
 		}
 	}
-	a.Cause, a.CauseNodes, a.Certainty, a.Proof = d.Cause, d.Nodes, raftdiag.Proven, d.Proof
+	if generic.Deref(g.Replay.Ending).IsHalted {
+		a.State = raftdiag.Down
+	}
+
+	a.Cause, a.CauseNodes, a.Certainty, a.Proof = d.Cause, d.Nodes, cmp.Or(d.Certainty, raftdiag.Proven), d.Proof
 	a.Steps, a.Unsafe = []raftdiag.AnswerStep{{Says: d.NextStep}}, g.Verdict == raftdiag.Unsafe
 	return a
 }
 
-// commitsAll reports whether a node is a leader without uncommitted entries.
-func commitsAll(n raftdiag.NodeState) bool {
-	return n.Role == raftdiag.Leader.String() && generic.Deref(n.Commit) >= generic.Deref(n.Last)
+// sayOtherNodes completes the summary of d, which is about one node, and says how sure it is as the cause.
+func sayOtherNodes(d *raftdiag.Deviation) string {
+	others := generic.Filter(d.Nodes, func(n string) bool { return n != d.Node })
+	if len(others) == 0 {
+		return sayCertainty(d)
+	}
+	return strings.TrimSpace("Also seen on " + phrase.Nodes(others) + ". " + sayCertainty(d))
 }
 
 func hasSuspectCall(a *raftdiag.Answer) bool {
@@ -127,8 +146,11 @@ func hasSuspectCall(a *raftdiag.Answer) bool {
 func (dc *Decider) ofSuspectCall(g *raftdiag.Group, d *raftdiag.Deviation) raftdiag.Answer {
 	a, isStalled := dc.ofStall(g)
 	if !isStalled {
+		a, isStalled = ofLongWait(g)
+	}
+	if !isStalled {
 		a = raftdiag.Answer{State: raftdiag.Open, Certainty: raftdiag.Likely, Headline: "No call into " + g.Replay.Contract + " is proven wrong."}
-		if e := answer.MainEpisode(g); e != nil && e.IsOngoing() && e.FailurePoint == nil {
+		if e := answer.MainEpisode(g); e != nil && e.IsOngoing() && e.FailurePoint == nil && !dc.decidesNothing(g) {
 			a.Also = []string{dc.HeadlineOf(g, e)}
 		}
 	} else {

@@ -26,11 +26,13 @@ func (dc *Decider) deriveReplayed(g *raftdiag.Group) (a raftdiag.Answer) {
 		}
 	case isCleared(g):
 		a = ofService(g)
-	case g.TestRun.Outcome == raftdiag.TestFailed && len(g.Episodes) == 0 && !hasOtherViolation(g):
+	case g.TestRun.Outcome == raftdiag.TestFailed && (len(g.Episodes) == 0 || dc.decidesNothing(g)) && !hasOtherViolation(g):
 		a = ofUnexplainedFailure(g)
 	default:
 		a = dc.deriveFromFindings(g)
 	}
+	addPending(&a, g)
+
 	a.Deviations = g.Replay.Deviations
 	for _, d := range others[:min(len(others), mostOtherDeviations)] {
 		a.Also = append(a.Also, answer.SayDeviation(&d))
@@ -52,6 +54,7 @@ func (dc *Decider) ofDeviation(g *raftdiag.Group, d *raftdiag.Deviation) raftdia
 	case e == nil && d.Explains: // damage, or what stacks show
 		a.State = stateOfDeviation(d)
 	case e == nil || !e.IsOngoing():
+	case !d.Explains && e.FailurePoint == nil && dc.StateOf(g, e) == raftdiag.Open: // it only asks for more logs
 	case !d.Explains:
 		// The stall and the deviation are separate findings, and the state is that of the worse.
 		if a.Also = []string{dc.HeadlineOf(g, e)}; dc.StateOf(g, e) == raftdiag.Down {
@@ -158,6 +161,9 @@ func ofUnexplainedFailure(g *raftdiag.Group) raftdiag.Answer {
 	// Tests cut links on purpose, so a stall at the end is the lead only if the test failed by waiting.
 	if kind, _ := testfail.Classify(g.TestRun.Failure); a.Also == nil || !kind.IsStall() {
 		step = cmp.Or(kind.NextStep(), step)
+	}
+	if pending := generic.Deref(generic.Deref(g.Replay).Ending).Pending; len(pending) > 0 {
+		step = "Unless the test waits for the pending work, " + answer.Uncapitalize(step, nil)
 	}
 	if g.TestRun.Failure == nil && g.TestRun.Name == "" {
 		step += " A panic shows only in the test's output, so pass that too."

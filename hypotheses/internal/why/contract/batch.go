@@ -37,10 +37,10 @@ func (ch channel) String() string {
 type usage struct{ isRead, isTaken, isStepped bool }
 
 type batchState struct {
-	ready       *batch   // the last
-	open        []*batch // with a part that is not taken
-	accessors   map[channel]*call
-	lastLight   uint64 // the number of the last light batch that was accessed
+	ready       *batch            // the last
+	open        []*batch          // with a part that is not taken
+	takes       map[channel]*call // the last
+	lastLight   uint64            // the number of the last light batch that was accessed
 	firstCommit *batch
 }
 
@@ -129,7 +129,10 @@ func (n *node) takeAll(b *batch) {
 }
 
 func (n *node) access(c *call) {
-	if n.accessors[channel{c.IsLight, c.Part}] = c; c.IsLight {
+	if c.Op == calltrace.Take {
+		n.takes[channel{c.IsLight, c.Part}] = c
+	}
+	if c.IsLight {
 		n.lastLight = max(n.lastLight, c.Number)
 	}
 	for _, b := range slices.Backward(n.open) {
@@ -151,13 +154,27 @@ func (n *node) access(c *call) {
 	}
 }
 
-// locate prefers an access to the batch over the call that returned it, because programs wrap the methods of the node.
+// locate returns the line that handles part p of a batch, or should. A take is best. A borrow is often in a log statement,
+// and the call that returned the batch is often a case of a select or in a wrapper, so both come after the advance.
 func (n *node) locate(b *batch, p calltrace.Part) *call {
-	at := cmp.Or(b.looks[p], n.accessors[channel{b.isLight(), p}], b.lastLook)
-	for _, other := range owedParts {
-		at = cmp.Or(at, n.accessors[channel{b.isLight(), other}])
+	candidates := []*call{b.looks[p], n.takes[channel{b.isLight(), p}]}
+	if b.lastLook != nil && b.lastLook.Op == calltrace.Take {
+		candidates = append(candidates, b.lastLook)
 	}
-	return cmp.Or(at, b.call)
+	for _, other := range owedParts {
+		candidates = append(candidates, n.takes[channel{b.isLight(), other}])
+	}
+	for _, c := range candidates {
+		if c != nil && c.Op == calltrace.Take {
+			return c
+		}
+	}
+
+	// A Ready of AsyncStorageWrites counts as its own advance, and a light batch is returned by one.
+	if b.advanced != nil || b.isLight() {
+		return cmp.Or(b.advanced, b.call)
+	}
+	return cmp.Or(b.lastLook, b.call)
 }
 
 func (n *node) checkUnread() {
@@ -204,5 +221,8 @@ func (n *node) reportUnread(b *batch, p calltrace.Part) {
 			level, rule.says = hint, "only borrowed %s, and never called %s()"
 		}
 	}
-	n.deviate(rule, level, n.locate(b, p), what, ch).only(b.call, b.advanced)
+
+	o := n.deviate(rule, level, n.locate(b, p), what, ch)
+	o.only(b.call, b.advanced)
+	o.touchPart(b, p)
 }

@@ -12,13 +12,16 @@ import (
 	"github.com/raftdiag/raftdiag/internal/phrase"
 )
 
-// mostBystanders is how many other stacks a blockage lists.
-const mostBystanders = 5
+const (
+	mostBystanders = 5 // other stacks that a blockage lists
+	shownCallers   = 2 // of a location, on the first screen
+)
 
 // A blockage is the stacks at a time when some work was overdue.
 type blockage struct {
 	worker *godump.Goroutine // nil if it is unknown, or has ended
 	all    []*godump.Goroutine
+	loop   *raftdiag.Location // where the worker takes its Readys; nil for a callback
 }
 
 func readBlockage(overdue *call) blockage {
@@ -31,6 +34,16 @@ func readBlockage(overdue *call) blockage {
 
 // teardown is how long before the end of a node its loop may resume and still count as blocked: shutting down often unblocks it.
 const teardown = time.Second / 4
+
+// staysBlocked reports whether the loop of n was overdue, and made no progress before the shutdown.
+func (n *node) staysBlocked() bool {
+	if n.overdue == nil || n.resumed == nil {
+		return n.overdue != nil
+	}
+	// The shutdown must have begun, or the run may just have ended soon after a slow loop resumed.
+	g := n.cluster
+	return n.livedAfter(n.resumed) <= teardown && (g.isShutDown && n.resumed.Time >= g.progress.End || n.latest[calltrace.Drop] != nil)
+}
 
 // checkOverdue reports whether the stacks show why the loop has stopped.
 func (n *node) checkOverdue() bool {
@@ -45,8 +58,9 @@ func (n *node) checkOverdue() bool {
 		n.deviate(loopReturned, hint, ready).because(c)
 	case g == nil, len(g.Own()) == 0, g.IsTest() && !n.holdsReady(): // a test may drive the node only now and then
 		return false
-	case !c.IsPolling && !b.isIdle(ready.Site, n.hasWork()):
-		level := faultIf(n.resumed == nil && c.Waited >= longSilence && b.isStuck(n), hint)
+	case !c.IsPolling && !b.isIdle(ready.Site, n.hadWork || n.hasWork()):
+		level := faultIf(n.staysBlocked() && c.Waited >= longSilence && b.isStuck(n), hint)
+		b.loop = ready.Site
 		n.deviate(loopBlocked, level, c, phrase.Duration(c.Waited), b.describe()).blockage = b
 	case n.holdsReady() && n.resumed == nil:
 		isNeverCalled := n.counts[calltrace.Advance] == 0 && c.Waited >= longSilence // otherwise another goroutine may be slow with it
@@ -66,7 +80,7 @@ func (b blockage) isStuck(n *node) bool {
 		return true
 	}
 	for _, p := range n.cluster.nodes {
-		if p.Next == nil && p.overdue != nil && p.resumed == nil && p.hasWork() {
+		if p.Next == nil && p.staysBlocked() && (p.hadWork || p.hasWork()) {
 			stuck++
 		}
 	}
@@ -98,6 +112,15 @@ func (b blockage) describe() string {
 	return "blocked in a " + strings.Replace(g.State, "chan ", "channel ", 1)
 }
 
+// findCulprit returns the frame that leads into the wait: the function that the loop calls, or the method that the library does.
+// The frames above it are often helpers that are right to wait for their other callers.
+func (b blockage) findCulprit(frames []raftdiag.Location) int {
+	if b.loop == nil {
+		return len(frames) - 1
+	}
+	return slices.IndexFunc(frames, func(l raftdiag.Location) bool { return l.Function == b.loop.Function }) - 1
+}
+
 // addTo locates a deviation at the worker, and lists the goroutines that wait in the methods of the same types.
 func (b blockage) addTo(d *raftdiag.Deviation) {
 	if b.worker == nil || len(b.worker.Own()) == 0 {
@@ -106,6 +129,10 @@ func (b blockage) addTo(d *raftdiag.Deviation) {
 	own := b.worker.Own()
 	frames := godump.Locations(own)
 	d.Location, d.Callers, d.IsNear = &frames[0], frames[1:], false
+	if i := b.findCulprit(frames); i > shownCallers {
+		d.Related = append(d.Related, raftdiag.RelatedLocation{Label: "reached from", Location: frames[i]})
+	}
+
 	d.Stacks = []raftdiag.Stack{b.worker.Stack("is overdue")}
 	sharesReceiver := func(f godump.Frame) bool {
 		return f.Type() != "" && slices.ContainsFunc(own, func(o godump.Frame) bool {

@@ -39,6 +39,8 @@ type cluster struct {
 	hadLeader bool
 	isStaged  bool // the program forged a message or a leader, as tests of a library do
 
+	progressState
+
 	// Of hashicorp/raft.
 	firstStored calltrace.Recent[calltrace.Entry, *call] // by index and term
 	changes     []memberChange
@@ -64,6 +66,7 @@ type node struct {
 	memberState
 	callbackState
 	serverState
+	workState
 }
 
 // A moment is a call, with the progress of its node's loop until then.
@@ -82,6 +85,7 @@ func Check(t *calltrace.Trace) map[string]*Result {
 			results[key.Name] = open[key].Result
 		}
 		g := open[key]
+		g.of[c.Instance].observe(c)
 		g.of[c.Instance].check(c)
 		if g.calls++; g.calls == key.Calls {
 			g.checkEnd()
@@ -91,6 +95,7 @@ func Check(t *calltrace.Trace) map[string]*Result {
 	for _, g := range open {
 		g.checkEnd()
 	}
+	noteElections(results)
 	return results
 }
 
@@ -99,12 +104,13 @@ func newCluster(c *calltrace.Cluster) *cluster {
 		forgotten: map[messageKind]bool{}, channels: map[channel]*usage{}, removed: map[nodeID]raftdiag.Stamp{}}
 	size := max(fewRemembered, mostRemembered/len(c.Siblings))
 	g.sent.Size, g.committed.Size, g.leaders.Size, g.votes.Size = size, size, size, size
-	g.firstStored.Size = size
+	g.firstStored.Size, g.commits.Size = size, size
 	for _, in := range c.Instances {
 		n := &node{Instance: in, cluster: g, counts: map[calltrace.Op]int{}, latest: map[calltrace.Op]*call{}}
-		n.sites, n.accessors, n.links = map[*raftdiag.Location]int{}, map[channel]*call{}, map[route]*link{}
+		n.sites, n.takes, n.links = map[*raftdiag.Location]int{}, map[channel]*call{}, map[route]*link{}
 		n.heard, n.snapshots, n.written.Size = map[nodeID]int{}, map[nodeID]*sent{}, size
 		g.nodes, g.of[in] = append(g.nodes, n), n
+		g.end = max(g.end, in.End)
 	}
 	return g
 }
@@ -146,6 +152,10 @@ func (n *node) check(c *call) {
 // checkEnd applies the rules that need the whole run. After a gap, a call that is owed may be among the missing ones.
 func (g *cluster) checkEnd() {
 	g.IsLeaderless = !g.hadLeader && slices.ContainsFunc(g.nodes, func(n *node) bool { return n.bootstrap != nil })
+	if !g.isShutDown {
+		g.recordProgress(g.end)
+	}
+
 	for _, n := range g.nodes {
 		if n.IsHashicorp() {
 			n.checkHashicorpEnd()

@@ -13,7 +13,11 @@
 //	transport.go        messages, from their creation to a peer's step
 //	members.go          membership, and snapshots for peers
 //	safety.go           one vote and one leader in each term, and one entry at each index
-//	result.go           the deviations, ranked for the report
+//	confchange.go       committed membership changes that the program skips
+//	reach.go            the nodes, messages and entries that a deviation touches, and for how long
+//	progress.go         how far the cluster gets
+//	owed.go             the obligations that are open at the end
+//	result.go           the deviations and the progress, for the decision
 //
 // The memory for each instance is bounded by the constants named most*, whatever the number of calls.
 package contract

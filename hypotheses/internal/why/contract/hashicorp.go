@@ -26,6 +26,9 @@ type callbackState struct {
 	failing          map[string]*streak
 	start, taken     *call // taken is the last Persist that succeeded
 	hasStopped       bool
+	stored           *call // the last StoreLogs that succeeded
+	compactable      index // the newest snapshot, up to which the library may delete entries
+	rejectsCommands  bool  // the last StoreLogs that failed had one
 }
 
 // A streak is failures without a success in between.
@@ -92,9 +95,19 @@ func (n *node) checkHashicorp(c *call) {
 func (n *node) checkReturn(c *call) {
 	if c.Error != "" || c.HasFailed && c.Method == calltrace.GetLog {
 		extend(n.failing, c.Method, c)
+		if c.Method == calltrace.StoreLogs {
+			n.rejectsCommands = hasCommand(n.entered[c.Method])
+		}
 		return
 	}
-	switch delete(n.failing, c.Method); {
+
+	// A store that rejects commands may still take the empty entry of each new leader, which is no recovery.
+	if c.Method != calltrace.StoreLogs || !n.rejectsCommands || hasCommand(n.entered[c.Method]) {
+		delete(n.failing, c.Method)
+	}
+	n.noteStored(c)
+
+	switch {
 	case c.Method == calltrace.Persist:
 		n.taken = c
 	case c.HasFailed && n.taken != nil && c.Method == calltrace.ListSnapshots:
@@ -108,6 +121,28 @@ func (n *node) checkReturn(c *call) {
 			writer.deviate(snapshotEmpty, hint, writer.taken, c.Index, n.ID).because(c)
 		}
 	}
+}
+
+// noteStored takes the successful return of a method.
+func (n *node) noteStored(c *call) {
+	switch c.Method {
+	case calltrace.StoreLogs:
+		n.stored = n.entered[c.Method]
+	case calltrace.Persist, calltrace.FSMRestore:
+		n.compactable = max(n.compactable, c.Index)
+	}
+}
+
+// mustHave reports whether the store has just taken entry i, and the library can have neither truncated nor compacted it.
+func (n *node) mustHave(i index) bool {
+	isStored := n.stored != nil && slices.ContainsFunc(n.stored.Entries, func(e calltrace.Entry) bool { return e.Index == i })
+	isInstalled := n.latest[calltrace.Installed] != nil && i <= n.latest[calltrace.Installed].Index
+	return isStored && i <= n.state.Commit && i > n.compactable && !isInstalled
+}
+
+// hasCommand reports whether a call of StoreLogs, which may be nil, has an entry that the program proposed.
+func hasCommand(c *call) bool {
+	return c != nil && slices.ContainsFunc(c.Entries, func(e calltrace.Entry) bool { return e.Type == raftdiag.EntryNormal && e.Data != 0 })
 }
 
 // checkData compares the entries that are stored or applied with their first copy.
@@ -218,7 +253,7 @@ func (n *node) reportFailing(s *streak) {
 	case c.Method == calltrace.GetLog: // its successes are not traced
 		// The library backs off between retries, so a silence that is shorter than the failures so far is no recovery.
 		if n.judgedAfter(c) < lasting || s.count >= repeated && n.judgedAfter(c) < time.Duration(c.Time-s.first.Time) {
-			n.deviate(entryUnreadable, l, c, c.Index, cmp.Or(c.Error, "it returned an entry with another index"))
+			n.deviate(entryUnreadable, faultIf(n.mustHave(c.Index), l), c, c.Index, cmp.Or(c.Error, "it returned an entry with another index"))
 		}
 	case c.Method == calltrace.FSMRestore:
 		n.deviate(restoreFailed, fault, c, c.Index, c.Size, c.Error)
@@ -228,6 +263,9 @@ func (n *node) reportFailing(s *streak) {
 	case strings.Contains(c.Method, "Snapshot"):
 		n.deviate(snapshotNotWritten, l, c, c.Method, c.Error)
 	default:
-		n.deviate(storeFailed, l, c, c.Method, c.Error).because(s.first)
+		o := n.deviate(storeFailed, l, c, c.Method, c.Error)
+		o.because(s.first)
+		o.reach.From = min(o.reach.From, s.first.Time)
+		o.reach.Errors += s.count
 	}
 }

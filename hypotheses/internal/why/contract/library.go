@@ -13,7 +13,7 @@ var libraries = map[raftdiag.System]*strings.Replacer{
 		"{new}", "RawNode::new", "{tick}", "tick", "{step}", "step", "{campaign}", "campaign", "{become_leader}", "become_leader",
 		"{has_ready}", "has_ready", "{ready}", "ready", "{advance}", "advance", "{advance_async}", "advance_append_async",
 		"{persisted}", "on_persist_ready", "{advance_apply}", "advance_apply", "{apply_conf_change}", "apply_conf_change",
-		"{report_snapshot}", "report_snapshot",
+		"{report_snapshot}", "report_snapshot", "{read_index}", "read_index",
 		"{entries}", "entries", "{hard_state}", "hs", "{snapshot}", "snapshot", "{messages}", "take_messages",
 		"{persisted_messages}", "take_persisted_messages", "{committed_entries}", "take_committed_entries", "{read_states}", "take_read_states",
 		"{Storage.initial_state}", "Storage::initial_state", "{Storage.entries}", "Storage::entries",

@@ -194,6 +194,9 @@ func (n *node) checkActivity() {
 	switch w := n.waiting; {
 	case n.holdsReady() && n.skipped == nil && (n.livedAfter(n.ready.call) > longSilence || n.timeoutsSince(n.ready.moment) >= longOverdue):
 		n.deviate(readyHeld, hint, cmp.Or(n.ready.lastLook, n.ready.call), n.ready.Number, phrase.Duration(n.livedAfter(n.ready.call)))
+	case n.holdsReady() && n.skipped == nil && n.cluster.clock-n.readyTaken.clock >= overdueTicks:
+		// Tests fail faster than a loop becomes overdue.
+		n.deviate(readyHeld.brief(), hint, cmp.Or(n.ready.lastLook, n.ready.call), n.ready.Number, phrase.Duration(n.livedAfter(n.ready.call)))
 	case !n.HasAccessors() && n.counts[calltrace.Tick] == 0 && !n.hasWork(): // a loop in Go does not poll, so without ticks it is silent
 	case n.livedAfter(n.last) > longSilence:
 		n.deviate(loopStopped, hint, n.last, phrase.Duration(n.livedAfter(n.last)))
@@ -203,7 +206,7 @@ func (n *node) checkActivity() {
 		n.checkTickGap(tickGap, n.End)
 	}
 	isBusy, lived := n.polls+uint64(n.counts[calltrace.Ready]) >= manyTurns, n.livedAfter(n.Creation)
-	if n.counts[calltrace.Tick] == 0 && (isBusy || lived > longSilence) {
+	if n.counts[calltrace.Tick] == 0 && (isBusy || lived > firstElection) {
 		// A test may elect its leader with campaign() and never tick.
 		hasCampaigned := slices.ContainsFunc(n.cluster.nodes, func(p *node) bool {
 			return p.hasStarted() && (p.state.Term > p.Creation.State.Term || p.state.Role != raftdiag.Follower)
@@ -213,7 +216,11 @@ func (n *node) checkActivity() {
 			inLoop = cmp.Or(n.latest[calltrace.Ready], inLoop)
 		}
 		// A loop that spins makes many turns before its first tick is due.
-		n.deviate(noTick, faultIf(isBusy && !hasCampaigned && lived > time.Second, hint), inLoop)
+		isProlonged := !hasCampaigned && lived > firstElection
+		o := n.deviate(noTick, faultIf(isBusy && isProlonged, hint), inLoop)
+		if isProlonged {
+			o.preventsCampaign(n)
+		}
 	}
 }
 

@@ -24,20 +24,18 @@ type wait struct {
 }
 
 type memberState struct {
-	hasChanges  bool
-	unapplied   int    // committed membership changes
-	lastChange  *batch // that committed one
-	changeIndex index
-	confIndex   index // of the last change or snapshot, also a replayed one
-	bootstrap   *call
-	waits       map[nodeID]wait
-	snapshots   map[nodeID]*sent // the last for each peer
+	changeState
+	confIndex index // of the last change or snapshot, also a replayed one
+	bootstrap *call
+	waits     map[nodeID]wait
+	snapshots map[nodeID]*sent // the last for each peer
 }
 
 func (n *node) checkMembers(c *call) {
 	switch c.Op {
 	case calltrace.ApplyConfChange:
-		if n.unapplied = max(n.unapplied-1, 0); c.Conf == nil || c.State == nil || c.Conf.Equal(n.conf) {
+		n.noteChangeApplied()
+		if c.Conf == nil || c.State == nil || c.Conf.Equal(n.conf) {
 			return
 		}
 		n.confChange, n.staleReads = c, 0
@@ -76,12 +74,9 @@ func (n *node) checkMembers(c *call) {
 
 func (n *node) checkCommitted(b *batch) {
 	for _, e := range b.Committed {
-		if n.checkAgreement(e, b.call); e.Type == raftdiag.EntryNormal {
-			continue
-		}
-		// A program may skip the changes that it had applied before a restart, and those that the library applied itself.
-		if n.confIndex = e.Index; n.hasStarted() && e.Index > n.Creation.State.Commit && !n.hasBootstrapped(e.Index) {
-			n.hasChanges, n.unapplied, n.lastChange, n.changeIndex = true, n.unapplied+1, b, e.Index
+		n.checkAgreement(e, b.call)
+		if e.Type != raftdiag.EntryNormal {
+			n.noteChangeEntry(b, e)
 		}
 	}
 }
@@ -97,23 +92,17 @@ func (n *node) checkMembersEnd() {
 	g := n.cluster
 	hasVoters := slices.ContainsFunc(g.nodes, func(p *node) bool { return p.Next == nil && len(p.conf.Voters) > 0 })
 	// A node that joins starts without voters. After two timeouts, any voter among the others would have campaigned.
-	if !hasVoters && (n.timeoutsSince(moment{}) >= 2 || n.counts[calltrace.Campaign] > 0) {
+	if !hasVoters && (n.timeoutsSince(moment{}) >= 2 || n.counts[calltrace.Campaign] > 0 || n.livedAfter(n.Creation) > firstElection) {
 		rule := noVoters
 		if slices.ContainsFunc(g.Siblings, func(o *calltrace.Cluster) bool { return o != n.Cluster && len(o.Instances[0].Conf.Voters) > 0 }) {
 			rule = rule.inPast() // it waits to join
 		}
-		n.deviate(rule, hint, n.Creation)
+		n.deviate(rule, hint, n.Creation).preventsCampaign(n)
 	}
 	others := generic.Filter(g.nodes, func(p *node) bool {
 		return p.hasStarted() && p.Next == nil && p.state.Applied == n.state.Applied && !p.conf.Equal(n.conf)
 	})
-	if b := n.lastChange; n.unapplied > 0 && n.state.Applied >= n.changeIndex && n.counts[calltrace.Ready] > b.readys+2 {
-		// Rejecting a change is legal if every node does so. Another thread may apply it a little later.
-		hasDiverged := n.timeoutsSince(b.moment) > 0 &&
-			slices.ContainsFunc(others, func(p *node) bool { return p.hasChanges && p.unapplied == 0 })
-		n.deviate(confNotApplied, faultIf(hasDiverged, hint), n.locate(b, calltrace.CommittedEntries),
-			phrase.CountOf(n.unapplied, "committed change"), n.changeIndex).because(b.call)
-	}
+	n.checkChangesApplied(others)
 	for _, p := range others {
 		n.compareVoters(p)
 	}

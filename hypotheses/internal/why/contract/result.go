@@ -5,15 +5,13 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
 	"github.com/raftdiag/raftdiag/internal/calltrace"
 	"github.com/raftdiag/raftdiag/internal/phrase"
 )
-
-// mostListed is how many deviations a report has, apart from violations.
-const mostListed = 10
 
 // A level is a [raftdiag.DeviationLevel], the gravest first.
 type level int
@@ -40,18 +38,24 @@ type Result struct {
 
 	found   []*deviation
 	byPlace map[place]*deviation
+
+	progress   check.Progress // without its obligations
+	owed       []obligation
+	hasElected bool
 }
 
 type place struct {
 	rule, call string
 	site       *raftdiag.Location
+	subject    raftdiag.MessageType
 }
 
 // A deviation is one rule that was broken at one place. It describes the first of the gravest occurrences.
 type deviation struct {
 	occurrence
-	nodes []nodeID
-	count int
+	nodes   []nodeID
+	count   int
+	touches check.Reach
 }
 
 type occurrence struct {
@@ -60,7 +64,8 @@ type occurrence struct {
 	node  nodeID
 	at    *call
 	args  []any
-	proof []*call // may contain nil
+	proof []*call      // may contain nil
+	reach *check.Reach // of its deviation
 	blockage
 }
 
@@ -69,13 +74,14 @@ func (n *node) deviate(rule *Rule, l level, at *call, args ...any) *occurrence {
 	g, o := n.cluster, occurrence{rule: n.worded(rule), level: l, node: n.ID, at: at, args: args, proof: []*call{at}}
 	// Without the start of the trace, the call that seems to be missing may have come before it.
 	if g.IsHeadless && !rule.isDirect {
+		o.reach = &check.Reach{}
 		return &o
 	}
 	// The instances may be of different clusters, which need not agree.
 	if g.IsGuessed && rule.isOfPeers && at.Panic == "" {
 		o.level = hint
 	}
-	key := place{rule.Name, rule.call, at.Site}
+	key := place{rule.Name, rule.call, at.Site, rule.subject}
 	if rule.Name == notTaken.Name { // its location is whichever accessor was called last
 		key.site = nil
 	}
@@ -84,9 +90,14 @@ func (n *node) deviate(rule *Rule, l level, at *call, args ...any) *occurrence {
 		d = &deviation{}
 		g.byPlace[key], g.found = d, append(g.found, d)
 	}
-	if d.count++; !slices.Contains(d.nodes, n.ID) {
+
+	d.count++
+	if !slices.Contains(d.nodes, n.ID) {
 		d.nodes = append(d.nodes, n.ID)
 	}
+	o.reach = &d.touches
+	d.extendReach(n, &o)
+
 	if d.count > 1 && o.rank() >= d.rank() {
 		return &o
 	}
@@ -111,41 +122,55 @@ func (o *occurrence) rank() int {
 	return class*len(rankedRules) + slices.IndexFunc(rankedRules, func(r *Rule) bool { return r.Name == o.rule.Name })
 }
 
-// Report returns the deviations, best first, or nil if the library's contract is not known.
-// Hints are listed only if the run has failed. A passing test may skip steps on purpose, so its faults become hints,
-// unless they have led to a safety violation.
-func (r *Result) Report(o check.Options, hasFailed bool) *raftdiag.Replay {
+// Describe returns the deviations and the progress of the cluster, or nil if the library's contract is not known.
+func (r *Result) Describe(o check.Options) *check.Calls {
 	library := cmp.Or(raftdiag.System(r.Library), raftdiag.RaftRs) // only the creation of a node names it
 	if libraries[library] == nil {
 		return nil
 	}
-	out := &raftdiag.Replay{Deviations: []raftdiag.Deviation{}, Contract: string(library), IsIncomplete: r.IsHeadless || r.Gap != nil}
+
+	out := &check.Calls{Contract: library, Leads: r.listLeads(library, o), Progress: r.describeProgress(library, o),
+		IsIncomplete: r.IsHeadless || r.Gap != nil, IsAmongTests: r.IsAmongTests}
 	if r.Gap != nil {
 		out.Cut = &raftdiag.Where{Source: r.Gap.Pos.Source, Line: r.Gap.Pos.Line}
-	}
-	isSafe := !slices.ContainsFunc(r.found, (*deviation).isUnsafe)
-	isExcused := isSafe && o.Test == raftdiag.TestPassed
-	// The trace does not say which of its tests failed, and this one may break the rule on purpose.
-	mayHavePassed := isSafe && o.Test == raftdiag.NoTest && r.IsAmongTests
-	for _, d := range slices.SortedStableFunc(slices.Values(r.found), func(a, b *deviation) int { return a.rank() - b.rank() }) {
-		if d.level == hint && !hasFailed || len(out.Deviations) >= mostListed && !d.isUnsafe() {
-			continue
-		}
-		x := d.report(library, o)
-		if x.IsSuspect = hasFailed && d.level != fault && d.rule.mayStall; isExcused {
-			x.Level, x.Explains = raftdiag.HintLevel, false
-		} else if x.Explains && mayHavePassed {
-			x.Explains, x.IsSuspect = false, true
-		}
-		out.Deviations = append(out.Deviations, x)
+		out.IsAtLimit = r.Gap.IsAtLimit
 	}
 	return out
+}
+
+func (r *Result) listLeads(library raftdiag.System, o check.Options) (leads []check.Lead) {
+	for _, d := range slices.SortedStableFunc(slices.Values(r.found), func(a, b *deviation) int { return a.rank() - b.rank() }) {
+		lead := check.Lead{Deviation: d.report(library, o), Reach: d.touches, MayStall: d.rule.mayStall}
+		lead.IsBrief = d.rule.isBrief
+		lead.IsFatal = d.at.Panic != "" || hasPanickedWith(d.at, o.Failure)
+		leads = append(leads, lead)
+	}
+	return leads
+}
+
+// hasPanickedWith reports whether the error of c is in the message of a panic that followed at once.
+func hasPanickedWith(c *call, f *raftdiag.TestFailure) bool {
+	isLast := time.Duration(c.Instance.End-c.Time) <= firstElection
+	return f != nil && f.IsPanic && c.Error != "" && strings.Contains(f.Message, c.Error) && isLast
+}
+
+func (r *Result) describeProgress(library raftdiag.System, o check.Options) check.Progress {
+	p, words := r.progress, libraries[library]
+	for _, x := range r.owed {
+		values := phrase.Values{Nodes: nameNodes(x.nodes)}
+		owed := check.Owed{Touched: x.nodes, Since: x.Time, IsOverdue: x.isOverdue}
+		owed.Obligation = raftdiag.Obligation{Kind: x.kind, Nodes: values.Nodes, Age: x.age.Seconds(),
+			Summary: values.Fill(words.Replace(strings.Replace(x.says, "{took}", x.describeAge(), 1))), Proof: []raftdiag.Quote{quote(x.call, o)}}
+		p.Owed = append(p.Owed, owed)
+	}
+	return p
 }
 
 // HasSilentStall reports whether a hint can stop writes without any stuck entry, so that H1 to H5 find nothing.
 func (r *Result) HasSilentStall() bool {
 	return r.Library == string(raftdiag.EtcdRaft) && slices.ContainsFunc(r.found, func(d *deviation) bool {
-		return slices.Contains([]*Rule{noVoters, confNotApplied, separateGroups, proposalsLost}, d.rule)
+		isSilent := slices.Contains([]string{noVoters.Name, confNotApplied.Name, separateGroups.Name}, d.rule.Name)
+		return d.rule.mayStall && (isSilent || d.rule.Name == neverStepped.Name && d.rule.subject == raftdiag.MsgProp)
 	})
 }
 
@@ -155,7 +180,7 @@ func (d *deviation) report(library raftdiag.System, o check.Options) raftdiag.De
 	rule, words := d.rule, libraries[library]
 	says := strings.Join(strings.Fields(words.Replace(fmt.Sprintf(rule.says, d.args...))), " ") // a panic may have several lines
 	out := raftdiag.Deviation{Rule: rule.Name, Parts: []string{rule.Part}, Node: d.node.String(), Must: rule.IsMust, Count: d.count,
-		Unsafe: d.isUnsafe(), Explains: d.level == fault, Level: levelNames[d.level], IsNear: rule.isNear,
+		Unsafe: d.isUnsafe(), Level: levelNames[d.level], IsNear: rule.isNear,
 		Call: words.Replace(cmp.Or(rule.call, method(d.at))), NextStep: rule.NextStep(library),
 		Summary: phrase.Subject([]string{d.node.String()}) + " " + strings.TrimSuffix(says, ".") + "."}
 	if d.at.Site != nil {
@@ -168,17 +193,26 @@ func (d *deviation) report(library raftdiag.System, o check.Options) raftdiag.De
 	if rule.cause != "" {
 		out.Cause = new(rule.cause)
 	}
-	for _, id := range slices.Sorted(slices.Values(d.nodes)) {
-		out.Nodes = append(out.Nodes, id.String())
-	}
+	out.Nodes = nameNodes(d.nodes)
 	proof := slices.DeleteFunc(slices.Clone(d.proof), func(c *call) bool { return c == nil })
 	slices.SortFunc(proof, func(a, b *call) int { return cmp.Or(cmp.Compare(a.Time, b.Time), cmp.Compare(a.Pos.Line, b.Pos.Line)) })
 	for _, c := range slices.Compact(proof) {
-		q := raftdiag.Quote{Source: c.Pos.Source, Line: c.Pos.Line, Node: c.Instance.ID.String(), Time: c.Time.String()}
-		if o.Text != nil {
-			q.Text = o.Text(c.Pos)
-		}
-		out.Proof = append(out.Proof, q)
+		out.Proof = append(out.Proof, quote(c, o))
 	}
 	return out
+}
+
+func quote(c *call, o check.Options) raftdiag.Quote {
+	q := raftdiag.Quote{Source: c.Pos.Source, Line: c.Pos.Line, Node: c.Instance.ID.String(), Time: c.Time.String()}
+	if o.Text != nil {
+		q.Text = o.Text(c.Pos)
+	}
+	return q
+}
+
+func nameNodes(ids []nodeID) (names []string) {
+	for _, id := range slices.Sorted(slices.Values(ids)) {
+		names = append(names, id.String())
+	}
+	return names
 }

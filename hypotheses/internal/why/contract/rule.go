@@ -20,10 +20,12 @@ type Rule struct {
 	source string // the item or section of the library's documentation
 	cause  string // the matching cause in the catalogue; may be empty
 
-	hasOwnStep bool // its step holds for every library
+	hasOwnStep bool                 // its step holds for every library
+	subject    raftdiag.MessageType // of a deviation that is about one type
 
 	isNear    bool // the mistake may be in code that is not traced
 	mayStall  bool // a hint or a latent deviation can be why writes stop
+	isBrief   bool // it is too young to be worth a hint, unless a write is stuck at its node
 	isDirect  bool // one Ready proves it, so the trace need not have its beginning
 	isOfPeers bool // it compares instances, so it rests on their being one cluster
 }
@@ -55,6 +57,12 @@ func (r Rule) variant(call, says string) *Rule {
 // stalling returns r for a deviation that can be why writes stop.
 func (r Rule) stalling() *Rule {
 	r.mayStall = true
+	return &r
+}
+
+// causing returns r with a cause of the catalogue.
+func (r Rule) causing(cause string) *Rule {
+	r.cause = cause
 	return &r
 }
 

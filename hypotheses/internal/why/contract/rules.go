@@ -21,11 +21,11 @@ var (
 		says: "was dropped by a panic outside the library, after this call",
 		step: "Fix the panic in the program's output; it ended the loop of this node"}
 	loopBlocked = &Rule{Name: "loop-blocked", Part: "loop", Title: "never block the loop",
-		call: "{ready}", source: "{doc.ready}", mayStall: true, isDirect: true,
+		call: "{ready}", source: "{doc.ready}", cause: "loop-stalled", mayStall: true, isDirect: true,
 		says: "made no progress in its Ready loop for %s: it is %s",
 		step: "Check whether what this line waits for needs the loop itself, as a proposal does. Move the wait out of the loop, or bound it"}
 	loopStopped = &Rule{Name: "loop-stopped", Part: "loop", Title: "keep the loop running",
-		source: "{doc.tick}", isNear: true, mayStall: true,
+		source: "{doc.tick}", cause: "loop-stalled", isNear: true, mayStall: true,
 		says: "made no call for the last %s",
 		step: "Unless the node was stopped on purpose, check what follows this line for a lock, a full channel, a blocking send or a return"}
 	loopReturned    = loopStopped.variant("{ready}", "was not stopped, but the goroutine of its Ready loop has ended")
@@ -92,6 +92,8 @@ var (
 		call: "{Ready.}{hard_state}", source: "{doc.ready}", cause: "hardstate-unpersisted", isNear: true, isOfPeers: true,
 		says: "advanced a Ready with term %d and vote %v, but Storage kept term %d and vote %v",
 		step: "Save {Ready.}{hard_state}() whenever it is set, and return all of it from {Storage.initial_state}"}
+	hardStateNotShown = hardStateNotStored.variant(hardStateNotStored.call,
+		"advanced a Ready with term %d and vote %v, but {Storage.initial_state} still returns term %d and vote %v")
 	sentBeforeStored = &Rule{Name: "sent-before-stored", Part: "persist", Title: "persist a Ready before sending its responses", IsMust: true,
 		call: "{Ready.}{persisted_messages}", source: "{doc.ready}", isOfPeers: true,
 		says: "sent %s before persisting its Ready%s",
@@ -119,7 +121,7 @@ var (
 // Membership and snapshots.
 var (
 	noVoters = &Rule{Name: "no-voters", Part: "membership", Title: "start a new cluster with its voters",
-		call: "{Storage.initial_state}", source: "{doc.create}", isNear: true, mayStall: true,
+		call: "{Storage.initial_state}", source: "{doc.create}", cause: "empty-voters", isNear: true, mayStall: true,
 		says: "started without voters in the ConfState, and no leader supplied any",
 		step: "Unless the node joins an existing cluster, store a ConfState with all voters before {new}"}
 	confNotStored = &Rule{Name: "conf-not-stored", Part: "membership", Title: "store each new membership", IsMust: true,
@@ -194,5 +196,5 @@ var (
 		says: "took %d %s for node %v, which passed none to {step}()",
 		step: "Unless that link was cut on purpose, check the transport from here to {step}(): the address, a filter by type, " +
 			"a size limit, an ignored error"}
-	proposalsLost = neverStepped.variant("{step}", "forwarded %d %s to node %v, which passed none to {step}()")
+	proposalsLost = neverStepped.variant("{step}", "forwarded %d %s to node %v, which passed none to {step}()").causing("forward-lost")
 )

@@ -188,8 +188,14 @@ func (n *node) checkRestart() {
 		if keptLog && b.Number <= n.persisted && forgets(start.State, want.Term, want.Vote) {
 			level = fault
 		}
-		if level != hint || isLive(n.unsavedRead) {
-			n.deviate(hardStateNotStored, level, cmp.Or(b.advanced, b.call), want.Term, want.Vote, got.Term, got.Vote).because(b.call, start)
+
+		// Only a restart tells a Storage that does not save the state from one that does not show it.
+		rule := hardStateNotStored
+		if level == hint && !isLive(n.unsavedRead) {
+			rule = hardStateNotShown
+		}
+		if rule == hardStateNotStored || start == nil {
+			n.deviate(rule, level, cmp.Or(b.advanced, b.call), want.Term, want.Vote, got.Term, got.Vote).because(b.call, start)
 		}
 	}
 	if n.staleReads >= 3 { // the program may save it with the next writes

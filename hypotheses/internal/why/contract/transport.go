@@ -9,12 +9,13 @@ import (
 	"strings"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
 	"github.com/raftdiag/raftdiag/internal/calltrace"
 )
 
 const (
 	mostInbound = 64 // messages to a node among which the original of a changed one is sought
-	mostChanged = 64 // changed messages of a node that are kept
+	mostChanged = 32 // changed messages of one type that a node keeps
 	mostChanges = 4  // fields in which a message may differ from its original
 	manyLost    = 3  // messages of one type on one link
 )
@@ -41,10 +42,12 @@ type route struct {
 
 // A link counts the messages that a node handed over on one route while the recipient existed.
 type link struct {
-	first      *batch
-	part       calltrace.Part
-	count      int
-	hasArrived bool
+	first, last *batch
+	message     *message // the first
+	part        calltrace.Part
+	count       int
+	arrivedAt   raftdiag.Stamp // of the last
+	hasArrived  bool
 }
 
 type change struct {
@@ -113,8 +116,10 @@ func (n *node) noteHandedOver(b *batch, part calltrace.Part) {
 	}
 	for _, m := range b.MessagesOf(part) {
 		if l := n.link(&m); n.cluster.find(m.To, b.Time) != nil {
-			if l.count++; l.first == nil {
-				l.first, l.part = b, part
+			l.count++
+			l.last = b
+			if l.first == nil {
+				l.first, l.message, l.part = b, &m, part
 			}
 		}
 	}
@@ -132,7 +137,8 @@ func (n *node) checkStep(c *call) {
 	}
 	n.heard[m.From]++
 	if from := g.find(m.From, c.Time); from != nil {
-		from.link(m).hasArrived = true
+		l := from.link(m)
+		l.hasArrived, l.arrivedAt = true, c.Time
 	}
 	if original != nil {
 		original.noteStep(c)
@@ -198,8 +204,9 @@ func (n *node) findOriginal(c *call) {
 	for _, u := range best.usage {
 		u.isStepped = true
 	}
-	// The harmless changes of every message must leave room for a harmful one.
-	if _, level := compare(best.message, m); len(n.changed) < mostChanged/2 || level == fault && len(n.changed) < mostChanged {
+	// The harmless changes of every message must leave room for a harmful one, and heartbeats for the other types.
+	kept := len(generic.Filter(n.changed, func(x change) bool { return x.original.Type == best.Type }))
+	if _, level := compare(best.message, m); kept < mostChanged/2 || level == fault && kept < mostChanged {
 		n.changed = append(n.changed, change{best, c})
 	}
 }
@@ -268,14 +275,15 @@ func (n *node) checkDeliveries() {
 	for _, x := range n.changed {
 		// If the original arrived too, the other message was not a changed copy of it.
 		if changes, level := compare(x.original.message, x.step.Message); x.original.step == nil && changes != nil {
-			n.deviate(messageChanged, level, x.step, x.original.Name, strings.Join(changes, ", ")).because(x.original.batch.call)
+			o := n.deviate(messageChanged.about(x.original.Type), level, x.step, x.original.Name, strings.Join(changes, ", "))
+			o.because(x.original.batch.call)
+			o.touchChange(x.original.message, x.step.Message)
 		}
 	}
 	byRoute := func(a, b route) int { return cmp.Or(cmp.Compare(a.to, b.to), cmp.Compare(a.name, b.name)) }
 	for _, r := range slices.SortedFunc(maps.Keys(n.links), byRoute) {
 		l := n.links[r]
-		// Raft tolerates lost messages, and the last few may be in flight when the trace ends.
-		if l.hasArrived || l.count < manyLost {
+		if l.hasArrived || !n.isLost(l) {
 			continue
 		}
 		isOfType := func(o route) bool { return o.name == r.name }
@@ -286,9 +294,20 @@ func (n *node) checkDeliveries() {
 			if r.name == "MsgProp" && !worksForType {
 				rule = proposalsLost
 			}
-			n.deviate(rule, hint, l.first.looks[l.part], l.count, r.name, r.to).because(l.first.call)
+			o := n.deviate(rule.about(l.message.Type), hint, n.locate(l.first, l.part), l.count, r.name, r.to)
+			o.only(l.first.call)
+			o.touchLink(n, l)
 		}
 	}
+}
+
+// isLost reports whether the messages of l, of which none has arrived, are too many or too old to be in flight.
+func (n *node) isLost(l *link) bool {
+	// Raft tolerates lost messages by sending them again, but it forwards a proposal only once.
+	if l.count > 0 && l.message.Type == raftdiag.MsgProp && l.count < manyLost {
+		return n.timeoutsSince(l.first.moment) >= overdue || n.livedAfter(l.first.call) > longSilence
+	}
+	return l.count >= manyLost
 }
 
 func (n *node) delivers(matches func(route) bool) bool {

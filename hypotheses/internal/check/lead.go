@@ -1,0 +1,102 @@
+package check
+
+import (
+	"slices"
+
+	"github.com/raftdiag/raftdiag"
+)
+
+// Calls is what the calls into a library show about one cluster.
+type Calls struct {
+	Contract raftdiag.System
+	Leads    []Lead // the gravest first, and causes before their effects
+	Progress
+
+	IsIncomplete bool
+	Cut          *raftdiag.Where // the line from which calls are missing, or nil
+	IsAtLimit    bool            // the tracer stopped there at its size limit
+	IsAmongTests bool            // the trace has other tests too
+}
+
+// A Lead is a deviation with the facts by which the decision weighs it. Its Level is what the calls alone prove.
+// Whether it explains the failure, or is a suspect, is left to the decision.
+type Lead struct {
+	raftdiag.Deviation
+	Reach
+
+	MayStall bool // it can be why writes stop, although it is no fault
+}
+
+// A Reach says what a deviation touches, and from when to when.
+type Reach struct {
+	Effect   Effect
+	Touched  []raftdiag.NodeID      // the nodes that made it, and the other end of its messages
+	Messages []raftdiag.MessageType // that it loses or changes
+	Entry    raftdiag.Index         // the first that it damages; 0 if none is known
+
+	Errors int // how many calls of the store have failed since its last success
+
+	From, Until raftdiag.Stamp // Until is the end of its node if it goes on
+
+	IsLasting bool // its damage remains on some node, whatever commits later
+	IsFatal   bool // the process panicked with its error
+	IsMidWork bool // each of its loops stopped with work in hand, and so not by a shutdown
+	IsLinkUp  bool // other messages between its nodes arrive until the end
+	IsBrief   bool // it is younger than a slow disk could make it
+}
+
+// Touch adds nodes to r.
+func (r *Reach) Touch(nodes ...raftdiag.NodeID) {
+	for _, id := range nodes {
+		if id != 0 && !slices.Contains(r.Touched, id) {
+			r.Touched = append(r.Touched, id)
+		}
+	}
+}
+
+// An Effect is the way in which a deviation can make a run fail.
+type Effect int
+
+// The effects.
+const (
+	OtherEffect    Effect = iota
+	LosesMessages         // or changes them
+	StopsLoop             // the node does no more work
+	NeverCampaigns        // for long enough to have elected a leader
+	RejectsWrites         // the log store returns errors
+	ReturnsError          // any other recorded error
+	Panics
+)
+
+// Progress is what a cluster had achieved by the end of its trace, and what was still open.
+type Progress struct {
+	End        raftdiag.Stamp // the start of the shutdown, or else the last line
+	LastCommit raftdiag.Stamp // of any entry but those of a bootstrap; 0 if there was none
+	LastWrite  raftdiag.Stamp // likewise, of an entry that was proposed
+	HasElected bool           // some cluster of the run has had a leader
+
+	Voters   []raftdiag.NodeID
+	Leader   raftdiag.NodeID                    // the running leader of the highest term, or 0
+	LastCall map[raftdiag.NodeID]raftdiag.Stamp // of each node that was not stopped
+
+	Owed []Owed // the oldest first
+}
+
+// Owed is an open obligation.
+type Owed struct {
+	raftdiag.Obligation
+	Touched   []raftdiag.NodeID
+	Since     raftdiag.Stamp
+	IsOverdue bool // a few heartbeats have passed, so it is not merely in flight
+}
+
+// LacksQuorumWithout reports whether the voters other than these are no majority.
+func (p *Progress) LacksQuorumWithout(nodes []raftdiag.NodeID) bool {
+	lost := 0
+	for _, id := range p.Voters {
+		if slices.Contains(nodes, id) {
+			lost++
+		}
+	}
+	return lost > 0 && 2*lost >= len(p.Voters)
+}

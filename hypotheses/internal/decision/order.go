@@ -1,0 +1,172 @@
+package decision
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
+)
+
+// mostListed is how many deviations a report has, apart from violations.
+const mostListed = 10
+
+// A standing is what a deviation means for the answer. The report lists deviations in this order.
+type standing int
+
+const (
+	precedesViolation standing = iota // lasting damage, which is how a violation comes about
+	isViolation
+	isRecordedCause // an error that the program got, which outranks its symptoms
+	isCause
+	isRecordedSuspect
+	isSuspect // it touches the failure, persists and suffices, but a correct program can show it too
+	isAside
+	isOmitted
+)
+
+func (s standing) explains() bool { return s <= isCause }
+func (s standing) suspects() bool { return s == isRecordedSuspect || s == isSuspect }
+
+// A trial weighs the deviations of a call trace against the way in which the run ended.
+type trial struct {
+	*check.Calls
+	outcome   raftdiag.TestOutcome
+	stall     *raftdiag.Episode // where writes stop at the end; nil if the messages show no such place
+	hasFailed bool              // the test failed, or writes have stopped
+}
+
+// rankCalls orders the deviations of a call trace, and decides which of them explain the failure:
+//
+//  1. A proven safety violation leads, after the damage that led to it.
+//  2. A cause must touch the failure, persist up to it, and suffice for it (order_cause.go).
+//  3. A recorded error outranks its symptoms.
+//
+// episodes are those that the messages show. Hints are listed only if the run has failed.
+func rankCalls(calls *check.Calls, episodes []raftdiag.Episode, outcome raftdiag.TestOutcome, hasFailed bool) *raftdiag.Replay {
+	t := &trial{Calls: calls, outcome: outcome, stall: findStall(episodes), hasFailed: hasFailed}
+	leads := slices.Clone(calls.Leads)
+
+	standings := map[*check.Lead]standing{}
+	var ranked []*check.Lead
+	for i := range leads {
+		l := &leads[i]
+		if standings[l] = t.weigh(l); standings[l] != isOmitted {
+			ranked = append(ranked, l)
+		}
+	}
+	slices.SortStableFunc(ranked, func(a, b *check.Lead) int {
+		if standings[a] == isViolation && standings[b] == isViolation {
+			return cmp.Compare(a.From, b.From)
+		}
+		return cmp.Compare(standings[a], standings[b])
+	})
+
+	r := &raftdiag.Replay{Deviations: []raftdiag.Deviation{}, Contract: string(calls.Contract),
+		IsIncomplete: calls.IsIncomplete, Cut: calls.Cut, IsAtLimit: calls.IsAtLimit}
+	for _, l := range ranked {
+		r.Deviations = addDeviation(r.Deviations, t.conclude(l, standings[l]))
+	}
+	if hasFailed || r.IsExplained() {
+		r.Ending = t.describeEnding(generic.Filter(ranked, func(l *check.Lead) bool { return standings[l] < isAside }))
+	}
+	return r
+}
+
+// findStall returns the episode that still blocks a write, or a member, at the end. It may be nil.
+func findStall(episodes []raftdiag.Episode) *raftdiag.Episode {
+	var stall *raftdiag.Episode
+	for i := range episodes {
+		e := &episodes[i]
+		switch {
+		case !e.IsOngoing():
+		case e.FailurePoint != nil:
+			return e
+		case stall == nil && (e.MemberPoint != "" || e.Impact != raftdiag.NoImpact):
+			stall = e
+		}
+	}
+	return stall
+}
+
+func (t *trial) weigh(l *check.Lead) standing {
+	isFault := l.Level == raftdiag.FaultLevel
+	isRecorded := l.Effect == check.RejectsWrites || l.Effect == check.ReturnsError
+
+	switch {
+	case l.Unsafe:
+		return isViolation
+	case isFault && t.precedesViolation(l):
+		return precedesViolation
+	case isFault && t.isOvercome(l):
+		return isAside
+
+	case isFault, t.hasFailed && l.MayStall && t.isEstablished(l):
+		// The calls prove some faults that an error then reports, as a panic does. Their order among the rules stands.
+		if isRecorded && !isFault {
+			return isRecordedCause
+		}
+		return isCause
+
+	case t.hasFailed && l.MayStall && t.touchesFailure(l) && t.suffices(l):
+		if l.Effect == check.RejectsWrites {
+			return isRecordedSuspect
+		}
+		return isSuspect
+
+	case l.IsBrief, l.Level == raftdiag.HintLevel && !t.hasFailed:
+		return isOmitted
+	}
+	return isAside
+}
+
+// precedesViolation reports whether l did lasting damage before a safety violation.
+func (t *trial) precedesViolation(l *check.Lead) bool {
+	return l.Must && l.IsLasting && slices.ContainsFunc(t.Leads, func(v check.Lead) bool { return v.Unsafe && l.From <= v.From })
+}
+
+// conclude returns the deviation of l as the report has it.
+func (t *trial) conclude(l *check.Lead, s standing) raftdiag.Deviation {
+	d := l.Deviation
+	d.Explains, d.IsSuspect = s.explains(), s.suspects()
+
+	switch isFault := d.Level == raftdiag.FaultLevel; {
+	case isFault && !d.Explains:
+		d.Level = raftdiag.HintLevel
+	case !isFault && d.Explains && (l.Effect == check.StopsLoop || l.Effect == check.LosesMessages):
+		d.Certainty = raftdiag.Likely // a test may stop nodes, and a network may lose a message
+	case d.Explains:
+		d.Level = raftdiag.FaultLevel
+	}
+
+	// A test may skip steps on purpose. That is no excuse once it has led to a safety violation.
+	isSafe := !slices.ContainsFunc(t.Leads, func(o check.Lead) bool { return o.Unsafe })
+	switch {
+	case isSafe && t.outcome == raftdiag.TestPassed:
+		d.Level, d.Explains, d.IsSuspect = raftdiag.HintLevel, false, false
+	case isSafe && t.outcome == raftdiag.NoTest && t.IsAmongTests && d.Explains: // the trace does not say which test failed
+		d.Explains, d.IsSuspect, d.Certainty = false, true, ""
+	}
+	return d
+}
+
+// addDeviation appends d, or counts it with an earlier one of its rule and line that is about another type of message.
+func addDeviation(list []raftdiag.Deviation, d raftdiag.Deviation) []raftdiag.Deviation {
+	i := slices.IndexFunc(list, func(o raftdiag.Deviation) bool {
+		here, there := generic.Deref(d.Location), generic.Deref(o.Location)
+		return o.Rule == d.Rule && o.Call == d.Call && here.File == there.File && here.Line == there.Line
+	})
+	switch {
+	case i >= 0 && slices.Contains(d.Parts, "send"):
+		list[i].Count += d.Count
+		for _, node := range d.Nodes {
+			if !slices.Contains(list[i].Nodes, node) {
+				list[i].Nodes = append(slices.Clip(list[i].Nodes), node)
+			}
+		}
+	case len(list) < mostListed || d.Unsafe:
+		list = append(list, d)
+	}
+	return list
+}

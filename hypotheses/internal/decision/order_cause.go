@@ -1,0 +1,188 @@
+package decision
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/catalogue"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
+)
+
+// repeatedErrors is how many errors rule out a race with a shutdown or a change of leader.
+const repeatedErrors = 3
+
+// The messages that Raft sends again until they have their effect. A commit shows that enough of them get through.
+var (
+	appendTypes    = []raftdiag.MessageType{raftdiag.MsgApp, raftdiag.MsgAppResp}
+	heartbeatTypes = []raftdiag.MessageType{raftdiag.MsgHeartbeat, raftdiag.MsgHeartbeatResp}
+	voteTypes      = []raftdiag.MessageType{raftdiag.MsgVote, raftdiag.MsgVoteResp, raftdiag.MsgPreVote, raftdiag.MsgPreVoteResp}
+	resentTypes    = slices.Concat(appendTypes, heartbeatTypes, voteTypes)
+)
+
+// isOvercome reports whether a proven mistake had no part in the failure: it only loses messages, and none that matter.
+func (t *trial) isOvercome(l *check.Lead) bool {
+	if l.Effect != check.LosesMessages || l.IsFatal {
+		return false
+	}
+	// A trace in which nothing commits, and no write is stuck, does not show that anything was harmless.
+	isShown := t.LastCommit != 0 || t.stallPoint() != ""
+	return isShown && t.Cut == nil && !t.touchesFailure(l)
+}
+
+// touchesFailure reports whether l persists, and concerns the stuck write or other work that is overdue.
+func (t *trial) touchesFailure(l *check.Lead) bool {
+	switch {
+	case l.IsBrief:
+		return t.isStalledAt(l.Touched)
+	case l.IsLasting:
+		return true
+	case l.Effect == check.LosesMessages:
+		return t.needsMessages(l)
+	case l.Effect == check.StopsLoop:
+		// Nothing is overdue in an idle cluster, but one without a quorum fails the next write.
+		isNeeded := t.LastCommit == 0 || t.LacksQuorumWithout(t.listStopped()) || slices.Contains(l.Touched, t.Leader)
+		return isNeeded || t.isStalledAt(l.Touched) || t.isOverdueAt(l.Touched)
+	case l.Effect == check.RejectsWrites:
+		return t.LastWrite < l.Until || t.isOverdueAt(l.Touched)
+	}
+	// The rest is a state at the end of the trace, such as a wrong member, which no commit disproves.
+	return true
+}
+
+// needsMessages reports whether the failure can be for lack of the messages that l loses.
+func (t *trial) needsMessages(l *check.Lead) bool {
+	hasAny := func(types []raftdiag.MessageType) bool {
+		return slices.ContainsFunc(l.Messages, func(m raftdiag.MessageType) bool { return slices.Contains(types, m) })
+	}
+	isResent := !slices.ContainsFunc(l.Messages, func(m raftdiag.MessageType) bool { return !slices.Contains(resentTypes, m) })
+
+	switch t.stallPoint() {
+	case catalogue.NoLeader.Name:
+		return true
+	case catalogue.NoResponse.Name, catalogue.NoDelivery.Name, catalogue.NoQuorum.Name:
+		// The leader sends its appends, so heartbeats and votes have done their part.
+		return !isResent || hasAny(appendTypes)
+	}
+
+	switch {
+	case slices.Equal(l.Messages, []raftdiag.MessageType{raftdiag.MsgProp}) && l.Level != raftdiag.FaultLevel:
+		return t.LastWrite < l.Until // otherwise the client has probably retried
+	case !isResent, t.LastCommit == 0, t.Leader == 0:
+		return true
+	case !hasAny(appendTypes) && !hasAny(heartbeatTypes):
+		// A node that loses its votes does no harm under a leader, unless it is cut off altogether.
+		return false
+	}
+	return t.stall != nil || t.isOverdueAt(l.Touched)
+}
+
+// suffices reports whether l, with the other nodes that have stopped, accounts for the stall.
+// One stopped voter of three does not explain a lost quorum.
+func (t *trial) suffices(l *check.Lead) bool {
+	if l.Effect != check.StopsLoop || t.stall == nil || t.stall.FailurePoint == nil {
+		return true
+	}
+	isLeader := slices.ContainsFunc(l.Touched, func(id raftdiag.NodeID) bool { return id.String() == generic.Deref(t.stall.Leader) })
+	return isLeader || t.stallPoint() == catalogue.ApplyStalled.Name || t.LacksQuorumWithout(t.listStopped())
+}
+
+// isEstablished reports whether the way in which the run ended shows that l caused it, which the calls alone leave open.
+func (t *trial) isEstablished(l *check.Lead) bool {
+	if t.Cut != nil {
+		return false
+	}
+
+	switch l.Effect {
+	case check.ReturnsError:
+		return l.IsFatal
+	case check.RejectsWrites:
+		// Each leader in turn may get the error only once, so the errors of all nodes count.
+		return l.IsFatal || l.Errors >= repeatedErrors && t.LastWrite < l.From
+
+	case check.NeverCampaigns:
+		// If any node can campaign, or any cluster has elected a leader, the others may just be waiting for it.
+		canCampaign := slices.ContainsFunc(generic.SortedKeys(t.LastCall), func(id raftdiag.NodeID) bool {
+			return !slices.Contains(t.listTouched(check.NeverCampaigns), id)
+		})
+		return t.outcome == raftdiag.TestFailed && !t.HasElected && !canCampaign
+
+	case check.StopsLoop:
+		// A node that still runs must be waiting for them, or the test may just have stopped driving its nodes.
+		isAwaited := slices.ContainsFunc(generic.SortedKeys(t.LastCall), func(id raftdiag.NodeID) bool {
+			return !slices.Contains(t.listStopped(), id)
+		})
+		return isAwaited && isStuckMidWork(l) && t.LacksQuorumWithout(t.listStuckMidWork())
+
+	case check.LosesMessages:
+		isUnanswered := slices.ContainsFunc(t.Owed, func(o check.Owed) bool {
+			return o.Kind == raftdiag.PendingProposal && o.IsOverdue && o.Since > t.LastWrite && overlaps(o.Touched, l.Touched)
+		})
+		return isUnanswered && l.IsLinkUp && slices.Contains(l.Messages, raftdiag.MsgProp)
+	}
+	return false
+}
+
+// stallPoint returns the hypothesis that holds at the end, for the cluster or for a member, or nothing.
+func (t *trial) stallPoint() string {
+	if t.stall == nil {
+		return ""
+	}
+	return cmp.Or(generic.Deref(t.stall.FailurePoint), t.stall.MemberPoint)
+}
+
+// isStalledAt reports whether the stall is at one of the nodes.
+func (t *trial) isStalledAt(nodes []raftdiag.NodeID) bool {
+	if t.stallPoint() == "" {
+		return false
+	}
+	return slices.ContainsFunc(nodes, func(id raftdiag.NodeID) bool {
+		isBehind := slices.ContainsFunc(t.stall.Followers, func(f raftdiag.Place) bool { return f.Node == id.String() && f.Status != "passed" })
+		return isBehind || t.stall.Leader == nil || *t.stall.Leader == id.String()
+	})
+}
+
+// isOverdueAt reports whether one of the nodes has an overdue obligation.
+func (t *trial) isOverdueAt(nodes []raftdiag.NodeID) bool {
+	return slices.ContainsFunc(t.Owed, func(o check.Owed) bool { return o.IsOverdue && overlaps(o.Touched, nodes) })
+}
+
+// listTouched returns the nodes of the deviations that have an effect up to the end.
+func (t *trial) listTouched(effect check.Effect) (nodes []raftdiag.NodeID) {
+	for _, l := range t.Leads {
+		if l.Effect == effect && (l.MayStall || l.Level == raftdiag.FaultLevel) {
+			nodes = append(nodes, l.Touched...)
+		}
+	}
+	return nodes
+}
+
+func isStuckMidWork(l *check.Lead) bool {
+	return l.Effect == check.StopsLoop && l.IsMidWork && !l.IsBrief && l.MayStall
+}
+
+// listStuckMidWork returns the nodes whose loops have stopped with work in hand, at whatever line.
+func (t *trial) listStuckMidWork() (nodes []raftdiag.NodeID) {
+	for i := range t.Leads {
+		if isStuckMidWork(&t.Leads[i]) {
+			nodes = append(nodes, t.Leads[i].Touched...)
+		}
+	}
+	return nodes
+}
+
+// listStopped returns the nodes that do no work at the end.
+func (t *trial) listStopped() []raftdiag.NodeID {
+	nodes := slices.Concat(t.listTouched(check.StopsLoop), t.listTouched(check.Panics))
+	for _, id := range t.Voters {
+		if _, isRunning := t.LastCall[id]; !isRunning {
+			nodes = append(nodes, id)
+		}
+	}
+	return nodes
+}
+
+func overlaps(a, b []raftdiag.NodeID) bool {
+	return slices.ContainsFunc(a, func(id raftdiag.NodeID) bool { return slices.Contains(b, id) })
+}

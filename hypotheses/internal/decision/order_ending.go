@@ -1,0 +1,127 @@
+package decision
+
+import (
+	"slices"
+	"time"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
+	"github.com/raftdiag/raftdiag/internal/answer"
+	"github.com/raftdiag/raftdiag/internal/phrase"
+)
+
+const (
+	// survival is for how long the other nodes must run after a panic to show that it did not end their process.
+	survival = time.Second / 2
+	// longWait is the age at which an open obligation is the state of its nodes. It exceeds the usual election timeouts.
+	longWait = 2 * time.Second
+
+	mostPending = 3 // obligations in an answer
+)
+
+// describeEnding returns the final progress. causes are the deviations that explain the failure, or may.
+func (t *trial) describeEnding(causes []*check.Lead) *raftdiag.Ending {
+	end := &raftdiag.Ending{Time: t.End.String(), Pending: []raftdiag.Obligation{}, IsHalted: t.isHalted(causes)}
+	if t.LastWrite != 0 {
+		end.LastWrite = phrase.Stamp(t.LastWrite)
+	}
+	for _, o := range t.Owed {
+		end.Pending = append(end.Pending, o.Obligation)
+	}
+	return end
+}
+
+// isHalted reports whether the cluster could not have committed another write.
+func (t *trial) isHalted(causes []*check.Lead) bool {
+	var lost []raftdiag.NodeID
+	for _, l := range causes {
+		switch {
+		case l.IsFatal && !t.outlives(l):
+			return true
+		case l.Effect == check.NeverCampaigns && t.Leader == 0:
+			return true
+		case l.Effect == check.RejectsWrites && t.LastWrite < l.From && l.Errors >= repeatedErrors:
+			return true
+		case l.IsFatal, l.Effect == check.Panics, l.Effect == check.StopsLoop && !l.IsBrief:
+			lost = append(lost, l.Touched...)
+		}
+	}
+	if t.LacksQuorumWithout(lost) || slices.Contains(lost, t.Leader) {
+		return true
+	}
+
+	// Outside a test, processes are stopped one after the other, which leaves the last ones without a leader.
+	isStuck := slices.ContainsFunc(t.Owed, func(o check.Owed) bool { return o.Kind == raftdiag.PendingCommit && o.IsOverdue })
+	return t.outcome == raftdiag.TestFailed && (t.Leader == 0 || isStuck)
+}
+
+// outlives reports whether the cluster went on after the panic of l.
+func (t *trial) outlives(l *check.Lead) bool {
+	return t.LastCommit > l.Until || time.Duration(t.LastCall[t.Leader]-l.Until) > survival
+}
+
+// addPending lists what was still owed, if nothing explains the failure.
+func addPending(a *raftdiag.Answer, g *raftdiag.Group) {
+	pending := generic.Deref(g.Replay.Ending).Pending
+	isUnexplained := a.State == raftdiag.Open && !g.Replay.IsExplained() && g.TestRun.Outcome == raftdiag.TestFailed
+	if isUnexplained && len(pending) > 0 {
+		a.Pending = slices.Clone(pending[:min(len(pending), mostPending)])
+	}
+}
+
+// decidesNothing reports whether the episodes of g only ask for more logs, which is no use to the owner of a whole trace.
+func (dc *Decider) decidesNothing(g *raftdiag.Group) bool {
+	v, e := answer.MainFinding(g)
+	return v == nil && e != nil && e.FailurePoint == nil && len(e.Causes) == 0 && dc.StateOf(g, e) == raftdiag.Open
+}
+
+// askForLongerTrace replaces a request for more log lines, since a trace of calls has all that the library could log.
+func askForLongerTrace(a *raftdiag.Answer, g *raftdiag.Group) {
+	asked := answer.AskSteps(g.ToDecide)
+	isAsking := len(asked) > 0 && len(a.Steps) > 0 && a.Steps[0].Says == asked[0].Says
+	if a.State == raftdiag.Open && a.Cause == nil && isAsking {
+		a.Steps = []raftdiag.AnswerStep{{Says: "Trace a run that makes a write, and goes on for a few election timeouts after it."}}
+	}
+}
+
+// findLongWait returns the oldest obligation that is the state of the cluster, or else of some nodes. It may be nil.
+func findLongWait(r *raftdiag.Replay) *raftdiag.Obligation {
+	end := generic.Deref(r.Ending)
+	for i, o := range end.Pending {
+		blocksCluster := o.Kind == raftdiag.PendingElection || o.Kind == raftdiag.PendingCommit
+		isRetried := o.Kind == raftdiag.PendingResponse || o.Kind == raftdiag.PendingProposal // perhaps on another node
+		if o.Age >= longWait.Seconds() && !isRetried && (blocksCluster == end.IsHalted || o.Kind == raftdiag.PendingReady) {
+			return &end.Pending[i]
+		}
+	}
+	return nil
+}
+
+// ofLongWait returns the state that an obligation shows, where the messages locate no stall.
+// ok is false if none has been open for long enough.
+func ofLongWait(g *raftdiag.Group) (a raftdiag.Answer, ok bool) {
+	o := findLongWait(g.Replay)
+	if o == nil || g.Verdict == raftdiag.Healthy {
+		return a, false
+	}
+
+	a = raftdiag.Answer{State: raftdiag.Impaired, Scope: raftdiag.NodeScope, Nodes: o.Nodes, Headline: o.Summary}
+	if g.Replay.Ending.IsHalted && g.Verdict != raftdiag.Degraded {
+		a.State = raftdiag.Down
+	}
+	return a, true
+}
+
+// sayLastWrite says how far a cluster had got whose failure nothing explains.
+func sayLastWrite(g *raftdiag.Group) string {
+	end := generic.Deref(g.Replay.Ending)
+	if end.LastWrite == nil {
+		return ""
+	}
+	age := time.Duration(phrase.DecodeStamp(&end.Time) - phrase.DecodeStamp(end.LastWrite))
+	if age < longWait { // a test that fails at once was not waiting for Raft
+		return ""
+	}
+	return "The last write was committed " + phrase.Duration(age) + " before the failure."
+}

@@ -1,0 +1,42 @@
+package decision
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/catalogue"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
+	"github.com/raftdiag/raftdiag/internal/answer"
+	"github.com/raftdiag/raftdiag/internal/causes"
+	"github.com/raftdiag/raftdiag/internal/errclass"
+)
+
+// preferSendError makes the error that the program's transport keeps printing the cause of lost messages. The trace shows
+// that they do not arrive, and the error says why.
+func preferSendError(a *raftdiag.Answer, g *raftdiag.Group) {
+	quote := generic.Deref(g.Replay.Ending).SendError
+	if quote == nil || g.Replay.IsExplained() || !losesMessages(a, g) {
+		return
+	}
+	name := errclass.Of(quote.Text).InTransport
+	if name == "" {
+		return
+	}
+
+	row := causes.For(name, raftdiag.System(g.Replay.Contract))
+	wording := row.Under(generic.Deref(a.FailurePoint))
+	a.Cause, a.CauseNodes, a.Certainty = &name, nil, raftdiag.Likely
+	a.Because = answer.SayCause(name, row.Title, answer.About(g, nil))
+	a.Proof = []raftdiag.Quote{*quote}
+	a.Steps = []raftdiag.AnswerStep{{Says: cmp.Or(wording.Code, row.Remedy)}}
+}
+
+// losesMessages reports whether the answer is that messages between running nodes do not arrive.
+func losesMessages(a *raftdiag.Answer, g *raftdiag.Group) bool {
+	if list := g.Replay.Deviations; len(list) > 0 && list[0].IsSuspect {
+		return slices.Contains(list[0].Parts, "send")
+	}
+	e := answer.MainEpisode(g)
+	return answer.IsFailing(a) && e != nil && cmp.Or(generic.Deref(e.FailurePoint), e.MemberPoint) == catalogue.NoDelivery.Name
+}

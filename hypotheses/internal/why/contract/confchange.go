@@ -1,0 +1,130 @@
+package contract
+
+import (
+	"slices"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/calltrace"
+	"github.com/raftdiag/raftdiag/internal/phrase"
+)
+
+// changeState follows the committed membership changes of a node.
+type changeState struct {
+	hasChanges  bool
+	unapplied   int    // changes that were committed in this run, and not passed to ApplyConfChange
+	lastChange  *batch // that committed one
+	changeIndex index
+	changeType  raftdiag.EntryType
+
+	replayed      *batch // the last with a change from before the restart
+	replayedIndex index
+	hasFounders   bool // it was given the changes of its own bootstrap
+
+	givenType    raftdiag.EntryType // of the last change of any of those kinds
+	appliedTypes []raftdiag.EntryType
+}
+
+// noteChangeEntry takes a committed entry that changes the membership.
+func (n *node) noteChangeEntry(b *batch, e calltrace.Entry) {
+	n.confIndex, n.givenType = e.Index, e.Type
+
+	// A program may skip the changes that it had applied before a restart, and those that the library applied itself.
+	switch {
+	case !n.hasStarted():
+	case n.hasBootstrapped(e.Index):
+		n.hasFounders = true
+	case e.Index <= n.Creation.State.Commit:
+		n.replayed, n.replayedIndex = b, e.Index
+	default:
+		n.hasChanges = true
+		n.unapplied++
+		n.lastChange, n.changeIndex, n.changeType = b, e.Index, e.Type
+	}
+}
+
+// noteChangeApplied takes a call of ApplyConfChange.
+func (n *node) noteChangeApplied() {
+	n.unapplied = max(n.unapplied-1, 0)
+	if !slices.Contains(n.appliedTypes, n.givenType) {
+		n.appliedTypes = append(n.appliedTypes, n.givenType)
+	}
+}
+
+// checkChangesApplied takes the last instance of a node, and the others that have applied as much but have other members.
+func (n *node) checkChangesApplied(others []*node) {
+	n.checkReplayedChanges()
+
+	// A restart does not make up for a skipped change, unless it changes the membership.
+	skipper := n
+	for skipper.unapplied == 0 {
+		old := n.cluster.of[skipper.Previous]
+		if !old.hasStarted() || !old.conf.Equal(n.conf) || skipper.counts[calltrace.ApplyConfChange] > 0 {
+			return
+		}
+		skipper = old
+	}
+
+	b := skipper.lastChange
+	if !skipper.hasMovedPast(b, skipper.changeIndex) {
+		return
+	}
+	if l, isWrong := skipper.weighSkippedChange(others); isWrong {
+		o := skipper.deviate(confNotApplied, l, skipper.locate(b, calltrace.CommittedEntries),
+			phrase.CountOf(skipper.unapplied, "committed change"), skipper.changeIndex)
+		o.because(b.call)
+		o.touchEntry(skipper.changeIndex)
+	}
+}
+
+// hasMovedPast reports whether the program is done with entry i of b. Another thread may apply it a little later.
+func (n *node) hasMovedPast(b *batch, i index) bool {
+	return n.state.Applied >= i && (n.counts[calltrace.Ready] > b.readys+2 || n.livedAfter(b.call) > longSilence)
+}
+
+// weighSkippedChange tells a change that n forgot from one that it rejected, which is legal if every node does so.
+func (n *node) weighSkippedChange(others []*node) (l level, isWrong bool) {
+	g := n.cluster
+	isSettled := n.timeoutsSince(n.lastChange.moment) > 0 || n.livedAfter(n.lastChange.call) > longSilence
+
+	if slices.ContainsFunc(others, func(p *node) bool { return p.hasChanges && p.unapplied == 0 }) {
+		return faultIf(isSettled, hint), true
+	}
+
+	// No program rejects its own founders, or a member that it has started and that waits to be added.
+	handlesType := slices.ContainsFunc(g.nodes, func(p *node) bool { return slices.Contains(p.appliedTypes, n.changeType) })
+	skipsFounders := slices.ContainsFunc(g.nodes, func(p *node) bool { return p.hasFounders && p.appliedTypes == nil })
+	if n.hasWaitingJoiner() {
+		return faultIf(!handlesType && isSettled, hint), true
+	}
+	return faultIf(isSettled, hint), skipsFounders && !handlesType
+}
+
+// hasWaitingJoiner reports whether a node that is no member ran beside n without ever getting an entry from a leader.
+func (n *node) hasWaitingJoiner() bool {
+	isWaiting := func(o *calltrace.Instance) bool {
+		isEmpty := len(o.Conf.Voters) == 0 || len(o.Cluster.Instances) == 1 && slices.Contains(o.Conf.Members(), n.ID)
+		return isEmpty && o.End >= n.lastChange.Time && o.Overlaps(n.Instance) && !slices.Contains(n.conf.Members(), o.ID)
+	}
+	return slices.ContainsFunc(n.Cluster.Siblings, func(c *calltrace.Cluster) bool { return slices.ContainsFunc(c.Instances, isWaiting) })
+}
+
+// checkReplayedChanges finds a node that needs the changes in its log to restore its members, and skips them.
+func (n *node) checkReplayedChanges() {
+	b, old := n.replayed, n.cluster.of[n.Previous]
+	if b == nil || !old.hasStarted() || n.counts[calltrace.ApplyConfChange] > 0 || n.conf.Equal(old.conf) {
+		return
+	}
+	// If it has not replayed them all, or the old instance had not applied them all, the members may rightly differ.
+	if n.replayedIndex < old.confIndex || old.unapplied > 0 && len(n.conf.Voters) > 0 || !n.hasMovedPast(b, n.replayedIndex) {
+		return
+	}
+
+	// A forced recovery replaces the members on purpose, but never by none.
+	o := n.deviate(confNotReplayed, faultIf(len(n.conf.Voters) == 0, hint), n.locate(b, calltrace.CommittedEntries),
+		n.conf.Config(), n.replayedIndex)
+	o.because(n.Creation, b.call)
+	o.touchEntry(n.replayedIndex)
+}
+
+var confNotReplayed = confNotApplied.variant(confNotApplied.call,
+	"restarted with %v, and did not call {apply_conf_change}() for the committed changes up to index %d")

@@ -1,0 +1,162 @@
+package contract
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"time"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
+	"github.com/raftdiag/raftdiag/internal/calltrace"
+	"github.com/raftdiag/raftdiag/internal/phrase"
+)
+
+// Work is merely in flight until a few heartbeats have passed. Those are counted in ticks, because a simulation takes
+// no real time, and in time, because the ticks may have stopped.
+const (
+	overdueTicks = 3
+	overdueTime  = time.Second / 2
+)
+
+// An obligation is work that is open since a mark.
+type obligation struct {
+	mark
+	kind      raftdiag.ObligationKind
+	nodes     []nodeID
+	says      string // a template for phrase.Values, with the library's placeholders
+	age       time.Duration
+	ticks     int
+	isOverdue bool
+}
+
+// describeAge prefers ticks in a simulation, where they take no time.
+func (o *obligation) describeAge() string {
+	if o.age < time.Duration(o.ticks)*time.Millisecond {
+		return phrase.CountOf(o.ticks, "tick")
+	}
+	return phrase.Duration(o.age)
+}
+
+// A ledger collects the obligations that are open at one time.
+type ledger struct {
+	at    raftdiag.Stamp
+	clock int
+	open  []obligation
+}
+
+// add records an obligation of n. Nodes that owe the same share one, with the age of the youngest.
+func (l *ledger) add(n *node, kind raftdiag.ObligationKind, since mark, format string, args ...any) {
+	o := obligation{mark: since, kind: kind, nodes: []nodeID{n.ID}, says: fmt.Sprintf(format, args...)}
+	o.age = max(time.Duration(l.at-since.Time), 0)
+	o.ticks = l.clock - since.clock
+	o.isOverdue = o.age >= overdueTime || o.ticks >= overdueTicks
+
+	i := slices.IndexFunc(l.open, func(other obligation) bool { return other.says == o.says })
+	if i < 0 {
+		l.open = append(l.open, o)
+		return
+	}
+	o.nodes = append(l.open[i].nodes, n.ID)
+	if o.age < l.open[i].age {
+		l.open[i] = o
+	}
+	l.open[i].nodes = o.nodes
+}
+
+// listOwed returns the obligations of the running nodes, the oldest first. leader may be nil.
+func (g *cluster) listOwed(running []*node, leader *node, conf calltrace.Conf, at raftdiag.Stamp) []obligation {
+	l := &ledger{at: at, clock: g.clock}
+	for _, n := range running {
+		// A node that was removed, or has not been added, owes the cluster nothing.
+		if len(conf.Voters) > 0 && !slices.Contains(conf.Members(), n.ID) {
+			continue
+		}
+		if leader == nil {
+			l.add(n, raftdiag.PendingElection, g.led, "{Node} {has|have} had no leader for {took}.")
+		}
+		n.addRequests(l)
+		n.addLoopWork(l)
+		n.addUndelivered(l)
+	}
+	if leader != nil {
+		leader.addUncommitted(l)
+	}
+
+	slices.SortStableFunc(l.open, func(a, b obligation) int { return cmp.Compare(b.age, a.age) })
+	return l.open
+}
+
+// addRequests adds the proposals and reads that n was given.
+func (n *node) addRequests(l *ledger) {
+	if len(n.forwarded) > 0 {
+		// The client has probably retried those that were forwarded before the last write.
+		i := slices.IndexFunc(n.forwarded, func(p openEntry) bool { return p.Time > n.cluster.lastWrite })
+		l.add(n, raftdiag.PendingProposal, n.forwarded[max(i, 0)].mark, "{Node} forwarded a proposal that no leader has appended for {took}.")
+	}
+	if n.read.call != nil {
+		l.add(n, raftdiag.PendingResponse, n.read, "{Node} {has|have} had no read state for {took} after {read_index}().")
+	}
+}
+
+// addLoopWork adds the calls that the program owes the library.
+func (n *node) addLoopWork(l *ledger) {
+	since := func(m moment) mark { return mark{m.call, l.clock - (n.counts[calltrace.Tick] - m.ticks)} }
+
+	switch {
+	case n.holdsReady():
+		l.add(n, raftdiag.PendingReady, n.readyTaken, "{Node} {has|have} held Ready %d for {took} without calling {advance}().", n.ready.Number)
+	case n.waiting.call != nil:
+		l.add(n, raftdiag.PendingReady, since(n.waiting), "{Node} {has|have} had work for {took} without calling {ready}().")
+	}
+	if len(n.unpersisted) > 0 {
+		m := n.unpersisted[0]
+		l.add(n, raftdiag.PendingReady, since(m), "{Node} {has|have} not reported Ready %d as persisted for {took}.", m.Number)
+	}
+
+	for _, method := range generic.SortedKeys(n.inside) {
+		kind := raftdiag.PendingApply
+		if method == calltrace.StoreLogs {
+			kind = raftdiag.PendingCommit
+		}
+		l.add(n, kind, n.inside[method], "{Node} {has|have} not returned from %s for {took}.", method)
+	}
+}
+
+// addUndelivered adds the first committed entry that has not reached the program on n.
+func (n *node) addUndelivered(l *ledger) {
+	g := n.cluster
+	if n.delivered >= g.newest.Index {
+		return
+	}
+
+	missing := openEntry{g.commits.Get(n.delivered + 1), calltrace.Entry{Index: n.delivered + 1}}
+	if missing.call == nil { // it is forgotten, or was committed together with a later one
+		missing = g.newest
+	}
+	// A node that has just started cannot have had the entry for longer.
+	if missing.Time < n.Start {
+		missing.mark = mark{n.Creation, l.clock - n.counts[calltrace.Tick]}
+	}
+	l.add(n, raftdiag.PendingApply, missing.mark, "{Node} {has|have} been waiting for committed entry %d for {took}.", missing.Index)
+}
+
+// addUncommitted adds the first entry of the leader n that is not committed.
+func (n *node) addUncommitted(l *ledger) {
+	first := n.state.Commit + 1
+	i := generic.LastIndex(n.appended, func(e openEntry) bool { return e.Index <= first })
+	if i < 0 && len(n.appended) > 0 { // earlier entries are from earlier terms
+		i, first = 0, n.appended[0].Index
+	}
+	if i < 0 || n.appended[i].Term != n.state.Term {
+		return
+	}
+
+	last := n.state.Last
+	if entries := n.appended[len(n.appended)-1].Entries; n.IsHashicorp() {
+		last = entries[len(entries)-1].Index
+	}
+	if first <= last {
+		l.add(n, raftdiag.PendingCommit, n.appended[i].mark, "{Node}, the leader, has not committed entry %d for {took}.", first)
+	}
+}
