@@ -153,6 +153,11 @@ func (r *replay) checkLeaderCommit(n *node, fresh span) {
 				d.because = f.storedAt
 			}
 		}
+		// The commit rule may be right, and only count a matchIndex that is wrong.
+		if at := r.findOverstatedMatch(n, e.index); at.OK() {
+			d.part, d.also, d.site, d.step = progressPart, commitPart, at, matchStep
+		}
+
 		// The leader could not know that a majority had the entry, but it may have had it, so this proves no violation.
 		if r.mayBeMajority(n, copies) {
 			d.count = acknowledged.size()
@@ -169,6 +174,29 @@ func (r *replay) checkLeaderCommit(n *node, fresh span) {
 		r.deviate(n, oldTermCommitted, deviation{got: e, because: l.at, damage: fresh, leader: l,
 			violation: provenIfComplete.onlyIf(!isEverywhere)})
 	}
+}
+
+// matchStep is the next step for a commit that rests on a wrong matchIndex.
+const matchStep = "Set matchIndex only after a successful response of the current term, to prevLogIndex plus the entries of its request " +
+	"(Raft figure 2, rules for leaders)."
+
+// setProgress handles a line that shows the nextIndex and the matchIndex of a peer.
+func (r *replay) setProgress(n, peer *node, e *raftdiag.Event) {
+	l := n.link(peer)
+	if n.leads != nil && peer != n && e.Match != l.match && e.Match > n.leads.follower(peer).stored && e.Trace.Site != nil {
+		n.leads.follower(peer).overstatedAt = r.line
+	}
+	l.next, l.match = e.Next, e.Match
+}
+
+// findOverstatedMatch returns where the leader n recorded that a follower has entry i, which that has not acknowledged.
+func (r *replay) findOverstatedMatch(n *node, i index) line {
+	for _, peer := range r.nodes {
+		if f := n.leads.follower(peer); f.overstatedAt.OK() && n.link(peer).match >= i && f.stored < i {
+			return f.overstatedAt
+		}
+	}
+	return line{}
 }
 
 // firstOwnIndex returns where the entries of the leader's term begin, or will begin.

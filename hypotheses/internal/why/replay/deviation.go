@@ -30,10 +30,11 @@ type deviation struct {
 	rule       *Rule
 	part, also Part // part overrides that of the rule
 	node       *node
-	term       term // the node's
-	at         line // the offending step, or the one that created the obligation
-	site       line // locates the faulty code, if at does not
-	because    line // a further line of proof, which the rule describes
+	term       term   // the node's
+	at         line   // the offending step, or the one that created the obligation
+	site       line   // locates the faulty code, if at does not
+	because    line   // a further line of proof, which the rule describes
+	step       string // overrides the next step of the rule
 	time       time.Duration
 	until      time.Duration // when it was last seen
 	due        time.Duration // of an obligation
@@ -164,7 +165,11 @@ func (r *replay) settleAll(n *node, rules ...*Rule) {
 // abandonObligations closes a node's obligations when it stops. A short test may give up before they are due, so those that
 // have been open for a while are kept as weak candidates.
 func (r *replay) abandonObligations(n *node) {
+	n.abandoned = nil
 	for _, d := range n.obligations {
+		d.elapsed = r.now - d.time
+		n.abandoned = append(n.abandoned, d)
+
 		// A follower may wait for its whole election timeout, so a campaign that is not yet due suggests nothing.
 		if d.isCutOff = r.now <= d.due; !d.isCutOff || r.now-d.time > minTimeout && d.rule != noCampaign {
 			r.recordUnmet(n, d)

@@ -23,6 +23,7 @@
 //	result.go, scene.go      the deviations and their picture, for the report
 //	incident.go              the five hypotheses, for a deviation that stalls writes
 //	ending.go                the test's own faults that are in effect at the end
+//	owed.go                  the obligations that are open then
 //	end.go                   a library's trace: the work that is unfinished at its end
 //
 // Memory is bounded by the constants named most*, whatever the number of messages.

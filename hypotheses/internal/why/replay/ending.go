@@ -14,13 +14,15 @@ type Ending struct {
 	replaceable []string // the leaders that a connected majority has left behind
 }
 
+// isFaulted reports whether the test is recorded to have disconnected or stopped n.
+func (r *replay) isFaulted(n *node) bool {
+	isStoppedEarly := n.starts > 0 && !n.isUp && r.now-n.stoppedAt > r.patience() // the cleanup stops the others
+	return n.isDisconnected || n.isCrashed || isStoppedEarly
+}
+
 func (r *replay) ending() Ending {
-	isFaulted := func(n *node) bool {
-		isStoppedEarly := n.starts > 0 && !n.isUp && r.now-n.stoppedAt > r.patience() // the cleanup stops the others
-		return n.isDisconnected || n.isCrashed || isStoppedEarly
-	}
-	others := r.nodesWhere(func(n *node) bool { return !isFaulted(n) })
-	return Ending{r.newestCommit, r.names(r.nodesWhere(isFaulted)),
+	others := r.nodesWhere(func(n *node) bool { return !r.isFaulted(n) })
+	return Ending{r.newestCommit, r.names(r.nodesWhere(r.isFaulted)),
 		slices.ContainsFunc(r.nodes, func(n *node) bool { return others.has(n) && r.isMajority(n, others) }),
 		r.names(r.nodesWhere(r.isReplaceable))}
 }

@@ -28,6 +28,7 @@ type leadership struct {
 type follower struct {
 	stored, matched index
 	storedAt        line
+	overstatedAt    line // where the leader last set its matchIndex beyond what it had acknowledged
 	hasResponded    bool
 	respondedAt     time.Duration
 	rejected        index // the lowest prevLogIndex that it has rejected since it last made progress

@@ -35,7 +35,8 @@ type node struct {
 	bootLine       line
 	bootedAt       time.Duration
 	stoppedAt      time.Duration
-	isDisconnected bool // by the test
+	isDisconnected bool        // by the test
+	abandoned      []deviation // the obligations that were open when it last stopped, or when the trace ended
 	process
 }
 

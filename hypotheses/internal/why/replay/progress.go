@@ -23,8 +23,14 @@ type progress struct {
 
 // A command is the last one that the test proposed, however often.
 type command struct {
-	hash      uint64
-	entry     entry // of its latest proposal
+	hash uint64
+
+	// Of its latest proposal.
+	entry      entry
+	proposer   *node
+	proposedAt line
+	time       time.Duration
+
 	applied   application
 	stored    *deviation // a majority has acknowledged it, and no commit index has moved since it was proposed
 	hasCommit bool
@@ -55,6 +61,7 @@ func (p *progress) observe(n *node) {
 			p.awaited = command{hash: e.Trace.Hash}
 		}
 		p.awaited.entry, *p.proposedAt.at(uint64(e.Index)) = entry{e.Index, n.term}, r.now
+		p.awaited.proposer, p.awaited.proposedAt, p.awaited.time = n, r.line, r.now
 	case raftdiag.Applied:
 		own.newest = max(own.newest, *p.proposedAt.at(uint64(e.Index)))
 		p.lacksHashes = p.lacksHashes || e.Trace.Hash == 0 && !e.Has(raftdiag.HasSnapshot)

@@ -221,11 +221,16 @@ func (r *replay) rank(all []*deviation, f failure) (best []ranked) {
 	mayStall := func(d *deviation) bool {
 		return d.rule.stalls != 0 && (r.now-d.until < shortestWait || d.rule.IsMust && !r.isIdle(d))
 	}
+	// No timing can cause a safety violation, so it never outranks one that concerns entries. A vote or a leader too many
+	// in a past term has left no damage, and does not displace the reason for which the test failed.
+	isDamaged := slices.ContainsFunc(all, func(d *deviation) bool { return r.isUnsafe(d) && d.damage != span{} })
 	tier := func(d *deviation) int {
 		switch {
-		case onPath[d]:
-			return 0
+		case onPath[d] && (!isDamaged || d.root().rule.IsMust):
+			return -1
 		case r.isUnsafe(d):
+			return 0
+		case onPath[d]:
 			return 1
 		case r.isViolation(d):
 			return 2

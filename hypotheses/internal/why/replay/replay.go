@@ -136,8 +136,7 @@ func (r *replay) act(n *node, e *raftdiag.Event) {
 		n.assignedRole = e.Role
 		r.changeRole(n, e)
 	case raftdiag.ProgressRow:
-		l := n.link(r.node(e.Peer))
-		l.next, l.match = e.Next, e.Match
+		r.setProgress(n, r.node(e.Peer), e)
 	case raftdiag.Proposed:
 		r.propose(n, e)
 	case raftdiag.ProposalDropped:

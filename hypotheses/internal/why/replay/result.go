@@ -59,6 +59,7 @@ func (result *Result) addFailure(r *replay) {
 	p.conclude()
 	all := r.listDeviations()
 	result.Ending = r.ending()
+	result.Replay.Ending = r.describeEnding(p)
 	if result.add(r, r.rank(all, r.explainFailure(all, p))); !result.IsExplained() {
 		result.Agreed = uint64(r.findAgreed(all, p))
 		if d := r.findStuckWrite(all); d != nil {
@@ -123,7 +124,7 @@ func (result *Result) addViolation(r *replay, d *deviation) {
 		nodes = nodes.with(d.rival)
 	}
 	result.Violations = append(result.Violations, raftdiag.Violation{Name: d.rule.violation, Nodes: r.names(nodes), Evidence: r.quoteProof(d),
-		Summary: asClause(r.describe(d, d.node.name()), r.names(nodes)), Unsafe: d.rule.IsUnsafe, Remedy: d.rule.NextStep()})
+		Summary: asClause(r.describe(d, d.node.name()), r.names(nodes)), Unsafe: d.rule.IsUnsafe, Remedy: cmp.Or(d.step, d.rule.NextStep())})
 }
 
 func asClause(sentence string, names []string) string {
@@ -140,7 +141,7 @@ func (r *replay) report(x ranked) raftdiag.Deviation {
 	}
 	out := raftdiag.Deviation{Rule: rule.Name, Parts: []string{string(d.mainPart())}, Node: d.node.name(), Must: rule.IsMust,
 		Count: d.group.count, Location: cloneLocation(r.locate(d)), Proof: r.quoteProof(d), Nodes: r.names(d.group.nodes),
-		Explains: x.explains, Summary: r.describe(d, r.names(alike)...), NextStep: rule.NextStep()}
+		Explains: x.explains, Summary: r.describe(d, r.names(alike)...), NextStep: cmp.Or(d.step, rule.NextStep())}
 	if x.explains {
 		out.Certainty = x.certainty
 	}

@@ -1,0 +1,49 @@
+package replay
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
+)
+
+func judgeFailed(t *testing.T, script, message string) *Result {
+	return Judge(buildScript(t, script), check.Options{Test: raftdiag.TestFailed, Failure: &raftdiag.TestFailure{Message: message}}, nil)
+}
+
+func TestOwedAtFailure(t *testing.T) {
+	const stored = "running; propose 1 2/1; replicate 1 2 1 1/1 2; wait 40ms; heartbeat 1 3 1 1/1 1"
+
+	for script, want := range map[string][]raftdiag.ObligationKind{
+		"running":                            nil,
+		stored:                               {raftdiag.PendingCommit},
+		stored + "; commit 1 2/1":            {raftdiag.PendingApply},
+		stored + "; commit 1 2/1; apply 1 2": nil,
+	} {
+		var got []raftdiag.ObligationKind
+		for _, o := range judgeFailed(t, script, "oops").Replay.Ending.Pending {
+			got = append(got, o.Kind)
+		}
+		if !slices.Equal(got, want) {
+			t.Errorf("%s: got %v, want %v", script, got, want)
+		}
+	}
+}
+
+func TestViolationOutranksTiming(t *testing.T) {
+	const (
+		earlyCommit = "running; propose 1 2/1; 1 progress peer=2 next=3 match=2 at=raft.go:7; commit 1 2/1; apply 1 2; " +
+			"replicate 1 2 1 1/1 2; replicate 1 3 1 1/1 2"
+		silence = "; wait 250ms; 1 stop"
+	)
+
+	list := judgeFailed(t, earlyCommit+silence, "want a leader, got none").Deviations
+	if len(list) < 2 || list[0].Rule != commitWithoutMajority.Name || list[1].Rule != noHeartbeat.Name {
+		t.Fatalf("got %+v", list)
+	}
+	if d := list[0]; d.Location == nil || d.Location.Line != 7 || !strings.Contains(d.NextStep, "Set matchIndex") {
+		t.Errorf("the wrong matchIndex is not blamed: %+v", d)
+	}
+}
