@@ -133,8 +133,8 @@ func (r *openedLogs) diagnoseThen(ctx context.Context, q query, then func(*opene
 	case err != nil && !errors.Is(err, library.ErrNothingRead): // the report covers an empty input
 		return nil, err
 	}
-	q.quoteSource(rep)
 	q.quoteOwnErrors(rep)
+	q.quoteSource(rep)
 	return rep, then(r, rep)
 }
 
