@@ -233,7 +233,7 @@ peer-silent:
     says: >-
       Check whether {node} {is|are} paused, cut off, or blocked in RaftLogStorage or by a borrow of Raft::metrics.
       With RUST_LOG=openraft=debug, a running node logs every tick.
-vote-fails:
+vote-rpc-fails:
   like: rpc-fails
   says: Vote requests to {node} keep failing with the quoted error.
   step:

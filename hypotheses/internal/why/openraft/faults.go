@@ -212,7 +212,7 @@ func (c *cluster) judgeLink(n node, id string) (fault, bool) {
 	case class == raftdiag.TooLarge, link.Batch > 1 && isRunning && !hasRestarted && class == raftdiag.UnclearTrouble:
 		name = "batch-fails"
 	case last.Symptom.What == "openraft vote" && isRunning:
-		name = "vote-fails"
+		name = "vote-rpc-fails"
 	}
 	f := c.newFault(name, id, last)
 	f.caller, f.since, f.took = n.ID, first.Time, raftdiag.Stamp(last.Duration)

@@ -269,7 +269,7 @@ func TestMistakes(t *testing.T) {
 		}},
 		{"lost majority, then a stop", "down peer-down", "2 of 3",
 			func(l logs) { l.until(4000, 1, to2+refused, to3+refused); l.at(4100, 1, stop) }},
-		{"a stopped leader, and votes that fail", "down vote-fails", "404", func(l logs) {
+		{"a stopped leader, and votes that fail", "down vote-rpc-fails", "404", func(l logs) {
 			const vote = "WARN core::raft_core: while requesting vote, error: NetworkError: 404 Not Found, target: "
 			l.at(900, 1, stop)
 			l.until(6000, 2, core+"received tick: 1", vote+"1", vote+"3")
