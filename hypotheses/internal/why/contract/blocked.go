@@ -35,14 +35,19 @@ func readBlockage(overdue *call) blockage {
 // teardown is how long before the end of a node its loop may resume and still count as blocked: shutting down often unblocks it.
 const teardown = time.Second / 4
 
-// staysBlocked reports whether the loop of n was overdue, and made no progress before the shutdown.
+// staysBlocked reports whether the loop of n was overdue, and made no progress until the shutdown released it.
 func (n *node) staysBlocked() bool {
 	if n.overdue == nil || n.resumed == nil {
 		return n.overdue != nil
 	}
-	// The shutdown must have begun, or the run may just have ended soon after a slow loop resumed.
-	g := n.cluster
-	return n.livedAfter(n.resumed) <= teardown && (g.isShutDown && n.resumed.Time >= g.progress.End || n.latest[calltrace.Drop] != nil)
+	if n.livedAfter(n.resumed) > teardown {
+		return false
+	}
+
+	// The run may also end soon after a slow loop has resumed, but that loop takes further Readys first.
+	g, ready := n.cluster, n.latest[calltrace.Ready]
+	isAfterShutdown := g.isShutDown && n.resumed.Time >= g.progress.End
+	return isAfterShutdown || n.isDropped && (ready == nil || ready.Time < n.resumed.Time)
 }
 
 // checkOverdue reports whether the stacks show why the loop has stopped.
@@ -52,6 +57,10 @@ func (n *node) checkOverdue() bool {
 	if c == nil || c.Goroutine == 0 || n.resumed != nil && n.livedAfter(n.resumed) > teardown {
 		return false
 	}
+	if n.resumed != nil && !n.staysBlocked() && n.cluster.lastCommit >= n.resumed.Time {
+		return false
+	}
+
 	b, ready := readBlockage(c), cmp.Or(n.latest[calltrace.Ready], n.Creation)
 	switch g := b.worker; {
 	case g == nil && !c.IsPartial && n.resumed == nil: // a partial dump may just lack the goroutine

@@ -168,7 +168,8 @@ func (n *node) checkLoopEnd() {
 	if !n.hasStarted() {
 		return
 	}
-	if n.panic == nil && n.Next == nil {
+	// A program ends the loop of a node that was removed.
+	if n.panic == nil && n.Next == nil && !n.isRemoved() {
 		n.checkActivity()
 	}
 	if len(n.unpersisted) > 0 {

@@ -202,13 +202,24 @@ func (g *cluster) settleProposal(e calltrace.Entry) {
 	}
 }
 
-// listRunning returns the instances that have started, and were not stopped or replaced.
+// isRemoved reports whether a change has removed n, and no later one has added it again.
+func (n *node) isRemoved() bool {
+	g := n.cluster
+	if g.removed[n.ID] <= n.Start {
+		return false
+	}
+	return !slices.ContainsFunc(g.nodes, func(p *node) bool {
+		return p.confChange != nil && p.confChange.Time > g.removed[n.ID] && slices.Contains(p.conf.Members(), n.ID)
+	})
+}
+
+// listRunning returns the instances that have started, and were not stopped, replaced or removed.
 func (g *cluster) listRunning(at raftdiag.Stamp) (running []*node) {
 	for _, n := range g.nodes {
 		hasStarted := n.hasStarted() || n.IsHashicorp() && n.start != nil && !n.start.HasFailed
 		// The process of a node may end without a drop, a moment before those of the others.
 		hasEnded := n.isDropped || n.Next != nil || time.Duration(at-n.End) > teardown
-		if hasStarted && !hasEnded {
+		if hasStarted && !hasEnded && !n.isRemoved() {
 			running = append(running, n)
 		}
 	}
