@@ -41,9 +41,10 @@ func (t *trial) touchesFailure(l *check.Lead) bool {
 	case l.Effect == check.LosesMessages:
 		return t.needsMessages(l)
 	case l.Effect == check.StopsLoop:
-		// Nothing is overdue in an idle cluster, but one without a quorum fails the next write.
-		isNeeded := t.LastCommit == 0 || t.LacksQuorumWithout(t.listStopped()) || slices.Contains(l.Touched, t.Leader)
-		return isNeeded || t.isStalledAt(l.Touched) || t.isOverdueAt(l.Touched)
+		// A program may let an idle group sleep, so something must be waiting, or have been cut short.
+		isNeeded := t.LacksQuorumWithout(t.listStopped()) || slices.Contains(l.Touched, t.Leader)
+		isAwaited := l.IsMidWork || t.isOverdueAt(t.Voters) || t.hasWorkingNode()
+		return t.LastCommit == 0 || isNeeded && isAwaited || t.isStalledAt(l.Touched) || t.isOverdueAt(l.Touched)
 	case l.Effect == check.RejectsWrites:
 		return t.LastWrite < l.Until || t.isOverdueAt(l.Touched)
 	}
@@ -109,11 +110,10 @@ func (t *trial) isEstablished(l *check.Lead) bool {
 		return t.outcome == raftdiag.TestFailed && !t.HasElected && !canCampaign
 
 	case check.StopsLoop:
-		// A node that still runs must be waiting for them, or the test may just have stopped driving its nodes.
-		isAwaited := slices.ContainsFunc(generic.SortedKeys(t.LastCall), func(id raftdiag.NodeID) bool {
-			return !slices.Contains(t.listStopped(), id)
-		})
-		return isAwaited && isStuckMidWork(l) && t.LacksQuorumWithout(t.listStuckMidWork())
+		// A test may just stop driving its nodes, but then none runs on, and at least one has finished its work.
+		stuck := t.listStuckMidWork()
+		areAllStuck := len(t.Voters) > 1 && !slices.ContainsFunc(t.Voters, func(id raftdiag.NodeID) bool { return !slices.Contains(stuck, id) })
+		return isStuckMidWork(l) && t.LacksQuorumWithout(stuck) && (t.hasWorkingNode() || areAllStuck)
 
 	case check.LosesMessages:
 		isUnanswered := slices.ContainsFunc(t.Owed, func(o check.Owed) bool {
@@ -156,6 +156,12 @@ func (t *trial) listTouched(effect check.Effect) (nodes []raftdiag.NodeID) {
 		}
 	}
 	return nodes
+}
+
+// hasWorkingNode reports whether some node goes on to the end.
+func (t *trial) hasWorkingNode() bool {
+	stopped := t.listStopped()
+	return slices.ContainsFunc(generic.SortedKeys(t.LastCall), func(id raftdiag.NodeID) bool { return !slices.Contains(stopped, id) })
 }
 
 func isStuckMidWork(l *check.Lead) bool {

@@ -105,6 +105,7 @@ func newCluster(c *calltrace.Cluster) *cluster {
 	size := max(fewRemembered, mostRemembered/len(c.Siblings))
 	g.sent.Size, g.committed.Size, g.leaders.Size, g.votes.Size = size, size, size, size
 	g.firstStored.Size, g.commits.Size = size, size
+	g.untraced = map[nodeID]*call{}
 	for _, in := range c.Instances {
 		n := &node{Instance: in, cluster: g, counts: map[calltrace.Op]int{}, latest: map[calltrace.Op]*call{}}
 		n.sites, n.takes, n.links = map[*raftdiag.Location]int{}, map[channel]*call{}, map[route]*link{}

@@ -72,7 +72,7 @@ func (g *cluster) listOwed(running []*node, leader *node, conf calltrace.Conf, a
 		if len(conf.Voters) > 0 && !slices.Contains(conf.Members(), n.ID) {
 			continue
 		}
-		if leader == nil {
+		if g.progress.Leader == 0 {
 			l.add(n, raftdiag.PendingElection, g.led, "{Node} {has|have} had no leader for {took}.")
 		}
 		n.addRequests(l)

@@ -33,6 +33,9 @@ type progressState struct {
 	lastWrite  raftdiag.Stamp
 	led        mark // the last call of a leader, or else the first call
 
+	untraced       map[nodeID]*call // the last step of a message from each node that is not in the trace
+	untracedLeader *call            // the last of those that only a leader sends
+
 	end        raftdiag.Stamp // of the last instance
 	isShutDown bool           // Progress was recorded at the start of the shutdown
 }
@@ -65,6 +68,10 @@ func (n *node) observe(c *call) {
 		g.hasElected = true
 	}
 
+	if c.Op == calltrace.Step {
+		g.noteUntraced(c)
+	}
+
 	switch {
 	case c.Op == calltrace.Drop:
 		n.isDropped = true
@@ -72,6 +79,21 @@ func (n *node) observe(c *call) {
 		n.observeHashicorp(now)
 	default:
 		n.observeReady(now)
+	}
+}
+
+// noteUntraced takes a step, which may show that a node runs in a process that is not traced.
+func (g *cluster) noteUntraced(c *call) {
+	m := c.Message
+	if m.From == 0 || slices.ContainsFunc(g.nodes, func(n *node) bool { return n.ID == m.From }) {
+		return
+	}
+
+	if len(g.untraced) < mostOpen || g.untraced[m.From] != nil {
+		g.untraced[m.From] = c
+	}
+	if m.Type == raftdiag.MsgApp || m.Type == raftdiag.MsgHeartbeat || m.Type == raftdiag.MsgSnap {
+		g.untracedLeader, g.led, g.hasElected = c, mark{c, g.clock}, true
 	}
 }
 
@@ -249,6 +271,18 @@ func (g *cluster) recordProgress(at raftdiag.Stamp) {
 	g.progress.Voters = conf.Voters
 	if leader != nil {
 		g.progress.Leader = leader.ID
+	} else if c := g.untracedLeader; c != nil && time.Duration(at-c.Time) < longSilence {
+		g.progress.Leader = c.Message.From
+	}
+
+	// A follower hears only from its leader, which would step down or be replaced without the other voters.
+	for _, id := range conf.Voters {
+		isTraced := slices.ContainsFunc(g.nodes, func(n *node) bool { return n.ID == id })
+		if c := g.untraced[id]; c != nil && time.Duration(at-c.Time) < longSilence {
+			g.progress.LastCall[id] = c.Time
+		} else if !isTraced && leader == nil && g.progress.Leader != 0 {
+			g.progress.LastCall[id] = g.untracedLeader.Time
+		}
 	}
 
 	// After a gap, the call that meets an obligation may be among the missing ones.
