@@ -94,8 +94,8 @@ func (n *node) checkMembersEnd() {
 	// A node that joins starts without voters. After two timeouts, any voter among the others would have campaigned.
 	if !hasVoters && (n.timeoutsSince(moment{}) >= 2 || n.counts[calltrace.Campaign] > 0 || n.livedAfter(n.Creation) > firstElection) {
 		rule := noVoters
-		if slices.ContainsFunc(g.Siblings, func(o *calltrace.Cluster) bool { return o != n.Cluster && len(o.Instances[0].Conf.Voters) > 0 }) {
-			rule = rule.inPast() // it waits to join
+		if n.mayJoinAnother() {
+			rule = rule.inPast()
 		}
 		n.deviate(rule, hint, n.Creation).preventsCampaign(n)
 	}
@@ -108,6 +108,13 @@ func (n *node) checkMembersEnd() {
 	}
 	n.checkVoters()
 	n.checkSnapshots()
+}
+
+// mayJoinAnother reports whether another cluster of the test has voters, so that n may be waiting to be added to it.
+func (n *node) mayJoinAnother() bool {
+	return slices.ContainsFunc(n.cluster.Siblings, func(o *calltrace.Cluster) bool {
+		return o != n.Cluster && len(o.Instances[0].Conf.Voters) > 0
+	})
 }
 
 // compareVoters reports n if it has fewer voters than p, at the same applied index.

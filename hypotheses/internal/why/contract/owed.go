@@ -69,7 +69,7 @@ func (g *cluster) listOwed(running []*node, leader *node, conf calltrace.Conf, a
 	l := &ledger{at: at, clock: g.clock}
 	for _, n := range running {
 		// A node that was removed, or has not been added, owes the cluster nothing.
-		if len(conf.Voters) > 0 && !slices.Contains(conf.Members(), n.ID) {
+		if len(conf.Voters) > 0 && !slices.Contains(conf.Members(), n.ID) || len(conf.Voters) == 0 && n.mayJoinAnother() {
 			continue
 		}
 		if g.progress.Leader == 0 {
@@ -115,6 +115,10 @@ func (n *node) addLoopWork(l *ledger) {
 	}
 
 	for _, method := range generic.SortedKeys(n.inside) {
+		if method == calltrace.Persist { // it runs beside the FSM, so no write or apply waits for it
+			continue
+		}
+
 		kind := raftdiag.PendingApply
 		if method == calltrace.StoreLogs {
 			kind = raftdiag.PendingCommit
