@@ -4,7 +4,8 @@
 //
 //   - A broken test breaks the rule after which it is named. The report must name that rule.
 //   - A legal test does something that the library's documentation allows, commits writes, and then fails for an
-//     unrelated reason. The report must blame nothing.
+//     unrelated reason. The report must blame nothing. It may offer a possible cause only for the few whose calls are also
+//     those of a fault.
 //
 // testdata/traces has a recording of each broken test, as LIBRARY/RULE. TestStored judges them, and make same compares their
 // outputs. TestFresh runs the programs under run --trace, and judges the new traces:
@@ -12,5 +13,5 @@
 //	go test -tags long ./internal/dev/calls -run TestFresh                       # all; the programs in Rust need cargo and protoc
 //	go test -tags long ./internal/dev/calls -run TestFresh/etcd/broken -update   # also replace these recordings
 //
-// $RAFTDIAG names a binary that records in place of a new build.
+// .ci/calls runs the legal tests in Go on every change, and all tests nightly. $RAFTDIAG names a binary that records in place of a new build.
 package calls

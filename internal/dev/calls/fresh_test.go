@@ -122,7 +122,6 @@ var ambiguous = map[string]bool{
 	"snapshot-in-transit":    true, // or lost
 	"snapshot-being-built":   true, // or never built
 	"snapshot-being-written": true, // or blocked for good
-	"quiesced-at-end":        true, // or deadlocked
 	"spare-node":             true, // or forgotten
 }
 

@@ -91,7 +91,7 @@ impl Node {
 
     /// Does what the node's threads would do side by side.
     pub fn work(&mut self, now: usize) {
-        if now % self.style.disk_ticks.max(1) == 0 {
+        if now.is_multiple_of(self.style.disk_ticks.max(1)) {
             self.sync();
         }
         if self.raw.has_ready() && !self.breaks("no-ready") {
@@ -101,7 +101,7 @@ impl Node {
         // A snapshot counts as applied only once it is synced.
         let log = &self.raw.raft.raft_log;
         let is_reportable = log.applied < self.applied && self.applied <= log.persisted;
-        let is_apply_due = is_reportable && now % self.style.apply_ticks.max(1) == 0;
+        let is_apply_due = is_reportable && now.is_multiple_of(self.style.apply_ticks.max(1));
         if is_apply_due && !self.breaks("no-advance-apply") && !self.breaks("no-advance") {
             self.raw.advance_apply_to(self.applied);
         }
