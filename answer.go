@@ -18,6 +18,9 @@ type Answer struct {
 	FailurePoint *string     `json:"failure_point"` // the hypothesis that is confirmed, for the group or for the members named
 	Unsafe       bool        `json:"unsafe"`        // the cause is a broken safety property
 
+	// OpenPoints are the hypotheses between which the lines do not decide, if a write is stuck. FailurePoint is then nil.
+	OpenPoints []string `json:"open_points,omitzero"`
+
 	// Hypotheses are the rows H1 to H5, which every output prints. They are nil without Raft messages.
 	Hypotheses []HypothesisRow `json:"hypotheses,omitzero"`
 
@@ -151,6 +154,7 @@ const (
 	ClaimMajorityDown ClaimKind = "majority-down" // too many voters are absent for a quorum
 	ClaimQuorumLost   ClaimKind = "quorum-lost"
 	ClaimFailurePoint ClaimKind = "failure-point" // one of H1 to H5
+	ClaimPath         ClaimKind = "path"          // the steps before the failure point are shown
 	ClaimNoLeader     ClaimKind = "no-leader"
 	ClaimPartition    ClaimKind = "partition"
 	ClaimRecovered    ClaimKind = "recovered"

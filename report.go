@@ -14,7 +14,7 @@ type RunVerdict string
 // The run verdicts, worst first.
 const (
 	Unsafe    RunVerdict = "unsafe"    // a safety property of Raft is broken
-	Fault     RunVerdict = "fault"     // a failure point is confirmed, healed or not
+	Fault     RunVerdict = "fault"     // a failure point is confirmed or narrowed to its open points, healed or not
 	Undecided RunVerdict = "undecided" // a stall is proven but not its failure point, or no proposal is shown to commit
 	Degraded  RunVerdict = "degraded"  // a fault that cost no write
 	Healthy   RunVerdict = "healthy"   // the logs show no fault
@@ -162,6 +162,12 @@ type Group struct {
 	// Replay is set for the trace of a hand-written Raft.
 	Replay *Replay `json:"replay,omitempty"`
 
+	// LastWrite are the rows H1 to H5 at the end of a trace, whatever its answer. They confirm nothing, and are nil for logs.
+	LastWrite []HypothesisRow `json:"last_write,omitzero"`
+
+	// IsCommitStatic is set if the logs show a commit index, but never that it advances under a leader.
+	IsCommitStatic bool `json:"commit_static,omitempty"`
+
 	// History groups the incidents and events of logs without messages by kind, newest first.
 	History []HistoryRow `json:"history,omitzero"`
 
@@ -279,6 +285,9 @@ type Place struct {
 	Passed   []string `json:"passed"` // gates passed, in order
 	Evidence []Quote  `json:"evidence"`
 
+	// IsSendUnseen is set if the message that is missing at Gate was created, and no line shows whether it was sent.
+	IsSendUnseen bool `json:"send_unseen,omitempty"`
+
 	// Traffic is nil for the leader, without the leader's log, and in reports of older releases.
 	Traffic *Traffic `json:"traffic,omitempty"`
 }
@@ -337,6 +346,10 @@ type Episode struct {
 	// MemberPoint names the hypothesis that holds for individual members while a quorum commits without them. FailurePoint
 	// is then nil, and the episode is not a fault.
 	MemberPoint string `json:"member_point,omitempty"`
+
+	// OpenPoints is set in place of FailurePoint or MemberPoint if the stall is proven, but an earlier step on its path is not
+	// shown. It lists those steps, and last the one at which the entry is seen to stop.
+	OpenPoints []string `json:"open_points,omitzero"`
 
 	// Assumes is set where the episode rests on the absence of a kind of line that the logs never
 	// show, such as "the program logs every MsgApp that it sends". It is then likely, not proven.
@@ -496,15 +509,20 @@ type ClockRow struct {
 }
 
 // Verdict returns what the episode means for its group: Fault if its failure point is
-// confirmed, Degraded if it cost no write, and else Undecided.
+// confirmed or narrowed to its open points, Degraded if it cost no write, and else Undecided.
 func (e *Episode) Verdict() RunVerdict {
 	switch {
-	case e.FailurePoint != nil:
+	case e.isLocated():
 		return Fault
 	case e.Impact == NoImpact:
 		return Degraded
 	}
 	return Undecided
+}
+
+// isLocated reports whether writes are seen to stop at some step.
+func (e *Episode) isLocated() bool {
+	return e.FailurePoint != nil || len(e.OpenPoints) > 0 && e.Impact != NoImpact
 }
 
 // IsOngoing reports whether no line shows that the episode ended.
@@ -552,7 +570,7 @@ func (g *Group) WorstEpisode() *Episode {
 
 func (e *Episode) severity() int {
 	n := 0
-	if e.FailurePoint != nil {
+	if e.isLocated() {
 		n += 8
 	}
 	if e.Impact != NoImpact {

@@ -9,7 +9,7 @@ type HypothesisRow struct {
 	Counts string `json:"counts"` // a fragment of a sentence
 
 	// Count is the figure that decides the row: the messages that were sent (H1, H2) or received (H3), the voters that
-	// acknowledged the entry (H4), or the commit index (H5). Total is what it is out of. Each is nil if Counts lacks it.
+	// acknowledged the entry (H4), or the commit index (H5). Total is what it is out of. Each is nil where it is not counted.
 	Count *int64 `json:"count,omitempty"`
 	Total *int64 `json:"total,omitempty"`
 }

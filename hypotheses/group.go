@@ -31,6 +31,8 @@ func judgeMessages(lives []*timeline.Timeline, o check.Options) raftdiag.Group {
 	profile := replay.ProfileOf(lives, o)
 	if profile.IsReplayable() {
 		o.Trace = check.PaperTrace
+		o.HidesCommits = !profile.CoversCommits()
+		o.HidesApplies = !profile.CoversApplies()
 	}
 
 	ev := &decision.Evidence{Options: o, Logs: logs.Judge(lives, o)}

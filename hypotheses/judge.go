@@ -158,6 +158,9 @@ func Conclude(t *timeline.Timelines, groups []raftdiag.Group, o Options) *raftdi
 	r.System = o.System
 	catalogue.CiteRules(r)
 	remedies.Advisor{Packs: o.Packs, ByWords: o.ByWords}.Advise(r, o.SystemOf)
+	for i := range groups {
+		decision.Publish(&groups[i])
+	}
 	r.Harmless = remedies.Harmless(r, o.Alarms)
 	for i := range r.Harmless {
 		if q := &r.Harmless[i].First; o.Text != nil {

@@ -26,6 +26,9 @@ func brief(r *raftdiag.Report) string {
 					point += " before " + *e.Gate
 				}
 			}
+			if e.OpenPoints != nil {
+				point = strings.Join(e.OpenPoints, " or ")
+			}
 			over := ""
 			if e.EndAt != nil {
 				over = fmt.Sprintf(", over at %s:%d", e.EndAt.Source, e.EndAt.Line)

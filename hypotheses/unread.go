@@ -62,7 +62,7 @@ func judgeUnread(groups []raftdiag.Group, ends check.Endings, unread []Unread) {
 func judgeLeaderless(groups []raftdiag.Group, ends check.Endings) {
 	if slices.ContainsFunc(groups, func(g raftdiag.Group) bool {
 		isActive := len(g.Ledgers.Leadership)+len(g.Ledgers.Pairs) > 0 ||
-			slices.ContainsFunc(g.Nodes, func(n raftdiag.NodeState) bool { return n.Commit != nil || n.Applied != nil })
+			!g.IsCommitStatic && slices.ContainsFunc(g.Nodes, func(n raftdiag.NodeState) bool { return n.Commit != nil || n.Applied != nil })
 		return g.Verdict != raftdiag.Healthy || len(g.Voters) < 2 || isActive
 	}) {
 		return

@@ -21,7 +21,7 @@ const (
 	screenNotes    = 8
 )
 
-// Brief writes the first screen of a report, in at most 22 rows: the headline, the five hypotheses or the member
+// Brief writes the first screen of a report, in at most 22 rows: the headline, the five hypotheses, a member
 // table, quoted evidence and one next step. A procedure is shown whole or as a pointer. Text writes everything.
 func Brief(w io.Writer, r *raftdiag.Report, o Options) error {
 	p := newPage(o)
@@ -115,14 +115,7 @@ func newFitter(p *page, s *screen.Screen, o Options) *fitter {
 		f.offer(rankHeadline, code, func(p *page) { p.code(&screen.Code{Place: s.Code.Place, Source: s.Code.Source}) })
 		f.offer(rankCause, code, func(p *page) { p.code(s.Code) })
 	}
-	tableRank := rankTable
-	switch {
-	case s.IsOfDeviation, s.IsOfCall: // after the test's message
-		tableRank = rankLines
-	case s.Label == screen.Unsafe:
-		tableRank = rankRest
-	}
-	f.offer(tableRank, f.add(tableSection, nil), func(p *page) { p.writeCentre(s) })
+	f.addCentre(s)
 	f.addEvidence(s)
 	i := 0 // the caveat for an untested system is always shown, and does not take the first note's rank
 	for _, n := range s.Notes[:min(len(s.Notes), screenNotes)] {
@@ -140,6 +133,32 @@ func newFitter(p *page, s *screen.Screen, o Options) *fitter {
 	f.addSteps(s)
 	f.addMore(s, o)
 	return f
+}
+
+// addCentre adds the hypotheses and the table. The hypotheses are never dropped: without room, they become one line.
+func (f *fitter) addCentre(s *screen.Screen) {
+	rank := rankTable
+	switch {
+	case s.IsOfDeviation, s.IsOfCall: // after the test's message
+		rank = rankLines
+	case s.Label == screen.Unsafe:
+		rank = rankRest
+	}
+
+	centre := f.add(tableSection, nil)
+	f.offer(rankHeadline, centre, func(p *page) { p.writeMarks(s) })
+	switch {
+	case s.Members != nil:
+		f.offer(rank, centre, func(p *page) {
+			p.writeMarks(s)
+			p.writeMembers(s)
+		})
+	case s.IsOfRows && slices.ContainsFunc(s.Hypotheses, func(h screen.Hypothesis) bool { return h.Mark != screen.Passed }),
+		s.Label == screen.OK:
+		f.offer(rank, centre, func(p *page) { p.writeRows(s) })
+	default: // the counts decide nothing, so the evidence and the notes come first
+		f.offer(rankRest, centre, func(p *page) { p.writeRows(s) })
+	}
 }
 
 func (f *fitter) addEvidence(s *screen.Screen) {

@@ -132,6 +132,10 @@ func groupSuite(h head) suite {
 	if g.Verdict == raftdiag.Undecided {
 		decided.result, decided.message, decided.body = "error", screen.Summary(a), strings.Join(h.plainLines(), "\n")
 	}
+	if g.Verdict == raftdiag.Fault && len(a.OpenPoints) > 0 { // the stall is proven, and no hypothesis takes its failure
+		decided.result, decided.kind = "failure", string(raftdiag.Fault)
+		decided.message, decided.body = screen.Summary(a), strings.Join(h.plainLines(), "\n")
+	}
 	s.cases = append(s.cases, decided)
 	if d := answer.MainDeviation(g); d != nil && g.Verdict.Worse(raftdiag.Degraded) {
 		s.cases = append(s.cases, testcase{class: class, name: "rule " + d.Rule, kind: d.Rule, result: "failure",

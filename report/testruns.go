@@ -208,6 +208,8 @@ func (r *FailedRun) reason() string {
 		return "not explained by the Raft logs"
 	case point == "no-leader":
 		reason = "without a leader"
+	case len(a.OpenPoints) > 0:
+		reason = "with " + answer.NamePoints(a.OpenPoints, "or")
 	case point != "":
 		reason = "with " + strings.ReplaceAll(answer.WithID(point), "-", " ")
 	default:
@@ -222,7 +224,7 @@ func (r *FailedRun) reason() string {
 // isDiagnosed reports whether the answer names a fault that lasts until the run ends.
 func (r *FailedRun) isDiagnosed() bool {
 	a := r.answer()
-	namesFault := answer.IsFailing(a) && (a.FailurePoint != nil || a.Cause != nil)
+	namesFault := answer.IsFailing(a) && (a.FailurePoint != nil || len(a.OpenPoints) > 0 || a.Cause != nil)
 	wasCutShort := r.Timeout != nil && !r.Timeout.IsHang()
 	return a.Unsafe || namesFault && !wasCutShort
 }

@@ -1,6 +1,7 @@
 package report
 
 import (
+	"cmp"
 	"fmt"
 	"io"
 	"slices"
@@ -88,11 +89,36 @@ func (p *page) stacks(all []raftdiag.Stack) {
 
 // writeCentre writes the hypotheses or the member table.
 func (p *page) writeCentre(s *screen.Screen) {
+	p.writeRows(s)
+	if s.Hypotheses != nil && s.Members != nil {
+		p.blank()
+	}
+	p.writeMembers(s)
+}
+
+// writeMarks writes the hypotheses in one line, without their counts.
+func (p *page) writeMarks(s *screen.Screen) {
+	if s.Hypotheses == nil {
+		return
+	}
+
+	var line []span
+	for _, h := range s.Hypotheses {
+		glyph, text := markTones(h.Mark)
+		line = append(line, styled(normal, "  "), styled(glyph, h.Mark.Glyph()), styled(text, " "+cmp.Or(h.ID, h.Name)))
+	}
+	p.line(line...)
+}
+
+func (p *page) writeRows(s *screen.Screen) {
 	for _, h := range s.Hypotheses {
 		glyph, text := markTones(h.Mark)
 		label := []span{styled(normal, "  "), styled(glyph, h.Mark.Glyph()), styled(normal, " "), styled(text, pad(h.ID, 3)+pad(h.Name, 11))}
 		p.wrap(label, styled(text, capText(h.Counts)))
 	}
+}
+
+func (p *page) writeMembers(s *screen.Screen) {
 	if t := s.Members; t != nil {
 		p.table(t.Columns, memberRows(t))
 		if t.Folded != "" {

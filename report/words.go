@@ -102,7 +102,7 @@ func describeProblem(g *raftdiag.Group) string {
 	if len(unsafe) > 0 {
 		return strings.Join(unsafe, ", ")
 	}
-	if e := g.WorstEpisode(); e != nil && (e.FailurePoint != nil || len(states) == 0) {
+	if e := g.WorstEpisode(); e != nil && (e.Verdict() == raftdiag.Fault || len(states) == 0) {
 		return episodeTitle(e)
 	}
 	if len(states) > 0 {
@@ -120,6 +120,8 @@ func episodeTitle(e *raftdiag.Episode) string {
 		cause = e.Causes[0].Name
 	}
 	switch {
+	case len(e.OpenPoints) > 0:
+		return strings.TrimSuffix(answer.NamePoints(e.OpenPoints, "or")+" · "+cause, " · ")
 	case e.FailurePoint != nil && cause != "":
 		return answer.WithID(*e.FailurePoint) + " · " + cause
 	case e.FailurePoint != nil:

@@ -347,6 +347,9 @@ func (s *Source) sayFailurePoint(g *raftdiag.Group, e *raftdiag.Episode, point s
 	if !isNumbered {
 		text = cmp.Or(sentences["plain/"+key], sentences["plain/"+point], text)
 	}
+	if len(e.OpenPoints) > 0 {
+		return LeadWithPoints(fill(text, v), e.OpenPoints)
+	}
 	return fill(text, v)
 }
 

@@ -20,16 +20,16 @@ var firstGates = map[string]string{"proposal-dropped": "forwarded", "no-leader":
 // IsConsequence reports whether a hypothesis holds only as a result of e's failure point. Its verdict is ruled_out although
 // no line refutes it.
 func IsConsequence(e *raftdiag.Episode, f *raftdiag.Finding) bool {
-	if e == nil || e.FailurePoint == nil || e.Impact == raftdiag.NoImpact || f.Verdict != raftdiag.RuledOut {
+	if e == nil || StopPoint(e) == "" || e.Impact == raftdiag.NoImpact || f.Verdict != raftdiag.RuledOut {
 		return false
 	}
 	if f.IsConsequence {
 		return true
 	}
-	if f.Name == "no-leader" && *e.FailurePoint == "no-quorum" {
+	if f.Name == "no-leader" && StopPoint(e) == "no-quorum" {
 		return !FollowsEntry(e)
 	}
-	stop := firstGates[*e.FailurePoint]
+	stop := firstGates[StopPoint(e)]
 	if e.Gate != nil {
 		stop = *e.Gate
 	}
@@ -41,7 +41,7 @@ func IsConsequence(e *raftdiag.Episode, f *raftdiag.Finding) bool {
 func MarkOf(g *raftdiag.Group, e *raftdiag.Episode, f *raftdiag.Finding) raftdiag.Mark {
 	point := ""
 	if e != nil && e.Impact != raftdiag.NoImpact {
-		point = deref(e.FailurePoint)
+		point = StopPoint(e)
 	}
 
 	switch {
@@ -119,7 +119,7 @@ func MainFinding(g *raftdiag.Group) (*raftdiag.Violation, *raftdiag.Episode) {
 	if e == nil {
 		return v, nil
 	}
-	if e.FailurePoint != nil || len(e.Causes) > 0 && e.Causes[0].Name == v.Name {
+	if StopPoint(e) != "" || len(e.Causes) > 0 && e.Causes[0].Name == v.Name {
 		return nil, e // unlike a violation, it has a start time and remedies
 	}
 	return v, nil
@@ -138,10 +138,10 @@ func MainEpisode(g *raftdiag.Group) *raftdiag.Episode {
 		for _, counts := range []bool{
 			isActive && e.Impact != raftdiag.NoImpact && !isRedirect,
 			e.Mistake != "" && !e.IsTentative,
-			e.FailurePoint != nil && len(g.Ledgers.Pairs) > 0 && !isRedirect, // with messages, the failure point is the headline
+			StopPoint(e) != "" && len(g.Ledgers.Pairs) > 0 && !isRedirect, // with messages, the failure point is the headline
 			isActive,
 			!isRedirect,
-			e.FailurePoint != nil,
+			StopPoint(e) != "",
 			e.Impact != raftdiag.NoImpact,
 			e.Impact == raftdiag.Blocked || e.Impact == raftdiag.Lost,
 		} {

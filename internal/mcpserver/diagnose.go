@@ -92,6 +92,7 @@ func describeFields(a *raftdiag.Answer, system raftdiag.System) string {
 	if a.FailurePoint != nil {
 		add("failure_point", *a.FailurePoint)
 	}
+	add("open_points", a.OpenPoints...)
 	if a.Unsafe {
 		add("unsafe", "true")
 	}

@@ -32,6 +32,7 @@ func (n Restorer) Group(g *raftdiag.Group) {
 	n.ledgers(&g.Ledgers)
 	n.replay(g.Replay)
 	each(g.Hypotheses, n.finding)
+	each(g.LastWrite, n.row)
 	each(g.Episodes, n.episode)
 	each(g.Members, n.member)
 	each(g.Lanes, func(l *raftdiag.Lane) {
@@ -61,6 +62,8 @@ func (n Restorer) Group(g *raftdiag.Group) {
 	})
 }
 
+func (n Restorer) row(r *raftdiag.HypothesisRow) { n.texts(&r.Counts) }
+
 func (n Restorer) answer(a *raftdiag.Answer) {
 	if a == nil {
 		return
@@ -68,7 +71,7 @@ func (n Restorer) answer(a *raftdiag.Answer) {
 	n.texts(&a.Headline, &a.Because, &a.Detail)
 	n.lists(&a.Nodes, &a.CauseNodes, &a.Also, &a.Unknown)
 	n.claim(a.Claim)
-	each(a.Hypotheses, func(r *raftdiag.HypothesisRow) { n.texts(&r.Counts) })
+	each(a.Hypotheses, n.row)
 	each(a.Withdrawn, n.claim)
 	each(a.Proof, n.quote)
 	each(a.Harmless, n.harmless)

@@ -30,6 +30,8 @@ var rules = map[string]rule{
 	"raftdiag.Answer.Since":         fixed,
 	"raftdiag.Answer.Until":         fixed,
 	"raftdiag.Answer.Means":         fixed,
+	"raftdiag.Answer.OpenPoints":    fixed,
+	"raftdiag.Episode.OpenPoints":   fixed,
 	"raftdiag.HypothesisRow.ID":     fixed,
 	"raftdiag.HypothesisRow.Step":   fixed,
 	"raftdiag.HypothesisRow.Point":  fixed,

@@ -113,10 +113,8 @@ func (b *builder) otherDeviations() (texts []string, kind NoteKind) {
 func (b *builder) table() *Table {
 	g, d := b.group, b.deviation
 	switch {
-	case b.answer.Hypotheses != nil:
-		return nil
 	case (b.isOfCalls() || g.Replay == nil) && cmp.Or(d, b.suspect()) != nil:
-		if b.answer.FailurePoint == nil {
+		if !b.isLocated() {
 			return nil
 		}
 	case d != nil && (g.TestRun.Outcome.IsFinished() || !d.Explains):

@@ -28,7 +28,7 @@ func (b *builder) head(s *Screen) (headline string, lines []string) {
 		if a.Certainty == raftdiag.Proven && a.Because != "" {
 			headline = strings.TrimSuffix(a.Headline, ".") + ": " + answer.Uncapitalize(a.Because, slices.Concat(a.Nodes, a.CauseNodes))
 		}
-	case s.Hypotheses != nil && detailHasDuration(a, e):
+	case s.IsOfRows && detailHasDuration(a, e):
 		when = ""
 	}
 	lines = []string{cause, strings.TrimSpace(a.Detail + " " + when), b.describeTest(), b.describeGroup()}
@@ -49,7 +49,7 @@ func (b *builder) describeCause(s *Screen) string {
 	switch {
 	case a.Because == "" || a.Because == a.Headline, s.Label == Unknown && a.Certainty == raftdiag.Possible:
 		return ""
-	case areVotersProvenDead && (len(b.group.Members) > 1 || s.Hypotheses != nil):
+	case areVotersProvenDead && (len(b.group.Members) > 1 || s.IsOfRows):
 		return "" // the headline or the table names them
 	}
 	return causeLine(a)

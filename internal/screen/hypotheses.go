@@ -1,6 +1,11 @@
 package screen
 
-import "github.com/raftdiag/raftdiag"
+import (
+	"cmp"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/answer"
+)
 
 // A Hypothesis is one row of an answer, as the outputs print it.
 type Hypothesis struct {
@@ -45,4 +50,33 @@ func (b *builder) hypotheses() (rows []Hypothesis) {
 		rows = append(rows, Hypothesis{ID: r.ID, Name: r.Step, Mark: MarkOf(r.Mark), Counts: r.Counts})
 	}
 	return rows
+}
+
+// isLocated reports whether the answer says where writes stop.
+func (b *builder) isLocated() bool {
+	return b.answer.FailurePoint != nil || len(b.answer.OpenPoints) > 0
+}
+
+// isOfRows reports whether the answer is about the path of a write. Otherwise a table or a source line says more than the rows.
+func (b *builder) isOfRows() bool {
+	a, g, e, d := b.answer, b.group, b.episode, b.deviation
+	violation, _ := answer.MainFinding(g)
+	isOfMistake := e != nil && e.Mistake != "" && !answer.FollowsEntry(e) || violation != nil && violation.Mistake != ""
+
+	switch {
+	case a.Hypotheses == nil:
+		return false
+	case d != nil && g.Replay != nil && !b.isOfCalls() && (g.TestRun.Outcome.IsFinished() || !d.Explains):
+		return b.isLocated() && e != nil && e.Leader != nil
+	case isOfMistake: // the member table shows who is behind or has no vote
+		return false
+	case b.isLocated():
+		return true
+	case a.Unsafe, cmp.Or(d, b.suspect()) != nil:
+		return false
+	}
+
+	isUndecidedStall := e != nil && e.FailurePoint == nil && answer.FollowsEntry(e)
+	isUnexplained := a.State == raftdiag.Open && a.Cause == nil
+	return isUndecidedStall || isUnexplained || a.State == raftdiag.Fine && answer.SeesCommits(g)
 }

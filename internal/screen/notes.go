@@ -86,7 +86,7 @@ func (b *builder) notes(s *Screen) (notes, details []Note) {
 		add(slices.Contains(a.Also, text), otherKind, text)
 	}
 	for _, text := range a.Unknown {
-		add(text != answer.CommitsUnknown && (s.Hypotheses == nil || text != answer.SaySuspects(b.episode)), CaveatNote, text)
+		add(text != answer.CommitsUnknown && (!s.IsOfRows || text != answer.SaySuspects(b.episode)), CaveatNote, text)
 	}
 	if e := a.UnknownError; e != nil {
 		_, reason, _ := strings.Cut(e.Message, ": ") // each layer logs an error again, behind a prefix of its own
@@ -98,7 +98,7 @@ func (b *builder) notes(s *Screen) (notes, details []Note) {
 			add(a.Until == nil || phrase.ParseTime(&e.Last.Time).After(phrase.ParseTime(a.Until)), ErrorNote, b.describeUnknownError(e))
 		}
 	}
-	add(s.Members == nil && s.Hypotheses == nil || s.Label == Unknown, MeaningNote, a.Means)
+	add(s.Members == nil && !s.IsOfRows || s.Label == Unknown, MeaningNote, a.Means)
 	add(a.Unsafe, RuleNote, a.Rule)
 	isLong := b.To.Sub(b.From) > time.Hour
 	add(answer.IsAllClear(a) || isLong, EarlierNote, b.describeEarlier()...)

@@ -28,7 +28,9 @@ type Screen struct {
 	// IsOfCall is set if the answer is about a call into a library. Its sentence then says all that its evidence does.
 	IsOfCall bool `json:"-"`
 
-	// At most one of these is set.
+	// IsOfRows is set if the hypotheses are the centre of the screen. There is no table then.
+	IsOfRows bool `json:"-"`
+
 	Hypotheses []Hypothesis `json:"hypotheses,omitempty"`
 	Members    *Table       `json:"members,omitempty"`
 
@@ -111,7 +113,10 @@ func Of(source *answer.Source, r *raftdiag.Report, a *raftdiag.Answer, g *raftdi
 	s := &Screen{Label: LabelOf(a), IsOfDeviation: b.deviation != nil, Code: b.code(), More: []string{}, testRun: g.TestRun}
 	d := cmp.Or(b.deviation, b.suspect())
 	s.IsOfCall = d != nil && (b.isOfCalls() || len(d.Stacks) > 0)
-	s.Hypotheses, s.Members = b.hypotheses(), b.table()
+	s.Hypotheses, s.IsOfRows = b.hypotheses(), b.isOfRows()
+	if !s.IsOfRows {
+		s.Members = b.table()
+	}
 	s.Headline, s.Lines = b.head(s)
 	s.EvidenceTitle, s.Evidence = b.evidence()
 	s.Notes, s.Details = b.notes(s)
@@ -120,7 +125,7 @@ func Of(source *answer.Source, r *raftdiag.Report, a *raftdiag.Answer, g *raftdi
 	if o.Arguments != "" {
 		program := cmp.Or(o.Program, "raftdiag")
 		e := b.episode
-		followsEntry := s.Hypotheses != nil && e != nil && e.Index != nil
+		followsEntry := s.IsOfRows && e != nil && e.Index != nil
 		if followsEntry && !o.HasFlags && b.Groups <= 1 {
 			s.More = append(s.More, fmt.Sprintf("%s timeline --index %d %s", program, *e.Index, o.Arguments))
 		}

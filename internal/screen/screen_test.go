@@ -31,7 +31,7 @@ func TestHypotheses(t *testing.T) {
 		"appends-lost":          {"✓-✗--", "received 0 of"},
 		"answers-not-sent":      {"✓✗✓--", "sent none"},
 		"answers-lost":          {"✓✓✗--", "leader 1 received 0 of 54 MsgAppResp; heartbeats arrive"},
-		"appends-rejected":      {"✓✓✓✗-", "1 of 3 voters stored entry 5; 106 MsgApp rejected"},
+		"appends-rejected":      {"✓✓✓✗-", "1 of 3 voters acknowledged entry 5; 106 MsgApp rejected"},
 		"two-of-three-dead":     {"✓--✗-", "nodes 1 and 3 are down"},
 		"leader-log-regressed":  {"✓✓✓✓✗", "is still"},
 		"elections-never-end":   {"✗-----", "26 MsgVote sent, no leader elected"},

@@ -20,6 +20,9 @@ type Options struct {
 
 	LibraryOf func(source string) raftdiag.System // may be nil
 	Trace     TraceKind                           // of the group that is judged
+
+	// These are set for a trace that does not record such steps, so that their absence shows nothing.
+	HidesCommits, HidesApplies bool
 }
 
 // A TraceKind says what the lines of a group record beyond those of a log.

@@ -8,6 +8,7 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/members"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/where"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/contract"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/logs"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/replay"
@@ -44,10 +45,17 @@ func (ev *Evidence) newGroup(found *logs.Findings) raftdiag.Group {
 	g.Violations = generic.OrEmpty(slices.Clone(found.Violations))
 	g.Notes = generic.OrEmpty(slices.Concat(found.Notes, found.Remarks))
 	g.Ledgers = found.Ledgers
+	g.IsCommitStatic = found.IsCommitStatic
 	g.IsInstrumented = found.IsInstrumented
 	g.Library = found.Library
 	for _, n := range found.Voters.All() {
 		g.Voters = append(g.Voters, n.String())
+	}
+
+	if ev.Calls != nil && ev.Calls.Library != string(raftdiag.HashicorpRaft) { // that library calls the transport itself
+		for i := range g.Episodes {
+			where.HideSending(&g.Episodes[i])
+		}
 	}
 
 	var roles map[string]raftdiag.Role
@@ -67,7 +75,13 @@ func (ev *Evidence) newGroup(found *logs.Findings) raftdiag.Group {
 }
 
 // sumUp sets the verdict, the hypotheses and the summary of g from the findings that it has kept.
-func (ev *Evidence) sumUp(g *raftdiag.Group) { check.SumUp(g, ev.Logs.Activity, ev.Logs.Gaps) }
+// A trace also gets the rows of its last write.
+func (ev *Evidence) sumUp(g *raftdiag.Group) {
+	check.SumUp(g, ev.Logs.Activity, ev.Logs.Gaps)
+	if g.Replay != nil {
+		g.LastWrite = where.End{Group: g, Timeline: ev.Logs.Timeline, Patience: ev.Logs.Patience, HidesCommits: ev.Options.HidesCommits}.Rows()
+	}
+}
 
 // leaveUnchecked keeps a group without episodes from ruling the hypotheses out.
 func leaveUnchecked(g *raftdiag.Group, why string) {

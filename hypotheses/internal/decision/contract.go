@@ -76,12 +76,14 @@ func limitToCalls(a *raftdiag.Answer, g *raftdiag.Group) {
 	e := answer.MainEpisode(g)
 	switch {
 	case a.State == raftdiag.Fine:
-		if a.Headline = "No fault found in the calls into Raft."; answer.SeesCommits(g) {
+		if a.Headline = "No fault found in the calls into Raft."; answer.ShowsCommit(g) {
 			a.Headline = "Raft commits entries."
 		}
 		a.Headline += " Whether the program applies entries and answers clients is not traced."
 	case a.State != raftdiag.Open && e != nil && e.Remedy == check.FollowMessages:
-		a.Unknown = append(a.Unknown, "The transport is not traced, so a message that is not sent or not stepped looks lost.")
+		if e.OpenPoints == nil { // otherwise the headline says so
+			a.Unknown = append(a.Unknown, "The transport is not traced, so a message that is not sent or not stepped looks lost.")
+		}
 		if d := g.Replay.Deviations; len(d) == 0 || !d[0].IsSuspect {
 			a.Because = "Messages were lost or delayed between Ready and Step, in the program or on the network."
 			a.Steps = []raftdiag.AnswerStep{{Says: e.Remedy}}

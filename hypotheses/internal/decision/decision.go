@@ -9,7 +9,8 @@
 //   - For any other group, [Decider.Fill] derives it from the deviations, violations and episodes (derive.go,
 //     deviations.go, contract.go, testrun.go, stacks.go). That needs the report's inputs and remedies, so it comes last.
 //
-// Verification only weakens an answer (weaken.go), and advice only adds steps to it. Its rows H1 to H5 come last (rows.go).
+// Verification only weakens an answer (weaken.go), and advice only adds steps to it. Its rows H1 to H5 come last (rows.go), and
+// with them the hypotheses that stay open (open.go).
 package decision
 
 import (
@@ -73,6 +74,8 @@ func (dc *Decider) OfGroup(g *raftdiag.Group) *raftdiag.Answer {
 
 // decide returns the final answer of g, which it does not change.
 func (dc *Decider) decide(g *raftdiag.Group) *raftdiag.Answer {
+	g = observe(g)
+
 	var a raftdiag.Answer
 	isKept := fitsVerdict(g.Answer, g.Verdict)
 	if isKept {
@@ -95,7 +98,12 @@ func (dc *Decider) decide(g *raftdiag.Group) *raftdiag.Answer {
 	answer.GuardUnjustifiedLosses(&a, g) // the remedies may have added steps since Weigh
 	answer.AddFirstStep(&a, g)
 	dc.NameRecovery(&a, g)
-	a.Hypotheses = dc.listRows(&a, g)
+
+	if a.OpenPoints == nil { // otherwise this is a final answer, whose rows fit those points
+		a.Hypotheses = dc.listRows(&a, g)
+		dc.leaveOpen(&a, g)
+	}
+	withdrawUnshownPath(verify.Input{Answer: &a, Group: g})
 	return &a
 }
 

@@ -70,7 +70,7 @@ func (dc *Decider) deriveFine(g *raftdiag.Group) raftdiag.Answer {
 	a := raftdiag.Answer{State: raftdiag.Fine, Scope: raftdiag.NodeScope, Certainty: raftdiag.Proven}
 	key := "fine"
 	switch {
-	case answer.SeesCommits(g):
+	case answer.ShowsCommit(g):
 		a.Scope, key = raftdiag.ClusterScope, "fine-commits"
 	case answer.HasNote(g, "nothing-waits"):
 		key = "fine-status"

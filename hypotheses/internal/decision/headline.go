@@ -60,7 +60,7 @@ func groupHeadline(g *raftdiag.Group) string {
 		return g.Summary
 	case g.Verdict == raftdiag.Undecided:
 		return "nothing shows that proposals commit"
-	case answer.SeesCommits(g):
+	case answer.ShowsCommit(g):
 		return "proposals commit"
 	}
 	if answer.HasNote(g, "nothing-waits") {
@@ -84,6 +84,8 @@ func episodeHeadline(g *raftdiag.Group, e *raftdiag.Episode) string {
 	hasUsableCause := cause != "" && (answer.HasBeginning(e) || e.Causes[0].Suggested)
 	point := ""
 	switch {
+	case len(e.OpenPoints) > 0 && e.Impact != raftdiag.NoImpact:
+		point = "writes stop at " + answer.NamePoints(e.OpenPoints, "or")
 	case e.FailurePoint != nil:
 		if point = answer.PointTitles[*e.FailurePoint]; point == "" {
 			point = *e.FailurePoint

@@ -20,57 +20,37 @@ func (dc *Decider) withRows(a *raftdiag.Answer, g *raftdiag.Group) *raftdiag.Ans
 	return &completed
 }
 
-// listRows returns the rows H1 to H5 of an answer, or nil where the logs have no Raft messages or it is not about replication.
+// listRows returns the rows H1 to H5 of an answer, or nil if the logs have nothing to fill them with.
 func (dc *Decider) listRows(a *raftdiag.Answer, g *raftdiag.Group) []raftdiag.HypothesisRow {
-	stop := &where.Stop{Group: g, Episode: answer.FindIncident(a, g), Point: generic.Deref(a.FailurePoint), Nodes: a.Nodes,
-		IsSplit: generic.Deref(a.Cause) == "one-node-groups", IsHeuristic: dc.IsAllHeuristic()}
-
-	var d *raftdiag.Deviation
-	if len(a.Deviations) > 0 {
-		d = answer.MainDeviation(&raftdiag.Group{Answer: a, Replay: g.Replay})
+	point := generic.Deref(a.FailurePoint)
+	e := answer.FindIncident(a, g)
+	if e != nil && point != cmp.Or(generic.Deref(e.FailurePoint), e.MemberPoint) && point != generic.Deref(e.FailurePoint) {
+		e = nil // the answer does not rest on where that episode stops
 	}
-	isOfPaper := g.Replay != nil && g.Replay.Contract == ""
-	switch {
-	case !isOfPaper && (d != nil || hasSuspectCall(a)):
-		if a.FailurePoint == nil {
-			return nil
-		}
-	case d != nil && (g.TestRun.Outcome.IsFinished() || !d.Explains):
-		if a.FailurePoint != nil && stop.Episode != nil && stop.Episode.Leader != nil {
-			return stop.ReplayedRows()
-		}
-		return nil
-	case g.Replay != nil && g.TestRun.Outcome == raftdiag.TestFailed && a.State == raftdiag.Open:
+	followsEntry := e != nil && len(e.Followers) > 0
+
+	isProduct := answer.IsProduct(dc.report.System)
+	hasVotes := slices.ContainsFunc(g.Ledgers.Pairs, func(p raftdiag.PairRow) bool { return p.Type != "any" })
+	hasMessages := hasAppends(g) || hasVotes && (g.Replay != nil || point == "no-leader" && !isProduct)
+	isOfLibrary := followsEntry && !answer.IsProduct(cmp.Or(e.System, dc.report.System))
+	if !hasMessages && !isOfLibrary && (!g.IsInstrumented || point == "") {
 		return nil
 	}
 
-	if e := stop.Episode; e != nil && stop.Point != generic.Deref(e.FailurePoint) && stop.Point != e.MemberPoint {
-		stop.Episode = nil
-	}
-	e, point := stop.Episode, stop.Point
-	isOfMistake := e != nil && e.Mistake != "" && !answer.FollowsEntry(e)
-	if v, _ := answer.MainFinding(g); isOfMistake || v != nil && v.Mistake != "" {
-		return nil // the member table shows who is behind or has no vote
-	}
-	if a.Unsafe && point == "" {
-		return nil
-	}
-	isStall := e != nil && (point != "" || answer.FollowsEntry(e))
-	isUnexplained := a.State == raftdiag.Open && a.Cause == nil
-	commitsNormally := a.State == raftdiag.Fine && answer.SeesCommits(g)
-	isAboutWrites := isStall || isUnexplained || commitsNormally
-	hasMessages := slices.ContainsFunc(g.Ledgers.Pairs, func(p raftdiag.PairRow) bool {
-		bearsOnElection := point == "no-leader" && p.Type != "any" && !answer.IsProduct(dc.report.System)
-		return p.Type == "MsgApp" || p.Type == "MsgAppResp" || bearsOnElection
-	})
-	showsLibraryFollowers := e != nil && len(e.Followers) > 0 && !answer.IsProduct(cmp.Or(e.System, dc.report.System))
-	isForAuthor := showsLibraryFollowers || g.IsInstrumented && point != ""
-	if !isAboutWrites || !hasMessages && !isForAuthor {
-		return nil
+	// On a trace, an answer without a stall of its own shows where the last write stands. An all-clear counts all of them.
+	if g.LastWrite != nil && point == "" && !followsEntry && a.State != raftdiag.Fine {
+		return g.LastWrite
 	}
 
-	stop.IsMiscounted = hasViolationAsCause(g, e)
-	rows := stop.Rows()
+	stop := newStop(g, e, point)
+	stop.Nodes = a.Nodes
+	stop.IsDown = a.State == raftdiag.Down
+	stop.IsUnsafe = a.Unsafe
+	stop.IsSplit = generic.Deref(a.Cause) == "one-node-groups"
+	stop.IsUnsent = generic.Deref(a.Cause) == "dropped-before-send"
+	stop.IsHeuristic = dc.IsAllHeuristic()
+	rows := listStopRows(stop)
+
 	isDecided := func(r raftdiag.HypothesisRow) bool {
 		return r.Mark == raftdiag.MarkShown || r.Mark == raftdiag.MarkBroken
 	}
@@ -80,7 +60,24 @@ func (dc *Decider) listRows(a *raftdiag.Answer, g *raftdiag.Group) []raftdiag.Hy
 	return rows
 }
 
-// hasViolationAsCause reports whether an impossible state is the first cause of an episode, which may be nil.
-func hasViolationAsCause(g *raftdiag.Group, e *raftdiag.Episode) bool {
-	return e != nil && len(e.Causes) > 0 && slices.ContainsFunc(g.Violations, func(v raftdiag.Violation) bool { return v.Name == e.Causes[0].Name })
+// newStop returns where the writes of g stop. e may be nil, and point empty.
+func newStop(g *raftdiag.Group, e *raftdiag.Episode, point string) *where.Stop {
+	isOfViolation := e != nil && len(e.Causes) > 0 &&
+		slices.ContainsFunc(g.Violations, func(v raftdiag.Violation) bool { return v.Name == e.Causes[0].Name })
+	return &where.Stop{Group: g, Episode: e, Point: point, IsMiscounted: isOfViolation && !g.Members.LacksQuorum()}
+}
+
+// listStopRows returns the rows of a stop. The replay of a test has counted the steps before its stall, which is the first episode.
+func listStopRows(s *where.Stop) []raftdiag.HypothesisRow {
+	g, e := s.Group, s.Episode
+	isOfReplay := answer.IsHandWritten(g) && g.Replay.Scene != nil && g.TestRun.Outcome.IsFinished()
+	if isOfReplay && s.Point != "" && e != nil && e == &g.Episodes[0] && e.Leader != nil && !answer.FollowsEntry(e) {
+		return s.ReplayedRows()
+	}
+	return s.Rows()
+}
+
+// hasAppends reports whether the logs of g show the messages that replicate entries.
+func hasAppends(g *raftdiag.Group) bool {
+	return slices.ContainsFunc(g.Ledgers.Pairs, func(p raftdiag.PairRow) bool { return p.Type == "MsgApp" || p.Type == "MsgAppResp" })
 }

@@ -12,6 +12,7 @@ import (
 // If the answer rests on the episodes alone, it is left to [Decider.Fill], unless isNeeded.
 func Weigh(g *raftdiag.Group, results []*check.Result, isNeeded bool, v *Verifier) {
 	doubtHealthByStacks(g)
+	findOpenPoints(g)
 	if len(results) == 0 && !isNeeded {
 		return
 	}

@@ -18,6 +18,16 @@ func (list followers) thatPassed(gate string) followers {
 	return list.where(func(f *raftdiag.Place) bool { return f.Status == "passed" || slices.Contains(f.Passed, gate) })
 }
 
+// withUnseenSend returns the followers whose message of a step was created, and is not seen to be sent or to arrive.
+func (list followers) withUnseenSend(st step) followers {
+	return list.where(func(f *raftdiag.Place) bool { return f.IsSendUnseen && senderGates[f.Gate] == st.gate })
+}
+
+// withSeenSend returns the others.
+func (list followers) withSeenSend(st step) followers {
+	return list.where(func(f *raftdiag.Place) bool { return !f.IsSendUnseen || senderGates[f.Gate] != st.gate })
+}
+
 // lostMostAppends reports whether so few appends arrived that delivery cannot be said to work.
 func (list followers) lostMostAppends() bool {
 	received := list.count(appendsReceived)

@@ -8,6 +8,7 @@ import (
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
+	"github.com/raftdiag/raftdiag/internal/answer"
 	"github.com/raftdiag/raftdiag/internal/phrase"
 )
 
@@ -18,6 +19,9 @@ type Stop struct {
 	Point   string            // the confirmed failure point, or empty
 	Nodes   []string          // that the stall is about
 
+	IsDown       bool // writes fail at the end of the logs, so counts over the whole logs do not show that a step works
+	IsUnsafe     bool // a safety property is broken, so a commit does not stand for a majority
+	IsUnsent     bool // the messages that the logs list never reach the transport
 	IsSplit      bool // every node has elected itself
 	IsMiscounted bool // a leader's own count of its voters is impossible, so they may well have the entry
 	IsHeuristic  bool // all lines were parsed heuristically, so a missing one may just not be recognised
@@ -37,7 +41,7 @@ var steps = []step{
 	{"H3", "delivery", "no-delivery", "received"},
 	{"H4", "quorum", "no-quorum", "matched"},
 	{"H5", "commit", "no-commit-advance", "committed"},
-	{"", "apply", "apply-stalled", ""},
+	{"", "apply", "apply-stalled", "applied"},
 }
 
 // A fact is the text of a row, with the figures in it.
@@ -159,22 +163,26 @@ func (s *Stop) describeElection() fact {
 		leaders = fmt.Sprintf("%d of %d terms had a leader", won, len(terms))
 	}
 
+	names := map[string]string{"MsgVote": "MsgVote", "MsgPreVote": "MsgPreVote"}
+	if answer.IsHandWritten(s.Group) {
+		names = map[string]string{"MsgVote": "RequestVote", "MsgPreVote": "PreVote"}
+	}
+
+	isOnlyCreated := s.IsUnsent || HidesTransport(s.Group)
 	for _, request := range []string{"MsgVote", "MsgPreVote"} {
 		switch n := sumPairs(s.Group, request); {
+		case n.Sent == 0:
+		case isOnlyCreated && n.Delivered > 0:
+			return say("%s %s created, %s received, %s", phrase.Count(n.Sent), names[request], phrase.Count(n.Delivered), leaders)
+		case isOnlyCreated:
+			return say("%s %s created, %s", phrase.Count(n.Sent), names[request], leaders)
 		case n.Lost > 0:
-			return say("%s of %s %s not delivered, %s", phrase.Count(n.Lost), phrase.Count(n.Sent), request, leaders)
-		case n.Sent > 0 && hidesTransport(s.Group):
-			return say("%s %s created, %s", phrase.Count(n.Sent), request, leaders)
-		case n.Sent > 0:
-			return say("%s %s sent, %s", phrase.Count(n.Sent), request, leaders)
+			return say("%s of %s %s not delivered, %s", phrase.Count(n.Lost), phrase.Count(n.Sent), names[request], leaders)
+		default:
+			return say("%s %s sent, %s", phrase.Count(n.Sent), names[request], leaders)
 		}
 	}
-	return say("no MsgVote logged, %s", leaders)
-}
-
-// hidesTransport reports whether g is from a trace that shows a message only in a Ready and in a peer's Step.
-func hidesTransport(g *raftdiag.Group) bool {
-	return g.Replay != nil && g.Replay.Contract == string(raftdiag.EtcdRaft)
+	return say("no %s logged, %s", names["MsgVote"], leaders)
 }
 
 // OngoingPoint returns where writes stop at the end of the logs, or nil. e may be nil.

@@ -49,6 +49,7 @@ func (x *entryRows) weigh(st step) (raftdiag.Mark, fact) {
 
 	rank := slices.Index(answer.Gates, st.gate)
 	passed := x.followers.thatPassed(st.gate)
+	unseen := passed.withUnseenSend(st)
 	before := stopped.where(func(f *raftdiag.Place) bool { return f.Status == "down" || slices.Index(answer.Gates, f.Gate) < rank })
 	here := stopped.where(func(f *raftdiag.Place) bool { return f.Gate == st.gate })
 	stopsEarlier := x.Point != "no-quorum" && slices.Index(answer.Gates, x.stopGate()) < rank
@@ -63,21 +64,15 @@ func (x *entryRows) weigh(st step) (raftdiag.Mark, fact) {
 		return raftdiag.MarkUndecided, say("undecided: %s stops here for %s only", x.name, here.names())
 	case len(passed) == 0:
 		return raftdiag.MarkUndecided, x.describeMissing()
-	case !isRuledOut && x.Point == "no-delivery" && hidesTransport(x.Group):
-		return raftdiag.MarkUndecided, say("undecided: the messages are in a Ready, but sending is not traced")
-	case !isRuledOut && x.Point == "", st.id == "H3" && passed.lostMostAppends():
-		return raftdiag.MarkUndecided, x.describeSuccess(st, passed).after("undecided: ")
+	case len(unseen) == len(passed), len(unseen) > 0 && senderGates[x.stopGate()] == st.gate:
+		return raftdiag.MarkUndecided, x.describeCreated(st, unseen)
+	case x.Point == "" && (!isRuledOut || st.id == "H3" && passed.lostMostAppends()):
+		return raftdiag.MarkUndecided, x.describeSuccess(st, passed.withSeenSend(st)).after("undecided: ")
 	}
-	return raftdiag.MarkShown, x.describeSuccess(st, passed)
+	return raftdiag.MarkShown, x.describeSuccess(st, passed.withSeenSend(st))
 }
 
-// stopGate is the gate at which the entry is known to stop, or the last one.
-func (x *entryRows) stopGate() string {
-	if x.Episode.MemberPoint != "" && len(x.followers) > 0 {
-		return x.followers[0].Gate
-	}
-	return cmp.Or(generic.Deref(x.Episode.Gate), "applied")
-}
+func (x *entryRows) stopGate() string { return stopGateOf(x.Episode) }
 
 func (x *entryRows) weighQuorum(st step, isRuledOut bool) (raftdiag.Mark, fact) {
 	matched, voters := x.countMatched()
@@ -119,7 +114,7 @@ func (x *entryRows) countMatched() (matched, voters int) {
 
 func (x *entryRows) describeMatched() fact {
 	matched, voters := x.countMatched()
-	return say("%d of %d voters stored %s", matched, voters, x.name).counting(matched).outOf(voters)
+	return say("%d of %d voters acknowledged %s", matched, voters, x.name).counting(matched).outOf(voters)
 }
 
 // describeMatch gives the match indexes of followers that still lack the entry, or the empty string.
@@ -173,6 +168,23 @@ func (x *entryRows) describeSuccess(st step, passed followers) fact {
 		return n.outOf(passed.count(appendsSent), x.Append).after(passed.names() + " received ")
 	}
 	return say("%s received %s", passed.names(), x.name)
+}
+
+// describeCreated gives the counts of H1 or H2 for followers whose messages are not seen to be sent.
+func (x *entryRows) describeCreated(st step, unseen followers) fact {
+	who, n, messageType, to := unseen.names(), unseen.count(responsesSent), x.Responses, ""
+	if st.id == "H1" {
+		who, n, messageType, to = x.leader, unseen.count(appendsSent), x.Append, " for "+unseen.names()
+	}
+	lack := "not logged"
+	if HidesTransport(x.Group) {
+		lack = "not traced"
+	}
+
+	if n.total == 0 { // a snapshot, or its response
+		return say("%s created a message%s; sending is %s", who, to, lack)
+	}
+	return say("%s created %s%s; sending is %s", who, n.of(messageType), to, lack).counting(n.total)
 }
 
 func (x *entryRows) describeAppends(to followers) fact {
@@ -258,7 +270,7 @@ func (x *entryRows) describeLoss(at followers) fact {
 		received, sent = at.count(responsesReceived), at.count(responsesSent)
 	}
 	verb := " received "
-	if hidesTransport(x.Group) {
+	if HidesTransport(x.Group) {
 		verb = " stepped "
 	}
 

@@ -23,9 +23,13 @@ func (s *Stop) weighByLedgers(st step) (raftdiag.Mark, fact) {
 		return raftdiag.MarkBroken, say("fails")
 	case st.point == s.Point:
 		return raftdiag.MarkBroken, say("fails (whole log: %s)", counts.text)
-	case s.Point == "no-quorum" && st.id < "H4" && s.IsMiscounted: // there is a leader, and it may well replicate
-		return raftdiag.MarkUndecided, say("not checked")
-	case s.Point == "no-leader" || s.Point == "proposal-dropped" || s.Point == "no-quorum":
+	case s.Point == "no-quorum" && !s.IsMiscounted: // without a majority, there is no write to follow
+		return raftdiag.MarkNotReached, notReached
+	case s.isBeforeStop(st) && counts.text == "":
+		return raftdiag.MarkUndecided, notLogged
+	case s.isBeforeStop(st):
+		return raftdiag.MarkShown, counts
+	case s.Point != "":
 		return raftdiag.MarkNotReached, notReached
 	}
 
@@ -43,7 +47,7 @@ func (s *Stop) weighByLedgers(st step) (raftdiag.Mark, fact) {
 		return mark, notReached
 	case counts.text == "" || mark == raftdiag.MarkBroken: // in another episode
 		return raftdiag.MarkUndecided, notLogged
-	case mark == raftdiag.MarkUndecided:
+	case mark == raftdiag.MarkUndecided, s.IsDown, s.IsUnsafe && st.id == "H4":
 		return mark, counts.after("undecided: ")
 	}
 	return mark, counts
@@ -82,14 +86,14 @@ func describeLedgers(g *raftdiag.Group, st step) fact {
 	case st.id == "H3" && received > 0:
 		return say("%s %s and %s %s received", phrase.Count(appends.Delivered), names.Append,
 			phrase.Count(responses.Delivered), names.Responses).counting(int(received))
-	case st.id < "H4" || len(commits) == 0:
+	case st.id < "H4" || len(commits) == 0 || g.IsCommitStatic:
 		return fact{}
 	}
 
 	highest := slices.Max(commits)
 	switch {
 	case st.id == "H4":
-		return say("a majority stored entry %d", highest)
+		return say("a majority acknowledged entry %d", highest)
 	case len(commits) > 1 && slices.Min(commits) == highest:
 		return say("commit reached %d on %d nodes", highest, len(commits)).counting(int(highest))
 	}

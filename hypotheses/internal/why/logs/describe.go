@@ -6,6 +6,7 @@ import (
 	"sort"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -18,12 +19,14 @@ type Cluster struct {
 	Ledgers  raftdiag.Ledgers
 	Remarks  []raftdiag.Note // on membership and clocks
 
+	IsCommitStatic bool // see raftdiag.Group
 	IsInstrumented bool
 	Library        raftdiag.System // of an instrumented program
 }
 
 func (in *input) describe() Cluster {
 	c := Cluster{Timeline: in.t, Patience: in.pat, Voters: in.allVoters(), Ledgers: in.t.Ledgers(), IsInstrumented: in.isInstrumented()}
+	c.IsCommitStatic = slices.ContainsFunc(in.t.Lanes, (*timeline.Lane).Committed) && !in.advancesCommit()
 	if c.IsInstrumented {
 		c.Library = in.library()
 	}
@@ -115,6 +118,24 @@ func (in *input) describeNode(n raftdiag.NodeID) raftdiag.NodeState {
 		s.Summary += "; down: " + why
 	}
 	return s
+}
+
+// advancesCommit reports whether a line shows that an entry commits under a leader.
+func (in *input) advancesCommit() bool {
+	return slices.ContainsFunc(in.t.Lanes, func(l *timeline.Lane) bool {
+		// A bootstrap commits its own entries without a leader. An excerpt may just lack the lines that name one.
+		if l.BeginsWithBoot() && len(in.t.Leaders()) == 0 {
+			return false
+		}
+
+		commits := l.CommitRange()
+		if len(commits) == 0 {
+			return false
+		}
+		// The only commit index of a log counts if a line reports it as news. A trace of calls has the one before it too.
+		isReported := l.Shows(raftdiag.EntryCommitted)+l.Shows(raftdiag.Committed) > 0 && in.o.Trace != check.CallTrace
+		return commits[1] > commits[0] || isReported
+	})
 }
 
 // describeCommits returns a sentence on the progress of the commit index, or "" if the logs show no commit.

@@ -275,6 +275,8 @@ func appliesTo(c *messageCheck, o *check.Options) bool {
 		return o.Trace == check.CallTrace
 	case o.Trace == check.NoTrace:
 		return true
+	case o.HidesCommits && c == commitLag, o.HidesApplies && c == applyStall:
+		return false
 	case o.Trace == check.PaperTrace && o.Test == raftdiag.TestPassed: // every stall in it was injected
 		return slices.Contains(statingChecks, c)
 	}

@@ -125,14 +125,14 @@ func (r *replay) weighEarlierStages(incident *check.Result, point *catalogue.Hyp
 	}
 	who, committed := cmp.Or(textIf(set == 0, "followers"), phrase.Nodes(r.names(set))), r.highestCommit()
 	weigh(catalogue.NoBroadcast, sent > 0, "leader %s sent %s to %s", leader.name(), phrase.CountOf(sent, "request"), who)
-	// Tests drop some messages on purpose, so a stage works if more than half get through.
-	weigh(catalogue.NoResponse, 2*responses > received, "%s sent %s", who, phrase.CountOf(responses, "response"))
-	weigh(catalogue.NoDelivery, 2*received > sent && (responses == 0 || 2*returned > received), "%s%s arrived",
+	// Tests drop messages on purpose. The deviation is about one that got through, so that one shows its path.
+	weigh(catalogue.NoResponse, responses > 0, "%s sent %s", who, phrase.CountOf(responses, "response"))
+	weigh(catalogue.NoDelivery, received > 0 && (point == catalogue.NoResponse || returned > 0), "%s%s arrived",
 		phrase.CountOf(received, "request"), textIf(responses > 0, " and "+phrase.CountOf(returned, "response")))
 	if point == catalogue.NoCommitAdvance {
-		weigh(catalogue.NoQuorum, true, "%d of %d voters stored entry %d", w.d.count, w.d.total, w.d.want.index)
+		weigh(catalogue.NoQuorum, true, "%d of %d voters acknowledged entry %d", w.d.count, w.d.total, w.d.want.index)
 	} else {
-		weigh(catalogue.NoQuorum, committed > 0, "a majority stored entry %d", committed)
+		weigh(catalogue.NoQuorum, committed > 0, "a majority acknowledged entry %d", committed)
 	}
 	weigh(catalogue.NoCommitAdvance, committed > 0, "commit reached %d", committed)
 }

@@ -113,6 +113,12 @@ func findRunObstacle(lanes []*timeline.Lane, o check.Options) string {
 // IsReplayable reports whether the trace meets the needs that all rules share.
 func (p Profile) IsReplayable() bool { return p.obstacle == "" }
 
+// CoversCommits reports whether the trace records every commit.
+func (p Profile) CoversCommits() bool { return p.coverage&coversCommit != 0 }
+
+// CoversApplies reports whether the trace records every applied entry.
+func (p Profile) CoversApplies() bool { return p.coverage&coversApply != 0 }
+
 // needNames describes the needs. A skipped rule is listed under the first that it lacks.
 var needNames = []struct {
 	coverage

@@ -1,0 +1,170 @@
+package decision
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/catalogue"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/where"
+	"github.com/raftdiag/raftdiag/internal/answer"
+	"github.com/raftdiag/raftdiag/internal/causes"
+)
+
+// With Raft messages, a hypothesis is confirmed only if the earlier steps on that message's path are shown. Otherwise the stall
+// is still proven, and its state, verdict and remedies are those of the step at which it is seen to stop. So the decision works
+// with that step throughout, and takes the confirmation out of the episode and the answer last.
+
+// findOpenPoints sets OpenPoints in each episode whose path is not wholly shown.
+func findOpenPoints(g *raftdiag.Group) {
+	if !hasAppends(g) {
+		return
+	}
+
+	for i := range g.Episodes {
+		e := &g.Episodes[i]
+		point := e.MemberPoint
+		if e.Impact != raftdiag.NoImpact {
+			point = generic.Deref(e.FailurePoint)
+		}
+		if causes.Get(point).ID == "" {
+			continue
+		}
+
+		if slices.ContainsFunc(e.Causes, isTransportError) {
+			where.ShowSending(e)
+		}
+		stop := newStop(g, e, point)
+		e.OpenPoints = stop.ListOpen(listStopRows(stop))
+
+		// A message that may never have been sent is no evidence of a fault in the network.
+		for k := range e.Causes {
+			c := &e.Causes[k]
+			isGuess := causes.Has(c.Name, causes.BlamesNetwork) && causes.Has(c.Name, causes.IsInferred)
+			c.Suggested = c.Suggested || isGuess && e.OpenPoints != nil
+		}
+	}
+}
+
+// isTransportError reports whether a line of the transport or of the receiver states a cause, which shows that messages are sent.
+func isTransportError(c raftdiag.Cause) bool {
+	return !c.Suggested && !locatesLoss(c) && slices.Contains(causes.Get(c.Name).Points, catalogue.NoDelivery.Name)
+}
+
+// Publish gives the episodes of g their final form, once its remedies are chosen: one with open points confirms none of them,
+// and a trace is not asked for lines that it has already.
+func Publish(g *raftdiag.Group) {
+	askNoMoreOfTrace(g)
+
+	for i := range g.Episodes {
+		if e := &g.Episodes[i]; e.OpenPoints != nil {
+			withdrawPoint(e)
+		}
+	}
+
+	// The group's finding on a hypothesis is that of the episode that confirms it, or else leaves it open.
+	for _, e := range g.Episodes {
+		for k, f := range g.Hypotheses {
+			confirms := func(o raftdiag.Episode) bool { return generic.Deref(o.FailurePoint) == f.Name }
+			if e.Impact != raftdiag.NoImpact && slices.Contains(e.OpenPoints, f.Name) && !slices.ContainsFunc(g.Episodes, confirms) {
+				g.Hypotheses[k] = e.Hypotheses[k]
+			}
+		}
+	}
+}
+
+// withdrawPoint makes the open points of e equal suspects.
+func withdrawPoint(e *raftdiag.Episode) {
+	observed := e.OpenPoints[len(e.OpenPoints)-1]
+	e.FailurePoint, e.MemberPoint = nil, ""
+	e.ToDecide = &raftdiag.Question{Logs: answer.ToSentence(answer.AskToDecide(e)), Decides: []string{}}
+
+	e.Suspects = nil
+	for _, point := range e.OpenPoints {
+		e.Suspects = append(e.Suspects, raftdiag.Suspect{Name: point, Score: float64(100/len(e.OpenPoints)) / 100})
+	}
+
+	e.Hypotheses = slices.Clone(e.Hypotheses)
+	for i := range e.Hypotheses {
+		f := &e.Hypotheses[i]
+		if !slices.Contains(e.OpenPoints, f.Name) {
+			continue
+		}
+		f.Verdict, f.IsConsequence, f.Ask = raftdiag.Unknown, false, answer.AskToDecide(e)
+		if f.Name != observed || e.Impact == raftdiag.NoImpact {
+			f.Summary, f.Evidence = "the lines do not decide between "+answer.NamePoints(e.OpenPoints, "and"), []raftdiag.Quote{}
+		}
+	}
+}
+
+// observe returns g with each published episode back at the step at which it is seen to stop. It does not change g.
+func observe(g *raftdiag.Group) *raftdiag.Group {
+	if !slices.ContainsFunc(g.Episodes, func(e raftdiag.Episode) bool { return len(e.OpenPoints) > 0 }) {
+		return g
+	}
+
+	seen := *g
+	seen.Episodes = slices.Clone(g.Episodes)
+	for i := range seen.Episodes {
+		switch e := &seen.Episodes[i]; {
+		case len(e.OpenPoints) == 0:
+		case e.Impact == raftdiag.NoImpact:
+			e.MemberPoint = e.OpenPoints[len(e.OpenPoints)-1]
+		default:
+			e.FailurePoint = new(e.OpenPoints[len(e.OpenPoints)-1])
+		}
+	}
+	return &seen
+}
+
+// leaveOpen replaces the failure point of an answer, which has its rows, by the hypotheses that its episode leaves open.
+func (dc *Decider) leaveOpen(a *raftdiag.Answer, g *raftdiag.Group) {
+	e := answer.FindIncident(a, g)
+	switch {
+	case e == nil:
+	case a.FailurePoint == nil:
+		dc.nameUndecidedRows(a, g, e)
+	case len(e.OpenPoints) > 0 && *a.FailurePoint == cmp.Or(generic.Deref(e.FailurePoint), e.MemberPoint):
+		openPoints(a, e.OpenPoints)
+		a.Headline += " To decide, " + answer.AskToDecide(e) + "."
+	}
+}
+
+// openPoints takes the confirmation out of an answer and its rows.
+func openPoints(a *raftdiag.Answer, points []string) {
+	a.FailurePoint, a.OpenPoints = nil, points
+	a.Headline = answer.LeadWithPoints(a.Headline, points)
+
+	a.Hypotheses = slices.Clone(a.Hypotheses)
+	for i := range a.Hypotheses {
+		if r := &a.Hypotheses[i]; r.Mark == raftdiag.MarkBroken {
+			r.Mark = raftdiag.MarkUndecided
+		}
+	}
+}
+
+// nameUndecidedRows names the hypotheses that remain for a stuck entry which is not even seen to stop at one step.
+func (dc *Decider) nameUndecidedRows(a *raftdiag.Answer, g *raftdiag.Group, e *raftdiag.Episode) {
+	isStuck := e.Index != nil && e.FailurePoint == nil && e.Impact != raftdiag.NoImpact && !e.IsTentative && e.Mistake == ""
+	if !isStuck || !hasAppends(g) || a.Headline != dc.HeadlineOf(g, e) {
+		return
+	}
+
+	var open []string
+	for _, r := range a.Hypotheses {
+		if r.Mark == raftdiag.MarkUndecided {
+			open = append(open, r.Point)
+		}
+	}
+	if len(open) < 2 || len(open) == len(a.Hypotheses) { // naming all five would say nothing
+		return
+	}
+	openPoints(a, open)
+
+	// With a cause, the next step is about that and not about the missing evidence.
+	i := slices.IndexFunc(e.Hypotheses, func(f raftdiag.Finding) bool { return slices.Contains(open, f.Name) && len(f.Missing) > 0 })
+	if a.Cause != nil && i >= 0 {
+		a.Headline += " To decide, add " + e.Hypotheses[i].Missing[0] + "."
+	}
+}

@@ -1,0 +1,60 @@
+package where
+
+import (
+	"slices"
+	"testing"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/catalogue"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
+	"github.com/raftdiag/raftdiag/timeline"
+)
+
+// newLoss returns the stall of leader 1 whose 9 appends to node 2, or the responses to them, are missed at a gate.
+func newLoss(gate timeline.Gate) *raftdiag.Episode {
+	follower := raftdiag.Place{Node: "2", Voter: true, Logged: true, Gate: "received", Status: "blocked", Passed: []string{"sent"},
+		Traffic: &raftdiag.Traffic{AppendsSent: new(9), AppendsReceived: new(0)}}
+	if gate == timeline.Heard {
+		follower.Gate, follower.Passed = "heard", []string{"sent", "received", "answered"}
+		follower.Traffic = &raftdiag.Traffic{AppendsSent: new(9), AppendsReceived: new(9), ResponsesSent: new(9), ResponsesReceived: new(0)}
+	}
+
+	r := &check.Result{State: check.Down, Leader: new("1"), Index: new(uint64(5)),
+		Followers: []raftdiag.Place{{Node: "1", Leader: true, Voter: true, Status: "passed"}, follower}}
+	r.RuleOutAll("")
+	r.Confirm(catalogue.NoDelivery, []raftdiag.Quote{{Line: 1}})
+	r.Gate = gate
+	return new(check.NewEpisode(r))
+}
+
+func TestEvidenceOfSending(t *testing.T) {
+	const shown, broken, undecided, unreached = raftdiag.MarkShown, raftdiag.MarkBroken, raftdiag.MarkUndecided, raftdiag.MarkNotReached
+	none := func(*raftdiag.Episode) {}
+
+	for name, test := range map[string]struct {
+		gate     timeline.Gate
+		evidence func(*raftdiag.Episode)
+		marks    []raftdiag.Mark // of H1 to H3
+		open     []string
+	}{
+		"append unseen":     {timeline.Received, none, []raftdiag.Mark{undecided, unreached, broken}, []string{"no-broadcast", "no-delivery"}},
+		"append sent":       {timeline.Received, ShowSending, []raftdiag.Mark{shown, unreached, broken}, nil},
+		"append not sent":   {timeline.Received, MoveToSender, []raftdiag.Mark{broken, unreached, unreached}, nil},
+		"response unseen":   {timeline.Heard, none, []raftdiag.Mark{shown, undecided, broken}, []string{"no-response", "no-delivery"}},
+		"response sent":     {timeline.Heard, ShowSending, []raftdiag.Mark{shown, shown, broken}, nil},
+		"response not sent": {timeline.Heard, MoveToSender, []raftdiag.Mark{shown, broken, shown}, nil},
+	} {
+		e := newLoss(test.gate)
+		HideSending(e)
+		test.evidence(e)
+
+		stop := &Stop{Group: &raftdiag.Group{}, Episode: e, Point: *e.FailurePoint}
+		rows := stop.Rows()
+		if marks := []raftdiag.Mark{rows[0].Mark, rows[1].Mark, rows[2].Mark}; !slices.Equal(marks, test.marks) {
+			t.Errorf("%s: got the marks %v, want %v", name, marks, test.marks)
+		}
+		if open := stop.ListOpen(rows); !slices.Equal(open, test.open) {
+			t.Errorf("%s: %v are open, want %v", name, open, test.open)
+		}
+	}
+}

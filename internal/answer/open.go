@@ -1,0 +1,84 @@
+package answer
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/causes"
+	"github.com/raftdiag/raftdiag/internal/phrase"
+)
+
+// NamePoints joins the numbers of several hypotheses with a conjunction: "H2 or H3", "H1, H2 or H3".
+func NamePoints(points []string, conjunction string) string {
+	ids := make([]string, len(points))
+	for i, point := range points {
+		ids[i] = causes.Get(point).ID
+	}
+	slices.Sort(ids)
+
+	if len(ids) < 2 {
+		return strings.Join(ids, "")
+	}
+	return strings.Join(ids[:len(ids)-1], ", ") + " " + conjunction + " " + ids[len(ids)-1]
+}
+
+// namedPoint matches the start of a headline that names hypotheses, such as "H3 no delivery: " or "H2 or H3: ".
+var namedPoint = regexp.MustCompile(`^H[1-5][^:]*: `)
+
+// LeadWithPoints starts a headline with the hypotheses that are open, in place of any that it names.
+func LeadWithPoints(headline string, points []string) string {
+	rest := namedPoint.ReplaceAllString(headline, "")
+	if rest == headline {
+		rest = Uncapitalize(headline, nil)
+	}
+	return NamePoints(points, "or") + ": " + rest
+}
+
+// AskToDecide returns the logging that would decide between the open points of an episode, as an imperative clause.
+func AskToDecide(e *raftdiag.Episode) string {
+	var senders []string
+	for _, f := range e.Followers {
+		switch {
+		case !f.IsSendUnseen || e.Gate != nil && f.Gate != *e.Gate:
+		case f.Gate == "heard":
+			senders = append(senders, f.Node)
+		case e.Leader != nil:
+			senders = []string{*e.Leader}
+		}
+	}
+
+	if len(senders) == 0 {
+		return "log every Raft message where it is sent and where it is received"
+	}
+	return "log each send to the transport on " + phrase.Nodes(senders)
+}
+
+// StopPoint returns the step at which the writes of an episode are seen to stop, confirmed or not. It is empty if none is known.
+func StopPoint(e *raftdiag.Episode) string {
+	if n := len(e.OpenPoints); n > 0 && e.Impact != raftdiag.NoImpact {
+		return e.OpenPoints[n-1]
+	}
+	return deref(e.FailurePoint)
+}
+
+// LacksRunningQuorum reports whether too many voters are absent for a quorum: at the end of the logs, or while the entry of e
+// waited. e may be nil.
+func LacksRunningQuorum(g *raftdiag.Group, e *raftdiag.Episode) bool {
+	voters, down := 0, 0
+	for _, f := range deref(e).Followers {
+		if f.Voter {
+			voters++
+		}
+		if f.Voter && f.Status == "down" {
+			down++
+		}
+	}
+	return down > 0 && 2*down >= voters || g.Members.LacksQuorum()
+}
+
+// ShowsCommit reports whether the logs show that a write committed. A commit index that a node starts with does not.
+func ShowsCommit(g *raftdiag.Group) bool {
+	return HasNote(g, "writes-commit") || SeesCommits(g) && !g.IsCommitStatic
+}
