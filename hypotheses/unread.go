@@ -58,11 +58,14 @@ func judgeUnread(groups []raftdiag.Group, ends check.Endings, unread []Unread) {
 	}
 }
 
-// judgeLeaderless prevents an all-clear for logs that list the voters, but show no leader and no message in any group.
+// judgeLeaderless prevents an all-clear for logs that list the voters, but show no leader and no progress in any group.
 func judgeLeaderless(groups []raftdiag.Group, ends check.Endings) {
 	if slices.ContainsFunc(groups, func(g raftdiag.Group) bool {
 		isActive := len(g.Ledgers.Leadership)+len(g.Ledgers.Pairs) > 0 ||
-			!g.IsCommitStatic && slices.ContainsFunc(g.Nodes, func(n raftdiag.NodeState) bool { return n.Commit != nil || n.Applied != nil })
+			slices.ContainsFunc(g.Nodes, func(n raftdiag.NodeState) bool { return n.Commit != nil || n.Applied != nil })
+		if g.IsCommitStatic { // the index is the one that the nodes started with
+			isActive = slices.ContainsFunc(g.Ledgers.Leadership, func(t raftdiag.TermRow) bool { return t.Leader != nil })
+		}
 		return g.Verdict != raftdiag.Healthy || len(g.Voters) < 2 || isActive
 	}) {
 		return

@@ -147,18 +147,25 @@ func (f *fitter) addCentre(s *screen.Screen) {
 
 	centre := f.add(tableSection, nil)
 	f.offer(rankHeadline, centre, func(p *page) { p.writeMarks(s) })
-	switch {
-	case s.Members != nil:
+	if s.Members != nil {
 		f.offer(rank, centre, func(p *page) {
 			p.writeMarks(s)
 			p.writeMembers(s)
 		})
-	case s.IsOfRows && slices.ContainsFunc(s.Hypotheses, func(h screen.Hypothesis) bool { return h.Mark != screen.Passed }),
-		s.Label == screen.OK:
-		f.offer(rank, centre, func(p *page) { p.writeRows(s) })
-	default: // the counts decide nothing, so the evidence and the notes come first
-		f.offer(rankRest, centre, func(p *page) { p.writeRows(s) })
+		return
 	}
+
+	isUniform := !slices.ContainsFunc(s.Hypotheses, func(h screen.Hypothesis) bool { return h.Mark != s.Hypotheses[0].Mark })
+	switch {
+	case s.IsOfRows && (!isUniform || s.Label == screen.OK):
+	case isUniform: // the counts decide nothing, so the evidence and the notes come first
+		rank = rankRest
+	case s.Label == screen.Unknown:
+		rank = rankPointer
+	default:
+		rank = rankNotes
+	}
+	f.offer(rank, centre, func(p *page) { p.writeRows(s) })
 }
 
 func (f *fitter) addEvidence(s *screen.Screen) {

@@ -37,9 +37,10 @@ func (dc *Decider) listRows(a *raftdiag.Answer, g *raftdiag.Group) []raftdiag.Hy
 		return nil
 	}
 
-	// On a trace, an answer without a stall of its own shows where the last write stands. An all-clear counts all of them.
-	if g.LastWrite != nil && point == "" && !followsEntry && a.State != raftdiag.Fine {
-		return g.LastWrite
+	// On a trace, an answer without a stall of its own shows where the last write stands. "Writes commit" counts all of them.
+	commitsNormally := a.State == raftdiag.Fine && answer.ShowsCommit(g)
+	if g.LastWrite != nil && point == "" && !followsEntry && !commitsNormally {
+		return withoutFalseQuorum(g.LastWrite, a)
 	}
 
 	stop := newStop(g, e, point)
@@ -57,6 +58,19 @@ func (dc *Decider) listRows(a *raftdiag.Answer, g *raftdiag.Group) []raftdiag.Hy
 	if !hasMessages && !g.IsInstrumented && !slices.ContainsFunc(rows, isDecided) {
 		return nil // a status output shows a stuck entry, and none of its steps
 	}
+	return rows
+}
+
+// withoutFalseQuorum leaves H4 undecided below the answer that a node commits wrongly: the last write says nothing of that entry.
+func withoutFalseQuorum(rows []raftdiag.HypothesisRow, a *raftdiag.Answer) []raftdiag.HypothesisRow {
+	isOfCommit := len(a.Deviations) > 0 && a.Deviations[0].Unsafe && slices.Contains(a.Deviations[0].Parts, "commit")
+	i := slices.IndexFunc(rows, func(r raftdiag.HypothesisRow) bool { return r.ID == "H4" && r.Mark == raftdiag.MarkShown })
+	if !isOfCommit || i < 0 {
+		return rows
+	}
+
+	rows = slices.Clone(rows)
+	rows[i].Mark, rows[i].Counts = raftdiag.MarkUndecided, "undecided: "+rows[i].Counts
 	return rows
 }
 

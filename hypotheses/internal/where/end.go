@@ -25,9 +25,7 @@ type End struct {
 
 // Rows returns H1 to H5 for the oldest uncommitted write, or for all writes if none waits.
 func (end End) Rows() []raftdiag.HypothesisRow {
-	weigh := func(step) (raftdiag.Mark, fact) {
-		return raftdiag.MarkNotReached, say("not reached: no leader at the end")
-	}
+	weigh := weighWithoutLeader
 	if ten := end.findLeader(); ten != nil {
 		weigh = func(st step) (raftdiag.Mark, fact) { return end.weighCommitted(ten, st) }
 		if s, ok := ten.Waiting(); ok && !end.HidesCommits && len(end.Group.Voters) > 1 {
@@ -44,6 +42,13 @@ func (end End) Rows() []raftdiag.HypothesisRow {
 	return rows
 }
 
+func weighWithoutLeader(st step) (raftdiag.Mark, fact) {
+	if st.id == "H1" {
+		return raftdiag.MarkNotReached, say("not reached: no leader at the end of the trace")
+	}
+	return raftdiag.MarkNotReached, notReached
+}
+
 // findLeader returns the newest leadership, or nil if its node or a majority has left that term.
 func (end End) findLeader() *timeline.Tenure {
 	tenures := end.Timeline.Tenures()
@@ -53,7 +58,11 @@ func (end End) findLeader() *timeline.Tenure {
 
 	ten := tenures[len(tenures)-1]
 	later := generic.Filter(end.Group.Nodes, func(n raftdiag.NodeState) bool { return generic.Deref(n.Term) > uint64(ten.Term) })
-	if ten.Ended == "term" || ten.Ended == "stepped down" || 2*len(later) > len(end.Group.Nodes) {
+
+	// A leader also steps down while a test shuts its nodes down, so that counts only if the trace goes on.
+	_, hi := ten.Lane.Bounds()
+	hasResigned := ten.Ended == "stepped down" && ten.End < hi && ten.Lane.Outlasts(ten.End, end.Patience.Clock)
+	if ten.Ended == "term" || hasResigned || 2*len(later) > len(end.Group.Nodes) {
 		return nil
 	}
 	return ten
@@ -62,7 +71,15 @@ func (end End) findLeader() *timeline.Tenure {
 // weighCommitted decides a step by the whole trace, where no write waits.
 func (end End) weighCommitted(ten *timeline.Tenure, st step) (raftdiag.Mark, fact) {
 	counts := describeLedgers(end.Group, st)
+	appends := sumPairs(end.Group, "MsgApp")
+	isAllLost := appends.Sent > 0 && appends.Delivered == 0
+	names := answer.NameMessages(end.Group)
+
 	switch {
+	case st.id == "H1" && isAllLost && HidesTransport(end.Group):
+		return raftdiag.MarkUndecided, say("%s %s created; sending is not traced", phrase.Count(appends.Sent), names.Append)
+	case st.id == "H3" && isAllLost:
+		return raftdiag.MarkUndecided, say("undecided: 0 of %s %s received", phrase.Count(appends.Sent), names.Append)
 	case st.id >= "H4" && end.HidesCommits:
 		return raftdiag.MarkUndecided, say("commits are not traced")
 	case counts.text == "":

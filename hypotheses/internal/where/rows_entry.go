@@ -151,7 +151,7 @@ func (x *entryRows) describeSuccess(st step, passed followers) fact {
 		return x.describeAppends(passed)
 	case "H2":
 		if n := passed.count(responsesSent); n.total > 0 {
-			return say("%s sent %s", passed.names(), n.of(x.Responses)).counting(n.total)
+			return say("%s sent %s", passed.names(), n.of(phrase.Plural(n.total, x.Response, x.Responses))).counting(n.total)
 		}
 		return say("%s responded to %s", passed.names(), x.name)
 	}

@@ -16,6 +16,8 @@ func (s *Stop) weighByLedgers(st step) (raftdiag.Mark, fact) {
 	switch {
 	case isOfMember && st.point == s.Point:
 		return raftdiag.MarkBroken, say("fails for %s", (&phrase.Values{Nodes: answer.InvolvedNodes(e)}).Fill("{node}"))
+	case isOfMember && s.isBeforeStop(st) && counts.text != "":
+		return raftdiag.MarkShown, counts
 	case isOfMember: // a quorum passes the other steps
 	case st.point == s.Point && s.Point == "no-quorum" && !s.IsMiscounted:
 		return raftdiag.MarkBroken, s.describeAbsentVoters()
@@ -68,8 +70,11 @@ func (s *Stop) describeAbsentVoters() fact {
 // describeLedgers gives the counts of a step over the whole logs. Its text is empty if they have no line about the step.
 func describeLedgers(g *raftdiag.Group, st step) fact {
 	appends, responses := sumPairs(g, "MsgApp"), sumPairs(g, "MsgAppResp")
-	received := appends.Delivered + responses.Delivered
 	names := answer.NameMessages(g)
+	if snapshots := sumPairs(g, "MsgSnap"); appends.Sent+appends.Delivered == 0 && snapshots.Sent > 0 { // a follower acknowledges those too
+		appends, names.Append = snapshots, names.Snapshot
+	}
+	received := appends.Delivered + responses.Delivered
 
 	var commits []uint64
 	for _, n := range g.Nodes {
