@@ -63,7 +63,10 @@ func judgeLeaderless(groups []raftdiag.Group, ends check.Endings) {
 	if slices.ContainsFunc(groups, func(g raftdiag.Group) bool {
 		isActive := len(g.Ledgers.Leadership)+len(g.Ledgers.Pairs) > 0 ||
 			slices.ContainsFunc(g.Nodes, func(n raftdiag.NodeState) bool { return n.Commit != nil || n.Applied != nil })
-		if g.IsCommitStatic { // the index is the one that the nodes started with
+
+		// A static commit index is the one that the nodes started with. It is enough only for a whole run without a warning.
+		hasShutDown := slices.ContainsFunc(g.Members, func(m raftdiag.MemberState) bool { return m.Status == raftdiag.MemberStopped })
+		if g.IsCommitStatic && !hasShutDown {
 			isActive = slices.ContainsFunc(g.Ledgers.Leadership, func(t raftdiag.TermRow) bool { return t.Leader != nil })
 		}
 		return g.Verdict != raftdiag.Healthy || len(g.Voters) < 2 || isActive

@@ -19,7 +19,7 @@ Since 07:14:02 UTC, 4 h 46 min before the logs end.
 ✓ H1 broadcast: leader 10276657743932975437 sent entry 41 to nodes 9372538179322589801 and 8211f1d0f64f3269
 - H2 response: not reached: nodes 9372538179322589801 and 8211f1d0f64f3269 are down
 - H3 delivery: not reached: nodes 9372538179322589801 and 8211f1d0f64f3269 are down
-✗ H4 quorum: 1 of 3 voters stored entry 41; nodes 9372538179322589801 and 8211f1d0f64f3269 are down
+✗ H4 quorum: 1 of 3 voters acknowledged entry 41; nodes 9372538179322589801 and 8211f1d0f64f3269 are down
 - H5 commit: not reached
 Evidence: pods/raft-1/app.log:900: panic: runtime error: 写入失败 &lt;U+1F4A5&gt; at 磁盘 /var/lib/raft
 Evidence: pods/raft-0/app.log:18420: Failed to send message to peer 8211f1d0f64f3269: connection refused

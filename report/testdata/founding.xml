@@ -21,7 +21,7 @@ Since 12:00:00 UTC, 9.4 s before the log ends.
 ✓ H1 broadcast: leader 2 sent entry 1 to nodes 1 and 3
 ✓ H2 response: nodes 1 and 3 responded to entry 1
 ✓ H3 delivery: leader 2 received the responses of nodes 1 and 3
-✓ H4 quorum: 2 of 3 voters stored entry 1
+✓ H4 quorum: 2 of 3 voters acknowledged entry 1
 ✗ H5 commit: the commit index of leader 2 is still 0
 Evidence: chronik-2.log:212: Raft log for __meta-0: last_index=0, committed=0, applied=0, unstable entries=0
 Evidence: chronik-2.log:209: Peer 1: matched=1, next_idx=2, state=Replicate, paused=false, pending_snapshot=0, recent_active=true
@@ -44,7 +44,7 @@ Since 12:00:00 UTC, 9.4 s before the log ends.
 ✓ H1 broadcast: leader 2 sent entry 1 to nodes 1 and 3
 ✓ H2 response: nodes 1 and 3 responded to entry 1
 ✓ H3 delivery: leader 2 received the responses of nodes 1 and 3
-✓ H4 quorum: 2 of 3 voters stored entry 1
+✓ H4 quorum: 2 of 3 voters acknowledged entry 1
 ✗ H5 commit: the commit index of leader 2 is still 0
 Evidence: chronik-2.log:212: Raft log for __meta-0: last_index=0, committed=0, applied=0, unstable entries=0
 Evidence: chronik-2.log:209: Peer 1: matched=1, next_idx=2, state=Replicate, paused=false, pending_snapshot=0, recent_active=true

@@ -8,6 +8,7 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/where"
 	"github.com/raftdiag/raftdiag/internal/answer"
+	"github.com/raftdiag/raftdiag/internal/causes"
 )
 
 // withRows returns a, or a copy with its rows if it is from a release whose answers had none.
@@ -40,7 +41,7 @@ func (dc *Decider) listRows(a *raftdiag.Answer, g *raftdiag.Group) []raftdiag.Hy
 	// On a trace, an answer without a stall of its own shows where the last write stands. "Writes commit" counts all of them.
 	commitsNormally := a.State == raftdiag.Fine && answer.ShowsCommit(g)
 	if g.LastWrite != nil && point == "" && !followsEntry && !commitsNormally {
-		return withoutFalseQuorum(g.LastWrite, a)
+		return withoutOtherStalls(withoutFalseQuorum(g.LastWrite, a), g)
 	}
 
 	stop := newStop(g, e, point)
@@ -51,6 +52,9 @@ func (dc *Decider) listRows(a *raftdiag.Answer, g *raftdiag.Group) []raftdiag.Hy
 	stop.IsUnsent = generic.Deref(a.Cause) == "dropped-before-send"
 	stop.IsHeuristic = dc.IsAllHeuristic()
 	rows := listStopRows(stop)
+	if causes.Get(point).ID == "" {
+		rows = withoutOtherStalls(rows, g)
+	}
 
 	isDecided := func(r raftdiag.HypothesisRow) bool {
 		return r.Mark == raftdiag.MarkShown || r.Mark == raftdiag.MarkBroken
@@ -71,6 +75,20 @@ func withoutFalseQuorum(rows []raftdiag.HypothesisRow, a *raftdiag.Answer) []raf
 
 	rows = slices.Clone(rows)
 	rows[i].Mark, rows[i].Counts = raftdiag.MarkUndecided, "undecided: "+rows[i].Counts
+	return rows
+}
+
+// withoutOtherStalls takes the tick from a step at which another episode still stops writes. That one is often a consequence of
+// the answer, as when a loop that is blocked in applying no longer sends.
+func withoutOtherStalls(rows []raftdiag.HypothesisRow, g *raftdiag.Group) []raftdiag.HypothesisRow {
+	rows = slices.Clone(rows)
+	for i := range rows {
+		r := &rows[i]
+		stopsHere := func(e raftdiag.Episode) bool { return e.IsOngoing() && answer.StopPoint(&e) == r.Point }
+		if r.Mark == raftdiag.MarkShown && slices.ContainsFunc(g.Episodes, stopsHere) {
+			r.Mark, r.Counts = raftdiag.MarkUndecided, r.Counts+", but a later write stops here"
+		}
+	}
 	return rows
 }
 

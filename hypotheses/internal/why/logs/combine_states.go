@@ -72,7 +72,7 @@ var stateEffects = []struct {
 }{
 	{"log-regressed", catalogue.NoCommitAdvance, true, isStallOfNode, isApplyOfUnstored},
 	{"leader-unmatched", catalogue.NoCommitAdvance, true, isStallOfNode, isApplyOfUnstored},
-	{"progress-broken", catalogue.NoQuorum, true, isStallOfProgress, nil},
+	{"progress-broken", catalogue.NoQuorum, true, isStallOfProgress, isUnsentByProgress},
 	{"applied-ahead", catalogue.ApplyStalled, false, func(_ *combiner, _, r *result) bool {
 		return r.Point() == catalogue.ApplyStalled
 	}, nil},
@@ -124,8 +124,14 @@ func isStallOfProgress(c *combiner, state, r *result) bool {
 	if r.Point() == catalogue.NoCommitAdvance {
 		c.consequences = append(c.consequences, r)
 	}
-	isExplainable := r.Point() == nil || r.Point() == catalogue.NoQuorum || r.Point() == catalogue.NoBroadcast
+	isExplainable := r.Point() == nil || r.Point() == catalogue.NoQuorum
 	return isExplainable || slices.Contains(c.consequences, r)
+}
+
+// isUnsentByProgress reports whether r is a stall in which a leader with broken progress sends no append. Its entry never gets as
+// far as H4.
+func isUnsentByProgress(state, r *result) bool {
+	return r.Stall != nil && state.term() == r.term() && r.Point() == catalogue.NoBroadcast
 }
 
 // isDisruptionByAddressee reports whether the disruptive node of r is the one whose messages
