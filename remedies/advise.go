@@ -27,6 +27,8 @@ func (a Advisor) Advise(r *raftdiag.Report, system func(source string) raftdiag.
 	if system == nil {
 		system = func(string) raftdiag.System { return raftdiag.UnknownSystem }
 	}
+	a.guessed = map[*raftdiag.Group]bool{}
+
 	for i := range r.Groups {
 		g := &r.Groups[i]
 		whole := a.systemOfGroup(g, system)

@@ -26,9 +26,18 @@ func (a Advisor) isForAuthor(g *raftdiag.Group, system raftdiag.System) bool {
 
 // isGuessed reports whether one of a group's episodes begins in a log that was parsed heuristically.
 func (a Advisor) isGuessed(g *raftdiag.Group) bool {
-	return a.ByWords != nil && slices.ContainsFunc(g.Episodes, func(e raftdiag.Episode) bool {
+	isGuessed, ok := a.guessed[g]
+	if ok {
+		return isGuessed
+	}
+
+	isGuessed = a.ByWords != nil && slices.ContainsFunc(g.Episodes, func(e raftdiag.Episode) bool {
 		return e.StartAt != nil && a.ByWords(e.StartAt.Source)
 	})
+	if a.guessed != nil {
+		a.guessed[g] = isGuessed
+	}
+	return isGuessed
 }
 
 // addCodeStep removes the server commands from an answer's steps, and puts the step for its cause before all but

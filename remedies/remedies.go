@@ -23,6 +23,8 @@ type Advisor struct {
 
 	// ByWords reports whether an input was parsed heuristically, as debug prints are. It may be nil.
 	ByWords func(source string) bool
+
+	guessed map[*raftdiag.Group]bool // caches isGuessed, which every episode asks; nil outside Advise
 }
 
 // A Cluster holds the facts that determine which remedies apply.

@@ -1,8 +1,11 @@
 package main_test
 
 import (
+	"fmt"
+	"maps"
 	"os"
 	"os/exec"
+	"path"
 	"path/filepath"
 	"slices"
 	"strconv"
@@ -20,16 +23,89 @@ import (
 func TestWorkIsLinear(t *testing.T) {
 	program.OnlyLong(t)
 	binary := filepath.Join(t.TempDir(), "raftdiag.exe")
-	runGo(t, "build", "-pgo=off", "-cover", "-covermode=count", "-coverpkg=.,../../diagnose,../../hypotheses,../../picture,../../report,../../timeline", "-o", binary, ".")
-	for _, name := range []string{"consul-leader-killed", "consul-leader-partitioned", "etcd-leader-killed", "etcd-leader-partitioned", "hraft-crash-loop", "nats-leader-partitioned", "rabbitmq-leader-killed", "vault-leader-killed"} {
-		logs, fault := readRecording(t, name)
-		few, many := countBlocks(t, binary, repeatHourly(logs, fault, 20)), countBlocks(t, binary, repeatHourly(logs, fault, 80))
-		for block, n := range many {
-			if n > 3000 && n > 9*few[block] {
-				t.Errorf("%s: %s runs %d times for 20 outages and %d times for 80", name, block, few[block], n)
-			}
+	runGo(t, "build", "-pgo=off", "-cover", "-covermode=count", "-coverpkg="+measuredPackages, "-o", binary, ".")
+
+	for _, name := range []string{
+		"consul-leader-killed", "consul-leader-partitioned", "etcd-leader-killed", "etcd-leader-partitioned",
+		"hraft-crash-loop", "nats-leader-partitioned", "rabbitmq-leader-killed", "vault-leader-killed",
+	} {
+		t.Run(name, func(t *testing.T) {
+			logs, fault := readRecording(t, name)
+			few := countBlocks(t, binary, repeatHourly(logs, fault, 20))
+			many := countBlocks(t, binary, repeatHourly(logs, fault, 80))
+			checkLinear(t, few, many, "serverlogs/history", "serverlogs/patterns", "serverlogs/conditions")
+		})
+	}
+
+	t.Run("clusters of a call trace", func(t *testing.T) {
+		// Both are beyond the sizes up to which calltrace compares all instances, and a report keeps all groups whole.
+		few := countBlocks(t, binary, traceClusters(1100))
+		many := countBlocks(t, binary, traceClusters(4400))
+		checkLinear(t, few, many, "internal/calltrace", "why/contract", "timeline")
+	})
+}
+
+// measuredPackages are those that run after the parser.
+const measuredPackages = ".,../../diagnose,../../hypotheses/...,../../internal/answer,../../internal/calltrace," +
+	"../../picture,../../remedies,../../report,../../timeline"
+
+// checkLinear compares the block counts of an input with those of one that is four times as large. Each of the packages must
+// have done more work for the larger input, or else the counts do not measure it.
+func checkLinear(t *testing.T, few, many map[string]int, packages ...string) {
+	t.Helper()
+	const (
+		negligible = 3000 // runs of a block
+		mostGrowth = 9    // between linear and quadratic
+	)
+
+	for _, block := range slices.Sorted(maps.Keys(many)) {
+		if n := many[block]; n > negligible && n > mostGrowth*few[block] {
+			t.Errorf("%s runs %d times, and %d times for four times the input", block, few[block], n)
 		}
 	}
+
+	for _, name := range packages {
+		if small, large := sumPackage(few, name), sumPackage(many, name); large < negligible || large < 2*small {
+			t.Errorf("%s is not measured: its blocks run %d times, and %d times for four times the input", name, small, large)
+		}
+	}
+}
+
+// sumPackage adds up the counts of the package whose path ends with name.
+func sumPackage(counts map[string]int, name string) (sum int) {
+	for block, n := range counts {
+		if strings.HasSuffix(path.Dir(block), "/"+name) {
+			sum += n
+		}
+	}
+	return sum
+}
+
+// traceClusters returns the call trace of a simulation that runs n clusters in turn, each up to its first vote request.
+func traceClusters(n int) []txtar.File {
+	var trace []byte
+	seq := 0
+	add := func(cluster, node int, fields string) {
+		seq++
+		trace = fmt.Appendf(trace, `{"time":"2000-01-01T00:00:00Z","node":"%d","kind":"call","seq":%d,"call":{"pid":1,"instance":%d,%s}}`+"\n",
+			node, seq, 3*cluster+node, fields)
+	}
+
+	const (
+		follower  = `"state":["Follower",0,0,0,0,0,0,0,0,0]`
+		candidate = `"state":["Candidate",1,1,0,0,0,0,0,0,0]`
+		request   = `["MsgVote",1,2,1,0,0,0,0,false,0,0,[],null]`
+	)
+	for cluster := range n {
+		for node := 1; node <= 3; node++ {
+			add(cluster, node, `"op":"new","library":"etcd-raft","election_tick":10,"conf":[[1,2,3],[],[]],`+follower)
+		}
+		add(cluster, 1, `"op":"campaign",`+candidate)
+		add(cluster, 1, `"op":"ready","number":1,"messages":[`+request+`],`+candidate)
+		add(cluster, 1, `"op":"advance","number":1,`+candidate)
+		add(cluster, 2, `"op":"step","message":`+request+`,"state":["Follower",1,1,0,0,0,0,0,0,0]`)
+	}
+	return []txtar.File{{Name: "trace.log", Data: trace}}
 }
 
 // repeatHourly returns logs in which a recording happens n times, once an hour.

@@ -91,7 +91,7 @@ func (r *logReader) read(f *history.Fact) {
 // wasMember reports whether a member took part in a cluster with a leader before the start that a line belongs to.
 func (s *replicaSet) wasMember(m *history.Member, f *history.Fact) bool {
 	before := f.At - s.h.Timeouts(history.AtOnce)
-	isLinked := slices.ContainsFunc(history.Between(s.h.FactsAbout[m.Index], 0, before), (*history.Fact).IsConnectionLoss)
+	isLinked := len(history.Between(s.h.Disconnects[m.Index], 0, before)) > 0
 	return slices.ContainsFunc(history.Between(s.h.FactsBy[m.Index], 0, before), knowsLeader) || isLinked && s.h.FirstLeaderAt < before
 }
 
