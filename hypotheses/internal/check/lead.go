@@ -16,6 +16,7 @@ type Calls struct {
 	Cut          *raftdiag.Where // the line from which calls are missing, or nil
 	IsAtLimit    bool            // the tracer stopped there at its size limit
 	IsAmongTests bool            // the trace has other tests too
+	MayBeNew     bool            // all its servers restarted without their logs, as they would for a new cluster
 }
 
 // A Lead is a deviation with the facts by which the decision weighs it. Its Level is what the calls alone prove.

@@ -145,6 +145,8 @@ func (t *trial) conclude(l *check.Lead, s standing) raftdiag.Deviation {
 	switch {
 	case isSafe && t.outcome == raftdiag.TestPassed:
 		d.Level, d.Explains, d.IsSuspect = raftdiag.HintLevel, false, false
+	case isSafe && t.outcome == raftdiag.NoTest && t.MayBeNew && d.Rule == "restart-lost": // a script may wipe the data between two runs
+		d.Level, d.Explains, d.IsSuspect = raftdiag.HintLevel, false, false
 	case isSafe && t.outcome == raftdiag.NoTest && t.IsAmongTests && d.Explains: // the trace does not say which test failed
 		d.Explains, d.IsSuspect, d.Certainty = false, true, ""
 	}

@@ -130,7 +130,7 @@ func (r *Result) Describe(o check.Options) *check.Calls {
 	}
 
 	out := &check.Calls{Contract: library, Leads: r.listLeads(library, o), Progress: r.describeProgress(library, o),
-		IsIncomplete: r.IsHeadless || r.Gap != nil, IsAmongTests: r.IsAmongTests}
+		IsIncomplete: r.IsHeadless || r.Gap != nil, IsAmongTests: r.IsAmongTests, MayBeNew: r.IsRestartedEmpty}
 	if r.Gap != nil {
 		out.Cut = &raftdiag.Where{Source: r.Gap.Pos.Source, Line: r.Gap.Pos.Line}
 		out.IsAtLimit = r.Gap.IsAtLimit
