@@ -799,8 +799,7 @@ type Tracer struct {
 	Covers []string
 	// Sites has the handler or loop that implements each part of Raft, such as vote or commit.
 	Sites map[string]*Location
-	// Process numbers the processes of a trace of calls from 1, in the events that are derived from it. Nodes of one
-	// process have one clock. It is 0 in other traces, and is not part of the JSON form.
+	// Process is the same for the nodes of one input that run in one process, and so have one clock. It is 0 if unknown.
 	Process int
 }
 

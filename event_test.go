@@ -18,7 +18,7 @@ func TestEventJSON(t *testing.T) {
 		{`{"node":"2","kind":"state","role":"Follower","term":4,"vote":"0","lead":"0"}`, "state Role:Follower Term:4 Vote:none Lead:none"},
 		{`{"node":"2","kind":"state","role":"Leader","term":4,"commit":7,"inferred":["role","commit"]}`, "state Role:Leader Term:4 Commit:7 (inferred: role, commit)"},
 		{`{"kind":"applied","index":4,"seq":9,"request":2,"hash":"a1","at":"kv/raft.go:7","func":"apply","guards":["isNew"]}`, "applied Index:4"},
-		{`{"kind":"boot","snapshot":3,"tracer":"overlay","covers":[],"sites":{"send":{"at":"a.go:1"},"vote":{"at":"b.go:2","func":"f"}}}`, "boot Snapshot:3"},
+		{`{"kind":"boot","snapshot":3,"tracer":"overlay","covers":[],"tracer_process":1,"sites":{"send":{"at":"a.go:1"},"vote":{"at":"b.go:2","func":"f"}}}`, "boot Snapshot:3"},
 	} {
 		var e raftdiag.Event
 		if err := json.Unmarshal([]byte(c.line), &e); err != nil {

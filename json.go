@@ -473,6 +473,9 @@ func appendTracer(b []byte, t *Tracer) []byte {
 	if t.Covers != nil {
 		b = appendStrings(append(b, `,"covers":`...), t.Covers)
 	}
+	if t.Process != 0 {
+		b = strconv.AppendInt(append(b, `,"tracer_process":`...), int64(t.Process), 10)
+	}
 	if len(t.Sites) == 0 {
 		return b
 	}
@@ -548,6 +551,7 @@ func readSite(m jsonObject) *Location {
 
 func readTracer(m jsonObject) *Tracer {
 	t := &Tracer{Name: valueOrZero[string](m["tracer"]), Covers: valueOrZero[[]string](m["covers"])}
+	t.Process = valueOrZero[int](m["tracer_process"])
 	for part, fields := range valueOrZero[map[string]jsonObject](m["sites"]) {
 		if site := readSite(fields); site != nil {
 			if t.Sites == nil {

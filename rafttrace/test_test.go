@@ -104,6 +104,21 @@ func TestStaleNodesAreMuted(t *testing.T) {
 	}
 }
 
+func TestOnlyATestNamesItsProcess(t *testing.T) {
+	kept, test := setUp(t, ""), &fakeT{name: "TestA"}
+	var other strings.Builder
+
+	Test(test)
+	Start(Config{ID: 1})
+	Start(Config{ID: 2, Output: &other})
+	test.end()
+
+	const key = `"tracer_process"`
+	if traces := kept(); len(traces) != 1 || !strings.Contains(traces[0], key) || strings.Contains(other.String(), key) {
+		t.Errorf("the test's traces: %q; the other output: %s", traces, &other)
+	}
+}
+
 func TestParallelTestsAreNotMixed(t *testing.T) {
 	kept, a, b := setUp(t, "3"), &fakeT{name: "TestA"}, &fakeT{name: "TestAB"}
 	out := Test(a)

@@ -148,6 +148,7 @@ func traceSchema() (props object) {
 		{"guards", "array of strings: the functions that the condition around at calls"},
 		{"tracer", "string, in boot: rafttrace, overlay, etcdtrace or hashicorptrace"},
 		{"covers", "array of strings, in boot: which of term, vote, log, commit, apply, persist, propose, role, messages and faults are traced completely"},
+		{"tracer_process", "integer, in boot: the same for the nodes of one input that run in one process, whose times are then compared without an offset"},
 		{"names", "array of strings: the nodes whose IDs in this event are the 32-bit FNV-1a hashes of these names"},
 		{"sites", "object, in boot: for each part of Raft, such as vote or commit, the at and func of its handler or loop"},
 	} {

@@ -17,10 +17,10 @@ type provenance struct {
 	untraced  []string // the parts of Raft whose self-check failed
 }
 
-// A clockID is a process that a tracer names, or else a source that was written on one machine.
+// A clockID is a process of one source, or all of a source that was written on one machine.
 type clockID struct {
-	process int
 	source  int // index plus one
+	process int
 }
 
 // noteTracer records the tracer of an event in the strip of its lane.
@@ -46,7 +46,7 @@ func (s *Store) findProvenance(col *column, segments []segment) (p provenance) {
 		if p.tracer == nil {
 			p.tracer, p.clock = tracer, clockOf(tracer, g.feed)
 		}
-		hasTwoClocks = hasTwoClocks || g.strip.hasTwoClocks || tracer.Process != p.tracer.Process
+		hasTwoClocks = hasTwoClocks || g.strip.hasTwoClocks || clockOf(tracer, g.feed) != p.clock
 	}
 	if p.tracer == nil {
 		return p
@@ -60,16 +60,13 @@ func (s *Store) findProvenance(col *column, segments []segment) (p provenance) {
 	return p
 }
 
-// clockOf returns the clock that a tracer has read. The overlay writes the file of a test on the machine that runs it.
-// Package rafttrace and its adapters write wherever they are told to, and a collector may merge several machines.
+// clockOf returns the clock that a tracer has read. The overlay names no process, but writes the file of a test on the
+// machine that runs it.
 func clockOf(tracer *raftdiag.Tracer, f *sourceFeed) clockID {
-	switch {
-	case tracer.Process != 0:
-		return clockID{process: tracer.Process}
-	case tracer.Name == "overlay":
-		return clockID{source: f.index + 1}
+	if tracer.Process == 0 && tracer.Name != "overlay" {
+		return clockID{}
 	}
-	return clockID{}
+	return clockID{f.index + 1, tracer.Process}
 }
 
 // hookTracers see every message and every change of role, because they wrap or hook the library. The calls of package

@@ -63,7 +63,7 @@ func Essence(text string) string {
 var figure = regexp.MustCompile(`^(?:[0-9.]+(?:ns|µs|us|ms|s|m|h))+$|^[0-9.]+ ?[kKMGT]?i?B$`)
 
 // tracerKeys describe where an event comes from, not what happened.
-var tracerKeys = []string{"seq", "request", "at", "func", "guards", "tracer", "covers", "sites"}
+var tracerKeys = []string{"seq", "request", "at", "func", "guards", "tracer", "tracer_process", "covers", "sites"}
 
 // describeEvent writes one of raftdiag's own events as in "sent MsgAppResp 2->1 term=2 index=55", without flags at their defaults.
 func describeEvent(kind string, fields []field) string {

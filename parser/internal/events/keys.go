@@ -87,6 +87,7 @@ var meanings = func() map[string]meaning {
 		"guards":           {seenGuards, asSite, 0},
 		"tracer":           {seenTracer, asTracer, 0},
 		"covers":           {seenTracer, asTracer, 0},
+		"tracer_process":   {seenTracer, asTracer, 0},
 		"names":            {seenTracer, asTracer, 0},
 		"sites":            {seenTracer, asTracer, 0},
 		"call":             {seenCall, asCall, 0},

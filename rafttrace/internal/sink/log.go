@@ -140,7 +140,13 @@ func (b *Batch) Event(kind string) *Batch {
 		b.endEvent()
 	}
 	b.buf = append(append(append(b.buf, `{"time":"`...), b.time...), b.log.head...)
-	return b.Word("kind", kind)
+	b.Word("kind", kind)
+
+	// Only the test's own process writes its trace. Any other output may be merged with that of other machines.
+	if _, isOfTest := b.log.out.(*File); isOfTest && kind == "boot" {
+		b.Num("tracer_process", 1)
+	}
+	return b
 }
 
 // At sets the location of the batch's events.
