@@ -42,7 +42,7 @@ type Reach struct {
 	IsLasting bool // its damage remains on some node, whatever commits later
 	IsFatal   bool // the process panicked with its error
 	IsMidWork bool // each of its loops stopped with work in hand, and so not by a shutdown
-	IsLinkUp  bool // other messages between its nodes arrive until the end
+	IsLinkUp  bool // messages between its nodes still arrive, if only changed or of other types
 	IsBrief   bool // it is younger than a slow disk could make it
 }
 

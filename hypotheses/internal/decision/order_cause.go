@@ -63,8 +63,9 @@ func (t *trial) needsMessages(l *check.Lead) bool {
 	case catalogue.NoLeader.Name:
 		return true
 	case catalogue.NoResponse.Name, catalogue.NoDelivery.Name, catalogue.NoQuorum.Name:
-		// The leader sends its appends, so heartbeats and votes have done their part.
-		return !isResent || hasAny(appendTypes)
+		// The leader sends its appends, so heartbeats and votes have done their part. If nothing arrives on their link,
+		// they are the evidence: a leader sends a silent follower few appends.
+		return !isResent || hasAny(appendTypes) || !l.IsLinkUp && t.isStalledAt(l.Touched)
 	}
 
 	switch {

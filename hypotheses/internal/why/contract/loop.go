@@ -210,7 +210,8 @@ func (n *node) checkActivity() {
 	if n.counts[calltrace.Tick] == 0 && (isBusy || lived > firstElection) {
 		// A test may elect its leader with campaign() and never tick.
 		hasCampaigned := slices.ContainsFunc(n.cluster.nodes, func(p *node) bool {
-			return p.hasStarted() && (p.state.Term > p.Creation.State.Term || p.state.Role != raftdiag.Follower)
+			// A bootstrap sets the first term without an election.
+			return p.hasStarted() && (p.state.Term > cmp.Or(p.bootstrap, p.Creation).State.Term || p.state.Role != raftdiag.Follower)
 		})
 		inLoop := n.busiest
 		if !n.HasAccessors() { // a loop in Go does not poll, so its most frequent call may be anywhere

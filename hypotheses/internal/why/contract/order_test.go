@@ -11,13 +11,19 @@ import (
 	"github.com/raftdiag/raftdiag/diagnose"
 )
 
-// steps are the parts of scripts that several cases share.
+// elected is a script in which node 1 leads three voters.
+const elected = `1 new conf=[[1,2,3],[],[]]; 2 new conf=[[1,2,3],[],[]]; 3 new conf=[[1,2,3],[],[]]
+	1 tick Role="Leader" Term=1 Lead=1; 2 tick Term=1 Lead=1; 3 tick Term=1 Lead=1;`
+
+// steps are the parts of scripts that several cases share. After RUNNING, all nodes have applied entry 1.
 var steps = strings.NewReplacer(
-	// Node 1 leads three voters, and all have applied entry 1.
-	"RUNNING", `1 new conf=[[1,2,3],[],[]]; 2 new conf=[[1,2,3],[],[]]; 3 new conf=[[1,2,3],[],[]]
-		1 tick Role="Leader" Term=1 Lead=1; 2 tick Term=1 Lead=1; 3 tick Term=1 Lead=1;`+commitScript(1, "2", "3"),
+	"RUNNING_WITHOUT_3", elected+commitScript(1, "2"),
+	"RUNNING", elected+commitScript(1, "2", "3"),
 	"WRITE_ON_ALL", commitScript(2, "2", "3"),
 	"WRITE_WITHOUT_3", commitScript(2, "2"),
+	"BEAT_WITHOUT_3", `wait; 1 tick; 2 tick; 3 tick; 1 ready number=29 messages=[MsgHeartbeat(1,2,1,0),MsgHeartbeat(1,3,1,0)]
+		1 advance number=29; 2 step message=MsgHeartbeat(1,2,1,0); 2 ready number=29 messages=[MsgHeartbeatResp(2,1,1,0)]
+		2 advance number=29; 1 step message=MsgHeartbeatResp(2,1,1,0)`,
 	"TICKS", "1 tick; 2 tick; 3 tick",
 )
 

@@ -92,6 +92,8 @@ func (o *occurrence) touchEntry(i index) {
 // touchChange records the damage of a message that arrived as got.
 func (o *occurrence) touchChange(original, got *message) {
 	o.touchMessage(original)
+	o.reach.IsLinkUp = true
+
 	for i, e := range original.Log[:min(len(original.Log), len(got.Log))] {
 		if e != got.Log[i] {
 			o.touchEntry(e.Index)
