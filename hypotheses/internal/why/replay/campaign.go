@@ -81,14 +81,14 @@ func (r *replay) checkTimeout(n *node) {
 	switch q := n.heard; {
 	case r.isEstablishedLeader(n):
 		r.deviate(n, leaderCampaigns, deviation{also: stepDownPart, because: n.leads.at})
-	case q != nil && r.now-q.time < minTimeout:
-		// No timeout that the paper suggests is this short, so the request did not reset the timer.
+	case q != nil && r.now-q.time < r.shortestTimeout():
+		// No timeout is this short, so the request did not reset the timer.
 		r.deviate(n, needlessElection, deviation{also: handlerOf(q.kind), request: q, site: q.at, elapsed: r.now - q.time})
 	case q != nil && isSilentSince(q, n):
 		r.deviate(q.from, silentLeader, deviation{also: timerPart, peer: n, at: q.sent.at, because: r.line, elapsed: r.now - q.time,
 			rival: r.findUnresponsive(q.from)})
-	case n.campaign != nil && r.now-n.campaign.time < minTimeout/2:
-		// Half of the shortest suggested timeout allows for a program that has chosen shorter ones.
+	case n.campaign != nil && r.now-n.campaign.time < r.shortestTimeout()/2:
+		// Half of the shortest timeout allows for a program that has chosen shorter ones.
 		r.deviate(n, hastyCampaign, deviation{also: campaignPart, because: n.campaign.at, elapsed: r.now - n.campaign.time})
 	}
 }
