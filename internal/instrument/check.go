@@ -72,6 +72,12 @@ func (r *run) checkMessages() error {
 	}
 	founders := map[int64]bool{}
 	for _, c := range r.calls {
+		// The goroutine that asks the last peer for its vote may run only after the first commit.
+		if h := c.sent.values; r.program.isUntagged && h[probe.HeaderType] == probe.TypeVote && h[probe.HeaderLogTerm] <= 0 {
+			founders[c.to] = true
+		}
+	}
+	for _, c := range r.calls {
 		switch id, isKnown := reached[c.to]; {
 		case c.entered != nil:
 			c.to = c.entered.node.id

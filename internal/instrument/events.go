@@ -184,10 +184,14 @@ func (r *run) writeTrace(path string) error {
 		return err
 	}
 	out, locations, stopped, now := bufio.NewWriter(file), map[int]string{}, map[*incarnation]bool{}, int64(0)
+	isTimeless := r.hasFakeClock()
 	for _, e := range r.records {
 		// The end of a test is recorded outside testing/synctest, on another clock. Processes may write slightly out of order.
 		if e.what != probe.Dismantled || e.time-now < int64(time.Hour) {
 			now = max(now, e.time)
+		}
+		if isTimeless {
+			now = r.records[0].time
 		}
 		for _, v := range e.events {
 			if stopped[v.node] {

@@ -42,6 +42,31 @@ func section(records []*record) (steps []*record) {
 	return steps
 }
 
+// step shortens a section of a node without a lock, whose event loop may take many steps in a row. A step ends before the next
+// request, before the term or the role changes a second time, and before a new leader changes either.
+func step(before *probe.State, records []*record) []*record {
+	const once = termMask | 1<<probe.SlotRole
+
+	steps, seen := section(records), 0
+	if records[0].what == probe.Assigned && records[0].holdsLock() {
+		return steps
+	}
+
+	for i, e := range records {
+		if e.position > steps[len(steps)-1].position {
+			break
+		}
+
+		mask := changed(before, e.state) & once
+		hasWon := seen&(1<<probe.SlotRole) != 0 && roles[before[probe.SlotRole]] == "Leader"
+		if e.what == probe.Entered || e.what == probe.Proposing || mask&seen != 0 || hasWon && mask != 0 {
+			return section(records[:i])
+		}
+		before, seen = e.state, seen|mask
+	}
+	return steps
+}
+
 // A stateWriter adds the events for the changes of one node's state.
 type stateWriter struct {
 	*run
@@ -65,6 +90,9 @@ func (r *run) addState(n *incarnation) {
 			w.addProgress(e, n.records[i+1:])
 		} else if e.position > done && (e.what == probe.Assigned || e.what == probe.Saved) {
 			steps := section(n.records[i:])
+			if r.program.isUntagged {
+				steps = step(w.before, n.records[i:])
+			}
 			w.addSection(steps)
 			done = steps[len(steps)-1].position
 		}

@@ -114,6 +114,7 @@ func (w *rewriter) store(slot int, f field) {
 func (w *rewriter) generate() []byte {
 	w.generateState()
 	w.generateIdentity()
+	w.generateClock()
 	if w.isUntagged {
 		w.generateReaders()
 		w.generateHintReaders()

@@ -135,17 +135,19 @@ func (p *program) checkMessageFields() error {
 }
 
 // holdsNode reports whether the package has a Raft's logic. Those with its storage or its messages have a term and a vote too,
-// but never start a new term.
+// but neither start a term nor change a role.
 func (p *program) holdsNode() bool {
 	for c := range p.syntax.Preorder((*ast.IncDecStmt)(nil), (*ast.AssignStmt)(nil)) {
-		target := ast.Expr(nil)
+		var target ast.Expr
 		switch s := c.Node().(type) {
 		case *ast.IncDecStmt:
 			target = s.X
 		case *ast.AssignStmt:
 			target = s.Lhs[0]
 		}
-		if p.selects(target, p.state[probe.SlotTerm]) && increments(c.Node()) && p.functionAt(c) != nil {
+
+		startsTerm := p.selects(target, p.state[probe.SlotTerm]) && increments(c.Node())
+		if (startsTerm || p.selects(target, p.state[probe.SlotRole])) && p.functionAt(c) != nil {
 			return true
 		}
 	}

@@ -153,6 +153,9 @@ func (r *run) convert(path string) error {
 			r.warn("the "+word+" rules were not checked", reason)
 		}
 	}
+	if r.hasFakeClock() {
+		r.warn("the timeouts were not checked", "the nodes have a fake clock, so the trace has a constant time")
+	}
 	if r.program.hasEncodedEntries() {
 		r.warn("most rules on logs were not checked", "AppendEntries carries encoded entries, which cannot be counted")
 	}

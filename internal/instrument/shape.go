@@ -39,7 +39,39 @@ func (p *program) shapeOfCall(call *ast.CallExpr) (shape, bool) {
 	for _, arg := range call.Args[:fixed] {
 		args = append(args, p.typeOf(arg))
 	}
-	return p.shapeOf(args, s.Results())
+	if found, ok := p.shapeOf(args, s.Results()); ok || s.Results().Len() == 0 || !types.IsInterface(s.Results().At(0).Type()) {
+		return found, ok
+	}
+
+	// A transport for all RPCs returns any value, and its caller asserts the type.
+	if asserted := p.assertedReply(call); asserted != nil {
+		return p.shapeOf(args, types.NewTuple(types.NewParam(call.Pos(), nil, "", asserted)))
+	}
+	return shape{}, false
+}
+
+// assertedReply returns the type of reply that the first result of a call is asserted to have, or nil.
+func (p *program) assertedReply(call *ast.CallExpr) types.Type {
+	c, _ := p.syntax.FindNode(call) // it is in the package
+	assignment, ok := c.Parent().Node().(*ast.AssignStmt)
+	if !ok || len(assignment.Rhs) != 1 {
+		return nil
+	}
+	result, ok := assignment.Lhs[0].(*ast.Ident)
+	if !ok {
+		return nil
+	}
+
+	for n := range ast.Preorder(enclosingFunction(c).Node()) {
+		assertion, ok := n.(*ast.TypeAssertExpr)
+		if !ok || assertion.Type == nil || !p.looksLikeReply(p.typeOf(assertion.Type)) {
+			continue
+		}
+		if id, ok := assertion.X.(*ast.Ident); ok && p.TypesInfo.ObjectOf(id) == p.TypesInfo.ObjectOf(result) {
+			return p.typeOf(assertion.Type)
+		}
+	}
+	return nil
 }
 
 // shapeOf finds a request among the parameters, and its reply as the first result or as a pointer after the request.

@@ -23,6 +23,8 @@ func withHelper(text string, edits [][3]string) [][3]string {
 
 const importWire = "import \"typed/wire\"\n"
 
+var withoutLock = []string{"n.mu.Lock()", "", "defer n.mu.Unlock()", "", "n.mu.Unlock()", "", "mu        sync.Mutex", "", `"sync"`, ""}
+
 // untaggedForms are other ways to write testdata/typed.
 var untaggedForms = []struct {
 	name    string
@@ -60,6 +62,13 @@ func exchange(t Transport, to string, req wire.AppendRequest) wire.AppendReply {
 type link struct { node *Node; id string }
 func (l *link) push(req wire.AppendRequest) { if reply, err := l.node.transport.Append(l.id, req); err == nil { l.node.process(l.id, &req, &reply) } }`,
 		inNode("if reply, err := n.transport.Append(peer, req); err == nil {\n\t\t\tn.process(peer, &req, &reply)\n\t\t}", "(&link{n, peer}).push(req)"))},
+
+	{name: "reply of any type", edits: withHelper(importWire+`
+func exchange(t Transport, to string, req interface{}) (interface{}, error) { return t.Append(to, req.(wire.AppendRequest)) }`,
+		inNode("if reply, err := n.transport.Append(peer, req); err == nil {",
+			"if answer, err := exchange(n.transport, peer, req); err == nil { reply := answer.(wire.AppendReply)"))},
+
+	{name: "no lock", edits: inNode(withoutLock...)},
 
 	{name: "event loop", summary: "HandleVote, appendLocked", edits: withHelper(importWire+`
 type rpc struct { req wire.AppendRequest; reply chan wire.AppendReply }
@@ -142,6 +151,25 @@ func TestRace(t *testing.T) {
 		t.Error("want only the race of the test")
 	}
 	expectFailover(t, out.traces["TestFailover"])
+}
+
+// Without a lock, nothing shows where the step that wins an election ends and the one that learns of a later term begins.
+func TestStepsWithoutLock(t *testing.T) {
+	edits := append(inNode(withoutLock...), [3]string{"node_test.go", "func TestResume(t *testing.T) {",
+		"func TestDeposed(t *testing.T) { _, a, _, _ := start(); a.observe(5) }\nfunc TestResume(t *testing.T) {"})
+
+	tr := runTraced(t, copyProgram(t, "typed", edits...), "go", "test", "-trimpath", "-run", "Deposed").traces["TestDeposed"]
+	tr.expect(t, [3]string{"kind=role node=a", "role", "Candidate Leader Follower"}, [3]string{"kind=role node=a", "term", "1 1 5"})
+}
+
+func TestFakeClock(t *testing.T) {
+	edits := withHelper("type fakeClock struct{}", inNode("role      int", "role int; clock interface{}", "{id: id,", "{id: id, clock: fakeClock{},"))
+	out := runTraced(t, copyProgram(t, "typed", edits...), "go", "test", "-trimpath", "-run", "Failover")
+
+	expectText(t, out.warnings, "the timeouts were not checked")
+	if times := slices.Compact(out.traces["TestFailover"].values("", "time")); len(times) != 1 {
+		t.Errorf("got the times %v, want one", times)
+	}
 }
 
 func TestSizeLimit(t *testing.T) {

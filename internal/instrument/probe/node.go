@@ -35,6 +35,7 @@ type Raft interface {
 	raftdiagPeer(connection interface{}) int64
 	raftdiagIdentity() (id interface{}, peers int)
 	raftdiagFile(path string) int
+	raftdiagClock() interface{}
 }
 
 // A node is an incarnation. It is recorded until its test ends, because a later one with its ID may be of another group.
@@ -134,6 +135,7 @@ func Boot(site int, applyCh interface{}, raft Raft) Raft {
 	for text, _ := id.(string); text != "" && len(identity) < 256; text = text[1:] {
 		identity = append(identity, int64(text[0]))
 	}
+	isFaked := isFake(raft.raftdiagClock())
 	acquire()
 	defer release()
 	switchTo(n.path)
@@ -151,6 +153,9 @@ func Boot(site int, applyCh interface{}, raft Raft) Raft {
 		}
 	}
 	emit(Booted, site, n.incarnation, goroutineID(), n.assigned[:], identity...)
+	if isFaked {
+		emit(FakedClock, site, n.incarnation, 0, nil)
+	}
 	return raft
 }
 

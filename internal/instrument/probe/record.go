@@ -42,6 +42,7 @@ const (
 	Declined            // index of the snapshot
 	Compacted           // index
 	Stopped             //
+	FakedClock          //
 	Limited             // the limit of the tracer that the call may reach
 	Starting            // ID, harness, group, process
 	Connected           // likewise

@@ -23,6 +23,21 @@ func Identify(x interface{}) int64 {
 	return -1
 }
 
+// isFake reports whether the type of a clock is named as those of tests are.
+func isFake(clock interface{}) bool {
+	if clock == nil {
+		return false
+	}
+
+	name := strings.ToLower(reflect.TypeOf(clock).String())
+	for _, word := range []string{"fake", "mock", "manual", "sim", "virtual", "test"} {
+		if strings.Contains(name[strings.LastIndex(name, ".")+1:], word) {
+			return true
+		}
+	}
+	return false
+}
+
 // BuildHeader records a request whose fields have been set.
 //
 //go:norace
