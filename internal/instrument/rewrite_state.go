@@ -299,7 +299,7 @@ func (w *rewriter) traceLock(c inspector.Cursor, call *ast.CallExpr) {
 		w.insert(statement.Pos(), "%s; ", check)
 		fallthrough
 	case name == "Lock":
-		w.after(statement, "raftdiagAfterLock(%s)", owner)
+		w.after(statement, "%s", w.afterLock(c, owner))
 	}
 }
 

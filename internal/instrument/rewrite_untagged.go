@@ -10,6 +10,7 @@ import (
 	"strings"
 
 	"golang.org/x/tools/go/ast/inspector"
+	"golang.org/x/tools/go/types/typeutil"
 
 	"github.com/raftdiag/raftdiag/internal/instrument/probe"
 )
@@ -187,10 +188,40 @@ func (w *rewriter) generateSend(call *ast.CallExpr, s *send) {
 	site := w.siteOf(call.Pos())
 	w.printf("func raftdiagSend%d(owner interface{}, hints []int64, send func(%[2]s) (%[3]s), %[2]s) (%[3]s) {",
 		w.senders, strings.Join(params, ", "), strings.Join(results, ", "))
-	w.printf("tag := raftdiagSendHeader(%d, owner, raftdiagReadRequest(%s), %q, append([]int64{%s}, hints...))",
-		site, args[s.request], w.rpcName(call, s), strings.Join(hints, ", "))
+	w.printf("tag := raftdiagSendHeader(%d, owner, raftdiagReadRequest(%s), %q, %t, append([]int64{%s}, hints...))",
+		site, args[s.request], w.rpcName(call, s), w.sendsMayNest(s), strings.Join(hints, ", "))
 	w.printf("%ssend(%s)", assignment, strings.Join(args, ", "))
 	w.printf("raftdiagAfterReply(%d, tag, raftdiagReadReply, %s, %s)\nreturn\n}", site, reply, succeeded)
+}
+
+// sendsMayNest reports whether the RPC of s has several sends, of which one calls a closure or other code of the package.
+func (w *rewriter) sendsMayNest(s *send) bool {
+	count, callsOwnCode := 0, false
+	for call, other := range w.sends {
+		if w.requests[other.requestType].kind == w.requests[s.requestType].kind {
+			_, isDeclared := typeutil.Callee(w.TypesInfo, call).(*types.Func)
+			count++
+			callsOwnCode = callsOwnCode || !isDeclared || w.callee(call) != nil
+		}
+	}
+	return count > 1 && callsOwnCode
+}
+
+// afterLock returns the probe that follows the Lock at c.
+func (w *rewriter) afterLock(c inspector.Cursor, owner string) string {
+	f := w.functionAt(c)
+	isTraced := func(g *function) bool { return w.handlers[g] != nil || g == w.propose && w.nodeIn(g) != "" }
+	mayRunIt := func(g *function) bool {
+		return isTraced(g) && w.reaches(g.Body, func(n ast.Node) bool { return n == c.Node() })
+	}
+
+	switch {
+	case w.isUntagged && isTraced(f) && enclosingFunction(c) == f.cursor:
+		return fmt.Sprintf("raftdiagAfterLockIn(raftdiagCall, %s)", owner)
+	case w.isUntagged && !slices.ContainsFunc(w.functions, mayRunIt):
+		return fmt.Sprintf("raftdiagAfterLockIn(nil, %s)", owner)
+	}
+	return fmt.Sprintf("raftdiagAfterLock(%s)", owner)
 }
 
 // successOf returns the condition under which the last result of a send says that a reply has arrived.

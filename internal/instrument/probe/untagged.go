@@ -48,9 +48,10 @@ func BuildHeader(site int, h Header) {
 }
 
 // SendHeader records a request with the values that may name its destination, and returns the tag of the call.
+// mayNest says that one send may call another, which their goroutine then shows.
 //
 //go:norace
-func SendHeader(site int, owner interface{}, h Header, method string, hints []int64) int64 {
+func SendHeader(site int, owner interface{}, h Header, method string, mayNest bool, hints []int64) int64 {
 	if h[HeaderType] == TypeVote {
 		name := strings.ReplaceAll(strings.ToLower(method), "_", "")
 		h[HeaderIsPreVote] |= Flag(strings.Contains(name, "prevote") || strings.Contains(name, "prerequest"))
@@ -61,7 +62,11 @@ func SendHeader(site int, owner interface{}, h Header, method string, hints []in
 		hints = hints[:mostHints]
 	}
 	rest := append([]int64{0, -1}, hints...) // the Built record and the destination are not known yet
-	goroutine := goroutineID()
+
+	var goroutine int64
+	if mayNest {
+		goroutine = goroutineID()
+	}
 
 	acquire()
 	defer release()
@@ -86,36 +91,49 @@ func AfterReply(site int, tag int64, read ReplyReader, reply interface{}, ok boo
 }
 
 // Serve records the arrival of a request, unless another handler of the node has called this one.
+//
+//go:norace
 func Serve(site int, owner interface{}, h Header, isPreVote int64) *Handling {
-	if outer := runningHandler(owner, goroutineID()); outer != nil {
-		return &Handling{outer: outer}
+	h[HeaderIsPreVote] |= isPreVote
+	c := &Handling{goroutine: goroutineID(), isHandler: true}
+
+	acquire()
+	defer release()
+	n := find(owner)
+	if n == nil {
+		return c
 	}
 
-	h[HeaderIsPreVote] |= isPreVote
-	c := Enter(Entered, site, owner, nil, h[:]...)
-	c.markAsHandler()
+	for running := n.calls; running != nil; running = running.other {
+		if running.goroutine == c.goroutine && running.isHandler {
+			c.outer = running
+			return c
+		}
+	}
+
+	c.owner, c.other, n.calls = n, n.calls, c
+	emit(Entered, site, n.incarnation, c.goroutine, h[:])
 	return c
 }
 
+// AfterLockIn is AfterLock where the source shows which call takes the lock, or that none does: c is then nil. That saves
+// finding the goroutine, which would be half the cost of all probes.
+//
 //go:norace
-func (c *Handling) markAsHandler() {
-	acquire()
-	defer release()
-	c.isHandler = true
-}
+func AfterLockIn(c *Handling, owner interface{}) {
+	var goroutine int64
+	if c != nil {
+		goroutine = c.goroutine
+	}
 
-//go:norace
-func runningHandler(owner interface{}, goroutine int64) *Handling {
 	acquire()
 	defer release()
 	if n := find(owner); n != nil {
-		for c := n.calls; c != nil; c = c.other {
-			if c.goroutine == goroutine && c.isHandler {
-				return c
-			}
+		n.isHeld = true
+		if n.calls != nil {
+			emit(Locked, 0, n.incarnation, goroutine, nil)
 		}
 	}
-	return nil
 }
 
 // DecideAt notes where the success of the reply is set.
