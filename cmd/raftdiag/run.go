@@ -61,9 +61,9 @@ are kept in $RAFTDIAG_ARTIFACTS or the temporary directory. After a timeout, run
 lists the calls that were blocked.
 
 In Go 1.19 or later, --trace compiles traced copies of etcd's raft, hashicorp/raft,
-or a hand-written Raft on net/rpc or the MIT 6.5840 (6.824) labs. The report then
-names the line that broke a rule. The command may be go test, go run, make or any
-script that calls go, wherever its output goes. Your files are not changed.
+or a hand-written Raft on gRPC, net/rpc, other RPCs or the MIT 6.5840 (6.824) labs.
+The report then names the line that broke a rule. The command may be go test, go run,
+make or any script that calls go, wherever its output goes. Your files are not changed.
 
 In Rust, --trace compiles a copy of raft-rs or openraft with hooks, under cargo
 test, cargo run, nextest or a script. For raft-rs the report names the call that

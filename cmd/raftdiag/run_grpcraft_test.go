@@ -10,8 +10,8 @@ import (
 	"github.com/rogpeppe/go-internal/testscript"
 )
 
-// TestGRPCraft records examples/grpcraft afresh, under the same go as TestGoTrace.
-func TestGRPCraft(t *testing.T) {
+// TestGoTraceGRPC records examples/grpcraft afresh, under the same go as TestGoTrace.
+func TestGoTraceGRPC(t *testing.T) {
 	isolateGo(t)
 	testscript.Run(t, testscript.Params{
 		Dir:                 "testdata/grpcraft",
