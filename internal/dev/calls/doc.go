@@ -13,5 +13,6 @@
 //	go test -tags long ./internal/dev/calls -run TestFresh                       # all; the programs in Rust need cargo and protoc
 //	go test -tags long ./internal/dev/calls -run TestFresh/etcd/broken -update   # also replace these recordings
 //
-// .ci/calls runs the legal tests in Go on every change, and all tests nightly. $RAFTDIAG names a binary that records in place of a new build.
+// .ci/calls runs the legal tests in Go on every change, and all tests nightly.
+// $RAFTDIAG names a binary that records in place of a new build.
 package calls
