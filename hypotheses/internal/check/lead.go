@@ -33,7 +33,7 @@ type Reach struct {
 	Effect   Effect
 	Touched  []raftdiag.NodeID      // the nodes that made it, and the other end of its messages
 	Messages []raftdiag.MessageType // that it loses or changes
-	Entry    raftdiag.Index         // the first that it damages; 0 if none is known
+	Entry    raftdiag.Index         // the last that it damages; 0 if none is known
 
 	Errors int // how many calls of the store have failed since its last success
 
@@ -79,6 +79,8 @@ type Progress struct {
 	Voters   []raftdiag.NodeID
 	Leader   raftdiag.NodeID                    // the running leader of the highest term, or 0
 	LastCall map[raftdiag.NodeID]raftdiag.Stamp // of each node that was not stopped
+
+	Restored map[raftdiag.NodeID]raftdiag.Index // the last snapshot that each of those got from a leader
 
 	Owed []Owed // the oldest first
 }

@@ -21,8 +21,12 @@ var (
 	resentTypes    = slices.Concat(appendTypes, heartbeatTypes, voteTypes)
 )
 
-// isOvercome reports whether a proven mistake had no part in the failure: it only loses messages, and none that matter.
+// isOvercome reports whether a proven mistake had no part in the failure: its damage was repaired, or it only loses
+// messages, and none that matter.
 func (t *trial) isOvercome(l *check.Lead) bool {
+	if t.isRepaired(l) {
+		return true
+	}
 	if l.Effect != check.LosesMessages || l.IsFatal {
 		return false
 	}
@@ -31,13 +35,19 @@ func (t *trial) isOvercome(l *check.Lead) bool {
 	return isShown && t.Cut == nil && !t.touchesFailure(l)
 }
 
+// isRepaired reports whether a snapshot has replaced the entries that l damaged, on each of its nodes.
+func (t *trial) isRepaired(l *check.Lead) bool {
+	isDamaged := func(id raftdiag.NodeID) bool { return t.Restored[id] < l.Entry }
+	return l.Entry != 0 && l.Effect == check.OtherEffect && !l.IsFatal && !slices.ContainsFunc(l.Touched, isDamaged)
+}
+
 // touchesFailure reports whether l persists, and concerns the stuck write or other work that is overdue.
 func (t *trial) touchesFailure(l *check.Lead) bool {
 	switch {
 	case l.IsBrief:
 		return t.isStalledAt(l.Touched)
 	case l.IsLasting:
-		return true
+		return !t.isRepaired(l)
 	case l.Effect == check.LosesMessages:
 		return t.needsMessages(l)
 	case l.Effect == check.StopsLoop:

@@ -48,6 +48,7 @@ type workState struct {
 	readyTaken mark        // the last
 	inside     map[string]mark
 	delivered  index // the last committed entry that reached the program
+	restored   index // the last snapshot in a Ready
 	hadWork    bool  // when it was last overdue
 	isDropped  bool
 }
@@ -135,7 +136,7 @@ func (n *node) observeReady(now mark) {
 	}
 
 	if c.Snapshot != nil {
-		n.delivered = c.Snapshot.Index
+		n.delivered, n.restored = c.Snapshot.Index, c.Snapshot.Index
 	}
 	for _, e := range c.Committed {
 		n.delivered = e.Index
@@ -250,12 +251,14 @@ func (g *cluster) listRunning(at raftdiag.Stamp) (running []*node) {
 
 // recordProgress sets the progress of the cluster as of the current call.
 func (g *cluster) recordProgress(at raftdiag.Stamp) {
-	g.progress = check.Progress{End: at, LastCommit: g.lastCommit, LastWrite: g.lastWrite, LastCall: map[nodeID]raftdiag.Stamp{}}
+	g.progress = check.Progress{End: at, LastCommit: g.lastCommit, LastWrite: g.lastWrite,
+		LastCall: map[nodeID]raftdiag.Stamp{}, Restored: map[nodeID]index{}}
 	running := g.listRunning(at)
 
 	var leader, newest *node
 	for _, n := range running {
 		g.progress.LastCall[n.ID] = n.LastUse
+		g.progress.Restored[n.ID] = n.restored
 		if newest == nil || n.delivered > newest.delivered {
 			newest = n
 		}

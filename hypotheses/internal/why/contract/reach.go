@@ -82,11 +82,8 @@ func (o *occurrence) touchLink(n *node, l *link) {
 
 // touchEntry records that the deviation leaves a node with a wrong entry, or without one.
 func (o *occurrence) touchEntry(i index) {
-	r := o.reach
-	r.IsLasting = true
-	if r.Entry == 0 || i < r.Entry {
-		r.Entry = i
-	}
+	o.reach.IsLasting = true
+	o.reach.Entry = max(o.reach.Entry, i)
 }
 
 // touchChange records the damage of a message that arrived as got.
@@ -110,7 +107,7 @@ func (o *occurrence) touchPart(b *batch, p calltrace.Part) {
 
 	switch p {
 	case calltrace.CommittedEntries:
-		o.touchEntry(b.Committed[0].Index)
+		o.touchEntry(b.Committed[len(b.Committed)-1].Index)
 	case calltrace.ReadStates:
 		o.reach.IsLasting = true
 	}
