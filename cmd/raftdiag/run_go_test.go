@@ -30,7 +30,7 @@ func isolateGo(t testing.TB) {
 	t.Setenv(artifactsVariable, "")
 }
 
-// TestGoTrace runs programs under the go in $RAFTDIAG_TEST_GO, a directory, or else under ours. .ci/gotrace runs it with both.
+// TestGoTrace runs programs under the go in $RAFTDIAG_TEST_GO, a directory, or else under ours. .ci/gotrace sets that variable.
 func TestGoTrace(t *testing.T) {
 	isolateGo(t)
 	for _, dir := range []string{"etcd", "hashicorp"} {
