@@ -54,6 +54,7 @@ func TestStacksOfFailure(t *testing.T) {
 		{"hidden panic", timeout + old("chan send", "kv.stop()", "panic({0x1})", "kv.apply()", test, runner) + died,
 			"blocks-in-panic explains: apply TestA stop"},
 		{"recovered panic", timeout + old("sleep", "kv.retry()", "panic({0x1})", "kv.apply()") + died, ""},
+		{"restarted loop", timeout + old("select", "kv.run()", "kv.run.func1()", "panic({0x1})", "kv.apply()", "kv.run()") + died, ""},
 		{"bubble", "panic: deadlock: all goroutines in bubble are blocked\n\n" + old("chan send", "kv.outside()") +
 			bubbled("chan send", "kv.put()") + bubbled("chan receive", "kv.get()", test, runner) + died, "blocks-the-test: get TestA put"},
 		{"end of a bubble", "panic: deadlock: main bubble goroutine has exited but blocked goroutines remain\n\n" +

@@ -19,6 +19,11 @@ func explainHiddenPanic(all []*godump.Goroutine, isOfHang bool) *raftdiag.Deviat
 			continue
 		}
 
+		// It may also start the function again, and then waits for work as usual.
+		if slices.ContainsFunc(g.Deferred, func(f godump.Frame) bool { return g.Calls(f.Name) }) {
+			continue
+		}
+
 		blocked := g.Deferred[0].Location()
 		d := newDeviation(testfail.BlocksPanic, g, "panicked",
 			fmt.Sprintf("A panic in %s was never printed, because a deferred call is blocked in %s.", top(g).Function, blocked.Function))

@@ -83,8 +83,8 @@ func (h *raftdiagTestHook) takeStacks(t *raftdiagtesting.T, isEnding bool) {
 	}
 
 	h.mu.Lock()
-	dir := h.dirs[t.Name()]
-	isDue := dir != "" && h.moments[dir] < moment
+	dir, latest := h.dirs[t.Name()], raftdiagTestScope{t: h.tests[t.Name()]}
+	isDue := dir != "" && h.moments[dir] < moment && latest.hasFailed() // with -count, t may be an earlier run that left a goroutine
 	if isDue {
 		h.moments[dir] = moment
 	}

@@ -27,9 +27,10 @@ type raftdiagTestHook struct {
 
 	// Package testing already orders the starts and ends of tests, so this lock hides no race.
 	mu      raftdiagtestsync.Mutex
-	dirs    map[string]string // by test
-	running []string          // directories, oldest first
-	moments map[string]string // the latest at which the stacks were taken, by directory
+	dirs    map[string]string             // by test
+	running []string                      // directories, oldest first
+	tests   map[string]*raftdiagtesting.T // the latest run, by test
+	moments map[string]string             // the latest at which the stacks were taken, by directory
 }
 
 // raftdiagTests is nil if the tests of this process are not recorded.
@@ -49,7 +50,8 @@ var raftdiagTests = func() *raftdiagTestHook {
 		return nil
 	}
 	h := &raftdiagTestHook{journal: journal, binary: raftdiagtestos.Getenv("RAFTDIAG_TEST_DIR"), dirs: map[string]string{},
-		moments: map[string]string{}, unsafe: raftdiagtestregexp.MustCompile(`[^\w.-]`)}
+		tests: map[string]*raftdiagtesting.T{}, moments: map[string]string{},
+		unsafe: raftdiagtestregexp.MustCompile(`[^\w.-]`)}
 	h.note("binary", h.binary, "IMPORT PATH")
 	return h
 }()
@@ -75,6 +77,7 @@ func (h *raftdiagTestHook) update(event, name string) {
 		running = append(running, dir)
 	} else if event != "paused" {
 		h.dirs[name] = ""
+		delete(h.tests, name)
 	}
 	h.running = running[1:]
 	raftdiagtestos.Setenv("RAFTDIAG_TEST_DIR", running[len(running)-1])
@@ -120,7 +123,7 @@ func (h *raftdiagTestHook) begin(t *raftdiagtesting.T) string {
 	}
 	pattern := raftdiagtestfmt.Sprintf("raftdiag-%.100s-*", h.unsafe.ReplaceAllString(name, "_"))
 	dir, err := raftdiagtestos.MkdirTemp(raftdiagtestpath.Dir(h.binary), pattern)
-	h.dirs[name] = dir
+	h.dirs[name], h.tests[name] = dir, t
 	h.mu.Unlock()
 	if err != nil {
 		h.note("error", h.binary, err.Error())
