@@ -68,8 +68,8 @@ drills: ## stage outages on real servers and take raftdiag's steps; writes the t
 	$(GO) build -o bin/raftdiag ./cmd/raftdiag
 	set -f; $(GO) -C internal/dev/real run . drill -raftdiag ../../../bin/raftdiag -o ../../../bin/drills $(or $(ARGS),-repaired 85 -table ../../../docs/DRILLS.md)
 
-integration: ## test against real Kubernetes nodes, OpenSearch, S3 and Spark; needs Linux, root and micromamba; ARGS='-run TestS3' selects tests
-	$(GO) -C internal/dev/integration test -count=1 -v -timeout 30m $(ARGS)
+integration: ## test against real Kubernetes nodes, etcd, OpenSearch, S3 and Spark; needs Linux, root and micromamba; ARGS='-run TestS3' selects tests
+	$(GO) -C internal/dev/integration test -count=1 -v -timeout 40m $(ARGS)
 
 picture: ## the parts of the README that come from the program
 	$(GO) test -count=1 -run TestREADME ./internal/dev/repo -update

@@ -16,6 +16,7 @@ import (
 	"io"
 	"runtime/debug"
 	"slices"
+	"time"
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses"
@@ -59,6 +60,9 @@ type Options struct {
 	Patience int
 	// Complete marks the logs as complete, so an entry still pending at their end is stuck.
 	Complete bool
+	// Quiet is how long live logs have stayed silent since their last line. If a server's logs end with a recovery,
+	// this time counts as free of errors.
+	Quiet time.Duration
 	// Test is the run of a Go test that wrote the logs. The answer is then for its author.
 	// The default is the run that the logs record; see [Logs.Test].
 	Test raftdiag.TestRun
@@ -166,6 +170,7 @@ func (l *Logs) judgeOptions(o Options) hypotheses.Options {
 		Calls:     l.Calls,
 		Patience:  o.Patience,
 		Complete:  o.Complete,
+		Quiet:     o.Quiet,
 		Test:      l.Test(o.Test),
 		Text:      l.Text,
 		Groups:    o.Groups,

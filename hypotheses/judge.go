@@ -6,6 +6,7 @@ import (
 	"runtime/debug"
 	"slices"
 	"sync"
+	"time"
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/catalogue"
@@ -25,6 +26,7 @@ import (
 type Options struct {
 	Patience int                            // rounds; 0 means the default of three
 	Complete bool                           // the logs are complete, so an entry still pending at their end is stuck
+	Quiet    time.Duration                  // for how long no line has followed the last one; 0 if unknown
 	Test     raftdiag.TestRun               // the run of a Go test that wrote the logs; zero for other logs
 	Text     func(raftdiag.Position) string // the line at a position, for quotes; nil leaves them out
 	Groups   []string                       // only these; nil means all
@@ -54,7 +56,8 @@ type Options struct {
 // forChecks returns the options that the judges need.
 func (o Options) forChecks() check.Options {
 	return check.Options{Patience: o.Patience, Complete: o.Complete, Test: o.Test.Outcome, Text: o.Text, Groups: o.Groups,
-		System: o.System, SystemOf: o.SystemOf, Packs: o.Packs, ByWords: o.ByWords, Failure: o.Test.Failure, LibraryOf: o.LibraryOf}
+		System: o.System, SystemOf: o.SystemOf, Packs: o.Packs, ByWords: o.ByWords, Failure: o.Test.Failure, LibraryOf: o.LibraryOf,
+		Quiet: o.Quiet}
 }
 
 // Judge evaluates every group. The caller then adds the report's inputs and notes, and calls [Decide].

@@ -31,9 +31,24 @@ func (a *Alert) isChangeFrom(earlier *Alert) bool {
 	if a.State == raftdiag.Recovered && before.Until != nil && phrase.ParseTime(now.Until).Sub(phrase.ParseTime(before.Until)) > settleEnd {
 		return true // another incident began and ended in between
 	}
-	isSameSubject := now.Scope == before.Scope && now.Group == before.Group && slices.Equal(now.Nodes, before.Nodes)
+
+	// The peers of one faulty member notice it one after another.
+	isAboutCause := a.State == raftdiag.Impaired && len(now.CauseNodes) > 0
+	isSameSubject := now.Scope == before.Scope && now.Group == before.Group && (isAboutCause || slices.Equal(now.Nodes, before.Nodes))
 	isSameCause := causeOf(now) == causeOf(before) && now.Certainty == before.Certainty && slices.Equal(now.CauseNodes, before.CauseNodes)
 	return !isSameSubject || !isSameCause
+}
+
+// isMilderThan reports whether the alert may be a stage in the recovery from earlier, which may be nil: writes succeed again,
+// or the cause has become less certain.
+func (a *Alert) isMilderThan(earlier *Alert) bool {
+	switch {
+	case earlier == nil:
+		return false
+	case a.State != earlier.State:
+		return a.State == raftdiag.Impaired && earlier.State == raftdiag.Down
+	}
+	return earlier.Answer.Cause != nil && (a.Answer.Cause == nil || isLessCertain(a.Answer.Certainty, earlier.Answer.Certainty))
 }
 
 func causeOf(a *raftdiag.Answer) string {
@@ -48,7 +63,7 @@ type alerter struct {
 	sent    *Alert
 	pending *Alert    // the newest answer, if it is a change
 	changed time.Time // since when the answers have differed from the last alert
-	entered time.Time // since when they have had the state of pending
+	entered time.Time // since when they have had the state of pending, and have or have not been milder than the last alert
 }
 
 // observe records the newest answer. silence is nil unless all logs have stopped.
@@ -62,18 +77,19 @@ func (t *alerter) observe(a *raftdiag.Answer, silence *Incident, now time.Time) 
 		next = nil
 	case t.pending == nil:
 		t.changed, t.entered = now, now
-	case t.pending.State != next.State:
+	case t.pending.State != next.State, t.pending.isMilderThan(t.sent) != next.isMilderThan(t.sent):
 		t.entered = now
 	}
 	t.pending = next
 }
 
 // isDue reports whether a change has been stable long enough. A failure is announced quickly, even while its cause flaps. An
-// all-clear waits longer, since failures often recur within seconds.
+// improvement or an all-clear waits longer, since failures often recur within seconds.
 func (t *alerter) isDue(now time.Time) bool {
 	switch {
 	case t.pending == nil:
 		return false
+	case t.pending.isMilderThan(t.sent):
 	case t.pending.State == raftdiag.Down || t.pending.State == raftdiag.Impaired || t.pending.State == StateSilent:
 		return now.Sub(t.changed) >= settle
 	}

@@ -21,6 +21,8 @@ func TestAlerts(t *testing.T) {
 		{"a short calm is no all-clear", "down/a*5 recovered/a*8 down/a*5", "2:>down/a"},
 		{"the cause becomes clear", "down*5 down/a*5", "2:>down/ 7:down>down/a"},
 		{"a cause that wavers delays nothing", "fine*12 down/a impaired/b down/b", "10:>fine/ 14:fine>down/b"},
+		{"a stage of a recovery is no alert", "down/a*5 impaired/b*4 recovered/a*12", "2:>down/a 19:down>recovered/a"},
+		{"a lasting improvement is one", "down/a*5 impaired/b*12", "2:>down/a 15:down>impaired/b"},
 		{"silence is not fine", "fine*12 !fine*5 fine*12", "10:>fine/ 14:fine>silent/ 27:silent>fine/"},
 		{"silence does not end an outage", "down/a*5 !down/a*20", "2:>down/a"},
 	} {

@@ -38,8 +38,10 @@ const settleEarly = 10 * time.Second
 // settleVague replaces settle if too few lines were recognised, which is normal for a log that has just begun.
 const settleVague = 30 * time.Second
 
-// endedRecently reports whether the incident ended at or near the newest line, so that it may still be ongoing.
-func (x *Incident) endedRecently() bool { return !x.seen.IsZero() && x.seen.Sub(x.End) < settleEnd }
+// endedRecently reports whether the incident ended moments ago, so that it may still be ongoing.
+func (x *Incident) endedRecently() bool {
+	return !x.seen.IsZero() && x.seen.Add(x.quiet).Sub(x.End) < settleEnd
+}
 
 // isOver reports whether the incident has ended. A violation never does.
 func (x *Incident) isOver() bool { return !x.Open && !x.State }
@@ -70,19 +72,17 @@ func (l *incidentTracker) observe(found []Incident, end, now time.Time) {
 	}
 	l.end, l.at = end, now
 	var kept []*trackedIncident
-	rest := slices.Clone(l.entries)
-	for _, x := range found {
-		i := slices.IndexFunc(rest, func(e *trackedIncident) bool { return e.isSameAs(&x) })
-		if i < 0 {
-			e := &trackedIncident{Incident: x, since: now, past: !l.began && x.isOver() && !x.endedRecently()}
+	matched, rest := l.match(found)
+	for i, x := range found {
+		e := matched[i]
+		if e == nil {
+			e = &trackedIncident{Incident: x, since: now, past: !l.began && x.isOver() && !x.endedRecently()}
 			if e.past {
 				l.past++
 			}
 			kept = append(kept, e)
 			continue
 		}
-		e := rest[i]
-		rest = slices.Delete(rest, i, i+1)
 		x.keepCause(&e.Incident)
 		hasNewDiagnosis := e.Cause != x.Cause || e.Verdict != x.Verdict || e.What != x.What
 		hasNewEnd := e.Open != x.Open || !x.Open && x.End.Sub(e.End) > timeTolerance
@@ -104,6 +104,23 @@ func (l *incidentTracker) observe(found []Incident, end, now time.Time) {
 	l.entries, l.began = kept, true
 }
 
+// match returns the entry of each found incident, or nil, and the entries that were not found. Those that begin together are
+// matched first, because a long incident, such as repeated changes of leader, overlaps several others.
+func (l *incidentTracker) match(found []Incident) (matched, rest []*trackedIncident) {
+	matched, rest = make([]*trackedIncident, len(found)), slices.Clone(l.entries)
+	for _, needsSameStart := range []bool{true, false} {
+		for i := range found {
+			x := &found[i]
+			at := slices.IndexFunc(rest, func(e *trackedIncident) bool { return e.isSameAs(x) && (!needsSameStart || e.beginsWith(x)) })
+			if matched[i] == nil && at >= 0 {
+				matched[i] = rest[at]
+				rest = slices.Delete(rest, at, at+1)
+			}
+		}
+	}
+	return matched, rest
+}
+
 // takeChanges returns the changes that have been stable long enough to announce, or all of them if
 // final is set.
 func (l *incidentTracker) takeChanges(now time.Time, final bool) []Change {
@@ -115,6 +132,8 @@ func (l *incidentTracker) takeChanges(now time.Time, final bool) []Change {
 			needs = settleVague
 		case e.announced == nil && (e.early || e.Verdict == raftdiag.Undecided):
 			needs = settleEarly
+		case e.mayBeRecovering():
+			needs = settleEnd
 		}
 		if e.past || !final && now.Sub(e.since) < needs {
 			return false
@@ -126,7 +145,7 @@ func (l *incidentTracker) takeChanges(now time.Time, final bool) []Change {
 		}
 		if e.announced == nil || e.Open && !e.announced.Open {
 			out = append(out, Change{Opened, e.Incident})
-		} else if e.hasNewCause() {
+		} else if e.hasNewCause() && !(over && e.announced.Open) { // the line on its end has the cause
 			out = append(out, Change{Explained, e.Incident})
 		}
 		announced := e.Incident
@@ -144,6 +163,21 @@ func (l *incidentTracker) takeChanges(now time.Time, final bool) []Change {
 		return false
 	})
 	return out
+}
+
+// mayBeRecovering reports whether an announced incident is over, or its diagnosis has become milder or less certain. A recovery
+// passes through such stages, as when a node is back and has not connected yet, and they are not worth a line.
+func (e *trackedIncident) mayBeRecovering() bool {
+	if e.announced == nil || !e.announced.Open || e.Verdict == "" || e.Verdict.Worse(e.announced.Verdict) {
+		return false
+	}
+	return e.isOver() || e.announced.Verdict.Worse(e.Verdict) || isLessCertain(e.certainty, e.announced.certainty)
+}
+
+// isLessCertain reports whether a is below b. The empty certainty, of an incident without a cause, is the lowest.
+func isLessCertain(a, b raftdiag.Certainty) bool {
+	order := []raftdiag.Certainty{raftdiag.Possible, raftdiag.Likely, raftdiag.Proven}
+	return slices.Index(order, a) < slices.Index(order, b)
 }
 
 // hasNewCause reports whether the cause became known or changed, or a second fault appeared. For an

@@ -4,6 +4,7 @@
 //	files, directories, pipes -> window -> diagnose -> incidents -> lines, screen, page, alerts
 //
 // [Run] buffers the newest part of every log in memory, compressed and up to a limit. When lines arrive it diagnoses the
-// whole buffer again, so the same bytes give the same findings as in package diagnose. Its CPU use is bounded: a busy log is
+// whole buffer again, so the same bytes give the same findings as in package diagnose, except that time
+// without lines can confirm a recovery (quiet.go). Its CPU use is bounded: a busy log is
 // diagnosed less often, not less thoroughly.
 package watch

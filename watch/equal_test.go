@@ -12,6 +12,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/klauspost/compress/gzip"
 
@@ -118,7 +119,7 @@ func TestSameFindings(t *testing.T) {
 							w.files.readAll(t.Context())
 						}
 						if rng.IntN(8) == 0 {
-							w.recordDiagnosis(w.runDiagnosis(t.Context(), w.files.snapshot()))
+							w.recordDiagnosis(w.runDiagnosis(t.Context(), w.files.snapshot(), 0), time.Now())
 						}
 					}
 					if !left {
@@ -127,7 +128,7 @@ func TestSameFindings(t *testing.T) {
 				}
 				w.files.scan(t.Context())
 				w.files.readAll(t.Context())
-				l := w.runDiagnosis(t.Context(), w.files.snapshot())
+				l := w.runDiagnosis(t.Context(), w.files.snapshot(), 0)
 				want, err := diagnose.Read(t.Context(), []string{dir}, diagnose.Options{Workers: 1})
 				differ(t, findings(t, l.Report, l.Err), findings(t, want, err))
 			})

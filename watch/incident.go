@@ -26,11 +26,13 @@ type Incident struct {
 	Open    bool      // it is ongoing at the end of the logs
 	State   bool      // it is a state that Raft does not allow, and has no duration
 
-	stated string    // its cause in the past tense, if that is proven and more specific than a missing node or quorum
-	also   string    // a second, concurrent fault
-	isMain bool      // the answer of its group is about it
-	seen   time.Time // the newest line when it was found
-	early  bool      // it began with the logs
+	stated    string             // its cause in the past tense, if that is proven and more specific than a missing node or quorum
+	also      string             // a second, concurrent fault
+	isMain    bool               // the answer of its group is about it
+	seen      time.Time          // the newest line when it was found
+	quiet     time.Duration      // how long ago that line arrived, if known
+	certainty raftdiag.Certainty // of its cause
+	early     bool               // it began with the logs
 }
 
 // listIncidents returns the incidents of a report, earliest first. A problem shared by many groups
@@ -137,7 +139,7 @@ func (x *Incident) takeCause(g *raftdiag.Group, a *raftdiag.Answer) {
 	if a.Cause == nil {
 		return
 	}
-	x.Cause, x.Nodes = *a.Cause, answer.CauseNodes(a)
+	x.Cause, x.Nodes, x.certainty = *a.Cause, answer.CauseNodes(a), a.Certainty
 	if a.Certainty != raftdiag.Proven || causes.Has(x.Cause, causes.EndsProcess|causes.IsConsequence|causes.LooksLikeDown|causes.IsInferred) {
 		return
 	}
@@ -155,7 +157,8 @@ func (x *Incident) keepCause(before *Incident) {
 		return
 	}
 	x.Cause, x.Nodes, x.Proof, x.Quote, x.stated = before.Cause, before.Nodes, before.Proof, before.Quote, before.stated
-	if x.What = x.stated; x.Open {
+	x.certainty, x.What = before.certainty, x.stated
+	if x.Open {
 		x.What, x.Do, x.also = before.What, before.Do, before.also
 	}
 }
@@ -203,3 +206,6 @@ func (x *Incident) isSameAs(o *Incident) bool {
 	isSameKind := x.State == o.State && (!x.State || x.Cause == o.Cause)
 	return shared && isSameKind && x.overlaps(o)
 }
+
+// beginsWith reports whether two incidents begin at the same time, or nearly.
+func (x *Incident) beginsWith(o *Incident) bool { return x.Start.Sub(o.Start).Abs() <= timeTolerance }

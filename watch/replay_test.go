@@ -14,8 +14,9 @@ import (
 
 var clock = regexp.MustCompile(`\d\d:\d\d:\d\d(\.\d+)?`)
 
-// replay writes recorded logs in their original order, diagnoses them each second, and returns the changes.
-func replay(t *testing.T, logs map[string][]byte) []Change {
+// replay writes recorded logs in their original order, and watches them on a simulated clock until some time after their end.
+// It returns the updates.
+func replay(t *testing.T, logs map[string][]byte, after time.Duration) (updates []Update) {
 	t.Helper()
 	type line struct {
 		at   time.Time
@@ -38,32 +39,50 @@ func replay(t *testing.T, logs map[string][]byte) []Change {
 	dir := t.TempDir()
 	w := newWatcher(Options{Inputs: []string{dir}})
 	defer w.files.close()
-	var news []Change
-	now := all[0].at
+	now, end := all[0].at, all[len(all)-1].at.Add(after)
 	step := time.Second
 	if len(all) > 10000 { // Kafka prints its settings on every start, and each step reads them again
 		step *= 5
 	}
-	for len(all) > 0 {
+
+	for len(all) > 0 || now.Before(end) {
 		now = now.Add(step)
 		texts := map[string][]byte{}
 		for len(all) > 0 && !all[0].at.After(now) {
 			texts[all[0].file] = append(texts[all[0].file], all[0].text...)
 			all = all[1:]
 		}
-		if len(texts) > 0 {
-			for file, text := range texts {
-				write(t, filepath.Join(dir, file), text)
-			}
+		for file, text := range texts {
+			write(t, filepath.Join(dir, file), text)
+		}
+
+		w.dirty = len(texts) > 0
+		if w.dirty {
 			w.files.scan(t.Context())
 			w.files.readAll(t.Context())
-			if l := w.runDiagnosis(t.Context(), w.files.snapshot()); l.Report != nil {
-				w.incidents.observe(listIncidents(l.Report), now, now)
-			}
+			w.silence.noteArrival(now, w.healthySince)
 		}
-		news = append(news, w.incidents.takeChanges(now, false)...)
+		if w.needsDiagnosis(now) {
+			updates = append(updates, w.updateAfter(w.runDiagnosis(t.Context(), w.files.snapshot(), w.quietAt(now)), now))
+		}
+		if u, isDue := w.dueUpdate(now); isDue {
+			updates = append(updates, u)
+		}
 	}
-	return append(news, w.incidents.takeChanges(now, true)...)
+
+	if after == 0 { // the input ends
+		updates = append(updates, w.currentUpdate(w.incidents.takeChanges(now, true), now, true))
+	}
+	return updates
+}
+
+// changesOf returns the changes up to the end of recorded logs.
+func changesOf(t *testing.T, dir string) (news []Change) {
+	t.Helper()
+	for _, u := range replay(t, logsIn(t, dir), 0) {
+		news = append(news, u.News...)
+	}
+	return news
 }
 
 // A healthy cluster raises no fault from its first line on, through restarts, transfers and new members.
@@ -77,7 +96,7 @@ func TestHealthyIsQuiet(t *testing.T) {
 		dirs = dirs[:3]
 	}
 	for _, dir := range dirs {
-		for _, n := range replay(t, logsIn(t, dir)) {
+		for _, n := range changesOf(t, dir) {
 			if n.Verdict != raftdiag.Degraded {
 				t.Errorf("%s: %s", filepath.Base(dir), n)
 			}
@@ -96,11 +115,50 @@ func TestFaultsAreAnnounced(t *testing.T) {
 		"nats-leader-partitioned-reset": "begins unreachable, cause snapshot-loop",
 	} {
 		var got []string
-		for _, n := range replay(t, logsIn(t, filepath.Join("..", "fixtures", "real", dir))) {
+		for _, n := range changesOf(t, filepath.Join("..", "fixtures", "real", dir)) {
 			got = append(got, string(n.News)+" "+n.Cause)
 		}
 		if s := strings.Join(got, ", "); s != want {
 			t.Errorf("%s: %s\nwant %s", dir, s, want)
+		}
+	}
+}
+
+// An idle etcd logs nothing after a recovery. In this recording two members are killed twice, and then one, for 30 s each.
+func TestIdleCluster(t *testing.T) {
+	t.Parallel()
+	var lines, alerts []string
+	for _, u := range replay(t, logsIn(t, filepath.Join("testdata", "idle-etcd")), 20*time.Minute) {
+		for _, n := range u.News {
+			lines = append(lines, string(n.News))
+			t.Log(n)
+		}
+		if u.Alert != nil {
+			alerts = append(alerts, string(u.Alert.State))
+		}
+	}
+
+	if got := strings.Join(lines, " "); got != "begins ended begins ended begins ended" {
+		t.Errorf("the lines are %s", got)
+	}
+	if got := strings.Join(alerts, " "); got != "fine down recovered down recovered impaired recovered" {
+		t.Errorf("the alerts are %s", got)
+	}
+}
+
+// Logs that stop during a fault do not end it, however long they stay quiet. In most of these, some nodes log a leader
+// or a new connection at the very end.
+func TestQuietIsNoRecovery(t *testing.T) {
+	for _, dir := range []string{"etcd-dead-voters", "etcd-snapshot-loop", "nats-cluster-id-mismatch", "nats-tls-expired", "vault-packet-loss"} {
+		w := newWatcher(Options{Inputs: []string{filepath.Join("..", "fixtures", "real", dir, "*.log*")}})
+		defer w.files.close()
+		w.files.scan(t.Context())
+		w.files.readAll(t.Context())
+
+		if l := w.runDiagnosis(t.Context(), w.files.snapshot(), time.Hour); !l.hasVerdict() {
+			t.Errorf("%s: %v", dir, l.Err)
+		} else if isAllClear(l.Report) {
+			t.Errorf("%s: %s", dir, l.Report.Answer.Headline)
 		}
 	}
 }

@@ -27,19 +27,37 @@ func TestSilence(t *testing.T) {
 				got = append(got, string(n.News))
 			}
 		}
-		for range 40 {
+		healthySince := now
+		for range 50 {
 			now = now.Add(c.every)
 			look()
-			p.noteArrival(now)
+			p.noteArrival(now, healthySince)
 		}
 		for range int(c.quiet / time.Second) {
 			now = now.Add(time.Second)
 			look()
 		}
-		p.noteArrival(now)
+		p.noteArrival(now, healthySince)
 		look()
 		if s := strings.Join(got, " "); s != c.want {
 			t.Errorf("%s: %q, want %q", c.name, s, c.want)
+		}
+	}
+}
+
+// The lines of an outage, and a short burst in a quiet log, are not its usual rate.
+func TestUsualRate(t *testing.T) {
+	start := time.Date(2026, 1, 2, 3, 4, 5, 0, time.UTC)
+	for name, healthySince := range map[string]time.Time{"an outage": {}, "a burst": start} {
+		var p silenceDetector
+		now := start.Add(time.Hour)
+		for range 100 {
+			now = now.Add(time.Second)
+			p.noteArrival(now, healthySince)
+		}
+
+		if news := p.check(now.Add(time.Hour), now); len(news) > 0 {
+			t.Errorf("after %s: %s", name, news[0])
 		}
 	}
 }

@@ -15,7 +15,7 @@ func updateOn(t *testing.T, fixture string) Update {
 	w := newWatcher(Options{Inputs: []string{filepath.Join("..", "fixtures", fixture)}})
 	defer w.files.close()
 	w.files.scan(t.Context())
-	w.recordDiagnosis(w.runDiagnosis(t.Context(), w.files.snapshot()))
+	w.recordDiagnosis(w.runDiagnosis(t.Context(), w.files.snapshot(), 0), time.Now())
 	if w.look.Err != nil {
 		t.Fatal(w.look.Err)
 	}

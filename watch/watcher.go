@@ -36,6 +36,8 @@ type Look struct {
 	At      time.Time      // when it was made
 	Took    time.Duration
 	Held    int64 // bytes of buffered text
+
+	quiet time.Duration // for how long no line had arrived; see quiet.go
 }
 
 const (
@@ -97,8 +99,7 @@ func Run(ctx context.Context, o Options, show func(Update) bool) Update {
 			}
 		case l := <-looks:
 			busy = false
-			w.recordDiagnosis(l)
-			if !show(w.currentUpdate(w.incidents.takeChanges(time.Now(), false), false)) {
+			if !show(w.updateAfter(l, time.Now())) {
 				return w.finalUpdate(false)
 			}
 			continue
@@ -113,29 +114,24 @@ func Run(ctx context.Context, o Options, show func(Update) bool) Update {
 			hasSlowed := !isCaughtUp && piped < backlogRate && w.files.size() > 0
 			isCaughtUp = isCaughtUp || hasSlowed || now.Sub(begun) > backlogWait
 			if came {
-				w.silence.noteArrival(now)
+				w.silence.noteArrival(now, w.healthySince)
 			}
 			came, piped = false, 0
-			if !busy && isCaughtUp && now.After(w.next) && w.dirty {
+			if !busy && isCaughtUp && now.After(w.next) && w.needsDiagnosis(now) {
 				busy, w.dirty = true, false
-				held := w.files.snapshot()
+				held, quiet := w.files.snapshot(), w.quietAt(now)
 				go func() {
 					defer abort.ExitOnPanic()
-					looks <- w.runDiagnosis(stopped, held)
+					looks <- w.runDiagnosis(stopped, held, quiet)
 				}()
 			}
-			if w.look != nil {
-				news := append(w.incidents.takeChanges(now, false), w.checkSilence(now)...)
-				becameStable := !w.wasStable && w.isStable(now)
-				hasUpdate := len(news) > 0 || w.alerts.isDue(now) || becameStable
-				if hasUpdate && !show(w.currentUpdate(news, false)) {
-					return w.finalUpdate(false)
-				}
+			if u, isDue := w.dueUpdate(now); isDue && !show(u) {
+				return w.finalUpdate(false)
 			}
 		}
 		if ctx.Err() != nil || w.files.allPipesEnded() {
 			if busy {
-				w.recordDiagnosis(<-looks)
+				w.recordDiagnosis(<-looks, time.Now())
 			}
 			return w.finalUpdate(true)
 		}
@@ -154,13 +150,33 @@ func newWatcher(o Options) *watcher {
 func (w *watcher) finalUpdate(judge bool) Update {
 	isOutdated := w.dirty || w.look == nil || errors.Is(w.look.Err, context.Canceled)
 	if judge && isOutdated {
-		w.recordDiagnosis(w.runDiagnosis(context.Background(), w.files.snapshot()))
+		w.recordDiagnosis(w.runDiagnosis(context.Background(), w.files.snapshot(), 0), time.Now())
 	}
-	return w.currentUpdate(w.incidents.takeChanges(time.Now(), true), true)
+	now := time.Now()
+	return w.currentUpdate(w.incidents.takeChanges(now, true), now, true)
 }
 
-func (w *watcher) currentUpdate(news []Change, final bool) Update {
-	now := time.Now()
+// updateAfter records a diagnosis and returns the update for it.
+func (w *watcher) updateAfter(l *Look, now time.Time) Update {
+	w.recordDiagnosis(l, now)
+	return w.currentUpdate(w.incidents.takeChanges(now, false), now, false)
+}
+
+// dueUpdate returns an update if time alone has made one necessary.
+func (w *watcher) dueUpdate(now time.Time) (u Update, isDue bool) {
+	if w.look == nil {
+		return u, false
+	}
+
+	news := append(w.incidents.takeChanges(now, false), w.checkSilence(now)...)
+	becameStable := !w.wasStable && w.isStable(now)
+	if len(news) == 0 && !w.alerts.isDue(now) && !becameStable {
+		return u, false
+	}
+	return w.currentUpdate(news, now, false), true
+}
+
+func (w *watcher) currentUpdate(news []Change, now time.Time, final bool) Update {
 	u := Update{Look: w.look, News: news, Past: w.incidents.past, Errors: w.files.readErrors(), Settled: !w.incidents.hasPending(),
 		Newest: w.silence.last, Silent: w.silence.silent, Final: final}
 	if w.look.hasVerdict() && w.look.Report.Answer != nil {
@@ -184,8 +200,8 @@ func (w *watcher) isStable(now time.Time) bool {
 	return !w.healthySince.IsZero() && now.Sub(w.healthySince) >= settleEnd
 }
 
-func (w *watcher) recordDiagnosis(l *Look) {
-	w.next = time.Now().Add(max(minGap, idleTimes*l.Took))
+func (w *watcher) recordDiagnosis(l *Look, now time.Time) {
+	w.next = now.Add(max(minGap, idleTimes*l.Took))
 	if errors.Is(l.Err, context.Canceled) {
 		w.dirty = true
 		return
@@ -197,7 +213,11 @@ func (w *watcher) recordDiagnosis(l *Look) {
 	if l.Report == nil {
 		return
 	}
-	w.incidents.observe(listIncidents(l.Report), newestLineTime(l.Report), time.Now())
+	found := listIncidents(l.Report)
+	for i := range found {
+		found[i].quiet = l.quiet
+	}
+	w.incidents.observe(found, newestLineTime(l.Report), now)
 	w.files.markNonRaftFiles(l.Report)
 }
 
@@ -209,9 +229,9 @@ func (w *watcher) checkSilence(now time.Time) []Change {
 	return w.silence.check(now, newestLineTime(w.look.Report))
 }
 
-// runDiagnosis parses and diagnoses the buffered logs on one CPU.
-func (w *watcher) runDiagnosis(ctx context.Context, held []parser.Held) *Look {
-	l := &Look{At: time.Now()}
+// runDiagnosis parses and diagnoses the buffered logs on one CPU. quiet is the time since their last line, or 0.
+func (w *watcher) runDiagnosis(ctx context.Context, held []parser.Held, quiet time.Duration) *Look {
+	l := &Look{At: time.Now(), quiet: quiet}
 	for _, h := range held {
 		l.Held += h.Size
 	}
@@ -234,6 +254,9 @@ func (w *watcher) runDiagnosis(ctx context.Context, held []parser.Held) *Look {
 		return l
 	}
 	l.Report, l.Err = logs.Report(o)
+	if l.Err == nil {
+		l.Report = afterQuiet(l.Report, logs, o, quiet)
+	}
 	if w.Picture && l.Report != nil {
 		l.Picture = logs.Picture(l.Report, rec)
 	}

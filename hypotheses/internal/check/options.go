@@ -1,6 +1,8 @@
 package check
 
 import (
+	"time"
+
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/systems"
 )
@@ -9,6 +11,7 @@ import (
 type Options struct {
 	Patience int                            // rounds; 0 means the default of three
 	Complete bool                           // the end of the input is final
+	Quiet    time.Duration                  // for how long no line has followed the last one; 0 if unknown
 	Test     raftdiag.TestOutcome           // how the Go test ended that wrote the logs
 	Failure  *raftdiag.TestFailure          // why it failed; may be nil
 	Text     func(raftdiag.Position) string // the line at a position, for quotes; may be nil

@@ -19,6 +19,8 @@ const waitTimeout = 5 * time.Minute
 const etcdctl = `crictl exec $(crictl ps --name '^etcd$' -q) etcdctl --cacert /etc/kubernetes/pki/etcd/ca.crt ` +
 	`--cert /etc/kubernetes/pki/etcd/server.crt --key /etc/kubernetes/pki/etcd/server.key `
 
+const etcdVersion = "v3.6.16"
+
 // goProgram builds a main package of a released Go module into the cache, and returns its directory.
 // Neither Debian nor conda-forge has crictl, or an etcd as recent as kubeadm's.
 func goProgram(t *testing.T, name, module, version, pkg string) string {
@@ -48,14 +50,13 @@ func installKubernetes(t *testing.T) string {
 	for _, name := range []string{"raftdiag", "kubectl-raftdiag"} {
 		Must(t, os.Symlink(Binary(t, "raftdiag"), filepath.Join(plugin, name)))
 	}
-	const etcd = "v3.6.16"
 	return strings.Join([]string{
 		plugin,
 		filepath.Join(Conda(t, "kubernetes-server=1.34", "kubernetes-node=1.34", "kubernetes-client=1.34"), "bin"),
 		filepath.Join(Debian(t, "containerd", "runc"), "usr/bin"),
-		goProgram(t, "etcd", "go.etcd.io/etcd/server/v3", etcd, ""),
-		goProgram(t, "etcdctl", "go.etcd.io/etcd/etcdctl/v3", etcd, ""),
-		goProgram(t, "etcdutl", "go.etcd.io/etcd/etcdutl/v3", etcd, ""),
+		goProgram(t, "etcd", "go.etcd.io/etcd/server/v3", etcdVersion, ""),
+		goProgram(t, "etcdctl", "go.etcd.io/etcd/etcdctl/v3", etcdVersion, ""),
+		goProgram(t, "etcdutl", "go.etcd.io/etcd/etcdutl/v3", etcdVersion, ""),
 		goProgram(t, "crictl", "sigs.k8s.io/cri-tools", "v1.34.0", "/cmd/crictl"),
 	}, ":")
 }

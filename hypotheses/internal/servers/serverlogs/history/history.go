@@ -212,5 +212,6 @@ func Build(logs []*timeline.Speaker, o check.Options) *History {
 	}
 	h := buildHistory(e)
 	h.Notes, h.Zones = notes, zones
+	h.extendByQuiet()
 	return h
 }
