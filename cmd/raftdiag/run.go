@@ -198,6 +198,7 @@ func (r *runner) run(c *child) error {
 		defer r.goTrace.release()
 	}
 	if r.rust != nil {
+		r.rust.IsInterrupted = c.isInterrupted.Load()
 		r.warnOfRust()
 	}
 	if err != nil {

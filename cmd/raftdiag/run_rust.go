@@ -134,7 +134,7 @@ func (r *runner) attachRustTraces(ctx context.Context, hasFailed bool) (whole []
 
 // recordRustTest ends a trace with the outcome of its test, so that it gives the same answer when it is read alone.
 func (r *runner) recordRustTest(run *gotest.Run, p rusttrace.Part) error {
-	record := raftdiag.TestRun{Name: run.Name, Package: run.Package, Outcome: run.Outcome}
+	record := raftdiag.TestRun{Name: run.Name, Package: run.Package, Outcome: run.Outcome, IsRust: true}
 
 	i := slices.IndexFunc(r.watcher.kept, func(saved savedRun) bool { return saved.Run == run })
 	if i >= 0 {

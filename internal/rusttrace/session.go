@@ -49,6 +49,8 @@ type Session struct {
 	Args []string // the command to run
 	Env  []string // to add to its environment
 
+	IsInterrupted bool // a signal has ended the command, which explains a missing trace; set it before Warnings
+
 	dir            string
 	onlyBuilds     bool // the command is not meant to write a trace
 	hasFailedWrite bool
@@ -175,7 +177,7 @@ func (s *Session) Warnings() []string {
 	case slices.ContainsFunc(s.files(callsExtension, logExtension), func(path string) bool { return cutLine(path) != "" }):
 		return append(warnings, fmt.Sprintf("a trace was cut at %s MiB, so later events are missing (hint: run fewer tests, or raise %s)",
 			cmp.Or(os.Getenv(limitVariable), defaultLimit), limitVariable))
-	case s.HasTrace(), len(warnings) > 0:
+	case s.HasTrace(), s.IsInterrupted, len(warnings) > 0:
 		return warnings
 	case !s.RanRust():
 		return []string{"no trace was written: the command built no cargo workspace and started no traced program " +
