@@ -220,7 +220,8 @@ var (
 	// These match the absolute paths in a stack or a panic.
 	crateCache      = regexp.MustCompile(`(?:/[\w.@-]+)+/((?:open)?raft-\d[\w.-]*/src/)`)
 	moduleCache     = regexp.MustCompile(`(?:/[\w.@-]+)+/pkg/mod/`)
-	standardLibrary = regexp.MustCompile(`(?:/[\w.@-]+)+/src/((?:bufio|context|encoding|internal|io|net|os|reflect|runtime|sync|syscall|testing|time)/)`)
+	standardLibrary = regexp.MustCompile(`(?:/[\w.@-]+)+/src/` +
+		`((?:bufio|context|encoding|internal|io|net|os|reflect|runtime|sync|syscall|testing|time)/)`)
 )
 
 // withoutPaths replaces the folders of this machine by fixed ones.
