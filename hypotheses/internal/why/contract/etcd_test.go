@@ -30,7 +30,7 @@ func TestLostMessagesDoNotAccuseTheNetwork(t *testing.T) {
 		script += fmt.Sprintf(`wait; 1 propose Last=%d; 1 ready entries=[[%[1]d,1,0,5,0]] messages=[MsgHeartbeat(1,2,1,0),`+
 			`["MsgApp",1,2,1,1,%d,0,0,false,0,0,[[%[1]d,1,0,5,0]],null]]; 1 advance; 1 tick; 2 tick; 2 step message=MsgHeartbeat(1,2,1,0);`, i, i-1)
 	}
-	expectReport(t, script, "between Ready and Step", "H1 broadcast undecided", "node 2 stepped 0",
+	expectReport(t, script, "between Ready and Step", "H1 or H3", "node 2 stepped 0",
 		"!partition", "!packet-loss", "!ruled out H1")
 }
 
