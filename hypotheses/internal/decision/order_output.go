@@ -10,6 +10,7 @@ import (
 	"github.com/raftdiag/raftdiag/internal/answer"
 	"github.com/raftdiag/raftdiag/internal/causes"
 	"github.com/raftdiag/raftdiag/internal/errclass"
+	"github.com/raftdiag/raftdiag/internal/logtext"
 )
 
 // preferSendError makes the error that the program's transport keeps printing the cause of lost messages. The trace shows
@@ -28,6 +29,7 @@ func preferSendError(a *raftdiag.Answer, g *raftdiag.Group) {
 	wording := row.Under(generic.Deref(a.FailurePoint))
 	a.Cause, a.CauseNodes, a.Certainty = &name, nil, raftdiag.Likely
 	a.Because = answer.SayCause(name, row.Title, answer.About(g, nil))
+	a.Detail = `The program keeps printing "` + logtext.Essence(quote.Text) + `".`
 	a.Proof = []raftdiag.Quote{*quote}
 	a.Steps = []raftdiag.AnswerStep{{Says: cmp.Or(wording.Code, row.Remedy)}}
 }
