@@ -24,6 +24,7 @@
 //	spill.go        the temporary file for rows beyond the limit in allocator.go
 //	column.go       the layout of a row; wide.go and extension.go hold what does not fit
 //	merge.go        merges a node's strips into a lane and drops duplicates
+//	numbered.go     does the same for a trace, by the numbers of its lines
 //	group.go        builds the lanes of a group
 //	incarnation.go  finds process restarts; life.go finds repeated bootstraps
 //	walk.go         indexes a lane in one pass; scan.go and lookup.go query the result
@@ -44,6 +45,11 @@
 // names and addresses that are resolved later. They are kept per process, in a [Speaker]
 // (symptoms.go). Repeats in long logs are aggregated (fold.go, flapping.go).
 // The lines of openraft also update the state of each of its nodes (openraft.go).
+//
+// # Exact traces
+//
+// Logs need repairs: duplicates are dropped, clock offsets are estimated, and roles are inferred from messages. Each repair is
+// skipped where the tracer of a lane guarantees the fact itself (exact.go). A trace with a missing line guarantees only its clock.
 //
 // # Evaluation
 //

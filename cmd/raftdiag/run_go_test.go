@@ -38,6 +38,7 @@ func TestGoTrace(t *testing.T) {
 			t.Fatalf("download the modules of %s: %v\n%s", dir, err, out)
 		}
 	}
+	checkAtEnd := checkKeptTraces(t)
 	testscript.Run(t, testscript.Params{
 		Dir:                 "testdata/gotrace",
 		RequireExplicitExec: true,
@@ -46,6 +47,7 @@ func TestGoTrace(t *testing.T) {
 			if dir := os.Getenv("RAFTDIAG_TEST_GO"); dir != "" {
 				e.Setenv("PATH", dir+string(os.PathListSeparator)+e.Getenv("PATH"))
 			}
+			checkAtEnd(e)
 			return os.CopyFS(e.WorkDir, os.DirFS("testdata/gotrace"))
 		},
 	})

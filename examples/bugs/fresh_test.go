@@ -103,6 +103,8 @@ func gradeFresh(t *testing.T, r run, binary string, hasHooks bool) error {
 	if err != nil {
 		return err
 	}
+	checkLaws(t, input)
+
 	a := report.Answer
 	if len(a.Deviations) > 0 && a.Deviations[0].Explains && a.FailurePoint == nil { // a broken call says more than a failure point
 		r.truth.points = ""

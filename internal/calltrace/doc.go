@@ -8,6 +8,8 @@
 //	call.go, decode.go   one call
 //	trace.go, spool.go   the calls of all processes, in the order of time
 //	instance.go, join.go instances, and the clusters that they form
+//	order.go, restart.go which instance follows which
+//	crowd.go             the candidates for a join among thousands of instances
 //	events.go            the ordinary events that the calls imply
 //	split.go             one trace file for each test
 package calltrace

@@ -19,6 +19,7 @@ import (
 	"testing"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/dev/agree"
 	"github.com/raftdiag/raftdiag/internal/goshim"
 	"github.com/raftdiag/raftdiag/internal/stacks"
 )
@@ -110,11 +111,20 @@ func (p program) test(t *testing.T, binary, command string, check func(*testing.
 }
 
 func (p program) checkBroken(t *testing.T, r recording) error {
+	checkLaws(t, r)
+
 	err := checkBroken(t, r.trace, r.name)
 	if err == nil && *update {
 		p.store(t, r)
 	}
 	return err
+}
+
+// checkLaws fails the test at once, because the laws hold for any run, however busy the machine is.
+func checkLaws(t *testing.T, r recording) {
+	if _, err := agree.Check(t.Context(), raftdiag.TestFailed, r.trace); err != nil {
+		t.Errorf("%s: %v", r.name, err)
+	}
 }
 
 // ambiguous has the legal tests whose calls are also those of a fault, so that a possible cause is a fair answer.
@@ -127,6 +137,8 @@ var ambiguous = map[string]bool{
 
 // checkLegal returns an error if the answer blames anything.
 func (p program) checkLegal(t *testing.T, r recording) error {
+	checkLaws(t, r)
+
 	report, screen := judge(t, r.trace)
 	a := report.Answer
 
