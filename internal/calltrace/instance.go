@@ -47,6 +47,9 @@ const (
 // IsProvenPeer reports whether messages that no other instance could have sent connect n and o.
 func (n *Instance) IsProvenPeer(o *Instance) bool { return n.core == o.core }
 
+// SharesProcess reports whether one process has created both n and o.
+func (n *Instance) SharesProcess(o *Instance) bool { return n.process == o.process }
+
 func (n *Instance) isOfOtherTest(o *Instance) bool {
 	return n.Test != "" && o.Test != "" && n.Test != o.Test
 }

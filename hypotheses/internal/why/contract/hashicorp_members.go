@@ -110,9 +110,15 @@ func (n *node) checkBootstrap() {
 	// Nodes that are each alone form no cluster. A test may want several of them.
 	for _, o := range n.listOthers() {
 		isAlone := len(o.Conf.Members()) == 1 && o.Conf.Members()[0] == o.ID
-		if len(n.servers) == 1 && isAlone && o.ID != n.ID && o.Start < n.Start {
-			n.deviate(bootstrapConflict.variant(bootstrapConflict.call, "bootstrapped a cluster of its own, beside that of %q"),
-				hint, own, o.Creation.Name)
+		if len(n.servers) == 1 && isAlone && o.ID != n.ID && (o.Start < n.Start || n.SharesProcess(o)) {
+			rule := bootstrapConflict.variant(bootstrapConflict.call, "bootstrapped a cluster of its own, beside that of %q")
+
+			// A sharded server has one node for each of its groups, and those are not meant to join.
+			// Each gets the hint, since the first screen shows only one group.
+			if n.SharesProcess(o) {
+				rule = rule.inPast()
+			}
+			n.deviate(rule, hint, own, o.Creation.Name)
 			return
 		}
 	}

@@ -1,6 +1,7 @@
 package contract_test
 
 import (
+	"fmt"
 	"testing"
 
 	"github.com/raftdiag/raftdiag"
@@ -31,6 +32,20 @@ func TestWaitsBesideWritesAreNoFault(t *testing.T) {
 		a := judge(t, raftdiag.TestFailed, save(t, expand(leads+script))).Answer
 		if a.State != raftdiag.Open || len(a.Deviations) == 0 || a.Deviations[0].Rule != rule {
 			t.Errorf("%s: %s: %s %+v", rule, a.State, a.Headline, a.Deviations)
+		}
+	}
+}
+
+func TestShardsOfOneProcessAreNoCause(t *testing.T) {
+	const alone = `%[1]d new pid=%[2]d conf=[[],[],[]]; %[1]d start; %[1]d bootstrap conf=[[%[1]d],[],[]]; %[1]d bootstrapped
+		%[1]d configuration conf=[[%[1]d],[],[]] servers=[<"id":%[1]d>]; %[1]d term term=2; %[1]d role role="Leader";`
+
+	for pid, isSuspect := range map[int]bool{1: false, 2: true} {
+		script := "hashicorp;" + fmt.Sprintf(alone, 1, 1) + fmt.Sprintf(alone, 2, pid) + "1 commit index=2; 2 commit index=2"
+
+		found := judge(t, raftdiag.TestFailed, save(t, expand(script))).Answer.Deviations
+		if len(found) != 1 || found[0].Rule != "bootstrap-conflict" || found[0].IsSuspect != isSuspect {
+			t.Errorf("node 2 in process %d: %+v", pid, found)
 		}
 	}
 }

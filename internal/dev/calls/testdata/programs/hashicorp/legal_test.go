@@ -107,6 +107,14 @@ var uses = map[string]use{
 		must(leader.AddVoter(member.ID, member.Address, 0, 0).Error())
 	}},
 
+	// NewRaft may be called for several groups in one process.
+	"shards": {play: func(c *cluster) {
+		for range 2 {
+			bootstrapAlone(c.add())
+			time.Sleep(time.Millisecond)
+		}
+	}},
+
 	// Raft.RemoveServer: an unknown ID is no error, and the leader may remove itself.
 	"remove-twice-then-add": {play: func(c *cluster) {
 		leader, follower := c.roles()
