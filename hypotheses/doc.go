@@ -12,7 +12,7 @@
 //	servers/stored       data directories: whose data to keep
 //
 // group.go runs the judges of one group's messages, and internal/decision combines their results into the group and its verdict.
-// merge.go adds the servers' logs; where they overlap, messages take precedence. unread.go, unknown_error.go and fatal_line.go
+// servers.go runs the others, whose results the decision merges in; messages take precedence. unread.go, unknown_error.go and fatal_line.go
 // keep unrecognised lines from producing an all-clear.
 //
 // [Decide] then sets the answer: internal/decision chooses it, and internal/verify checks its claims. The judges share

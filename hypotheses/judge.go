@@ -12,10 +12,7 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses/internal/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/decision"
-	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/statuses"
-	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/stored"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/contract"
-	"github.com/raftdiag/raftdiag/hypotheses/internal/why/openraft"
 	"github.com/raftdiag/raftdiag/internal/calltrace"
 	"github.com/raftdiag/raftdiag/remedies"
 	"github.com/raftdiag/raftdiag/systems"
@@ -89,7 +86,7 @@ func Alone(t *timeline.Timelines, o Options, atLeast int) []raftdiag.Group {
 	runParallel(names, o.Workers, func(i int) {
 		if n := t.CountNodes(names[i]); n > MostNodes {
 			groups[i] = check.NewGroup(names[i])
-			check.LeaveUndecided(&groups[i],
+			decision.LeaveUndecided(&groups[i],
 				newDoubt(fmt.Sprintf("this group has lines from %d nodes, and groups of more than %d are not analyzed", n, MostNodes),
 					"pass the logs of a single cluster, and check which field is parsed as the node (see raftdiag events LOG)"))
 			return
@@ -114,12 +111,12 @@ func Alone(t *timeline.Timelines, o Options, atLeast int) []raftdiag.Group {
 func Conclude(t *timeline.Timelines, groups []raftdiag.Group, o Options) *raftdiag.Report {
 	ends := check.Endings{}
 	groups, histories := mergeServerLogs(groups, ends, t.Speakers(), o)
-	groups = statuses.Judge(groups, t.Answers(), o.forChecks())
+	groups = mergeStatuses(groups, t.Answers(), o)
 	completeTables(groups, histories, t.Answers(), o)
 	if len(groups)+len(t.Unattributed)+len(o.Groups) == 0 {
 		groups, _ = mergeServerLogs(groups, ends, t.HintSpeakers(), o)
 	}
-	groups, data := stored.Judge(groups, ends, histories, t.Answers(), o.forChecks())
+	groups, data := judgeStored(groups, ends, histories, t.Answers(), o)
 	judgeUnknownErrors(groups, ends, histories, o.Errors)
 	judgeFatalLines(groups, ends, t.HintSpeakers(), o)
 	judgeUnread(groups, ends, o.Unread)
@@ -127,7 +124,7 @@ func Conclude(t *timeline.Timelines, groups []raftdiag.Group, o Options) *raftdi
 	if len(t.Speakers()) == 0 {
 		judgeLeaderless(groups, ends)
 	}
-	openraft.Judge(groups, ends, t.Speakers(), o.forChecks())
+	mergeOpenraft(groups, ends, t.Speakers(), o)
 	verifier := &decision.Verifier{Histories: histories, IsHeuristic: o.IsHeuristic}
 	for i := range groups {
 		g := &groups[i]
@@ -142,22 +139,7 @@ func Conclude(t *timeline.Timelines, groups []raftdiag.Group, o Options) *raftdi
 		}
 	}
 	r := &raftdiag.Report{Schema: raftdiag.ReportSchema, Groups: groups, Inputs: []raftdiag.Input{}, Notes: []string{}}
-	for i := range groups {
-		if g := &groups[i]; r.Verdict == nil || g.Verdict.Worse(*r.Verdict) {
-			r.Verdict, r.Summary = new(g.Verdict), g.Summary
-		}
-	}
-	lost := int64(0)
-	for _, n := range t.Unattributed {
-		lost += n
-	}
-	switch {
-	case r.Verdict != nil:
-	case lost > 0 && len(t.Groups()) == 0:
-		r.Verdict, r.Summary = new(raftdiag.Undecided), fmt.Sprintf("%d events name no node, so no write can be traced", lost)
-	default:
-		r.Summary = "no Raft events found"
-	}
+	decision.SetReportVerdict(r, countUnattributed(t))
 	r.System = o.System
 	catalogue.CiteRules(r)
 	remedies.Advisor{Packs: o.Packs, ByWords: o.ByWords}.Advise(r, o.SystemOf)
@@ -171,6 +153,17 @@ func Conclude(t *timeline.Timelines, groups []raftdiag.Group, o Options) *raftdi
 		}
 	}
 	return r
+}
+
+// countUnattributed counts the events that name no node, if there are no others.
+func countUnattributed(t *timeline.Timelines) (n int64) {
+	if len(t.Groups()) > 0 {
+		return 0
+	}
+	for _, events := range t.Unattributed {
+		n += events
+	}
+	return n
 }
 
 // shortenHealthy reduces a healthy group to its summary, to bound the size of a report.

@@ -9,6 +9,7 @@ import (
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/decision"
 	"github.com/raftdiag/raftdiag/internal/phrase"
 )
 
@@ -114,7 +115,7 @@ func newDoubt(summary, ask string) *check.Result {
 // and ask what to do about it.
 func Unjudged(summary, ask string) raftdiag.Group {
 	g := check.NewGroup("")
-	check.LeaveUndecided(&g, newDoubt(summary, ask))
+	decision.LeaveUndecided(&g, newDoubt(summary, ask))
 	return g
 }
 

@@ -1,10 +1,10 @@
 package hypotheses
 
 import (
-	"fmt"
 	"slices"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/decision"
 	"github.com/raftdiag/raftdiag/internal/phrase"
 )
 
@@ -33,20 +33,12 @@ func Between(r *raftdiag.Report, since, until raftdiag.Stamp) {
 			func(e raftdiag.Episode) bool { return outside(phrase.DecodeStamp(e.Start), phrase.DecodeStamp(e.End)) })
 		g.Violations = slices.DeleteFunc(g.Violations, func(v raftdiag.Violation) bool { return isAllOutside(v.Evidence) })
 		if removed := max(episodes+states-len(g.Episodes)-len(g.Violations), dropDeviations(g, isAllOutside)); removed > 0 {
-			summarizeRest(g, removed)
+			decision.SumUpRest(g, removed)
 		} else if g.Answer != nil && outside(phrase.DecodeStamp(g.Answer.Since), phrase.DecodeStamp(g.Answer.Until)) {
-			summarizeRest(g, 1)
+			decision.SumUpRest(g, 1)
 		}
 	}
-	worst := raftdiag.RunVerdict("")
-	for _, g := range r.Groups {
-		if worst == "" || g.Verdict.Worse(worst) {
-			worst, r.Summary = g.Verdict, g.Summary
-		}
-	}
-	if worst != "" {
-		r.Verdict = &worst
-	}
+	decision.SetReportVerdict(r, 0)
 	Decide(r)
 }
 
@@ -62,35 +54,4 @@ func dropDeviations(g *raftdiag.Group, isAllOutside func([]raftdiag.Quote) bool)
 		g.Replay.Scene = nil
 	}
 	return len(before) - len(g.Replay.Deviations)
-}
-
-// summarizeRest updates a group from which some findings were removed.
-func summarizeRest(g *raftdiag.Group, removed int) {
-	g.Answer = nil // it may be about a removed finding
-	if rest := g.Rank(); g.Verdict.Worse(rest) {
-		g.Verdict = rest
-	}
-	var first *raftdiag.Episode // of those with the worst verdict
-	for i := range g.Episodes {
-		if e := &g.Episodes[i]; first == nil || e.Verdict().Worse(first.Verdict()) {
-			first = e
-		}
-	}
-	switch {
-	case first != nil:
-		g.Summary = first.Summary
-	case len(g.Violations) > 0:
-		g.Summary = g.Violations[0].Summary
-	default:
-		g.Summary = fmt.Sprintf("no fault in this time range; findings outside it: %d", removed)
-	}
-	if first != nil && len(first.Hypotheses) == len(g.Hypotheses) {
-		g.Hypotheses = first.Hypotheses
-		return
-	}
-	for i := range g.Hypotheses {
-		if f := &g.Hypotheses[i]; f.Verdict == raftdiag.Confirmed && first == nil {
-			f.Verdict, f.Summary, f.Evidence = raftdiag.Unknown, "confirmed only outside this time range", []raftdiag.Quote{}
-		}
-	}
 }

@@ -146,12 +146,22 @@ func (f *fitter) addCentre(s *screen.Screen) {
 	}
 
 	centre := f.add(tableSection, nil)
-	f.offer(rankHeadline, centre, func(p *page) { p.writeMarks(s) })
+	f.offer(rankHeadline, centre, func(p *page) { p.writeMarks(s.Hypotheses) })
 	if s.Members != nil {
 		f.offer(rank, centre, func(p *page) {
-			p.writeMarks(s)
+			p.writeMarks(s.Hypotheses)
 			p.writeMembers(s)
 		})
+		return
+	}
+
+	// If writes fail before H1, the five rows only repeat that they are not reached.
+	if len(s.Hypotheses) > 0 && s.Hypotheses[0].ID == "" {
+		f.offer(rank, centre, func(p *page) {
+			p.writeRows(s.Hypotheses[:1])
+			p.writeMarks(s.Hypotheses[1:])
+		})
+		f.offer(rankNotes, centre, func(p *page) { p.writeRows(s.Hypotheses) })
 		return
 	}
 
@@ -165,7 +175,7 @@ func (f *fitter) addCentre(s *screen.Screen) {
 	default:
 		rank = rankNotes
 	}
-	f.offer(rank, centre, func(p *page) { p.writeRows(s) })
+	f.offer(rank, centre, func(p *page) { p.writeRows(s.Hypotheses) })
 }
 
 func (f *fitter) addEvidence(s *screen.Screen) {

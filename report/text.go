@@ -89,7 +89,7 @@ func (p *page) stacks(all []raftdiag.Stack) {
 
 // writeCentre writes the hypotheses or the member table.
 func (p *page) writeCentre(s *screen.Screen) {
-	p.writeRows(s)
+	p.writeRows(s.Hypotheses)
 	if s.Hypotheses != nil && s.Members != nil {
 		p.blank()
 	}
@@ -97,21 +97,21 @@ func (p *page) writeCentre(s *screen.Screen) {
 }
 
 // writeMarks writes the hypotheses in one line, without their counts.
-func (p *page) writeMarks(s *screen.Screen) {
-	if s.Hypotheses == nil {
+func (p *page) writeMarks(rows []screen.Hypothesis) {
+	if len(rows) == 0 {
 		return
 	}
 
 	var line []span
-	for _, h := range s.Hypotheses {
+	for _, h := range rows {
 		glyph, text := markTones(h.Mark)
 		line = append(line, styled(normal, "  "), styled(glyph, h.Mark.Glyph()), styled(text, " "+cmp.Or(h.ID, h.Name)))
 	}
 	p.line(line...)
 }
 
-func (p *page) writeRows(s *screen.Screen) {
-	for _, h := range s.Hypotheses {
+func (p *page) writeRows(rows []screen.Hypothesis) {
+	for _, h := range rows {
 		glyph, text := markTones(h.Mark)
 		label := []span{styled(normal, "  "), styled(glyph, h.Mark.Glyph()), styled(normal, " "), styled(text, pad(h.ID, 3)+pad(h.Name, 11))}
 		p.wrap(label, styled(text, capText(h.Counts)))

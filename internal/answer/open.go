@@ -75,7 +75,15 @@ func LacksRunningQuorum(g *raftdiag.Group, e *raftdiag.Episode) bool {
 			down++
 		}
 	}
-	return down > 0 && 2*down >= voters || g.Members.LacksQuorum()
+	absent := len(AbsentVotersDuring(g, e))
+	return down > 0 && 2*down >= voters || absent > 0 && 2*absent >= g.Members.CountVoters()
+}
+
+// AbsentVotersDuring returns the absent voters, without those that were only shut down after the start of e, which may be nil.
+func AbsentVotersDuring(g *raftdiag.Group, e *raftdiag.Episode) []string {
+	return slices.DeleteFunc(g.Members.AbsentVoters(), func(n string) bool {
+		return e != nil && !slices.Contains(InvolvedNodes(e), n) && !slices.Contains(g.Members.AbsentAfter(phrase.ParseTime(e.Start)), n)
+	})
 }
 
 // ShowsCommit reports whether the logs show that a write committed. A commit index that a node starts with does not.

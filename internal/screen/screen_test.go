@@ -115,8 +115,8 @@ func TestProceduresOfOlderReports(t *testing.T) {
 	}
 }
 
-// A violation that breaks the quorum arithmetic says nothing about the stages before it.
-func TestStagesBeforeAViolationAreNotChecked(t *testing.T) {
+// A violation that breaks the quorum arithmetic is no missing majority: the messages of the steps before it still count.
+func TestStepsBeforeAViolationAreCounted(t *testing.T) {
 	r, err := diagnose.Files(t.Context(), "../../fixtures/appends-rejected/node*.log*")
 	if err != nil {
 		t.Fatal(err)
@@ -125,12 +125,13 @@ func TestStagesBeforeAViolationAreNotChecked(t *testing.T) {
 	e := &g.Episodes[*r.Answer.Episode]
 	r.Answer.Hypotheses = nil
 	e.Followers, g.Violations = nil, []raftdiag.Violation{{Name: e.Causes[0].Name}}
+	e.Causes[0].Nodes = []string{*e.Leader}
 	marks := ""
 	a, _ := hypotheses.AnswersOf(r).OfReport()
 	for _, h := range screen.New(r, a, g, screen.Options{}).Hypotheses {
 		marks += h.Mark.Glyph()
 	}
-	if marks != "???✗-" {
+	if marks != "✓✓✓✗-" {
 		t.Errorf("got %s", marks)
 	}
 }

@@ -7,17 +7,8 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses/internal/catalogue"
 )
 
-// Rank returns the worst of a group's verdict and those of its violations and episodes.
-func Rank(g *raftdiag.Group) raftdiag.RunVerdict {
-	if v := g.Rank(); v.Worse(g.Verdict) {
-		return v
-	}
-	return g.Verdict
-}
-
-// SumUp sets the verdict, the hypotheses and the summary of a group from its episodes and violations.
-func SumUp(g *raftdiag.Group, activity string, blanks []CoverageGap) {
-	g.Verdict = Rank(g)
+// Describe sets the hypotheses and the summary of a group from its episodes and violations.
+func Describe(g *raftdiag.Group, activity string, blanks []CoverageGap) {
 	g.Hypotheses = slices.Grow(g.Hypotheses, len(catalogue.Points))
 	for _, h := range catalogue.Points {
 		g.Hypotheses = append(g.Hypotheses, OverallFinding(g, h, activity, blanks))
@@ -74,30 +65,4 @@ func SummarizeGroup(g *raftdiag.Group, activity string, blanks []CoverageGap) st
 		s += "; " + blanks[i].Summary
 	}
 	return s
-}
-
-// RankAgain updates the verdict, the hypotheses and the summary after episodes were added or decided.
-func RankAgain(g *raftdiag.Group) {
-	for i := range g.Hypotheses {
-		f := &g.Hypotheses[i]
-		for k := range g.Episodes {
-			for _, x := range g.Episodes[k].Hypotheses {
-				if x.Name == f.Name && x.Verdict == raftdiag.Confirmed && f.Verdict != raftdiag.Confirmed {
-					*f = x
-				}
-			}
-		}
-	}
-	for i := range g.Episodes { // violations are ranked already
-		if v := g.Episodes[i].Verdict(); v.Worse(g.Verdict) {
-			g.Verdict, g.Summary = v, g.WorstEpisode().Summary
-		}
-	}
-}
-
-// LeaveUndecided records doubt as an episode, and makes it the group's summary and verdict.
-func LeaveUndecided(g *raftdiag.Group, doubt *Result) {
-	e := NewEpisode(doubt)
-	g.Episodes = append(g.Episodes, e)
-	g.Verdict, g.Summary, g.Hypotheses = raftdiag.Undecided, e.Summary, slices.Clone(e.Hypotheses)
 }

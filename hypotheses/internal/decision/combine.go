@@ -77,7 +77,7 @@ func (ev *Evidence) newGroup(found *logs.Findings) raftdiag.Group {
 // sumUp sets the verdict, the hypotheses and the summary of g from the findings that it has kept.
 // A trace also gets the rows of its last write.
 func (ev *Evidence) sumUp(g *raftdiag.Group) {
-	check.SumUp(g, ev.Logs.Activity, ev.Logs.Gaps)
+	sumUp(g, ev.Logs.Activity, ev.Logs.Gaps)
 	if g.Replay != nil {
 		g.LastWrite = where.End{Group: g, Timeline: ev.Logs.Timeline, Patience: ev.Logs.Patience, HidesCommits: ev.Options.HidesCommits}.Rows()
 	}

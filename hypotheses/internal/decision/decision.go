@@ -1,6 +1,7 @@
 // Package decision decides the answer of each group and of the report.
 //
 // [Combine] makes a group, with its verdict, from what the judges found in its messages, states and calls (combine*.go).
+// The Merge functions add the results of the other judges (merge_*.go). No other package writes a verdict (verdict.go).
 //
 // An answer is made in one of two ways, and is verified where it is made:
 //

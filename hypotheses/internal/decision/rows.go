@@ -96,7 +96,7 @@ func withoutOtherStalls(rows []raftdiag.HypothesisRow, g *raftdiag.Group) []raft
 func newStop(g *raftdiag.Group, e *raftdiag.Episode, point string) *where.Stop {
 	isOfViolation := e != nil && len(e.Causes) > 0 &&
 		slices.ContainsFunc(g.Violations, func(v raftdiag.Violation) bool { return v.Name == e.Causes[0].Name })
-	return &where.Stop{Group: g, Episode: e, Point: point, IsMiscounted: isOfViolation && !g.Members.LacksQuorum()}
+	return &where.Stop{Group: g, Episode: e, Point: point, IsMiscounted: isOfViolation && !answer.LacksRunningQuorum(g, e)}
 }
 
 // listStopRows returns the rows of a stop. The replay of a test has counted the steps before its stall, which is the first episode.

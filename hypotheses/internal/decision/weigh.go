@@ -29,7 +29,7 @@ func Weigh(g *raftdiag.Group, results []*check.Result, isNeeded bool, v *Verifie
 		generic.OrEmpty(a.Also), generic.OrEmpty(a.Unknown)
 	a.Proof, a.Harmless, a.Steps = generic.OrEmpty(a.Proof), generic.OrEmpty(a.Harmless), generic.OrEmpty(a.Steps)
 	if len(deciding) > 0 {
-		check.RankAgain(g)
+		rankAgain(g)
 	}
 	switch {
 	case chosen.Basis == check.LibraryLog: // it is worded for the program's author, and rests on lines that the histories omit
@@ -62,7 +62,7 @@ func recordEpisode(g *raftdiag.Group, r *check.Result, a *raftdiag.Answer) *int 
 	case basis == check.UnknownError: // it says nothing about the path of a write
 		return nil
 	case basis == check.Unread:
-		check.LeaveUndecided(g, r)
+		LeaveUndecided(g, r)
 		return new(len(g.Episodes) - 1)
 	case !r.IsOngoing():
 		for k := range g.Episodes {

@@ -57,14 +57,11 @@ func (s *Stop) weighByLedgers(st step) (raftdiag.Mark, fact) {
 
 // describeAbsentVoters counts the absent voters, without those that were only shut down after the start of the stall.
 func (s *Stop) describeAbsentVoters() fact {
-	table, e := s.Group.Members, s.Episode
-	absent := slices.DeleteFunc(table.AbsentVoters(), func(n string) bool {
-		return e != nil && !slices.Contains(answer.InvolvedNodes(e), n) && !slices.Contains(table.AbsentAfter(phrase.ParseTime(e.Start)), n)
-	})
+	absent := answer.AbsentVotersDuring(s.Group, s.Episode)
 	if len(absent) == 0 {
 		return say("no majority responds")
 	}
-	return say("%d of %d voters unavailable", len(absent), table.CountVoters())
+	return say("%d of %d voters unavailable", len(absent), s.Group.Members.CountVoters())
 }
 
 // describeLedgers gives the counts of a step over the whole logs. Its text is empty if they have no line about the step.

@@ -108,7 +108,7 @@ func (r *groupBuilder) buildGroups() []Result {
 			if i <= 0 {
 				continue
 			}
-			if other := r.buildGroup(list[i]); other.Verdict.Worse(g.Verdict) {
+			if other := r.buildGroup(list[i]); other.Rank().Worse(g.Rank()) {
 				g, list[0], list[i] = other, list[i], list[0]
 			}
 		}
@@ -123,9 +123,9 @@ func (r *groupBuilder) buildGroups() []Result {
 	}
 	slices.SortStableFunc(out, func(a, b Result) int {
 		switch {
-		case a.Verdict.Worse(b.Verdict):
+		case a.Rank().Worse(b.Rank()):
 			return -1
-		case b.Verdict.Worse(a.Verdict):
+		case b.Rank().Worse(a.Rank()):
 			return 1
 		}
 		return cmp.Compare(errorLines[b.Group.Group], errorLines[a.Group.Group])
@@ -165,7 +165,7 @@ func (r *groupBuilder) buildGroup(name string) Result {
 		g.Notes = append(g.Notes, r.noteCampaigner(name)...)
 	}
 	gaps := r.findGaps()
-	check.SumUp(g, r.describeLeaders(name), nil)
+	check.Describe(g, r.describeLeaders(name), nil)
 	if !slices.ContainsFunc(g.Episodes, func(e raftdiag.Episode) bool { return e.Impact != raftdiag.NoImpact }) {
 		if len(g.Episodes) == 0 && len(g.Violations) == 0 {
 			g.Summary = "no fault found; Raft messages are not recorded at this log level, so no write can be traced"

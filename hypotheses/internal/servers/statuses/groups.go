@@ -72,9 +72,9 @@ func FindGroup(groups []raftdiag.Group, name string, outputs []*raftdiag.Event) 
 	})
 }
 
-// describe adds each member's last reported state to g. If the group has logs, it adds no member that neither responded nor
+// Describe adds each member's last reported state to g. If the group has logs, it adds no member that neither responded nor
 // votes.
-func (s *Outputs) describe(g *raftdiag.Group, hasLogs bool) {
+func (s *Outputs) Describe(g *raftdiag.Group, hasLogs bool) {
 	newest := map[*history.Member]*snapshot{}
 	for _, l := range s.snapshots {
 		if l.by != nil && l.silent == nil {

@@ -132,21 +132,21 @@ func (s *Outputs) judgeNotFetching() (out []draft) {
 // A movement is a commit index that rises between two snapshots of one member.
 type movement struct{ a, b *snapshot }
 
-// A commitRise is the evidence that writes committed between two outputs.
-type commitRise struct {
+// A CommitRise is the evidence that writes committed between two outputs.
+type CommitRise struct {
 	Since    check.Moment // the first of the two
 	From, To uint64       // the commit index in each
 	Note     raftdiag.Note
 }
 
 // findCommits returns the newest rise of a commit index, or nil.
-func (s *Outputs) findCommits() *commitRise {
+func (s *Outputs) findCommits() *CommitRise {
 	m, ok := s.findMovement()
 	if !ok {
 		return nil
 	}
 	a, b := m.a.commit, m.b.commit
-	return &commitRise{Since: m.a.moment(), From: a.n, To: b.n, Note: raftdiag.Note{Name: "writes-commit",
+	return &CommitRise{Since: m.a.moment(), From: a.n, To: b.n, Note: raftdiag.Note{Name: "writes-commit",
 		Summary:  fmt.Sprintf("writes commit between two outputs: the commit index of %s rises from %d to %d", m.b.by.Name, a.n, b.n),
 		Evidence: check.AddQuotes(s.quote(a.from, "commit %d", a.n), s.quote(b.from, "commit %d", b.n)...)}}
 }

@@ -91,7 +91,7 @@ func judgeDirectories(name string) (raftdiag.Group, *check.Result) {
 	q := statuses.Question{Says: "data directories do not show whether the cluster is running",
 		Ask: "add the logs of the nodes", About: catalogue.Points}
 	g.Episodes = append(g.Episodes, check.NewEpisode(q.Result()))
-	check.SumUp(&g, "", nil)
+	check.Describe(&g, "", nil)
 	step := raftdiag.AnswerStep{Says: "If the cluster has a problem, run raftdiag again with the nodes' logs as well as the directories.",
 		Run: []string{}}
 	return g, check.NewClaim(check.Directories, raftdiag.Answer{State: raftdiag.Open, Episode: new(0), Steps: []raftdiag.AnswerStep{step},

@@ -20,37 +20,54 @@ import (
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
-// Judge replaces the ongoing incident of each group in which it finds a fault. Incidents that have ended remain.
-func Judge(groups []raftdiag.Group, ends check.Endings, processes []*timeline.Speaker, o check.Options) {
+// A Result is what openraft's log shows of one group.
+type Result struct {
+	Fault *Fault // nil if the log shows none
+
+	cluster *cluster
+}
+
+// A Fault is the fault with the highest rank at the end of the log.
+type Fault struct {
+	Answer   raftdiag.Answer
+	Mistake  string                // see raftdiag.Episode
+	Point    *catalogue.Hypothesis // nil if writes go on
+	IsUnsafe bool
+	Members  raftdiag.Members
+}
+
+// Judge returns a result for each of the named groups in which a node logs openraft's lines.
+func Judge(groups []string, processes []*timeline.Speaker, o check.Options) map[string]*Result {
 	byGroup := map[string][]node{}
 	for _, p := range processes {
 		for _, n := range generic.Deref(p.Openraft).Nodes {
 			name := n.Group
-			if len(groups) == 1 && (name == "" || groups[0].Group == "") { // info lines name no group
-				name = groups[0].Group
+			if len(groups) == 1 && (name == "" || groups[0] == "") { // info lines name no group
+				name = groups[0]
 			}
 			byGroup[name] = append(byGroup[name], node{n, p.Openraft})
 		}
 	}
-	for i := range groups {
-		if g := &groups[i]; byGroup[g.Group] != nil {
-			c := newCluster(byGroup[g.Group], o)
-			if faults := c.findFaults(); len(faults) > 0 {
-				ends[g.Group] = []*check.Result{c.report(g, faults)}
-			} else if end := ends.FindLogEnd(g.Group); end != nil {
-				c.dismissPastErrors(end.Claim)
-			}
+
+	results := map[string]*Result{}
+	for _, name := range groups {
+		if byGroup[name] == nil {
+			continue
 		}
+		c := newCluster(byGroup[name], o)
+		results[name] = &Result{Fault: c.report(c.findFaults()), cluster: c}
 	}
+	return results
 }
 
-// dismissPastErrors withdraws a claim about unreachable peers if the errors have stopped, or end with the peer's start.
+// Reassess returns what is left of a claim about unreachable peers: nothing if the errors have stopped, or end with the peer's start.
 // openraft logs each failed call, and at info level no successful one.
-func (c *cluster) dismissPastErrors(claim *check.Claim) {
+func (r *Result) Reassess(claim raftdiag.Answer) raftdiag.Answer {
+	c := r.cluster
 	cause := generic.Deref(claim.Cause)
 	isOfErrors := cause == "unreachable" || causes.Has(cause, causes.LooksLikeDown|causes.NodeIsDown|causes.IsInferred)
 	if claim.State != raftdiag.Impaired || !isOfErrors {
-		return
+		return claim
 	}
 	if cause == "process-paused" && !c.find(cmp.Or(claim.CauseNodes...)).HasTicks { // at info level, a healthy follower is silent too
 		claim.Cause, claim.CauseNodes, claim.Because, claim.Steps = nil, nil, "", nil
@@ -62,17 +79,18 @@ func (c *cluster) dismissPastErrors(claim *check.Claim) {
 				continue
 			}
 			if link.Errors.Lasts(n.log.End) && c.find(id).Start.Last.Time <= link.Errors.First.Time {
-				return
+				return claim
 			}
 			peers = append(peers, id)
 		}
 	}
 	if slices.Sort(peers); len(peers) > 0 {
 		values := phrase.Values{Nodes: slices.Compact(peers)}
-		claim.Answer = raftdiag.Answer{State: raftdiag.Open, Certainty: raftdiag.Proven, Nodes: values.Nodes, Proof: claim.Proof,
+		return raftdiag.Answer{State: raftdiag.Open, Certainty: raftdiag.Proven, Nodes: values.Nodes, Proof: claim.Proof,
 			Headline: values.Fill("Calls to {node} failed earlier. This log level does not show whether they succeed now."),
 			Steps:    []raftdiag.AnswerStep{{Says: "Run the program with RUST_LOG=openraft=debug, and make a write.", Run: []string{}}}}
 	}
+	return claim
 }
 
 // findFaults returns the faults at the end of the logs, by rank.
@@ -105,35 +123,16 @@ func listNodes(faults []fault, is func(fault) bool) (ids []string) {
 	return ids
 }
 
-// report makes the first fault the group's ongoing episode, and returns its claim.
-func (c *cluster) report(g *raftdiag.Group, faults []fault) *check.Result {
-	a := c.explain(faults)
-	point := c.addImpact(&a, faults)
-	for _, e := range g.Episodes { // messages show more exactly where writes stop
-		i := slices.IndexFunc(catalogue.Points, func(h *catalogue.Hypothesis) bool { return h.Name == generic.Deref(e.FailurePoint) })
-		if i >= 0 && e.IsOngoing() && e.Index != nil && a.State == raftdiag.Down {
-			point = catalogue.Points[i]
-		}
+// report describes the first fault. It returns nil if there is none.
+func (c *cluster) report(faults []fault) *Fault {
+	if len(faults) == 0 {
+		return nil
 	}
-	g.Episodes = slices.DeleteFunc(g.Episodes, func(e raftdiag.Episode) bool { return e.IsOngoing() })
-	a.Episode = new(len(g.Episodes))
-	r := check.NewClaim(check.LibraryLog, a)
-	if r.Mistake, r.Remedy = faults[0].name, a.Steps[0].Says; point != nil {
-		r.State = check.Down
-		r.Confirm(point, a.Proof)
-	}
-	if row := causes.Get(*a.Cause); row.Class == "violation" || row.AsViolation != nil {
-		isKnown := func(v raftdiag.Violation) bool { return v.Name == row.Name }
-		if !slices.ContainsFunc(g.Violations, isKnown) {
-			g.Violations = append(g.Violations, raftdiag.Violation{Name: row.Name, Nodes: r.Causes[0].Nodes, Summary: r.Says,
-				Evidence: slices.Clone(a.Proof), Remedy: a.Steps[0].Says, Unsafe: c.isUnsafe(faults[0])})
-		}
-	}
-	g.Episodes, g.Members = append(g.Episodes, check.NewEpisode(r)), c.table
-	g.Verdict, g.Hypotheses = raftdiag.Healthy, nil
-	check.SumUp(g, "", nil)
-	r.Claim.Unsafe = g.Verdict == raftdiag.Unsafe
-	return r
+
+	f := &Fault{Answer: c.explain(faults), Mistake: faults[0].name, IsUnsafe: c.isUnsafe(faults[0])}
+	f.Point = c.addImpact(&f.Answer, faults)
+	f.Members = c.table
+	return f
 }
 
 // explain returns the cause, the evidence and the step of the first fault, for all nodes that have it.

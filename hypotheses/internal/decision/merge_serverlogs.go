@@ -1,4 +1,4 @@
-package hypotheses
+package decision
 
 import (
 	"slices"
@@ -8,23 +8,20 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/serverlogs"
-	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/serverlogs/history"
 	"github.com/raftdiag/raftdiag/internal/phrase"
-	"github.com/raftdiag/raftdiag/timeline"
 )
 
-// mergeServerLogs judges the server logs and merges their groups with those found in messages. Messages that trace a group's
-// writes take precedence; otherwise the server logs' claim is added to ends. It also returns each cluster's history.
-func mergeServerLogs(groups []raftdiag.Group, ends check.Endings, processes []*timeline.Speaker,
-	o Options) ([]raftdiag.Group, history.Histories) {
+// MergeServerLogs merges the groups of the server logs with those found in messages. Messages that trace a group's writes take
+// precedence; otherwise the server logs' claim is added to ends.
+func MergeServerLogs(groups []raftdiag.Group, ends check.Endings, results []serverlogs.Result, o check.Options) []raftdiag.Group {
 	hasMessages := slices.ContainsFunc(groups, func(g raftdiag.Group) bool { return len(g.Ledgers.Pairs) > 0 || canDecide(g) })
-	results, histories := serverlogs.Judge(processes, o.forChecks())
 	if len(results) > 0 && !hasMessages && !slices.ContainsFunc(results, func(j serverlogs.Result) bool { return j.Group.Group == "" }) {
 		// The starts that a library logs without a group were judged with the symptoms of the named groups.
 		groups = slices.DeleteFunc(groups, func(g raftdiag.Group) bool { return g.Group == "" && len(g.Violations) == 0 })
 	}
 	judged := len(groups)
 	for _, j := range results {
+		j.Group.Verdict = j.Group.Rank()
 		g := j.Group
 		if hasMessages && g.Verdict == raftdiag.Healthy {
 			continue // the messages say more
@@ -55,7 +52,7 @@ func mergeServerLogs(groups []raftdiag.Group, ends check.Endings, processes []*t
 		requireCommits(&j.End.Claim.Answer, o.Packs.Find(o.System))
 	}
 	explainReadyPanics(groups, ends)
-	return groups, histories
+	return groups
 }
 
 // canDecide reports whether the messages and states of a group show a leader, and a
@@ -137,8 +134,8 @@ func addSymptoms(g, symptoms *raftdiag.Group) {
 			g.Episodes = append(g.Episodes, e)
 		}
 	}
-	if before := g.Verdict; check.Rank(g).Worse(before) {
-		g.Verdict, g.Summary = check.Rank(g), check.SummarizeGroup(g, "", nil)
+	if before := g.Verdict; rank(g).Worse(before) {
+		g.Verdict, g.Summary = rank(g), check.SummarizeGroup(g, "", nil)
 		for i, h := range catalogue.Points {
 			if g.Verdict != raftdiag.Degraded {
 				g.Hypotheses[i] = check.OverallFinding(g, h, "", nil)

@@ -1,4 +1,4 @@
-package hypotheses
+package decision
 
 import (
 	"testing"

@@ -1,0 +1,54 @@
+package decision
+
+import (
+	"slices"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/where"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/why/openraft"
+	"github.com/raftdiag/raftdiag/internal/causes"
+)
+
+// MergeOpenraft makes the fault in openraft's own log the ongoing incident of its group. Incidents that have ended remain.
+func MergeOpenraft(g *raftdiag.Group, ends check.Endings, found *openraft.Result) {
+	f := found.Fault
+	if f == nil {
+		if end := ends.FindLogEnd(g.Group); end != nil {
+			end.Claim.Answer = found.Reassess(end.Claim.Answer)
+		}
+		return
+	}
+
+	a, point := f.Answer, f.Point
+	for i := range g.Episodes { // messages show more exactly where writes stop
+		e := &g.Episodes[i]
+		if h := where.OngoingPoint(e); h != nil && e.FailurePoint != nil && e.Index != nil && a.State == raftdiag.Down {
+			point = h
+		}
+	}
+	g.Episodes = slices.DeleteFunc(g.Episodes, func(e raftdiag.Episode) bool { return e.IsOngoing() })
+	a.Episode = new(len(g.Episodes))
+
+	r := check.NewClaim(check.LibraryLog, a)
+	r.Mistake = f.Mistake
+	r.Remedy = a.Steps[0].Says
+	if point != nil {
+		r.State = check.Down
+		r.Confirm(point, a.Proof)
+	}
+	g.Episodes = append(g.Episodes, check.NewEpisode(r))
+	g.Members = f.Members
+
+	row := causes.Get(*a.Cause)
+	isViolation := row.Class == "violation" || row.AsViolation != nil
+	if isViolation && !slices.ContainsFunc(g.Violations, func(v raftdiag.Violation) bool { return v.Name == row.Name }) {
+		g.Violations = append(g.Violations, raftdiag.Violation{Name: row.Name, Nodes: r.Causes[0].Nodes, Summary: r.Says,
+			Evidence: slices.Clone(a.Proof), Remedy: r.Remedy, Unsafe: f.IsUnsafe})
+	}
+
+	g.Verdict, g.Hypotheses = raftdiag.Healthy, nil
+	sumUp(g, "", nil)
+	r.Claim.Unsafe = g.Verdict == raftdiag.Unsafe
+	ends[g.Group] = []*check.Result{r}
+}

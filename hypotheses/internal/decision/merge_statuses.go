@@ -1,0 +1,163 @@
+package decision
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/catalogue"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/statuses"
+)
+
+// MergeStatuses adds what the status outputs show to their group. It never retracts what the logs prove: an output describes
+// only one moment, and looks healthy if it was taken after an incident.
+func MergeStatuses(g *raftdiag.Group, found *statuses.Findings, hasLogs bool) {
+	addStatusFaults(g, found.Faults)
+	if found.Commits != nil {
+		closeWithCommits(g, found.Commits)
+	}
+	if !hasBlockedWrites(g) {
+		addStatusFaults(g, found.Silent)
+	}
+
+	if hasLogs {
+		addQuestions(g, found.Questions)
+		rankAgain(g)
+		return
+	}
+
+	activity := ""
+	switch {
+	case found.Commits != nil:
+		activity = fmt.Sprintf("the commit index rises from %d to %d between two outputs", found.Commits.From, found.Commits.To)
+	case hasBlockedWrites(g):
+	case found.Idle != nil:
+		g.Notes, activity = append(g.Notes, *found.Idle), found.Idle.Summary
+	case len(found.Questions) > 0:
+		g.Episodes = append(g.Episodes, check.NewEpisode(found.Questions[0].Result()))
+	default:
+		g.Episodes = append(g.Episodes, check.NewEpisode(found.SecondOutput.Result()))
+	}
+	sumUp(g, activity, nil)
+}
+
+func addStatusFaults(g *raftdiag.Group, faults []statuses.Finding) {
+	for i := range faults {
+		if r := &faults[i]; !decideOpenEpisode(g, r) && !supportEpisode(g, r) {
+			g.Episodes = append(g.Episodes, check.NewEpisode(r.Result))
+		}
+	}
+}
+
+func hasBlockedWrites(g *raftdiag.Group) bool {
+	return slices.ContainsFunc(g.Episodes, func(e raftdiag.Episode) bool { return e.Impact != raftdiag.NoImpact })
+}
+
+// isOpenAtEnd reports whether an episode is undecided and has not ended.
+func isOpenAtEnd(e *raftdiag.Episode) bool {
+	return e.Verdict() == raftdiag.Undecided && e.End == nil && e.EndAt == nil
+}
+
+// decideOpenEpisode gives the last episode that is open at the end of the logs the point and the
+// causes of r. It reports whether there was one.
+func decideOpenEpisode(g *raftdiag.Group, r *statuses.Finding) bool {
+	i := generic.LastIndex(g.Episodes, func(e raftdiag.Episode) bool { return isOpenAtEnd(&e) })
+	if i < 0 || r.State == check.Impaired {
+		return false
+	}
+	open, by := &g.Episodes[i], check.NewEpisode(r.Result)
+	open.FailurePoint, open.Gate, open.Summary, open.Suspects, open.Hypotheses = by.FailurePoint,
+		by.Gate, by.Summary, by.Suspects, by.Hypotheses
+	open.Impact, open.End, open.EndAt = by.Impact, by.End, by.EndAt
+	if open.StartAt == nil {
+		open.Start, open.StartAt = by.Start, by.StartAt
+	}
+	open.Leader, open.Term, open.Index = cmp.Or(by.Leader, open.Leader), cmp.Or(by.Term, open.Term), cmp.Or(by.Index, open.Index)
+	open.Causes, open.Remedy = check.AppendNewCauses(by.Causes, open.Causes...), by.Remedy
+	if len(by.Followers) > 0 {
+		open.Followers = by.Followers
+	}
+	return true
+}
+
+// supportEpisode adds the lines and causes of r to an ongoing episode whose failure point is the
+// same or explains it. It reports whether there was one.
+func supportEpisode(g *raftdiag.Group, r *statuses.Finding) bool {
+	if r.About == nil {
+		return false
+	}
+	i := slices.IndexFunc(g.Episodes, func(e raftdiag.Episode) bool {
+		isOngoingFailure := e.FailurePoint != nil && e.End == nil && e.EndAt == nil
+		return isOngoingFailure && (*e.FailurePoint == r.About.Name || followsFrom(*e.FailurePoint, r.About))
+	})
+	if i < 0 {
+		return false
+	}
+	e := &g.Episodes[i]
+	for k := range e.Hypotheses {
+		if f := &e.Hypotheses[k]; f.Name == r.About.Name && f.Verdict == raftdiag.Confirmed {
+			f.Evidence = check.AddQuotes(f.Evidence, r.Lines...)
+		}
+	}
+	e.Causes = check.AppendNewCauses(e.Causes, r.Causes...)
+	return true
+}
+
+// followsFrom reports whether h follows from the failure point that the logs prove: no leader lasts without a quorum, and
+// no entry reaches a quorum without a leader or without replication.
+func followsFrom(proven string, h *catalogue.Hypothesis) bool {
+	switch proven {
+	case catalogue.NoQuorum.Name:
+		return h == catalogue.NoLeader
+	case catalogue.NoLeader.Name:
+		return h == catalogue.NoQuorum
+	case catalogue.NoBroadcast.Name, catalogue.NoDelivery.Name, catalogue.NoResponse.Name:
+		return h == catalogue.NoQuorum || h == catalogue.NoLeader
+	}
+	return false
+}
+
+// closeWithCommits notes that writes committed between two outputs, and ends the open episodes that began earlier. If no
+// write was blocked, it also rules out the open hypotheses that a commit disproves.
+func closeWithCommits(g *raftdiag.Group, commits *statuses.CommitRise) {
+	note, since := commits.Note, commits.Since
+	g.Notes = append(g.Notes, note)
+	for i := range g.Episodes {
+		e := &g.Episodes[i]
+		beganEarlier := since.Time != nil && e.Start != nil && *since.Time > *e.Start
+		if beganEarlier && isOpenAtEnd(e) {
+			e.End, e.EndAt = since.Time, new(*since.Line)
+			e.Summary += "; " + note.Summary
+		}
+	}
+	if hasBlockedWrites(g) {
+		return
+	}
+	for i := range g.Hypotheses {
+		if f := &g.Hypotheses[i]; f.Verdict == raftdiag.Unknown && f.Name != catalogue.ApplyStalled.Name &&
+			f.Name != catalogue.ProposalDropped.Name {
+			f.Verdict, f.Summary, f.Evidence, f.Missing, f.Ask = raftdiag.RuledOut, note.Summary, slices.Clone(note.Evidence), []string{}, ""
+		}
+	}
+}
+
+// addQuestions adds the open questions as notes to a group with logs. A missing leader makes a healthy group undecided; a
+// busy leader does not.
+func addQuestions(g *raftdiag.Group, questions []*statuses.Question) {
+	i := slices.IndexFunc(questions, func(q *statuses.Question) bool { return slices.Contains(q.About, catalogue.NoLeader) })
+	if i >= 0 && g.Verdict == raftdiag.Healthy {
+		g.Episodes = append(g.Episodes, check.NewEpisode(questions[i].Result()))
+	}
+	for _, q := range questions {
+		g.Notes = append(g.Notes, raftdiag.Note{Name: "status-open", Summary: q.Says + "; to narrow this down, " + q.Ask, Evidence: q.Lines})
+		for i := range g.Hypotheses {
+			if f := &g.Hypotheses[i]; f.Verdict == raftdiag.Unknown && slices.ContainsFunc(q.About,
+				func(h *catalogue.Hypothesis) bool { return h.Name == f.Name }) {
+				f.Ask = q.Ask
+			}
+		}
+	}
+}

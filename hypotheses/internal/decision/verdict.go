@@ -1,0 +1,103 @@
+package decision
+
+import (
+	"fmt"
+	"slices"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
+)
+
+// rank returns the worst of a group's verdict and those of its violations and episodes.
+func rank(g *raftdiag.Group) raftdiag.RunVerdict {
+	if v := g.Rank(); v.Worse(g.Verdict) {
+		return v
+	}
+	return g.Verdict
+}
+
+// SetVerdict gives a group the verdict of its findings, unless it has a worse one.
+func SetVerdict(g *raftdiag.Group) { g.Verdict = rank(g) }
+
+// sumUp sets the verdict, the hypotheses and the summary of a group from its episodes and violations.
+func sumUp(g *raftdiag.Group, activity string, gaps []check.CoverageGap) {
+	SetVerdict(g)
+	check.Describe(g, activity, gaps)
+}
+
+// rankAgain updates the verdict, the hypotheses and the summary after episodes were added or decided.
+func rankAgain(g *raftdiag.Group) {
+	for i := range g.Hypotheses {
+		f := &g.Hypotheses[i]
+		for k := range g.Episodes {
+			for _, x := range g.Episodes[k].Hypotheses {
+				if x.Name == f.Name && x.Verdict == raftdiag.Confirmed && f.Verdict != raftdiag.Confirmed {
+					*f = x
+				}
+			}
+		}
+	}
+	for i := range g.Episodes { // violations are ranked already
+		if v := g.Episodes[i].Verdict(); v.Worse(g.Verdict) {
+			g.Verdict, g.Summary = v, g.WorstEpisode().Summary
+		}
+	}
+}
+
+// LeaveUndecided records doubt as an episode, and makes it the group's summary and verdict.
+func LeaveUndecided(g *raftdiag.Group, doubt *check.Result) {
+	e := check.NewEpisode(doubt)
+	g.Episodes = append(g.Episodes, e)
+	g.Verdict, g.Summary, g.Hypotheses = raftdiag.Undecided, e.Summary, slices.Clone(e.Hypotheses)
+}
+
+// SumUpRest updates a group from which some findings were removed.
+func SumUpRest(g *raftdiag.Group, removed int) {
+	g.Answer = nil // it may be about a removed finding
+	if rest := g.Rank(); g.Verdict.Worse(rest) {
+		g.Verdict = rest
+	}
+	var first *raftdiag.Episode // of those with the worst verdict
+	for i := range g.Episodes {
+		if e := &g.Episodes[i]; first == nil || e.Verdict().Worse(first.Verdict()) {
+			first = e
+		}
+	}
+	switch {
+	case first != nil:
+		g.Summary = first.Summary
+	case len(g.Violations) > 0:
+		g.Summary = g.Violations[0].Summary
+	default:
+		g.Summary = fmt.Sprintf("no fault in this time range; findings outside it: %d", removed)
+	}
+	if first != nil && len(first.Hypotheses) == len(g.Hypotheses) {
+		g.Hypotheses = first.Hypotheses
+		return
+	}
+	for i := range g.Hypotheses {
+		if f := &g.Hypotheses[i]; f.Verdict == raftdiag.Confirmed && first == nil {
+			f.Verdict, f.Summary, f.Evidence = raftdiag.Unknown, "confirmed only outside this time range", []raftdiag.Quote{}
+		}
+	}
+}
+
+// SetReportVerdict gives a report the verdict and the summary of its worst group. If it has no group, because events name no
+// node, the verdict is undecided; without such events there is none.
+func SetReportVerdict(r *raftdiag.Report, unattributed int64) {
+	var worst *raftdiag.Group
+	for i := range r.Groups {
+		if g := &r.Groups[i]; worst == nil || g.Verdict.Worse(worst.Verdict) {
+			worst = g
+		}
+	}
+
+	switch {
+	case worst != nil:
+		r.Verdict, r.Summary = new(worst.Verdict), worst.Summary
+	case unattributed > 0:
+		r.Verdict, r.Summary = new(raftdiag.Undecided), fmt.Sprintf("%d events name no node, so no write can be traced", unattributed)
+	case r.Verdict == nil:
+		r.Summary = "no Raft events found"
+	}
+}
