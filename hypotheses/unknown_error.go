@@ -5,6 +5,7 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/decision"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/serverlogs/history"
 	"github.com/raftdiag/raftdiag/internal/phrase"
 )
@@ -34,7 +35,7 @@ func judgeUnknownErrors(groups []raftdiag.Group, ends check.Endings, histories h
 		g := &groups[i]
 		h, _ := histories.FindGroup(g.Group)
 		for k, e := range errors {
-			isDuring, isAfter := compareWithMessages(g, &raftdiag.Where{Source: e.Last.Source, Line: e.Last.Line})
+			isDuring, isAfter := decision.CompareWithMessages(g, &raftdiag.Where{Source: e.Last.Source, Line: e.Last.Line})
 			if isAfter || !isDuring && isOpen[h][k] {
 				ends[g.Group] = append(ends[g.Group], claimUnknownError(e))
 				break

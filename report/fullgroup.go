@@ -196,12 +196,15 @@ func (f *fullReport) writeHypotheses(g *raftdiag.Group, e *raftdiag.Episode) {
 	}
 }
 
-// markOf returns the mark of a hypothesis. If the answer has followed the entry of e, that is the mark of its row.
+// markOf returns the mark of a hypothesis. One that is ruled out in the answer's own episode has the mark of its row, if that
+// shows the step or follows an entry.
 func markOf(a *raftdiag.Answer, g *raftdiag.Group, e *raftdiag.Episode, h *raftdiag.Finding) screen.Mark {
 	i := slices.IndexFunc(a.Hypotheses, func(r raftdiag.HypothesisRow) bool { return r.Point == h.Name })
-	isFollowed := i >= 0 && e != nil && len(e.Followers) > 0 && e == answer.FindIncident(a, g)
-	if isFollowed && h.Verdict == raftdiag.RuledOut && !answer.IsConsequence(e, h) {
-		return screen.MarkOf(a.Hypotheses[i].Mark)
+	if i >= 0 && e != nil && e == answer.FindIncident(a, g) && h.Verdict == raftdiag.RuledOut {
+		mark := a.Hypotheses[i].Mark
+		if mark == raftdiag.MarkShown || len(e.Followers) > 0 && !answer.IsConsequence(e, h) {
+			return screen.MarkOf(mark)
+		}
 	}
 	return screen.MarkOf(answer.MarkOf(g, e, h))
 }

@@ -116,7 +116,7 @@ func addSymptoms(g, symptoms *raftdiag.Group) {
 			e.Causes = slices.DeleteFunc(slices.Clone(e.Causes), func(c raftdiag.Cause) bool { return c.Name == "process-paused" })
 		}
 		k := slices.IndexFunc(g.Episodes[:own], func(o raftdiag.Episode) bool { return isConcurrent(&o, &e) })
-		isDuring, isAfter := compareWithMessages(g, e.StartAt)
+		isDuring, isAfter := CompareWithMessages(g, e.StartAt)
 		isOfNode := len(e.Causes) > 0 && !e.Causes[0].Suggested && canExplain(e.Causes[0].Name, "")
 		isRemoval := isOfNode && e.Causes[0].Name == "member-removed"
 		addsNoPoint := e.FailurePoint == nil || isDuring && !isOfNode
@@ -174,9 +174,9 @@ func isConcurrent(a, b *raftdiag.Episode) bool {
 	return !endsBefore(a, b) && !endsBefore(b, a)
 }
 
-// compareWithMessages reports whether a line precedes or follows the last replication message in its file. Both are false if
+// CompareWithMessages reports whether a line precedes or follows the last replication message in its file. Both are false if
 // the file has none.
-func compareWithMessages(g *raftdiag.Group, at *raftdiag.Where) (isDuring, isAfter bool) {
+func CompareWithMessages(g *raftdiag.Group, at *raftdiag.Where) (isDuring, isAfter bool) {
 	replication := []string{raftdiag.MsgApp.String(), raftdiag.MsgAppResp.String(), raftdiag.MsgHeartbeat.String(),
 		raftdiag.MsgHeartbeatResp.String()}
 	for _, p := range g.Ledgers.Pairs {
