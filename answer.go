@@ -422,6 +422,10 @@ type Deviation struct {
 	IsNear bool           `json:"near,omitempty"` // the mistake may be in untraced code, and Location is where it shows
 	// IsSuspect is set if the deviation can stop writes, but the trace does not prove it to be a mistake.
 	IsSuspect bool `json:"suspect,omitempty"`
+	// Loss is set for appends, snapshots or their responses that are known to end before or after they are sent.
+	Loss *MessageLoss `json:"loss,omitempty"`
+	// StopsWrites is set if no write can take effect although Raft commits it, as when every node skips every command.
+	StopsWrites bool `json:"stops_writes,omitempty"`
 
 	// Certainty says how sure it is that the deviation caused the failure. It is empty if that is proven, or not claimed.
 	Certainty Certainty `json:"certainty,omitempty"`
@@ -430,6 +434,12 @@ type Deviation struct {
 	Callers []Location        `json:"callers,omitzero"` // of Location, in the user's code, innermost first
 	Related []RelatedLocation `json:"related,omitzero"` // the first screen shows these below Location
 	Stacks  []Stack           `json:"stacks,omitzero"`  // of the goroutines that are involved
+}
+
+// A MessageLoss says which hypothesis holds for the messages that end at the line of a deviation.
+type MessageLoss struct {
+	Point string `json:"failure_point"` // no-broadcast, no-response or no-delivery
+	Type  string `json:"type"`          // of the messages
 }
 
 // A RelatedLocation is a further line that a deviation involves, such as the one that took a lock.

@@ -68,6 +68,9 @@ type Transcript struct {
 	Notes     []string       `json:"notes"`
 	Entry     *EntryPath     `json:"entry,omitempty"` // set if one index was asked for
 	Names     NodeNames      `json:"names,omitempty"` // of the nodes whose IDs are strings
+
+	// Losses are the statements of a traced program at which messages end that the group still needs. No filter applies to them.
+	Losses []Deviation `json:"losses,omitzero"`
 }
 
 // An EntryPath is how far the entry at one index got on each node. If a leader replaced

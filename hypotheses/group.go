@@ -6,6 +6,7 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses/internal/decision"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/where"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/contract"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/why/follow"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/logs"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/replay"
 	"github.com/raftdiag/raftdiag/internal/answer"
@@ -13,7 +14,7 @@ import (
 )
 
 // judgeCalls judges all lives of a group from a trace of calls.
-func judgeCalls(lives []*timeline.Timeline, o check.Options, calls *contract.Result) raftdiag.Group {
+func judgeCalls(lives []*timeline.Timeline, o check.Options, calls *contract.Result, probes *follow.Result) raftdiag.Group {
 	o.Trace = check.CallTrace
 	o.LibraryOf = func(string) raftdiag.System { return raftdiag.System(calls.Library) }
 	o.Complete = o.Complete && calls.Gap == nil
@@ -23,7 +24,7 @@ func judgeCalls(lives []*timeline.Timeline, o check.Options, calls *contract.Res
 		o.Test = raftdiag.TestPassed
 	}
 
-	return decision.Combine(&decision.Evidence{Options: o, Logs: logs.Judge(lives, o), Calls: calls})
+	return decision.Combine(&decision.Evidence{Options: o, Logs: logs.Judge(lives, o), Calls: calls, Followed: probes.Find(o)})
 }
 
 // judgeMessages judges all lives of a group by their messages and states.

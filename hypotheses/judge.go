@@ -13,6 +13,7 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/decision"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/contract"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/why/follow"
 	"github.com/raftdiag/raftdiag/internal/calltrace"
 	"github.com/raftdiag/raftdiag/remedies"
 	"github.com/raftdiag/raftdiag/systems"
@@ -80,8 +81,10 @@ func Alone(t *timeline.Timelines, o Options, atLeast int) []raftdiag.Group {
 	// Shortening early saves memory, but Conclude needs whole groups if it has other evidence to merge.
 	alone := atLeast > raftdiag.MostWhole && len(t.Speakers())+len(t.Answers())+len(o.Unread)+len(o.Errors) == 0
 	var calls map[string]*contract.Result
+	var probes map[string]*follow.Result
 	if o.Calls != nil {
 		calls = contract.Check(o.Calls)
+		probes = follow.Check(o.Calls)
 	}
 	runParallel(names, o.Workers, func(i int) {
 		if n := t.CountNodes(names[i]); n > MostNodes {
@@ -93,7 +96,7 @@ func Alone(t *timeline.Timelines, o Options, atLeast int) []raftdiag.Group {
 		}
 		t.Visit(names[i], func(lives []*timeline.Timeline) {
 			if c := calls[names[i]]; c != nil {
-				groups[i] = judgeCalls(lives, o.forChecks(), c)
+				groups[i] = judgeCalls(lives, o.forChecks(), c, probes[names[i]])
 			} else {
 				groups[i] = judgeMessages(lives, o.forChecks())
 			}

@@ -3,6 +3,7 @@ package hypotheses
 import (
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/contract"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/why/follow"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/replay"
 	"github.com/raftdiag/raftdiag/internal/testfail"
 )
@@ -31,6 +32,14 @@ func EtcdRules() (rules []Rule) {
 		if r.AppliesToEtcd() {
 			rules = append(rules, Rule{r.Name, r.Part, r.Title, r.NextStep(raftdiag.EtcdRaft), r.IsMust, r.IsUnsafe})
 		}
+	}
+	return rules
+}
+
+// ProbeRules lists the rules that the probes of run --trace check in a Go program's own code.
+func ProbeRules() (rules []Rule) {
+	for _, r := range follow.Rules {
+		rules = append(rules, Rule{Name: r.Name, Part: r.Part, Title: r.Title, NextStep: r.NextStep})
 	}
 	return rules
 }

@@ -33,7 +33,9 @@ func Entry(w io.Writer, transcripts []raftdiag.Transcript, o Options) error {
 			p.blank()
 		}
 		t, top := &transcripts[i], p.height()
-		if p.writeEntry(t); len(t.Passages) > 0 {
+		p.writeEntry(t)
+		p.writeLosses(t)
+		if len(t.Passages) > 0 {
 			p.blank()
 			p.writeMessageGroups(t.Passages, entryRows-(p.height()-top))
 		}

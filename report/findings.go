@@ -116,7 +116,7 @@ func listCIFindings(h head) []ciFinding {
 		return nil
 	}
 	out := []ciFinding{newCIFinding(g, h.answer, g.Verdict)}
-	if d := answer.MainDeviation(g); d != nil {
+	if d := answer.AnnotatedDeviation(g); d != nil {
 		if out[0].deviation = d; out[0].rule == "" {
 			out[0].rule, out[0].title = d.Rule, d.Rule
 		}

@@ -38,7 +38,7 @@ func GitHub(w io.Writer, r *raftdiag.Report, o Options) error {
 		if r.Verdict == nil || g.Verdict == raftdiag.Healthy {
 			continue
 		}
-		if seen.repeats(answer.MainDeviation(g), g.Verdict) {
+		if seen.repeats(answer.AnnotatedDeviation(g), g.Verdict) {
 			continue
 		}
 		if shown++; shown > maxAnnotations {
@@ -79,7 +79,7 @@ func annotateAnswer(b *strings.Builder, h head, dir string, o Options) {
 		}
 		q.Source = cmp.Or(path, strings.TrimPrefix(capText(q.Source), dir))
 	}
-	d := answer.MainDeviation(h.group)
+	d := answer.AnnotatedDeviation(h.group)
 	if path := o.codePath(d); path != "" {
 		file, line = path, int64(d.Location.Line)
 	}

@@ -61,12 +61,26 @@ func callSchema() object {
 		{"size", "integer: the bytes of the snapshot that is restored"},
 		{"anonymous", "boolean, in step: the request has lost its sender's ID"},
 		{"teardown", "boolean, in drop: the test had ended"},
+		{"of", "integer, in probed, followed and apply_error: the instance that the line is about"},
+		{"unread", "string, in probed: the fields of Ready that no line of the program reads, separated by spaces"},
+		{"headers", "array of [type, from, to, term, log term, index, commit, reject, hint, entry count, hash of a proposal's data], " +
+			"in followed: messages that this process has not stepped. It is empty if errors kept a message from being decoded"},
+		{"commands", "array of indexes, in followed: committed entries with data"},
+		{"sites", "array of SITE, in followed: the statements that they have reached so far, in the order of their first visit"},
+		{"errors", "array of {site, content}, in followed and apply_error: errors of the program, with at most 200 bytes of their text"},
+		{"inbound", "boolean, in followed: the messages come from another process"},
+		{"shared", "boolean, in followed: the commands may have been those of another node of the process"},
+		{"stepped", "string, in followed: the type of delivered messages that have reached the sites, which are then in no order"},
 	} {
 		props = append(props, member{key.key, object{{"description", key.value}}})
 	}
 	return object{{"description", "object, in call: one call into a Raft library, written when it returns. " +
 		"hashicorp/raft adds the ops start, bootstrapped, change_member, configuration, role, term, commit, leaderless, send, " +
 		"send_failed, step_failed, installed, declare and dispatch, and enter and return for its calls of the program. " +
+		"Probes in the program's own code add the ops probed, followed and apply_error, which are optional. " +
+		"SITE is \"KIND SCOPE GUARD FUNCTION FILE:LINE\", with the lines of the variable's declaration and of the innermost " +
+		"condition or 0. KIND is bind, take, reach, range, call, encode, result, keep, return, queue, send, forward, step, use, " +
+		"exit, skip, full, discard, error or ignore. " +
 		"ENTRY is [index, term, type, hash of data, hash of context], where an empty payload has the hash 0. " +
 		"CONF is [voters, learners, outgoing voters], each sorted. " +
 		"SNAPSHOT is [index, term, CONF], [index, term, CONF, size, hash of data] or null. MESSAGE is " +

@@ -470,12 +470,17 @@ var docs = map[string]string{
 	"Deviation.call":      "for a library's contract: the method or field that is missing or misused",
 	"Deviation.level": "for a library's contract: fault (work or data was lost), latent (no harm yet) " +
 		"or hint (a correct program can do this)",
-	"Deviation.near":    "the mistake may be in Storage, the transport or the state machine, and location is where it shows",
-	"Deviation.suspect": "it can stop writes, but the trace does not prove it to be a mistake",
+	"Deviation.near":         "the mistake may be in Storage, the transport or the state machine, and location is where it shows",
+	"Deviation.stops_writes": "no write can take effect although Raft commits it, as when every node skips every command",
+	"Deviation.suspect":      "it can stop writes, but the trace does not prove it to be a mistake",
 
-	"RelatedLocation":          "a further line that a deviation involves",
-	"RelatedLocation.label":    "the words that precede the location, such as: locked at",
-	"RelatedLocation.location": "the line",
+	"Deviation.loss":            "set for appends, snapshots or their responses that are known to end before or after they are sent",
+	"MessageLoss":               "the hypothesis that holds for the messages that end at the line of a deviation",
+	"MessageLoss.failure_point": "no-broadcast, no-response or no-delivery",
+	"MessageLoss.type":          "the type of the messages",
+	"RelatedLocation":           "a further line that a deviation involves",
+	"RelatedLocation.label":     "the words that precede the location, such as: locked at",
+	"RelatedLocation.location":  "the line",
 
 	"Stack":        "the calls in the user's code of one or more goroutines",
 	"Stack.label":  "their part in the deviation",

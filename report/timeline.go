@@ -40,6 +40,7 @@ func Timeline(w io.Writer, transcripts []raftdiag.Transcript, sayings []raftdiag
 		}
 		p.line(styled(strong, groupTitle(t.Group)))
 		p.writeTotals(t)
+		p.writeLosses(t)
 		day := ""
 		if len(t.Passages) > 0 {
 			p.section("Messages")

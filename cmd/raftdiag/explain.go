@@ -131,6 +131,7 @@ func explainable() []section {
 		ruleSection("a hand-written Raft", hypotheses.Rules()),
 		contractSection(),
 		ruleSection("a program on hashicorp/raft", hypotheses.HashicorpRules()),
+		ruleSection("a Go program's own code", hypotheses.ProbeRules()),
 		mistakeSection(), openraftSection())
 	logs := section{title: "Log formats"}
 	for _, f := range parser.Formats() {

@@ -12,6 +12,7 @@ import (
 	"github.com/raftdiag/raftdiag/internal/goshim"
 	"github.com/raftdiag/raftdiag/internal/instrument"
 	"github.com/raftdiag/raftdiag/internal/libtrace"
+	"github.com/raftdiag/raftdiag/internal/libtrace/follow"
 	"github.com/raftdiag/raftdiag/internal/locktrace"
 	"github.com/raftdiag/raftdiag/internal/rusttrace"
 	"github.com/raftdiag/raftdiag/report"
@@ -23,6 +24,7 @@ func goTracers() []goshim.Tracer {
 		&instrument.Tracer{IsLibrary: libtrace.IsLibrary},
 		&libtrace.Tracer{},
 		&locktrace.Tracer{},
+		&follow.Tracer{},
 	}
 }
 

@@ -220,6 +220,8 @@ func transcripts(ctx context.Context, q query, f timeline.Filter, w window, m *m
 			}
 		}
 	}
+	r.addLosses(q, list)
+
 	silent := func(t raftdiag.Transcript) bool { return len(t.Passages) == 0 && len(t.Proposals) == 0 }
 	if len(processes) == 0 && len(statuses) == 0 {
 		return list, nil, nil

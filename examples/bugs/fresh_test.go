@@ -13,34 +13,39 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/diagnose"
 	"github.com/raftdiag/raftdiag/internal/goshim"
 	"github.com/raftdiag/raftdiag/internal/libtrace"
+	"github.com/raftdiag/raftdiag/internal/libtrace/follow"
 )
 
 // freshRuns are recorded on every change. $RUNS replaces them by other patterns, such as hooks/hashicorp-*.
 const freshRuns = `adapter/*-healthy adapter/etcd-lose-resp adapter/hashicorp-fsm-blocks adapter/own-match-not-updated
-	hooks/*-healthy-snapshot hooks/etcd-lose-resp hooks/hashicorp-restore-fails`
+	hooks/*-healthy-snapshot hooks/hashicorp-restore-fails
+	hooks/etcd-queue-not-read hooks/etcd-select-drops hooks/etcd-app-refused hooks/etcd-resp-not-stepped`
 
 // TestFresh grades new recordings, so that the stored ones cannot hide a fault in a tracer. A server is traced by its own
-// calls of an adapter, or by the hooks of run --trace.
+// calls of an adapter, or by the hooks and probes of run --trace. If $TRACES names a directory, it gets the traces of those.
 func TestFresh(t *testing.T) {
 	if err := os.Chdir(".."); err != nil { // t.Chdir forbids parallel subtests
 		t.Fatal(err)
 	}
 	t.Cleanup(func() { _ = os.Chdir("bugs") })
+	module := t.TempDir() // one for all builds, because the hooked library is compiled for each path
+
 	for pattern := range strings.FieldsSeq(cmp.Or(os.Getenv("RUNS"), freshRuns)) {
 		tracer, names, _ := strings.Cut(pattern, "/")
-		chosen := slices.DeleteFunc(slices.Clone(runs), func(r run) bool {
+		chosen := slices.DeleteFunc(listRuns(tracer == "hooks"), func(r run) bool {
 			matches, _ := path.Match(names, r.name)
-			return !matches || tracer == "hooks" && r.program() == "ownkv"
+			return !matches
 		})
 		if len(chosen) == 0 {
 			t.Errorf("no run matches %s", pattern)
 		}
 		for _, r := range chosen {
 			t.Run(tracer+"/"+r.name, func(t *testing.T) {
-				binary, err := buildTraced(t, r, tracer == "hooks") // before any server runs, since a build would starve it
+				binary, err := buildTraced(t, r, tracer == "hooks", module) // before any server runs, since a build would starve it
 				if err != nil {
 					t.Fatal(err)
 				}
@@ -58,32 +63,73 @@ func TestFresh(t *testing.T) {
 	}
 }
 
-func buildTraced(t *testing.T, r run, hasHooks bool) (string, error) {
+func listRuns(hasHooks bool) []run {
+	if !hasHooks {
+		return slices.Clone(runs)
+	}
+	return slices.DeleteFunc(slices.Concat(runs, probedBugs), func(r run) bool { return r.program() == "ownkv" })
+}
+
+// buildTraced builds the hooked servers in the directory module, because the probes are placed in source on disk.
+func buildTraced(t *testing.T, r run, hasHooks bool, module string) (string, error) {
 	dir := t.TempDir()
 	if !hasHooks {
 		return build(r, dir, "build")
 	}
-	root, _ := os.Getwd() // go reports a missing directory
+
 	r.edits = slices.Concat(r.edits, replace("../internal/kv/config.go", `"trace", true`, `"trace", false`))
-	files, err := r.editedFiles(root)
-	call, o := &goshim.Call{Go: "go", Dir: root, Env: os.Environ(), Args: []string{"build", "./" + r.program()}}, goshim.NewOverlay()
-	if err := cmp.Or(err, call.Load(t.Context())); err != nil {
+	call := &goshim.Call{Go: "go", Dir: module, Env: os.Environ(), Args: []string{"build", "./" + r.program()}}
+	if err := cmp.Or(copyEdited(r, module), call.Load(t.Context())); err != nil {
 		return "", err
 	}
-	for path, text := range files {
-		o.Files[path] = []byte(text)
-	}
+
 	// The adapter is turned off, so it must not keep the hooks out.
 	call.Packages = slices.DeleteFunc(call.Packages, func(p *goshim.Package) bool { return strings.Contains(p.ImportPath, "/rafttrace/") })
-	if err := new(libtrace.Tracer).Rewrite(t.Context(), call, o); err != nil {
-		return "", err
+	var overlays []*goshim.Overlay
+	for _, tracer := range []goshim.Tracer{&libtrace.Tracer{}, &follow.Tracer{}} {
+		o := goshim.NewOverlay()
+		if err := tracer.Rewrite(t.Context(), call, o); err != nil || len(o.Warnings) > 0 {
+			return "", fmt.Errorf("add the hooks: %v %v", err, o.Warnings)
+		}
+		overlays, call.IsTraced = append(overlays, o), true
 	}
-	overlay, err := goshim.WriteOverlays(dir, o)
+
+	overlay, err := goshim.WriteOverlays(dir, overlays...)
 	binary := filepath.Join(dir, "server")
 	if err == nil {
-		_, err = call.Tool(t.Context(), "build", "-trimpath", "-buildvcs=false", "-ldflags=-s", overlay, "-o", binary, "./"+r.program())
+		_, err = call.Tool(t.Context(), "build", "-buildvcs=false", "-ldflags=-s", overlay, "-o", binary, "./"+r.program())
 	}
 	return binary, err
+}
+
+// copyEdited fills a directory with the module of the examples, as far as the program of a run needs it.
+func copyEdited(r run, module string) error {
+	for _, dir := range []string{r.program(), "internal"} {
+		to := filepath.Join(module, dir)
+		if err := cmp.Or(os.RemoveAll(to), os.CopyFS(to, os.DirFS(dir))); err != nil {
+			return err
+		}
+	}
+
+	files, err := r.editedFiles(module)
+	if err != nil {
+		return err
+	}
+	root, _ := filepath.Abs("..") // go reports a missing directory
+	for _, name := range []string{"go.mod", "go.sum"} {
+		text, err := os.ReadFile(name)
+		if err != nil {
+			return err
+		}
+		files[filepath.Join(module, name)] = strings.ReplaceAll(string(text), "=> ..", "=> "+root)
+	}
+
+	for path, text := range files {
+		if err := os.WriteFile(path, []byte(text), 0o666); err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 func gradeFresh(t *testing.T, r run, binary string, hasHooks bool) error {
@@ -99,6 +145,13 @@ func gradeFresh(t *testing.T, r run, binary string, hasHooks bool) error {
 		new(libtrace.Tracer).Finish(&goshim.Test{Dir: calls, Returned: c.ended})
 		input = filepath.Join(calls, goshim.TraceFile)
 	}
+	if dir := os.Getenv("TRACES"); dir != "" && hasHooks {
+		to := filepath.Join(dir, r.name)
+		if err := cmp.Or(os.RemoveAll(to), os.CopyFS(to, os.DirFS(calls))); err != nil {
+			return err
+		}
+	}
+
 	report, err := diagnose.Files(t.Context(), input)
 	if err != nil {
 		return err
@@ -106,6 +159,13 @@ func gradeFresh(t *testing.T, r run, binary string, hasHooks bool) error {
 	checkLaws(t, input)
 
 	a := report.Answer
+
+	if want, ok := probedTruths[r.name]; ok && hasHooks {
+		r.truth = cmp.Or(want.truth, r.truth)
+		if code := namedLine(r, a); !strings.Contains(code, want.code) {
+			return fmt.Errorf("open: names %q, want %q: %s %s %s", code, want.code, a.State, a.Headline, a.Because)
+		}
+	}
 	if len(a.Deviations) > 0 && a.Deviations[0].Explains && a.FailurePoint == nil { // a broken call says more than a failure point
 		r.truth.points = ""
 	}
@@ -114,4 +174,24 @@ func gradeFresh(t *testing.T, r run, binary string, hasHooks bool) error {
 	}
 	t.Log(a.State, a.Headline, a.Because)
 	return nil
+}
+
+// namedLine returns the source of the line that the first deviation names, or "".
+func namedLine(r run, a *raftdiag.Answer) string {
+	if len(a.Deviations) == 0 || a.Deviations[0].Location == nil {
+		return ""
+	}
+	at := a.Deviations[0].Location
+
+	files, _ := r.editedFiles(".") // the build has reported an error
+	text, ok := files[filepath.FromSlash(at.File)]
+	if !ok {
+		plain, _ := os.ReadFile(at.File) // then no line matches
+		text = string(plain)
+	}
+
+	if lines := strings.Split(text, "\n"); at.Line <= len(lines) {
+		return strings.TrimSpace(lines[at.Line-1])
+	}
+	return ""
 }

@@ -7,6 +7,7 @@
 //	module.go    the copy of a module, and the replace directive
 //	source.go    edits of a package that keep its line numbers
 //	library.go   the supported libraries; each has a file that places its hooks
+//	follow/      the probes that follow messages through the program's own packages
 //	hooks/       the code that runs in the traced program; runtime*.go serves all libraries
 //
 // The files in hooks/ become part of the library's package. They are limited to the language of Go 1.12, which a library's

@@ -38,13 +38,15 @@ func injectEtcd(s *source) {
 			"cs.GetVoters()", "cs.Nodes", "cs.GetVotersOutgoing()", "nil"}, pairs...)
 		s.injectText(strings.NewReplacer(pairs...).Replace(s.readHooks("etcd_v33.go")))
 	}
-	for _, name := range []string{"etcd.go", "etcd_node.go", "etcd_encode.go"} {
+	for _, name := range []string{"etcd.go", "etcd_node.go", "etcd_encode.go", "etcd_follow.go", "etcd_follow_write.go"} {
 		text := strings.NewReplacer(pairs...).Replace(s.readHooks(name))
+		address := "$1"                         // for raftdiagAddress, which stands for a pointer to a message or an entry
 		if !s.contains("Step(m *pb.Message)") { // before v3.7, messages are values without getters
 			text = regexp.MustCompile(`\.Get([A-Z]\w*)\(\)`).ReplaceAllString(text, ".$1")
 			text = regexp.MustCompile(`\*(pb\.(Message|Entry|ConfState))\b`).ReplaceAllString(text, "$1")
+			address = "&$1"
 		}
-		s.injectText(text)
+		s.injectText(regexp.MustCompile(`raftdiagAddress\((\w+)\)`).ReplaceAllString(text, address))
 	}
 }
 

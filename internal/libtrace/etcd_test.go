@@ -14,6 +14,7 @@ import (
 	"github.com/raftdiag/raftdiag/diagnose"
 	"github.com/raftdiag/raftdiag/internal/goshim"
 	"github.com/raftdiag/raftdiag/internal/libtrace"
+	"github.com/raftdiag/raftdiag/internal/libtrace/follow"
 )
 
 // etcdVersions has the import path and the requirement, by minor version.
@@ -85,22 +86,36 @@ func (c counter) build(flags ...string) {
 	before, call, o := read(), c.goCall(append([]string{"test", "-c", "-vet=off"}, flags...)...), goshim.NewOverlay()
 	c.check(call.Load(c.Context()))
 	c.check(new(libtrace.Tracer).Rewrite(c.Context(), call, o))
-	overlay, err := goshim.WriteOverlays(c.TempDir(), o)
+
+	probes := goshim.NewOverlay()
+	call.IsTraced = true
+	c.check(new(follow.Tracer).Rewrite(c.Context(), call, probes))
+	if len(probes.Warnings) > 0 {
+		c.Error(probes.Warnings)
+	}
+
+	overlay, err := goshim.WriteOverlays(c.TempDir(), o, probes)
 	c.check(err)
 	if c.goTool(append(call.Args, overlay)...); read() != before {
 		c.Error("the build changed the module's files")
 	}
 }
 
-// run returns the output and the report of a test, which is judged as failed so that no fault is excused.
-func (c counter) run(test, style, bug string) (string, *raftdiag.Report) {
-	dir := c.TempDir()
+// execute returns the output of a test, which must fail only with a bug, and the directory of its trace.
+func (c counter) execute(test, style, bug string) (output, dir string) {
+	dir = c.TempDir()
 	cmd := exec.CommandContext(c.Context(), filepath.Join(c.dir, "counter.test"), "-test.run="+test, "-test.timeout=2m")
 	cmd.Env = append(os.Environ(), "STYLE="+style, "BUG="+bug, goshim.DirVariable+"="+dir)
 	out, err := cmd.CombinedOutput()
 	if (err != nil) != (bug != "") {
 		c.Fatalf("%s %s: %v\n%s", style, bug, err, out)
 	}
+	return string(out), dir
+}
+
+// run returns the output and the report of a test, which is judged as failed so that no fault is excused.
+func (c counter) run(test, style, bug string) (string, *raftdiag.Report) {
+	out, dir := c.execute(test, style, bug)
 	new(libtrace.Tracer).Finish(&goshim.Test{Dir: dir})
 	path := filepath.Join(dir, goshim.TraceFile)
 	if trace, _ := os.ReadFile(path); strings.Contains(string(trace), "secret") {
@@ -108,7 +123,7 @@ func (c counter) run(test, style, bug string) (string, *raftdiag.Report) {
 	}
 	r, err := diagnose.Read(c.Context(), []string{path}, diagnose.Options{Test: raftdiag.TestRun{Outcome: raftdiag.TestFailed}})
 	c.check(err)
-	return string(out), r
+	return out, r
 }
 
 func (c counter) expectHealthy(styles ...string) {

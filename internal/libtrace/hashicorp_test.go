@@ -42,6 +42,7 @@ func TestHashicorpVersions(t *testing.T) {
 			c.expectTwoClusters()
 			for _, bug := range []struct{ rule, until, code string }{
 				{"callback-blocked", `"overdue","method":"FSM.Apply".*\n`, "m.Barrier("},
+				{"apply-error", `"apply_error".*\n`, ") Apply("},
 				{"notify-unread", `"overdue".*\n`, "raft.NewRaft("},
 				{"not-bootstrapped", "leaderless", "raft.NewRaft("},
 				{"store-failed", "read-only", ") StoreLogs("},

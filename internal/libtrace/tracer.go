@@ -25,28 +25,53 @@ func (*Tracer) Rewrite(ctx context.Context, c *goshim.Call, o *goshim.Overlay) e
 		if m := p.Module; m != nil && m.Version != "" {
 			name += " " + m.Version
 		}
-		switch {
-		case l == nil || len(p.GoFiles) == 0:
-		case slices.ContainsFunc(c.Packages, func(p *goshim.Package) bool { return p.ImportPath == l.adapter }):
-			o.Warnings = append(o.Warnings, name+" is not traced twice: the program writes its own trace with "+filepath.Base(l.adapter))
-		case len(p.TestGoFiles) > 0:
-			o.Warnings = append(o.Warnings, name+" is not traced: the command runs its own tests, which use its private fields")
-		case c.IsCovered(p):
-			o.Warnings = append(o.Warnings, name+" is not traced: go cannot measure the coverage of rewritten source "+
-				"(hint: limit -coverpkg to your own packages, as in -coverpkg=./...)")
-		default:
-			if err := hook(ctx, c, o, l, p); err != nil {
-				return fmt.Errorf("%s: %w", name, err)
-			}
-			o.Summary = append(o.Summary, "tracing the calls into "+name)
+		if l == nil || len(p.GoFiles) == 0 {
+			continue
 		}
+
+		if reason := l.refusal(c, p); reason != "" {
+			o.Warnings = append(o.Warnings, name+" "+reason)
+			continue
+		}
+		if err := hook(ctx, c, o, l, p); err != nil {
+			return fmt.Errorf("%s: %w", name, err)
+		}
+		o.Summary = append(o.Summary, "tracing the calls into "+name)
 	}
 	return nil
 }
 
+// refusal says why the package p of the library gets no hooks, or returns "".
+func (l *library) refusal(c *goshim.Call, p *goshim.Package) string {
+	switch {
+	case slices.ContainsFunc(c.Packages, func(p *goshim.Package) bool { return p.ImportPath == l.adapter }):
+		return "is not traced twice: the program writes its own trace with " + filepath.Base(l.adapter)
+	case len(p.TestGoFiles) > 0:
+		return "is not traced: the command runs its own tests, which use its private fields"
+	case c.IsCovered(p):
+		return "is not traced: go cannot measure the coverage of rewritten source " +
+			"(hint: limit -coverpkg to your own packages, as in -coverpkg=./...)"
+	}
+	return ""
+}
+
+// HookedEtcd returns the package of etcd's raft that a [Tracer] adds hooks to. It returns nil unless there is exactly one.
+func HookedEtcd(c *goshim.Call) (found *goshim.Package) {
+	for _, p := range c.Packages {
+		if findLibrary(p.ImportPath) != etcd || len(p.GoFiles) == 0 {
+			continue
+		}
+		if found != nil || etcd.refusal(c, p) != "" {
+			return nil
+		}
+		found = p
+	}
+	return found
+}
+
 func hook(ctx context.Context, c *goshim.Call, o *goshim.Overlay, l *library, p *goshim.Package) error {
 	s := readSource(p)
-	s.inject("runtime.go", "runtime_line.go", "runtime_watch.go")
+	s.inject("runtime.go", "runtime_error.go", "runtime_line.go", "runtime_watch.go")
 	s.injectText(settings(c, p))
 	if l.hook(s); s.err != nil {
 		return fmt.Errorf("the hooks do not fit this version: %w", s.err)
@@ -77,7 +102,8 @@ func settings(c *goshim.Call, p *goshim.Package) string {
 	return fmt.Sprintf(`package hooks
 		const raftdiagRoot, raftdiagModule, raftdiagPrefix = %q, %q, %q
 		const raftdiagDirLabel, raftdiagDirVariable, raftdiagFinished = %q, %q, %q
+		const raftdiagIsRace = %t
 		func raftdiagHide() {%s}
 		func raftdiagReveal() {%s}`, filepath.ToSlash(root)+"/", modulePath+"/", rawPrefix+strings.ReplaceAll(p.ImportPath, "/", "_")+"-",
-		goshim.DirLabel, goshim.DirVariable, goshim.TraceFile, hide, reveal)
+		goshim.DirLabel, goshim.DirVariable, goshim.TraceFile, isRace, hide, reveal)
 }

@@ -24,6 +24,10 @@ func describeCall(line string) string {
 	if !strings.Contains(line, `"call"`) {
 		return ""
 	}
+	if text := describeRecord(line); text != "" {
+		return text
+	}
+
 	rest := ""
 	if keys := laterKey.FindAllStringIndex(line, -1); keys != nil && strings.HasSuffix(line, "…") { // drop the truncated value
 		last := keys[len(keys)-1][0]

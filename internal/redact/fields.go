@@ -59,6 +59,7 @@ var rules = map[string]rule{
 	"raftdiag.Location.Before":      omitted,
 	"raftdiag.Location.After":       omitted,
 	"raftdiag.Stack.State":          fixed,
+	"raftdiag.MessageLoss.*":        fixed,
 	"raftdiag.Deviation.Rule":       fixed,
 	"raftdiag.Deviation.Parts":      fixed,
 	"raftdiag.Deviation.Cause":      fixed,

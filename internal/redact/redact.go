@@ -145,7 +145,7 @@ type finds struct {
 var patterns = sync.OnceValue(func() finds {
 	const value = `(?:key|keys|range_end|value|val|payload|data|body|content|command|cmd|entry|record|proposal|context|ctx)`
 	return finds{
-		payload: regexp.MustCompile(`(?i)(?:(?:^|[^a-z0-9_-])` + value + `\\*["']?\s*[:=]\s*|Entry(?:Normal|ConfChange|ConfChangeV2) +)(\\*["'])|(?:^|[^a-z0-9_-])(?:key|keys|value|val|payload|data)=([^\s"'\\,;()\[\]{}<>]+)`),
+		payload: regexp.MustCompile(`(?i)(?:(?:^|[^a-z0-9_-])` + value + `\\*["']?\s*[:=]\s*|Entry(?:Normal|ConfChange|ConfChangeV2) +|with the error )(\\*["'])|(?:^|[^a-z0-9_-])(?:key|keys|value|val|payload|data)=([^\s"'\\,;()\[\]{}<>]+)`),
 		bytes:   regexp.MustCompile(`(?i)(?:^|[^a-z0-9_-])` + value + `\\*["']?\s*[:=]\s*\[([0-9]+(?:[, ]+[0-9]+)*)\]`),
 		url:     regexp.MustCompile(`\b([A-Za-z][A-Za-z0-9+.-]*://)([^\s/"'\\@,]*@)?(\[[^\]\s]*\]|[^\s/:"'\\,;()\[\]{}<>?#]*)((?::[0-9]+)?)([^\s"'\\,;()\[\]{}<>]*)`),
 		mail:    regexp.MustCompile(`([A-Za-z0-9_.+-]+)@([A-Za-z0-9-]+(?:\.[A-Za-z0-9-]+)*\.[A-Za-z]{2,})\b`),

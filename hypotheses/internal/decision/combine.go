@@ -10,6 +10,7 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses/internal/members"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/where"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/contract"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/why/follow"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/logs"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/replay"
 )
@@ -20,6 +21,8 @@ type Evidence struct {
 	Logs    *logs.Findings
 	Paper   *replay.Result   // nil unless the group is the trace of a hand-written Raft
 	Calls   *contract.Result // nil unless it is a trace of calls
+
+	Followed follow.Findings // of the probes in a trace of calls
 }
 
 // Combine returns the group that the evidence describes, with its verdict. It does not change the evidence.

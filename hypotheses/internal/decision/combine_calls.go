@@ -34,10 +34,12 @@ func combineCalls(ev *Evidence) raftdiag.Group {
 			leaveTransportOpen(&g.Episodes[i])
 		}
 	}
+	addFollowed(&g, ev.Followed, test)
+
 	g.Episodes = generic.OrEmpty(generic.Filter(g.Episodes, func(e raftdiag.Episode) bool {
 		switch {
 		case g.Replay.IsExplained():
-			return e.IsOngoing() && e.Impact != raftdiag.NoImpact
+			return e.IsOngoing() && (e.Impact != raftdiag.NoImpact || e.MemberPoint != "" && isExplainedByLoss(g.Replay))
 		case test == raftdiag.TestPassed, calls.Gap != nil: // the test injected it, or its end is missing
 			return false
 		}

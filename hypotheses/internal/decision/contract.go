@@ -117,12 +117,12 @@ func (dc *Decider) ofBrokenCall(g *raftdiag.Group, d *raftdiag.Deviation) raftdi
 		}
 	} else {
 		isDown := a.State == raftdiag.Down
-		a = raftdiag.Answer{State: raftdiag.Impaired, Scope: raftdiag.NodeScope, Nodes: d.Nodes, Headline: d.Summary, Detail: sayOtherNodes(d)}
+		a = raftdiag.Answer{State: raftdiag.Impaired, Scope: raftdiag.NodeScope, Nodes: d.Nodes, Headline: headlineOf(d), Detail: sayOtherNodes(d)}
 		if isDown {
 			a.State = raftdiag.Down
 		}
 	}
-	if generic.Deref(g.Replay.Ending).IsHalted {
+	if generic.Deref(g.Replay.Ending).IsHalted || d.StopsWrites {
 		a.State = raftdiag.Down
 	}
 
@@ -134,7 +134,7 @@ func (dc *Decider) ofBrokenCall(g *raftdiag.Group, d *raftdiag.Deviation) raftdi
 // sayOtherNodes completes the summary of d, which is about one node, and says how sure it is as the cause.
 func sayOtherNodes(d *raftdiag.Deviation) string {
 	others := generic.Filter(d.Nodes, func(n string) bool { return n != d.Node })
-	if len(others) == 0 {
+	if len(others) == 0 || d.Rule == answer.MessageLost { // its summary names all links
 		return sayCertainty(d)
 	}
 	return strings.TrimSpace("Also seen on " + phrase.Nodes(others) + ". " + sayCertainty(d))

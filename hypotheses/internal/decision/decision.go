@@ -103,6 +103,7 @@ func (dc *Decider) decide(g *raftdiag.Group) *raftdiag.Answer {
 	if a.OpenPoints == nil { // otherwise this is a final answer, whose rows fit those points
 		a.Hypotheses = dc.listRows(&a, g)
 		dc.leaveOpen(&a, g)
+		markLoss(&a, g)
 	}
 	withdrawUnshownPath(verify.Input{Answer: &a, Group: g})
 	return &a

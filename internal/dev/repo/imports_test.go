@@ -46,7 +46,7 @@ var stacks = map[string]stack{
 		{"internal/generic", "internal/catalogue", "internal/verify", "internal/conditions"},
 		{"internal/check"},
 		{"internal/where"},
-		{"internal/servers/serverlogs/history", "internal/why/replay", "internal/why/contract", "internal/why/openraft"},
+		{"internal/servers/serverlogs/history", "internal/why/replay", "internal/why/contract", "internal/why/follow", "internal/why/openraft"},
 		{"internal/members"},
 		{"internal/servers/serverlogs/patterns", "internal/servers/serverlogs/conditions", "internal/why/logs", "internal/servers/statuses"},
 		{"internal/servers/serverlogs", "internal/servers/stored"},

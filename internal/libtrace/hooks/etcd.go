@@ -12,6 +12,7 @@ import (
 type raftdiagTracer struct {
 	node                       *raftdiagNode
 	watch                      *raftdiagWatch
+	follower                   *raftdiagFollower // nil in a program without probes
 	r                          *raft
 	id                         uint64
 	isNode, isAsync, readsBack bool
@@ -51,6 +52,7 @@ func newRaft(c *Config) *raft {
 	defer t.leave(nil)
 	t.r = raftdiagNewRaft(c)
 	t.r.raftdiag = t
+	t.follower = raftdiagFollow(n)
 	t.call.fields = t.call.fields.num("last", t.lastIndex())
 	if first, _, term, ok := t.readLog(t.lastIndex()); ok {
 		t.call.fields = t.call.fields.num("first", first).num("last_term", term)
@@ -176,6 +178,7 @@ func (t *raftdiagTracer) beginStep(m *pb.Message) {
 	case "report_unreachable", "report_snapshot", "transfer_leader":
 		t.beginReport(op, m.GetFrom(), m.GetReject())
 	case "step":
+		t.follower.step(raftdiagAddress(m))
 		t.begin(op)
 		t.call.fields, t.call.hasConf = t.call.fields.key("message").message(m), m.GetType() == pb.MsgSnap
 	case "persisted":
@@ -194,6 +197,7 @@ func (t *raftdiagTracer) beginStep(m *pb.Message) {
 
 // beginReady notes that the program has taken the offered Ready.
 func (t *raftdiagTracer) beginReady() {
+	t.follower.take()
 	t.begin("ready")
 	t.taken = raftdiagWork{number: t.taken.number + 1, last: t.offered.last, response: t.offered.response}
 	t.call.fields = append(t.call.fields.flag("late", t.isNode).num("number", t.taken.number), t.offered.fields...)

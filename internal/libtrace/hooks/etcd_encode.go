@@ -12,6 +12,8 @@ import (
 
 // offer encodes a Ready before the program gets it and may change it.
 func (t *raftdiagTracer) offer(rd *Ready) {
+	t.follower.offer(rd)
+
 	w := raftdiagWork{}
 	b := t.offered.fields[:0].key("messages").raw("[")
 	var persisted raftdiagJSON

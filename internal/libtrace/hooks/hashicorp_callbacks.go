@@ -120,9 +120,21 @@ func (r *Raft) raftdiagApply(e *Log) interface{} {
 func (r *Raft) raftdiagApplyBatch(apply func([]*Log) []interface{}, entries []*Log) (results []interface{}) {
 	_ = r.raftdiag.run(raftdiagApplying, r.fsm, raftdiagJSON(nil).key("committed_entries").logs(entries), func() error {
 		results = apply(entries)
+		r.raftdiag.noteErrors(r.fsm, entries, results)
 		return nil
 	})
 	return results
+}
+
+// noteErrors records the results that are errors. The library passes them to a future that nobody may read.
+func (t *raftdiagTracer) noteErrors(fsm FSM, entries []*Log, results []interface{}) {
+	for i := 0; t != nil && i < len(results) && i < len(entries); i++ {
+		if err, ok := results[i].(error); ok {
+			b := t.node.openRecord("apply_error").num("index", entries[i].Index)
+			b = b.key("errors").raw(`[{"content":`).quoted(raftdiagErrorText(err)).raw("}]")
+			t.node.record(t.locate(fsm, "FSM.Apply"), b)
+		}
+	}
 }
 
 func (r *Raft) raftdiagSnapshot() (s FSMSnapshot, err error) {

@@ -41,7 +41,11 @@ func (b raftdiagJSON) text(k, s string) raftdiagJSON {
 	if s == "" {
 		return b
 	}
-	b = b.key(k).raw(`"`)
+	return b.key(k).quoted(s)
+}
+
+func (b raftdiagJSON) quoted(s string) raftdiagJSON {
+	b = b.raw(`"`)
 	for _, r := range s {
 		switch {
 		case r == '"' || r == '\\':
@@ -76,8 +80,42 @@ func raftdiagCaller() (at raftdiagSite) {
 	return at
 }
 
-// appendTo adds the first frame outside the library.
+// raftdiagSiteTexts caches the text of each site, because finding its line costs more than the rest of a call.
+// The runtime's lock guards it. A collision replaces the older site.
+var raftdiagSiteTexts [1024]struct {
+	at   raftdiagSite
+	text string
+}
+
+// appendTo adds the first frame outside the library. The lock must not be held.
+//
+//go:norace
 func (at raftdiagSite) appendTo(b raftdiagJSON) raftdiagJSON {
+	sum := uintptr(0)
+	for _, pc := range at {
+		sum = sum*31 + pc
+	}
+	slot := &raftdiagSiteTexts[sum%uintptr(len(raftdiagSiteTexts))]
+
+	raftdiagLock()
+	text, isKnown := slot.text, slot.at == at
+	raftdiagUnlock()
+
+	if !isKnown {
+		text = string(at.describe(nil))
+		raftdiagLock()
+		slot.at, slot.text = at, text
+		raftdiagUnlock()
+	}
+
+	// Another goroutine may have made the text, and the race detector checks append but not concatenation.
+	if raftdiagIsRace {
+		text = (text + " ")[:len(text)]
+	}
+	return b.raw(text)
+}
+
+func (at raftdiagSite) describe(b raftdiagJSON) raftdiagJSON {
 	for frames, more := runtime.CallersFrames(at[:]), at[0] != 0; more; {
 		var f runtime.Frame
 		if f, more = frames.Next(); f.File == "" || strings.HasPrefix(f.Function, "runtime.") {

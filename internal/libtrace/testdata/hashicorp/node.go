@@ -60,6 +60,9 @@ func (m machine) Apply(*raft.Log) interface{} {
 	if m.racy++; bug == "callback-blocked" {
 		_ = m.Barrier(0).Error()
 	}
+	if bug == "apply-error" {
+		return fmt.Errorf("unknown command")
+	}
 	return atomic.AddInt64(&m.count, 1)
 }
 

@@ -47,7 +47,14 @@ func newNode(t *testing.T, id string, leads bool) *node {
 // A member joins from a snapshot, and restarts.
 func TestCluster(t *testing.T) {
 	leader := newNode(t, "node0", true)
-	write := func() bool { return leader.Apply([]byte("secret"), 0).Error() == nil }
+	write := func() bool {
+		f := leader.Apply([]byte("secret"), 0)
+		if f.Error() != nil {
+			return false
+		}
+		_, hasFailed := f.Response().(error)
+		return !hasFailed
+	}
 	await(t, write)
 	await(t, func() bool { return leader.Snapshot().Error() == nil })
 	member := newNode(t, "east", false)

@@ -1,0 +1,205 @@
+package decision
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/catalogue"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/where"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/why/follow"
+	"github.com/raftdiag/raftdiag/internal/answer"
+	"github.com/raftdiag/raftdiag/internal/causes"
+	"github.com/raftdiag/raftdiag/internal/phrase"
+)
+
+// addFollowed adds what the probes in the user's code have found to a group with the deviations of its calls. A loss that
+// explains an episode also decides between H1, H2 and H3.
+func addFollowed(g *raftdiag.Group, found follow.Findings, test raftdiag.TestOutcome) {
+	var added []raftdiag.Deviation
+	isStalled := slices.ContainsFunc(g.Episodes, func(e raftdiag.Episode) bool { return e.IsOngoing() })
+
+	for _, loss := range found.Losses {
+		var blocked *raftdiag.Episode
+		for i := range g.Episodes {
+			if e := &g.Episodes[i]; e.IsOngoing() && isBlockedBy(e, loss) {
+				locate(e, loss, found.Losses)
+				blocked = e
+			}
+		}
+		if d := weighLoss(loss, blocked, test); d.Explains || d.IsSuspect {
+			added = append(added, d)
+		}
+	}
+
+	for _, d := range found.Deviations {
+		if d.Explains || test == raftdiag.TestFailed || isStalled || d.IsSuspect && d.Rule == follow.CommandSkipped.Name {
+			added = append(added, d)
+		}
+	}
+	if len(added) == 0 {
+		return
+	}
+
+	g.Replay.Deviations = mergeFollowed(g.Replay.Deviations, added)
+}
+
+// weighLoss returns the deviation of a loss. blocked is the episode that waits for its messages, and may be nil: nothing waits
+// for a proposal that the leader never got, and a test may fail before an entry is overdue.
+func weighLoss(loss follow.Loss, blocked *raftdiag.Episode, test raftdiag.TestOutcome) raftdiag.Deviation {
+	d := loss.Deviation
+	isFailed := test == raftdiag.TestFailed
+
+	// A test may cut off a minority, also through a switch in the program, and then fail for another reason.
+	mayBeInjected := loss.IsInTest || isFailed && !loss.IsSelective
+
+	switch {
+	case !loss.IsExact:
+	case blocked != nil && blocked.FailurePoint != nil:
+		d.Explains = true
+	case blocked != nil || loss.IsSelective:
+		d.Explains = !mayBeInjected
+	}
+
+	d.IsSuspect = !d.Explains && (blocked != nil || isFailed && loss.IsExact && !loss.IsInTest)
+	if d.Explains {
+		d.Level = raftdiag.FaultLevel
+	}
+	return d
+}
+
+// isExplainedByLoss reports whether the cause is a lost message. Then even an episode without impact says which hypothesis holds.
+func isExplainedByLoss(r *raftdiag.Replay) bool {
+	return r.IsExplained() && r.Deviations[0].Rule == follow.MessageLost.Name
+}
+
+// isBlockedBy reports whether the writes or the election of an episode wait for the lost messages.
+func isBlockedBy(e *raftdiag.Episode, loss follow.Loss) bool {
+	point := cmp.Or(generic.Deref(e.FailurePoint), e.MemberPoint)
+
+	switch loss.Type {
+	case raftdiag.MsgVote, raftdiag.MsgVoteResp, raftdiag.MsgPreVote, raftdiag.MsgPreVoteResp:
+		return point == "no-leader"
+	case raftdiag.MsgProp:
+		return point == "proposal-dropped"
+	case raftdiag.MsgApp, raftdiag.MsgSnap, raftdiag.MsgAppResp:
+		if point == "no-leader" || point == "proposal-dropped" || point == "apply-stalled" {
+			return false
+		}
+		if len(e.Followers) == 0 {
+			return point != ""
+		}
+		return slices.ContainsFunc(e.Followers, func(f raftdiag.Place) bool { return f.Status != "passed" && concerns(loss, f) })
+	}
+	return false
+}
+
+// concerns reports whether a loss has the message that the entry waits for at a follower.
+func concerns(loss follow.Loss, f raftdiag.Place) bool {
+	isResponse := loss.Type == raftdiag.MsgAppResp
+	if isResponse && (f.Gate == "sent" || f.Gate == "received") || !isResponse && (f.Gate == "answered" || f.Gate == "heard") {
+		return false
+	}
+
+	return slices.ContainsFunc(loss.Links, func(l follow.Link) bool {
+		if isResponse {
+			return l.From.String() == f.Node
+		}
+		return l.To.String() == f.Node
+	})
+}
+
+// locate decides whether the messages that e misses were sent. It stays open unless that is the same for all its followers.
+func locate(e *raftdiag.Episode, loss follow.Loss, all []follow.Loss) {
+	if cmp.Or(generic.Deref(e.FailurePoint), e.MemberPoint) != catalogue.NoDelivery.Name {
+		return
+	}
+
+	for _, f := range e.Followers {
+		isAlike := func(o follow.Loss) bool { return o.Side == loss.Side && isBlockedBy(e, o) && concerns(o, f) }
+		if f.IsSendUnseen && f.Status != "down" && !slices.ContainsFunc(all, isAlike) {
+			return
+		}
+	}
+
+	switch loss.Side {
+	case follow.BeforeSend:
+		where.MoveToSender(e)
+	case follow.AfterSend:
+		where.ShowSending(e)
+	}
+}
+
+// mergeFollowed puts the deviations of the probes among those of the calls. A broken call comes first, since messages also
+// end at a node whose loop is blocked.
+func mergeFollowed(calls, followed []raftdiag.Deviation) []raftdiag.Deviation {
+	isLoss := func(d raftdiag.Deviation) bool {
+		return d.Rule == follow.MessageLost.Name && (d.Explains || d.IsSuspect)
+	}
+	hasLoss := slices.ContainsFunc(followed, isLoss)
+
+	// These rules see only the effects of a loss.
+	var effects []raftdiag.Deviation
+	calls = slices.DeleteFunc(slices.Clone(calls), func(d raftdiag.Deviation) bool {
+		if hasLoss && d.Rule == "no-snapshot-report" {
+			effects = append(effects, d)
+			return true
+		}
+		return hasLoss && d.Rule == "never-stepped"
+	})
+
+	all := slices.Concat(calls, followed, effects)
+	weight := func(d raftdiag.Deviation) int {
+		isExact := d.IsSuspect && slices.ContainsFunc(follow.Rules, func(r *follow.Rule) bool { return r.Name == d.Rule }) && !d.IsNear
+		return slices.Index([]bool{d.Explains || d.Unsafe, isExact, d.IsSuspect, true}, true)
+	}
+	slices.SortStableFunc(all, func(a, b raftdiag.Deviation) int { return weight(a) - weight(b) })
+	return all
+}
+
+// headlineOf returns the headline for a deviation that explains a failure without a stall, as when a test fails early.
+func headlineOf(d *raftdiag.Deviation) string {
+	if d.Loss == nil {
+		return d.Summary
+	}
+	return fmt.Sprintf("%s %s: %s", causes.Get(d.Loss.Point).ID, strings.ReplaceAll(d.Loss.Point, "-", " "), d.Summary)
+}
+
+// markLoss makes the rows of such an answer show the loss. They are about the last write, and know nothing of the probes.
+func markLoss(a *raftdiag.Answer, g *raftdiag.Group) {
+	d := answer.MainDeviation(g)
+	if d == nil || d.Loss == nil || a.FailurePoint != nil || a.OpenPoints != nil {
+		return
+	}
+	messages := phrase.Count(d.Count) + " " + d.Loss.Type
+
+	sending := catalogue.NoBroadcast.Name
+	if d.Loss.Type == raftdiag.MsgAppResp.String() {
+		sending = catalogue.NoResponse.Name
+	}
+
+	a.Hypotheses = slices.Clone(a.Hypotheses)
+	for i := range a.Hypotheses {
+		row := &a.Hypotheses[i]
+		set := func(mark raftdiag.Mark, counts string) {
+			*row = raftdiag.HypothesisRow{ID: row.ID, Step: row.Step, Point: row.Point, Mark: mark, Counts: counts}
+		}
+
+		switch {
+		case row.Point == d.Loss.Point && row.Point == sending:
+			set(raftdiag.MarkBroken, messages+" created and not sent")
+		case row.Point == d.Loss.Point:
+			set(raftdiag.MarkBroken, messages+" sent and not stepped")
+		case row.Mark != raftdiag.MarkUndecided:
+		case row.Point == sending:
+			set(raftdiag.MarkShown, messages+" sent")
+		case row.Point == catalogue.NoBroadcast.Name: // the lost response answers one
+			set(raftdiag.MarkShown, "the appends that these responses answer were sent")
+		case row.Point == catalogue.NoResponse.Name, row.Point == catalogue.NoDelivery.Name:
+			set(raftdiag.MarkNotReached, "not reached by these messages")
+		}
+	}
+}

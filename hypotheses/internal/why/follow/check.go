@@ -1,0 +1,199 @@
+package follow
+
+import (
+	"slices"
+	"time"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
+	"github.com/raftdiag/raftdiag/internal/calltrace"
+)
+
+type (
+	call   = calltrace.Call
+	record = calltrace.Record
+	site   = calltrace.Site
+	index  = raftdiag.Index
+	nodeID = raftdiag.NodeID
+)
+
+// Findings are what the probes show of a run that has not passed.
+type Findings struct {
+	Losses []Loss // those on the most links first
+
+	// Deviations are about commands, errors and the fields of Ready, best first. One that explains the failure, or is
+	// suspect, says so.
+	Deviations []raftdiag.Deviation
+}
+
+// A Result is the model of one cluster at the end of its trace.
+type Result struct {
+	cluster *calltrace.Cluster
+	nodes   map[nodeID]*node // the latest instance of each
+	clock   int              // ticks of the fastest node
+
+	isProbed bool
+	unread   []string         // fields of Ready
+	filled   map[string]*call // the last Ready in which each field had contents
+
+	messageState
+	commandState
+}
+
+// A node is the model of one instance.
+type node struct {
+	*calltrace.Instance
+	state calltrace.State
+	ticks int    // on the cluster's clock
+	last  moment // its last call
+	ready *call  // the last
+
+	isDropped bool
+	applying  []calltrace.Entry // in a call of FSM.Apply
+	used      index             // the first command that it has not skipped; 0 if none
+	advanced  moment
+}
+
+// A moment is a call with the cluster's clock.
+type moment struct {
+	*call
+	clock int
+}
+
+// Check returns the result for each cluster of a Go library, by its name.
+func Check(t *calltrace.Trace) map[string]*Result {
+	byName, byCluster := map[string]*Result{}, map[*calltrace.Cluster]*Result{}
+	for _, c := range t.Clusters {
+		// After a gap, the Step of any message may be among the missing lines.
+		isWhole := c.Gap == nil && !c.IsHeadless
+		if isWhole && (c.Library == string(raftdiag.EtcdRaft) || c.Library == string(raftdiag.HashicorpRaft)) {
+			byCluster[c] = newResult(c)
+			byName[c.Name] = byCluster[c]
+		}
+	}
+	if len(byCluster) == 0 {
+		return nil
+	}
+
+	for c, rec := range t.CallsAndRecords() {
+		if rec != nil && byCluster[rec.Of.Cluster] != nil {
+			byCluster[rec.Of.Cluster].addRecord(rec)
+		}
+		if c != nil && byCluster[c.Instance.Cluster] != nil {
+			byCluster[c.Instance.Cluster].addCall(c)
+		}
+	}
+	return byName
+}
+
+// mostRemembered is how many messages or commands a cluster keeps after they are settled.
+const mostRemembered = 4096
+
+func newResult(c *calltrace.Cluster) *Result {
+	r := &Result{cluster: c, nodes: map[nodeID]*node{}, filled: map[string]*call{},
+		messageState: newMessageState(), commandState: newCommandState()}
+
+	size := max(mostRemembered/max(len(c.Siblings), 1), mostRemembered/16)
+	r.stepped.Size, r.commands.Size = size, size
+	return r
+}
+
+// nodeOf returns the model of an instance, or nil if a later one has replaced it.
+func (r *Result) nodeOf(in *calltrace.Instance) *node {
+	n := r.nodes[in.ID]
+	if n != nil && n.Instance == in {
+		return n
+	}
+	if n != nil && n.Start > in.Start {
+		return nil
+	}
+
+	r.forgetMessagesOf(in.ID)
+	r.nodes[in.ID] = &node{Instance: in, ticks: r.clock}
+	return r.nodes[in.ID]
+}
+
+func (r *Result) addCall(c *call) {
+	n := r.nodeOf(c.Instance)
+	if n == nil || c.Op == calltrace.Overdue {
+		return
+	}
+	if n.IsHashicorp() {
+		r.addHashicorpCall(n, c)
+		return
+	}
+	if c.Op == calltrace.Drop {
+		n.isDropped = true
+		return
+	}
+
+	if c.Op == calltrace.Tick {
+		n.ticks++
+		r.clock = max(r.clock, n.ticks)
+	}
+	n.last = moment{c, r.clock}
+	if c.State != nil {
+		n.state = *c.State
+	}
+	if !r.isProbed {
+		return
+	}
+
+	switch c.Op {
+	case calltrace.Ready:
+		n.ready = c
+		r.noteFilled(c)
+		r.noteCreated(n.last)
+		r.noteCommitted(n)
+	case calltrace.Step:
+		r.noteStepped(n, c)
+	case calltrace.Advance, calltrace.AdvanceApply:
+		n.advanced = n.last
+	}
+}
+
+func (r *Result) addRecord(rec *record) {
+	n := r.nodeOf(rec.Of)
+	switch {
+	case n == nil:
+	case rec.Op == calltrace.Probed:
+		r.isProbed, r.unread = true, rec.Unread
+	case rec.Op == calltrace.ApplyError:
+		r.addApplyError(n, rec)
+	case len(rec.Commands) > 0:
+		r.addCommandPaths(n, rec)
+	default:
+		r.addMessagePaths(rec)
+	}
+}
+
+// isRunning reports whether a node, which may be nil, made calls until the end. A test stops a RawNode by no longer using it.
+func (r *Result) isRunning(n *node) bool {
+	return n != nil && n.last.call != nil && r.clock-n.last.clock < n.ElectionTick
+}
+
+// patience is the longest that something may be under way, in a program whose ticks are slow.
+const patience = time.Second
+
+// hasWaited reports whether n went on for some ticks after a moment.
+func (n *node) hasWaited(since moment, ticks int) bool {
+	return n.last.call != nil && (n.last.clock-since.clock >= ticks || time.Duration(n.last.Time-since.Time) >= patience)
+}
+
+// Find returns the findings. r may be nil.
+func (r *Result) Find(o check.Options) (f Findings) {
+	if r == nil || o.Test == raftdiag.TestPassed {
+		return f
+	}
+
+	// In a guessed cluster, the Step of a message may have been given to another.
+	if !r.cluster.IsGuessed {
+		f.Losses = r.findLosses(o)
+	}
+
+	f.Deviations = slices.Concat(r.findUnread(o), r.findSkips(o), r.findLastErrors(o), r.findApplyErrors(o))
+
+	weight := func(d raftdiag.Deviation) int { return slices.Index([]bool{d.Explains, d.IsSuspect, true}, true) }
+	slices.SortStableFunc(f.Deviations, func(a, b raftdiag.Deviation) int { return weight(a) - weight(b) })
+	return f
+}

@@ -1,0 +1,14 @@
+// Package follow judges what the probes in the user's code have recorded: the statement at which messages end that the
+// cluster still needs, the commands that the program skips, and the errors that concern either.
+//
+//	check.go      the model of a cluster, and the pass over the trace
+//	messages.go   which messages are lost, and which of those are still needed
+//	path.go       where a path ends
+//	losses.go     the losses of a cluster, and their sentences
+//	commands.go   skipped commands, and the errors of applying one
+//	fields.go     the fields of Ready that no line reads
+//	rules.go      the names and steps of the deviations
+//
+// Raft tolerates lost messages, and programs drop some on purpose. So nothing is reported for a test that has passed, and a
+// loss only while its recipient runs and still lacks what the message had.
+package follow

@@ -1,0 +1,363 @@
+package follow
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/catalogue"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
+	"github.com/raftdiag/raftdiag/internal/calltrace"
+	"github.com/raftdiag/raftdiag/internal/phrase"
+)
+
+// A Side says on which side of the attempt to send a message ends.
+type Side int
+
+// The sides.
+const (
+	UnknownSide Side = iota // as when a test delivers messages directly
+	BeforeSend              // H1 or H2
+	AfterSend               // H3
+)
+
+// A Link is one direction between two nodes.
+type Link struct{ From, To raftdiag.NodeID }
+
+// A Loss is the needed messages of one type that end at one statement.
+type Loss struct {
+	Type      raftdiag.MessageType
+	Links     []Link
+	Side      Side
+	Deviation raftdiag.Deviation // a hint, which the decision may raise
+
+	IsInTest    bool // the statement is in a _test.go file, so the test may have injected the fault
+	IsExact     bool // they are known to end there, and were not just last seen there
+	IsSelective bool // the statement drops them while later messages arrive, so their link is not cut
+}
+
+// A lost is a pending message with its end.
+type lost struct {
+	*pending
+	end
+	record *record
+}
+
+// repeatTicks is how long the repeated drop of a message must last. Anything else may be under way for an election timeout.
+const repeatTicks = 3
+
+func (r *Result) findLosses(o check.Options) (losses []Loss) {
+	byLink := r.findEnds()
+
+	type place struct {
+		kind raftdiag.MessageType
+		site *site
+		fate fate
+		side Side
+	}
+	var places []place
+	byPlace := map[place][]lost{}
+
+	for _, link := range slices.SortedFunc(maps.Keys(byLink), compareLinks) {
+		for _, kind := range typesByImportance {
+			chosen := r.chooseEnd(byLink[link], kind)
+			if len(chosen) == 0 {
+				continue
+			}
+
+			at := place{kind, chosen[0].site, chosen[0].fate, r.sideOf(chosen[0])}
+			if byPlace[at] == nil {
+				places = append(places, at)
+			}
+			byPlace[at] = append(byPlace[at], chosen...)
+		}
+	}
+
+	for _, at := range places {
+		losses = append(losses, r.newLoss(o, byPlace[at], at.side))
+	}
+	slices.SortStableFunc(losses, func(a, b Loss) int {
+		return cmp.Or(len(b.Links)-len(a.Links), slices.Index(typesByImportance, a.Type)-slices.Index(typesByImportance, b.Type))
+	})
+	return losses
+}
+
+// typesByImportance lists causes before their effects.
+var typesByImportance = []raftdiag.MessageType{raftdiag.MsgPreVote, raftdiag.MsgPreVoteResp, raftdiag.MsgVote, raftdiag.MsgVoteResp,
+	raftdiag.MsgSnap, raftdiag.MsgApp, raftdiag.MsgAppResp, raftdiag.MsgProp, raftdiag.MsgReadIndex, raftdiag.MsgReadIndexResp}
+
+func compareLinks(a, b Link) int { return cmp.Or(cmp.Compare(a.From, b.From), cmp.Compare(a.To, b.To)) }
+
+// findEnds returns the lost messages that a statement has seen, oldest first.
+func (r *Result) findEnds() map[Link][]lost {
+	byLink := map[Link][]lost{}
+	for _, p := range r.pending {
+		outbound, inbound := usual(p.outbound), usual(p.inbound)
+		if outbound == nil || !r.isLost(p) {
+			continue
+		}
+
+		e := newPath(outbound, inbound).findEnd(func(s *site) bool { return r.delivered[s] })
+		if link := (Link{p.From, p.To}); e.site != nil {
+			byLink[link] = append(byLink[link], lost{p, e, cmp.Or(inbound, outbound)})
+		}
+	}
+
+	for _, all := range byLink {
+		slices.SortFunc(all, func(a, b lost) int {
+			return cmp.Or(cmp.Compare(a.first.Time, b.first.Time), cmp.Compare(a.first.Pos.Line, b.first.Pos.Line), cmp.Compare(a.Type, b.Type),
+				cmp.Compare(a.Index, b.Index), cmp.Compare(a.Commit, b.Commit), cmp.Compare(a.Entries, b.Entries), cmp.Compare(a.Data, b.Data))
+		})
+	}
+	return byLink
+}
+
+// chooseEnd returns the needed messages of one type on a link that share the most frequent end, or nil if none is overdue.
+func (r *Result) chooseEnd(onLink []lost, kind raftdiag.MessageType) []lost {
+	var best []lost
+	bySite, counts := map[*site][]lost{}, map[*site]int{}
+	for _, m := range onLink {
+		if m.Type != kind || !r.isNeeded(m.pending) {
+			continue
+		}
+
+		bySite[m.site] = append(bySite[m.site], m)
+		counts[m.site] += m.count
+		if best == nil || counts[m.site] >= counts[best[0].site] {
+			best = bySite[m.site]
+		}
+	}
+	if best == nil {
+		return nil
+	}
+
+	oldest, to := best[0], r.nodes[best[0].To]
+	ticks := to.ElectionTick
+	if oldest.fate == dropped && counts[oldest.site] > 1 {
+		ticks = min(ticks, repeatTicks)
+	}
+	if !to.hasWaited(oldest.first, ticks) {
+		return nil
+	}
+	if !oldest.isFinal() && r.isBacklogged(oldest.pending) {
+		return nil
+	}
+
+	if cause := findBlockage(onLink, oldest); cause != oldest.end {
+		for i := range best {
+			best[i].end = cause
+		}
+	}
+	return best
+}
+
+// findBlockage returns the end of m, or what it waits for: a queue is full because it is not read, and it is not read because
+// its reader waits for the network.
+func findBlockage(onLink []lost, m lost) end {
+	e := m.end
+	if e.site.Kind == calltrace.SiteFull {
+		isSameQueue := func(o lost) bool {
+			return o.site.IsInScopeOf(e.site) && o.site.Line == e.site.Guard && o.fate == queued
+		}
+		if i := slices.IndexFunc(onLink, isSameQueue); i >= 0 {
+			e = onLink[i].end
+		}
+	}
+	isWaiting := e.fate == queued || e.fate == passedBy || e.site.Kind == calltrace.SiteFull || e.fate == lastSeen && e.isPending
+	if !isWaiting || e.isSent {
+		return e
+	}
+
+	// A reader that has failed once may have returned. One that fails again is still at work.
+	var failed []lost
+	for _, o := range onLink {
+		if o.fate == sent && o.isPending && o.first.Time <= m.first.Time {
+			return o.end
+		}
+		if o.fate == sendError {
+			failed = append(failed, o)
+		}
+	}
+	if len(failed) > 1 || len(failed) == 1 && e.fate != queued {
+		return failed[len(failed)-1].end
+	}
+	if len(failed) == 1 {
+		e.err = failed[0].err
+	}
+	return e
+}
+
+// sideOf takes a statement to be the sender's only in a program with a transport.
+func (r *Result) sideOf(m lost) Side {
+	switch {
+	case m.isSent:
+		return AfterSend
+	case m.fate == lastSeen, m.fate == refused:
+		return UnknownSide
+	case !r.nodes[m.From].IsInProcessOf(r.nodes[m.To].Instance):
+		return BeforeSend
+	}
+
+	for s := range r.delivered {
+		if s.Kind == calltrace.SiteSend || s.Kind == calltrace.SiteForward {
+			return BeforeSend
+		}
+	}
+	return UnknownSide
+}
+
+func (r *Result) newLoss(o check.Options, all []lost, side Side) Loss {
+	m := all[0]
+	l := Loss{Type: m.Type, Side: side, IsInTest: strings.HasSuffix(m.site.File, "_test.go"), IsExact: m.fate != lastSeen}
+
+	var senders, recipients []nodeID
+	total := 0
+	for _, one := range all {
+		if link := (Link{one.From, one.To}); !slices.Contains(l.Links, link) {
+			l.Links = append(l.Links, link)
+		}
+		senders, recipients = append(senders, one.From), append(recipients, one.To)
+		total += one.count
+		l.IsSelective = l.IsSelective || one.fate == dropped && r.isOvertaken(one.pending)
+	}
+
+	nodes := senders
+	if m.isSent && m.fate != sent && m.fate != sendError {
+		nodes = recipients
+	}
+	subject := fmt.Sprintf("%s from %s to %s", m.Type, phrase.Nodes(names(senders)), phrase.Nodes(names(recipients)))
+	if slices.Equal(names(senders), names(recipients)) {
+		subject = fmt.Sprintf("%s between %s", m.Type, phrase.Nodes(names(senders)))
+	}
+	d := MessageLost.deviation(nodes, &m.site.Location, total, subject+" "+describe(m, side)+".")
+	d.IsNear = m.fate == lastSeen
+	if point := pointOf(m.Type, side); point != nil {
+		d.Loss = &raftdiag.MessageLoss{Point: point.Name, Type: m.Type.String()}
+	}
+	d.NextStep = cmp.Or(nextSteps[m.fate], d.NextStep)
+	if l.IsInTest {
+		d.Summary += " The test may cause that on purpose."
+	}
+
+	if m.fate == dropped {
+		addCondition(&d, m.site)
+	}
+	if m.result != nil {
+		addRelated(&d, "decided at", raftdiag.Location{File: m.result.File, Line: m.result.Guard, Function: m.result.Function})
+	}
+	if m.err != nil && m.fate == queued {
+		addRelated(&d, "error at", m.err.Site.Location)
+	}
+
+	addProof(&d, o, m.From, m.first.call)
+	addProof(&d, o, m.record.Of.ID, m.record.Call)
+	if m.fate == sent || m.fate == sendError {
+		r.addUndecoded(&d, o, m)
+	}
+
+	l.Deviation = d
+	return l
+}
+
+// pointOf returns the hypothesis that holds for a lost message, or nil.
+func pointOf(kind raftdiag.MessageType, side Side) *catalogue.Hypothesis {
+	switch {
+	case side == UnknownSide, kind != raftdiag.MsgApp && kind != raftdiag.MsgSnap && kind != raftdiag.MsgAppResp:
+		return nil
+	case side == AfterSend:
+		return catalogue.NoDelivery
+	case kind == raftdiag.MsgAppResp:
+		return catalogue.NoResponse
+	}
+	return catalogue.NoBroadcast
+}
+
+var nextSteps = map[fate]string{
+	lastSeen:  "Check what happens to these messages from this line on. Each must be sent, and passed to Step() by its recipient.",
+	passedBy:  "Check the bounds of this loop, and whether it ends early. Each message of a Ready must be sent.",
+	queued:    "Check that a goroutine reads this channel, and that it has neither returned nor blocked.",
+	sent:      "Check the way from this call to the recipient's Step(): the address, the decoder and any size limit.",
+	sendError: "Check the address and the recipient's handler for the reason of this error.",
+	refused:   "Check the context that is passed to Step(), and handle its error.",
+}
+
+// describe returns the predicate of the sentence about m.
+func describe(m lost, side Side) string {
+	where := map[Side]string{BeforeSend: " before it is sent", AfterSend: " on its way to Step()"}[side]
+
+	var text string
+	switch m.fate {
+	case lastSeen:
+		text = "was last seen at this line" + map[Side]string{AfterSend: ", after it was sent"}[side]
+	case dropped:
+		text = "is dropped at this line" + where
+	case passedBy:
+		text = "is never reached by this loop"
+	case queued:
+		text = "is never taken from this channel"
+	case sent:
+		text = "is given to the transport at this line, and never reaches Step()"
+	case sendError:
+		text = "fails to be sent at this line"
+	case refused:
+		text = "is refused by Step()"
+	}
+
+	switch {
+	case m.err == nil:
+		return text
+	case m.fate == queued:
+		return text + ". An earlier send failed " + withError(m.err.Text)
+	}
+	return text + ", " + withError(m.err.Text)
+}
+
+// addUndecoded adds the error that keeps the recipient from decoding messages, if it has had one since m was last sent.
+func (r *Result) addUndecoded(d *raftdiag.Deviation, o check.Options, m lost) {
+	for _, rec := range slices.Backward(r.undecoded) {
+		e := rec.Errors[0]
+
+		// Any stream ends in EOF, and the error may be that of another message.
+		if !rec.Of.IsInProcessOf(r.nodes[m.To].Instance) || rec.Time < m.first.Time || e.Text == "EOF" {
+			continue
+		}
+
+		if m.err == nil {
+			d.Summary += " Decoding a message failed " + withError(e.Text) + "."
+		}
+		addRelated(d, "decoding fails at", e.Site.Location)
+		addProof(d, o, m.To, rec.Call)
+		return
+	}
+}
+
+// findLastErrors returns the error with which a Ready loop ended, if that kept the messages of its last Ready from being sent.
+func (r *Result) findLastErrors(o check.Options) (found []raftdiag.Deviation) {
+	byLink := map[Link]lost{}
+	for _, p := range r.pending {
+		n, rec := r.nodes[p.From], usual(p.outbound)
+		if rec == nil || n == nil || p.last != n.ready || n.isDropped && r.isRunning(n) || n.advanced.call != nil && n.advanced.Time > p.last.Time {
+			continue
+		}
+
+		e := newPath(rec, nil).findEnd(func(s *site) bool { return r.delivered[s] })
+		old, ok := byLink[Link{From: p.From}]
+		if e.fate == dropped && e.err != nil && !e.isSent && (!ok || e.site.Line < old.site.Line) {
+			byLink[Link{From: p.From}] = lost{p, e, rec}
+		}
+	}
+
+	for _, link := range slices.SortedFunc(maps.Keys(byLink), compareLinks) {
+		m := byLink[link]
+		summary := fmt.Sprintf("%s left its last Ready unfinished %s.", phrase.Subject([]string{m.From.String()}), withError(m.err.Text))
+		d := MessageLost.deviation([]nodeID{m.From}, &m.site.Location, 1, summary)
+		d.NextStep, d.IsSuspect = "Fix the cause of this error. A Ready that is not finished stops its node.", true
+		addCondition(&d, m.site)
+		addProof(&d, o, m.From, m.last, m.record.Call)
+		found = append(found, d)
+	}
+	return found
+}

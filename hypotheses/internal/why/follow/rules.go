@@ -1,0 +1,80 @@
+package follow
+
+import (
+	"fmt"
+	"slices"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
+	"github.com/raftdiag/raftdiag/internal/answer"
+	"github.com/raftdiag/raftdiag/internal/calltrace"
+)
+
+// A Rule is one requirement that the probes check.
+type Rule struct {
+	Name     string
+	Part     string // of the program
+	Title    string // the requirement, as an imperative
+	NextStep string
+}
+
+// The rules.
+var (
+	MessageLost = &Rule{Name: answer.MessageLost, Part: "send", Title: "pass each message from its Ready to the recipient's Step",
+		NextStep: "Check why these messages take this path. Each message of a Ready must be sent, and passed to Step() by its recipient."}
+	CommandSkipped = &Rule{Name: "command-skipped", Part: "apply", Title: "apply each committed command",
+		NextStep: "Check this condition. Skip only entries without data, and those that were applied before a restart."}
+	FieldNotRead = &Rule{Name: "field-not-read", Part: "loop", Title: "handle every field of a Ready",
+		NextStep: "Handle this field in the Ready loop, before Advance()."}
+	ApplyError = &Rule{Name: "apply-error", Part: "apply", Title: "check the error of applying a command",
+		NextStep: "Check whether this error is a normal result. Every node must get the same one, and the client should see it."}
+)
+
+// Rules lists the rules. Only ApplyError also applies to hashicorp/raft.
+var Rules = []*Rule{MessageLost, CommandSkipped, FieldNotRead, ApplyError}
+
+// deviation returns a hint. at may be nil.
+func (r *Rule) deviation(nodes []nodeID, at *raftdiag.Location, count int, summary string) raftdiag.Deviation {
+	d := raftdiag.Deviation{Rule: r.Name, Parts: []string{r.Part}, Count: count, Level: raftdiag.HintLevel, Summary: summary,
+		NextStep: r.NextStep, Nodes: names(nodes), Proof: []raftdiag.Quote{}}
+	if len(nodes) > 0 {
+		d.Node = d.Nodes[0]
+	}
+	if at != nil {
+		d.Location = new(*at)
+	}
+	return d
+}
+
+func names(nodes []nodeID) []string {
+	all := []string{}
+	for _, id := range slices.Compact(slices.Sorted(slices.Values(nodes))) {
+		all = append(all, id.String())
+	}
+	return all
+}
+
+// addProof quotes lines of the trace about a node.
+func addProof(d *raftdiag.Deviation, o check.Options, id nodeID, lines ...*calltrace.Call) {
+	for _, c := range lines {
+		q := raftdiag.Quote{Source: c.Pos.Source, Line: c.Pos.Line, Node: id.String(), Time: c.Time.String()}
+		if o.Text != nil {
+			q.Text = o.Text(c.Pos)
+		}
+		d.Proof = append(d.Proof, q)
+	}
+}
+
+// addCondition adds the condition that leads to a site, unless it is on the same line.
+func addCondition(d *raftdiag.Deviation, s *site) {
+	if s.Guard != 0 && s.Guard != s.Line {
+		addRelated(d, "because of", raftdiag.Location{File: s.File, Line: s.Guard, Function: s.Function})
+	}
+}
+
+func addRelated(d *raftdiag.Deviation, label string, at raftdiag.Location) {
+	d.Related = append(d.Related, raftdiag.RelatedLocation{Label: label, Location: at})
+}
+
+// withError returns the end of a sentence that quotes an error. Package redact knows these words, and replaces the text.
+func withError(text string) string { return fmt.Sprintf("with the error %q", text) }

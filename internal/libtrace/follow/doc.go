@@ -1,0 +1,28 @@
+// Package follow adds probes to the user's packages that follow each message of etcd's raft from its Ready to Step, and each
+// committed command from its Ready to its use. The runtime is in the hooks of package libtrace.
+//
+//	tracer.go    chooses the packages, and finds the fields of Ready that no line reads
+//	carrier.go   the variables that hold messages or entries
+//	usage.go     what a statement does with one: the kind of its site
+//	rewrite.go   the probes of a function
+//	errors.go    the probes of checked and dropped errors
+//
+// A probe reads its variable only where the program has just written it, or is about to read it. Later probes use what that
+// lookup found. So this loop
+//
+//	for _, m := range rd.Messages {
+//		if m.To == 3 {
+//			continue
+//		}
+//		queue <- m
+//	}
+//
+// becomes, with shorter names and on the same lines,
+//
+//	for _, m := range rd.Messages { var p raft.Probe; p.Bind("bind ...", &m)
+//		if m.To == 3 { p.At("exit ...")
+//			continue
+//		}; p.At("queue ...")
+//		queue <- m
+//	}
+package follow

@@ -1,0 +1,475 @@
+//go:build ignore
+
+// This file is the runtime of the probes that package follow puts into the user's code. The runtime's lock guards all its
+// state, so it keeps to the rules in runtime.go: go:norace, and linked lists in place of maps and slices.
+
+package hooks
+
+import (
+	"unsafe"
+
+	pb "go.etcd.io/raft/v3/raftpb"
+)
+
+// The aliases keep their pointers in the versions of the library whose messages are values.
+type (
+	raftdiagMessage = pb.Message
+	raftdiagEntry   = pb.Entry
+)
+
+const (
+	raftdiagMostTwins  = 16      // items in a bucket. Retries and heartbeats are equal, and only the newest are followed.
+	raftdiagMostSites  = 96      // of one path
+	raftdiagMostPaths  = 1 << 15 // of one node
+	raftdiagMostErrors = 3       // of one item
+	raftdiagMostNodes  = 256     // that are searched for the recipient of a message
+)
+
+var (
+	raftdiagBuckets   [4096]*raftdiagItem // newest first
+	raftdiagFollowers *raftdiagFollower   // newest first
+	raftdiagClock     uint64              // counts the probes
+)
+
+// A raftdiagKey identifies a message by its header, or a command by its index, its term and the address of its data.
+type raftdiagKey struct {
+	isCommand, reject                                         bool
+	kind                                                      int32
+	from, to, term, logTerm, index, commit, hint, count, data uint64
+}
+
+// A raftdiagItem is a message or a committed command that is being followed.
+type raftdiagItem struct {
+	key     raftdiagKey
+	owner   *raftdiagFollower // its sender, unless it is inbound
+	path    *raftdiagPath
+	errors  [raftdiagMostErrors]raftdiagFailure
+	touched uint64 // raftdiagClock at its last probe
+	alone   raftdiagHeld
+
+	isInbound bool // it comes from another process
+	isShared  bool // another node has the same command in the same memory
+	isStepped bool
+	isPending bool // its path has changed since it was written
+	hasWaited bool // for one pulse
+	isVoid    bool // its Ready was never taken
+
+	nextTwin, nextPending, nextOffered *raftdiagItem
+}
+
+type raftdiagFailure struct{ site, text string }
+
+// A raftdiagPath is the sites that an item has reached, in the order of their first visit. The paths of a node form a tree.
+type raftdiagPath struct {
+	site                   string
+	length                 int
+	parent, child, sibling *raftdiagPath
+	stepped                uint64 // the types of the stepped messages with this path that are written, as bits
+}
+
+// A raftdiagFollower holds the items of one node.
+type raftdiagFollower struct {
+	next             *raftdiagFollower
+	node             *raftdiagNode
+	labels           unsafe.Pointer // of the goroutine that created the node; they tell parallel tests apart
+	root             raftdiagPath
+	paths            int
+	offered, pending *raftdiagItem
+	waiting          int // the length of pending
+	stepped          *raftdiagSteppedSite
+}
+
+type raftdiagHeld struct {
+	item *raftdiagItem
+	next *raftdiagHeld
+}
+
+// A RaftdiagProbe stands for a variable of the user's code. Only Bind reads the variable, because another goroutine may own
+// its message later.
+type RaftdiagProbe struct{ held *raftdiagHeld }
+
+// RaftdiagError is for probes in a scope that has its own meaning for error.
+type RaftdiagError = error
+
+// Bind looks up what a variable holds, and notes that it has reached a site.
+func (p *RaftdiagProbe) Bind(site string, variable interface{}) { p.bind(site, variable, 0, -1) }
+
+// BindAt is Bind for one element of a slice.
+func (p *RaftdiagProbe) BindAt(site string, slice interface{}, i int) {
+	if i >= 0 {
+		p.bind(site, slice, i, i+1)
+	}
+}
+
+// bind takes the elements of a slice from first up to end, or all if end is negative.
+//
+//go:norace
+func (p *RaftdiagProbe) bind(site string, variable interface{}, first, end int) {
+	raftdiagLock()
+	defer raftdiagUnlock()
+	defer raftdiagRecover() // the program may have a race of its own on the variable
+
+	p.held = nil
+	switch v := variable.(type) {
+	case *raftdiagMessage:
+		p.hold(site, raftdiagMessageKey(v))
+	case **raftdiagMessage:
+		p.hold(site, raftdiagMessageKey(*v))
+	case *[]raftdiagMessage:
+		for i := first; i < len(*v) && i != end; i++ {
+			p.hold(site, raftdiagMessageKey(&(*v)[i]))
+		}
+	case *[]*raftdiagMessage:
+		for i := first; i < len(*v) && i != end; i++ {
+			p.hold(site, raftdiagMessageKey((*v)[i]))
+		}
+	case *raftdiagEntry:
+		p.hold(site, raftdiagCommandKey(v))
+	case **raftdiagEntry:
+		p.hold(site, raftdiagCommandKey(*v))
+	case *[]raftdiagEntry:
+		for i := first; i < len(*v) && i != end; i++ {
+			p.hold(site, raftdiagCommandKey(&(*v)[i]))
+		}
+	case *[]*raftdiagEntry:
+		for i := first; i < len(*v) && i != end; i++ {
+			p.hold(site, raftdiagCommandKey((*v)[i]))
+		}
+	}
+}
+
+func raftdiagRecover() { _ = recover() }
+
+// At notes that what the variable holds has reached a site.
+//
+//go:norace
+func (p *RaftdiagProbe) At(site string) {
+	raftdiagLock()
+	for h := p.held; h != nil; h = h.next {
+		h.item.visit(site)
+	}
+	raftdiagUnlock()
+}
+
+// Failed is At for an error, which may be nil.
+//
+//go:norace
+func (p *RaftdiagProbe) Failed(site string, err error) {
+	if err == nil || p.isEmpty() {
+		return
+	}
+	text := raftdiagErrorText(err)
+
+	raftdiagLock()
+	defer raftdiagUnlock()
+	for h := p.held; h != nil; h = h.next {
+		h.item.fail(site, text)
+	}
+}
+
+// RaftdiagUndecoded notes an error in a function that decodes messages. Nothing shows which message it concerns.
+//
+//go:norace
+func RaftdiagUndecoded(site string, err error) {
+	if err == nil {
+		return
+	}
+	text := raftdiagErrorText(err)
+
+	raftdiagLock()
+	defer raftdiagUnlock()
+	if f := raftdiagFindFollower(0); f != nil {
+		item := &raftdiagItem{owner: f, path: &f.root, isInbound: true}
+		item.fail(site, text)
+	}
+}
+
+//go:norace
+func (p *RaftdiagProbe) isEmpty() bool {
+	raftdiagLock()
+	defer raftdiagUnlock()
+	return p.held == nil
+}
+
+// raftdiagMessageKey returns the zero key for a message that is not for another node.
+//
+//go:norace
+func raftdiagMessageKey(m *raftdiagMessage) (k raftdiagKey) {
+	const firstThread = ^uint64(0) - 1 // the storage threads have the two highest IDs
+	if m == nil || m.GetTo() == None || m.GetTo() == m.GetFrom() || m.GetTo() >= firstThread {
+		return k
+	}
+
+	entries := m.GetEntries()
+	k = raftdiagKey{kind: int32(m.GetType()), from: m.GetFrom(), to: m.GetTo(), term: m.GetTerm(), logTerm: m.GetLogTerm(),
+		index: m.GetIndex(), commit: m.GetCommit(), reject: m.GetReject(), hint: m.GetRejectHint(), count: uint64(len(entries))}
+
+	// The headers of all proposals are equal.
+	if m.GetType() == pb.MsgProp && len(entries) > 0 {
+		k.data = raftdiagHash(entries[0].GetData())
+	}
+	return k
+}
+
+// raftdiagCommandKey returns the zero key for an entry without a command. The address tells the nodes of a process apart.
+//
+//go:norace
+func raftdiagCommandKey(e *raftdiagEntry) (k raftdiagKey) {
+	if e == nil || e.GetType() != pb.EntryNormal || len(e.Data) == 0 {
+		return k
+	}
+	return raftdiagKey{isCommand: true, index: e.GetIndex(), term: e.GetTerm(), data: uint64(uintptr(unsafe.Pointer(&e.Data[0])))}
+}
+
+//go:norace
+func (k raftdiagKey) bucket() **raftdiagItem {
+	sum := uint64(k.kind)
+	for _, n := range [...]uint64{k.from, k.to, k.term, k.index, k.commit, k.count, k.data} {
+		sum = (sum + n) * 0x9e3779b97f4a7c15
+		sum ^= sum >> 32
+	}
+	return &raftdiagBuckets[sum%uint64(len(raftdiagBuckets))]
+}
+
+//go:norace
+func (p *RaftdiagProbe) hold(site string, k raftdiagKey) {
+	if k == (raftdiagKey{}) {
+		return
+	}
+	item := raftdiagFind(k, site)
+	if item == nil {
+		return
+	}
+
+	item.visit(site)
+	if p.held == nil {
+		p.held = &item.alone
+	} else {
+		p.held = &raftdiagHeld{item: item, next: p.held}
+	}
+}
+
+// raftdiagFind returns the item that has arrived at a site, or nil. Of equal ones, that is the newest that was not there yet.
+//
+//go:norace
+func raftdiagFind(k raftdiagKey, site string) *raftdiagItem {
+	var again *raftdiagItem
+	for item := *k.bucket(); item != nil; item = item.nextTwin {
+		if item.key != k || !item.owner.isOfThisTest() {
+			continue
+		}
+		if !item.isStepped && !item.path.has(site) {
+			return item
+		}
+		if again == nil && !item.isInbound {
+			again = item
+		}
+	}
+	if again != nil || k.isCommand {
+		return again
+	}
+
+	// With its sender in this process, the program has made or changed the message.
+	to := raftdiagFindFollower(k.to)
+	if to == nil || k.from == None || raftdiagFindFollower(k.from) != nil {
+		return nil
+	}
+	item := to.add(k)
+	item.isInbound = true
+	return item
+}
+
+// raftdiagFindFollower returns a running node of the goroutine's test, or nil. The ID 0 matches any.
+//
+//go:norace
+func raftdiagFindFollower(id uint64) *raftdiagFollower {
+	f := raftdiagFollowers
+	for i := 0; f != nil && i < raftdiagMostNodes; i++ {
+		if (id == 0 || id == f.node.id) && !f.node.isStopped && f.isOfThisTest() {
+			return f
+		}
+		f = f.next
+	}
+	return nil
+}
+
+// isOfThisTest is false if the node's test is over, or if the goroutine belongs to another test that has nodes.
+//
+//go:norace
+func (f *raftdiagFollower) isOfThisTest() bool {
+	labels := raftdiagLabels()
+	if f.node.file.isEnded || labels == f.labels {
+		return !f.node.file.isEnded
+	}
+
+	other := raftdiagFollowers
+	for i := 0; other != nil && i < raftdiagMostNodes; i++ {
+		if other.labels == labels {
+			return other.node.file == f.node.file
+		}
+		other = other.next
+	}
+	return true
+}
+
+//go:norace
+func (f *raftdiagFollower) add(k raftdiagKey) *raftdiagItem {
+	bucket := k.bucket()
+	item := &raftdiagItem{key: k, owner: f, path: &f.root, nextTwin: *bucket}
+	item.alone.item = item
+	*bucket = item
+
+	twins := 1
+	for last := item; last.nextTwin != nil; {
+		twin := last.nextTwin
+		if twin.isVoid || twins == raftdiagMostTwins {
+			last.nextTwin = twin.nextTwin
+			twin.nextTwin = nil
+			continue
+		}
+		if k.isCommand && twin.key == k && twin.owner.node.id != f.node.id {
+			item.isShared, twin.isShared = true, true
+		}
+		last = twin
+		twins++
+	}
+
+	item.markPending()
+	return item
+}
+
+//go:norace
+func (p *raftdiagPath) has(site string) bool {
+	for ; p.parent != nil; p = p.parent {
+		if p.site == site {
+			return true
+		}
+	}
+	return false
+}
+
+//go:norace
+func (item *raftdiagItem) visit(site string) {
+	raftdiagClock++
+	item.touched = raftdiagClock
+
+	from := item.path
+	next := from.child
+	for next != nil && next.site != site {
+		next = next.sibling
+	}
+
+	if next == nil {
+		if from.has(site) {
+			return
+		}
+		// A path with a missing site would show a wrong end.
+		if from.length == raftdiagMostSites || item.owner.paths == raftdiagMostPaths {
+			item.isVoid = true
+			return
+		}
+		next = &raftdiagPath{site: site, length: from.length + 1, parent: from, sibling: from.child}
+		from.child = next
+		item.owner.paths++
+	}
+
+	item.path = next
+	item.markPending()
+}
+
+//go:norace
+func (item *raftdiagItem) fail(site, text string) {
+	if item.path.has(site) {
+		return
+	}
+	for i := range item.errors {
+		if item.errors[i].site == "" {
+			item.errors[i] = raftdiagFailure{site, text}
+			break
+		}
+	}
+	item.visit(site)
+}
+
+//go:norace
+func (item *raftdiagItem) markPending() {
+	if f := item.owner; !item.isPending {
+		item.isPending, item.hasWaited = true, false
+		item.nextPending, f.pending = f.pending, item
+		f.waiting++
+	}
+}
+
+// offer starts to follow the contents of a Ready. It replaces the previous one, unless that was taken.
+//
+//go:norace
+func (f *raftdiagFollower) offer(rd *Ready) {
+	if f == nil {
+		return
+	}
+	raftdiagLock()
+	defer raftdiagUnlock()
+
+	for item := f.offered; item != nil; item = item.nextOffered {
+		item.isVoid = true
+	}
+	f.offered = nil
+
+	for _, m := range rd.Messages {
+		f.offerKey(raftdiagMessageKey(raftdiagAddress(m)))
+		for _, response := range m.GetResponses() {
+			f.offerKey(raftdiagMessageKey(raftdiagAddress(response)))
+		}
+	}
+	for _, e := range rd.CommittedEntries {
+		f.offerKey(raftdiagCommandKey(raftdiagAddress(e)))
+	}
+}
+
+//go:norace
+func (f *raftdiagFollower) offerKey(k raftdiagKey) {
+	if k != (raftdiagKey{}) {
+		item := f.add(k)
+		item.nextOffered, f.offered = f.offered, item
+	}
+}
+
+// take notes that the program has the offered Ready.
+//
+//go:norace
+func (f *raftdiagFollower) take() {
+	if f == nil {
+		return
+	}
+	raftdiagLock()
+	defer raftdiagUnlock()
+
+	f.offered = nil
+	if f.waiting > raftdiagMostPending {
+		f.flush(false)
+	}
+}
+
+// step ends the way of a message. Of equal ones, it is the one that has moved last.
+//
+//go:norace
+func (f *raftdiagFollower) step(m *raftdiagMessage) {
+	if f == nil {
+		return
+	}
+	k := raftdiagMessageKey(m)
+	raftdiagLock()
+	defer raftdiagUnlock()
+
+	var last *raftdiagItem
+	for item := *k.bucket(); item != nil; item = item.nextTwin {
+		isCandidate := item.key == k && !item.isStepped && item.owner.node.file == f.node.file
+		if isCandidate && (last == nil || item.touched > last.touched) {
+			last = item
+		}
+	}
+	if last != nil {
+		last.isStepped = true
+		last.markPending()
+	}
+}

@@ -1,0 +1,32 @@
+package report
+
+import (
+	"strings"
+
+	"github.com/raftdiag/raftdiag"
+)
+
+// writeLosses writes the statements at which the messages of a transcript end.
+func (p *page) writeLosses(t *raftdiag.Transcript) {
+	indent := []span{styled(normal, "  ")}
+	writePlace := func(label string, at *raftdiag.Location) {
+		place := strings.TrimSpace(label + " " + at.String())
+		if at.Function != "" {
+			place += ", in " + at.Function
+		}
+		p.wrap(indent, styled(strong, place))
+
+		if at.Source != "" {
+			p.line(styled(normal, "      "+strings.TrimSpace(at.Source)))
+		}
+	}
+
+	for _, d := range t.Losses {
+		p.blank()
+		p.wrap(indent, styled(warn, d.Summary))
+		writePlace("", d.Location)
+		for _, r := range d.Related {
+			writePlace(r.Label, &r.Location)
+		}
+	}
+}
