@@ -19,6 +19,7 @@ pub struct Style {
     pub bug: Option<Bug>,
 
     pub flush_time: Duration,
+    /// Of the third write.
     pub apply_time: Duration,
     pub build_time: Duration,
     pub install_time: Duration,

@@ -67,12 +67,14 @@ async fn late_callback() {
 #[tokio::test]
 async fn slow_apply() {
     let cluster = Cluster::start(3, Style { apply_time: Duration::from_millis(1500), ..Style::default() }).await;
+    cluster.catch_up(2).await;
+    cluster.catch_up(3).await;
     cluster.write(1).await;
 
     // A follower that is still applying at the end could as well be blocked.
     cluster.catch_up(2).await;
     cluster.catch_up(3).await;
-    panic!("the greeting is misspelt");
+    finish(cluster).await;
 }
 
 /// RaftStateMachine::apply need not persist the state, and RaftLogStorage::save_committed is optional.

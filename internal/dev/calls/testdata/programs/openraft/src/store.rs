@@ -10,7 +10,7 @@ use openraft::{
     BasicNode, Entry, LogId, LogState, RaftLogReader, RaftSnapshotBuilder, Snapshot, SnapshotMeta, StoredMembership,
     Vote,
 };
-use openraftcounter::{Bug, Machine, Types};
+use openraftcounter::{Bug, Machine, Types, COUNTER};
 use tokio::time::sleep;
 
 use crate::cluster::Style;
@@ -130,7 +130,9 @@ impl RaftStateMachine<Types> for SlowMachine {
     async fn apply<I: IntoIterator<Item = Entry<Types>, IntoIter: Send> + Send>(
         &mut self, entries: I,
     ) -> Stored<Vec<u64>> {
-        sleep(self.style.apply_time).await;
+        if self.machine.get(COUNTER).await == 2 {
+            sleep(self.style.apply_time).await;
+        }
         self.machine.apply(entries).await
     }
 
