@@ -24,7 +24,7 @@ type transport struct {
 
 func (t *transport) sendAll(ms []pb.Message) {
 	end := len(ms)
-	if has("loop-bound") && end > 0 && ms[0].Type == pb.MsgAppResp {
+	if has("loop-bound") && end > 0 && ms[end-1].Type == pb.MsgAppResp {
 		end = 0
 	}
 	for _, m := range ms[:end] { // ends: loop-bound
