@@ -62,7 +62,7 @@ func callSchema() object {
 		{"anonymous", "boolean, in step: the request has lost its sender's ID"},
 		{"teardown", "boolean, in drop: the test had ended"},
 		{"of", "integer, in probed, followed and apply_error: the instance that the line is about"},
-		{"unread", "string, in probed: the fields of Ready that no line of the program reads, separated by spaces"},
+		{"unread", "string, in probed: the fields of Ready, and Entry.Data, that no line of the program reads, separated by spaces"},
 		{"headers", "array of [type, from, to, term, log term, index, commit, reject, hint, entry count, hash of a proposal's data], " +
 			"in followed: messages that this process has not stepped. It is empty if errors kept a message from being decoded"},
 		{"commands", "array of indexes, in followed: committed entries with data"},

@@ -18,6 +18,9 @@ const (
 	ApplyError Op = "apply_error" // FSM.Apply has returned an error as its result
 )
 
+// EntryData is among the unread fields if no probed statement reads the data of a command.
+const EntryData = "Entry.Data"
+
 // A SiteKind is what a statement does with a message or a command. A trace may have others, which are like SiteReach.
 type SiteKind string
 

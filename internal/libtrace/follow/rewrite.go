@@ -61,6 +61,10 @@ func (f *file) declare(sc scope, typeName string) string {
 func (f *file) line(at token.Pos) int { return f.Fset.PositionFor(at, false).Line }
 
 func (f *file) site(sc scope, c *carrier, k kind, at token.Pos) string {
+	if c != nil && c.isEntry && (k == calltrace.SiteUse || k == calltrace.SiteForward || k == calltrace.SiteQueue && !c.isBatch) {
+		f.read[calltrace.EntryData] = true
+	}
+
 	s := calltrace.Site{Kind: k, Location: raftdiag.Location{File: f.name, Line: f.line(at), Function: sc.function}}
 	if c != nil {
 		s.Scope = f.line(c.start)

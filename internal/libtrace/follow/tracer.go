@@ -11,6 +11,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/raftdiag/raftdiag/internal/calltrace"
 	"github.com/raftdiag/raftdiag/internal/goshim"
 	"github.com/raftdiag/raftdiag/internal/libtrace"
 )
@@ -192,7 +193,8 @@ func (prog *program) scanFields(p *goshim.Package) {
 
 // addImport also adds the call that turns the runtime on.
 func (prog *program) addImport(f *file) {
-	unread := slices.DeleteFunc(slices.Clone(readyFields), func(field string) bool { return prog.read[field] })
+	unread := append(slices.Clone(readyFields), calltrace.EntryData)
+	unread = slices.DeleteFunc(unread, func(field string) bool { return prog.read[field] })
 
 	// Source that is vendored in GOPATH mode is imported without its directory.
 	path := prog.library

@@ -42,6 +42,8 @@ type commandState struct {
 	lastCommit moment
 	given      map[nodeID]index // the last command that any instance has got
 	usedExits  map[*site]bool   // a command has reached it and was used all the same
+
+	usesCommands bool // some node has read the data of one
 }
 
 func newCommandState() commandState {
@@ -100,6 +102,7 @@ func (r *Result) addCommandPaths(n *node, rec *record) {
 
 	var exit *site
 	if isUsed {
+		r.usesCommands = true
 		for _, s := range p.sites[:lastIndex(p.sites, is(calltrace.SiteUse))] {
 			r.usedExits[s] = true
 		}
@@ -194,8 +197,18 @@ func sortedNodes(c *command) []*node {
 }
 
 func (r *Result) findSkips(o check.Options) (found []raftdiag.Deviation) {
+	// A state machine may ignore the payload, as a counter does.
+	if slices.Contains(r.unread, calltrace.EntryData) {
+		return nil
+	}
+
 	sites, bySite := r.listSkips()
 	for _, s := range sites {
+		// Without a command that was used, a branch that leaves one unread may be how this program applies it.
+		if s.Kind == calltrace.SiteSkip && !r.usesCommands {
+			continue
+		}
+
 		var nodes []nodeID
 		isSelective, isShared := false, false
 		for _, one := range bySite[s] {
