@@ -118,6 +118,12 @@ func locate(e *raftdiag.Episode, loss follow.Loss, all []follow.Loss) {
 		return
 	}
 
+	// An episode that follows no entry cannot be moved. It has only assumed the send, so the loss takes its place.
+	if len(e.Followers) == 0 && e.FailurePoint == nil && loss.Side == follow.BeforeSend {
+		e.MemberPoint = ""
+		return
+	}
+
 	for _, f := range e.Followers {
 		isAlike := func(o follow.Loss) bool { return o.Side == loss.Side && isBlockedBy(e, o) && concerns(o, f) }
 		if f.IsSendUnseen && f.Status != "down" && !slices.ContainsFunc(all, isAlike) {

@@ -36,7 +36,7 @@ type Loss struct {
 
 	IsInTest    bool // the statement is in a _test.go file, so the test may have injected the fault
 	IsExact     bool // they are known to end there, and were not just last seen there
-	IsSelective bool // the statement drops them while later messages arrive, so their link is not cut
+	IsSelective bool // they are dropped or refused while later messages arrive, so their link is not cut
 }
 
 // A lost is a pending message with its end.
@@ -48,6 +48,9 @@ type lost struct {
 
 // repeatTicks is how long the repeated drop of a message must last. Anything else may be under way for an election timeout.
 const repeatTicks = 3
+
+// manyAttempts is how often a send must fail while others succeed, for that to be no chance.
+const manyAttempts = 3
 
 func (r *Result) findLosses(o check.Options) (losses []Loss) {
 	byLink := r.findEnds()
@@ -221,7 +224,10 @@ func (r *Result) newLoss(o check.Options, all []lost, side Side) Loss {
 		}
 		senders, recipients = append(senders, one.From), append(recipients, one.To)
 		total += one.count
-		l.IsSelective = l.IsSelective || one.fate == dropped && r.isOvertaken(one.pending)
+
+		// A network may lose one message, but not the same one again and again.
+		isRejected := one.fate == dropped || one.fate == sendError && one.count >= manyAttempts
+		l.IsSelective = l.IsSelective || isRejected && r.isOvertaken(one.pending)
 	}
 
 	nodes := senders
