@@ -83,7 +83,7 @@ func raftdiagFlush(isFinal bool) {
 	}
 }
 
-// A raftdiagGroup is the items of one line, which have the same path and the same errors.
+// A raftdiagGroup is the items of one line, which have the same type, path and errors.
 type raftdiagGroup struct {
 	first *raftdiagItem
 	items raftdiagJSON
@@ -140,7 +140,8 @@ func (item *raftdiagItem) isLike(o *raftdiagItem) bool {
 			return false
 		}
 	}
-	return item.path == o.path && item.key.isCommand == o.key.isCommand && item.isInbound == o.isInbound && item.isShared == o.isShared
+	isOfKind := item.key.kind == o.key.kind && item.key.isCommand == o.key.isCommand
+	return isOfKind && item.path == o.path && item.isInbound == o.isInbound && item.isShared == o.isShared
 }
 
 //go:norace
