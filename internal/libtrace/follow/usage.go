@@ -437,7 +437,7 @@ func (f *file) kindOfCall(c *carrier, call *ast.CallExpr) kind {
 		return calltrace.SiteStep
 	case t.isOwn && slices.ContainsFunc(args, isFollowed):
 		return calltrace.SiteCall
-	case c.isEntry && f.isAboutMembers(call):
+	case c.isEntry && f.isAboutMembers(call), c.isEntry && t.isPure && given == copied: // such as slices.Values
 		return ""
 	case c.isEntry:
 		return f.handOver(c, calltrace.SiteUse, args...)

@@ -124,6 +124,7 @@ func TestEnds(t *testing.T) {
 		{name: "an exit after a send", path: "bind10 send11 exit12", want: "11 after"},
 		{name: "a helper that declines", path: "bind10 call11 bind20 exit21 send12", want: "12 after"},
 		{name: "a queue", path: "bind10 queue11 exit12", want: "11 before"},
+		{name: "a return after the queue", path: "bind10 queue11 return12", want: "11 before"},
 		{name: "a helper after the queue", path: "bind10 queue11 call12 bind20", want: "11 before"},
 		{name: "a reader that blocks", path: "bind10 queue11 take20 reach21", want: "21 unknown"},
 		{name: "a default that reports", path: "bind10 full11 call12 bind20 error21:full", want: "11 before"},

@@ -56,8 +56,13 @@ func newPath(outbound, inbound *record) path {
 func inProgramOrder(sites []*site) []*site {
 	var ordered []*site
 	for _, s := range sites {
+		// A function may return the message that it has sent.
+		if s.Kind == calltrace.SiteReturn && slices.ContainsFunc(ordered, func(o *site) bool { return isDeparture(o) && o.IsInScopeOf(s) }) {
+			continue
+		}
+
 		at := len(ordered)
-		if s.Guard == s.Line && (s.Kind == calltrace.SiteQueue || s.Kind == calltrace.SiteSend) {
+		if s.Guard == s.Line && isDeparture(s) {
 			if i := lastIndex(ordered, s.IsInScopeOf); i >= 0 && ordered[i].Kind == calltrace.SiteReach {
 				at = i + 1
 			}
@@ -81,9 +86,10 @@ func is(kinds ...calltrace.SiteKind) func(*site) bool {
 }
 
 var (
-	isBinding  = is(calltrace.SiteBind, calltrace.SiteTake)
-	isHandOver = is(calltrace.SiteKeep, calltrace.SiteReturn, calltrace.SiteQueue, calltrace.SiteSend, calltrace.SiteStep, calltrace.SiteUse)
-	isExit     = is(calltrace.SiteExit, calltrace.SiteSkip, calltrace.SiteFull, calltrace.SiteDiscard)
+	isBinding   = is(calltrace.SiteBind, calltrace.SiteTake)
+	isDeparture = is(calltrace.SiteQueue, calltrace.SiteSend)
+	isHandOver  = is(calltrace.SiteKeep, calltrace.SiteReturn, calltrace.SiteQueue, calltrace.SiteSend, calltrace.SiteStep, calltrace.SiteUse)
+	isExit      = is(calltrace.SiteExit, calltrace.SiteSkip, calltrace.SiteFull, calltrace.SiteDiscard)
 )
 
 // entered returns the position at which the scope of a site begins.
