@@ -85,6 +85,9 @@ func (dc *Decider) decide(g *raftdiag.Group) *raftdiag.Answer {
 		chosen, _ := dc.choose(g, nil)
 		a = chosen.Answer
 	}
+	if findLeadingLoss(&a, g) != nil {
+		a.FailurePoint = nil // it rests on no episode, and markLoss sets it again
+	}
 	a.Group = g.Group
 	a.Scope, a.Certainty = cmp.Or(a.Scope, raftdiag.NodeScope), cmp.Or(a.Certainty, raftdiag.Likely)
 	if !slices.Contains(statesWorstFirst, a.State) {

@@ -174,12 +174,21 @@ func headlineOf(d *raftdiag.Deviation) string {
 	return fmt.Sprintf("%s %s: %s", causes.Get(d.Loss.Point).ID, strings.ReplaceAll(d.Loss.Point, "-", " "), d.Summary)
 }
 
-// markLoss makes the rows of such an answer show the loss. They are about the last write, and know nothing of the probes.
+// findLeadingLoss returns the loss that is the headline of an answer, or nil.
+func findLeadingLoss(a *raftdiag.Answer, g *raftdiag.Group) *raftdiag.Deviation {
+	if d := answer.MainDeviation(g); d != nil && d.Loss != nil && a.Headline == headlineOf(d) {
+		return d
+	}
+	return nil
+}
+
+// markLoss gives such an answer its failure point. Its rows are about the last write, and know nothing of the probes.
 func markLoss(a *raftdiag.Answer, g *raftdiag.Group) {
-	d := answer.MainDeviation(g)
-	if d == nil || d.Loss == nil || a.FailurePoint != nil || a.OpenPoints != nil {
+	d := findLeadingLoss(a, g)
+	if d == nil || a.OpenPoints != nil {
 		return
 	}
+	a.FailurePoint = new(d.Loss.Point)
 	messages := phrase.Count(d.Count) + " " + d.Loss.Type
 
 	sending := catalogue.NoBroadcast.Name
