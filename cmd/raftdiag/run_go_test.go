@@ -95,7 +95,7 @@ func BenchmarkGoTrace(b *testing.B) {
 }
 
 // outcomeLine matches what a test run does, without times, addresses and paths.
-var outcomeLine = regexp.MustCompile(`--- (PASS|FAIL|SKIP): \S+|\w+_test\.go:\d+: .*|^panic: [^[]*|^WARNING: DATA RACE|coverage: \S+`)
+var outcomeLine = regexp.MustCompile(`--- (PASS|FAIL|SKIP): \S+|\w+_test\.go:\d+: .*|^panic: [^[]*|^fatal error: .*|^WARNING: DATA RACE|coverage: \S+`)
 
 // TestGoTraceKeepsOutcome runs correct and faulty programs with and without tracing, under the same go as TestGoTrace.
 func TestGoTraceKeepsOutcome(t *testing.T) {
@@ -119,6 +119,7 @@ func TestGoTraceKeepsOutcome(t *testing.T) {
 		{"new loops", "1.22", basics, "--- PASS: TestLoopVariable", "tracing faults.Node"},
 		{"race", "1.19", "-race -run=Correct|Race", "WARNING: DATA RACE", "tracing faults.Node"},
 		{"synctest", "1.25", "-run=Bubble", "panic: deadlock: all goroutines in bubble are blocked", "Deadlock: the test is blocked"},
+		{"deadlock", "1.19", "-timeout=0 -run=AllAsleep", "fatal error: all goroutines are asleep", "tracing faults.Node"},
 		{"cover", "1.19", "-cover -run=Correct|Loop", "coverage: ", "go cannot measure the coverage"},
 	} {
 		t.Run(c.name, func(t *testing.T) {

@@ -20,7 +20,7 @@ import (
 	"github.com/raftdiag/raftdiag/internal/goshim"
 )
 
-//go:embed probe/probe.go probe/race.go probe/norace.go
+//go:embed probe/probe.go probe/rest.go probe/race.go probe/norace.go
 var probeSource embed.FS
 
 // A Tracer is a [goshim.Tracer] for the mutexes of programs that another tracer has found Raft in. The zero value is ready to use.
@@ -114,7 +114,7 @@ func (w *rewriter) rewritePackage(path, dir string, names []string, suffix strin
 	if len(w.Edits) == before {
 		return p
 	}
-	for _, name := range []string{"probe", "race", "norace"} {
+	for _, name := range []string{"probe", "rest", "race", "norace"} {
 		text, _ := probeSource.ReadFile("probe/" + name + ".go") // it is embedded
 		text = bytes.Replace(text, []byte("\npackage probe"), []byte("\npackage "+p.Name()), 1)
 		w.Files[filepath.Join(dir, "raftdiag_locks_"+name+suffix)] = text

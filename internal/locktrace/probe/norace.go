@@ -2,5 +2,7 @@
 
 package probe
 
+const raftdiagHasRaceDetector = false
+
 func raftdiagRaceDisable() {}
 func raftdiagRaceEnable()  {}

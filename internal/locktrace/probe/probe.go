@@ -82,6 +82,7 @@ func (c raftdiagCond) Wait() {
 //
 //go:noinline
 func (m *raftdiagMutex) lock(l raftdiagLocker, isShared bool) {
+	raftdiagWakeWatchdog()
 	if l.File == "" {
 		_, l.File, l.Line, _ = raftdiagRuntime.Caller(3)
 	}
@@ -155,6 +156,9 @@ type raftdiagLockWatchdog struct {
 	files    map[string]bool // of the latest dump
 	isDue    bool
 	earliest raftdiagTime.Time // for the next dump
+
+	lastCount  int // of all locks, at the last tick
+	quietTicks int // since that count has changed
 }
 
 // A timer leaves no goroutine for leak checkers to find, and one that starts here is outside of any synctest bubble.
@@ -165,7 +169,12 @@ func init() {
 }
 
 func (w *raftdiagLockWatchdog) tick() {
-	defer raftdiagTime.AfterFunc(raftdiagTickMillis*raftdiagTime.Millisecond, w.tick)
+	defer func() {
+		if !w.rests() {
+			raftdiagTime.AfterFunc(raftdiagTickMillis*raftdiagTime.Millisecond, w.tick)
+		}
+	}()
+
 	w.holds.refresh()
 	ticks := map[int]int{}
 	for _, h := range w.holds.list[:w.holds.size] {

@@ -133,3 +133,9 @@ func TestParallel(t *testing.T) {
 		})
 	}
 }
+
+// The runtime ends this test, unless a timer is pending.
+func TestAllAsleep(t *testing.T) {
+	newCluster("")[0].Campaign()
+	select {}
+}
