@@ -71,7 +71,7 @@ func HookedEtcd(c *goshim.Call) (found *goshim.Package) {
 
 func hook(ctx context.Context, c *goshim.Call, o *goshim.Overlay, l *library, p *goshim.Package) error {
 	s := readSource(p)
-	s.inject("runtime.go", "runtime_error.go", "runtime_line.go", "runtime_watch.go")
+	s.inject("runtime.go", "runtime_error.go", "runtime_line.go", "runtime_rest.go", "runtime_watch.go")
 	s.injectText(settings(c, p))
 	if l.hook(s); s.err != nil {
 		return fmt.Errorf("the hooks do not fit this version: %w", s.err)

@@ -27,13 +27,9 @@ func RaftdiagProbed(unread string) bool {
 	raftdiagHash([]byte{0})
 
 	raftdiagLock()
-	isFirst := !raftdiagIsProbed
 	raftdiagIsProbed, raftdiagUnread = true, unread
+	raftdiagOnPulse = raftdiagFollowPulse
 	raftdiagUnlock()
-
-	if isFirst && raftdiagEnv(raftdiagDirVariable) != "" {
-		time.AfterFunc(raftdiagPeriod, raftdiagFollowPulse)
-	}
 	return true
 }
 
@@ -53,10 +49,7 @@ func raftdiagFollow(n *raftdiagNode) *raftdiagFollower {
 }
 
 // raftdiagFollowPulse writes the paths of the messages that stay undelivered, so that they survive a kill.
-func raftdiagFollowPulse() {
-	raftdiagFlush(false)
-	time.AfterFunc(raftdiagPeriod, raftdiagFollowPulse)
-}
+func raftdiagFollowPulse() { raftdiagFlush(false) }
 
 // RaftdiagFlush is deferred by each test, which may be shorter than a pulse.
 func RaftdiagFlush() { raftdiagFlush(true) }

@@ -143,6 +143,7 @@ func (n *raftdiagNode) call(at raftdiagSite, op string, fields raftdiagJSON) {
 	b = append(b, fields...)
 	raftdiagLock()
 	defer raftdiagUnlock()
+	n.file.wakePulse()
 	n.file.writeCall(n.id, b)
 }
 

@@ -25,6 +25,9 @@ type raftdiagWatch struct {
 	polled        int // the value of periods when the goroutine last asked for work
 }
 
+// raftdiagOnPulse is further work for each pulse, or nil. The runtime's lock guards it.
+var raftdiagOnPulse func()
+
 // The pulse is a timer, because tests look for leaked goroutines. It starts here to be outside any synctest bubble.
 func init() {
 	if raftdiagEnv(raftdiagDirVariable) != "" {
@@ -90,11 +93,19 @@ func raftdiagPulse() {
 			}
 		}
 	}
+	onPulse := raftdiagOnPulse
 	raftdiagUnlock()
+
 	if due != nil {
 		raftdiagDump(due)
 	}
-	time.AfterFunc(raftdiagPeriod, raftdiagPulse)
+	if onPulse != nil {
+		onPulse()
+	}
+
+	if !raftdiagRests() {
+		time.AfterFunc(raftdiagPeriod, raftdiagPulse)
+	}
 }
 
 //go:norace

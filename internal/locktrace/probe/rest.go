@@ -39,12 +39,15 @@ func raftdiagLockCount() int {
 
 // raftdiagMayReportDeadlock is false with the race detector, which turns that report off, and with the timer of go test -timeout.
 func raftdiagMayReportDeadlock() bool {
+	if raftdiagHasRaceDetector {
+		return false
+	}
 	for _, arg := range raftdiagOS.Args {
 		if raftdiagStrings.HasPrefix(arg, "-test.timeout=") && arg != "-test.timeout=0s" {
 			return false
 		}
 	}
-	return !raftdiagHasRaceDetector
+	return true
 }
 
 //go:norace
