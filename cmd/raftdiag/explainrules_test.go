@@ -22,9 +22,9 @@ func TestExplainKnowsEveryName(t *testing.T) {
 	placeholder := regexp.MustCompile(`(^|\s)\{[\w.|]+\}|%!|\[\[`)
 	const rule, mistake = `\bRule\{\s*(?:Name: +)?"NAME"`, `(?:newMistake\(|\b[mM]istake(?:, [\w.]+)* = )"NAME"[,\n]`
 	for _, source := range []struct{ files, pattern string }{
-		{"hypotheses/internal/*/*.go", rule},
+		{"hypotheses/internal/why/*/*.go", rule},
 		{"internal/testfail/*.go", rule},
-		{"hypotheses/internal/*/*.go", mistake},
+		{"hypotheses/internal/why/*/*.go", mistake},
 		{"hypotheses/*.go", mistake},
 		{"internal/mistakes/mistakes.go", `(?m)^\t"NAME":`},
 		{"systems/openraft/conditions.yaml", `(?m)^NAME:`},

@@ -100,8 +100,11 @@ func traceScreen(t *testing.T, bin, flags string) string {
 	var stderr bytes.Buffer
 	cmd := exec.Command(bin, strings.Fields(command)[1:]...)
 	cmd.Dir, cmd.Stderr = dir, &stderr
-	cmd.Env = append(cmd.Environ(), "COLUMNS=100", "LC_ALL=C.UTF-8", "RAFTDIAG_ARTIFACTS="+dir)
+	// A longer path than the default would wrap the last line, and so cost a row of evidence.
+	cmd.Env = append(cmd.Environ(), "COLUMNS=100", "LC_ALL=C.UTF-8", "RAFTDIAG_ARTIFACTS=/tmp")
 	err := cmd.Run()
+	_ = os.RemoveAll(regexp.MustCompile(`/tmp/raftdiag-run-\d+`).FindString(stderr.String())) // a leftover does no harm
+
 	diagnosis := regexp.MustCompile(`(?s)\n(DOWN .*?\n)\n?More:`).FindSubmatch(stderr.Bytes())
 	if cmd.ProcessState.ExitCode() != 1 || diagnosis == nil {
 		t.Fatalf("%s: %v\n%s", command, err, &stderr)
