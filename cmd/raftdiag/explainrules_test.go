@@ -25,6 +25,7 @@ func TestExplainKnowsEveryName(t *testing.T) {
 		{"hypotheses/internal/why/*/*.go", rule},
 		{"internal/testfail/*.go", rule},
 		{"hypotheses/internal/why/*/*.go", mistake},
+		{"hypotheses/internal/decision/*.go", mistake},
 		{"internal/mistakes/mistakes.go", `(?m)^\t"NAME":`},
 		{"systems/openraft/conditions.yaml", `(?m)^NAME:`},
 		{"systems/common/causes.yaml", `(?m)^- name: NAME`},
