@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../docs/system.schema.json
 name: etcd
 title: etcd
-detect: [etcdserver, rafthttp, 'etcd[', 'etcd2[', zap_raft.go, embed/etcd.go, 'raft/raft.go:', ' | raft: ']
+detect: [etcdserver, rafthttp, 'etcd[', 'etcd2[', etcdmain, embed/etcd.go, ' | raft: ']
 writes: [etcd, etcd raft]
 assumed_for: [etcd]
 election_timeout: 1s  # --election-timeout

@@ -118,14 +118,18 @@ func (s *PackSet) Detect(formats *[dialect.Count][envelope.Count]int64, markers 
 	best, most := dialect.None, int64(0)
 	var in [envelope.Count]int64
 	isOfRaftRs := slices.ContainsFunc(markers, func(n int32) bool { return s.detector.markers[n].system == raftdiag.RaftRs })
+	isOfEtcd := slices.ContainsFunc(markers, func(n int32) bool { return s.detector.markers[n].families.has(dialect.EtcdServer) })
+	hasEtcdRaft := slices.Max(formats[dialect.EtcdRaft][:]) > 0
 	for d := range formats {
 		sum := int64(0)
 		for e, n := range formats[d] {
 			sum += n
 			in[e] += n
 		}
-		// The library's lines may outnumber those of the server that embeds it.
-		if dialect.ID(d) == dialect.EtcdServer && sum > 0 && best == dialect.EtcdRaft {
+
+		// The library's lines may outnumber those of the server that embeds it. The server needs a marker, since
+		// other programs use its packages for the WAL and for snapshots.
+		if dialect.ID(d) == dialect.EtcdServer && sum > 0 && best == dialect.EtcdRaft && isOfEtcd {
 			best, most = dialect.EtcdServer, most+sum
 			continue
 		}
@@ -159,6 +163,15 @@ func (s *PackSet) Detect(formats *[dialect.Count][envelope.Count]int64, markers 
 		// If no line has a dialect, as in a bare crash message, any marker decides.
 		if best == dialect.None || m.families.has(best) {
 			return m.system
+		}
+	}
+
+	// A product's Raft lines may be fewer than those of its WAL, or than its own lines in the family that all products share.
+	if hasEtcdRaft && (best == dialect.EtcdServer || best == dialect.OtherRaft) {
+		for _, n := range markers {
+			if m := &d.markers[n]; m.families.has(dialect.EtcdRaft) {
+				return m.system
+			}
 		}
 	}
 	return d.assumed[best]
