@@ -109,6 +109,15 @@ func (l *Logs) addRaftState(row *raftdiag.MemberState, m *history.Member, group 
 	if isLeader && !m.HasLog() && !l.h.IsLeaderlessAtEnd(group) {
 		role = raftdiag.Leader
 	}
+
+	// A later term retires a leader. If nothing has been heard of it since, it may be paused or down.
+	if successor := l.h.FindSuccessor(l.h.FindLastLead(m, group)); successor != nil {
+		role = raftdiag.UnknownRole
+		if row.Status == raftdiag.MemberRunning && !l.isSeenSince(m, successor.At) {
+			row.Status, row.Evidence = raftdiag.MemberUnknown, nil
+		}
+	}
+
 	if row.Status == raftdiag.MemberRunning {
 		row.Role = NameRole(role)
 	}

@@ -26,6 +26,9 @@ func (l *Logs) findStatus(m *history.Member, lastLine *raftdiag.LineTime) (raftd
 		seenAt, seen = response.End, l.locate(response.LastPos, response.End)
 	}
 	failures := generic.Filter(about, func(f *history.Fact) bool {
+		if h.IsLateVoteTimeout(f) {
+			return false
+		}
 		if response == nil {
 			return isFailedContact(f)
 		}
@@ -102,6 +105,12 @@ func (l *Logs) findResponse(m *history.Member) *history.Fact {
 		lost := history.Between(l.h.Disconnects[m.Index], f.At-l.h.Timeouts(history.Around), f.At)
 		return isResponse(f) && (f.Sign != raftdiag.LeaderKnown || len(lost) == 0)
 	}))
+}
+
+// isSeenSince reports whether a member may have logged or responded since the given time.
+func (l *Logs) isSeenSince(m *history.Member, at raftdiag.Stamp) bool {
+	response := l.findResponse(m)
+	return !l.h.IsAligned || m.LastLineAt() >= at-l.h.Timeouts(history.AtOnce) || response != nil && response.End >= at
 }
 
 // classifyFailures returns the status of a member that peers fail to contact after it was last seen. It is down if it refuses

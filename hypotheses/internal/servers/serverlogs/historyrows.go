@@ -85,13 +85,14 @@ func (r *groupBuilder) listHistory(g *raftdiag.Group) []raftdiag.HistoryRow {
 func (t *tally) addIncidents(g *raftdiag.Group, h *history.History) {
 	for _, e := range g.Episodes {
 		hasClearCause := len(e.Causes) > 0 && (e.Causes[0].Proven || causes.Has(e.Causes[0].Name, causes.NodeIsDown))
+		isUntestedGuess := len(e.Causes) > 0 && !hasClearCause && !h.IsTested() && causes.Has(e.Causes[0].Name, causes.FromSymptoms)
 		var row *raftdiag.HistoryRow
 		switch {
 		case e.StartAt == nil:
 			continue
 		case e.FailurePoint != nil && !hasClearCause:
 			row = t.add(raftdiag.KindOutage, false, e.Start, *e.StartAt)
-		case len(e.Causes) == 0 || e.Causes[0].Suggested:
+		case len(e.Causes) == 0 || e.Causes[0].Suggested || isUntestedGuess:
 			row = t.add(raftdiag.KindIncident, false, e.Start, *e.StartAt)
 		default:
 			c := &e.Causes[0]

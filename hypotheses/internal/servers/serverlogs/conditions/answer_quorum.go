@@ -44,7 +44,7 @@ func (v *view) answerVotersDown(dead []*history.Member) *raftdiag.Answer {
 	v.setSince(a, since)
 	isProven := true
 	for _, m := range dead {
-		isProven = isProven && v.hasExited(m) && (v.isTested() && v.wasSeenRunning(m) || v.Table.LoggedExit(m))
+		isProven = isProven && v.hasExited(m) && (v.IsTested() && v.wasSeenRunning(m) || v.Table.LoggedExit(m))
 		if f := v.findEnd(m); f != nil {
 			v.addProof(a, f)
 		} else if len(missed) > 0 {

@@ -8,13 +8,14 @@
 // [New] tracks the conditions, and [Judge.Judge] takes the remaining steps for one group:
 //
 //	track.go     raises and clears conditions as signs.yaml specifies (flapping.go)
-//	open.go      which conditions are open, and which hold
+//	open.go      which conditions are open, and which hold (linkerrors.go)
 //	derived.go   conditions that only several lines show (derived_*.go)
 //	root.go      which condition explains the others
 //	answer_*.go  the answer for each way in which logs can end (sentences.yaml)
 //	cause.go     its cause and the nodes to blame; proof.go quotes the evidence
 //	prefer.go    when a cause from package patterns takes precedence
 //	order.go     what outranks a network fault
+//	untested.go  what may be said about a system that has not been run
 //	result.go    the result that carries the answer
 //
 // explain.go applies the same tables to a single line. docs/FORMATS.md is their reference.

@@ -118,6 +118,10 @@ func (j *Judge) Judge(group string, finding *Finding) *End {
 	}
 	v.removeWitnesses(a)
 	v.conclude(end, a, counted, suspected)
+
+	// These change only the answer. The episode keeps its cause, for the full report.
+	v.withholdInference(&end.Claim.Answer)
+	end.Claim.Answer = *v.doubtAllClear(&end.Claim.Answer)
 	return end
 }
 

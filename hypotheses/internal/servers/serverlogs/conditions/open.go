@@ -44,6 +44,8 @@ func (v *view) isOpen(c *condition) bool {
 		return c.node.LastLineAt()-v.lastStart(c.node).At <= v.Timeouts(history.Retried)
 	case c.CostsVote && c.counts() && v.isPeerStillDown(c):
 		return true
+	case v.isLinkErrorOver(c):
+		return false
 	case v.isOneBurst(c) && v.isLongAgo(c.last.End, missedPeriods*history.Quiet):
 		return false
 	}
@@ -132,9 +134,22 @@ func (v *view) isResolvedByLeader(c *condition) bool {
 	case c.Layer == "request":
 		return c.About == "" && !c.isStated() && (v.isDuringLeaderChange(c.last) || v.endsWithIsolation(c))
 	case c.Layer == "election":
-		return c.peer != nil && v.IsAligned && v.KnowsLeaderSince(c.peer, c.last.At-v.Timeouts(history.Around))
+		return c.peer != nil && v.IsAligned && (v.KnowsLeaderSince(c.peer, c.last.At-v.Timeouts(history.Around)) || v.isBacklog(c))
 	}
 	return false
+}
+
+// isBacklog reports whether a peer's vote requests end just after it found a leader, which it has kept. They were
+// sent earlier, and waited for the link.
+func (v *view) isBacklog(c *condition) bool {
+	spans := v.Leaderless[c.peer.Index]
+	if len(spans) == 0 {
+		return false
+	}
+
+	last := spans[len(spans)-1]
+	hasFoundLeader := !last.IsOpen() && v.KnowsLeaderSince(c.peer, last.To)
+	return hasFoundLeader && c.peer.LastLineAt() >= c.last.End && c.last.End-last.To <= v.Timeouts(history.Quiet)
 }
 
 // endsWithIsolation reports whether requests were slow only while their node had no leader, and just after. TCP backs off
@@ -265,7 +280,7 @@ func (v *view) isOneBurst(c *condition) bool {
 func (v *view) holds(c *condition) bool {
 	age := min(c.node.LastLineAt(), v.ShutdownAt) - c.first.At
 	switch {
-	case v.isQuotaUnsettled(c):
+	case v.isQuotaUnsettled(c), v.isBriefLinkError(c):
 		return false
 	case v.isOneLineEnough(c):
 		failedOnceBeforeRestart := c.isDown() && c.events <= 1 && v.isRestarted(c)

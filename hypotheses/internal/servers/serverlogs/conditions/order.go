@@ -7,7 +7,6 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/serverlogs/history"
 	"github.com/raftdiag/raftdiag/internal/causes"
-	"github.com/raftdiag/raftdiag/internal/tested"
 )
 
 // Evidence has an order: a cause that a line states, then the members that are down, and only then the network. Few lines
@@ -82,18 +81,3 @@ func (v *view) listDownDuringFinding() []*history.Member {
 	}
 	return down
 }
-
-// limitUntested keeps a cause that is inferred from symptoms from being proven in a system that we have not run. No
-// recording shows what else produces those symptoms there.
-func (v *view) limitUntested(a *raftdiag.Answer) {
-	cause, c := generic.Deref(a.Cause), v.source
-	isStated := c != nil && len(c.parts) == 0 && (c.isStated() || c.Cause == cause && c.Certainty == raftdiag.Proven)
-	if cause == "dead-voters" && !v.isPast {
-		isStated = !slices.ContainsFunc(v.listDeadVoters(), func(m *history.Member) bool { return !v.Table.LoggedExit(m) })
-	}
-	if !isStated && causes.Has(cause, causes.FromSymptoms) && !v.isTested() {
-		a.Certainty = lower(a.Certainty, raftdiag.Likely)
-	}
-}
-
-func (v *view) isTested() bool { return tested.HasLogs(v.Options.Packs.Info(v.Options.System)) }

@@ -106,6 +106,9 @@ func (v *view) preferFinding(a *raftdiag.Answer, root *condition) bool {
 		return false
 	}
 	isSingleLog := v.countLogs() == 1
+	if root != nil && v.isUntestedGuess(f, root) {
+		return false
+	}
 	if root != nil {
 		c := &contest{v, root, f, a, slices.Contains(v.open, root), isSingleLog, needsBothEnds}
 		p := Preferences[slices.IndexFunc(Preferences, func(p Preference) bool { return p.applies(c) })]

@@ -28,6 +28,11 @@ states:
   leader-just-lost: "{Node} {has|have} no leader when the log ends, too early to tell whether that persists."
   starting: "The log ends while {node} {is|are} starting, before a leader is known."
   separate-runs: "{Node} each led a single-node cluster, at different times by their clocks. No line shows a common cluster."
+  several-leaders: "{Node} {is|are each} the leader when {its log ends|their logs end}. A Raft group has only one leader."
+  compare-members: Compare the member lists of these nodes. If each lists only itself, they are separate clusters.
+  replaced-leader: "{Node} {was|were} replaced as the leader, and no line shows that {it|they} rejoined."
+  check-replaced: "Check that {node} {is|are} running and responding, and that {its|their} log is complete."
+  check-members: Check that every member is running, and that each can reach the Raft port of the others.
   leader-not-logged: No line identifies a leader, so these logs do not show whether the cluster is healthy.
   recovered: An incident ended before the end of these logs.
   lapsed: The errors stopped, but these logs do not confirm that all nodes recovered.

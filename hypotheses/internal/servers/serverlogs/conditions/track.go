@@ -120,7 +120,7 @@ func (j *Judge) isExpected(f *history.Fact) bool {
 	if f.Sign == raftdiag.ShuttingDown || f.BeginsRun {
 		return false
 	}
-	return f.Trouble == raftdiag.Cancelled || j.IsRoutine(f) && !j.staysLeaderless(f)
+	return f.Trouble == raftdiag.Cancelled || j.IsLateVoteTimeout(f) || j.IsRoutine(f) && !j.staysLeaderless(f)
 }
 
 // staysLeaderless reports whether a node has no leader from f on. That is a fault even if a routine event began it.
@@ -215,7 +215,7 @@ func (j *Judge) isStale(c *condition, f *history.Fact, lag raftdiag.Stamp) bool 
 func (j *Judge) continues(c *condition, f *history.Fact) bool {
 	mayBeSample := len(j.led) == 0 && c.took == 0
 	bridgesGaps := mayBeSample && (!c.counts() || c.Effect == leaderless)
-	return c.endedBy == nil && (bridgesGaps || !c.hasLapsed(j.History, f.At))
+	return c.endedBy == nil && (bridgesGaps || !c.hasLapsed(j.History, f.At) && !c.hasStoppedRecurring(j.History, f.At))
 }
 
 // recurs reports whether f is a new failure after a real recovery from before, which may be nil.

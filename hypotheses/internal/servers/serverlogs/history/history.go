@@ -57,6 +57,8 @@ type History struct {
 	Cluster string                    // see Cluster.Name
 	Notes   []raftdiag.Note           // corrected clocks, and lines that were not judged
 
+	isTested bool // see IsTested
+
 	Runs            [][]*Fact          // by member: the first line of each run of its process
 	PlannedStops    [][]Span           // by member: from a clean shutdown until it is back and has a leader
 	failedRuns      [][]Span           // by member: see failedruns.go
@@ -127,7 +129,8 @@ func buildHistory(e *Evidence) *History {
 	n := len(e.Members)
 	h := &History{Evidence: e, LateLosses: map[*Fact]bool{}, AddressChanges: map[*Member][]*Fact{}, Runs: make([][]*Fact, n),
 		PlannedStops: make([][]Span, n), FinalStop: make([]*Fact, n), KnewLeaderAt: make([][]raftdiag.Stamp, n),
-		Campaigns: make([][]*Fact, n), Leaderless: make([][]*Span, n), Groups: map[string]*Leadership{}, FirstLeaderAt: Forever}
+		Campaigns: make([][]*Fact, n), Leaderless: make([][]*Span, n), Groups: map[string]*Leadership{}, FirstLeaderAt: Forever,
+		isTested: e.isOfTestedSystem()}
 	for _, m := range e.Members {
 		var calls []*Fact
 		retractSoloBootstrap(e.FactsBy[m.Index])

@@ -127,6 +127,11 @@ func (h *History) resolveStepDown(l *Leadership, f *Fact) View {
 	if !namesLeader && !l.isNamedSince(lost.From-h.Timeouts(Around)) {
 		l.LastYield = f
 	}
+
+	// Some systems also step down after each election that they lose, so an untested one must name a leader.
+	if !namesLeader && !l.isNamedSince(lost.From) && !h.IsTested() {
+		return NoView
+	}
 	return KnowsLeader
 }
 

@@ -6,6 +6,7 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
+	"github.com/raftdiag/raftdiag/internal/tested"
 )
 
 // IsFutileCampaign reports whether a node campaigns several terms after the last term with a known leader.
@@ -24,6 +25,45 @@ func (h *History) IsBriefWait(f *Fact) bool {
 	hasFailed := f.Trouble != raftdiag.NoTrouble || f.IsAbandonedWrite()
 	isBrief := h.IsTimeoutPrinted && f.Duration > 0 && raftdiag.Stamp(f.Duration) < h.Timeout/4
 	return isDelay && !hasFailed && isBrief
+}
+
+// IsLateVoteTimeout reports whether a vote request times out after its sender has found a leader. The request was
+// sent during the election, so it says nothing about the link since then.
+func (h *History) IsLateVoteTimeout(f *Fact) bool {
+	if f.Sign != raftdiag.LinkDown || f.What() != "vote" || f.Trouble != raftdiag.TimedOut {
+		return false
+	}
+
+	spans := h.Leaderless[f.By.Index]
+	i := sort.Search(len(spans), func(i int) bool { return spans[i].From > f.End }) - 1
+	return i >= 0 && spans[i].Concerns(f.Group) && spans[i].To <= f.At && spans[i].Last.ShowsLeader()
+}
+
+// IsTested reports whether raftdiag has been run against the system that wrote the logs.
+func (h *History) IsTested() bool { return h.isTested }
+
+// isOfTestedSystem decides IsTested. Logs may have no system in common, as when one has only the lines of a server's
+// library. Each system that they do identify must then be tested.
+func (e *Evidence) isOfTestedSystem() bool {
+	o := e.Options
+	if o.System != raftdiag.UnknownSystem || o.SystemOf == nil {
+		return tested.HasLogs(o.Packs.Info(o.System))
+	}
+
+	isIdentified := false
+	for _, m := range e.Members {
+		for _, log := range m.Logs {
+			system := o.SystemOf(log.Source)
+			if system == raftdiag.UnknownSystem {
+				continue
+			}
+			if !tested.HasLogs(o.Packs.Info(system)) {
+				return false
+			}
+			isIdentified = true
+		}
+	}
+	return isIdentified
 }
 
 // IsUndatedTail reports whether a line comes after the last timestamp of its log, and so may have been written at any later
@@ -135,8 +175,14 @@ func (h *History) LeaderlessAtEnd(group string) (out []*Span, stale bool) {
 			know = append(know, m)
 		}
 	}
+
+	// A follower that keeps logging would have logged the loss of its leader. That is only known of a tested system:
+	// elsewhere the process may have outlived its Raft node, so the leader's own step-down counts for more.
+	l := h.Groups[group]
+	hasSteppedDown := l != nil && l.OpenOutage != nil && l.OpenLeaderless[l.Leader] != nil
+	trustsSilence := !hasSteppedDown || h.IsTested()
 	for _, m := range know {
-		if m.LastLineAt() > first+h.Timeouts(Around) || h.IsAligned && h.KnowsLeaderSince(m, first+h.Timeouts(AtOnce)+1) {
+		if trustsSilence && m.LastLineAt() > first+h.Timeouts(Around) || h.IsAligned && h.KnowsLeaderSince(m, first+h.Timeouts(AtOnce)+1) {
 			return nil, false
 		}
 	}

@@ -1,0 +1,51 @@
+package history
+
+import "github.com/raftdiag/raftdiag"
+
+// A LastLead is the leadership with which the log of a member ends.
+type LastLead struct {
+	Line *Fact         // the first line that shows it
+	Term raftdiag.Term // 0 if its lines print none
+}
+
+// FindLastLead returns the leadership of a group that m has not given up when its log ends, or nil.
+func (h *History) FindLastLead(m *Member, group string) (lead *LastLead) {
+	for _, f := range h.FactsBy[m.Index] {
+		isOfGroup := f.Group == group
+
+		switch {
+		case isOfGroup && f.View == Leads:
+			if lead == nil {
+				lead = &LastLead{Line: f}
+			}
+			if f.hasNonzeroTerm() {
+				lead.Term = f.Term
+			}
+		case f.BeginsRun:
+			lead = nil
+		case isOfGroup && f.HasSign(raftdiag.VoteIgnored, raftdiag.ApplyBehind): // a leader logs these too
+		case isOfGroup && f.View != NoView:
+			lead = nil
+		}
+	}
+	return lead
+}
+
+// FindSuccessor returns the election of another member in a later term than that of lead, or nil. lead may be nil.
+func (h *History) FindSuccessor(lead *LastLead) *LeaderChange {
+	if lead == nil || lead.Term == 0 {
+		return nil
+	}
+
+	l := h.Groups[lead.Line.Group]
+	if l == nil || l.IsMixed { // the terms of different groups cannot be compared
+		return nil
+	}
+
+	for _, c := range l.Changes {
+		if c.Term > lead.Term && c.New != lead.Line.By && c.Line.Seq > lead.Line.Seq {
+			return c
+		}
+	}
+	return nil
+}
