@@ -24,7 +24,9 @@ func (p *page) writeLosses(t *raftdiag.Transcript) {
 	for _, d := range t.Losses {
 		p.blank()
 		p.wrap(indent, styled(warn, d.Summary))
-		writePlace("", d.Location)
+		if d.Location != nil {
+			writePlace("", d.Location)
+		}
 		for _, r := range d.Related {
 			writePlace(r.Label, &r.Location)
 		}
