@@ -51,6 +51,12 @@ func (t *trial) isHalted(causes []*check.Lead) bool {
 		return true
 	}
 
+	// No shutdown explains a missing leader in a cluster that has never committed.
+	isLeaderless := slices.ContainsFunc(t.Owed, func(o check.Owed) bool { return o.Kind == raftdiag.PendingElection && o.IsOverdue })
+	if len(causes) > 0 && isLeaderless && t.LastCommit == 0 {
+		return true
+	}
+
 	// Outside a test, processes are stopped one after the other, which leaves the last ones without a leader.
 	isStuck := slices.ContainsFunc(t.Owed, func(o check.Owed) bool { return o.Kind == raftdiag.PendingCommit && o.IsOverdue })
 	return t.outcome == raftdiag.TestFailed && (t.Leader == 0 || isStuck)

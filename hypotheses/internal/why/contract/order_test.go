@@ -47,10 +47,13 @@ func commitScript(i int, followers ...string) string {
 }
 
 // TestOrder prints the answer for a failed test, with the standing of each deviation and what was pending.
-// The argument panic gives the message of the test's panic.
+// The argument panic gives the message of the test's panic, and no-test makes it a run of servers.
 func TestOrder(t *testing.T) {
 	datadriven.RunTest(t, "testdata/order", func(t *testing.T, d *datadriven.TestData) string {
 		run := raftdiag.TestRun{Outcome: raftdiag.TestFailed}
+		if d.HasArg("no-test") {
+			run.Outcome = raftdiag.NoTest
+		}
 		if d.HasArg("panic") {
 			run.Failure = &raftdiag.TestFailure{IsPanic: true}
 			d.ScanArgs(t, "panic", &run.Failure.Message)
