@@ -141,7 +141,8 @@ func TestGoTraceKeepsOutcome(t *testing.T) {
 
 			plain, _ := runForOutcome(dir, "go test -v "+c.args)
 			traced, notices := runForOutcome(dir, "raftdiag run --trace -- go test -v "+c.args)
-			if traced != plain || !strings.Contains(plain, c.wanted) || !strings.Contains(notices, c.notice) {
+			hasDroppedTracer := strings.Contains(notices, "tracing is incomplete")
+			if traced != plain || !strings.Contains(plain, c.wanted) || !strings.Contains(notices, c.notice) || hasDroppedTracer {
 				t.Errorf("want the same outcome with %q, and the notice %q\nuntraced:\n%s\ntraced:\n%s\n%s", c.wanted, c.notice, plain, traced, notices)
 			}
 		})

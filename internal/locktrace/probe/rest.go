@@ -1,3 +1,5 @@
+// This file lets a deadlocked program end as it does without the probes.
+
 package probe
 
 import (
