@@ -91,6 +91,15 @@ func screen(t *testing.T, bin, dir, command string) string {
 	return "```console\n$ " + command + "\n" + raftdiagRun(t, bin, dir, 1, strings.Fields(command)[1:]...) + "```\n"
 }
 
+// defaultArtifacts is what most readers have. A longer path would wrap the last line of a screen, and so cost a row of evidence.
+const defaultArtifacts = "RAFTDIAG_ARTIFACTS=/tmp"
+
+// removeArtifacts removes, after the test, the directory that the output of run names.
+func removeArtifacts(t *testing.T, output string) {
+	dir := regexp.MustCompile(`/tmp/raftdiag-run-\d+`).FindString(output)
+	t.Cleanup(func() { _ = os.RemoveAll(dir) }) // a leftover does no harm
+}
+
 // traceScreen returns the diagnosis of examples/miniraft, without the output of go test and the paths of this run.
 func traceScreen(t *testing.T, bin, flags string) string {
 	command, dir := "raftdiag run --trace"+flags+" -- go test", t.TempDir()
@@ -100,10 +109,9 @@ func traceScreen(t *testing.T, bin, flags string) string {
 	var stderr bytes.Buffer
 	cmd := exec.Command(bin, strings.Fields(command)[1:]...)
 	cmd.Dir, cmd.Stderr = dir, &stderr
-	// A longer path than the default would wrap the last line, and so cost a row of evidence.
-	cmd.Env = append(cmd.Environ(), "COLUMNS=100", "LC_ALL=C.UTF-8", "RAFTDIAG_ARTIFACTS=/tmp")
+	cmd.Env = append(cmd.Environ(), "COLUMNS=100", "LC_ALL=C.UTF-8", defaultArtifacts)
 	err := cmd.Run()
-	_ = os.RemoveAll(regexp.MustCompile(`/tmp/raftdiag-run-\d+`).FindString(stderr.String())) // a leftover does no harm
+	removeArtifacts(t, stderr.String())
 
 	diagnosis := regexp.MustCompile(`(?s)\n(DOWN .*?\n)\n?More:`).FindSubmatch(stderr.Bytes())
 	if cmd.ProcessState.ExitCode() != 1 || diagnosis == nil {

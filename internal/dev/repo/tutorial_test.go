@@ -37,9 +37,11 @@ func followTutorial(t *testing.T, root, part, inPicture string) {
 		if cmd.Dir = dir; strings.HasPrefix(command, "go install ") {
 			cmd.Dir = checkout
 		}
-		cmd.Env = append(cmd.Environ(), "GOBIN="+tools, "PATH="+tools+":"+os.Getenv("PATH"), "RAFTDIAG_ARTIFACTS="+root,
+		cmd.Env = append(cmd.Environ(), "GOBIN="+tools, "PATH="+tools+":"+os.Getenv("PATH"), defaultArtifacts,
 			"GOFLAGS="+os.Getenv("GOFLAGS")+" -buildvcs=false", "COLUMNS=100", "LC_ALL=C.UTF-8")
 		out, err := cmd.CombinedOutput()
+		removeArtifacts(t, string(out))
+
 		shouldFail := strings.Contains(shown, "FAIL") || strings.Contains(shown, "DOWN")
 		if (err != nil) != shouldFail {
 			t.Fatalf("%s: error %v, want a failure: %t\n%s", command, err, shouldFail, out)
