@@ -872,14 +872,15 @@ func TestLeavesNothing(t *testing.T) {
 		if len(o.Nodes) != 3 || len(o.Faults) != 1 {
 			t.Errorf("%s: outcome %+v", text, o)
 		}
-	}
-	for _, a := range addrs {
-		l, err := net.Listen("tcp", a)
-		if err != nil {
-			t.Errorf("port is still taken: %v", err)
-			continue
+
+		// Another process may take a released port at any time. So check at once, and only for a listener.
+		for _, a := range addrs {
+			if conn, err := net.DialTimeout("tcp", a, time.Second); err == nil {
+				t.Errorf("%s: %s still accepts connections", text, a)
+				_ = conn.Close()
+			}
 		}
-		_ = l.Close()
+		addrs = nil
 	}
 	left, err := filepath.Glob(filepath.Join(tmp, "*"))
 	if err != nil || len(left) > 0 {
