@@ -302,7 +302,9 @@ func fieldSchema(path string, t reflect.Type, defs *object, known map[string]boo
 		return object{{"$ref", "#/$defs/" + t.Name()}}
 	case reflect.Slice:
 		out := object{{"type", "array"}, {"items", fieldSchema("", t.Elem(), defs, known)}}
-		if strings.HasSuffix(path, ".hypotheses") && t.Elem() == reflect.TypeFor[raftdiag.Finding]() { // an answer has only its rows
+
+		// A list of findings has every hypothesis. An answer has only its rows.
+		if strings.HasSuffix(path, ".hypotheses") && t.Elem() == reflect.TypeFor[raftdiag.Finding]() {
 			out = append(out, member{"minItems", len(hypothesisNames)}, member{"maxItems", len(hypothesisNames)})
 		}
 		return out

@@ -78,7 +78,8 @@ func (r *runner) writeChecked() {
 	case r.report != nil:
 		fmt.Fprintln(r.stderr, "raftdiag: no safety violation in the Raft logs")
 	default:
-		r.warn("safety was not checked: no Raft logs could be attributed to a run (hint: go test -json, or --logs FILES if the nodes log to files)")
+		r.warn("safety was not checked: no Raft logs could be attributed to a run " +
+			"(hint: go test -json, or --logs FILES if the nodes log to files)")
 	}
 
 	if tally.cut > 0 {

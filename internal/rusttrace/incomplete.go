@@ -49,5 +49,6 @@ func cutLog(path string) func(string) string {
 // IsLogCut reports whether a part is openraft's log and lacks its end. A trace of calls says that itself.
 func (s *Session) IsLogCut(p Part) bool {
 	// All logs end at the first cut; see splitLogs.
-	return filepath.Base(p.Path) == logsDir && slices.ContainsFunc(s.files(logExtension), func(path string) bool { return cutLine(path) != "" })
+	isCut := func(path string) bool { return cutLine(path) != "" }
+	return filepath.Base(p.Path) == logsDir && slices.ContainsFunc(s.files(logExtension), isCut)
 }
