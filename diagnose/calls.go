@@ -4,7 +4,7 @@ import (
 	"errors"
 
 	"github.com/raftdiag/raftdiag"
-	"github.com/raftdiag/raftdiag/internal/calltrace"
+	"github.com/raftdiag/raftdiag/internal/trace/calltrace"
 )
 
 type opener = func(source string, order int) func(*raftdiag.Event)

@@ -5,7 +5,7 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/contract"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/follow"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/replay"
-	"github.com/raftdiag/raftdiag/internal/testfail"
+	"github.com/raftdiag/raftdiag/internal/testrun/testfail"
 )
 
 // A Rule is a requirement of the Raft paper, or of a Raft library, that traces are checked against.

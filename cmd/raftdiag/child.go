@@ -12,7 +12,7 @@ import (
 	"time"
 
 	"github.com/raftdiag/raftdiag/internal/abort"
-	"github.com/raftdiag/raftdiag/internal/godump"
+	"github.com/raftdiag/raftdiag/internal/testrun/godump"
 )
 
 // The exit codes that shells use for a command that could not start or was killed by a signal.

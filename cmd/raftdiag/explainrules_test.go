@@ -23,7 +23,7 @@ func TestExplainKnowsEveryName(t *testing.T) {
 	const rule, mistake = `\bRule\{\s*(?:Name: +)?"NAME"`, `(?:newMistake\(|\b[mM]istake(?:, [\w.]+)* = )"NAME"[,\n]`
 	for _, source := range []struct{ files, pattern string }{
 		{"hypotheses/internal/why/*/*.go", rule},
-		{"internal/testfail/*.go", rule},
+		{"internal/testrun/testfail/*.go", rule},
 		{"hypotheses/internal/why/*/*.go", mistake},
 		{"hypotheses/internal/decision/*.go", mistake},
 		{"internal/mistakes/mistakes.go", `(?m)^\t"NAME":`},

@@ -41,12 +41,12 @@ func TestWorkIsLinear(t *testing.T) {
 		// Both are beyond the sizes up to which calltrace compares all instances, and a report keeps all groups whole.
 		few := countBlocks(t, binary, traceClusters(1100))
 		many := countBlocks(t, binary, traceClusters(4400))
-		checkLinear(t, few, many, "internal/calltrace", "why/contract", "timeline")
+		checkLinear(t, few, many, "internal/trace/calltrace", "why/contract", "timeline")
 	})
 }
 
 // measuredPackages are those that run after the parser.
-const measuredPackages = ".,../../diagnose,../../hypotheses/...,../../internal/answer,../../internal/calltrace," +
+const measuredPackages = ".,../../diagnose,../../hypotheses/...,../../internal/answer,../../internal/trace/calltrace," +
 	"../../picture,../../remedies,../../report,../../timeline"
 
 // checkLinear compares the block counts of an input with those of one that is four times as large. Each of the packages must

@@ -10,7 +10,7 @@ import (
 	"testing"
 
 	"github.com/raftdiag/raftdiag"
-	"github.com/raftdiag/raftdiag/internal/stacks"
+	"github.com/raftdiag/raftdiag/internal/testrun/stacks"
 )
 
 // TestReleasedTraces checks that the traces of each release keep their answers, also as the logs of a test. It reads them

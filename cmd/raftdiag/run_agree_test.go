@@ -15,7 +15,7 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/dev/agree"
-	"github.com/raftdiag/raftdiag/internal/goshim"
+	"github.com/raftdiag/raftdiag/internal/trace/goshim"
 )
 
 // checkKeptTraces returns a function that has the traces of a script checked against the laws of package agree, when the

@@ -11,9 +11,9 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/abort"
-	"github.com/raftdiag/raftdiag/internal/goshim"
-	"github.com/raftdiag/raftdiag/internal/gotest"
-	"github.com/raftdiag/raftdiag/internal/testrecord"
+	"github.com/raftdiag/raftdiag/internal/testrun/gotest"
+	"github.com/raftdiag/raftdiag/internal/testrun/testrecord"
+	"github.com/raftdiag/raftdiag/internal/trace/goshim"
 )
 
 // A goTrace is the state of run --trace for Go. It joins the tests that recorded themselves with the output of their own process,

@@ -56,7 +56,7 @@ func TestGoTrace(t *testing.T) {
 // BenchmarkGoTrace reports what tracing adds to a first build, to a later one and to the tests, in CPU time of all processes.
 // $RAFTDIAG_BENCH adds a module of your own: its directory, and arguments of go test.
 func BenchmarkGoTrace(b *testing.B) {
-	programs := [][]string{{"../../internal/instrument/testdata/lab", "./raft", "-run=Recovery", "-count=100"},
+	programs := [][]string{{"../../internal/trace/instrument/testdata/lab", "./raft", "-run=Recovery", "-count=100"},
 		{"testdata/gotrace/etcd", "-writes=2000"}, {"testdata/gotrace/hashicorp", "-writes=2000"}}
 	if own := strings.Fields(os.Getenv("RAFTDIAG_BENCH")); len(own) > 0 {
 		programs = append(programs, own)

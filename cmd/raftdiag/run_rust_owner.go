@@ -6,8 +6,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/raftdiag/raftdiag/internal/gotest"
-	"github.com/raftdiag/raftdiag/internal/rusttrace"
+	"github.com/raftdiag/raftdiag/internal/testrun/gotest"
+	"github.com/raftdiag/raftdiag/internal/trace/rusttrace"
 )
 
 // failedTests decides which traces belong to the Rust tests that failed or were interrupted.

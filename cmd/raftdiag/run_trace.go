@@ -9,12 +9,12 @@ import (
 	"strings"
 	"syscall"
 
-	"github.com/raftdiag/raftdiag/internal/goshim"
-	"github.com/raftdiag/raftdiag/internal/instrument"
-	"github.com/raftdiag/raftdiag/internal/libtrace"
-	"github.com/raftdiag/raftdiag/internal/libtrace/follow"
-	"github.com/raftdiag/raftdiag/internal/locktrace"
-	"github.com/raftdiag/raftdiag/internal/rusttrace"
+	"github.com/raftdiag/raftdiag/internal/trace/goshim"
+	"github.com/raftdiag/raftdiag/internal/trace/instrument"
+	"github.com/raftdiag/raftdiag/internal/trace/libtrace"
+	"github.com/raftdiag/raftdiag/internal/trace/libtrace/follow"
+	"github.com/raftdiag/raftdiag/internal/trace/locktrace"
+	"github.com/raftdiag/raftdiag/internal/trace/rusttrace"
 	"github.com/raftdiag/raftdiag/report"
 )
 

@@ -25,7 +25,7 @@ func TestRunTrace(t *testing.T) {
 		{test + "-run Fatal", 1, []string{"add --trace"}},
 	} {
 		cmd := exec.Command("raftdiag", strings.Fields("run "+c.args)...)
-		cmd.Dir = "../../internal/instrument/testdata/lab/raft"
+		cmd.Dir = "../../internal/trace/instrument/testdata/lab/raft"
 		tmp := t.TempDir()
 		cmd.Env = append(cmd.Environ(), "TMPDIR="+tmp, artifactsVariable+"=")
 		out, _ := cmd.CombinedOutput()

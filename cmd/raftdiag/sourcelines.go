@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"github.com/raftdiag/raftdiag"
-	"github.com/raftdiag/raftdiag/internal/gotest"
+	"github.com/raftdiag/raftdiag/internal/testrun/gotest"
 )
 
 // quoteSource adds the source lines of the module under test to the locations in a report.

@@ -7,8 +7,8 @@ import (
 	"runtime"
 	"syscall"
 
-	"github.com/raftdiag/raftdiag/internal/goshim"
 	"github.com/raftdiag/raftdiag/internal/shim"
+	"github.com/raftdiag/raftdiag/internal/trace/goshim"
 )
 
 // wrapTestBinary runs a test binary and copies its output to run --trace, if the process was started for that. args is os.Args.

@@ -9,8 +9,8 @@ import (
 	"slices"
 
 	"github.com/raftdiag/raftdiag"
-	"github.com/raftdiag/raftdiag/internal/gotest"
-	"github.com/raftdiag/raftdiag/internal/stacks"
+	"github.com/raftdiag/raftdiag/internal/testrun/gotest"
+	"github.com/raftdiag/raftdiag/internal/testrun/stacks"
 	"github.com/raftdiag/raftdiag/parser"
 )
 

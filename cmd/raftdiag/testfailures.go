@@ -8,9 +8,9 @@ import (
 	"slices"
 
 	"github.com/raftdiag/raftdiag"
-	"github.com/raftdiag/raftdiag/internal/gotest"
 	"github.com/raftdiag/raftdiag/internal/shell"
-	"github.com/raftdiag/raftdiag/internal/testrecord"
+	"github.com/raftdiag/raftdiag/internal/testrun/gotest"
+	"github.com/raftdiag/raftdiag/internal/testrun/testrecord"
 	"github.com/raftdiag/raftdiag/report"
 )
 

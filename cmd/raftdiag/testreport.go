@@ -8,7 +8,7 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses"
-	"github.com/raftdiag/raftdiag/internal/gotest"
+	"github.com/raftdiag/raftdiag/internal/testrun/gotest"
 )
 
 // merge combines the runs into one report with a group for each, or returns nil if there are none. If any run failed, the

@@ -9,11 +9,11 @@ import (
 	"strings"
 
 	"github.com/raftdiag/raftdiag"
-	"github.com/raftdiag/raftdiag/internal/goshim"
-	"github.com/raftdiag/raftdiag/internal/gotest"
-	"github.com/raftdiag/raftdiag/internal/locktrace"
-	"github.com/raftdiag/raftdiag/internal/stacks"
-	"github.com/raftdiag/raftdiag/internal/testfail"
+	"github.com/raftdiag/raftdiag/internal/testrun/gotest"
+	"github.com/raftdiag/raftdiag/internal/testrun/stacks"
+	"github.com/raftdiag/raftdiag/internal/testrun/testfail"
+	"github.com/raftdiag/raftdiag/internal/trace/goshim"
+	"github.com/raftdiag/raftdiag/internal/trace/locktrace"
 )
 
 // readFailure returns why a run failed, or nil. trace is the path of its trace, and may be empty.

@@ -8,9 +8,9 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/raftdiag/raftdiag/internal/goshim"
-	"github.com/raftdiag/raftdiag/internal/gotest"
-	"github.com/raftdiag/raftdiag/internal/testrecord"
+	"github.com/raftdiag/raftdiag/internal/testrun/gotest"
+	"github.com/raftdiag/raftdiag/internal/testrun/testrecord"
+	"github.com/raftdiag/raftdiag/internal/trace/goshim"
 )
 
 const keepVariable = "RAFTDIAG_KEEP" // keeps the traces of passing runs

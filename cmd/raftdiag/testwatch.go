@@ -14,9 +14,9 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/abort"
-	"github.com/raftdiag/raftdiag/internal/godump"
-	"github.com/raftdiag/raftdiag/internal/goshim"
-	"github.com/raftdiag/raftdiag/internal/gotest"
+	"github.com/raftdiag/raftdiag/internal/testrun/godump"
+	"github.com/raftdiag/raftdiag/internal/testrun/gotest"
+	"github.com/raftdiag/raftdiag/internal/trace/goshim"
 )
 
 // A testWatcher follows the output of go test while the command runs. It saves each failed run to a file and

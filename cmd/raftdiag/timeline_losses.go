@@ -3,7 +3,7 @@ package main
 import (
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/answer"
-	"github.com/raftdiag/raftdiag/internal/gotest"
+	"github.com/raftdiag/raftdiag/internal/testrun/gotest"
 )
 
 // addLosses gives the last transcript of each group the statements at which its messages end. Only a trace of calls has them.

@@ -15,9 +15,9 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/diagnose"
-	"github.com/raftdiag/raftdiag/internal/goshim"
-	"github.com/raftdiag/raftdiag/internal/libtrace"
-	"github.com/raftdiag/raftdiag/internal/libtrace/follow"
+	"github.com/raftdiag/raftdiag/internal/trace/goshim"
+	"github.com/raftdiag/raftdiag/internal/trace/libtrace"
+	"github.com/raftdiag/raftdiag/internal/trace/libtrace/follow"
 )
 
 // freshRuns are recorded on every change. $RUNS replaces them by other patterns, such as hooks/hashicorp-*.

@@ -10,7 +10,7 @@ import (
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/answer"
 	"github.com/raftdiag/raftdiag/internal/phrase"
-	"github.com/raftdiag/raftdiag/internal/testfail"
+	"github.com/raftdiag/raftdiag/internal/testrun/testfail"
 )
 
 // shortest is the least duration that is worth stating.

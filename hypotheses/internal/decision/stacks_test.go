@@ -4,7 +4,7 @@ import (
 	"testing"
 
 	"github.com/raftdiag/raftdiag"
-	"github.com/raftdiag/raftdiag/internal/testfail"
+	"github.com/raftdiag/raftdiag/internal/testrun/testfail"
 )
 
 func TestHeldMutexExplainsBlockedLoop(t *testing.T) {

@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"github.com/raftdiag/raftdiag"
-	"github.com/raftdiag/raftdiag/internal/calltrace"
+	"github.com/raftdiag/raftdiag/internal/trace/calltrace"
 )
 
 // A channel is the sends or the receipts of one type of message.

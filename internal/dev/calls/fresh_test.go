@@ -20,8 +20,8 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/dev/agree"
-	"github.com/raftdiag/raftdiag/internal/goshim"
-	"github.com/raftdiag/raftdiag/internal/stacks"
+	"github.com/raftdiag/raftdiag/internal/testrun/stacks"
+	"github.com/raftdiag/raftdiag/internal/trace/goshim"
 )
 
 var update = flag.Bool("update", false, "replace the recordings in testdata/traces")

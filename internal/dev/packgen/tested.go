@@ -26,8 +26,8 @@ var pinnedLibraries = []struct {
 	file, prefix string
 }{
 	{"etcd-raft", "go.mod", `go\.etcd\.io/raft/v3 v`},
-	{"raft-rs", "internal/rusttrace/testdata/programs/Cargo.lock", `"raft"\s+version = "`},
-	{"openraft", "internal/rusttrace/testdata/programs/Cargo.lock", `"openraft"\s+version = "`},
+	{"raft-rs", "internal/trace/rusttrace/testdata/programs/Cargo.lock", `"raft"\s+version = "`},
+	{"openraft", "internal/trace/rusttrace/testdata/programs/Cargo.lock", `"openraft"\s+version = "`},
 }
 
 // listTested returns the versions of the recordings and libraries in the repository, and those of the drilled distributions.

@@ -19,15 +19,15 @@ var stacks = map[string]stack{
 		// Shared types and utilities.
 		{".", "intake", "fetch", "rafttrace"}, // these import nothing of ours
 		{"internal/abort", "internal/causes", "internal/logpath", "internal/logtext", "internal/moment", "internal/phrase",
-			"internal/godump", "internal/secrets", "internal/shell", "internal/shim", "internal/testfail",
+			"internal/testrun/godump", "internal/secrets", "internal/shell", "internal/shim", "internal/testrun/testfail",
 			"systems", "status", "diff", "raftlog", "examples"},
-		{"internal/tested", "internal/testrecord"},
-		{"internal/calltrace", "internal/errclass", "internal/redact", "internal/mistakes", "internal/nodenames",
-			"internal/inpod", "internal/stacks", "cluster"},
+		{"internal/tested", "internal/testrun/testrecord"},
+		{"internal/trace/calltrace", "internal/errclass", "internal/redact", "internal/mistakes", "internal/nodenames",
+			"internal/inpod", "internal/testrun/stacks", "cluster"},
 		// Input. The lab cannot import the parser or the judges that it grades.
-		{"internal/goshim"},
-		{"parser", "timeline", "internal/answer", "internal/collect", "internal/datadir", "internal/gotest", "internal/instrument",
-			"internal/lab", "internal/libtrace", "internal/locktrace", "internal/rusttrace"},
+		{"internal/trace/goshim"},
+		{"parser", "timeline", "internal/answer", "internal/collect", "internal/datadir", "internal/testrun/gotest", "internal/trace/instrument",
+			"internal/lab", "internal/trace/libtrace", "internal/trace/locktrace", "internal/trace/rusttrace"},
 		// The diagnosis. The screen is below it, and so cannot decide an answer.
 		{"remedies", "internal/screen"},
 		{"hypotheses"},
@@ -93,17 +93,17 @@ var thirdParty = map[string][]string{
 	"rafttrace/etcdtrace":      {"go.etcd.io/raft/v3"},
 	"rafttrace/hashicorptrace": {"github.com/hashicorp/raft"},
 
-	"internal/calltrace":  {"github.com/tidwall/gjson"},
-	"internal/datadir":    {"go.etcd.io/raft/v3/raftpb", "google.golang.org/protobuf"},
-	"internal/gotest":     {"github.com/tidwall/gjson"},
-	"internal/instrument": {"golang.org/x/tools/"},
-	"internal/goshim":     {"golang.org/x/tools/"},
-	"internal/lab":        {"github.com/tidwall/gjson", "go.etcd.io/raft/v3"},
-	"internal/libtrace":   {"golang.org/x/mod/", "go.etcd.io/raft/v3/raftpb"},
-	"internal/locktrace":  {"golang.org/x/tools/go/cfg"},
-	"internal/testrecord": {"github.com/tidwall/gjson"},
-	"internal/mcpserver":  {"github.com/modelcontextprotocol/go-sdk/"},
-	"cmd":                 {"github.com/spf13/", "github.com/charmbracelet/", "github.com/modelcontextprotocol/go-sdk/", "golang.org/x/"},
+	"internal/trace/calltrace":    {"github.com/tidwall/gjson"},
+	"internal/datadir":            {"go.etcd.io/raft/v3/raftpb", "google.golang.org/protobuf"},
+	"internal/testrun/gotest":     {"github.com/tidwall/gjson"},
+	"internal/trace/instrument":   {"golang.org/x/tools/"},
+	"internal/trace/goshim":       {"golang.org/x/tools/"},
+	"internal/lab":                {"github.com/tidwall/gjson", "go.etcd.io/raft/v3"},
+	"internal/trace/libtrace":     {"golang.org/x/mod/", "go.etcd.io/raft/v3/raftpb"},
+	"internal/trace/locktrace":    {"golang.org/x/tools/go/cfg"},
+	"internal/testrun/testrecord": {"github.com/tidwall/gjson"},
+	"internal/mcpserver":          {"github.com/modelcontextprotocol/go-sdk/"},
+	"cmd":                         {"github.com/spf13/", "github.com/charmbracelet/", "github.com/modelcontextprotocol/go-sdk/", "golang.org/x/"},
 }
 
 // find returns the innermost listed folder that contains a package, and its layer. The layer is -1 if there is none.

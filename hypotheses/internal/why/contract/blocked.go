@@ -7,9 +7,9 @@ import (
 	"time"
 
 	"github.com/raftdiag/raftdiag"
-	"github.com/raftdiag/raftdiag/internal/calltrace"
-	"github.com/raftdiag/raftdiag/internal/godump"
 	"github.com/raftdiag/raftdiag/internal/phrase"
+	"github.com/raftdiag/raftdiag/internal/testrun/godump"
+	"github.com/raftdiag/raftdiag/internal/trace/calltrace"
 )
 
 const (

@@ -8,8 +8,8 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
-	"github.com/raftdiag/raftdiag/internal/calltrace"
 	"github.com/raftdiag/raftdiag/internal/phrase"
+	"github.com/raftdiag/raftdiag/internal/trace/calltrace"
 )
 
 // Work is merely in flight until a few heartbeats have passed. Those are counted in ticks, because a simulation takes

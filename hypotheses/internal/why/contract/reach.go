@@ -6,7 +6,7 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
-	"github.com/raftdiag/raftdiag/internal/calltrace"
+	"github.com/raftdiag/raftdiag/internal/trace/calltrace"
 )
 
 // firstElection is how long a cluster needs at most for its first tick, and usually for its first election.

@@ -5,7 +5,7 @@ import (
 	"fmt"
 
 	"github.com/raftdiag/raftdiag"
-	"github.com/raftdiag/raftdiag/internal/calltrace"
+	"github.com/raftdiag/raftdiag/internal/trace/calltrace"
 )
 
 type entryID struct {

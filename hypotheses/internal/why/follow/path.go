@@ -4,7 +4,7 @@ import (
 	"regexp"
 	"slices"
 
-	"github.com/raftdiag/raftdiag/internal/calltrace"
+	"github.com/raftdiag/raftdiag/internal/trace/calltrace"
 )
 
 // A fate is how a path ends.

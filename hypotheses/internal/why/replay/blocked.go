@@ -6,7 +6,7 @@ import (
 	"slices"
 
 	"github.com/raftdiag/raftdiag"
-	"github.com/raftdiag/raftdiag/internal/testfail"
+	"github.com/raftdiag/raftdiag/internal/testrun/testfail"
 )
 
 // blameBlockedTimer adds a deviation to those from stacks, if nodes start no election because their timer's goroutine is blocked.

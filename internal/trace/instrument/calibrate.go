@@ -1,0 +1,288 @@
+package instrument
+
+import (
+	"slices"
+
+	"github.com/raftdiag/raftdiag/internal/trace/instrument/probe"
+)
+
+// conventions describe how a program numbers its entries. Field names do not establish that, so it is derived from the
+// records.
+type conventions struct {
+	empty probe.State // of a node that starts for the first time
+	// What to add to an index so that the first entry has index 1.
+	commitShift, applyShift, entryShift int64
+	requestShift                        [probe.TypeSnapshot + 1]int64
+
+	hasExclusiveCommit bool // see makeCommitInclusive
+	isEncoded          bool // the number of entries in a request is unknown
+
+	compactedFrom int // the position of the first sign of a snapshot
+	layout        layout
+}
+
+// A layout defines how to compute the last index of a log.
+type layout struct {
+	usesIndex bool  // from the index field of the last entry
+	offset    int   // or from the length and this slot,
+	constant  int64 // plus this, once the slot has changed
+}
+
+// A witness is a moment at which the program shows where its log ends.
+type witness struct {
+	at          *record
+	kind        int
+	index, term int64 // term is 0 if it is not shown
+}
+
+// The kinds of witnesses.
+const (
+	byVoteRequest = iota
+	bySentAppend
+	byAcceptedAppend
+	byProposal
+	byInstall
+	byCompaction
+)
+
+// emptyState returns the state of the first node at its boot. In an untagged program, that is before a bootstrap adds entries.
+func (r *run) emptyState() probe.State {
+	boot := r.nodes[0].boot
+	if r.program.isUntagged {
+		return probe.State(boot.values)
+	}
+	return *boot.state
+}
+
+func (r *run) calibrate() {
+	r.empty, r.compactedFrom = r.emptyState(), len(r.records)
+	r.commitShift = probe.Flag(r.empty[probe.SlotCommit] == -1)
+	if !r.program.isCourseLab() { // the course's tests require commands to count from 1
+		r.applyShift = r.commitShift
+	}
+	r.isEncoded = r.program.hasEncodedEntries()
+	hasDummy := r.empty[probe.SlotLength] > 0
+	for _, e := range r.records {
+		if e.node == nil {
+			continue
+		}
+		if !r.program.isCourseLab() && !hasDummy && e.what == probe.Offered && isCommand(e.values) {
+			r.applyShift |= probe.Flag(e.values[probe.DeliveryIndex] == 0) // commitIndex may count the committed entries
+		}
+		if e.what == probe.Compacted || r.hasCompacted(e.state) {
+			r.compactedFrom = min(r.compactedFrom, e.position)
+		}
+		if e.position < r.compactedFrom && e.state[probe.SlotLength] == r.empty[probe.SlotLength]+1 && r.commitShift == 1 {
+			r.entryShift = probe.Flag(e.state[probe.SlotLastIndex] == 0)
+		}
+	}
+	// A program that counts from 1 may still send -1 for an empty log. One that counts from 0 also sends index 0 with a term.
+	for kind := probe.TypeVote; kind <= probe.TypeAppend; kind++ {
+		var fromZero, fromOne int
+		for _, c := range r.calls {
+			h, length := c.sent.values, c.sent.state[probe.SlotLength]-r.empty[probe.SlotLength]
+			if h[probe.HeaderType] == int64(kind) && c.sent.position < r.compactedFrom {
+				fromZero += int(probe.Flag(h[probe.HeaderIndex] == -1))
+				fromOne += int(probe.Flag(length > 0 && h[probe.HeaderIndex]+h[probe.HeaderEntries] == length))
+			}
+		}
+		countsFromZero := fromZero > 0 && fromOne == 0
+		r.requestShift[kind] = probe.Flag(countsFromZero && (!hasDummy || r.commitShift == 1))
+	}
+	r.requestShift[probe.TypeSnapshot] = r.requestShift[probe.TypeAppend]
+	if r.program.state[probe.SlotLength] != nil {
+		r.chooseLayout()
+	}
+}
+
+// countTermsFromZero adds 1 to all terms of a program whose nodes start in term -1.
+func (r *run) countTermsFromZero() {
+	if r.records[0].values[probe.SlotTerm] != -1 {
+		return
+	}
+	for _, e := range r.records {
+		var slots []int
+		switch e.what {
+		case probe.Booted, probe.Assigned, probe.Unlocked, probe.Saved:
+			slots = []int{probe.SlotTerm, probe.SlotLastTerm, probe.SlotSnapshotTerm}
+			for i := probe.Slots + 2; e.what == probe.Assigned && i < len(e.values); i += 2 {
+				slots = append(slots, i)
+			}
+		case probe.Called, probe.Entered:
+			slots = []int{probe.HeaderTerm, probe.HeaderLogTerm}
+		case probe.Returned, probe.Answered:
+			slots = []int{probe.ResponseTerm}
+		case probe.Proposed:
+			slots = []int{proposedTermSlot}
+		}
+		for _, slot := range slots {
+			if slot < len(e.values) {
+				e.values[slot]++
+			}
+		}
+	}
+}
+
+func (r *run) hasCompacted(s *probe.State) bool {
+	return s[probe.SlotLastIndex] > s[probe.SlotLength] || !slices.Equal(s[probe.SlotOffset:probe.Slots-1], r.empty[probe.SlotOffset:probe.Slots-1])
+}
+
+// requestIndex returns the index in a request's header, counted from 1.
+func (r *run) requestIndex(header []int64) int64 {
+	return max(header[probe.HeaderIndex]+r.requestShift[header[probe.HeaderType]], 0)
+}
+
+// lastEntry returns the end of the log at a record. The term is 0 if the state does not have it.
+func (r *run) lastEntry(e *record) (index, term int64) {
+	s, l := e.state, r.layout
+	length, offset := s[probe.SlotLength], s[l.offset]
+	index, term = length-r.empty[probe.SlotLength], s[probe.SlotLastTerm]
+	isOffset := e.position >= r.compactedFrom && offset != r.empty[l.offset]
+	switch {
+	case l.usesIndex && e.position >= r.compactedFrom:
+		if index = s[probe.SlotLastIndex] + r.entryShift; length <= 1 && isOffset {
+			index = max(index, offset+r.entryShift)
+		} else if length == 0 {
+			index = 0
+		}
+	case isOffset:
+		index = length + offset + l.constant
+	}
+	// The term of a dummy entry need not be kept up to date.
+	if length == 0 || length == 1 && index == offset+r.commitShift {
+		term = max(term, s[probe.SlotSnapshotTerm])
+	}
+	if index <= 0 {
+		return 0, 0
+	}
+	return index, max(term, 0)
+}
+
+func (r *run) witnesses() (all []witness) {
+	for _, e := range r.records {
+		c, v := e.call, e.values
+		switch {
+		case e.node == nil:
+		case e.what == probe.Called && v[probe.HeaderType] == probe.TypeVote:
+			all = append(all, witness{e, byVoteRequest, r.requestIndex(v), v[probe.HeaderLogTerm]})
+		case e.what == probe.Called && v[probe.HeaderType] == probe.TypeAppend && v[probe.HeaderEntries] > 0:
+			all = append(all, witness{e, bySentAppend, r.requestIndex(v) + v[probe.HeaderEntries], 0})
+		case c == nil || c.last == nil:
+		case e.isAccepted():
+			all = append(all, witness{c.last, byProposal, e.index() + r.applyShift, e.proposedTerm()})
+		case e.what == probe.Answered && changed(c.first.state, c.last.state)&logMask != 0:
+			if h := c.sent.values; h[probe.HeaderEntries] > 0 && v[probe.ResponseOK] == 1 {
+				all = append(all, witness{c.last, byAcceptedAppend, r.requestIndex(h) + h[probe.HeaderEntries], 0})
+			} else if h[probe.HeaderType] == probe.TypeSnapshot {
+				all = append(all, witness{c.last, byInstall, r.requestIndex(h), 0})
+			}
+		}
+	}
+	return all
+}
+
+// chooseLayout takes the layout that most witnesses confirm.
+func (r *run) chooseLayout() {
+	witnesses, best, chosen := r.witnesses(), -1, layout{}
+	compactions := r.compactions()
+	for offset := probe.SlotOffset; offset < probe.Slots; offset++ {
+		usual := -r.empty[probe.SlotLength] - r.empty[offset]
+		// The offset may name the last compacted entry or the first one kept, and a dummy entry may or may not remain.
+		for _, r.layout = range []layout{{true, offset, 0}, {false, offset, usual}, {false, offset, 0}, {false, offset, -1}, {false, offset, 1}} {
+			if r.layout.usesIndex && r.program.state[probe.SlotLastIndex] == nil {
+				continue
+			}
+			score := 0
+			for _, w := range witnesses {
+				score += 2 * int(probe.Flag(r.confirms(w)))
+			}
+			for _, pair := range compactions {
+				score += int(probe.Flag(r.keepsEnd(pair)))
+			}
+			if score > best {
+				best, chosen = score, r.layout
+			}
+		}
+	}
+	r.layout = chosen
+	r.checkLayout(witnesses, compactions)
+}
+
+// checkLayout distinguishes a bug, which falsifies one kind of witness, from a wrong layout, which contradicts several.
+// Before compaction there is little to get wrong, so one kind that agrees is enough.
+func (r *run) checkLayout(witnesses []witness, compactions [][2]*record) {
+	tallies := map[bool]map[int]tally{false: {}, true: {}}
+	for _, w := range witnesses {
+		// A vote request for a log of at most one entry says little about how entries are counted.
+		if byKind := tallies[w.at.position >= r.compactedFrom]; w.index > 1 || w.kind != byVoteRequest {
+			byKind[w.kind] = byKind[w.kind].with(r.confirms(w))
+		}
+	}
+	for _, pair := range compactions {
+		tallies[true][byCompaction] = tallies[true][byCompaction].with(r.keepsEnd(pair))
+	}
+	for isCompacted, byKind := range tallies {
+		var agreeing, disagreeing int
+		for kind, t := range byKind {
+			// A few witnesses may differ, because the log can change between building a request and sending it.
+			if t.agreed*10 >= t.total*9 {
+				agreeing++
+			} else if kind != bySentAppend { // an append need not reach the end of the log
+				disagreeing++
+			}
+		}
+		isContested := isCompacted && disagreeing > 1
+		if isContested || disagreeing > 0 && agreeing == 0 {
+			r.untrace("log", "the length of %s does not fit the indexes in the messages (hint: mark its offset with //raftdiag:lastIncludedIndex)",
+				r.program.state[probe.SlotLength])
+		}
+	}
+}
+
+func (r *run) confirms(w witness) bool {
+	index, term := r.lastEntry(w.at)
+	if w.kind == byInstall { // the entries after the snapshot may stay
+		return index >= w.index
+	}
+	return index == w.index && (w.term <= 0 || term == w.term)
+}
+
+// compactions returns the records before and after each critical section in which the service's snapshot shortened a log.
+func (r *run) compactions() (pairs [][2]*record) {
+	for _, n := range r.nodes {
+		before, isAsked, isHandler := n.boot, false, false
+		for _, e := range n.records {
+			isAsked, isHandler = isAsked || e.what == probe.Compacted, isHandler || e.what == probe.Assigned && e.call != nil
+			if e.what != probe.Unlocked {
+				continue
+			}
+			if isAsked && !isHandler && e.state[probe.SlotLength] < before.state[probe.SlotLength] {
+				pairs, isAsked = append(pairs, [2]*record{before, e}), false
+			}
+			before, isHandler = e, false
+		}
+	}
+	return pairs
+}
+
+func (r *run) keepsEnd(compaction [2]*record) bool {
+	before, _ := r.lastEntry(compaction[0])
+	after, _ := r.lastEntry(compaction[1])
+	return before == after
+}
+
+// changed returns the mask of the slots that differ.
+func changed(a, b *probe.State) (mask int) {
+	for slot := range a {
+		mask |= int(probe.Flag(a[slot] != b[slot])) << slot
+	}
+	return mask
+}
+
+// A tally counts how often a reading of a field agrees with other evidence.
+type tally struct{ agreed, total int }
+
+func (t tally) with(agrees bool) tally { return tally{t.agreed + int(probe.Flag(agrees)), t.total + 1} }
+
+// isRefuted tolerates exceptions, which are the program's own bugs and races.
+func (t tally) isRefuted() bool { return t.agreed*4 < t.total }

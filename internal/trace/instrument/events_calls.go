@@ -1,0 +1,205 @@
+package instrument
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	"github.com/raftdiag/raftdiag/internal/trace/instrument/probe"
+)
+
+// span returns the records between which a handler did its work. Other goroutines change the state while it waits for the lock
+// and after it has unlocked. A long wait stays visible, and so does one for another goroutine, which may do the work.
+func (r *run) span(c *call) (from, to *record) {
+	if from, to = c.entered, c.left; c.first == nil || !r.program.worksAlone[c.entered.site] {
+		return from, to
+	}
+	if c.first.time-from.time < maxSchedulingDelay {
+		from = c.first
+	}
+	if to != nil && to.time-c.last.time < maxSchedulingDelay {
+		to = c.last
+	}
+	return from, to
+}
+
+func (c *call) hasReturned() bool {
+	return c.returned != nil && c.returned.hasSucceeded()
+}
+func (c *call) isAccepted() bool {
+	return c.left != nil && c.hasReturned() && c.left.values[probe.ResponseOK] == 1
+}
+
+// isIgnoredAsStale reports whether the handler had a higher term and kept its log. A reply to InstallSnapshot has no flag for
+// that, and its term may be left unset.
+func (c *call) isIgnoredAsStale() bool {
+	if c.entered == nil {
+		return false
+	}
+	before, after := cmp.Or(c.first, c.entered).state, cmp.Or(c.last, c.entered).state
+	return after[probe.SlotTerm] > c.sent.values[probe.HeaderTerm] && changed(before, after)&logMask == 0
+}
+
+func (c *call) voteType() string {
+	if c.sent.values[probe.HeaderIsPreVote] == 1 {
+		return "MsgPreVote"
+	}
+	return "MsgVote"
+}
+
+func (r *run) envelope(c *call, typ string, from, to, term int64) string {
+	return fmt.Sprintf(`,"type":"%s","from":%q,"to":%q,"request":%d,"term":%d`, typ, r.names[from], r.names[to], c.number, max(term, 0))
+}
+
+func (r *run) requestFields(c *call, h []int64) string {
+	typ, index := c.voteType(), r.requestIndex(h)
+	fields := fmt.Sprintf(`,"log_term":%d,"index":%d`, max(h[probe.HeaderLogTerm], 0)*probe.Flag(index > 0), index)
+	switch h[probe.HeaderType] {
+	case probe.TypeAppend:
+		if !r.isEncoded {
+			fields += fmt.Sprintf(`,"entries":%d`, h[probe.HeaderEntries])
+		}
+		typ, fields = "MsgApp", fields+fmt.Sprintf(`,"commit":%d`, max(h[probe.HeaderCommit]+r.commitShift, 0))
+	case probe.TypeSnapshot:
+		typ, fields = "MsgSnap", fmt.Sprintf(`,"snapshot":%d`, index)
+	}
+	return r.envelope(c, typ, c.sent.node.id, c.to, h[probe.HeaderTerm]) + fields
+}
+
+func (r *run) responseFields(c *call, response []int64) string {
+	h, typ, fields := c.sent.values, "MsgAppResp", ""
+	isAccepted, index := response[probe.ResponseOK] == 1, r.requestIndex(h)
+	switch h[probe.HeaderType] {
+	case probe.TypeVote:
+		typ = c.voteType() + "Resp"
+	case probe.TypeSnapshot:
+		isAccepted, fields = response[probe.ResponseTerm] <= h[probe.HeaderTerm] && !c.isIgnoredAsStale(), fmt.Sprintf(`,"index":%d`, index)
+	case probe.TypeAppend:
+		fields = fmt.Sprintf(`,"index":%d`, index+h[probe.HeaderEntries]*probe.Flag(isAccepted))
+		if conflict := response[probe.ResponseHint]; !isAccepted && conflict > 0 {
+			fields += fmt.Sprintf(`,"hint":%d`, conflict+r.requestShift[probe.TypeAppend]-1)
+		}
+	}
+	return fmt.Sprintf(`%s%s,"reject":%t`, r.envelope(c, typ, c.to, c.sent.node.id, response[probe.ResponseTerm]), fields, !isAccepted)
+}
+
+// addRequests places an append where it was built, because the leader's state may change before it is sent.
+// A vote request stays where it is sent: the candidate may build it before it saves its vote.
+func (r *run) addRequests() {
+	used, newest := map[[2]int64]bool{}, 0
+	for _, c := range r.calls {
+		at, n := c.sent, c.sent.node
+		if b := c.built; b != nil && c.sent.values[probe.HeaderType] != probe.TypeVote {
+			key := [2]int64{b.builtTag(), c.to}
+			// A request that is reused for a retry, or sent long after it was built, is a send of that later moment.
+			if !used[key] && at.time-b.time < maxSchedulingDelay && b.position > n.boot.position {
+				at, used[key] = b, true
+			}
+		}
+		if c.number > newest { // not a duplicate
+			newest = c.number
+			at.emit(n, cmp.Or(c.built, c.sent).site, "sent", "%s", r.requestFields(c, c.sent.values))
+		}
+		// Tests on net/rpc cut a link by having the handler return an error at once. Such a request never reached Raft.
+		if e := c.entered; e != nil && (!c.hasFailed || c.abandoned != nil) {
+			at, _ = r.span(c)
+			at.emit(e.node, e.site, "received", "%s", r.requestFields(c, e.values))
+		}
+	}
+}
+
+func (r *run) addResponses() {
+	for _, c := range r.calls {
+		if e := c.left; e != nil {
+			_, at := r.span(c)
+			at.emit(e.node, e.site, "sent", "%s", r.responseFields(c, e.values))
+		}
+		reason := ""
+		if c.hasFailed {
+			reason = `,"text":"the handler returned an error"`
+		}
+		if e := c.abandoned; e != nil {
+			e.emit(e.node, e.site, "step_failed", "%s%s", r.requestFields(c, c.sent.values), reason)
+		}
+		if e := c.returned; c.hasReturned() {
+			e.emit(c.sent.node, r.program.readerOf(c, e.site), "received", "%s", r.responseFields(c, e.values))
+		} else if e != nil {
+			e.emit(c.sent.node, e.site, "send_failed", "%s%s", r.requestFields(c, c.sent.values), reason)
+		}
+	}
+}
+
+// hashField shortens a hash, which for an integer would otherwise be the command itself.
+func hashField(hash int64) string {
+	return fmt.Sprintf(`,"hash":"%08x"`, uint64(probe.Mix(probe.Mix(hash+1)))>>32|1)
+}
+
+func (r *run) addProposals(n *incarnation) {
+	for i, e := range n.records {
+		c := e.call
+		if c == nil || c.sent != nil || !r.covers("propose") {
+			continue
+		}
+		if e.hasResults() {
+			at := cmp.Or(c.last, e)
+			if !r.program.worksAlone[c.entered.site] {
+				at = e
+			}
+			if at.emit(n, e.site, "proposing", ""); e.isAccepted() {
+				at.emit(n, e.site, "proposed", `,"term":%d,"index":%d%s`,
+					max(e.proposedTerm(), 0), max(e.index()+r.applyShift, 0), hashField(c.entered.hash()))
+			} else {
+				at.emit(n, e.site, "proposal_dropped", `,"term":%d,"text":"not leader"`, max(at.state[probe.SlotTerm], 0))
+			}
+		} else if !r.program.propose.returnsIndex() && e.state[probe.SlotLength] > n.records[max(i-1, 0)].state[probe.SlotLength] {
+			index, term := r.lastEntry(e)
+			e.emit(n, e.site, "proposing", "")
+			e.emit(n, e.site, "proposed", `,"term":%d,"index":%d`, term, index)
+		}
+	}
+}
+
+func (r *run) addApplies(n *incarnation) {
+	if !r.covers("apply") {
+		return
+	}
+	sites, offers, snapshots := map[probe.Delivery]int{}, map[int64]*record{}, map[int64]*record{}
+	apply := func(e *record) {
+		d := probe.Delivery(e.values)
+		if index := d[probe.DeliverySnapshot] + r.applyShift; isCommand(e.values) {
+			e.emit(n, sites[d], "applied", `,"index":%d%s`, max(d[probe.DeliveryIndex]+r.applyShift, 0), hashField(d[probe.DeliveryHash]))
+		} else if index > 0 {
+			snapshots[d[probe.DeliverySnapshot]] = e
+			e.emit(n, sites[d], "applied", `,"index":%d,"snapshot":%[1]d`, index)
+		}
+	}
+	for i, e := range n.records {
+		switch {
+		case e.what == probe.Offered:
+			sites[probe.Delivery(e.values)], offers[e.goroutine] = e.site, e
+		case e.what == probe.Taken:
+			apply(e)
+		case e.what == probe.Delivered && !n.hasReceiver && offers[e.goroutine] != nil:
+			apply(offers[e.goroutine])
+		case e.what == probe.Declined && snapshots[e.index()] != nil:
+			at := snapshots[e.index()]
+			at.events = slices.DeleteFunc(at.events, func(v event) bool { return v.kind == "applied" })
+		case e.what == probe.Assigned && e.state[probe.SlotApplied] != n.records[i-1].state[probe.SlotApplied]:
+			r.addAppliedField(e, n.records[i-1].state[probe.SlotApplied]+r.commitShift)
+		}
+	}
+}
+
+// addAppliedField follows lastApplied in a program without an apply channel. One assignment may cover a batch.
+func (r *run) addAppliedField(e *record, before int64) {
+	index := max(e.state[probe.SlotApplied]+r.commitShift, 0)
+	isInstalling := e.call != nil && e.call.sent != nil && e.call.sent.values[probe.HeaderType] == probe.TypeSnapshot
+	// A jump by more entries than the log holds can only come from a snapshot.
+	if isInstalling || index-before > e.state[probe.SlotLength] {
+		e.emit(e.node, e.site, "applied", `,"index":%d,"snapshot":%[1]d`, index)
+		return
+	}
+	for i := min(before+1, index); i <= index; i++ {
+		e.emit(e.node, e.site, "applied", `,"index":%d`, i)
+	}
+}

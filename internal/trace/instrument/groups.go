@@ -1,0 +1,153 @@
+package instrument
+
+import (
+	"cmp"
+	"slices"
+	"strconv"
+
+	"github.com/raftdiag/raftdiag/internal/trace/instrument/probe"
+)
+
+// A groupKey identifies a Raft group. The zero value is the only group of a test.
+type groupKey struct {
+	harness int64 // the address of the object that runs it
+	number  int64 // the harness's group ID, or one of the constants below
+}
+
+// The numbers of groups that have no ID.
+const (
+	onlyGroup       = -1
+	controllerGroup = -2
+)
+
+// A group is the records of one Raft group. Those that name no node are part of every group.
+type group struct {
+	groupKey
+	name    string // empty for the only group
+	records []*record
+	started int // the position of its first boot
+	used    int // the position at which the test last gave it a command, started a node or injected a fault
+}
+
+func (e *record) isFault() bool {
+	return e.what == probe.Connected || e.what == probe.Disconnected || e.what == probe.Crashed
+}
+
+// findStart returns the harness's call that led to a boot, or nil. Groups may start concurrently, so the same goroutine
+// decides first. A node that runs in a child process has only its ID in common with the call.
+func findStart(starts []*record, boot *record) (found *record) {
+	for _, s := range slices.Backward(starts) {
+		if s.targetID() != boot.bootID() {
+			continue
+		} else if s.goroutine == boot.goroutine && s.process() == boot.incarnation>>32 { // an incarnation starts with its process ID
+			return s
+		}
+		found = cmp.Or(found, s)
+	}
+	return found
+}
+
+// splitGroups returns the groups of a test run in the order of their start.
+func splitGroups(records []*record) (groups []*group) {
+	keys, isDeclared := map[int64]groupKey{}, true // by incarnation
+	for _, e := range records {
+		if e.start != nil {
+			keys[e.incarnation] = e.start.target()
+		} else if e.what == probe.Booted {
+			isDeclared = false
+		}
+	}
+	if !isDeclared {
+		keys = groupByMessages(records)
+	}
+	byKey := map[groupKey]*group{}
+	for _, e := range records {
+		key := keys[e.incarnation]
+		if e.isFault() && isDeclared {
+			key = e.target()
+		}
+		if e.what == probe.Booted && byKey[key] == nil {
+			byKey[key] = &group{groupKey: key, started: e.position}
+			groups = append(groups, byKey[key])
+		}
+		if e.incarnation == 0 && !e.isFault() {
+			for _, g := range groups {
+				g.records = append(g.records, e)
+			}
+		} else if g := byKey[key]; g != nil {
+			if g.records = append(g.records, e); e.isFault() || e.what == probe.Booted || e.what == probe.Proposing {
+				g.used = e.position
+			}
+		}
+	}
+	// A test that loops over clusters may leave the earlier ones running. Its outcome is that of the last.
+	last := groups[len(groups)-1]
+	groups = slices.DeleteFunc(groups, func(g *group) bool { return g.number == onlyGroup && g.used < last.started })
+	nameGroups(groups)
+	return groups
+}
+
+// nameGroups uses the harness's group IDs if they are unique, and otherwise counts from 1.
+func nameGroups(groups []*group) {
+	numbers := map[int64]bool{}
+	for _, g := range groups {
+		numbers[g.number] = true
+	}
+	for i, g := range groups {
+		switch {
+		case len(groups) == 1:
+		case len(numbers) < len(groups) || numbers[onlyGroup]:
+			g.name = strconv.Itoa(i + 1)
+		case g.number == controllerGroup:
+			g.name = "controller"
+		default:
+			g.name = strconv.FormatInt(g.number, 10)
+		}
+	}
+}
+
+// groupByMessages groups the incarnations that exchange requests, for a harness that does not declare its groups.
+// It returns nil if the sets may instead be the sides of a partition, or one cluster before and after a restart.
+func groupByMessages(records []*record) map[int64]groupKey {
+	keys, sent := map[int64]groupKey{}, map[int64]*record{}
+	var delivered []*record
+	for _, e := range records {
+		switch {
+		case e.isFault(): // it names a node by its ID, which several groups may have
+			return nil
+		case e.what == probe.Booted:
+			keys[e.incarnation] = groupKey{harness: e.incarnation}
+		case e.what == probe.Called && e.values[probe.HeaderType] != 0:
+			sent[e.values[probe.HeaderTag]] = e
+		case e.what == probe.Entered && sent[e.values[probe.HeaderTag]] != nil:
+			request := sent[e.values[probe.HeaderTag]]
+			delivered = append(delivered, request)
+			from, to := keys[request.incarnation], keys[e.incarnation]
+			for n, key := range keys {
+				if key == to {
+					keys[n] = from
+				}
+			}
+		}
+	}
+	routeOf := func(e *record) [2]int64 { return [2]int64{keys[e.incarnation].harness, e.destination()} }
+	isReached, isConnected := map[[2]int64]bool{}, map[groupKey]bool{}
+	for _, e := range delivered {
+		isReached[routeOf(e)], isConnected[keys[e.incarnation]] = true, true
+	}
+	hasStarted, hasStopped := map[groupKey]bool{}, false
+	for _, e := range records {
+		switch key := keys[e.incarnation]; {
+		case e.what == probe.Called && e.values[probe.HeaderType] != 0 && !isReached[routeOf(e)]: // that peer may be in another set
+			return nil
+		case e.what == probe.Stopped:
+			hasStopped = true
+		case e.what == probe.Booted && !hasStarted[key]:
+			mayBeRestart := hasStopped || e.values[probe.SlotTerm] != records[0].values[probe.SlotTerm]
+			if hasStarted[key] = true; mayBeRestart || !isConnected[key] {
+				return nil
+			}
+		}
+	}
+	return keys
+}

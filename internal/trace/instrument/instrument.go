@@ -1,0 +1,262 @@
+// Package instrument traces a hand-written Raft without changing its source.
+//
+// A [Tracer] finds Raft's state and messages by their types (recognise.go), adds calls of package probe to copies of the source
+// (rewrite_*.go, harness.go, generate.go), and passes the copies to the go command as an overlay. The probes write raw records.
+// After each test, [Tracer.Finish] works out the program's conventions from its records (calibrate.go), checks them (check.go),
+// and writes the trace (events*.go).
+//
+// The requests of net/rpc and the labs get a tag, which pairs the two ends of a call. Any other program is untagged: its handlers
+// and sends are found by their types (recognise_untagged.go), and the ends are paired by content (destinations.go, pair.go).
+//
+// A wrong trace would accuse correct code, so whatever fails a check is left out, with a warning.
+package instrument
+
+import (
+	"cmp"
+	"context"
+	"crypto/sha256"
+	"errors"
+	"fmt"
+	"go/parser"
+	"go/token"
+	"go/types"
+	"io/fs"
+	"maps"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"golang.org/x/tools/go/packages"
+
+	"github.com/raftdiag/raftdiag/internal/trace/goshim"
+	"github.com/raftdiag/raftdiag/internal/trace/instrument/probe"
+)
+
+// A Tracer is the [goshim.Tracer] of hand-written Rafts.
+type Tracer struct {
+	IsLibrary func(importPath string) bool // reports whether another tracer covers a package
+
+	root      string
+	overlays  []*Overlay
+	warnings  []warning
+	converted []string // passing tests
+}
+
+// An Overlay is the rewritten source of one Raft package.
+type Overlay struct {
+	*Tracer
+	id      string // see probe.FileName
+	program *rewriter
+	harness harness
+	places  map[int]*place
+}
+
+// Rewrite adds probes to each package that implements Raft, and to the course's harness.
+func (t *Tracer) Rewrite(ctx context.Context, c *goshim.Call, out *goshim.Overlay) error {
+	var found []*Overlay
+	var refusals []refusal
+	hasLibrary := slices.ContainsFunc(c.Packages, func(p *goshim.Package) bool { return t.IsLibrary(p.ImportPath) })
+	for _, p := range c.Packages {
+		if !p.IsLocal() || t.IsLibrary(p.ImportPath) {
+			continue
+		}
+		source := sourceOf(p)
+		has := func(text string) bool { return strings.Contains(source, text) }
+		isLikely := has("votedfor") || has("//raftdiag:") // the users of a Raft also mention votes and terms
+		if !has("vote") || !has("term") || hasLibrary && !isLikely {
+			continue
+		}
+		o, err := t.load(ctx, c, p, source)
+		if err == nil {
+			found = append(found, o)
+			continue
+		}
+
+		err = fmt.Errorf("package %s: %w", filepath.Base(p.Dir), err)
+		refusals = append(refusals, refusal{err, isLikely, errors.As(err, new(noNodeError)) && !has("//raftdiag:")})
+	}
+
+	// The packages around a Raft, such as its storage, are worth a warning only if the node is in none.
+	if len(found) > 0 || slices.ContainsFunc(refusals, func(r refusal) bool { return r.isLikely && !r.lacksNode }) {
+		refusals = slices.DeleteFunc(refusals, func(r refusal) bool { return r.lacksNode })
+	}
+	var first error
+	for _, r := range refusals {
+		first = cmp.Or(first, r.err)
+		if r.isLikely {
+			out.Warnings = append(out.Warnings, r.err.Error())
+		}
+	}
+
+	switch {
+	case len(found) > 0 && c.Covers:
+		return errors.New("go cannot measure the coverage of rewritten source (hint: omit -cover, -coverprofile and -coverpkg)")
+	case len(found) > 0:
+		return t.write(c, found, out)
+	case len(out.Warnings) > 0:
+		return nil
+	}
+	return first
+}
+
+// A refusal is the reason why a package that mentions votes and terms is not traced.
+type refusal struct {
+	err                 error
+	isLikely, lacksNode bool
+}
+
+// A noNodeError is the refusal of a package that does not hold the logic of a Raft.
+type noNodeError struct{ error }
+
+// sourceOf returns the text of a package in lower case.
+func sourceOf(p *goshim.Package) string {
+	var all []byte
+	for _, name := range p.Files() {
+		text, _ := os.ReadFile(filepath.Join(p.Dir, name)) // go reports a file that cannot be read
+		all = append(all, text...)
+	}
+	return strings.ToLower(string(all))
+}
+
+func (t *Tracer) load(ctx context.Context, c *goshim.Call, l *goshim.Package, source string) (*Overlay, error) {
+	if strings.Contains(source, "rafttrace.start(") {
+		return nil, errors.New("it writes its own trace with rafttrace")
+	}
+	checked, err := c.Check(ctx, l)
+	if err != nil {
+		return nil, err
+	}
+
+	root := l.Dir
+	if l.Module != nil {
+		root = l.Module.Dir
+	}
+	root = cmp.Or(t.root, root) // a report has one root for all its locations
+
+	w, err := rewritePackage(checked, root)
+	if err != nil {
+		return nil, err
+	}
+
+	t.root = root
+	within, _ := filepath.Rel(root, l.Dir) // both are absolute
+	id := fmt.Sprintf("%.6x", sha256.Sum256([]byte(within+source)))
+	return &Overlay{Tracer: t, id: id, program: w, places: w.findPlaces()}, nil
+}
+
+// rewritePackage tags the requests where it can, because a tag pairs the ends of a call exactly.
+func rewritePackage(checked *packages.Package, root string) (*rewriter, error) {
+	imports := func(name string) bool {
+		return slices.ContainsFunc(checked.Types.Imports(), func(p *types.Package) bool { return p.Name() == name })
+	}
+
+	p := &program{Package: checked, root: root}
+	tagged, err := rewriteProgram(p)
+	if imports("labrpc") || err == nil && (tagged.state[probe.SlotLength] != nil || imports("rpc")) {
+		return tagged, explainRefusal(p, err)
+	}
+
+	untagged, otherErr := rewriteProgram(&program{Package: checked, root: root, isUntagged: true})
+	switch {
+	case otherErr == nil && (err != nil || untagged.state[probe.SlotLength] != nil):
+		return untagged, nil
+	case errors.Is(err, errNoHandler), errors.Is(err, errNoCall): // the package has another form than that of net/rpc
+		return nil, explainRefusal(p, otherErr)
+	case err != nil && len(p.requests) == 0 && !errors.Is(otherErr, errNoTypedHandler): // likewise, despite a similar method
+		return nil, explainRefusal(p, otherErr)
+	}
+	return tagged, explainRefusal(p, err)
+}
+
+var errNoCall = errors.New("no RPC call has the form Call(method, args, &reply) of net/rpc and labrpc")
+
+func rewriteProgram(p *program) (*rewriter, error) {
+	if err := p.recognise(); err != nil {
+		return nil, err
+	}
+
+	w := &rewriter{program: p, editor: &editor{p.Fset, map[string][]goshim.Edit{}}}
+	w.rewrite()
+	switch {
+	case w.boots == 0:
+		return nil, fmt.Errorf("no function creates and returns a *%s", typeName(p.raft))
+	case w.senders == 0:
+		return nil, errNoCall
+	}
+	return w, nil
+}
+
+func explainRefusal(p *program, err error) error {
+	switch {
+	case err == nil:
+		return nil
+	case p.holdsNode():
+		return withRafttraceHint(err)
+	}
+	return noNodeError{withRafttraceHint(err)}
+}
+
+// write adds the rewritten packages, the probes of the harness and the files of package probe to the overlay.
+func (t *Tracer) write(c *goshim.Call, found []*Overlay, out *goshim.Overlay) (err error) {
+	inject := func(dir, pkg, suffix string, names ...string) {
+		if out.Files[filepath.Join(dir, "raftdiag_record"+suffix)] == nil {
+			files, cause := probeFiles(pkg, names...)
+			for name, text := range files {
+				out.Files[filepath.Join(dir, "raftdiag_"+name+suffix)] = text
+			}
+			err = errors.Join(err, cause)
+		}
+	}
+	for _, o := range found {
+		w := o.program
+		inject(w.Dir, w.Name, ".go", "record", "node", "message", "untagged", "value")
+		out.Files[filepath.Join(w.Dir, "raftdiag_types.go")] = fmt.Appendf(w.generate(), "\nfunc init() { raftdiagBuildID = %q }\n", o.id)
+		maps.Copy(out.Edits, w.edits)
+		relative, _ := filepath.Rel(c.Dir, w.Dir) // both are absolute
+		out.Root, out.Packages = w.root, append(out.Packages, "./"+filepath.ToSlash(relative))
+	}
+	h := harness{editor: &editor{token.NewFileSet(), out.Edits}}
+	for _, p := range c.Packages {
+		if !p.IsLocal() {
+			continue
+		}
+		for _, name := range p.Files() {
+			path, suffix := filepath.Join(p.Dir, name), ".go"
+			file, syntaxErr := parser.ParseFile(h.fset, path, nil, parser.SkipObjectResolution)
+			if syntaxErr != nil {
+				continue // go test reports it
+			}
+			if slices.Contains(p.XTestGoFiles, name) {
+				suffix = "_test.go"
+			}
+			if h.rewrite(file); len(out.Edits[path]) > 0 {
+				inject(p.Dir, file.Name.Name, suffix, "record")
+			}
+		}
+	}
+	t.overlays = append(t.overlays, found...)
+	for _, o := range found {
+		if h.hasFaults && (len(found) == 1 || o.program.isCourseLab()) { // among several Rafts, the course's harness runs only the lab's
+			for _, same := range t.overlays { // an earlier call may have built its server, without the harness
+				same.harness.hasFaults = same.harness.hasFaults || same.program.Dir == o.program.Dir
+			}
+		}
+		out.Summary = append(out.Summary, o.Summary()...)
+	}
+	if h.startsProcesses && c.Verb == "test" {
+		addPeerPrograms(c, out)
+	}
+	return err
+}
+
+// addPeerPrograms covers a harness that runs peers as prebuilt programs, which go test does not build.
+func addPeerPrograms(c *goshim.Call, out *goshim.Overlay) {
+	sources, _ := fs.Glob(os.DirFS(out.Root), "main/*d.go") // the pattern is valid
+	for _, source := range sources {
+		name := strings.TrimSuffix(filepath.Base(source), ".go")
+		if slices.ContainsFunc(c.Packages, func(p *goshim.Package) bool { return !p.DepOnly && strings.Contains(sourceOf(p), `"`+name+`"`) }) {
+			out.Programs[name] = filepath.Join(out.Root, source)
+		}
+	}
+}

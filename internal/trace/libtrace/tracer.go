@@ -1,0 +1,109 @@
+package libtrace
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"path/filepath"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/raftdiag/raftdiag/internal/trace/goshim"
+)
+
+// A Tracer is the [goshim.Tracer] for Raft libraries. The zero value is ready to use.
+type Tracer struct {
+	warnings []string
+	unusable []*goshim.Test // their traces could not be copied
+}
+
+// Rewrite hooks the libraries that a build imports.
+func (*Tracer) Rewrite(ctx context.Context, c *goshim.Call, o *goshim.Overlay) error {
+	for _, p := range c.Packages {
+		l, name := findLibrary(p.ImportPath), p.ImportPath
+		if m := p.Module; m != nil && m.Version != "" {
+			name += " " + m.Version
+		}
+		if l == nil || len(p.GoFiles) == 0 {
+			continue
+		}
+
+		if reason := l.refusal(c, p); reason != "" {
+			o.Warnings = append(o.Warnings, name+" "+reason)
+			continue
+		}
+		if err := hook(ctx, c, o, l, p); err != nil {
+			return fmt.Errorf("%s: %w", name, err)
+		}
+		o.Summary = append(o.Summary, "tracing the calls into "+name)
+	}
+	return nil
+}
+
+// refusal says why the package p of the library gets no hooks, or returns "".
+func (l *library) refusal(c *goshim.Call, p *goshim.Package) string {
+	switch {
+	case slices.ContainsFunc(c.Packages, func(p *goshim.Package) bool { return p.ImportPath == l.adapter }):
+		return "is not traced twice: the program writes its own trace with " + filepath.Base(l.adapter)
+	case len(p.TestGoFiles) > 0:
+		return "is not traced: the command runs its own tests, which use its private fields"
+	case c.IsCovered(p):
+		return "is not traced: go cannot measure the coverage of rewritten source " +
+			"(hint: limit -coverpkg to your own packages, as in -coverpkg=./...)"
+	}
+	return ""
+}
+
+// HookedEtcd returns the package of etcd's raft that a [Tracer] adds hooks to. It returns nil unless there is exactly one.
+func HookedEtcd(c *goshim.Call) (found *goshim.Package) {
+	for _, p := range c.Packages {
+		if findLibrary(p.ImportPath) != etcd || len(p.GoFiles) == 0 {
+			continue
+		}
+		if found != nil || etcd.refusal(c, p) != "" {
+			return nil
+		}
+		found = p
+	}
+	return found
+}
+
+func hook(ctx context.Context, c *goshim.Call, o *goshim.Overlay, l *library, p *goshim.Package) error {
+	s := readSource(p)
+	s.inject("runtime.go", "runtime_error.go", "runtime_line.go", "runtime_rest.go", "runtime_watch.go")
+	s.injectText(settings(c, p))
+	if l.hook(s); s.err != nil {
+		return fmt.Errorf("the hooks do not fit this version: %w", s.err)
+	}
+	dir, err := makeEditable(ctx, c, o, p)
+	for name, f := range s.files {
+		if f.edits != nil {
+			o.Edits[filepath.Join(dir, name)] = f.edits
+		}
+	}
+	return err
+}
+
+// settings returns the part of the runtime that depends on the build.
+func settings(c *goshim.Call, p *goshim.Package) string {
+	root, modulePath := c.Root()
+	isRace := false
+	for _, flag := range slices.Concat(strings.Fields(c.GoEnv.GOFLAGS), c.BuildFlags) {
+		if name, value, _ := strings.Cut(strings.TrimLeft(flag, "-"), "="); name == "race" {
+			isRace, _ = strconv.ParseBool(cmp.Or(value, "true")) // go reports an invalid value
+		}
+	}
+	var hide, reveal string
+	if isRace {
+		hide, reveal = "runtime.RaceDisable()", "runtime.RaceEnable()"
+	}
+	// A program may have two libraries, and each has a runtime and a file of its own.
+	return fmt.Sprintf(`package hooks
+		const raftdiagRoot, raftdiagModule, raftdiagPrefix = %q, %q, %q
+		const raftdiagDirLabel, raftdiagDirVariable, raftdiagFinished = %q, %q, %q
+		const raftdiagIsRace = %t
+		func raftdiagHide() {%s}
+		func raftdiagReveal() {%s}`, filepath.ToSlash(root)+"/", modulePath+"/", rawPrefix+strings.ReplaceAll(p.ImportPath, "/", "_")+"-",
+		goshim.DirLabel, goshim.DirVariable, goshim.TraceFile, isRace, hide, reveal)
+}
